@@ -70,11 +70,7 @@ impl Year {
             questions: Default::default(),
             address: Default::default(),
         };
-        let put = Command::PutSpace {
-            space: None,
-            details,
-            expected_revision: None,
-        };
+        let put = Command::PutSpace { space: None, details, expected_revision: None };
         match self.must(put) {
             Outcome::Space { id, .. } => id,
             other => panic!("no space: {other:?}"),
@@ -82,12 +78,7 @@ impl Year {
     }
 
     fn hall(&mut self, space: SpaceId, number: usize) -> HallId {
-        let plan = Plan {
-            width: 1_000,
-            height: 1_000,
-            walls: Vec::new(),
-            labels: Vec::new(),
-        };
+        let plan = Plan { width: 1_000, height: 1_000, walls: Vec::new(), labels: Vec::new() };
         let draft = HallDraft {
             name: format!("Hall {number}").parse().expect("a good name"),
             plan,
@@ -115,11 +106,8 @@ impl Year {
         let pages = drafts.chunks(MAX_DESKS_PER_COMMAND);
         let mut made = Vec::new();
         for page in pages {
-            let put = Command::PutDesks {
-                hall,
-                desks: page.to_vec(),
-                names_seen: Default::default(),
-            };
+            let put =
+                Command::PutDesks { hall, desks: page.to_vec(), names_seen: Default::default() };
             match self.must(put) {
                 Outcome::Desks(ids) => made.extend(ids),
                 other => panic!("no desks: {other:?}"),
@@ -130,9 +118,7 @@ impl Year {
 
     fn user(&mut self, number: usize) -> UserId {
         let command = Command::RegisterUser {
-            email: format!("user{number}@example.com")
-                .parse()
-                .expect("a good address"),
+            email: format!("user{number}@example.com").parse().expect("a good address"),
             display_name: None,
             password_hash: PasswordHash::new("$fake$hash".to_owned()).expect("a good hash"),
             invite: None,
@@ -145,10 +131,7 @@ impl Year {
 
     /// 2025, each desk booked for four hours on twenty days of each month.
     fn new() -> Year {
-        let mut year = Year {
-            store: MemoryStore::new(),
-            index: 0,
-        };
+        let mut year = Year { store: MemoryStore::new(), index: 0 };
         let space = year.space();
         let mut desks = Vec::new();
         for number in 0..HALLS {
@@ -168,24 +151,15 @@ impl Year {
                     desk: *desk,
                     interval: interval.expect("in order"),
                     slots: 4,
-                    local: LocalStart {
-                        date,
-                        minute: 600,
-                        clock_change: Default::default(),
-                    },
+                    local: LocalStart { date, minute: 600, clock_change: Default::default() },
                 };
                 rows.extend(desks.iter().zip(&users).map(row));
             }
         }
         for page in rows.chunks(MAX_IMPORT_ROWS) {
-            let import = Command::ImportBookings {
-                space,
-                schedule_revision: 1,
-                rows: page.to_vec(),
-            };
-            let Outcome::Imported { refused: 0, .. } = year.must(import) else {
-                panic!("refused")
-            };
+            let import =
+                Command::ImportBookings { space, schedule_revision: 1, rows: page.to_vec() };
+            let Outcome::Imported { refused: 0, .. } = year.must(import) else { panic!("refused") };
         }
         year
     }

@@ -58,10 +58,8 @@ fn applying(criterion: &mut Criterion) {
                 let Ok(Outcome::Booking(booking)) = reply.result else {
                     panic!("refused: {reply:?}")
                 };
-                let command = Command::CancelBooking {
-                    booking: booking.id,
-                    expected_version: None,
-                };
+                let command =
+                    Command::CancelBooking { booking: booking.id, expected_version: None };
                 let bytes = space.envelope(Actor::Member(booking.user), command);
                 black_box(space.submit(&bytes))
             },

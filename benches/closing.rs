@@ -29,13 +29,7 @@ const CLIENTS: usize = 8;
 async fn add_members(cluster: &Cluster, members: usize) {
     let allowances = json!([{"unit": "days", "amount": 10, "kinds": ["desk"], "overage": true}]);
     let plan = json!({"name": "Flex", "allowances": allowances});
-    assert_eq!(
-        cluster
-            .post(1, "/admin/plans", OPERATOR, &plan)
-            .await
-            .status,
-        201
-    );
+    assert_eq!(cluster.post(1, "/admin/plans", OPERATOR, &plan).await.status, 201);
     let rows = String::from_iter(
         (0..members).map(|it| format!("m{it}@example.org,Member {it},Flex,Team {}\n", it / 10)),
     );
@@ -46,9 +40,8 @@ async fn add_members(cluster: &Cluster, members: usize) {
         None,
         None,
     );
-    let import = import
-        .header("content-type", "text/csv")
-        .body(format!("email,name,plan,team\n{rows}"));
+    let import =
+        import.header("content-type", "text/csv").body(format!("email,name,plan,team\n{rows}"));
     assert_eq!(import.send().await.expect("a response").status(), 200);
 }
 
@@ -61,9 +54,7 @@ async fn fill_month(cluster: &Cluster, desks: &[String], members: usize, first: 
     };
     for rows in Vec::from_iter((0..members * DAYS).map(row)).chunks(500) {
         let import = json!({"space": "house", "bookings": rows});
-        let imported = cluster
-            .post(1, "/admin/bookings/import", OPERATOR, &import)
-            .await;
+        let imported = cluster.post(1, "/admin/bookings/import", OPERATOR, &import).await;
         assert_eq!(imported.body["accepted"], rows.len(), "{imported:?}");
     }
 }
@@ -79,18 +70,9 @@ async fn keep_booking(
     let mut times = Vec::new();
     while !is_done.get() {
         *next += SignedDuration::from_hours(1);
-        let (body, began) = (
-            json!({"desk": desk, "starts_at": next.to_string()}),
-            Instant::now(),
-        );
-        let booked = cluster
-            .post(
-                times.len() as u64 % 3 + 1,
-                "/bookings",
-                &person.token,
-                &body,
-            )
-            .await;
+        let (body, began) = (json!({"desk": desk, "starts_at": next.to_string()}), Instant::now());
+        let booked =
+            cluster.post(times.len() as u64 % 3 + 1, "/bookings", &person.token, &body).await;
         assert_eq!(booked.status, 201, "{booked:?}");
         times.push(began.elapsed());
     }
@@ -103,15 +85,8 @@ async fn run(members: usize) {
     add_members(&cluster, members).await;
     let people = cluster.people("booker", CLIENTS).await;
     let me = cluster.get(1, "/me", &people[0].token).await.body;
-    let now: Timestamp = me["created_at"]
-        .as_str()
-        .expect("a time")
-        .parse()
-        .expect("a time");
-    let today = now
-        .to_zoned_datetime(TimeZone::UTC)
-        .start_of_day()
-        .expect("a time");
+    let now: Timestamp = me["created_at"].as_str().expect("a time").parse().expect("a time");
+    let today = now.to_zoned_datetime(TimeZone::UTC).start_of_day().expect("a time");
     let first_of = |ago: i64| (today.first_of_month().expect("a date") - ago.months()).timestamp();
     for ago in (1..=MONTHS).rev() {
         fill_month(&cluster, &desks, members, first_of(ago)).await;
@@ -121,15 +96,11 @@ async fn run(members: usize) {
     println!("|---|---|---|---|");
     for ago in (1..=MONTHS).rev() {
         let (follower, is_done) = (cluster.leader().await % 3 + 1, Cell::new(false));
-        let path = format!(
-            "/admin/statements/{}/close",
-            first_of(ago).strftime("%Y-%m")
-        );
+        let path = format!("/admin/statements/{}/close", first_of(ago).strftime("%Y-%m"));
         let close = async {
             let began = Instant::now();
-            let closed = cluster
-                .call(follower, Method::POST, &path, Some(OPERATOR), None, None)
-                .await;
+            let closed =
+                cluster.call(follower, Method::POST, &path, Some(OPERATOR), None, None).await;
             is_done.set(true);
             (closed.expect("a response").body, began.elapsed())
         };
@@ -139,16 +110,9 @@ async fn run(members: usize) {
         let ((closed, took), times) = join(close, join_all(load)).await;
         let mut times = times.concat();
         times.sort_unstable();
-        let (lines, p99) = (
-            closed["lines"].as_array().expect("lines").len(),
-            times[times.len() * 99 / 100],
-        );
-        println!(
-            "| {lines} | {} | {} | {} |",
-            took.as_millis(),
-            times.len(),
-            p99.as_millis()
-        );
+        let (lines, p99) =
+            (closed["lines"].as_array().expect("lines").len(), times[times.len() * 99 / 100]);
+        println!("| {lines} | {} | {} | {} |", took.as_millis(), times.len(), p99.as_millis());
         assert!(lines >= 2 * members, "the month is not complete");
         assert!(took < CLOSING_MAX && p99 < P99_MAX, "closing is too slow");
     }
@@ -159,7 +123,5 @@ fn main() {
     // Among all benchmarks it has nothing to say.
     let Some(members) = words.nth(1) else { return };
     let runtime = tokio::runtime::Runtime::new().expect("a runtime");
-    runtime.block_on(Box::pin(run(members
-        .parse()
-        .expect("--members takes a number"))));
+    runtime.block_on(Box::pin(run(members.parse().expect("--members takes a number"))));
 }

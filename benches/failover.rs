@@ -108,11 +108,7 @@ async fn book_until(
 
 fn longest_gap(run: &Run, from: Instant) -> Duration {
     let around = |pair: &&[(Instant, String)]| pair[1].0 > from;
-    let gaps = run
-        .acknowledged
-        .windows(2)
-        .filter(around)
-        .map(|pair| pair[1].0 - pair[0].0);
+    let gaps = run.acknowledged.windows(2).filter(around).map(|pair| pair[1].0 - pair[0].0);
     gaps.max().unwrap_or(Duration::MAX)
 }
 
@@ -146,10 +142,7 @@ async fn measure(
     starts: &[String],
 ) -> bool {
     let (mut gaps, mut failed_once, mut failed_twice) = (Vec::new(), 0, 0);
-    for (people, desks) in people
-        .chunks_exact(CLIENTS)
-        .zip(desks.chunks_exact(CLIENTS))
-    {
+    for (people, desks) in people.chunks_exact(CLIENTS).zip(desks.chunks_exact(CLIENTS)) {
         let leader = cluster.leader().await;
         let survivor = cluster.ids().into_iter().find(|id| *id != leader);
         let survivor = survivor.expect("there are three nodes");
@@ -157,21 +150,14 @@ async fn measure(
         let pid = cluster.pid(leader);
         let (runs, at) = {
             let (shared, stop) = (&*cluster, &stop);
-            let clients = people
-                .iter()
-                .zip(desks)
-                .enumerate()
-                .map(|(number, (person, desk))| {
-                    let mut through = shared.ids();
-                    through.rotate_left(number);
-                    through.retain(|id| signal.name != "STOP" || *id != leader);
-                    let cell = |start: &String| Cell {
-                        desk: desk.clone(),
-                        starts_at: start.clone(),
-                    };
-                    let cells: Vec<Cell> = starts.iter().map(cell).collect();
-                    async move { book_until(shared, person, &cells, through, stop).await }
-                });
+            let clients = people.iter().zip(desks).enumerate().map(|(number, (person, desk))| {
+                let mut through = shared.ids();
+                through.rotate_left(number);
+                through.retain(|id| signal.name != "STOP" || *id != leader);
+                let cell = |start: &String| Cell { desk: desk.clone(), starts_at: start.clone() };
+                let cells: Vec<Cell> = starts.iter().map(cell).collect();
+                async move { book_until(shared, person, &cells, through, stop).await }
+            });
             let event = async {
                 tokio::time::sleep(Duration::from_millis(1_000)).await;
                 let at = Instant::now();
@@ -185,31 +171,17 @@ async fn measure(
         if signal.name == "STOP" {
             Cluster::kill_pid(pid);
         }
-        gaps.push(
-            runs.iter()
-                .map(|run| longest_gap(run, at))
-                .max()
-                .expect("there are clients"),
-        );
+        gaps.push(runs.iter().map(|run| longest_gap(run, at)).max().expect("there are clients"));
         for (run, person) in runs.iter().zip(people) {
             failed_once += run.failed_once;
             failed_twice += run.failed_twice;
             let there = cluster.active(survivor, person).await;
-            let held: BTreeSet<&str> = there
-                .iter()
-                .filter_map(|booking| booking["id"].as_str())
-                .collect();
+            let held: BTreeSet<&str> =
+                there.iter().filter_map(|booking| booking["id"].as_str()).collect();
             assert_eq!(held.len(), there.len(), "no booking is listed twice");
-            assert_eq!(
-                there.len(),
-                run.acknowledged.len(),
-                "a booking for each answer"
-            );
+            assert_eq!(there.len(), run.acknowledged.len(), "a booking for each answer");
             for (_, id) in &run.acknowledged {
-                assert!(
-                    held.contains(id.as_str()),
-                    "{id} was acknowledged and is lost"
-                );
+                assert!(held.contains(id.as_str()), "{id} was acknowledged and is lost");
             }
         }
         assert_eq!(cluster.reap(leader).success(), signal.is_planned);
@@ -237,15 +209,7 @@ async fn elections_under_load(cluster: &Cluster) -> u64 {
         view.and_then(|it| it["term"].as_u64()).expect("a term")
     };
     let before = term().await;
-    cluster.done(&[
-        "load",
-        "--clients",
-        "256",
-        "--users",
-        "256",
-        "--seconds",
-        "60",
-    ]);
+    cluster.done(&["load", "--clients", "256", "--users", "256", "--seconds", "60"]);
     let elections = term().await - before;
     println!("256 clients for 60 s: {elections} elections");
     elections
@@ -264,19 +228,14 @@ async fn run(events: usize) {
         let of_day = cluster.cells("house", day, &people[0].token).await;
         let first = of_day[0].desk.clone();
         starts.extend(
-            of_day
-                .iter()
-                .filter(|cell| cell.desk == first)
-                .map(|cell| cell.starts_at.clone()),
+            of_day.iter().filter(|cell| cell.desk == first).map(|cell| cell.starts_at.clone()),
         );
         if desks.is_empty() {
             desks = of_day.into_iter().map(|cell| cell.desk).collect();
             desks.dedup();
         }
     }
-    let shares = people
-        .chunks(CLIENTS * events)
-        .zip(desks.chunks(CLIENTS * events));
+    let shares = people.chunks(CLIENTS * events).zip(desks.chunks(CLIENTS * events));
     let mut are_kept = true;
     for (signal, (people, desks)) in SIGNALS.iter().zip(shares) {
         are_kept &= measure(&mut cluster, signal, people, desks, &starts).await;
@@ -290,13 +249,8 @@ async fn run(events: usize) {
 
 fn main() {
     let words: Vec<String> = std::env::args().collect();
-    let events = words
-        .iter()
-        .position(|word| word == "--events")
-        .and_then(|at| words.get(at + 1));
-    let events = events
-        .map_or(Ok(50), |count| count.parse())
-        .expect("--events takes a number");
+    let events = words.iter().position(|word| word == "--events").and_then(|at| words.get(at + 1));
+    let events = events.map_or(Ok(50), |count| count.parse()).expect("--events takes a number");
     let runtime = tokio::runtime::Runtime::new().expect("a runtime");
     runtime.block_on(Box::pin(run(events)));
 }

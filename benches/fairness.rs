@@ -34,19 +34,10 @@ const DAYS: i64 = 40;
 /// Makes a room, takes it on the last date, and returns the request for the series.
 async fn large_series(cluster: &Cluster) -> Value {
     cluster.space("rooms", 1).await;
-    let mut space = cluster
-        .get(1, "/admin/spaces/rooms/export", OPERATOR)
-        .await
-        .body;
+    let mut space = cluster.get(1, "/admin/spaces/rooms/export", OPERATOR).await.body;
     space["halls"][0]["desks"][0]["kind"] = "room".into();
-    let saved = cluster.call(
-        1,
-        Method::PUT,
-        "/admin/spaces/rooms",
-        Some(OPERATOR),
-        None,
-        Some(&space),
-    );
+    let saved =
+        cluster.call(1, Method::PUT, "/admin/spaces/rooms", Some(OPERATOR), None, Some(&space));
     assert_eq!(saved.await.expect("a response").status, 200);
 
     let holder = cluster.person("holder").await;
@@ -65,10 +56,7 @@ async fn large_series(cluster: &Cluster) -> Value {
 }
 
 async fn book(cluster: &Cluster, node: u64, person: &Person, cell: &Cell) {
-    let response = cluster
-        .book(node, person, cell, None)
-        .await
-        .expect("a response");
+    let response = cluster.book(node, person, cell, None).await.expect("a response");
     assert_eq!(response.status, 201, "{response:?}");
 }
 
@@ -121,11 +109,8 @@ async fn main() {
     let cluster = Cluster::start("").await;
     let series = large_series(&cluster).await;
     let leader = cluster.leader().await;
-    let targets = [
-        ("leader", vec![leader]),
-        ("follower", vec![leader % 3 + 1]),
-        ("all", cluster.ids()),
-    ];
+    let targets =
+        [("leader", vec![leader]), ("follower", vec![leader % 3 + 1]), ("all", cluster.ids())];
 
     let mut worst = Duration::ZERO;
     for (target, nodes) in targets {

@@ -76,12 +76,7 @@ impl Clients {
             }
         }
         let today = jiff::ZonedDateTime::now().with_time_zone(jiff::tz::TimeZone::UTC);
-        Self {
-            people,
-            desks,
-            first: today.date() + jiff::Span::new().days(1),
-            booked: 0,
-        }
+        Self { people, desks, first: today.date() + jiff::Span::new().days(1), booked: 0 }
     }
 
     /// The next booking: everybody on one day, then on the next; after a year an hour later.
@@ -140,11 +135,7 @@ async fn run(cluster: &Cluster, words: &[&str]) -> String {
     }
     let output = tokio::task::spawn_blocking(move || command.output()).await;
     let output = output.expect("it does not panic").expect("mesto runs");
-    assert!(
-        output.status.success(),
-        "{words:?}: {}",
-        String::from_utf8_lossy(&output.stderr)
-    );
+    assert!(output.status.success(), "{words:?}: {}", String::from_utf8_lossy(&output.stderr));
     String::from_utf8(output.stdout).expect("text")
 }
 
@@ -161,11 +152,7 @@ fn allocated(folder: &Path) -> u64 {
         // A file may go meanwhile.
         let path = entry.ok()?.path();
         let about = path.symlink_metadata().ok()?;
-        Some(if about.is_dir() {
-            allocated(&path)
-        } else {
-            about.blocks() * 512
-        })
+        Some(if about.is_dir() { allocated(&path) } else { about.blocks() * 512 })
     });
     sizes.sum()
 }
@@ -185,9 +172,7 @@ fn resident_kib(pid: u32) -> u64 {
     let text = fs::read_to_string(format!("/proc/{pid}/status")).expect("it runs");
     let line = text.lines().find_map(|line| line.strip_prefix("VmRSS:"));
     let number = line.and_then(|line| line.split_whitespace().next());
-    number
-        .and_then(|number| number.parse().ok())
-        .expect("a size")
+    number.and_then(|number| number.parse().ok()).expect("a size")
 }
 
 /// The processor time in milliseconds that a process has used, and the bytes that it has sent to the disk.
@@ -209,9 +194,8 @@ async fn cost(cluster: &Cluster) -> (f64, f64) {
         tokio::time::sleep(Duration::from_secs(seconds)).await;
         let view = cluster.view(MEMBERS[0]).await.expect("it answers");
         let used = MEMBERS.map(|id| usage(cluster.pid(id)));
-        let (cpu_ms, bytes) = used
-            .into_iter()
-            .fold((0.0, 0.0), |sum, one| (sum.0 + one.0, sum.1 + one.1));
+        let (cpu_ms, bytes) =
+            used.into_iter().fold((0.0, 0.0), |sum, one| (sum.0 + one.0, sum.1 + one.1));
         (view["applied"].as_f64().expect("an index"), cpu_ms, bytes)
     };
     let (first, last) = (after(6).await, after(24).await);
@@ -275,9 +259,7 @@ async fn measure(cluster: &mut Cluster, clients: &mut Clients, had: u64, size: u
     let id = new.to_string();
     let join = async {
         let began = Instant::now();
-        let words = [
-            "cluster", "add-node", "--id", &id, "--http", &http, "--peer", &peer,
-        ];
+        let words = ["cluster", "add-node", "--id", &id, "--http", &http, "--peer", &peer];
         run(cluster, &[&words[..], &["--timeout-s", "1800"]].concat()).await;
         cluster.ready().await;
         began.elapsed()
@@ -309,10 +291,7 @@ async fn measure(cluster: &mut Cluster, clients: &mut Clients, had: u64, size: u
         joining.ms(0.99),
     ];
     println!("| {} |", figures.join(" | "));
-    eprintln!(
-        "{size} bookings took {:.0} s",
-        began.elapsed().as_secs_f64()
-    );
+    eprintln!("{size} bookings took {:.0} s", began.elapsed().as_secs_f64());
 }
 
 async fn grow(sizes: &[u64]) {
@@ -334,16 +313,11 @@ async fn grow(sizes: &[u64]) {
 
 fn main() {
     let words: Vec<String> = std::env::args().collect();
-    let sizes = words
-        .iter()
-        .position(|word| word == "--sizes")
-        .and_then(|at| words.get(at + 1));
+    let sizes = words.iter().position(|word| word == "--sizes").and_then(|at| words.get(at + 1));
     // Among all benchmarks it has nothing to say; it takes minutes.
     let Some(sizes) = sizes else { return };
-    let sizes: Vec<u64> = sizes
-        .split(',')
-        .map(|size| size.parse().expect("--sizes takes numbers"))
-        .collect();
+    let sizes: Vec<u64> =
+        sizes.split(',').map(|size| size.parse().expect("--sizes takes numbers")).collect();
     assert!(sizes.is_sorted(), "sizes grow");
     let runtime = tokio::runtime::Runtime::new().expect("a runtime");
     runtime.block_on(Box::pin(grow(&sizes)));

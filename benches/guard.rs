@@ -5,10 +5,7 @@
 //!
 //! `guard PIECE TIMES`; without arguments it lists the pieces.
 
-#![expect(
-    clippy::print_stdout,
-    reason = "a list of the pieces is what is asked for"
-)]
+#![expect(clippy::print_stdout, reason = "a list of the pieces is what is asked for")]
 
 use std::hint::black_box;
 use std::sync::Arc;
@@ -61,26 +58,19 @@ const PIECES: &[Piece] = &[
     ("http-availability-kept", || {
         Node::new().getting("/api/v1/spaces/guard/availability?date=2026-03-03")
     }),
-    ("page-plan", || {
-        Node::new().getting("/spaces/guard?date=2026-03-03")
-    }),
+    ("page-plan", || Node::new().getting("/spaces/guard?date=2026-03-03")),
 ];
 
 fn main() {
-    let arguments: Vec<String> = std::env::args()
-        .skip(1)
-        .filter(|argument| argument != "--bench")
-        .collect();
+    let arguments: Vec<String> =
+        std::env::args().skip(1).filter(|argument| argument != "--bench").collect();
     let [name, times] = arguments.as_slice() else {
         for (name, _) in PIECES {
             println!("{name}");
         }
         return;
     };
-    let (_, prepare) = PIECES
-        .iter()
-        .find(|(piece, _)| piece == name)
-        .expect("the name of a piece");
+    let (_, prepare) = PIECES.iter().find(|(piece, _)| piece == name).expect("the name of a piece");
     let mut work = prepare();
     // Run once first, so that one-time initialisation is not measured.
     work();
@@ -126,13 +116,8 @@ fn cancelling() -> Work {
         let bytes = space.create(n);
         n += 1;
         let reply = decode_reply(&space.submit(&bytes)).expect("a reply");
-        let Ok(Outcome::Booking(booking)) = reply.result else {
-            panic!("refused: {reply:?}")
-        };
-        let command = Command::CancelBooking {
-            booking: booking.id,
-            expected_version: None,
-        };
+        let Ok(Outcome::Booking(booking)) = reply.result else { panic!("refused: {reply:?}") };
+        let command = Command::CancelBooking { booking: booking.id, expected_version: None };
         let bytes = space.envelope(Actor::Member(booking.user), command);
         black_box(space.submit(&bytes));
     })
@@ -177,14 +162,8 @@ fn booking_on_disk() -> Work {
 }
 
 fn commit(state: &State, transaction: mesto_storage::Transaction, index: u64) {
-    let applied = Applied {
-        index,
-        now_ms: index,
-        record: Vec::new(),
-    };
-    state
-        .commit(transaction, applied)
-        .expect("a commit succeeds");
+    let applied = Applied { index, now_ms: index, record: Vec::new() };
+    state.commit(transaction, applied).expect("a commit succeeds");
 }
 
 /// A node in one process, with a space of forty desks and one member: the whole way of a request but for sockets and consensus.
@@ -197,10 +176,8 @@ struct Node {
 
 impl Node {
     fn new() -> Node {
-        let runtime = tokio::runtime::Builder::new_current_thread()
-            .enable_all()
-            .build()
-            .expect("a runtime");
+        let runtime =
+            tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
         let clock = ManualClock::new(START_MS);
         let service = Service::new(Parts {
             replica: Arc::new(LocalReplica::new(Arc::new(clock.clone()))) as Arc<dyn Replica>,
@@ -221,18 +198,11 @@ impl Node {
             mesto_api::Settings::default(),
             mesto_pages::Site::default(),
         );
-        let mut node = Node {
-            runtime,
-            router,
-            token: OPERATOR.to_owned(),
-            desks: Vec::new(),
-        };
+        let mut node = Node { runtime, router, token: OPERATOR.to_owned(), desks: Vec::new() };
         let space = node.send("PUT", "/api/v1/admin/spaces/guard", "space", &layout());
         let desks = space["halls"][0]["desks"].as_array().expect("desks");
-        node.desks = desks
-            .iter()
-            .map(|desk| desk["id"].as_str().expect("an id").to_owned())
-            .collect();
+        node.desks =
+            desks.iter().map(|desk| desk["id"].as_str().expect("an id").to_owned()).collect();
         node.sign_in("member");
         node
     }
@@ -241,12 +211,7 @@ impl Node {
         let member =
             json!({"email": format!("{name}@example.com"), "password": "correct horse battery"});
         self.send("POST", "/api/v1/users", &format!("user-{name}"), &member);
-        let session = self.send(
-            "POST",
-            "/api/v1/sessions",
-            &format!("session-{name}"),
-            &member,
-        );
+        let session = self.send("POST", "/api/v1/sessions", &format!("session-{name}"), &member);
         let token = session["access_token"].as_str().expect("a token");
         token.clone_into(&mut self.token);
     }
@@ -269,23 +234,13 @@ impl Node {
             .header("authorization", format!("Bearer {}", self.token))
             .header("content-type", "application/json")
             .header("idempotency-key", key);
-        let body = if body.is_null() {
-            Body::empty()
-        } else {
-            Body::from(body.to_string())
-        };
+        let body = if body.is_null() { Body::empty() } else { Body::from(body.to_string()) };
         let request = request.body(body).expect("a request");
         self.runtime.block_on(async {
-            let response = self
-                .router
-                .clone()
-                .oneshot(request)
-                .await
-                .expect("every request is answered");
+            let response =
+                self.router.clone().oneshot(request).await.expect("every request is answered");
             let status = response.status();
-            let body = to_bytes(response.into_body(), 1 << 20)
-                .await
-                .expect("the body ends");
+            let body = to_bytes(response.into_body(), 1 << 20).await.expect("the body ends");
             (status, body)
         })
     }

@@ -25,16 +25,9 @@ async fn member_with(cluster: &Cluster, bookings: i64) -> Person {
     let hours = Value::from_iter(days.map(|day| (day, json!([["00:00", "24:00"]]))));
     let hall = json!({"name": "Hall", "plan": {"width": 500, "height": 500}, "desks": [{"label": "D", "x": 200, "y": 200}]});
     let space = json!({"slug": name, "name": name, "time_zone": "UTC", "opening_hours": hours, "rules": {"days_ahead": 366}, "halls": [hall]});
-    let space = cluster
-        .post(1, "/admin/spaces", OPERATOR, &space)
-        .await
-        .body;
+    let space = cluster.post(1, "/admin/spaces", OPERATOR, &space).await.body;
     let me = cluster.get(1, "/me", &member.token).await.body;
-    let created: Timestamp = me["created_at"]
-        .as_str()
-        .expect("a time")
-        .parse()
-        .expect("a time");
+    let created: Timestamp = me["created_at"].as_str().expect("a time").parse().expect("a time");
     let hour = |number: i64| {
         Timestamp::UNIX_EPOCH
             + SignedDuration::from_hours(created.as_second() / 3_600 + UPCOMING_HOURS - number)
@@ -42,19 +35,11 @@ async fn member_with(cluster: &Cluster, bookings: i64) -> Person {
     let row = |number| json!({"user": member.email, "desk": space["halls"][0]["desks"][0]["id"], "starts_at": hour(number).to_string()});
     for rows in Vec::from_iter((0..bookings).map(row)).chunks(500) {
         let import = json!({"space": name, "bookings": rows});
-        let imported = cluster
-            .post(1, "/admin/bookings/import", OPERATOR, &import)
-            .await;
+        let imported = cluster.post(1, "/admin/bookings/import", OPERATOR, &import).await;
         assert_eq!(imported.body["accepted"], rows.len(), "{imported:?}");
     }
     let cancel = json!({"space": name, "starts_at": hour(UPCOMING_HOURS / 10).to_string(), "ends_at": hour(0).to_string()});
-    assert_eq!(
-        cluster
-            .post(1, "/admin/bookings/cancel", OPERATOR, &cancel)
-            .await
-            .status,
-        200
-    );
+    assert_eq!(cluster.post(1, "/admin/bookings/cancel", OPERATOR, &cancel).await.status, 200);
     member
 }
 
@@ -64,14 +49,8 @@ async fn run(requests: u32) {
     println!("|---|---|---|");
     for bookings in [5_000, 50_000] {
         let member = member_with(&cluster, bookings).await;
-        let first = cluster
-            .get(1, "/bookings?order=start&limit=100", &member.token)
-            .await
-            .body;
-        let to = first["items"][99]["starts_at"]
-            .as_str()
-            .expect("a time")
-            .replace('+', "%2B");
+        let first = cluster.get(1, "/bookings?order=start&limit=100", &member.token).await.body;
+        let to = first["items"][99]["starts_at"].as_str().expect("a time").replace('+', "%2B");
         for (name, query) in [
             ("latest", "order=-start".to_owned()),
             ("past", "order=-start&status=past".to_owned()),
@@ -80,14 +59,9 @@ async fn run(requests: u32) {
         ] {
             let before = cluster.cpu_ms(1);
             for _ in 0..requests {
-                let page = cluster
-                    .get(1, &format!("/bookings?{query}&limit=50"), &member.token)
-                    .await;
-                assert_eq!(
-                    page.body["items"].as_array().map(Vec::len),
-                    Some(50),
-                    "{page:?}"
-                );
+                let page =
+                    cluster.get(1, &format!("/bookings?{query}&limit=50"), &member.token).await;
+                assert_eq!(page.body["items"].as_array().map(Vec::len), Some(50), "{page:?}");
             }
             let page_ms = (cluster.cpu_ms(1) - before) / f64::from(requests);
             println!("| {bookings} | {name} | {page_ms:.2} |");
@@ -101,7 +75,5 @@ fn main() {
     // Among all benchmarks it has nothing to say.
     let Some(requests) = words.nth(1) else { return };
     let runtime = tokio::runtime::Runtime::new().expect("a runtime");
-    runtime.block_on(Box::pin(run(requests
-        .parse()
-        .expect("--requests takes a number"))));
+    runtime.block_on(Box::pin(run(requests.parse().expect("--requests takes a number"))));
 }

@@ -71,15 +71,11 @@ async fn upload(
 
 fn csv(header: &str, rows: usize, row: impl Fn(usize) -> String) -> Vec<u8> {
     let lines = std::iter::once(header.to_owned()).chain((0..rows).map(row));
-    lines
-        .flat_map(|line| (line + "\r\n").into_bytes())
-        .collect()
+    lines.flat_map(|line| (line + "\r\n").into_bytes()).collect()
 }
 
 fn members(rows: usize) -> Vec<u8> {
-    csv("email,name", rows, |n| {
-        format!("member{n}@example.org,Member {n}")
-    })
+    csv("email,name", rows, |n| format!("member{n}@example.org,Member {n}"))
 }
 
 /// Every desk for one working day after another, from 2020 on.
@@ -88,10 +84,7 @@ fn bookings(rows: usize) -> Vec<u8> {
         let days = i64::try_from(n / DESKS).expect("it is small");
         let day = jiff::civil::date(2020, 1, 1) + jiff::Span::new().days(days);
         let title = if n % 10 == 0 { "Workshop" } else { "" };
-        format!(
-            "member{n}@example.org,D-{},{day} 09:00,{day} 17:00,{title}",
-            n % DESKS
-        )
+        format!("member{n}@example.org,D-{},{day} 09:00,{day} 17:00,{title}", n % DESKS)
     })
 }
 
@@ -136,34 +129,16 @@ async fn imports(rows: usize) -> bool {
     let (mut cells, mut are_kept) = (cells.into_iter(), true);
     for (what, path, file, counted) in [
         ("members", "members", members(rows), "created"),
-        (
-            "bookings, dry run",
-            "bookings?space=house&dry_run=true",
-            bookings(rows),
-            "created",
-        ),
-        (
-            "bookings",
-            "bookings?space=house",
-            bookings(rows),
-            "created",
-        ),
-        (
-            "bookings, again",
-            "bookings?space=house",
-            bookings(rows),
-            "unchanged",
-        ),
+        ("bookings, dry run", "bookings?space=house&dry_run=true", bookings(rows), "created"),
+        ("bookings", "bookings?space=house", bookings(rows), "created"),
+        ("bookings, again", "bookings?space=house", bookings(rows), "unchanged"),
     ] {
         let path = format!("imports/{path}");
         let work = upload(&cluster, node, Method::POST, &path, file);
         let (done, p99) = meanwhile((&cluster, node, &person), &mut cells, work).await;
         assert_eq!(done.body[counted], rows, "{}", done.body);
         let (seconds, p99_ms) = (done.time.as_secs_f64(), p99.as_millis());
-        println!(
-            "| {what} | {rows} | {seconds:.1} | {} | {p99_ms} |",
-            done.memory_mib
-        );
+        println!("| {what} | {rows} | {seconds:.1} | {} | {p99_ms} |", done.memory_mib);
         are_kept &= done.time < IMPORT_MAX && done.memory_mib < MEMORY_MAX_MIB && p99 < P99_MAX;
     }
     cluster.converge().await;
@@ -187,10 +162,7 @@ fn inflating_workbook() -> Vec<u8> {
     let options = options.compression_method(zip::CompressionMethod::DEFLATE);
     for (name, text) in [
         ("_rels/.rels", relation("officeDocument", "xl/workbook.xml")),
-        (
-            "xl/_rels/workbook.xml.rels",
-            relation("worksheet", "worksheets/sheet1.xml"),
-        ),
+        ("xl/_rels/workbook.xml.rels", relation("worksheet", "worksheets/sheet1.xml")),
         ("xl/workbook.xml", sheets),
         ("xl/worksheets/sheet1.xml", cell.to_owned()),
     ] {
@@ -213,22 +185,13 @@ fn huge_picture() -> Vec<u8> {
         let row = [0; SIDE as usize / 8 + 1];
         pixels.write_all(&row).expect("it is in memory");
     }
-    let header = [
-        &SIDE.to_be_bytes()[..],
-        &SIDE.to_be_bytes(),
-        &[1, 0, 0, 0, 0],
-    ]
-    .concat();
+    let header = [&SIDE.to_be_bytes()[..], &SIDE.to_be_bytes(), &[1, 0, 0, 0, 0]].concat();
     let pixels = pixels.finish().expect("it is in memory");
     let mut png = b"\x89PNG\r\n\x1a\n".to_vec();
     for (kind, data) in [(b"IHDR", header), (b"IDAT", pixels), (b"IEND", Vec::new())] {
         let (chunk, mut crc) = ([kind, &data[..]].concat(), Crc::new());
         crc.update(&chunk);
-        png.extend(
-            u32::try_from(data.len())
-                .expect("it is small")
-                .to_be_bytes(),
-        );
+        png.extend(u32::try_from(data.len()).expect("it is small").to_be_bytes());
         png.extend(chunk.into_iter().chain(crc.sum().to_be_bytes()));
     }
     png
@@ -238,30 +201,10 @@ fn huge_picture() -> Vec<u8> {
 async fn refusals() -> bool {
     let (import, image) = ("imports/members", "spaces/house/halls/Hall/image");
     let files = [
-        (
-            "a byte too many",
-            Method::POST,
-            import,
-            vec![b'a'; MAX_FILE_BYTES + 1],
-        ),
-        (
-            "a row too many",
-            Method::POST,
-            import,
-            members(MAX_ROWS + 1),
-        ),
-        (
-            "an XLSX that unpacks to 1 GiB",
-            Method::POST,
-            import,
-            inflating_workbook(),
-        ),
-        (
-            "a PNG of 900 megapixels",
-            Method::PUT,
-            image,
-            huge_picture(),
-        ),
+        ("a byte too many", Method::POST, import, vec![b'a'; MAX_FILE_BYTES + 1]),
+        ("a row too many", Method::POST, import, members(MAX_ROWS + 1)),
+        ("an XLSX that unpacks to 1 GiB", Method::POST, import, inflating_workbook()),
+        ("a PNG of 900 megapixels", Method::PUT, image, huge_picture()),
     ];
     let cluster = Cluster::start("").await;
     cluster.space("house", 1).await;
@@ -270,10 +213,7 @@ async fn refusals() -> bool {
         let kib = file.len() / 1_024;
         let done = upload(&cluster, 1, method, path, file).await;
         let (ms, detail) = (done.time.as_millis(), &done.body["detail"]);
-        println!(
-            "| {what} | {kib} | {ms} | {} | {} {detail} |",
-            done.memory_mib, done.status
-        );
+        println!("| {what} | {kib} | {ms} | {} | {} {detail} |", done.memory_mib, done.status);
         are_kept &= matches!(done.status, 413 | 422);
         are_kept &= done.time < REFUSAL_MAX && done.memory_mib < MEMORY_MAX_MIB;
     }

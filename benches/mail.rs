@@ -40,13 +40,7 @@ async fn serve_smtp(stream: TcpStream, accepted: mpsc::Sender<String>) -> std::i
             to.clone_from(&line);
         }
         is_data = line == "DATA";
-        writer
-            .write_all(if is_data {
-                b"354 go\r\n"
-            } else {
-                b"250 ok\r\n"
-            })
-            .await?;
+        writer.write_all(if is_data { b"354 go\r\n" } else { b"250 ok\r\n" }).await?;
     }
     Ok(())
 }
@@ -60,10 +54,7 @@ async fn patch(cluster: &Cluster, path: &str, token: &str, body: &Value) {
 /// Returns how often it moved the series.
 async fn flood(cluster: &Cluster, people: &[Person], first: Value, end: Instant) -> usize {
     let token = &people[0].token;
-    let series = cluster
-        .post(1, "/bookings/series", token, &first)
-        .await
-        .body;
+    let series = cluster.post(1, "/bookings/series", token, &first).await.body;
     let attendees = Value::from_iter(people[1..].iter().map(|it| json!({"email": it.email})));
     for booking in series["bookings"].as_array().expect("the series is booked") {
         let path = format!("/bookings/{}", booking["id"].as_str().expect("an id"));
@@ -98,10 +89,7 @@ async fn run(length: Duration) {
     let hours = serde_json::Map::from_iter(days.map(|it| (it.to_owned(), all_day.clone())));
     let hall = json!({"name": "Hall", "plan": {"width": 500, "height": 500}, "desks": [{"label": "R", "x": 200, "y": 200, "kind": "room"}]});
     let space = json!({"slug": "rooms", "name": "Rooms", "time_zone": "UTC", "opening_hours": hours, "rules": {"days_ahead": 366}, "halls": [hall]});
-    let space = cluster
-        .post(1, "/admin/spaces", OPERATOR, &space)
-        .await
-        .body;
+    let space = cluster.post(1, "/admin/spaces", OPERATOR, &space).await.body;
     let room = &space["halls"][0]["desks"][0]["id"];
     cluster.space("desks", 20).await;
     let people = cluster.people("flood", 1 + ATTENDEES).await;
@@ -118,18 +106,10 @@ async fn run(length: Duration) {
         let (mut latencies, mut others) = (Vec::new(), 0);
         for cell in cells.take_while(|_| Instant::now() < end + LATENCY_MAX) {
             let began = Instant::now();
-            let booked = cluster
-                .book(2, &member, cell, None)
-                .await
-                .expect("the node answers");
+            let booked = cluster.book(2, &member, cell, None).await.expect("the node answers");
             assert_eq!(booked.status, 201, "{booked:?}");
             let arrival = async {
-                while !recipients
-                    .recv()
-                    .await
-                    .expect("the server runs")
-                    .contains(&member.email)
-                {
+                while !recipients.recv().await.expect("the server runs").contains(&member.email) {
                     others += 1;
                 }
             };
@@ -143,10 +123,7 @@ async fn run(length: Duration) {
     };
     let (moves, (latencies, others)) =
         tokio::join!(flood(&cluster, &people, series, end), confirmations);
-    let (median, slowest) = (
-        latencies[latencies.len() / 2],
-        latencies[latencies.len() - 1],
-    );
+    let (median, slowest) = (latencies[latencies.len() / 2], latencies[latencies.len() - 1]);
     println!("| moves | emails of the flood | confirmations | median, ms | slowest, ms |");
     println!("|---|---|---|---|---|");
     let (count, median_ms, slowest_ms) = (latencies.len(), median.as_millis(), slowest.as_millis());

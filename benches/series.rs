@@ -31,10 +31,7 @@ async fn main() {
     // The rounds exceed the default write budget.
     let cluster = Cluster::start("[http]\nwrites_per_account = 0").await;
     let rooms = cluster.try_space("house", 1).await.expect("a space");
-    let mut space = cluster
-        .get(1, "/admin/spaces/house/export", OPERATOR)
-        .await
-        .body;
+    let mut space = cluster.get(1, "/admin/spaces/house/export", OPERATOR).await.body;
     (space["rules"], space["halls"][0]["desks"][0]["kind"]) =
         (json!({"days_ahead": 366}), "room".into());
     let call = async |node, method, path: &str, token: &str, body: &Value| {
@@ -52,18 +49,12 @@ async fn main() {
     let series = call(leader, Method::POST, "/bookings/series", &anna, &series).await;
     let path = format!("/bookings/series/{}", series["id"].as_str().expect("an id"));
     let changes: [(&str, Change); 3] = [
-        (
-            "time",
-            |round| json!({"start_time": format!("{}:00", 10 + round % 2)}),
-        ),
+        ("time", |round| json!({"start_time": format!("{}:00", 10 + round % 2)})),
         (
             "title and description",
             |round| json!({"title": format!("Sync {round}"), "description": format!("Agenda {round}")}),
         ),
-        (
-            "one attendee",
-            |round| json!({"attendees": people((round + 1) % 2)}),
-        ),
+        ("one attendee", |round| json!({"attendees": people((round + 1) % 2)})),
     ];
     let mut slowest: f64 = 0.0;
     for (name, change) in changes {

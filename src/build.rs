@@ -24,9 +24,7 @@ fn checked_out_commit() -> Option<String> {
 
 fn main() {
     println!("cargo::rerun-if-env-changed=MESTO_COMMIT");
-    let commit = std::env::var("MESTO_COMMIT")
-        .ok()
-        .or_else(checked_out_commit);
+    let commit = std::env::var("MESTO_COMMIT").ok().or_else(checked_out_commit);
     let commit = commit.as_deref().unwrap_or("unknown");
     println!("cargo::rustc-env=MESTO_BUILT_FROM={commit}");
     let level = std::env::var("OPT_LEVEL").expect("cargo sets it for build scripts");

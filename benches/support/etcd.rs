@@ -46,9 +46,7 @@ impl Etcd {
     }
 
     async fn post(&self, member: usize, path: &str, body: &Value) -> Option<Value> {
-        let request = self
-            .http
-            .post(format!("{}/v3/{path}", self.url(2 * member)));
+        let request = self.http.post(format!("{}/v3/{path}", self.url(2 * member)));
         let response = request.json(body).send().await.ok()?;
         response.error_for_status().ok()?.json().await.ok()
     }

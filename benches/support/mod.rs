@@ -57,16 +57,12 @@ impl Space {
     fn register_up_to(&mut self, count: usize) {
         for number in self.users.len()..count {
             let command = Command::RegisterUser {
-                email: format!("user{number}@example.com")
-                    .parse()
-                    .expect("a good address"),
+                email: format!("user{number}@example.com").parse().expect("a good address"),
                 display_name: None,
                 password_hash: PasswordHash::new("$fake$hash".to_owned()).expect("a good hash"),
                 invite: None,
             };
-            let Outcome::User(user) = self.must(command) else {
-                panic!("no user")
-            };
+            let Outcome::User(user) = self.must(command) else { panic!("no user") };
             self.users.push(user.id);
         }
     }
@@ -80,35 +76,18 @@ impl Space {
             opening_hours: OpeningHours::daily(&openings).expect("good hours"),
             closures: Vec::new(),
             slot_minutes: 60,
-            rules: Rules {
-                days_ahead: 366,
-                ..Rules::default()
-            },
+            rules: Rules { days_ahead: 366, ..Rules::default() },
             open: true,
             visibility: mesto_booking::format::Added(None),
             questions: Default::default(),
             address: Default::default(),
         };
-        let put = Command::PutSpace {
-            space: None,
-            details,
-            expected_revision: None,
-        };
-        let Outcome::Space { id: space, .. } = self.must(put) else {
-            panic!("no space")
-        };
+        let put = Command::PutSpace { space: None, details, expected_revision: None };
+        let Outcome::Space { id: space, .. } = self.must(put) else { panic!("no space") };
         self.space = space;
-        let plan = Plan {
-            width: 1_000,
-            height: 1_000,
-            walls: Vec::new(),
-            labels: Vec::new(),
-        };
-        let draft = HallDraft {
-            name: "Main".parse().expect("a good name"),
-            plan,
-            zones: Vec::new(),
-        };
+        let plan = Plan { width: 1_000, height: 1_000, walls: Vec::new(), labels: Vec::new() };
+        let draft =
+            HallDraft { name: "Main".parse().expect("a good name"), plan, zones: Vec::new() };
         let put = Command::PutHall {
             space,
             hall: None,
@@ -116,16 +95,12 @@ impl Space {
             expected_version: None,
             names_seen: Default::default(),
         };
-        let Outcome::Hall { id: hall, .. } = self.must(put) else {
-            panic!("no hall")
-        };
+        let Outcome::Hall { id: hall, .. } = self.must(put) else { panic!("no hall") };
         for first in (0..DESKS).step_by(50) {
             let desks = (first..first + 50).map(desk).collect();
-            let Outcome::Desks(ids) = self.must(Command::PutDesks {
-                hall,
-                desks,
-                names_seen: Default::default(),
-            }) else {
+            let Outcome::Desks(ids) =
+                self.must(Command::PutDesks { hall, desks, names_seen: Default::default() })
+            else {
                 panic!("no desks")
             };
             self.desks.extend(ids);
@@ -154,10 +129,7 @@ impl Space {
     }
 
     /// Puts the first users into one team with an allowance, to which their bookings are charged.
-    #[expect(
-        clippy::allow_attributes,
-        reason = "only some benchmarks leave it unused"
-    )]
+    #[expect(clippy::allow_attributes, reason = "only some benchmarks leave it unused")]
     #[allow(dead_code, reason = "not every benchmark has teams")]
     pub(crate) fn form_team(&mut self, members: usize) {
         let allowance = Allowance {
@@ -177,23 +149,15 @@ impl Space {
             change,
             expected_version: None,
         };
-        let Outcome::Team(team) = self.must(Command::Membership {
-            since: Since,
-            command,
-        }) else {
+        let Outcome::Team(team) = self.must(Command::Membership { since: Since, command }) else {
             panic!("no team")
         };
         self.register_up_to(members);
         let users = self.users[..members].to_vec();
         for user in users {
-            let membership = MembershipChange {
-                team: Some(Some(team.id)),
-                ..MembershipChange::default()
-            };
-            let details = Added(Some(DetailsChange {
-                membership,
-                ..DetailsChange::default()
-            }));
+            let membership =
+                MembershipChange { team: Some(Some(team.id)), ..MembershipChange::default() };
+            let details = Added(Some(DetailsChange { membership, ..DetailsChange::default() }));
             self.must(Command::ChangeUser {
                 user,
                 role: None,
@@ -240,11 +204,8 @@ impl Space {
 
     pub(crate) fn submit(&mut self, bytes: &[u8]) -> Vec<u8> {
         self.index += 1;
-        let stamp = Stamp {
-            format: mesto_booking::format::NEWEST,
-            index: self.index,
-            now: Space::now(),
-        };
+        let stamp =
+            Stamp { format: mesto_booking::format::NEWEST, index: self.index, now: Space::now() };
         apply(&mut self.store, stamp, bytes)
     }
 
@@ -259,12 +220,7 @@ impl Space {
         let (slot, desk) = (n / DESKS, n % DESKS);
         let free = 24 - HOURS_PER_DAY;
         let hour = slot / free * 24 + HOURS_PER_DAY + slot % free;
-        let ImportRow {
-            user,
-            desk,
-            interval,
-            ..
-        } = self.row(desk, hour);
+        let ImportRow { user, desk, interval, .. } = self.row(desk, hour);
         self.envelope(Actor::Member(user), create(self.space, desk, interval))
     }
 }
@@ -283,15 +239,9 @@ pub(crate) fn hour_of(hour: u64) -> Interval {
 
 /// The local start of an interval. The space is in UTC.
 fn local(interval: Interval) -> LocalStart {
-    let (starts, epoch) = (
-        interval.starts(),
-        LocalDate::new(1970, 1, 1).expect("a date"),
-    );
+    let (starts, epoch) = (interval.starts(), LocalDate::new(1970, 1, 1).expect("a date"));
     let minute = u16::try_from(starts.as_ms() % DAY_MS / 60_000).expect("a minute of a day");
-    LocalStart::new(
-        epoch.plus_days(starts.day().number()).expect("a date"),
-        minute,
-    )
+    LocalStart::new(epoch.plus_days(starts.day().number()).expect("a date"), minute)
 }
 
 pub(crate) fn create(space: SpaceId, desk: DeskId, interval: Interval) -> Command {
@@ -306,9 +256,5 @@ pub(crate) fn create(space: SpaceId, desk: DeskId, interval: Interval) -> Comman
         week,
         local: local(interval),
     };
-    Command::CreateBooking {
-        for_user: None,
-        desk,
-        placement,
-    }
+    Command::CreateBooking { for_user: None, desk, placement }
 }

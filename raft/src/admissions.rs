@@ -81,10 +81,7 @@ impl Admissions {
     }
 
     pub(crate) fn joining(&self) -> Vec<NodeId> {
-        let joining = self
-            .roles
-            .iter()
-            .filter(|(_, role)| **role == Role::Joining);
+        let joining = self.roles.iter().filter(|(_, role)| **role == Role::Joining);
         joining.map(|(id, _)| *id).collect()
     }
 
@@ -117,11 +114,7 @@ impl Admissions {
                     self.tokens.push(token);
                 }
             }
-            Change::SpendToken {
-                hash,
-                node,
-                storage,
-            } => {
+            Change::SpendToken { hash, node, storage } => {
                 let token = self.tokens.iter_mut().find(|token| token.hash == hash);
                 if let Some(token) = token.filter(|it| it.spent_on.is_none() && node > last_node) {
                     token.spent_on = Some((node, storage));
@@ -160,19 +153,12 @@ mod tests {
     }
 
     fn spend(number: u8, node: NodeId) -> Change {
-        Change::SpendToken {
-            hash: [number; 16],
-            node,
-            storage: StorageId(9),
-        }
+        Change::SpendToken { hash: [number; 16], node, storage: StorageId(9) }
     }
 
     #[test]
     fn the_stored_bytes_stay() {
-        let role = Change::SetRole {
-            node: 4,
-            role: Some(Role::ReadOnly),
-        };
+        let role = Change::SetRole { node: 4, role: Some(Role::ReadOnly) };
         let changes = [role, add(7, 1), spend(7, 5)];
         let hash = &[7; 16][..];
         let bytes = [

@@ -38,11 +38,7 @@ pub(crate) struct Provenance {
 
 impl Provenance {
     pub(crate) fn of(cluster: Option<ClusterId>, format: u32) -> Self {
-        Self {
-            cluster,
-            version: env!("CARGO_PKG_VERSION").to_owned(),
-            format,
-        }
+        Self { cluster, version: env!("CARGO_PKG_VERSION").to_owned(), format }
     }
 
     /// The caller's bytes of a header: the provenance, and then the predecessors as JSON, if there are any.
@@ -122,11 +118,7 @@ pub struct Backup {
 
 impl Backup {
     pub(crate) fn new(reader: Arc<dyn SnapshotReader>, blocking: Blocking) -> Self {
-        Self {
-            reader,
-            blocking,
-            offset: 0,
-        }
+        Self { reader, blocking, offset: 0 }
     }
 
     /// The whole file, for a caller that may block on the disk.
@@ -157,11 +149,8 @@ mod tests {
 
     #[test]
     fn provenance_has_stable_bytes() {
-        let from = Provenance {
-            cluster: Some(ClusterId(7)),
-            version: "0.1.0".to_owned(),
-            format: 9,
-        };
+        let from =
+            Provenance { cluster: Some(ClusterId(7)), version: "0.1.0".to_owned(), format: 9 };
         let bytes = codec::encode(&from);
         assert_eq!(bytes, b"\x01\x01\x07\x050.1.0\x09");
         let read: Provenance = codec::decode(&bytes).expect("it was just written");

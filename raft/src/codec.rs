@@ -63,44 +63,29 @@ mod tests {
     #[test]
     fn encoded_value_round_trips() {
         let value = (7_u64, "seven".to_owned(), vec![1_u8, 2, 3]);
-        assert_eq!(
-            decode::<(u64, String, Vec<u8>)>(&encode(&value)).expect("a round trip"),
-            value
-        );
+        assert_eq!(decode::<(u64, String, Vec<u8>)>(&encode(&value)).expect("a round trip"), value);
     }
 
     #[test]
     fn damage_is_refused() {
         let bytes = encode(&(7_u64, vec![1_u8, 2, 3]));
-        assert!(matches!(
-            decode::<(u64, Vec<u8>)>(&[]),
-            Err(CodecError::Empty)
-        ));
+        assert!(matches!(decode::<(u64, Vec<u8>)>(&[]), Err(CodecError::Empty)));
         assert!(matches!(
             decode::<(u64, Vec<u8>)>(&bytes[..bytes.len() - 1]),
             Err(CodecError::Malformed(_))
         ));
         let mut longer = bytes.clone();
         longer.extend([0, 0]);
-        assert!(matches!(
-            decode::<(u64, Vec<u8>)>(&longer),
-            Err(CodecError::Trailing(2))
-        ));
+        assert!(matches!(decode::<(u64, Vec<u8>)>(&longer), Err(CodecError::Trailing(2))));
         let mut other = bytes;
         other[0] = 9;
-        assert!(matches!(
-            decode::<(u64, Vec<u8>)>(&other),
-            Err(CodecError::Version(9))
-        ));
+        assert!(matches!(decode::<(u64, Vec<u8>)>(&other), Err(CodecError::Version(9))));
     }
 
     #[test]
     fn a_corrupt_length_is_refused_without_reserving_it() {
         // 253 announces a 64-bit length; here it claims an exabyte.
         let bytes = [VERSION, 253, 0, 0, 0, 0, 0, 0, 0, 16];
-        assert!(matches!(
-            decode::<Vec<u8>>(&bytes),
-            Err(CodecError::Malformed(_))
-        ));
+        assert!(matches!(decode::<Vec<u8>>(&bytes), Err(CodecError::Malformed(_))));
     }
 }

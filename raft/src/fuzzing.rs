@@ -52,10 +52,7 @@ pub fn examples(name: &str) -> Vec<Vec<u8>> {
             vec![frame.frame.to_vec(), payload]
         }
         "raft_message" => messages(),
-        "log_entry" => entries()
-            .iter()
-            .map(|entry| encode_entry(entry).to_vec())
-            .collect(),
+        "log_entry" => entries().iter().map(|entry| encode_entry(entry).to_vec()).collect(),
         "log_segment" => vec![codec::encode(&LogSegment {
             cluster: ClusterId(7),
             first: INDEX,
@@ -82,11 +79,7 @@ fn key() -> ClusterKey {
 }
 
 fn party() -> Party {
-    Party {
-        node: 1,
-        storage: StorageId(1),
-        format: 1,
-    }
+    Party { node: 1, storage: StorageId(1), format: 1 }
 }
 
 fn seal(kind: Kind, body: Vec<u8>) -> wire::Sealed {
@@ -95,35 +88,22 @@ fn seal(kind: Kind, body: Vec<u8>) -> wire::Sealed {
 }
 
 fn batch() -> ProposeBatch {
-    let command = TracedCommand {
-        request_id: "req_1".into(),
-        bytes: Bytes::from_static(b"command"),
-    };
-    ProposeBatch {
-        commands: vec![command],
-    }
+    let command =
+        TracedCommand { request_id: "req_1".into(), bytes: Bytes::from_static(b"command") };
+    ProposeBatch { commands: vec![command] }
 }
 
 fn entries() -> Vec<Entry> {
     use crate::types::{LogId, Members};
     use openraft::EntryPayload;
-    let id = |index| LogId {
-        leader_id: 3.into(),
-        index,
-    };
+    let id = |index| LogId { leader_id: 3.into(), index };
     let command = Command::new(1_700_000_000_000, 7, Bytes::from_static(b"command"));
     let payloads = [
         EntryPayload::Blank,
         EntryPayload::Normal(command),
         EntryPayload::Membership(Members::default().to_membership().unwrap_or_default()),
     ];
-    payloads
-        .into_iter()
-        .map(|payload| Entry {
-            log_id: id(INDEX),
-            payload,
-        })
-        .collect()
+    payloads.into_iter().map(|payload| Entry { log_id: id(INDEX), payload }).collect()
 }
 
 fn messages() -> Vec<Vec<u8>> {
@@ -213,10 +193,7 @@ fn log_entry(bytes: &[u8]) -> Result<(), String> {
 }
 
 fn applied_record(bytes: &[u8]) -> Result<(), String> {
-    let applied = Applied {
-        record: bytes.to_vec(),
-        ..Applied::default()
-    };
+    let applied = Applied { record: bytes.to_vec(), ..Applied::default() };
     if let Ok(record) = AppliedRecord::decode(&applied) {
         let _removed = record.is_removed(1);
     }
@@ -238,9 +215,5 @@ fn again<T: DeserializeOwned + Serialize>(bytes: &[u8]) -> Result<(), String> {
 }
 
 fn same<T: PartialEq + std::fmt::Debug>(one: &T, other: &T) -> Result<(), String> {
-    if one == other {
-        Ok(())
-    } else {
-        Err(format!("{one:?} came back as {other:?}"))
-    }
+    if one == other { Ok(()) } else { Err(format!("{one:?} came back as {other:?}")) }
 }

@@ -31,11 +31,7 @@ pub(crate) const FORWARD_SLOTS: usize = 3;
 
 /// The slots of the window into the log, on loopback.
 pub(crate) fn log_slots(sync_time: Duration) -> usize {
-    if sync_time < SLOW_SYNC {
-        LOG_SLOTS
-    } else {
-        SLOW_LOG_SLOTS
-    }
+    if sync_time < SLOW_SYNC { LOG_SLOTS } else { SLOW_LOG_SLOTS }
 }
 
 pub(crate) struct Submission {
@@ -80,16 +76,9 @@ impl Queue {
     pub(crate) fn put(&self, command: TracedCommand) -> Option<Ticket> {
         let (answer, receiver) = oneshot::channel();
         let claimed = Arc::new(AtomicBool::new(false));
-        let submission = Submission {
-            command,
-            claimed: Arc::clone(&claimed),
-            answer,
-        };
+        let submission = Submission { command, claimed: Arc::clone(&claimed), answer };
         self.sender.try_send(submission).ok()?;
-        Some(Ticket {
-            claimed,
-            answer: receiver,
-        })
+        Some(Ticket { claimed, answer: receiver })
     }
 }
 
@@ -109,10 +98,7 @@ pub(crate) fn batcher<Sent: Future<Output = ()>>(
         }
 
         let sizes = batch.iter().map(|queued| queued.command.bytes.len());
-        let load = Load {
-            slots: 1,
-            bytes: sizes.sum(),
-        };
+        let load = Load { slots: 1, bytes: sizes.sum() };
         Some((load, send(batch)))
     };
 
@@ -147,10 +133,7 @@ mod tests {
     use super::*;
 
     fn traced(bytes: &'static [u8]) -> TracedCommand {
-        TracedCommand {
-            request_id: Arc::from("test"),
-            bytes: Bytes::from_static(bytes),
-        }
+        TracedCommand { request_id: Arc::from("test"), bytes: Bytes::from_static(bytes) }
     }
 
     type Sizes = Arc<Mutex<Vec<usize>>>;
@@ -165,16 +148,11 @@ mod tests {
                 let recorded = Arc::clone(&recorded);
                 let gate = Arc::clone(&gate);
                 async move {
-                    recorded
-                        .lock()
-                        .expect("no panic holds it")
-                        .push(batch.len());
+                    recorded.lock().expect("no panic holds it").push(batch.len());
                     gate.acquire().await.expect("the gate stays open").forget();
                     for (index, submission) in batch.into_iter().enumerate() {
-                        submission.answer(Outcome::Applied {
-                            index: index as u64,
-                            reply: Bytes::new(),
-                        });
+                        submission
+                            .answer(Outcome::Applied { index: index as u64, reply: Bytes::new() });
                     }
                 }
             },
@@ -191,23 +169,12 @@ mod tests {
         while sizes.lock().expect("no panic holds it").is_empty() {
             tokio::task::yield_now().await;
         }
-        let rest: Vec<_> = (0..10)
-            .map(|_| queue.put(traced(b"b")).expect("room"))
-            .collect();
+        let rest: Vec<_> = (0..10).map(|_| queue.put(traced(b"b")).expect("room")).collect();
         gate.add_permits(2);
-        assert!(matches!(
-            first.answer.await,
-            Ok(Outcome::Applied { index: 0, .. })
-        ));
+        assert!(matches!(first.answer.await, Ok(Outcome::Applied { index: 0, .. })));
         for (index, ticket) in rest.into_iter().enumerate() {
             let reply = Bytes::new();
-            assert_eq!(
-                ticket.answer.await,
-                Ok(Outcome::Applied {
-                    index: index as u64,
-                    reply
-                })
-            );
+            assert_eq!(ticket.answer.await, Ok(Outcome::Applied { index: index as u64, reply }));
         }
         assert_eq!(*sizes.lock().expect("no panic holds it"), [1, 10]);
     }

@@ -107,16 +107,10 @@ pub enum Severity {
 /// A length of time in the largest unit of which it has at least two.
 #[must_use]
 pub fn describe_ms(ms: u64) -> String {
-    let units = [
-        (86_400_000, "days"),
-        (3_600_000, "hours"),
-        (60_000, "minutes"),
-        (1_000, "seconds"),
-    ];
-    let (unit_ms, name) = units
-        .into_iter()
-        .find(|(unit_ms, _)| ms >= 2 * unit_ms)
-        .unwrap_or((1, "ms"));
+    let units =
+        [(86_400_000, "days"), (3_600_000, "hours"), (60_000, "minutes"), (1_000, "seconds")];
+    let (unit_ms, name) =
+        units.into_iter().find(|(unit_ms, _)| ms >= 2 * unit_ms).unwrap_or((1, "ms"));
     format!("{} {name}", ms.saturating_add(unit_ms / 2) / unit_ms)
 }
 

@@ -79,10 +79,7 @@ impl History {
         if self.ancestor.is_none() {
             return Vec::new();
         }
-        self.predecessors
-            .iter()
-            .map(|predecessor| predecessor.cluster)
-            .collect()
+        self.predecessors.iter().map(|predecessor| predecessor.cluster).collect()
     }
 
     fn to_json(&self) -> String {
@@ -130,23 +127,15 @@ pub struct MemberList {
 impl MemberList {
     /// The listed cluster, and those before it.
     pub(crate) fn into_clusters(self) -> impl Iterator<Item = Predecessor> {
-        let own = Predecessor {
-            cluster: self.cluster,
-            members: self.members,
-        };
+        let own = Predecessor { cluster: self.cluster, members: self.members };
         [own].into_iter().chain(self.predecessors)
     }
 
     /// The peer addresses of the members, and of the clusters whose place they have taken. Those of a copy's ancestor are not among them.
     #[must_use]
     pub fn peer_addresses(&self) -> BTreeSet<String> {
-        let replaced = self
-            .predecessors
-            .iter()
-            .filter(|it| it.overlaps(&self.members));
-        let all = replaced
-            .flat_map(|it| it.members.values())
-            .chain(self.members.values());
+        let replaced = self.predecessors.iter().filter(|it| it.overlaps(&self.members));
+        let all = replaced.flat_map(|it| it.members.values()).chain(self.members.values());
         all.map(|member| member.peer.clone()).collect()
     }
 }
@@ -163,10 +152,7 @@ mod tests {
         let stored: History = serde_json::from_str(STORED).expect("the stored form stays");
         assert!(stored.ancestor.is_some_and(|ancestor| ancestor.is_copy));
         for (peer, inherited) in [("a:2", 1), ("b:2", 0)] {
-            let member = Member {
-                peer: peer.to_owned(),
-                ..Member::default()
-            };
+            let member = Member { peer: peer.to_owned(), ..Member::default() };
             let mut history = History::default();
             let twice = [stored.predecessors.clone(), stored.predecessors.clone()];
             history.inherit(twice.concat(), &BTreeMap::from([(1, member)]));

@@ -59,10 +59,7 @@ pub(crate) enum IdentityError {
         "this disk has format {stored}, and this build runs {}: start it with a build that runs format {stored}",
         describe_formats(.ours)
     )]
-    OtherFormat {
-        stored: u32,
-        ours: RangeInclusive<u32>,
-    },
+    OtherFormat { stored: u32, ours: RangeInclusive<u32> },
     #[error(transparent)]
     Meta(#[from] MetaError),
 }
@@ -90,10 +87,7 @@ impl Identity {
         let (owner, cluster) = stored(&log)?;
         match owner {
             Some(stored) if stored != node => {
-                return Err(IdentityError::OtherNode {
-                    stored,
-                    given: node,
-                });
+                return Err(IdentityError::OtherNode { stored, given: node });
             }
             Some(_) => {}
             None => {
@@ -135,11 +129,7 @@ impl Identity {
     }
 
     pub(crate) fn party(&self) -> Party {
-        Party {
-            node: self.node,
-            storage: self.storage,
-            format: self.format(),
-        }
+        Party { node: self.node, storage: self.storage, format: self.format() }
     }
 
     pub(crate) fn cluster(&self) -> Option<ClusterId> {

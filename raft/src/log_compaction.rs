@@ -92,11 +92,7 @@ mod tests {
         assert_eq!(retention.lowest(|member, _| member != 3), Some(100));
         assert_eq!(retention.lowest(|_, _| true), Some(100), "3 is forgotten");
         retention.begin(2, 200);
-        assert_eq!(
-            retention.lowest(|_, _| true),
-            Some(200),
-            "it was sent a newer one"
-        );
+        assert_eq!(retention.lowest(|_, _| true), Some(200), "it was sent a newer one");
         retention.give_up(2);
         assert_eq!(retention.lowest(|_, _| true), None);
     }

@@ -66,9 +66,7 @@ pub(crate) fn get_meta<T: DeserializeOwned>(
     log: &Log,
     key: &'static str,
 ) -> Result<Option<T>, MetaError> {
-    log.get_meta(key)?
-        .map(|bytes| codec::decode(&bytes).map_err(MetaError::from))
-        .transpose()
+    log.get_meta(key)?.map(|bytes| codec::decode(&bytes).map_err(MetaError::from)).transpose()
 }
 
 /// Writes metadata; it is on the disk when this returns.
@@ -88,10 +86,7 @@ pub(crate) async fn completed(start: impl FnOnce(mesto_storage::Done)) -> Result
         // Nobody waits any more when the receiver is gone.
         let _ = sender.send(result);
     }));
-    receiver
-        .await
-        .map_err(|_| MetaError::Stopped)?
-        .map_err(MetaError::from)
+    receiver.await.map_err(|_| MetaError::Stopped)?.map_err(MetaError::from)
 }
 
 #[derive(Serialize, Deserialize)]
@@ -115,14 +110,7 @@ pub(crate) fn get_vote(log: &Log) -> Result<Option<Vote>, io::Error> {
 
 impl LogStore {
     pub(crate) fn new(log: Log, state: State, max_append_bytes: usize, id: NodeId) -> Self {
-        Self {
-            log,
-            state,
-            max_append_bytes,
-            id,
-            leads: Arc::default(),
-            disk_timer: Arc::default(),
-        }
+        Self { log, state, max_append_bytes, id, leads: Arc::default(), disk_timer: Arc::default() }
     }
 
     fn decode(records: Vec<Record>) -> Result<Vec<Entry>, io::Error> {
@@ -137,19 +125,13 @@ impl LogStore {
         if from >= to {
             return Ok(Vec::new());
         }
-        Self::decode(
-            self.log
-                .read(from, to, max_bytes)
-                .map_err(io::Error::other)?,
-        )
+        Self::decode(self.log.read(from, to, max_bytes).map_err(io::Error::other)?)
     }
 
     fn purged(&self) -> Result<Option<LogId>, io::Error> {
         let mark = self.log.purge_mark();
         mark.map(|bytes| {
-            codec::decode::<StoredLogId>(&bytes)
-                .map(LogId::from)
-                .map_err(io::Error::other)
+            codec::decode::<StoredLogId>(&bytes).map(LogId::from).map_err(io::Error::other)
         })
         .transpose()
     }
@@ -183,9 +165,7 @@ impl RaftLogReader<Types> for LogStore {
         end: u64,
     ) -> Result<Vec<Entry>, io::Error> {
         if self.log.first_index().is_none_or(|first| first > start) {
-            return Err(io::Error::other(format!(
-                "the log no longer has entry {start}"
-            )));
+            return Err(io::Error::other(format!("the log no longer has entry {start}")));
         }
         self.read(start, end, self.max_append_bytes)
     }
@@ -197,17 +177,12 @@ impl RaftLogStorage<Types> for LogStore {
     async fn get_log_state(&mut self) -> Result<LogState<Types>, io::Error> {
         let last_purged_log_id = self.purged()?;
         let last_log_id = match self.log.last() {
-            Some(record) => Some(
-                decode_entry(record.index, &record.bytes)
-                    .map_err(io::Error::other)?
-                    .log_id,
-            ),
+            Some(record) => {
+                Some(decode_entry(record.index, &record.bytes).map_err(io::Error::other)?.log_id)
+            }
             None => last_purged_log_id,
         };
-        Ok(LogState {
-            last_purged_log_id,
-            last_log_id,
-        })
+        Ok(LogState { last_purged_log_id, last_log_id })
     }
 
     async fn get_log_reader(&mut self) -> Self::LogReader {
@@ -232,10 +207,7 @@ impl RaftLogStorage<Types> for LogStore {
     {
         let records: Vec<Record> = entries
             .into_iter()
-            .map(|entry| Record {
-                index: entry.index(),
-                bytes: encode_entry(&entry),
-            })
+            .map(|entry| Record { index: entry.index(), bytes: encode_entry(&entry) })
             .collect();
 
         let is_timed = self.disk_timer.lock().begin();

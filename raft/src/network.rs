@@ -114,11 +114,7 @@ impl Client {
         timeout: Duration,
     ) -> Result<A, RPCError<Types>> {
         let to = (self.target, &self.member);
-        let answer = self
-            .network
-            .peers
-            .call(lane, kind, to, request, timeout)
-            .await;
+        let answer = self.network.peers.call(lane, kind, to, request, timeout).await;
         answer.map_err(|error| match error {
             // A peer that cannot be reached, or that refuses us, is tried again after a pause.
             CallError::Unreachable(_)
@@ -131,14 +127,8 @@ impl Client {
 
     async fn append(&self, request: AppendEntriesRequest<Types>, timeout: Duration) -> Appended {
         let sent = AppendRange::of(&request);
-        let answer: AppendAnswer = self
-            .ask(
-                self.lane,
-                Kind::AppendEntries,
-                &Append::from(request),
-                timeout,
-            )
-            .await?;
+        let answer: AppendAnswer =
+            self.ask(self.lane, Kind::AppendEntries, &Append::from(request), timeout).await?;
 
         // A heartbeat names the last entry that the member has acknowledged.
         if self.lane == Lane::Heartbeat && matches!(answer, AppendAnswer::Conflict) {
@@ -211,8 +201,7 @@ impl RaftNetworkV2<Types> for Client {
         rpc: VoteRequest<Types>,
         option: RPCOption,
     ) -> Result<VoteResponse<Types>, RPCError<Types>> {
-        self.request_vote(Kind::PreVote, rpc, option.hard_ttl())
-            .await
+        self.request_vote(Kind::PreVote, rpc, option.hard_ttl()).await
     }
 
     async fn transfer_leader(
@@ -221,14 +210,8 @@ impl RaftNetworkV2<Types> for Client {
         option: RPCOption,
     ) -> Result<TransferLeaderResponse<Types>, RPCError<Types>> {
         let request = TransferLeader::from(req);
-        let answer: TransferAnswer = self
-            .ask(
-                Lane::Heartbeat,
-                Kind::TransferLeader,
-                &request,
-                option.hard_ttl(),
-            )
-            .await?;
+        let answer: TransferAnswer =
+            self.ask(Lane::Heartbeat, Kind::TransferLeader, &request, option.hard_ttl()).await?;
         Ok(answer.map_err(TransferLeaderError::from))
     }
 
@@ -268,9 +251,7 @@ impl RaftNetworkV2<Types> for Client {
 
     fn backoff(&self) -> Option<Backoff> {
         // Short at first, so that a restarted peer is served at once; never longer than half a second.
-        let pauses_ms = [20_u64, 50, 100, 200, 300]
-            .into_iter()
-            .chain(std::iter::repeat(500));
+        let pauses_ms = [20_u64, 50, 100, 200, 300].into_iter().chain(std::iter::repeat(500));
         Some(Backoff::new(pauses_ms.map(Duration::from_millis)))
     }
 }
@@ -296,9 +277,8 @@ impl Client {
             return Err(cannot_send(&"there is a newer leader"));
         }
         // No file is written for a member that is down.
-        let _: PeerStatus = self
-            .ask(Lane::Snapshot, Kind::Status, &(), SNAPSHOT_PROBE_TIMEOUT)
-            .await?;
+        let _: PeerStatus =
+            self.ask(Lane::Snapshot, Kind::Status, &(), SNAPSHOT_PROBE_TIMEOUT).await?;
         let file = snapshots.file(last).await;
         if file.is_err() {
             tokio::time::sleep(self.write_pause).await;
@@ -337,10 +317,7 @@ impl Client {
             let last = offset + chunk.data.len() as u64 == total_bytes;
             // The last chunk is acknowledged only after the whole file is installed, so it gets all the remaining time.
             let timeout = if last { limit } else { SNAPSHOT_CHUNK_TIMEOUT };
-            match self
-                .ask(Lane::Snapshot, Kind::SnapshotChunk, &chunk, timeout)
-                .await?
-            {
+            match self.ask(Lane::Snapshot, Kind::SnapshotChunk, &chunk, timeout).await? {
                 SnapshotAnswer::Done(WireVote(vote)) => return Ok(SnapshotResponse { vote }),
                 SnapshotAnswer::Failed => {
                     // It may be the receiver's disk, or our own file, which is checked before the next try.

@@ -239,13 +239,7 @@ impl Inner {
 
     /// The membership that is in force here, committed or not.
     fn membership(&self) -> Arc<StoredMembership> {
-        Arc::clone(
-            &self
-                .raft
-                .server_metrics()
-                .borrow_watched()
-                .membership_config,
-        )
+        Arc::clone(&self.raft.server_metrics().borrow_watched().membership_config)
     }
 
     /// Whether the cluster has no other member, not even a read-only one.

@@ -34,15 +34,12 @@ impl Replacements {
 
     /// Records a replacement, and forgets those that no longer count.
     pub(crate) fn insert(&mut self, peer: &str, replaced: Replaced) {
-        self.0
-            .retain(|_, earlier| earlier.is_recent(replaced.at_ms));
+        self.0.retain(|_, earlier| earlier.is_recent(replaced.at_ms));
         self.0.insert(peer.to_owned(), replaced);
     }
 
     pub(crate) fn has_recent(&self, peer: &str, now_ms: u64) -> bool {
-        self.0
-            .get(peer)
-            .is_some_and(|replaced| replaced.is_recent(now_ms))
+        self.0.get(peer).is_some_and(|replaced| replaced.is_recent(now_ms))
     }
 
     /// Whether the voter at `peer`, one of `voters`, may be replaced without a person.
@@ -68,26 +65,11 @@ mod tests {
     #[test]
     fn the_voters_that_were_not_replaced_stay_a_majority() {
         let mut record = Replacements::default();
-        record.insert(
-            "reader",
-            Replaced {
-                at_ms: 5,
-                is_voter: false,
-            },
-        );
+        record.insert("reader", Replaced { at_ms: 5, is_voter: false });
         assert!(record.allows("a", 3, 5));
 
-        record.insert(
-            "a",
-            Replaced {
-                at_ms: 5,
-                is_voter: true,
-            },
-        );
-        assert_eq!(
-            [3, 4, 5].map(|voters| record.allows("b", voters, 5)),
-            [false, false, true]
-        );
+        record.insert("a", Replaced { at_ms: 5, is_voter: true });
+        assert_eq!([3, 4, 5].map(|voters| record.allows("b", voters, 5)), [false, false, true]);
         assert!(record.allows("a", 3, 5));
         assert!(!record.allows("b", 3, 0), "the clock was set back");
         assert!(!record.allows("b", 3, WINDOW_MS + 4));
@@ -96,27 +78,18 @@ mod tests {
 
     #[test]
     fn the_stored_and_sent_bytes_stay() {
-        let request = ControlRequest::RecordReplacement {
-            old: 2,
-            peer: "a".to_owned(),
-        };
+        let request = ControlRequest::RecordReplacement { old: 2, peer: "a".to_owned() };
         assert_eq!(codec::encode(&request), [1, 9, 2, 1, b'a']);
 
         let change = Change::RecordReplacement {
             peer: "a".to_owned(),
-            replaced: Replaced {
-                at_ms: 5,
-                is_voter: true,
-            },
+            replaced: Replaced { at_ms: 5, is_voter: true },
         };
         let bytes = [1, 3, 1, b'a', 5, 1];
         assert_eq!(codec::encode(&change), bytes);
 
         let mut admissions = Admissions::default();
         admissions.apply(&codec::decode(&bytes).expect("it decodes"), 3);
-        assert_eq!(
-            codec::encode(&admissions.replacements),
-            [1, 1, 1, b'a', 5, 1]
-        );
+        assert_eq!(codec::encode(&admissions.replacements), [1, 1, 1, b'a', 5, 1]);
     }
 }

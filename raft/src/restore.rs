@@ -179,15 +179,7 @@ impl SurvivingDisk {
         let record = AppliedRecord::decode(&state.applied())?;
         let (node, cluster) = stored(&log).map_err(io::Error::from)?;
         let term = get_vote(&log)?.map_or(0, |vote| vote.leader_id.term);
-        let survivor = Self {
-            log,
-            state,
-            record,
-            node,
-            cluster,
-            term,
-            format,
-        };
+        let survivor = Self { log, state, record, node, cluster, term, format };
         if survivor.cluster.is_none() {
             return Err(RestoreError::Unfit(
                 "this disk has never belonged to a cluster".to_owned(),
@@ -208,10 +200,8 @@ impl SurvivingDisk {
             }
         }
         let votes = |id: &NodeId| members.voters.iter().any(|voters| voters.contains(id));
-        let address = |member: &Member| Address {
-            peer: member.peer.clone(),
-            http: member.http.clone(),
-        };
+        let address =
+            |member: &Member| Address { peer: member.peer.clone(), http: member.http.clone() };
         Ok(SurvivingDiskInfo {
             node: self.node,
             cluster: self.cluster.map(|cluster| cluster.to_string()),
@@ -231,11 +221,7 @@ impl SurvivingDisk {
     fn last(&self) -> io::Result<(u64, u64)> {
         let applied = self.record.log_id.map_or((0, 0), |id| (id.term, id.index));
         let logged = self.last_logged()?;
-        Ok(if applied.1 > logged.1 {
-            applied
-        } else {
-            logged
-        })
+        Ok(if applied.1 > logged.1 { applied } else { logged })
     }
 
     fn last_logged(&self) -> io::Result<(u64, u64)> {
@@ -244,10 +230,8 @@ impl SurvivingDisk {
             let entry = decode_entry(record.index, &record.bytes).map_err(io::Error::other)?;
             return Ok((*entry.log_id.leader_id, entry.log_id.index));
         }
-        let purged: Option<StoredLogId> = purged
-            .map(|mark| codec::decode(&mark))
-            .transpose()
-            .map_err(io::Error::other)?;
+        let purged: Option<StoredLogId> =
+            purged.map(|mark| codec::decode(&mark)).transpose().map_err(io::Error::other)?;
         Ok(purged.map_or((0, 0), |id| (id.term, id.index)))
     }
 
@@ -303,10 +287,7 @@ async fn restore_cluster(
         RestoreSource::Backup(base) | RestoreSource::Archive { base, .. } => {
             let header = read_header(base.as_ref()).map_err(io::Error::other)?;
             let (from, predecessors) = Provenance::decode(&header.caller)?;
-            let history = History {
-                ancestor: None,
-                predecessors,
-            };
+            let history = History { ancestor: None, predecessors };
             (from.format, from.cluster, history)
         }
         RestoreSource::SurvivingDisk(survivor) => {
@@ -315,9 +296,7 @@ async fn restore_cluster(
         }
     };
     if !app.formats().contains(&format) {
-        return Err(RestoreError::Unfit(format!(
-            "this build cannot run format {format}"
-        )));
+        return Err(RestoreError::Unfit(format!("this build cannot run format {format}")));
     }
     let first = OpenTarget::open(first, cluster, format, blocking).await?;
     let (mut machine, term) = match source {
@@ -325,11 +304,7 @@ async fn restore_cluster(
             first.import_snapshot(base).await?;
             (first.machine(&app)?, 0)
         }
-        RestoreSource::Archive {
-            base,
-            segments,
-            last,
-        } => {
+        RestoreSource::Archive { base, segments, last } => {
             first.import_snapshot(base).await?;
             let mut machine = first.machine(&app)?;
             replay_segments(&mut machine, &first.state, segments, last).await?;
@@ -352,24 +327,15 @@ async fn restore_cluster(
     raised.map_err(io::Error::from)?;
     let old = record.log_id.unwrap_or(StoredLogId { term: 0, index: 0 });
     if old.index > INDEX_MAX {
-        return Err(RestoreError::Unfit(format!(
-            "index {} is too great to go on from",
-            old.index
-        )));
+        return Err(RestoreError::Unfit(format!("index {} is too great to go on from", old.index)));
     }
     let further = cluster.0 % u128::from(INDEX_SPREAD);
     let begin = StoredLogId {
         term: old.term.max(term) + 1,
         index: old.index + INDEX_LEAP + u64::try_from(further).unwrap_or_default(),
     };
-    let (digest, old_time_ms) = (
-        first.state.digest().to_string(),
-        first.state.applied().now_ms,
-    );
-    let reset_time_ms = options
-        .as_ref()
-        .filter(|it| it.reset_time)
-        .map(|it| it.now_ms);
+    let (digest, old_time_ms) = (first.state.digest().to_string(), first.state.applied().now_ms);
+    let reset_time_ms = options.as_ref().filter(|it| it.reset_time).map(|it| it.now_ms);
     let mut history = History::default();
     if let Some(options) = options {
         let cluster = old_cluster.unwrap_or(ClusterId(0));
@@ -379,29 +345,18 @@ async fn restore_cluster(
             restored_at_ms: options.now_ms,
             is_copy: options.is_copy || old_history.ancestor.is_some_and(|it| it.is_copy),
         });
-        history.predecessors.push(Predecessor {
-            cluster,
-            members: record.members().nodes.clone(),
-        });
+        history.predecessors.push(Predecessor { cluster, members: record.members().nodes.clone() });
         let listed = options.member_lists.into_iter();
         let listed = listed.flat_map(MemberList::into_clusters);
         history.inherit(listed.chain(old_history.predecessors), &members.nodes);
     }
     let inherited_addresses = history.inherited_addresses(&members.nodes);
-    machine
-        .begin_new_cluster(begin, members, reset_time_ms)
-        .await?;
-    machine
-        .snapshots
-        .predecessors
-        .lock()
-        .clone_from(&history.predecessors);
+    machine.begin_new_cluster(begin, members, reset_time_ms).await?;
+    machine.snapshots.predecessors.lock().clone_from(&history.predecessors);
     machine.snapshots.take().await?;
     let snapshot = machine.snapshots.file(Some(begin.into())).await?;
     if snapshot.meta.last_log_id != Some(begin.into()) {
-        return Err(RestoreError::Io(io::Error::other(
-            "no snapshot of the new state was built",
-        )));
+        return Err(RestoreError::Io(io::Error::other("no snapshot of the new state was built")));
     }
     for target in targets {
         let open = OpenTarget::open(target, cluster, format, blocking).await?;
@@ -461,15 +416,10 @@ fn members_of(targets: &[RestoreTarget]) -> Members {
         http: target.address.http.clone(),
         storage: target.storage_id,
     };
-    let nodes: BTreeMap<NodeId, Member> = targets
-        .iter()
-        .map(|target| (target.id, member(target)))
-        .collect();
+    let nodes: BTreeMap<NodeId, Member> =
+        targets.iter().map(|target| (target.id, member(target))).collect();
     let voters: BTreeSet<NodeId> = nodes.keys().copied().collect();
-    Members {
-        voters: vec![voters],
-        nodes,
-    }
+    Members { voters: vec![voters], nodes }
 }
 
 struct OpenTarget {
@@ -510,10 +460,7 @@ impl OpenTarget {
                 target.id
             )));
         }
-        identity
-            .join(cluster)
-            .await
-            .map_err(|error| failed(&error))?;
+        identity.join(cluster).await.map_err(|error| failed(&error))?;
         Ok(Self {
             target,
             identity,
@@ -545,10 +492,7 @@ impl OpenTarget {
 
     async fn copy(&self, survivor: &SurvivingDisk) -> Result<(), RestoreError> {
         let snapshot = survivor.state.read_snapshot();
-        let copy = StateCopy {
-            import: Some(self.state.import()?),
-            snapshot,
-        };
+        let copy = StateCopy { import: Some(self.state.import()?), snapshot };
         self.blocking.run(copy, StateCopy::step).await??;
         Ok(())
     }
@@ -556,19 +500,11 @@ impl OpenTarget {
     /// Lets the log begin behind `begin`, whose term is the one that the node knows, and makes everything durable.
     async fn finish(self, begin: StoredLogId, history: &History) -> Result<(), RestoreError> {
         history.store(&self.log).await.map_err(io::Error::from)?;
-        let mut store = LogStore::new(
-            self.log.clone(),
-            self.state.clone(),
-            PIECE_BYTES,
-            self.target.id,
-        );
-        store
-            .save_vote(&Vote::new(begin.term, self.target.id))
-            .await?;
+        let mut store =
+            LogStore::new(self.log.clone(), self.state.clone(), PIECE_BYTES, self.target.id);
+        store.save_vote(&Vote::new(begin.term, self.target.id)).await?;
         store.purge(begin.into()).await?;
-        completed(|done| self.state.persist(done))
-            .await
-            .map_err(io::Error::from)?;
+        completed(|done| self.state.persist(done)).await.map_err(io::Error::from)?;
         self.state.flush()?;
         for writer in self.writers {
             writer.abort();

@@ -110,11 +110,7 @@ mod tests {
     fn a_seed_repeats_the_same_randomness() {
         let draw = || {
             seed_this_thread(7);
-            (
-                random_u64(),
-                random_u128(),
-                Runtime::thread_rng().next_u64(),
-            )
+            (random_u64(), random_u128(), Runtime::thread_rng().next_u64())
         };
         assert_eq!(draw(), draw());
         seed_this_thread(8);

@@ -70,17 +70,12 @@ impl LogSegment {
             EntryPayload::Blank | EntryPayload::Membership(_) => false,
         };
         let entries = self.decode_entries()?;
-        Ok(entries
-            .iter()
-            .find(is_later)
-            .map(|entry| entry.log_id.index))
+        Ok(entries.iter().find(is_later).map(|entry| entry.log_id.index))
     }
 
     pub(crate) fn decode_entries(&self) -> io::Result<Vec<Entry>> {
         let entries = self.entries.iter().zip(self.first..=self.last());
-        entries
-            .map(|(bytes, index)| decode_entry(index, bytes).map_err(io::Error::other))
-            .collect()
+        entries.map(|(bytes, index)| decode_entry(index, bytes).map_err(io::Error::other)).collect()
     }
 
     #[must_use]

@@ -137,11 +137,7 @@ impl AppliedRecord {
     /// The highest node id that has been used.
     pub(crate) fn last_node(&self) -> NodeId {
         let (members, removed) = (self.members.nodes.keys().next_back(), self.removed.last());
-        members
-            .max(removed)
-            .copied()
-            .max(self.admissions.last_node())
-            .unwrap_or(0)
+        members.max(removed).copied().max(self.admissions.last_node()).unwrap_or(0)
     }
 
     pub(crate) fn change_admissions(&mut self, change: &Change) {
@@ -149,12 +145,7 @@ impl AppliedRecord {
     }
 
     fn change_members(&mut self, members: Members, log_id: StoredLogId) {
-        self.removed.extend(
-            self.members
-                .nodes
-                .keys()
-                .filter(|id| !members.nodes.contains_key(id)),
-        );
+        self.removed.extend(self.members.nodes.keys().filter(|id| !members.nodes.contains_key(id)));
         self.admissions.note_members(&self.members, &members);
         self.members = members;
         self.membership_log_id = Some(log_id);
@@ -162,10 +153,7 @@ impl AppliedRecord {
 
     fn stored_membership(&self) -> Result<StoredMembership, io::Error> {
         let membership = self.members.to_membership().map_err(io::Error::other)?;
-        Ok(StoredMembership::new(
-            self.membership_log_id.map(LogId::from),
-            membership,
-        ))
+        Ok(StoredMembership::new(self.membership_log_id.map(LogId::from), membership))
     }
 
     fn snapshot_meta(&self) -> Result<SnapshotMeta, io::Error> {
@@ -240,11 +228,7 @@ impl Group {
         self.command_bytes += command.bytes.len();
         // Leaders' clocks differ; replicated time takes the later and never goes back.
         self.now_ms = self.now_ms.max(command.time_ms());
-        let stamp = Stamp {
-            index,
-            now_ms: self.now_ms,
-            format: self.record.format(),
-        };
+        let stamp = Stamp { index, now_ms: self.now_ms, format: self.record.format() };
         let transaction = self.transaction.get_or_insert_with(|| state.transaction());
         Reply(Bytes::from(app.apply(transaction, stamp, &command.bytes)))
     }
@@ -270,11 +254,7 @@ impl StateMachine {
             digests: Mutex::default(),
         });
         progress.publish(&state, &record);
-        let group = Group {
-            now_ms: applied.now_ms,
-            record,
-            ..Group::default()
-        };
+        let group = Group { now_ms: applied.now_ms, record, ..Group::default() };
         let group = Mutex::new(group);
         let snapshots = Snapshots::open(
             state.clone(),
@@ -284,14 +264,8 @@ impl StateMachine {
             Arc::clone(&progress),
             cluster,
         )?;
-        let machine = Self {
-            state,
-            app,
-            blocking,
-            progress: Arc::clone(&progress),
-            snapshots,
-            group,
-        };
+        let machine =
+            Self { state, app, blocking, progress: Arc::clone(&progress), snapshots, group };
         Ok((machine, progress))
     }
 
@@ -372,9 +346,7 @@ impl StateMachine {
                 group.decide(&*self.app, &self.state, log_id.index, &command)
             }
             EntryPayload::Membership(membership) => {
-                group
-                    .record
-                    .change_members(Members::from_membership(&membership), log_id.into());
+                group.record.change_members(Members::from_membership(&membership), log_id.into());
                 Reply::default()
             }
         };
@@ -390,19 +362,10 @@ impl StateMachine {
         group.command_bytes = 0;
         group.record.log_id = Some(last.into());
         completed(|done| self.state.when_room(done)).await?;
-        let transaction = group
-            .transaction
-            .take()
-            .unwrap_or_else(|| self.state.transaction());
+        let transaction = group.transaction.take().unwrap_or_else(|| self.state.transaction());
         let record = group.record.encode();
-        let applied = Applied {
-            index: last.index,
-            now_ms: group.now_ms,
-            record,
-        };
-        self.state
-            .commit(transaction, applied)
-            .map_err(io::Error::other)?;
+        let applied = Applied { index: last.index, now_ms: group.now_ms, record };
+        self.state.commit(transaction, applied).map_err(io::Error::other)?;
         self.progress.publish(&self.state, &group.record);
         for (responder, reply) in group.answers.drain(..) {
             if let Some(responder) = responder {
@@ -457,10 +420,7 @@ impl RaftStateMachine<Types> for StateMachine {
             }
         };
         let restore = restore.ok_or_else(|| io::Error::other("the snapshot was not received"))?;
-        self.blocking
-            .run(restore, SnapshotRestore::step)
-            .await?
-            .map_err(io::Error::other)?;
+        self.blocking.run(restore, SnapshotRestore::step).await?.map_err(io::Error::other)?;
         let applied = self.state.applied();
         let record = AppliedRecord::decode(&applied)?;
         if record.log_id.map(LogId::from) != meta.last_log_id {
@@ -468,11 +428,8 @@ impl RaftStateMachine<Types> for StateMachine {
                 "the installed snapshot is not the one that was announced",
             ));
         }
-        *self.group.get_mut() = Group {
-            now_ms: applied.now_ms,
-            record: record.clone(),
-            ..Group::default()
-        };
+        *self.group.get_mut() =
+            Group { now_ms: applied.now_ms, record: record.clone(), ..Group::default() };
         self.progress.publish(&self.state, &record);
         self.snapshots.note_installed(meta, name).await;
         Ok(())
@@ -489,14 +446,8 @@ mod tests {
     use crate::Member;
 
     fn with_member(record: &mut AppliedRecord, id: NodeId, disk: u128) {
-        let member = Member {
-            storage: StorageId(disk),
-            ..Member::default()
-        };
-        let members = Members {
-            voters: vec![BTreeSet::from([id])],
-            nodes: [(id, member)].into(),
-        };
+        let member = Member { storage: StorageId(disk), ..Member::default() };
+        let members = Members { voters: vec![BTreeSet::from([id])], nodes: [(id, member)].into() };
         record.change_members(members, StoredLogId { term: 1, index: id });
     }
 
@@ -510,11 +461,7 @@ mod tests {
         record.raise_format(FIRST_DISK_FORMAT);
         with_member(&mut record, 2, 88);
         record.raise_format(FIRST_DISK_FORMAT + 1);
-        let applied = Applied {
-            index: 2,
-            now_ms: 0,
-            record: record.encode(),
-        };
+        let applied = Applied { index: 2, now_ms: 0, record: record.encode() };
         assert!(applied.record.ends_with(&[1, 0, 1, 77]));
         assert_eq!(AppliedRecord::decode(&applied).ok(), Some(record));
     }

@@ -93,12 +93,7 @@ impl Command {
 impl fmt::Debug for Command {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         // The bytes may hold a password's hash: they never reach a log line.
-        write!(
-            f,
-            "Command({} bytes at {} ms)",
-            self.bytes.len(),
-            self.time_ms()
-        )
+        write!(f, "Command({} bytes at {} ms)", self.bytes.len(), self.time_ms())
     }
 }
 
@@ -191,19 +186,13 @@ pub(crate) struct StoredLogId {
 
 impl From<LogId> for StoredLogId {
     fn from(id: LogId) -> Self {
-        Self {
-            term: *id.leader_id,
-            index: id.index,
-        }
+        Self { term: *id.leader_id, index: id.index }
     }
 }
 
 impl From<StoredLogId> for LogId {
     fn from(id: StoredLogId) -> Self {
-        LogId {
-            leader_id: id.term.into(),
-            index: id.index,
-        }
+        LogId { leader_id: id.term.into(), index: id.index }
     }
 }
 
@@ -218,10 +207,7 @@ impl Members {
     pub(crate) fn from_membership(membership: &Membership<NodeId, Member>) -> Self {
         Self {
             voters: membership.get_joint_config().clone(),
-            nodes: membership
-                .nodes()
-                .map(|(id, node)| (*id, node.clone()))
-                .collect(),
+            nodes: membership.nodes().map(|(id, node)| (*id, node.clone())).collect(),
         }
     }
 
@@ -258,10 +244,7 @@ impl StoredPayload {
             Self::Command(command) => EntryPayload::Normal(command),
             Self::Members(members) => EntryPayload::Membership(members.to_membership()?),
         };
-        Ok(Entry {
-            log_id: log_id.into(),
-            payload,
-        })
+        Ok(Entry { log_id: log_id.into(), payload })
     }
 }
 

@@ -52,10 +52,7 @@ impl FromRequestParts<Arc<App>> for AtDevice {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
-        let device = app
-            .service
-            .authenticate_device(required_bearer(&parts.headers)?)
-            .await?;
+        let device = app.service.authenticate_device(required_bearer(&parts.headers)?).await?;
         note(parts, &device.id);
         Ok(Self(device))
     }
@@ -105,12 +102,7 @@ impl FromRequestParts<Arc<App>> for Anyone {
         }
         let caller = app.service.authenticate(token).await?;
         note(parts, &caller.user);
-        Ok(Self(
-            caller
-                .is_good_for(Some(Scope::Read))
-                .then_some(&caller)
-                .into(),
-        ))
+        Ok(Self(caller.is_good_for(Some(Scope::Read)).then_some(&caller).into()))
     }
 }
 
@@ -137,10 +129,9 @@ impl FromRequestParts<Arc<App>> for Operator {
     async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
         match Administrator::from_request_parts(parts, app).await?.0 {
             Admin::Operator => Ok(Self),
-            Admin::User(_) => Err(Problem::new(
-                Code::Forbidden,
-                "only the operator's token allows this",
-            )),
+            Admin::User(_) => {
+                Err(Problem::new(Code::Forbidden, "only the operator's token allows this"))
+            }
         }
     }
 }
@@ -166,8 +157,7 @@ impl FromRequestParts<Arc<App>> for StaffMember {
 /// function maps methods and paths to scopes. Public calls do not consult it.
 pub(super) fn scope_of(method: &Method, path: &str) -> Option<Scope> {
     let is_under = |prefix: &str| {
-        path.strip_prefix(prefix)
-            .is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+        path.strip_prefix(prefix).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
     };
     let is_read = is_read(method) || READS_BY_POST.contains(&path);
     let is_of_desk = is_under("/api/v1/desks");
@@ -232,9 +222,7 @@ fn is_for_a_gate(value: &HeaderValue) -> bool {
     let scheme = value.as_bytes().split(|byte| *byte == b' ').next();
     let is_named =
         |name: &&str| scheme.is_some_and(|own| own.eq_ignore_ascii_case(name.as_bytes()));
-    ["Basic", "Digest", "Negotiate", "NTLM"]
-        .iter()
-        .any(is_named)
+    ["Basic", "Digest", "Negotiate", "NTLM"].iter().any(is_named)
 }
 
 /// The token of `Authorization: Bearer <token>`.
@@ -253,11 +241,8 @@ pub(crate) fn bearer(headers: &HeaderMap) -> Result<Option<&str>, Problem> {
     if values.next().is_some() {
         return Err(bad());
     }
-    let (scheme, token) = value
-        .to_str()
-        .ok()
-        .and_then(|text| text.split_once(' '))
-        .ok_or_else(bad)?;
+    let (scheme, token) =
+        value.to_str().ok().and_then(|text| text.split_once(' ')).ok_or_else(bad)?;
     let token = token.trim_matches(' ');
     if !scheme.eq_ignore_ascii_case("bearer") || token.is_empty() || token.contains(' ') {
         return Err(bad());
@@ -272,12 +257,8 @@ mod tests {
     #[test]
     fn bearer_header_holds_exactly_one_token() {
         let token = |values: &[&str]| {
-            let line = |value: &&str| {
-                (
-                    header::AUTHORIZATION,
-                    value.parse().expect("a header value"),
-                )
-            };
+            let line =
+                |value: &&str| (header::AUTHORIZATION, value.parse().expect("a header value"));
             bearer(&values.iter().map(line).collect())
                 .map(|token| token.map(str::to_owned))
                 .map_err(|problem| problem.code())
@@ -285,13 +266,9 @@ mod tests {
         assert_eq!(token(&["Bearer abc"]), Ok(Some("abc".to_owned())));
         assert_eq!(token(&["bearer abc"]), Ok(Some("abc".to_owned())));
         assert_eq!(token(&[]), Ok(None));
-        for bad in [
-            &["abc"][..],
-            &["Token abc"],
-            &["Bearer "],
-            &["Bearer a b"],
-            &["Bearer a", "Bearer b"],
-        ] {
+        for bad in
+            [&["abc"][..], &["Token abc"], &["Bearer "], &["Bearer a b"], &["Bearer a", "Bearer b"]]
+        {
             assert_eq!(token(bad), Err(Code::Unauthenticated), "{bad:?}");
         }
     }
@@ -303,25 +280,13 @@ mod tests {
             (Method::HEAD, "/api/v1/me", Some(Scope::Read)),
             (Method::GET, "/api/v1/bookings/bkg_1", Some(Scope::Read)),
             (Method::POST, "/api/v1/bookings", Some(Scope::Book)),
-            (
-                Method::POST,
-                "/api/v1/bookings/bkg_1/cancel",
-                Some(Scope::Book),
-            ),
+            (Method::POST, "/api/v1/bookings/bkg_1/cancel", Some(Scope::Book)),
             (Method::POST, "/api/v1/bookings/check", Some(Scope::Read)),
             (Method::GET, "/api/v1/admin/settings", Some(Scope::Admin)),
             (Method::GET, "/api/v1/cluster", Some(Scope::Admin)),
             (Method::POST, "/api/v1/cluster/snapshot", Some(Scope::Admin)),
-            (
-                Method::GET,
-                "/api/v1/desks/dsk_1/calendar.ics",
-                Some(Scope::Admin),
-            ),
-            (
-                Method::POST,
-                "/api/v1/desks/dsk_1/check-in",
-                Some(Scope::Book),
-            ),
+            (Method::GET, "/api/v1/desks/dsk_1/calendar.ics", Some(Scope::Admin)),
+            (Method::POST, "/api/v1/desks/dsk_1/check-in", Some(Scope::Book)),
             (Method::PATCH, "/api/v1/me", None),
             (Method::POST, "/api/v1/me/tokens", None),
             (Method::DELETE, "/api/v1/sessions", None),

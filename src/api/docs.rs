@@ -62,26 +62,23 @@ pub(super) async fn problems() -> Response<Body> {
          <tbody>\n{rows}</tbody></table></body></html>\n"
     );
     let mut response = Html(page).into_response();
-    response.headers_mut().insert(
-        header::CONTENT_SECURITY_POLICY,
-        HeaderValue::from_static(POLICY),
-    );
+    response
+        .headers_mut()
+        .insert(header::CONTENT_SECURITY_POLICY, HeaderValue::from_static(POLICY));
     response
 }
 
 /// Swagger UI.
 pub(super) fn swagger_ui() -> Router<Arc<App>> {
-    let router: Router<Arc<App>> = SwaggerUi::new(BROWSER_PATH)
-        .config(Config::from(DOCUMENT_PATH))
-        .into();
+    let router: Router<Arc<App>> =
+        SwaggerUi::new(BROWSER_PATH).config(Config::from(DOCUMENT_PATH)).into();
     router.layer(middleware::from_fn(content_security_policy))
 }
 
 async fn content_security_policy(request: Request, next: Next) -> Response<Body> {
     let mut response = next.run(request).await;
-    response.headers_mut().insert(
-        header::CONTENT_SECURITY_POLICY,
-        HeaderValue::from_static(POLICY),
-    );
+    response
+        .headers_mut()
+        .insert(header::CONTENT_SECURITY_POLICY, HeaderValue::from_static(POLICY));
     response
 }

@@ -63,10 +63,7 @@ impl Parameters for ExportQuery {
 
 fn date(query: &mut RawQuery, name: &str) -> Result<Option<Date>, Problem> {
     let parse = |text: String| {
-        let date = text
-            .parse::<LocalDate>()
-            .ok()
-            .and_then(|_| text.parse().ok());
+        let date = text.parse::<LocalDate>().ok().and_then(|_| text.parse().ok());
         date.ok_or_else(|| bad_query(name, "it must be a date from 1970 on, YYYY-MM-DD"))
     };
     query.one(name).map(parse).transpose()
@@ -112,16 +109,7 @@ pub(crate) async fn download(
 /// An export as a download.
 #[must_use]
 pub fn response(export: Indexed<Export>) -> Response {
-    let Export {
-        name,
-        content_type,
-        bytes,
-    } = export.value;
-    let headers = Download {
-        index: export.index,
-        kind: content_type,
-        name,
-        text: String::new(),
-    };
+    let Export { name, content_type, bytes } = export.value;
+    let headers = Download { index: export.index, kind: content_type, name, text: String::new() };
     headers.into_response().map(|_| bytes.into())
 }

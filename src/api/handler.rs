@@ -25,9 +25,7 @@ impl BoxedHandler {
     pub fn new<T, H: HandlerFn<T>>(handler: H) -> Self {
         // A function has no size, so nothing is allocated or leaked, and requests share no reference count.
         const { assert!(size_of::<H>() == 0) };
-        Self(Box::leak(Box::new(move |request, app| {
-            handler.call(request, app)
-        })))
+        Self(Box::leak(Box::new(move |request, app| handler.call(request, app))))
     }
 }
 

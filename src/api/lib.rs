@@ -142,9 +142,6 @@ pub fn router(
         .merge(docs::swagger_ui())
         .merge(cluster::health::prefixed_probes())
         .merge(app.pages.routes(&app))
-        .layer(axum::middleware::from_fn_with_state(
-            Arc::clone(&app),
-            middleware::handle,
-        ))
+        .layer(axum::middleware::from_fn_with_state(Arc::clone(&app), middleware::handle))
         .with_state(app)
 }

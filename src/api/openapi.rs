@@ -91,9 +91,8 @@ pub(super) fn complete(document: Document) -> String {
 /// list or alone.
 fn name_items(schemas: &mut Value) {
     let names = schemas.as_object().into_iter().flat_map(Map::keys);
-    let items: Vec<String> = names
-        .filter_map(|name| name.strip_prefix("ListBody_").map(str::to_owned))
-        .collect();
+    let items: Vec<String> =
+        names.filter_map(|name| name.strip_prefix("ListBody_").map(str::to_owned)).collect();
     for item in items {
         let place = &mut schemas[format!("ListBody_{item}")]["properties"]["items"]["items"];
         let reference = json!({"$ref": format!("#/components/schemas/{item}")});
@@ -144,8 +143,7 @@ impl Part {
         match self {
             Self::Parameters => {
                 let all = operation["parameters"].as_array_mut().into_iter().flatten();
-                all.map(|one| (one["name"].as_str().unwrap_or("").to_owned(), one))
-                    .collect()
+                all.map(|one| (one["name"].as_str().unwrap_or("").to_owned(), one)).collect()
             }
             Self::Headers => {
                 let responses = operation["responses"].as_object_mut();
@@ -169,9 +167,7 @@ fn response_name(status: &str, response: &Value) -> String {
     let clause = description.split([',', ':']).next().unwrap_or("");
     let words = clause.split(|it: char| !it.is_ascii_alphanumeric() && it != '_');
     let words = words.filter(|word| !word.is_empty());
-    words.fold(status.to_owned(), |name, word| {
-        format!("{name}-{}", word.to_ascii_lowercase())
-    })
+    words.fold(status.to_owned(), |name, word| format!("{name}-{}", word.to_ascii_lowercase()))
 }
 
 fn owned<'a>((name, value): (&String, &'a mut Value)) -> (String, &'a mut Value) {
@@ -183,10 +179,8 @@ fn share(document: &mut Value, part: Part) {
     let mut paths = document["paths"].take();
     let operations = paths.as_object_mut().into_iter().flat_map(Map::values_mut);
     let operations = operations.filter_map(Value::as_object_mut);
-    let mut all: Vec<(String, &mut Value)> = operations
-        .flat_map(Map::values_mut)
-        .flat_map(|operation| part.of(operation))
-        .collect();
+    let mut all: Vec<(String, &mut Value)> =
+        operations.flat_map(Map::values_mut).flat_map(|operation| part.of(operation)).collect();
     let mut times: BTreeMap<String, usize> = BTreeMap::new();
     for (_, value) in &all {
         *times.entry(value.to_string()).or_default() += 1;
@@ -242,9 +236,7 @@ fn complete_operation(path: &str, method: &str, operation: &mut Map<String, Valu
     if let Some(responses) = responses.as_object_mut() {
         for code in codes {
             let status = code.status().as_u16().to_string();
-            let response = responses
-                .entry(status)
-                .or_insert_with(|| json!({"description": ""}));
+            let response = responses.entry(status).or_insert_with(|| json!({"description": ""}));
             describe(response, code);
         }
         for (status, response) in responses {
@@ -339,11 +331,7 @@ fn common_parameters(path: &str, method: &Method) -> Vec<Value> {
     if takes_consistency(path, method) {
         let levels =
             json!({"type": "string", "enum": ["linearizable", "local"], "default": "linearizable"});
-        parameters.push(query(
-            "consistency",
-            "`local` reads this node's state at once",
-            levels,
-        ));
+        parameters.push(query("consistency", "`local` reads this node's state at once", levels));
         let bound = json!({"type": "integer", "format": "int64", "minimum": 0});
         parameters.push(query(
             "max_staleness_ms",
@@ -362,10 +350,7 @@ fn query(name: &str, description: &str, schema: Value) -> Value {
     parameter("query", name, description, schema)
 }
 
-#[expect(
-    clippy::needless_pass_by_value,
-    reason = "the schema becomes part of the parameter"
-)]
+#[expect(clippy::needless_pass_by_value, reason = "the schema becomes part of the parameter")]
 fn parameter(place: &str, name: &str, description: &str, schema: Value) -> Value {
     json!({"in": place, "name": name, "description": description, "required": false, "schema": schema})
 }
@@ -426,11 +411,7 @@ fn common_codes(path: &str, method: &Method, operation: &Map<String, Value>) -> 
         codes.insert(Code::InvalidCursor);
     }
     if !is_read {
-        codes.extend([
-            Code::IdempotencyKeyReused,
-            Code::OutcomeUnknown,
-            Code::CatchingUp,
-        ]);
+        codes.extend([Code::IdempotencyKeyReused, Code::OutcomeUnknown, Code::CatchingUp]);
     }
     if *method != Method::GET {
         codes.extend([
@@ -499,11 +480,7 @@ fn codes_of_rules(path: &str, method: &Method) -> impl Iterator<Item = Code> {
 /// Names a code in the description of its status, once.
 fn describe(response: &mut Value, code: Code) {
     let name = format!("`{}`", code.as_str());
-    let described = response
-        .get("description")
-        .and_then(Value::as_str)
-        .unwrap_or("")
-        .to_owned();
+    let described = response.get("description").and_then(Value::as_str).unwrap_or("").to_owned();
     if !described.contains(&name) {
         let separator = if described.is_empty() { "" } else { ", " };
         response["description"] = format!("{described}{separator}{name}").into();

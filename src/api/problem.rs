@@ -251,19 +251,12 @@ impl Problem {
             |first| {
                 format!(
                     "{}: {}",
-                    if first.pointer.is_empty() {
-                        "the body"
-                    } else {
-                        &first.pointer
-                    },
+                    if first.pointer.is_empty() { "the body" } else { &first.pointer },
                     first.detail
                 )
             },
         );
-        Self {
-            errors,
-            ..Self::new(Code::InvalidFields, detail)
-        }
+        Self { errors, ..Self::new(Code::InvalidFields, detail) }
     }
 
     /// One invalid field; `pointer` is a JSON pointer into the body.
@@ -360,22 +353,18 @@ impl Problem {
                 Code::MethodNotAllowed,
                 "the Allow header names the methods that this path takes",
             ),
-            StatusCode::PAYLOAD_TOO_LARGE => Self::new(
-                Code::PayloadTooLarge,
-                "the body is longer than this call takes",
-            ),
-            StatusCode::UNSUPPORTED_MEDIA_TYPE => Self::new(
-                Code::UnsupportedMediaType,
-                "send the body as application/json",
-            ),
-            StatusCode::URI_TOO_LONG => Self::new(
-                Code::UriTooLong,
-                "the address is longer than this API takes",
-            ),
-            StatusCode::REQUEST_HEADER_FIELDS_TOO_LARGE => Self::new(
-                Code::HeaderTooLarge,
-                "the header is longer than this API takes",
-            ),
+            StatusCode::PAYLOAD_TOO_LARGE => {
+                Self::new(Code::PayloadTooLarge, "the body is longer than this call takes")
+            }
+            StatusCode::UNSUPPORTED_MEDIA_TYPE => {
+                Self::new(Code::UnsupportedMediaType, "send the body as application/json")
+            }
+            StatusCode::URI_TOO_LONG => {
+                Self::new(Code::UriTooLong, "the address is longer than this API takes")
+            }
+            StatusCode::REQUEST_HEADER_FIELDS_TOO_LARGE => {
+                Self::new(Code::HeaderTooLarge, "the header is longer than this API takes")
+            }
             StatusCode::REQUEST_TIMEOUT => {
                 Self::new(Code::RequestTimeout, "the request took too long to arrive")
             }
@@ -390,10 +379,7 @@ impl Problem {
     pub(super) fn render(&self, request_id: &str) -> Response<Body> {
         let mut body = self.members.clone();
         let mut put = |name: &str, value: Value| body.insert(name.to_owned(), value);
-        put(
-            "type",
-            format!("{PROBLEMS_PATH}#{}", self.code.as_str()).into(),
-        );
+        put("type", format!("{PROBLEMS_PATH}#{}", self.code.as_str()).into());
         put("title", self.code.title().into());
         put("status", self.code.status().as_u16().into());
         put("detail", self.detail.clone().into());
@@ -402,29 +388,14 @@ impl Problem {
         put("retryable", self.code.retryable().into());
         put(
             "outcome",
-            if self.outcome == Outcome::Unknown {
-                "unknown"
-            } else {
-                "not_applied"
-            }
-            .into(),
+            if self.outcome == Outcome::Unknown { "unknown" } else { "not_applied" }.into(),
         );
-        put(
-            "errors",
-            self.errors
-                .iter()
-                .map(FieldError::to_json)
-                .collect::<Vec<_>>()
-                .into(),
-        );
+        put("errors", self.errors.iter().map(FieldError::to_json).collect::<Vec<_>>().into());
         let body = serde_json::to_vec(&body).expect("values of JSON can be written as JSON");
         let mut response = Response::new(Body::from(body));
         *response.status_mut() = self.code.status();
         let headers = response.headers_mut();
-        headers.insert(
-            header::CONTENT_TYPE,
-            HeaderValue::from_static("application/problem+json"),
-        );
+        headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("application/problem+json"));
         headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
         if let Some(seconds) = self.retry_after_s {
             headers.insert(header::RETRY_AFTER, HeaderValue::from(seconds));
@@ -436,10 +407,7 @@ impl Problem {
                 }
                 _ => "Bearer realm=\"mesto\"",
             };
-            headers.insert(
-                header::WWW_AUTHENTICATE,
-                HeaderValue::from_static(challenge),
-            );
+            headers.insert(header::WWW_AUTHENTICATE, HeaderValue::from_static(challenge));
         }
         response
     }
@@ -607,10 +575,9 @@ impl From<ReadError> for Problem {
                 "no leader confirmed the read in time; consistency=local reads what this node has",
             ),
             ReadError::NotInitialized => Self::new(Code::NotInitialized, NOT_INITIALIZED),
-            ReadError::Timeout => Self::new(
-                Code::IndexNotReached,
-                "this node did not reach the wanted index in time",
-            ),
+            ReadError::Timeout => {
+                Self::new(Code::IndexNotReached, "this node did not reach the wanted index in time")
+            }
             ReadError::TooStale => Self::new(
                 Code::TooStale,
                 "the state of this node may be older than max_staleness_ms",
@@ -619,10 +586,9 @@ impl From<ReadError> for Problem {
                 Code::Unavailable,
                 "this node was removed from its cluster, which does not take it back: stop it",
             ),
-            ReadError::Unavailable => Self::new(
-                Code::Unavailable,
-                "this node is stopping or its store has failed",
-            ),
+            ReadError::Unavailable => {
+                Self::new(Code::Unavailable, "this node is stopping or its store has failed")
+            }
         }
     }
 }
@@ -630,17 +596,15 @@ impl From<ReadError> for Problem {
 impl From<ControlError> for Problem {
     fn from(error: ControlError) -> Self {
         match error {
-            ControlError::AlreadyInitialized => Self::new(
-                Code::AlreadyInitialized,
-                "a cluster is initialized only once",
-            ),
+            ControlError::AlreadyInitialized => {
+                Self::new(Code::AlreadyInitialized, "a cluster is initialized only once")
+            }
             ControlError::NotInitialized => Self::new(Code::NotInitialized, NOT_INITIALIZED),
             ControlError::NoLeader => ProposeError::NoLeader.into(),
             ControlError::Refused(why) => Self::new(Code::ClusterRefused, why),
-            ControlError::Unknown => Self::new(
-                Code::OutcomeUnknown,
-                "look at the cluster's status before asking again",
-            ),
+            ControlError::Unknown => {
+                Self::new(Code::OutcomeUnknown, "look at the cluster's status before asking again")
+            }
         }
     }
 }
@@ -654,45 +618,21 @@ mod tests {
     fn failure_after_an_effect_does_not_promise_no_change() {
         let internal = || Failure::Internal("a defect");
         for (failure, code, outcome) in [
-            (
-                ProposeError::NoLeader.into(),
-                Code::NoLeader,
-                Outcome::NotApplied,
-            ),
-            (
-                ReadError::Timeout.into(),
-                Code::IndexNotReached,
-                Outcome::NotApplied,
-            ),
-            (
-                ProposeError::Unknown.into(),
-                Code::NoLeader,
-                Outcome::Unknown,
-            ),
+            (ProposeError::NoLeader.into(), Code::NoLeader, Outcome::NotApplied),
+            (ReadError::Timeout.into(), Code::IndexNotReached, Outcome::NotApplied),
+            (ProposeError::Unknown.into(), Code::NoLeader, Outcome::Unknown),
             (internal(), Code::Internal, Outcome::Unknown),
             (internal().after(), Code::Internal, Outcome::Unknown),
-            (
-                Failure::from(ProposeError::NoLeader).after(),
-                Code::OutcomeUnknown,
-                Outcome::Unknown,
-            ),
+            (Failure::from(ProposeError::NoLeader).after(), Code::OutcomeUnknown, Outcome::Unknown),
             (
                 Failure::from(ReadError::Timeout).after().after(),
                 Code::OutcomeUnknown,
                 Outcome::Unknown,
             ),
-            (
-                Failure::refused(Refusal::LabelTaken, 7).after(),
-                Code::LabelTaken,
-                Outcome::Unknown,
-            ),
+            (Failure::refused(Refusal::LabelTaken, 7).after(), Code::LabelTaken, Outcome::Unknown),
         ] {
             let problem = Problem::from(failure);
-            assert_eq!(
-                (problem.code, problem.outcome),
-                (code, outcome),
-                "{problem:?}"
-            );
+            assert_eq!((problem.code, problem.outcome), (code, outcome), "{problem:?}");
         }
         let read = Problem::from(internal()).outcome_not_applied();
         assert_eq!(read.outcome, Outcome::NotApplied, "a read changes nothing");

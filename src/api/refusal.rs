@@ -11,23 +11,12 @@ use crate::{
 
 /// The problem that a refusal is to a client.
 pub(super) fn problem(refused: &Refused) -> Problem {
-    let Refused {
-        refusal,
-        index,
-        is_anothers,
-        own,
-        alternatives,
-        parts,
-    } = refused;
+    let Refused { refusal, index, is_anothers, own, alternatives, parts } = refused;
     let code = code(refusal);
     let problem = match refusal {
         Refusal::Invalid(invalid) => {
             let pointer = format!("/{}", invalid.field());
-            Problem::fields(vec![FieldError::new(
-                &pointer,
-                "out_of_range",
-                invalid.to_string(),
-            )])
+            Problem::fields(vec![FieldError::new(&pointer, "out_of_range", invalid.to_string())])
         }
         _ => Problem::new(code, refusal.to_string()),
     };
@@ -249,13 +238,7 @@ fn quota_json(quota: &Quota) -> Value {
         Quota::Guests { max } => json!({"kind": "guests", "max": max}),
         Quota::HoursPerWeek { max } => json!({"kind": "hours_per_week", "max": max}),
         Quota::HoursPerMonth { max } => json!({"kind": "hours_per_month", "max": max}),
-        Quota::Allowance {
-            kind,
-            month,
-            unit,
-            max,
-            left,
-        } => json!({
+        Quota::Allowance { kind, month, unit, max, left } => json!({
             "kind": "allowance", "max": max, "unit": unit.name(), "desk_kind": kind.name(), "month": month.to_string(),
             "left_days": left.days, "left_minutes": left.minutes,
         }),
@@ -320,20 +303,12 @@ mod tests {
             Refusal::PasswordsOff,
             Refusal::ProviderNeeded,
             Refusal::SlotTaken { taken },
-            Refusal::UserAlreadyBooked {
-                booking: BookingId::from_number(1),
-            },
+            Refusal::UserAlreadyBooked { booking: BookingId::from_number(1) },
             Refusal::TooShort { min: 2 },
             Refusal::BufferRequired { taken, minutes: 5 },
             Refusal::TooLateToCancel { minutes: 5 },
-            Refusal::DeskBlocked {
-                blocked: taken,
-                reason: None,
-            },
-            Refusal::BookingsInTheWay {
-                bookings: Vec::new(),
-                more: false,
-            },
+            Refusal::DeskBlocked { blocked: taken, reason: None },
+            Refusal::BookingsInTheWay { bookings: Vec::new(), more: false },
             Refusal::EmailUnverified,
             Refusal::InvitationNeeded,
             Refusal::EmailDomainRefused,
@@ -347,25 +322,17 @@ mod tests {
             Refusal::CatchingUp,
             Refusal::DataKeyChanged,
             Refusal::CheckInOff,
-            Refusal::CheckInTooEarly {
-                opens_at: Instant::EPOCH,
-            },
-            Refusal::CheckInTooLate {
-                closed_at: Instant::EPOCH,
-            },
+            Refusal::CheckInTooEarly { opens_at: Instant::EPOCH },
+            Refusal::CheckInTooLate { closed_at: Instant::EPOCH },
             Refusal::WrongDeskCode,
             Refusal::NoBookingHere,
-            Refusal::SlotFree {
-                desk: DeskId::from_number(1),
-            },
+            Refusal::SlotFree { desk: DeskId::from_number(1) },
             Refusal::NothingHeld,
             Refusal::Conflicts(Vec::new()),
             Refusal::AlreadyInRequest { part: 1 },
             Refusal::OtherSpace,
             Refusal::WebhookOff,
-            Refusal::AlreadyWaiting {
-                wait: WaitId::from_number(1),
-            },
+            Refusal::AlreadyWaiting { wait: WaitId::from_number(1) },
         ] {
             assert_eq!(code(&refusal).as_str(), refusal.code());
         }

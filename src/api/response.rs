@@ -59,18 +59,12 @@ impl<T> JsonResponse<T> {
 
     /// 201, with the body that `show` makes of the result.
     pub fn created<S>(result: Indexed<S>, show: impl FnOnce(S) -> T) -> Self {
-        Self {
-            status: StatusCode::CREATED,
-            ..Self::ok(result, show)
-        }
+        Self { status: StatusCode::CREATED, ..Self::ok(result, show) }
     }
 
     /// 202, with the body that `show` makes of the result.
     pub fn accepted<S>(result: Indexed<S>, show: impl FnOnce(S) -> T) -> Self {
-        Self {
-            status: StatusCode::ACCEPTED,
-            ..Self::ok(result, show)
-        }
+        Self { status: StatusCode::ACCEPTED, ..Self::ok(result, show) }
     }
 
     /// Sets `Location`.
@@ -123,19 +117,14 @@ impl<T: Serialize> IntoResponse for JsonResponse<T> {
         *response.status_mut() = self.status;
         response.extensions_mut().insert(ResponseIndex(self.index));
         let headers = response.headers_mut();
-        headers.insert(
-            header::CONTENT_TYPE,
-            HeaderValue::from_static("application/json"),
-        );
-        if let Some(location) = self
-            .location
-            .and_then(|location| HeaderValue::try_from(location).ok())
+        headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("application/json"));
+        if let Some(location) =
+            self.location.and_then(|location| HeaderValue::try_from(location).ok())
         {
             headers.insert(header::LOCATION, location);
         }
-        if let Some(tag) = self
-            .version
-            .and_then(|version| HeaderValue::try_from(format!("\"v{version}\"")).ok())
+        if let Some(tag) =
+            self.version.and_then(|version| HeaderValue::try_from(format!("\"v{version}\"")).ok())
         {
             headers.insert(header::ETAG, tag);
         }

@@ -14,11 +14,8 @@ use crate::{
 
 /// The router is constant, so all nodes of a process share it.
 pub(crate) fn api() -> Router<Arc<App>> {
-    static ROUTER: LazyLock<Router<Arc<App>>> = LazyLock::new(|| {
-        table()
-            .iter()
-            .fold(Router::new(), |router, it| it.route(router))
-    });
+    static ROUTER: LazyLock<Router<Arc<App>>> =
+        LazyLock::new(|| table().iter().fold(Router::new(), |router, it| it.route(router)));
     ROUTER.clone()
 }
 

@@ -119,10 +119,7 @@ pub async fn serve_with_limits(
         });
     }
     drop((listener, accepting));
-    if tokio::time::timeout(grace, connections.shutdown())
-        .await
-        .is_err()
-    {
+    if tokio::time::timeout(grace, connections.shutdown()).await.is_err() {
         tracing::warn!("some requests did not end within the time that was given");
     }
 }
@@ -154,10 +151,7 @@ async fn accept(
     listener: &TcpListener,
     permits: &Arc<Semaphore>,
 ) -> io::Result<(TcpStream, SocketAddr, OwnedSemaphorePermit)> {
-    let permit = Arc::clone(permits)
-        .acquire_owned()
-        .await
-        .map_err(io::Error::other)?;
+    let permit = Arc::clone(permits).acquire_owned().await.map_err(io::Error::other)?;
     let (stream, address) = listener.accept().await?;
     stream.set_nodelay(true)?;
     Ok((stream, address, permit))

@@ -159,9 +159,7 @@ impl<'de, V: Visitor<'de>> Visitor<'de> for Shaped<V> {
 
     fn visit_map<A: MapAccess<'de>>(self, members: A) -> Result<V::Value, A::Error> {
         match self.1 {
-            Shape::Map => self
-                .0
-                .visit_map(UniqueKeys(Nested(members), BTreeSet::new())),
+            Shape::Map => self.0.visit_map(UniqueKeys(Nested(members), BTreeSet::new())),
             _ => self.0.visit_map(Nested(members)),
         }
     }

@@ -14,11 +14,7 @@ pub(super) struct Backoff {
 
 impl Backoff {
     pub(super) fn new(longest: Duration) -> Self {
-        Self {
-            longest,
-            pause: FIRST,
-            until: clock::monotonic(),
-        }
+        Self { longest, pause: FIRST, until: clock::monotonic() }
     }
 
     pub(super) fn is_over(&self) -> bool {

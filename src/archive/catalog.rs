@@ -72,13 +72,7 @@ impl Segment {
             _ => return None,
         };
         let [first, last, time_ms] = numbers(text)?;
-        Some(Self {
-            object,
-            first,
-            last,
-            time_ms,
-            link,
-        })
+        Some(Self { object, first, last, time_ms, link })
     }
 }
 
@@ -113,12 +107,7 @@ impl Base {
             return None;
         };
         let [index, time_ms, written_ms] = numbers(text)?;
-        Some(Self {
-            object,
-            index,
-            time_ms,
-            written_ms,
-        })
+        Some(Self { object, index, time_ms, written_ms })
     }
 
     /// The time of its state. A base from before the cluster's first write has none, and counts from when it was written.
@@ -227,10 +216,7 @@ impl Archive {
     /// `bases`, and the segments that follow the first of them.
     pub(crate) fn catalog(&self, bases: &[Base]) -> anyhow::Result<Catalog> {
         let start = bases.first().map(Base::log_start).unwrap_or_default();
-        Ok(Catalog {
-            bases: bases.to_vec(),
-            segments: self.segments(&start)?,
-        })
+        Ok(Catalog { bases: bases.to_vec(), segments: self.segments(&start)? })
     }
 
     /// Opens a file, and decrypts it if its name says so. `observe` wraps the stream of the stored bytes.
@@ -256,10 +242,7 @@ impl Archive {
     ) -> anyhow::Result<Object> {
         let name = name + &recipient.map(Recipient::suffix).unwrap_or_default();
         let mut upload = self.store.create(&name)?;
-        let mut file = Counting {
-            inner: &mut upload,
-            bytes: 0,
-        };
+        let mut file = Counting { inner: &mut upload, bytes: 0 };
         match recipient {
             Some(recipient) => recipient.encrypt(&mut file, fill)?,
             None => fill(&mut file)?,
@@ -277,12 +260,7 @@ impl Archive {
         fill: impl FnOnce(&mut dyn Write) -> anyhow::Result<()>,
     ) -> anyhow::Result<Base> {
         let name = format!("{BASES}/{index:020}-{time_ms}-{written_ms}.base");
-        Ok(Base {
-            object: self.write(name, recipient, fill)?,
-            index,
-            time_ms,
-            written_ms,
-        })
+        Ok(Base { object: self.write(name, recipient, fill)?, index, time_ms, written_ms })
     }
 
     pub(super) fn write_segment(
@@ -297,13 +275,7 @@ impl Archive {
         let hashes = hashes.unwrap_or_default();
         let name = format!("{folder}/{first:020}-{last:020}-{time_ms}{hashes}.log");
         let fill = |file: &mut dyn Write| Ok(file.write_all(&segment.encode())?);
-        Ok(Segment {
-            object: self.write(name, recipient, fill)?,
-            first,
-            last,
-            time_ms,
-            link,
-        })
+        Ok(Segment { object: self.write(name, recipient, fill)?, first, last, time_ms, link })
     }
 
     /// Lists the root, and writes a small file there. The file is removed, unless the credentials may not remove files.
@@ -418,11 +390,7 @@ impl Catalog {
             segments.push(next);
         }
         let resumes = rest.first().map_or(target, |next| next.first - 1);
-        Replay {
-            segments,
-            last,
-            gap: (last < target).then(|| last + 1..=resumes.min(target)),
-        }
+        Replay { segments, last, gap: (last < target).then(|| last + 1..=resumes.min(target)) }
     }
 }
 
@@ -437,10 +405,8 @@ mod tests {
     /// An archive of empty files, in which entry N was made N hours after the epoch.
     fn archive(bases: &[u64], segments: &[(u64, u64)]) -> (tempfile::TempDir, Archive) {
         let folder = tempfile::tempdir().expect("a temporary folder");
-        let archive = Archive::open(
-            Location::Directory(folder.path().to_owned()),
-            &S3Options::default(),
-        );
+        let archive =
+            Archive::open(Location::Directory(folder.path().to_owned()), &S3Options::default());
         let archive = archive.expect("a directory needs no settings");
         for index in bases {
             let numbers = [*index, index * HOUR_MS, index * HOUR_MS];
@@ -450,9 +416,7 @@ mod tests {
         for (first, last) in segments {
             let (hour, time_ms) = (hour_folder(last * HOUR_MS), last * HOUR_MS);
             let name = format!("{hour}/{first:020}-{last:020}-{time_ms}.log");
-            archive
-                .write(name, None, |_| Ok(()))
-                .expect("it is writable");
+            archive.write(name, None, |_| Ok(())).expect("it is writable");
         }
         (folder, archive)
     }
@@ -464,10 +428,7 @@ mod tests {
 
     #[test]
     fn names_are_read_with_and_without_a_link_and_encryption() {
-        let link = Some(Link {
-            previous: 0,
-            hash: 255,
-        });
+        let link = Some(Link { previous: 0, hash: 255 });
         for (name, expected) in [
             ("log/h/1-2-3.log", Some(None)),
             ("log/h/1-2-3.log.key.age", Some(None)),

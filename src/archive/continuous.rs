@@ -48,25 +48,13 @@ impl ContinuousBackup {
         let run = Run::begin(node, metrics);
         tokio::spawn(run.clone().watch(node.clone(), id, settings.ship_every));
         let (stop, stopped) = mpsc::channel();
-        let backup = Self {
-            node: node.clone(),
-            run: run.clone(),
-            stop,
-        };
+        let backup = Self { node: node.clone(), run: run.clone(), stop };
         let (node, data_dir) = (node.clone(), data_dir.to_owned());
         let ship = move || {
-            shipper::run(
-                (node, id),
-                &data_dir,
-                settings,
-                (run, settings_differ),
-                &stopped,
-            );
+            shipper::run((node, id), &data_dir, settings, (run, settings_differ), &stopped);
         };
         let thread = thread::Builder::new().name("backup".to_owned());
-        thread
-            .spawn(ship)
-            .context("cannot start the thread for backups")?;
+        thread.spawn(ship).context("cannot start the thread for backups")?;
         Ok(backup)
     }
 

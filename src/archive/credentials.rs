@@ -33,10 +33,7 @@ impl S3Options {
         variable: impl Fn(&str) -> Option<String>,
     ) -> Option<String> {
         let names = ["AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL", "AWS_ENDPOINT"];
-        let set = names
-            .into_iter()
-            .filter_map(variable)
-            .find(|url| !url.is_empty());
+        let set = names.into_iter().filter_map(variable).find(|url| !url.is_empty());
         set.or_else(|| self.endpoint.clone())
     }
 }
@@ -196,10 +193,7 @@ fn in_profile(text: &str, profile: &str, key: &str) -> Option<String> {
 
 pub(crate) fn check_region(text: &str) -> anyhow::Result<()> {
     let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-_".contains(&byte);
-    ensure!(
-        !text.is_empty() && text.bytes().all(is_plain),
-        "must be a name such as eu-central-1"
-    );
+    ensure!(!text.is_empty() && text.bytes().all(is_plain), "must be a name such as eu-central-1");
     Ok(())
 }
 
@@ -246,18 +240,12 @@ mod tests {
         fs::write(&file, text).expect("it is writable");
         let file = (FILE_VARIABLE, file.path().to_str().expect("UTF-8"));
         let found = |variables: &[(&str, &str)]| {
-            let found = read(variables)
-                .expect("they are complete")
-                .credentials
-                .current();
+            let found = read(variables).expect("they are complete").credentials.current();
             format!("{} {} {:?}", found.key_id, found.secret_key, found.token)
         };
         assert_eq!(found(&[file, KEY, SECRET]), "id hidden None");
         assert_eq!(found(&[file]), "one a=b None");
-        assert_eq!(
-            found(&[file, ("AWS_PROFILE", "other")]),
-            "two c Some(\"t\")"
-        );
+        assert_eq!(found(&[file, ("AWS_PROFILE", "other")]), "two c Some(\"t\")");
         assert!(read(&[file, ("AWS_PROFILE", "third")]).is_err());
     }
 
@@ -272,31 +260,13 @@ mod tests {
         };
         let found = |variables: &[(&str, &str)]| {
             let access = read_with(&options, variables).expect("they are complete");
-            let (keys, url) = (
-                access.credentials.current(),
-                access.endpoint.expect("it is set"),
-            );
-            format!(
-                "{} {} {} {url}",
-                keys.key_id, keys.secret_key, access.region
-            )
+            let (keys, url) = (access.credentials.current(), access.endpoint.expect("it is set"));
+            format!("{} {} {} {url}", keys.key_id, keys.secret_key, access.region)
         };
-        assert_eq!(
-            found(&[]),
-            "stored-id stored-secret stored-1 https://stored.example/"
-        );
-        let (region, url) = (
-            ("AWS_REGION", "own-1"),
-            ("AWS_ENDPOINT_URL", "http://own.example"),
-        );
-        assert_eq!(
-            found(&[KEY, SECRET, region, url]),
-            "id hidden own-1 http://own.example/"
-        );
-        assert!(
-            read_with(&options, &[KEY]).is_err(),
-            "two sources are not mixed"
-        );
+        assert_eq!(found(&[]), "stored-id stored-secret stored-1 https://stored.example/");
+        let (region, url) = (("AWS_REGION", "own-1"), ("AWS_ENDPOINT_URL", "http://own.example"));
+        assert_eq!(found(&[KEY, SECRET, region, url]), "id hidden own-1 http://own.example/");
+        assert!(read_with(&options, &[KEY]).is_err(), "two sources are not mixed");
         assert!(!format!("{options:?}").contains("stored-secret"));
     }
 

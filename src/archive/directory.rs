@@ -95,9 +95,7 @@ impl Store for Directory {
         }
         let entries = entries(&path)?.into_iter();
         let folders = entries.filter(|entry| entry.path().is_dir());
-        Ok(folders
-            .filter_map(|entry| entry.file_name().into_string().ok())
-            .collect())
+        Ok(folders.filter_map(|entry| entry.file_name().into_string().ok()).collect())
     }
 
     fn list(&self, folder: &str, after: &str) -> anyhow::Result<Vec<Object>> {
@@ -142,10 +140,7 @@ impl Store for Directory {
             let name = entry.file_name();
             let name = name.to_string_lossy();
             let modified = entry.metadata().and_then(|metadata| metadata.modified());
-            #[expect(
-                clippy::disallowed_methods,
-                reason = "the machine's clock dated the file"
-            )]
+            #[expect(clippy::disallowed_methods, reason = "the machine's clock dated the file")]
             let age = modified.ok().and_then(|at| at.elapsed().ok());
             if name.starts_with(PARTIAL_PREFIX) && age > Some(PARTIAL_MAX_AGE) {
                 self.remove(&[&name])?;

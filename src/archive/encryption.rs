@@ -82,9 +82,7 @@ impl Identities {
         name: &str,
         input: R,
     ) -> anyhow::Result<impl Read + use<R>> {
-        let tag = name
-            .strip_suffix(".age")
-            .and_then(|rest| rest.rsplit_once('.'));
+        let tag = name.strip_suffix(".age").and_then(|rest| rest.rsplit_once('.'));
         let recipient = match tag {
             Some((_, tag)) if tag.len() == TAG_CHARS => format!(" to the recipient age1…{tag}"),
             _ => String::new(),

@@ -31,10 +31,7 @@ impl Catalog {
                 let differing = entries.find(|(index, ours)| {
                     entry(earlier, theirs, *index).is_some_and(|it| it != *ours)
                 });
-                fork = fork
-                    .into_iter()
-                    .chain(differing.map(|(index, _)| index))
-                    .min();
+                fork = fork.into_iter().chain(differing.map(|(index, _)| index)).min();
             }
             open.push((segment, own));
         }
@@ -48,9 +45,8 @@ impl Catalog {
         };
         let mut variants = BTreeMap::<Vec<u8>, BTreeSet<u64>>::new();
         for segment in &self.segments {
-            if let Some(link) = segment
-                .link
-                .filter(|_| (segment.first..=segment.last).contains(&fork))
+            if let Some(link) =
+                segment.link.filter(|_| (segment.first..=segment.last).contains(&fork))
                 && let Some(entries) = fetch(segment)
                 && let Some(entry) = entry(segment, &entries, fork)
             {
@@ -85,28 +81,19 @@ mod tests {
     /// Segments as their first index, a letter for each entry, and the position of the segment that they continue, from 1.
     fn histories(files: &[(u64, &str, u64)]) -> Vec<String> {
         let segment = |(&(first, entries, previous), hash): (&(u64, &str, u64), u64)| Segment {
-            object: Object {
-                name: entries.to_owned(),
-                bytes: 1,
-            },
+            object: Object { name: entries.to_owned(), bytes: 1 },
             first,
             last: first + entries.len() as u64 - 1,
             time_ms: 0,
             link: Some(Link { previous, hash }),
         };
-        let catalog = Catalog {
-            bases: Vec::new(),
-            segments: files.iter().zip(1..).map(segment).collect(),
-        };
+        let catalog =
+            Catalog { bases: Vec::new(), segments: files.iter().zip(1..).map(segment).collect() };
         let fetch = |it: &Segment| Some(it.object.name.bytes().map(|byte| vec![byte]).collect());
         let names = |it: Catalog| {
             Vec::from_iter(it.segments.into_iter().map(|it| it.object.name)).join(" ")
         };
-        catalog
-            .into_histories(&fetch)
-            .into_iter()
-            .map(names)
-            .collect()
+        catalog.into_histories(&fetch).into_iter().map(names).collect()
     }
 
     #[test]
@@ -117,14 +104,8 @@ mod tests {
 
     #[test]
     fn each_writer_keeps_the_files_that_continue_its_own() {
-        let files = [
-            (1, "a", 0),
-            (2, "b", 1),
-            (2, "bx", 1),
-            (3, "c", 2),
-            (4, "d", 4),
-            (4, "yz", 3),
-        ];
+        let files =
+            [(1, "a", 0), (2, "b", 1), (2, "bx", 1), (3, "c", 2), (4, "d", 4), (4, "yz", 3)];
         assert_eq!(histories(&files), ["a b c d", "a b bx yz"]);
         let three = [(1, "a", 0), (1, "x", 0), (2, "b", 1), (2, "q", 1)];
         assert_eq!(histories(&three), ["a b", "a q", "x"]);

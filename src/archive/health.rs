@@ -93,10 +93,8 @@ impl Health {
         if let Some((_, cause)) = failing.find(|(since, _)| clock::since(*since) > FAILURE_GRACE) {
             return Some(format!("continuous backup fails: {cause}"));
         }
-        if let Some((_, cause)) = self
-            .damage
-            .as_ref()
-            .filter(|(at, _)| clock::since(*at) < DAMAGE_ALARM)
+        if let Some((_, cause)) =
+            self.damage.as_ref().filter(|(at, _)| clock::since(*at) < DAMAGE_ALARM)
         {
             return Some(format!(
                 "the backup archive had a gap: {cause}. A new base repairs it; find out what removes or changes files there"
@@ -130,10 +128,7 @@ impl Run {
         let mut health = metrics.0.lock();
         health.begin_next_run(true);
         node.hold_log_after(Some(0));
-        Self {
-            metrics: metrics.clone(),
-            number: health.run,
-        }
+        Self { metrics: metrics.clone(), number: health.run }
     }
 
     /// `None` if this run has ended.
@@ -150,9 +145,7 @@ impl Run {
     pub(super) fn report(&self, task: Task, error: Option<&anyhow::Error>) {
         self.update(|health| {
             let failing = &mut health.failing[task as usize];
-            let since = failing
-                .take()
-                .map_or_else(clock::monotonic, |(since, _)| since);
+            let since = failing.take().map_or_else(clock::monotonic, |(since, _)| since);
             if let Some(error) = error {
                 tracing::debug!(?task, "continuous backup failed: {error:#}");
                 *failing = Some((since, format!("{error:#}")));
@@ -279,10 +272,8 @@ mod tests {
     #[test]
     fn age_comes_from_the_oldest_unshipped_write() {
         let ago = |seconds| clock::monotonic() - Duration::from_secs(seconds);
-        let mut health = Health {
-            unshipped: [(5, ago(30)), (9, ago(10))].into(),
-            ..Health::default()
-        };
+        let mut health =
+            Health { unshipped: [(5, ago(30)), (9, ago(10))].into(), ..Health::default() };
         for (shipped, age_s, has_alarm) in [(4, 30, true), (5, 10, false), (9, 0, false)] {
             health.index = shipped;
             health.note_applied(9);

@@ -29,10 +29,7 @@ pub(crate) fn check(settings: &Settings) -> anyhow::Result<()> {
 /// The leader creates a directory that does not exist. That is allowed only where its parent cannot be an empty mount point.
 fn parent_of_new_directory(path: &Path) -> anyhow::Result<&Path> {
     let name = path.display();
-    ensure!(
-        path.symlink_metadata().is_err(),
-        "{name} is not a directory"
-    );
+    ensure!(path.symlink_metadata().is_err(), "{name} is not a directory");
     let is_empty = |parent: &Path| fs::read_dir(parent).is_ok_and(|mut it| it.next().is_none());
     let is_mounted = |parent: &Path| !is_same_volume(parent, &parent.join(".."));
     match path.parent() {

@@ -147,9 +147,7 @@ impl Inventory {
     /// The base of the newest chain, if it is in the listing.
     pub(super) fn base_among<'a>(&self, bases: &'a [Base]) -> Option<&'a Base> {
         let [index, written_ms, _] = self.base?;
-        bases
-            .iter()
-            .find(|it| (it.index, it.written_ms) == (index, written_ms))
+        bases.iter().find(|it| (it.index, it.written_ms) == (index, written_ms))
     }
 
     fn is_whole(&self, segment: &Segment) -> bool {
@@ -168,9 +166,7 @@ impl Inventory {
         let whole = listed.iter().filter(|segment| self.is_whole(segment));
         let whole: BTreeSet<[u64; 3]> = whole.map(key).collect();
         let from_ms = time_ms / HOUR_MS * HOUR_MS;
-        let mut known = self
-            .segments
-            .range([from_ms, 0, 0]..[from_ms + HOUR_MS, 0, 0]);
+        let mut known = self.segments.range([from_ms, 0, 0]..[from_ms + HOUR_MS, 0, 0]);
         known.all(|(key, _)| whole.contains(key))
     }
 
@@ -179,10 +175,7 @@ impl Inventory {
         let [index, _, bytes] = self.base?;
         let of_base = |cause| {
             let first_missing = None;
-            Some(Damage {
-                cause,
-                first_missing,
-            })
+            Some(Damage { cause, first_missing })
         };
         let Some(base) = self.base_among(&listed.bases).cloned() else {
             return of_base(format!("the base of index {index} is gone"));
@@ -278,10 +271,7 @@ mod tests {
         let [_, first, _, last] = SEGMENTS;
         assert_eq!(judge("there", listing(&[], &[])), None);
         assert_eq!(judge("there", listing(&BASES, &[first])), None);
-        assert_eq!(
-            judge("there", listing(&BASES, &[first, last])),
-            Some(Some(7))
-        );
+        assert_eq!(judge("there", listing(&BASES, &[first, last])), Some(Some(7)));
         assert_eq!(judge("there", listing(&BASES, &[(5, 6, 0)])), Some(Some(5)));
         assert_eq!(judge("there", listing(&[(4, 0)], &[])), Some(None));
     }

@@ -35,9 +35,7 @@ impl Location {
         let (bucket, prefix) = rest.split_once('/').unwrap_or((rest, ""));
         let is_plain = |part: &str| {
             !matches!(part, "" | "." | "..")
-                && part
-                    .chars()
-                    .all(|c| c.is_alphanumeric() || "-_.=+ ".contains(c))
+                && part.chars().all(|c| c.is_alphanumeric() || "-_.=+ ".contains(c))
         };
         ensure!(
             is_plain(bucket) && bucket.bytes().all(|byte| byte.is_ascii_graphic()),
@@ -49,10 +47,7 @@ impl Location {
             prefix.is_empty() || prefix.split('/').all(is_plain),
             "the prefix in s3://bucket/prefix may have letters, digits, spaces and - _ . = + between single slashes"
         );
-        Ok(Self::S3 {
-            bucket: bucket.to_owned(),
-            prefix: prefix.to_owned(),
-        })
+        Ok(Self::S3 { bucket: bucket.to_owned(), prefix: prefix.to_owned() })
     }
 
     /// The last part of its path.

@@ -86,9 +86,8 @@ impl Maintenance {
                 None => info.now_ms,
             };
             let numbers = [info.index, info.now_ms, written_ms.max(earliest_ms)];
-            let base = archive.write_base(numbers, recipient.as_ref(), |file| {
-                copy(&*reader, file, &run)
-            })?;
+            let base = archive
+                .write_base(numbers, recipient.as_ref(), |file| copy(&*reader, file, &run))?;
             let file = archive.location.join(&base.object.name);
             tracing::info!(%file, bytes = reader.len(), "a base was written to the backup archive");
             Ok(Done::Written(base))
@@ -112,11 +111,7 @@ impl Maintenance {
         };
         let (archive, run, has_work) = (archive.clone(), self.run.clone(), expired(bases) > 0);
         self.begin(Task::Pruning, move || {
-            let mut bases = if has_work {
-                archive.bases()?
-            } else {
-                Vec::new()
-            };
+            let mut bases = if has_work { archive.bases()? } else { Vec::new() };
             let count = if run.is_current() { expired(&bases) } else { 0 };
             archive.prune(&bases, count)?;
             bases.truncate(count);

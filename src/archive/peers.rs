@@ -84,9 +84,7 @@ impl Peers {
                 peers.has_silent_build = true;
                 peers.leader_is_silent |= status.leader == Some(member.id);
             }
-            let note = heard
-                .get(&member.id)
-                .and_then(|it| serde_json::from_str(it).ok());
+            let note = heard.get(&member.id).and_then(|it| serde_json::from_str(it).ok());
             peers.notes.extend(note.map(|note| (member.id, note)));
         }
         peers

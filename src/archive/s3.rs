@@ -50,9 +50,7 @@ impl Bucket {
     pub(super) fn open(bucket: &str, prefix: &str, options: &S3Options) -> anyhow::Result<Self> {
         let access = S3Access::read(options, |name| std::env::var(name).ok())?;
         let roots = rustls_native_certs::load_native_certs().certs;
-        let roots = roots
-            .iter()
-            .filter_map(|root| Certificate::from_der(root).ok());
+        let roots = roots.iter().filter_map(|root| Certificate::from_der(root).ok());
         let http = mesto_raft::http_client_builder()
             .tls_certs_only(roots)
             .http1_only()
@@ -82,10 +80,7 @@ impl Bucket {
             one_by_one: builder.clone().with_disable_bulk_delete(true).build()?,
             client: builder.build()?,
             prefix: prefix.to_owned(),
-            location: Location::S3 {
-                bucket: bucket.to_owned(),
-                prefix: prefix.to_owned(),
-            },
+            location: Location::S3 { bucket: bucket.to_owned(), prefix: prefix.to_owned() },
         })
     }
 
@@ -164,10 +159,7 @@ impl Store for Bucket {
         listed.retain(|meta| meta.location > after);
         let object = |meta: &ObjectMeta| {
             let name = meta.location.as_ref().strip_prefix(&self.prefix)?;
-            Some(Object {
-                name: name.trim_start_matches('/').to_owned(),
-                bytes: meta.size,
-            })
+            Some(Object { name: name.trim_start_matches('/').to_owned(), bytes: meta.size })
         };
         Ok(listed.iter().filter_map(object).collect())
     }

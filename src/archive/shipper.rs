@@ -280,9 +280,7 @@ impl Shipper {
 
     fn follow(&mut self, archive: &Archive, peers: &Peers, is_due: bool) -> anyhow::Result<()> {
         let is_bucket = self.marker.is_none();
-        let word = peers
-            .leader()
-            .filter(|note| is_bucket && note.place == self.place);
+        let word = peers.leader().filter(|note| is_bucket && note.place == self.place);
         let is_waiting = word.is_none() && self.applied() > self.end.index;
         if self.view.is_stale || (is_due && (!is_bucket || is_waiting)) {
             if self.view.is_stale {
@@ -319,10 +317,9 @@ impl Shipper {
             // The chain is known to be broken until its new base is written.
             _ if self.damage.is_some() => 1,
             0 => self.view.check_end(archive)?,
-            _ if peers.is_alone => self
-                .view
-                .check_end(archive)?
-                .max(self.view.check_next_folder(archive)?),
+            _ if peers.is_alone => {
+                self.view.check_end(archive)?.max(self.view.check_next_folder(archive)?)
+            }
             _ => self.view.check_next_folder(archive)?,
         };
         self.checks = self.checks.wrapping_add(1);
@@ -417,11 +414,8 @@ impl Shipper {
         let recipient = self.settings.recipient.as_ref();
         let Some(base) = self.view.bases.last() else {
             let is_found = |(_, note): &&(NodeId, Note)| note.has_marker && note.end.is_some();
-            if let Some((id, _)) = peers
-                .notes
-                .iter()
-                .find(is_found)
-                .filter(|_| self.marker.is_some())
+            if let Some((id, _)) =
+                peers.notes.iter().find(is_found).filter(|_| self.marker.is_some())
             {
                 bail!(
                     "{} is empty here, but node {id} finds an archive in its directory: mount the directory that all voters share",
@@ -509,11 +503,7 @@ impl Shipper {
             self.view.bases = archive.bases()?;
         }
         let recipient = self.settings.recipient.as_ref();
-        let has_same_key = self
-            .view
-            .bases
-            .last()
-            .is_some_and(|it| it.is_for(recipient));
+        let has_same_key = self.view.bases.last().is_some_and(|it| it.is_for(recipient));
         if has_same_key && !self.view.is_stale && !self.view.inventory.is_foreign() {
             self.ship(&archive)?;
         }

@@ -54,12 +54,7 @@ pub(super) struct Download<'a> {
 
 impl<'a> Download<'a> {
     pub(super) fn new(store: &'a dyn Store, object: &'a Object) -> Self {
-        Self {
-            store,
-            name: &object.name,
-            unread: 0..object.bytes,
-            piece: Bytes::new(),
-        }
+        Self { store, name: &object.name, unread: 0..object.bytes, piece: Bytes::new() }
     }
 }
 
@@ -85,9 +80,7 @@ pub(super) fn wait<T: Send + 'static>(
         builder.worker_threads(1).thread_name("backup-io");
         builder.enable_all().build()
     });
-    let runtime = RUNTIME
-        .as_ref()
-        .map_err(|error| anyhow!("cannot start a thread: {error}"))?;
+    let runtime = RUNTIME.as_ref().map_err(|error| anyhow!("cannot start a thread: {error}"))?;
     let (send, result) = mpsc::channel();
     runtime.spawn(async move { drop(send.send(future.await)) });
     result.recv().context("a task of the backup panicked")

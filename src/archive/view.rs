@@ -64,20 +64,14 @@ impl View {
         // Segments may lag behind the newest base, so the search for their end begins at the one before it.
         let recent = &bases[bases.len().saturating_sub(2)..];
         let listed = match recent {
-            [] => Catalog {
-                bases: Vec::new(),
-                segments: Vec::new(),
-            },
+            [] => Catalog { bases: Vec::new(), segments: Vec::new() },
             _ => archive.catalog(recent)?,
         };
         self.shipped = recent.first().map_or(0, |base| base.index);
         self.folder_ms = recent.first().map_or(0, |base| base.time_ms);
         self.bases = bases;
         let based = self.bases.last().map_or(0, |base| base.index);
-        self.has_older_base = listed
-            .segments
-            .iter()
-            .any(|it| it.link.is_none() && it.last > based);
+        self.has_older_base = listed.segments.iter().any(|it| it.link.is_none() && it.last > based);
         if self.inventory.is_foreign() && self.inventory.base_among(&self.bases).is_none() {
             self.inventory.clear();
         }
@@ -87,10 +81,7 @@ impl View {
         let compared: Vec<&Segment> = compared.map(|(_, it)| it).collect();
         self.add_listed(&listed.segments);
         self.is_stale = !self.check_history(node, &compared)?;
-        Ok(self
-            .inventory
-            .find_damage(listed)
-            .filter(|_| !self.is_stale))
+        Ok(self.inventory.find_damage(listed).filter(|_| !self.is_stale))
     }
 
     /// Lists only what is new since the last listing, as a follower does.

@@ -90,11 +90,7 @@ impl AcmeRecord {
             codec::encode(value).len() <= MAX_VALUE_BYTES
         }
         match self {
-            Self::Certificate(Certificate {
-                directory,
-                key,
-                chain,
-            }) => {
+            Self::Certificate(Certificate { directory, key, chain }) => {
                 (1..=MAX_CHAIN).contains(&chain.len())
                     && chain.iter().all(fits)
                     && fits(&(directory, key))

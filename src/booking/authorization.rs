@@ -50,10 +50,7 @@ impl Authority {
     pub(crate) fn of(user: &User) -> Self {
         match user.role {
             Role::Admin => Authority::All,
-            Role::FrontDesk(space) => Authority::Space {
-                own: user.id,
-                space,
-            },
+            Role::FrontDesk(space) => Authority::Space { own: user.id, space },
             Role::Member => Authority::Own(user.id),
         }
     }
@@ -105,11 +102,7 @@ pub(crate) fn require_staff_of(
     space: SpaceId,
 ) -> Result<(), Refusal> {
     let manages = authority(store, actor)?.manages(space);
-    if manages && actor != Actor::System {
-        Ok(())
-    } else {
-        Err(Refusal::Forbidden)
-    }
+    if manages && actor != Actor::System { Ok(()) } else { Err(Refusal::Forbidden) }
 }
 
 /// The space of a front desk must exist, and not be archived.
@@ -117,9 +110,7 @@ pub(crate) fn check_role(store: &dyn Store, role: Role) -> Result<(), Refusal> {
     let Role::FrontDesk(space) = role else {
         return Ok(());
     };
-    let space = keys::SPACE
-        .get(store, space)
-        .ok_or(Refusal::NotFound(Kind::Space))?;
+    let space = keys::SPACE.get(store, space).ok_or(Refusal::NotFound(Kind::Space))?;
     if space.is_archived() {
         return Err(Refusal::Archived(Kind::Space));
     }
@@ -134,11 +125,7 @@ pub(crate) fn admission(
     token: Option<TokenHash>,
 ) -> Result<Option<Invite>, Refusal> {
     let Some(token) = token else {
-        return match keys::SETTINGS
-            .get_or_default(store)
-            .registration
-            .admits(email)
-        {
+        return match keys::SETTINGS.get_or_default(store).registration.admits(email) {
             Ok(()) => Ok(None),
             Err(Closed::Invitation) => Err(Refusal::InvitationNeeded),
             Err(Closed::Domain) => Err(Refusal::EmailDomainRefused),
@@ -266,9 +253,7 @@ fn manages_desk(store: &dyn Store, authority: Authority, desk: DeskId) -> bool {
     let Authority::Space { space, .. } = authority else {
         return authority == Authority::All;
     };
-    keys::DESK
-        .get(store, desk)
-        .is_some_and(|desk| desk.space == space)
+    keys::DESK.get(store, desk).is_some_and(|desk| desk.space == space)
 }
 
 /// Moving another user's booking requires managing the target desk too. A move that adds anything requires that its user may book.

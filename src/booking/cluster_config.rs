@@ -39,12 +39,8 @@ pub enum ConfigSecret {
 }
 
 impl ConfigSecret {
-    pub const ALL: [Self; 4] = [
-        Self::SmtpPassword,
-        Self::SmtpClientSecret,
-        Self::S3AccessKeyId,
-        Self::S3SecretAccessKey,
-    ];
+    pub const ALL: [Self; 4] =
+        [Self::SmtpPassword, Self::SmtpClientSecret, Self::S3AccessKeyId, Self::S3SecretAccessKey];
 
     #[must_use]
     pub const fn key(self) -> &'static str {
@@ -105,11 +101,7 @@ impl ClusterConfig {
             removed.extend(ConfigSecret::ALL.into_iter().filter(is_redirected));
             match json.clone() {
                 Some(json) => {
-                    let value = ConfigValue {
-                        json,
-                        by_admin,
-                        index,
-                    };
+                    let value = ConfigValue { json, by_admin, index };
                     new.values.insert(key.clone(), value)
                 }
                 None => new.values.remove(key),

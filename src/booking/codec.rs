@@ -149,11 +149,7 @@ fn decode_body<T: DeserializeOwned, const LIMIT: usize>(
     let config = bincode::config::standard().with_limit::<LIMIT>();
     let (read, _) = format::within(format, || bincode::serde::decode_from_slice(body, config));
     let (value, used) = read.map_err(|_| DecodeError::Malformed)?;
-    if used == body.len() {
-        Ok(value)
-    } else {
-        Err(DecodeError::LeftOver(body.len() - used))
-    }
+    if used == body.len() { Ok(value) } else { Err(DecodeError::LeftOver(body.len() - used)) }
 }
 
 #[cfg(test)]

@@ -118,10 +118,7 @@ impl Command {
                 | Command::DeleteUser { .. }
                 | Command::Sso { .. }
                 | Command::Access(AccessCommand::ChangeSettings { .. })
-                | Command::Import {
-                    batch: Batch::Members { .. },
-                    ..
-                }
+                | Command::Import { batch: Batch::Members { .. }, .. }
         )
     }
 
@@ -146,10 +143,7 @@ impl Command {
             fingerprint: Fingerprint([0; 16]),
             actor: Actor::Member(UserId::from_number(u64::MAX)),
             command: self.clone(),
-            month: Added(
-                self.changes_terms()
-                    .then_some(crate::statistics::Month::LAST),
-            ),
+            month: Added(self.changes_terms().then_some(crate::statistics::Month::LAST)),
             timing: Added(self.needs_date().then(Timing::longest)),
             draw: None,
         };
@@ -236,10 +230,7 @@ impl fmt::Debug for Fingerprint {
 }
 
 fn first_half(hash: &blake3::Hash) -> [u8; 16] {
-    let (half, _) = hash
-        .as_bytes()
-        .split_first_chunk()
-        .expect("a hash has 32 bytes");
+    let (half, _) = hash.as_bytes().split_first_chunk().expect("a hash has 32 bytes");
     *half
 }
 
@@ -504,10 +495,7 @@ pub enum Command {
     },
     /// Cancels bookings that haven't started, at most
     /// [`MAX_BULK_CANCEL_BOOKINGS`](crate::bookings::bulk_cancel::MAX_BULK_CANCEL_BOOKINGS). Operator and admins.
-    BulkCancel {
-        space: SpaceId,
-        bulk_cancel: BulkCancel,
-    },
+    BulkCancel { space: SpaceId, bulk_cancel: BulkCancel },
     /// Gives the caller's calendar feed a new token. The user only.
     OpenFeed { token_hash: TokenHash },
     /// Closes a calendar feed. Closing one that isn't open is fine. The user or an admin.
@@ -611,10 +599,7 @@ pub enum Command {
         answers: Added<9, Vec<Answer>>,
     },
     /// Key rotation.
-    Rotate {
-        since: Since<7>,
-        command: RotationCommand,
-    },
+    Rotate { since: Since<7>, command: RotationCommand },
 
     /// As [`Self::CreateBooking`], with a title or for a guest, whose host the user is. From format 8, staff can name
     /// [`UserId::NOBODY`] for a guest without a host.
@@ -646,44 +631,23 @@ pub enum Command {
     /// Checks a booking in, whether or not the rules ask for that and outside their window too. Staff of its space.
     RecordArrival { since: Since<7>, booking: BookingId },
     /// Membership plans and assigned desks.
-    Membership {
-        since: Since<7>,
-        command: MembershipCommand,
-    },
+    Membership { since: Since<7>, command: MembershipCommand },
     /// Imports members or bookings; rows that are refused are left out. Operator and admins.
     Import { since: Since<7>, batch: Batch },
     /// Records the token with which a member who [needs an invitation](crate::imports::needs_invitation) sets a password, in place
     /// of an earlier one. Operator, admins and system. From format 8, only the system's token is the emailed one; any other is a
     /// copied link, which is audited and ends with its maker's right.
-    PutInvitationToken {
-        since: Since<7>,
-        user: UserId,
-        hash: TokenHash,
-        expires_at: Instant,
-    },
+    PutInvitationToken { since: Since<7>, user: UserId, hash: TokenHash, expires_at: Instant },
     /// Uploads a part of an [image](crate::branding::image). Operator and admins.
     AppendImage { since: Since<7>, part: ImagePart },
     /// Makes an uploaded image the picture of a hall's floor, or removes the picture. Operator and admins.
-    SetHallImage {
-        since: Since<7>,
-        hall: HallId,
-        image: Option<ImageId>,
-    },
+    SetHallImage { since: Since<7>, hall: HallId, image: Option<ImageId> },
     /// Operator and admins.
-    ChangeBranding {
-        since: Since<7>,
-        change: BrandingChange<ImageId>,
-    },
+    ChangeBranding { since: Since<7>, change: BrandingChange<ImageId> },
     /// Single sign-on.
-    Sso {
-        since: Since<7>,
-        command: crate::accounts::sso::SsoCommand,
-    },
+    Sso { since: Since<7>, command: crate::accounts::sso::SsoCommand },
     /// Changes the configuration that is stored in the cluster. Operator; admins for the keys of `[mail]`.
-    ChangeConfig {
-        since: Since<8>,
-        change: crate::cluster_config::ConfigChange,
-    },
+    ChangeConfig { since: Since<8>, change: crate::cluster_config::ConfigChange },
     /// Undoes a cancellation, under the rules for a new booking; any other booking stays as it is. As [`Self::CreateBooking`].
     RestoreBooking {
         since: Since<8>,
@@ -694,44 +658,25 @@ pub enum Command {
         placed_from: u32,
     },
     /// Takes one step of a [recount](crate::spaces::recount). System only.
-    Recount {
-        since: Since<8>,
-        step: crate::spaces::recount::Step,
-    },
+    Recount { since: Since<8>, step: crate::spaces::recount::Step },
     /// Takes a check-in back; a booking without one stays as it is. Staff of its space.
     UndoCheckIn { since: Since<8>, booking: BookingId },
     /// Cancels a booking, even one that has started, within [`UNDO_WITHIN_MS`] of its creation. Staff of its space.
     UndoBooking { since: Since<8>, booking: BookingId },
     /// Moves or renames the upcoming bookings of a series. As [`Self::CreateBooking`].
-    ChangeSeries {
-        since: Since<8>,
-        change: SeriesChange,
-    },
+    ChangeSeries { since: Since<8>, change: SeriesChange },
     /// Approval, attendees, visitors, requests from the public, and devices.
-    Meeting {
-        since: Since<8>,
-        command: crate::meetings::MeetingCommand,
-    },
+    Meeting { since: Since<8>, command: crate::meetings::MeetingCommand },
     /// Takes one step of a [review](crate::bookings::review). System only.
-    ReviewBookings {
-        since: Since<9>,
-        step: crate::bookings::review::Step,
-    },
+    ReviewBookings { since: Since<9>, step: crate::bookings::review::Step },
     /// Adds some bookings from before format 9 to their users' [history](crate::query::history). System only.
     IndexHistory { since: Since<9> },
     /// Closing months, waivers, and the bookings that only staff can make.
-    Statement {
-        since: Since<9>,
-        command: crate::statements::StatementCommand,
-    },
+    Statement { since: Since<9>, command: crate::statements::StatementCommand },
     /// [Undoes](crate::bookings::undo) a new booking, with the rest of its series or group. Whoever made it.
     UndoCreation { since: Since<9>, booking: BookingId },
     /// Changes a room's description, photo or own rules. Operator and admins.
-    ChangeRoom {
-        since: Since<9>,
-        desk: DeskId,
-        change: crate::spaces::room::RoomChange,
-    },
+    ChangeRoom { since: Since<9>, desk: DeskId, change: crate::spaces::room::RoomChange },
 }
 
 /// The destination of a move: see [`Command::MoveBooking`].

@@ -236,21 +236,13 @@ impl<const FORMAT: u32, T: Serialize> Serialize for Added<FORMAT, T> {
         if self.0.is_some() {
             require(FORMAT);
         }
-        if has(FORMAT) {
-            self.0.serialize(serializer)
-        } else {
-            serializer.serialize_unit()
-        }
+        if has(FORMAT) { self.0.serialize(serializer) } else { serializer.serialize_unit() }
     }
 }
 
 impl<'de, const FORMAT: u32, T: Deserialize<'de>> Deserialize<'de> for Added<FORMAT, T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        if has(FORMAT) {
-            Option::deserialize(deserializer).map(Self)
-        } else {
-            Ok(Self(None))
-        }
+        if has(FORMAT) { Option::deserialize(deserializer).map(Self) } else { Ok(Self(None)) }
     }
 }
 
@@ -295,11 +287,7 @@ mod tests {
 
     fn grown(id: u8, title: Option<&str>) -> Grown {
         let title = Added(title.map(str::to_owned));
-        Grown {
-            id,
-            title,
-            seats: 4,
-        }
+        Grown { id, title, seats: 4 }
     }
 
     #[test]
@@ -337,10 +325,7 @@ mod tests {
     fn a_format_that_this_build_lacks_is_refused() {
         for format in [0, OLDEST, NEWEST + 1] {
             let bytes = [3, u8::try_from(format).expect("it is small"), 1, 0];
-            assert_eq!(
-                decode::<u8>(&bytes),
-                Err(DecodeError::UnknownFormat(format))
-            );
+            assert_eq!(decode::<u8>(&bytes), Err(DecodeError::UnknownFormat(format)));
         }
     }
 }

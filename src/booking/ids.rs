@@ -234,17 +234,11 @@ impl MessageId {
 
 fn origin(number: u64) -> (u64, u16) {
     let ordinal = number & u64::from(u16::MAX);
-    (
-        number >> ORDINAL_BITS,
-        u16::try_from(ordinal).expect("sixteen bits fit"),
-    )
+    (number >> ORDINAL_BITS, u16::try_from(ordinal).expect("sixteen bits fit"))
 }
 
 fn number(index: u64, ordinal: u16) -> u64 {
-    assert!(
-        index < 1 << (u64::BITS - ORDINAL_BITS),
-        "log index {index} is beyond 48 bits"
-    );
+    assert!(index < 1 << (u64::BITS - ORDINAL_BITS), "log index {index} is beyond 48 bits");
     index << ORDINAL_BITS | u64::from(ordinal)
 }
 
@@ -261,13 +255,11 @@ fn read_digits(text: &str) -> Option<u64> {
     if text.len() != DIGITS {
         return None;
     }
-    text.bytes()
-        .enumerate()
-        .try_fold(0u64, |number, (at, byte)| {
-            let digit = ALPHABET.iter().position(|&known| known == byte)?;
-            // Thirteen digits hold 65 bits: the first may only use four of its five.
-            (at > 0 || digit < 16).then_some(number << 5 | digit as u64)
-        })
+    text.bytes().enumerate().try_fold(0u64, |number, (at, byte)| {
+        let digit = ALPHABET.iter().position(|&known| known == byte)?;
+        // Thirteen digits hold 65 bits: the first may only use four of its five.
+        (at > 0 || digit < 16).then_some(number << 5 | digit as u64)
+    })
 }
 
 #[cfg(test)]

@@ -27,11 +27,7 @@ impl Instant {
     /// The moment `ms` milliseconds after the epoch; [`Self::MAX`] if that is later.
     #[must_use]
     pub const fn from_ms(ms: u64) -> Instant {
-        if ms > Self::MAX.0 {
-            Self::MAX
-        } else {
-            Instant(ms)
-        }
+        if ms > Self::MAX.0 { Self::MAX } else { Instant(ms) }
     }
 
     /// Milliseconds since the epoch.
@@ -124,11 +120,7 @@ impl Interval {
     /// # Errors
     /// `ends` isn't after `starts`.
     pub fn new(starts: Instant, ends: Instant) -> Result<Interval, IntervalError> {
-        if starts < ends {
-            Ok(Interval { starts, ends })
-        } else {
-            Err(IntervalError)
-        }
+        if starts < ends { Ok(Interval { starts, ends }) } else { Err(IntervalError) }
     }
 
     /// The first moment inside.
@@ -152,10 +144,7 @@ impl Interval {
     /// The interval that begins `ms` milliseconds earlier and ends as much later.
     #[must_use]
     pub const fn widened(self, ms: u64) -> Interval {
-        Interval {
-            starts: self.starts.minus_ms(ms),
-            ends: self.ends.plus_ms(ms),
-        }
+        Interval { starts: self.starts.minus_ms(ms), ends: self.ends.plus_ms(ms) }
     }
 
     /// Whether all of `other` lies inside.
@@ -246,14 +235,8 @@ mod tests {
 
     #[test]
     fn an_interval_is_never_empty() {
-        assert_eq!(
-            Interval::new(Instant::from_ms(5), Instant::from_ms(5)),
-            Err(IntervalError)
-        );
-        assert_eq!(
-            Interval::new(Instant::from_ms(6), Instant::from_ms(5)),
-            Err(IntervalError)
-        );
+        assert_eq!(Interval::new(Instant::from_ms(5), Instant::from_ms(5)), Err(IntervalError));
+        assert_eq!(Interval::new(Instant::from_ms(6), Instant::from_ms(5)), Err(IntervalError));
     }
 
     #[test]
@@ -276,19 +259,13 @@ mod tests {
     #[test]
     fn moments_and_days_are_counted_from_the_epoch() {
         let moment = Instant::EPOCH.plus_ms(DAY_MS + 5);
-        assert_eq!(
-            (moment.as_ms(), u64::from(moment)),
-            (DAY_MS + 5, DAY_MS + 5)
-        );
+        assert_eq!((moment.as_ms(), u64::from(moment)), (DAY_MS + 5, DAY_MS + 5));
         assert_eq!(moment.minus_ms(5), Instant::from(DAY_MS));
         assert_eq!(moment.ms_since(Instant::from_ms(5)), DAY_MS);
         assert_eq!(Instant::EPOCH.ms_since(moment), 0);
         assert_eq!(moment.day().next(), UtcDay::from_number(2));
         let span = interval(5, 15);
         assert_eq!((span.starts().as_ms(), span.ends().as_ms()), (5, 15));
-        assert_eq!(
-            (span.length_ms(), format!("{span:?}")),
-            (10, "[5, 15)".to_owned())
-        );
+        assert_eq!((span.length_ms(), format!("{span:?}")), (10, "[5, 15)".to_owned()));
     }
 }

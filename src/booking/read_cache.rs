@@ -53,12 +53,7 @@ impl Store for Reader<'_> {
     }
 
     fn scan(&self, from: &[u8], to: &[u8], order: Order, limit: usize) -> Vec<Pair> {
-        let scan = (
-            from.to_vec(),
-            to.to_vec(),
-            order == Order::Descending,
-            limit,
-        );
+        let scan = (from.to_vec(), to.to_vec(), order == Order::Descending, limit);
         if let Some(known) = self.cache.scans.borrow().get(&scan) {
             return known.clone();
         }
@@ -91,10 +86,7 @@ mod tests {
             assert_eq!(cache.keys(), 2 + 4);
         }
         let reader = cache.reader(&store);
-        assert_eq!(
-            reader.scan(&[0], &[], Order::Descending, 1),
-            [(vec![2], vec![2])]
-        );
+        assert_eq!(reader.scan(&[0], &[], Order::Descending, 1), [(vec![2], vec![2])]);
         assert_eq!(reader.scan(&[0], &[], Order::Ascending, 1).len(), 1);
         assert_eq!(cache.keys(), 2 + 4 + 2 + 2);
     }

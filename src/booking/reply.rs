@@ -688,9 +688,7 @@ impl std::fmt::Display for Quota {
             Quota::HoursPerWeek { max } => write!(f, "{max} hours a week"),
             Quota::Guests { max } => write!(f, "{max} open bookings for guests"),
             Quota::HoursPerMonth { max } => write!(f, "{max} hours a month"),
-            Quota::Allowance {
-                kind, month, left, ..
-            } => {
+            Quota::Allowance { kind, month, left, .. } => {
                 let (kind, Left { days, minutes }) = (kind.name(), left);
                 write!(
                     f,

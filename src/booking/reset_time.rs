@@ -72,13 +72,9 @@ pub fn reset_time(store: &mut dyn StoreMut, now: Instant) {
             failing.retry_at = failing.retry_at.map(|at| at.min(now));
         }
     });
-    update(
-        store,
-        keys::anonymization::KIND,
-        |progress: &mut Progress| {
-            progress.due = progress.due.min(now);
-        },
-    );
+    update(store, keys::anonymization::KIND, |progress: &mut Progress| {
+        progress.due = progress.due.min(now);
+    });
     reset_former_layouts(store, now);
     reset_statements(store, now);
     reset_memberships(store, now);
@@ -108,10 +104,8 @@ fn reset_statements(store: &mut dyn StoreMut, now: Instant) {
     update(store, keys::ASSIGNED_DESK.kind, |it: &mut AssignedDesk| {
         reset_period(&mut it.period);
     });
-    for SoldPass { pass, date } in keys::SOLD_PASS
-        .all(store)
-        .into_iter()
-        .filter(|it| it.date > latest)
+    for SoldPass { pass, date } in
+        keys::SOLD_PASS.all(store).into_iter().filter(|it| it.date > latest)
     {
         keys::PASS_OF_MONTH.remove(store, ((Month::of(date), pass.user), pass.id));
         keys::PASS_OF_MONTH.insert(store, ((month, pass.user), pass.id));
@@ -133,19 +127,12 @@ fn reset_memberships(store: &mut dyn StoreMut, now: Instant) {
             .get(store, UserId::from_number(id))
             .is_some_and(|it| it.status == UserStatus::Erased)
     };
-    for kind in [
-        keys::FORMER_MEMBERSHIP.kind,
-        keys::FORMER_PLAN.kind,
-        keys::FORMER_TEAM.kind,
-    ] {
+    for kind in [keys::FORMER_MEMBERSHIP.kind, keys::FORMER_PLAN.kind, keys::FORMER_TEAM.kind] {
         for (key, value) in store.scan(&[kind], &keys::after(&[kind]), Order::Ascending, usize::MAX)
         {
             let (owner, until) = key.split_last_chunk().expect("the key ends with a month");
-            let first = if is_erased(store, keys::number_at(&key, 1)) {
-                month.next()
-            } else {
-                month
-            };
+            let first =
+                if is_erased(store, keys::number_at(&key, 1)) { month.next() } else { month };
             if (first..Month::LAST).contains(&Month::from_number(u32::from_be_bytes(*until))) {
                 let last = [owner, &(first.number() - 1).to_be_bytes()].concat();
                 store.delete(&key);
@@ -160,27 +147,13 @@ fn reset_memberships(store: &mut dyn StoreMut, now: Instant) {
             team.joined_at = team.joined_at.min(now);
         }
     });
-    update(
-        store,
-        keys::TEAM_INVITATION.kind,
-        |it: &mut TeamInvitation| {
-            it.expires_at = it.expires_at.min(now.plus_ms(TEAM_INVITATION_TTL_MS));
-        },
-    );
+    update(store, keys::TEAM_INVITATION.kind, |it: &mut TeamInvitation| {
+        it.expires_at = it.expires_at.min(now.plus_ms(TEAM_INVITATION_TTL_MS));
+    });
     // The state says which decisions hold: only a later format has stored any of its sales.
-    let format = keys::SALES_PROGRESS
-        .get(store)
-        .map_or(since::ALLOWANCES, |_| since::STATEMENTS);
-    let stamp = Stamp {
-        index: 0,
-        now,
-        format,
-    };
-    let occasion = Occasion {
-        stamp,
-        cause: Cause::NewTerms,
-        saved: &[],
-    };
+    let format = keys::SALES_PROGRESS.get(store).map_or(since::ALLOWANCES, |_| since::STATEMENTS);
+    let stamp = Stamp { index: 0, now, format };
+    let occasion = Occasion { stamp, cause: Cause::NewTerms, saved: &[] };
     let has_terms = |user: &User| user.status != UserStatus::Erased;
     for user in keys::USER.all(store).into_iter().filter(has_terms) {
         for month in booked_from(store, user.id, month) {
@@ -245,10 +218,7 @@ fn reset_former_layouts(store: &mut dyn StoreMut, now: Instant) {
             let id = record.state.id(space.id);
             keys::FORMER_LAYOUT.delete(store, (space.id, (record.until, id)));
             record.until = until;
-            if keys::FORMER_LAYOUT
-                .get(store, (space.id, (until, id)))
-                .is_none()
-            {
+            if keys::FORMER_LAYOUT.get(store, (space.id, (until, id))).is_none() {
                 keys::FORMER_LAYOUT.put(store, (space.id, (until, id)), &record);
             }
         }

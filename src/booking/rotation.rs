@@ -49,9 +49,6 @@ pub struct Rewrapped {
 
 impl From<RotationCommand> for Command {
     fn from(command: RotationCommand) -> Command {
-        Command::Rotate {
-            since: Since,
-            command,
-        }
+        Command::Rotate { since: Since, command }
     }
 }

@@ -42,11 +42,7 @@ impl Store for ScratchStore<'_> {
         if !to.is_empty() && to <= from {
             return Vec::new();
         }
-        let end = if to.is_empty() {
-            Bound::Unbounded
-        } else {
-            Bound::Excluded(to)
-        };
+        let end = if to.is_empty() { Bound::Unbounded } else { Bound::Excluded(to) };
         let range = (Bound::Included(from), end);
         let written: Vec<_> = self.written.range::<[u8], _>(range).collect();
         // The writes here remove at most `written.len()` underlying entries, so this many include the first `limit` results.

@@ -19,9 +19,7 @@ impl PasswordHash {
     /// It is longer than [`Self::MAX_BYTES`], or isn't visible ASCII starting with `$`.
     pub fn new(phc: String) -> Result<PasswordHash, TextError> {
         if phc.len() > Self::MAX_BYTES {
-            return Err(TextError::TooLong {
-                max_chars: Self::MAX_BYTES,
-            });
+            return Err(TextError::TooLong { max_chars: Self::MAX_BYTES });
         }
         if !phc.starts_with('$') || !phc.bytes().all(|b| b.is_ascii_graphic()) {
             return Err(TextError::Malformed);
@@ -171,10 +169,7 @@ mod tests {
             TotpSecret::new([7; 20]),
             Seed::new([7; 16])
         );
-        assert_eq!(
-            shown,
-            "PasswordHash(…) TokenHash(…) KeySecret(…) TotpSecret(…) Seed(…)"
-        );
+        assert_eq!(shown, "PasswordHash(…) TokenHash(…) KeySecret(…) TotpSecret(…) Seed(…)");
     }
 
     #[test]

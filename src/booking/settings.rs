@@ -119,9 +119,7 @@ impl Settings {
 
     #[must_use]
     pub fn guest_retention_days(&self) -> u16 {
-        self.guest_retention_days
-            .0
-            .unwrap_or(DEFAULT_GUEST_RETENTION_DAYS)
+        self.guest_retention_days.0.unwrap_or(DEFAULT_GUEST_RETENTION_DAYS)
     }
 
     #[must_use]

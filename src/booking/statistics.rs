@@ -156,9 +156,8 @@ impl Counts {
     /// They weren't counted: bookings and statistics have come apart.
     pub fn take(&mut self, less: &Counts) {
         self.each(less, |mine, less| {
-            *mine = mine
-                .checked_sub(less)
-                .expect("what is not counted any more was counted before");
+            *mine =
+                mine.checked_sub(less).expect("what is not counted any more was counted before");
         });
     }
 
@@ -198,16 +197,11 @@ mod tests {
 
     #[test]
     fn months_are_counted_and_written() {
-        for (text, number, days) in [
-            ("1970-01", 0, 31),
-            ("2024-02", 649, 29),
-            ("9999-12", 96_359, 31),
-        ] {
+        for (text, number, days) in
+            [("1970-01", 0, 31), ("2024-02", 649, 29), ("9999-12", 96_359, 31)]
+        {
             let month: Month = text.parse().unwrap();
-            assert_eq!(
-                (month.number(), month.to_string()),
-                (number, text.to_owned())
-            );
+            assert_eq!((month.number(), month.to_string()), (number, text.to_owned()));
             assert_eq!(month.dates().count(), days);
             assert!(month.dates().all(|date| Month::of(date) == month));
         }

@@ -63,9 +63,7 @@ impl MemoryStore {
 
     /// All pairs in order of key.
     pub fn iter(&self) -> impl Iterator<Item = (&[u8], &[u8])> {
-        self.map
-            .iter()
-            .map(|(key, value)| (key.as_slice(), value.as_slice()))
+        self.map.iter().map(|(key, value)| (key.as_slice(), value.as_slice()))
     }
 }
 
@@ -84,11 +82,7 @@ impl Store for MemoryStore {
         if !to.is_empty() && to <= from {
             return Vec::new();
         }
-        let end = if to.is_empty() {
-            Bound::Unbounded
-        } else {
-            Bound::Excluded(to)
-        };
+        let end = if to.is_empty() { Bound::Unbounded } else { Bound::Excluded(to) };
         let range = self.map.range::<[u8], _>((Bound::Included(from), end));
         let owned = |(key, value): (&Vec<u8>, &Vec<u8>)| (key.clone(), value.clone());
         match order {

@@ -278,15 +278,11 @@ fn line(text: &str) -> Option<String> {
         joins(chars[at]) && beside.into_iter().all(is_joined)
     };
     let mut all = chars.iter().enumerate();
-    all.all(|(at, c)| !hidden(*c) || is_seen(at))
-        .then(|| text.to_owned())
+    all.all(|(at, c)| !hidden(*c) || is_seen(at)).then(|| text.to_owned())
 }
 
 fn lines(text: &str) -> Option<String> {
-    let text = text
-        .replace("\r\n", "\n")
-        .replace('\r', "\n")
-        .replace('\t', " ");
+    let text = text.replace("\r\n", "\n").replace('\r', "\n").replace('\t', " ");
     text.lines().all(|it| line(it).is_some()).then_some(text)
 }
 
@@ -295,19 +291,15 @@ fn slug(text: &str) -> Option<String> {
 }
 
 fn is_slug(text: &str) -> bool {
-    let group = |g: &str| {
-        !g.is_empty()
-            && g.bytes()
-                .all(|b| b.is_ascii_lowercase() || b.is_ascii_digit())
-    };
+    let group =
+        |g: &str| !g.is_empty() && g.bytes().all(|b| b.is_ascii_lowercase() || b.is_ascii_digit());
     text.starts_with(|c: char| c.is_ascii_lowercase()) && text.split('-').all(group)
 }
 
 fn time_zone(text: &str) -> Option<String> {
     let part = |p: &str| {
         p.starts_with(|c: char| c.is_ascii_alphabetic())
-            && p.bytes()
-                .all(|b| b.is_ascii_alphanumeric() || matches!(b, b'_' | b'-' | b'+'))
+            && p.bytes().all(|b| b.is_ascii_alphanumeric() || matches!(b, b'_' | b'-' | b'+'))
     };
     text.split('/').all(part).then(|| text.to_owned())
 }
@@ -367,10 +359,7 @@ mod tests {
         }
         assert_eq!("".parse::<Email>(), Err(TextError::Empty));
         let long = format!("{}@{}.com", "a".repeat(64), "b".repeat(190));
-        assert!(matches!(
-            long.parse::<Email>(),
-            Err(TextError::TooLong { .. })
-        ));
+        assert!(matches!(long.parse::<Email>(), Err(TextError::TooLong { .. })));
     }
 
     #[test]
@@ -406,10 +395,7 @@ mod tests {
 
     #[test]
     fn names_are_trimmed_bounded_and_visible() {
-        assert_eq!(
-            "  Тихая зона ".parse::<Name>().unwrap().as_str(),
-            "Тихая зона"
-        );
+        assert_eq!("  Тихая зона ".parse::<Name>().unwrap().as_str(), "Тихая зона");
         assert_eq!(" \t".parse::<Name>(), Err(TextError::Empty));
         assert_eq!("a\nb".parse::<Name>(), Err(TextError::Malformed));
         assert_eq!("a\u{202e}b".parse::<Name>(), Err(TextError::Malformed));
@@ -417,17 +403,8 @@ mod tests {
         for joined in ["میز\u{200c}ها", "👩\u{200d}👧"] {
             assert!(joined.parse::<Name>().is_ok(), "{joined}");
         }
-        for hidden in [
-            "a\u{200d}b",
-            "\u{200c}میز",
-            "م\u{200d}\u{200d}م",
-            "م\u{202e}م",
-        ] {
-            assert_eq!(
-                hidden.parse::<Name>(),
-                Err(TextError::Malformed),
-                "{hidden:?}"
-            );
+        for hidden in ["a\u{200d}b", "\u{200c}میز", "م\u{200d}\u{200d}م", "م\u{202e}م"] {
+            assert_eq!(hidden.parse::<Name>(), Err(TextError::Malformed), "{hidden:?}");
         }
         let longest = "я".repeat(Name::MAX_CHARS);
         assert_eq!(longest.parse::<Name>().unwrap().as_str(), longest);
@@ -444,21 +421,10 @@ mod tests {
         for bad in ["Nevsky", "1a", "-a", "a-", "a--b", "a_b", "a/b", "spc_0"] {
             assert_eq!(bad.parse::<Slug>(), Err(TextError::Malformed), "{bad}");
         }
-        for good in [
-            "Europe/Moscow",
-            "UTC",
-            "America/Argentina/Buenos_Aires",
-            "Etc/GMT+3",
-        ] {
+        for good in ["Europe/Moscow", "UTC", "America/Argentina/Buenos_Aires", "Etc/GMT+3"] {
             assert!(good.parse::<TimeZoneName>().is_ok(), "{good}");
         }
-        for bad in [
-            "Europe//Moscow",
-            "/UTC",
-            "Europe/Mos cow",
-            "../etc/passwd",
-            "1/2",
-        ] {
+        for bad in ["Europe//Moscow", "/UTC", "Europe/Mos cow", "../etc/passwd", "1/2"] {
             assert!(bad.parse::<TimeZoneName>().is_err(), "{bad}");
         }
     }

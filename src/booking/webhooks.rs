@@ -206,9 +206,7 @@ impl FromStr for WebhookUrl {
     type Err = WebhookUrlError;
 
     fn from_str(text: &str) -> Result<WebhookUrl, WebhookUrlError> {
-        let rest = text
-            .strip_prefix("https://")
-            .or_else(|| text.strip_prefix("http://"));
+        let rest = text.strip_prefix("https://").or_else(|| text.strip_prefix("http://"));
         let authority = rest.and_then(|rest| rest.split(['/', '?', '\\']).next());
         let has_host =
             authority.is_some_and(|it| !it.is_empty() && !it.starts_with(':') && !it.contains('@'));
@@ -269,10 +267,7 @@ impl fmt::Debug for SigningSecret {
 
 /// Derives the key for webhook secrets from the first key that signs access tokens.
 pub(crate) fn key_from(signing: &KeySecret) -> KeySecret {
-    KeySecret::new(blake3::derive_key(
-        "mesto 2026 secrets of webhooks",
-        signing.expose(),
-    ))
+    KeySecret::new(blake3::derive_key("mesto 2026 secrets of webhooks", signing.expose()))
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -502,9 +497,7 @@ impl Webhook {
         let old = self.old_secret_until.is_some_and(|until| until > now);
         let old = old.then(|| self.generation - 1);
         let generations = std::iter::once(self.generation).chain(old);
-        generations
-            .map(|it| SigningSecret::of(key, self.id, it))
-            .collect()
+        generations.map(|it| SigningSecret::of(key, self.id, it)).collect()
     }
 
     /// Whether pending messages may be delivered now.
@@ -535,19 +528,14 @@ mod tests {
             assert_ne!(secret, other);
         }
         let url: WebhookUrl = "https://example.com/in?token=s3cret".parse().unwrap();
-        assert_eq!(
-            format!("{secret:?} {url:?}"),
-            "SigningSecret(…) WebhookUrl(…)"
-        );
+        assert_eq!(format!("{secret:?} {url:?}"), "SigningSecret(…) WebhookUrl(…)");
     }
 
     #[test]
     fn an_address_is_a_plain_absolute_url() {
-        for good in [
-            "https://example.com",
-            "http://127.0.0.1:8080/in",
-            "https://[2001:db8::1]/a?b=c@d",
-        ] {
+        for good in
+            ["https://example.com", "http://127.0.0.1:8080/in", "https://[2001:db8::1]/a?b=c@d"]
+        {
             assert_eq!(good.parse::<WebhookUrl>().unwrap().as_str(), good);
         }
         let long = format!("https://example.com/{}", "a".repeat(MAX_URL_BYTES));

@@ -184,9 +184,7 @@ pub(super) async fn run(command: AdminCommand) -> anyhow::Result<ExitCode> {
 async fn grant(args: &GrantArgs) -> anyhow::Result<()> {
     let AccountArgs { email, cluster } = &args.account;
     let client = cluster.client()?;
-    let account = client
-        .expect(Method::PUT, &role_path(email), Some(&args.body()))
-        .await?;
+    let account = client.expect(Method::PUT, &role_path(email), Some(&args.body())).await?;
     say(&format!("{email} has {}", args.describe()));
     if let Some(warning) = unverified_warning(email, &account) {
         print_error(&warning);
@@ -269,13 +267,8 @@ async fn create_invitation(
     let mut body = grant.body();
     body["email"] = email.as_str().into();
     body["expires_in_days"] = days.into();
-    let made = client
-        .expect(Method::POST, INVITES_PATH, Some(&body))
-        .await?;
-    Ok(Invitation {
-        id: field(&made, "id")?.to_owned(),
-        token: field(&made, "token")?.to_owned(),
-    })
+    let made = client.expect(Method::POST, INVITES_PATH, Some(&body)).await?;
+    Ok(Invitation { id: field(&made, "id")?.to_owned(), token: field(&made, "token")?.to_owned() })
 }
 
 async fn reset_password(args: &ResetPasswordArgs) -> anyhow::Result<()> {
@@ -293,9 +286,7 @@ async fn reset_password(args: &ResetPasswordArgs) -> anyhow::Result<()> {
         "the node that was asked has mesto 0.1.0, which cannot set passwords: upgrade it, or name an upgraded node with --server"
     );
     ensure!(answer.is_success(), answer.refused(&Method::PUT, &path));
-    print_error(&format!(
-        "{email} has a new password, and is signed out everywhere"
-    ));
+    print_error(&format!("{email} has a new password, and is signed out everywhere"));
     if args.take_over {
         print_error("its API tokens, calendar feed and two-factor authentication are revoked");
     }
@@ -325,13 +316,8 @@ async fn unlink(args: &AccountArgs) -> anyhow::Result<()> {
 }
 
 async fn passwords(args: &PasswordsArgs) -> anyhow::Result<()> {
-    let (client, body) = (
-        args.cluster.client()?,
-        json!({ "enabled": args.state == "on" }),
-    );
-    client
-        .expect(Method::PUT, "/api/v1/admin/password-sign-in", Some(&body))
-        .await?;
+    let (client, body) = (args.cluster.client()?, json!({ "enabled": args.state == "on" }));
+    client.expect(Method::PUT, "/api/v1/admin/password-sign-in", Some(&body)).await?;
     say(&format!("passwords are {}", args.state));
     Ok(())
 }
@@ -349,10 +335,7 @@ async fn account_to_rescue(client: &Client, email: &str) -> anyhow::Result<Strin
 }
 
 async fn find_account(client: &Client, email: &str) -> anyhow::Result<Option<Value>> {
-    ensure!(
-        email.contains('@'),
-        "{email:?} is not an email address such as anna@example.com"
-    );
+    ensure!(email.contains('@'), "{email:?} is not an email address such as anna@example.com");
     let path = user_path(email);
     let answer = client.send(Method::GET, &path, None).await?;
     if answer.status == 404 {
@@ -381,13 +364,7 @@ fn escape(segment: &str) -> String {
     let plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-._~@".contains(&byte);
     segment
         .bytes()
-        .map(|byte| {
-            if plain(byte) {
-                char::from(byte).to_string()
-            } else {
-                format!("%{byte:02X}")
-            }
-        })
+        .map(|byte| if plain(byte) { char::from(byte).to_string() } else { format!("%{byte:02X}") })
         .collect()
 }
 
@@ -397,10 +374,7 @@ mod tests {
 
     #[test]
     fn an_address_stays_one_segment_of_the_path() {
-        assert_eq!(
-            role_path("a@example.com"),
-            "/api/v1/admin/users/a@example.com/role"
-        );
+        assert_eq!(role_path("a@example.com"), "/api/v1/admin/users/a@example.com/role");
         assert_eq!(escape("a/../b?c#d+e%п"), "a%2F..%2Fb%3Fc%23d%2Be%25%D0%BF");
     }
 }

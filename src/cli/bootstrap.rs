@@ -55,14 +55,10 @@ async fn existing_cluster(
     for node in client.nodes() {
         // Once there is a cluster, a node that is down changes nothing.
         let view = match &found {
-            Some(_) => view_of(client, node, Instant::now())
-                .await
-                .unwrap_or_default(),
+            Some(_) => view_of(client, node, Instant::now()).await.unwrap_or_default(),
             None => view_of(client, node, deadline).await?,
         };
-        emptied = emptied.or(view["former_cluster"]
-            .as_str()
-            .map(|id| (node, id.to_owned())));
+        emptied = emptied.or(view["former_cluster"].as_str().map(|id| (node, id.to_owned())));
         match (view["cluster"].as_str(), &found) {
             (Some(id), Some((other, theirs))) if id != theirs => bail!(
                 "{other} belongs to the cluster {theirs}, and {node} to {id}; nothing was changed. `mesto doctor` says what to do"
@@ -87,17 +83,15 @@ pub(super) async fn view_of(
     deadline: Instant,
 ) -> anyhow::Result<Value> {
     loop {
-        let failure = match client
-            .try_once(node, Method::GET, status::VIEW_PATH, None, &new_key())
-            .await
-        {
-            Ok(answer) if answer.is_success() => return Ok(answer.body),
-            Ok(answer) if !answer.is_retryable() => {
-                return Err(answer.refused(&Method::GET, status::VIEW_PATH).into());
-            }
-            Ok(answer) => format!("it answered {}", answer.problem()),
-            Err(error) => root_cause(&error),
-        };
+        let failure =
+            match client.try_once(node, Method::GET, status::VIEW_PATH, None, &new_key()).await {
+                Ok(answer) if answer.is_success() => return Ok(answer.body),
+                Ok(answer) if !answer.is_retryable() => {
+                    return Err(answer.refused(&Method::GET, status::VIEW_PATH).into());
+                }
+                Ok(answer) => format!("it answered {}", answer.problem()),
+                Err(error) => root_cause(&error),
+            };
         if Instant::now() >= deadline {
             bail!("node {node} must be running, but cannot be reached: {failure}");
         }

@@ -23,12 +23,7 @@ use crate::tls::{Certificate, read_chain};
 #[derive(Debug, Args)]
 pub(super) struct CheckConfigArgs {
     /// The configuration of the whole cluster
-    #[arg(
-        long,
-        value_name = "FILE",
-        env = "MESTO_CONFIG",
-        default_value = "cluster.toml"
-    )]
+    #[arg(long, value_name = "FILE", env = "MESTO_CONFIG", default_value = "cluster.toml")]
     config: PathBuf,
     /// The node that is to start on this machine; by default, every node that is set up here
     #[arg(long, value_name = "N", env = "MESTO_NODE")]
@@ -57,10 +52,7 @@ pub(super) fn run(args: &CheckConfigArgs) -> anyhow::Result<ExitCode> {
     let errors = checks.into_iter().filter_map(Result::err);
     let errors: String = errors.map(|it| format!("\n  {}", chain(&it))).collect();
     ensure!(errors.is_empty(), "a node cannot work with {name}:{errors}");
-    ensure!(
-        config.tolerated.is_empty(),
-        "{name} has mistakes, although a node starts with it"
-    );
+    ensure!(config.tolerated.is_empty(), "{name} has mistakes, although a node starts with it");
     say(&format!("{name} is valid"));
     Ok(ExitCode::SUCCESS)
 }
@@ -68,12 +60,8 @@ pub(super) fn run(args: &CheckConfigArgs) -> anyhow::Result<ExitCode> {
 /// False on a machine that only edits or deploys the file.
 fn is_set_up(config: &Config) -> bool {
     let secrets = [config.cluster_secrets(), config.operator_tokens()];
-    let is_missing = |secret| {
-        matches!(
-            secret,
-            Err(SecretError::Missing { .. } | SecretError::Lost { .. })
-        )
-    };
+    let is_missing =
+        |secret| matches!(secret, Err(SecretError::Missing { .. } | SecretError::Lost { .. }));
     let has_files =
         |node: &NodeSettings| config.data_dir(node).exists() || node.bootstrap_marker().exists();
     !secrets.into_iter().all(is_missing) || config.nodes.iter().any(has_files)
@@ -127,9 +115,7 @@ fn check_smtp_password(config: &Config) -> anyhow::Result<()> {
         config.nodes.iter().any(runs),
         "{advice}. This command cannot see the cluster, so then move mail.smtp_user there too"
     );
-    print_error(&format!(
-        "warning: {advice}. `mesto doctor` says whether it is stored"
-    ));
+    print_error(&format!("warning: {advice}. `mesto doctor` says whether it is stored"));
     Ok(())
 }
 
@@ -202,8 +188,6 @@ fn check_address(address: &Address) -> anyhow::Result<()> {
             ));
             Ok(())
         }
-        bound => bound
-            .map(drop)
-            .with_context(|| format!("cannot listen on {address}")),
+        bound => bound.map(drop).with_context(|| format!("cannot listen on {address}")),
     }
 }

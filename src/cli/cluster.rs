@@ -190,11 +190,7 @@ fn secrets(args: &SecretsArgs) -> anyhow::Result<()> {
     let security = &config.security;
     let required = [&security.secret_file, &security.operator_token_file];
     for path in required.into_iter().chain(&security.metrics_token_file) {
-        let verdict = if create_secret_file(path)? {
-            "created"
-        } else {
-            "exists"
-        };
+        let verdict = if create_secret_file(path)? { "created" } else { "exists" };
         say(&format!("{}: {verdict}", path.display()));
         if verdict == "created" && config.has_members_elsewhere() {
             super::output::print_error(
@@ -238,10 +234,7 @@ pub(super) async fn await_probe(
                 Err(error) => root_cause(&error),
             };
             if Instant::now() >= deadline {
-                bail!(
-                    "{node} does not serve after {} s: {failure}",
-                    timeout.as_secs()
-                );
+                bail!("{node} does not serve after {} s: {failure}", timeout.as_secs());
             }
             tokio::time::sleep(POLL).await;
         }
@@ -259,19 +252,13 @@ async fn show_status(args: &StatusArgs) -> anyhow::Result<ExitCode> {
         }
     }
     let healthy = !args.check || status.is_healthy();
-    Ok(if healthy {
-        ExitCode::SUCCESS
-    } else {
-        ExitCode::FAILURE
-    })
+    Ok(if healthy { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
 async fn transfer_leader(args: &TransferArgs) -> anyhow::Result<()> {
     let client = args.cluster.client()?;
     let body = args.to.map_or_else(|| json!({}), |id| json!({ "to": id }));
-    client
-        .expect(Method::POST, "/api/v1/cluster/transfer-leader", Some(&body))
-        .await?;
+    client.expect(Method::POST, "/api/v1/cluster/transfer-leader", Some(&body)).await?;
     match args.to {
         Some(leader) => say(&format!("node {leader} leads")),
         None => say("another node leads; `mesto cluster status` shows which"),
@@ -285,13 +272,9 @@ async fn snapshot(args: &NodeArgs) -> anyhow::Result<()> {
     if let Some(id) = args.node {
         client = client.only(http_of(&args.cluster, id)?);
     }
-    let answer = client
-        .expect(Method::POST, "/api/v1/cluster/snapshot", Some(&json!({})))
-        .await?;
+    let answer = client.expect(Method::POST, "/api/v1/cluster/snapshot", Some(&json!({}))).await?;
     match answer["index"].as_u64() {
-        Some(index) => say(&format!(
-            "the snapshot covers everything up to index {index}"
-        )),
+        Some(index) => say(&format!("the snapshot covers everything up to index {index}")),
         None => say("the snapshot is being taken"),
     }
     Ok(())
@@ -300,18 +283,14 @@ async fn snapshot(args: &NodeArgs) -> anyhow::Result<()> {
 async fn token(args: &TokenArgs) -> anyhow::Result<()> {
     let client = args.cluster.client()?;
     let body = json!({ "read_only": args.read_only, "ttl_s": args.ttl_s });
-    let answer = match client
-        .expect(Method::POST, "/api/v1/cluster/join-tokens", Some(&body))
-        .await
+    let answer = match client.expect(Method::POST, "/api/v1/cluster/join-tokens", Some(&body)).await
     {
         Err(ClientError::Refused { status: 404, .. }) => bail!(
             "the node that was asked has mesto 0.1.0, which makes no tokens: upgrade all nodes and run `mesto cluster upgrade`"
         ),
         answer => answer?,
     };
-    say(answer["token"]
-        .as_str()
-        .context("the answer has no token")?);
+    say(answer["token"].as_str().context("the answer has no token")?);
     Ok(())
 }
 
@@ -326,10 +305,7 @@ async fn add_node(args: &AddNodeArgs) -> anyhow::Result<()> {
     let deadline = Instant::now() + JOIN_TIMEOUT;
     let mut announced = false;
     // Sending a large state takes longer than a request. Repeating the request reports the progress.
-    while let Err(error) = client
-        .expect(Method::POST, "/api/v1/cluster/nodes", Some(&body))
-        .await
-    {
+    while let Err(error) = client.expect(Method::POST, "/api/v1/cluster/nodes", Some(&body)).await {
         let is_slow = matches!(error, ClientError::NoAnswer { .. });
         if !is_slow || Instant::now() >= deadline || !is_learner(&client, args.id).await {
             return Err(error.into());
@@ -339,10 +315,7 @@ async fn add_node(args: &AddNodeArgs) -> anyhow::Result<()> {
             announced = true;
         }
     }
-    say(&format!(
-        "node {} has joined; add it to the configuration of every machine",
-        args.id
-    ));
+    say(&format!("node {} has joined; add it to the configuration of every machine", args.id));
     Ok(())
 }
 

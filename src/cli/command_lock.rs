@@ -33,26 +33,16 @@ impl CommandLock {
         let is_held = matches!(file.try_lock(), Err(TryLockError::WouldBlock));
         // The last holder may have removed the file since it was opened here.
         if is_held || file.metadata().is_ok_and(|found| found.nlink() == 0) {
-            bail!(InUse(format!(
-                "{name} is in use, and nothing was changed: {advice}"
-            )));
+            bail!(InUse(format!("{name} is in use, and nothing was changed: {advice}")));
         }
-        Ok(Self {
-            _file: file,
-            new_file,
-            new_folder,
-        })
+        Ok(Self { _file: file, new_file, new_folder })
     }
 }
 
 impl Drop for CommandLock {
     fn drop(&mut self) {
-        self.new_file
-            .iter()
-            .for_each(|it| drop(fs::remove_file(it)));
-        self.new_folder
-            .iter()
-            .for_each(|it| drop(fs::remove_dir(it)));
+        self.new_file.iter().for_each(|it| drop(fs::remove_file(it)));
+        self.new_folder.iter().for_each(|it| drop(fs::remove_dir(it)));
     }
 }
 

@@ -18,12 +18,7 @@ use crate::node::BookingApp;
 #[derive(Debug, Args)]
 pub(super) struct CompactArgs {
     /// The configuration
-    #[arg(
-        long,
-        value_name = "FILE",
-        env = "MESTO_CONFIG",
-        default_value = "cluster.toml"
-    )]
+    #[arg(long, value_name = "FILE", env = "MESTO_CONFIG", default_value = "cluster.toml")]
     config: PathBuf,
     /// The id of this node in the configuration; needed only if it names several
     #[arg(long, value_name = "N", env = "MESTO_NODE")]
@@ -58,10 +53,7 @@ pub(super) fn run(args: &CompactArgs) -> anyhow::Result<ExitCode> {
         anyhow::Error::new(error).context(format!("cannot compact {} ({advice})", data.display()))
     })?;
     let after = HumanBytes(disk_usage(&data));
-    say(&format!(
-        "compacted {} from {before} to {after}",
-        data.display()
-    ));
+    say(&format!("compacted {} from {before} to {after}", data.display()));
     if let Some((first, last)) = report.log {
         say(&format!(
             "log entries {first} to {last} were not applied yet, and are kept. They hold the changes of the node's last seconds, \
@@ -94,10 +86,7 @@ fn handle_emails(folder: &Path, purge: bool) -> anyhow::Result<()> {
             emails.push(entry?.path());
         }
     }
-    emails.retain(|path| {
-        path.extension()
-            .is_some_and(|it| it == "eml" || it == "part")
-    });
+    emails.retain(|path| path.extension().is_some_and(|it| it == "eml" || it == "part"));
     if emails.is_empty() {
         return Ok(());
     }
@@ -108,9 +97,7 @@ fn handle_emails(folder: &Path, purge: bool) -> anyhow::Result<()> {
         }
         say(&format!("deleted the emails in {place}"));
     } else {
-        say(&format!(
-            "the emails in {place} may name erased people; --purge deletes them"
-        ));
+        say(&format!("the emails in {place} may name erased people; --purge deletes them"));
     }
     Ok(())
 }
@@ -120,19 +107,14 @@ fn handle_old_data(data: &Path, purge: bool, has_state: bool) -> anyhow::Result<
     for folder in old_data(data) {
         let place = folder.display();
         if !purge {
-            say(&format!(
-                "the old data in {place} may name erased people; --purge deletes it"
-            ));
+            say(&format!("the old data in {place} may name erased people; --purge deletes it"));
             continue;
         }
         ensure!(
             has_state,
             "{place} is kept, because the new store is empty; start the node and let it catch up first"
         );
-        ensure!(
-            !folder.is_symlink(),
-            "{place} is a link; delete it and its target yourself"
-        );
+        ensure!(!folder.is_symlink(), "{place} is a link; delete it and its target yourself");
         fs::remove_dir_all(&folder).with_context(|| format!("cannot delete {place}"))?;
         say(&format!("deleted the old data in {place}"));
     }
@@ -154,10 +136,5 @@ fn disk_usage(folder: &Path) -> u64 {
         Ok(it) => it.blocks() * 512,
         Err(_) => 0,
     };
-    fs::read_dir(folder)
-        .into_iter()
-        .flatten()
-        .flatten()
-        .map(size)
-        .sum()
+    fs::read_dir(folder).into_iter().flatten().flatten().map(size).sum()
 }

@@ -75,11 +75,7 @@ pub(super) async fn run(command: ConfigCommand) -> anyhow::Result<()> {
                 !keys.iter().any(|key| key.contains('=')),
                 "give only the keys, without values"
             );
-            change(
-                &cluster,
-                keys.into_iter().map(|key| (key, Value::Null)).collect(),
-            )
-            .await
+            change(&cluster, keys.into_iter().map(|key| (key, Value::Null)).collect()).await
         }
         ConfigCommand::Adopt(cluster) => adopt(&cluster).await,
     }
@@ -91,10 +87,7 @@ pub(super) async fn mail(
     let (client, body) = (cluster.client()?.patient(), json!({ "to": address }));
     let answer = client.send(Method::POST, "/api/v1/cluster/test-email", Some(&body));
     let body = success(answer.await?, "no email was sent")?;
-    say(&format!(
-        "the mail server took the email: {}",
-        text(&body["reply"])
-    ));
+    say(&format!("the mail server took the email: {}", text(&body["reply"])));
     Ok(())
 }
 
@@ -104,10 +97,7 @@ async fn show(cluster: &ClusterArgs, is_json: bool) -> anyhow::Result<()> {
         Ok(answer) => success(answer, "nothing can be shown")?,
         Err(error) => {
             let local = format!("{PATH}?consistency=local");
-            let answer = client
-                .send(Method::GET, &local, None)
-                .await
-                .map_err(|_| error)?;
+            let answer = client.send(Method::GET, &local, None).await.map_err(|_| error)?;
             print_error("no majority confirms this, so it may be outdated");
             success(answer, "nothing can be shown")?
         }
@@ -121,12 +111,7 @@ async fn show(cluster: &ClusterArgs, is_json: bool) -> anyhow::Result<()> {
     rows.extend(settings(&body).map(|setting| {
         let value = shown(setting, &setting["value"], setting["source"] != "default");
         let remark = overriding(setting).unwrap_or_default();
-        vec![
-            text(&setting["key"]),
-            value,
-            text(&setting["source"]),
-            remark,
-        ]
+        vec![text(&setting["key"]), value, text(&setting["source"]), remark]
     }));
     table(&rows).iter().for_each(|line| say(line));
     warn_of_pause(&client).await;
@@ -165,14 +150,8 @@ async fn change(cluster: &ClusterArgs, changes: Map<String, Value>) -> anyhow::R
 
 /// A restored cluster may leave settings off that it shows as stored.
 async fn warn_of_pause(client: &Client) {
-    let diagnosis = client
-        .expect(Method::GET, "/api/v1/cluster/doctor", None)
-        .await;
-    for finding in diagnosis.unwrap_or_default()["findings"]
-        .as_array()
-        .into_iter()
-        .flatten()
-    {
+    let diagnosis = client.expect(Method::GET, "/api/v1/cluster/doctor", None).await;
+    for finding in diagnosis.unwrap_or_default()["findings"].as_array().into_iter().flatten() {
         if finding["kind"] == "restored_copy" || finding["kind"] == "old_cluster_alive" {
             say(&format!("warning: {}", text(&finding["detail"])));
         }
@@ -188,9 +167,8 @@ async fn adopt(cluster: &ClusterArgs) -> anyhow::Result<()> {
     let body = success(answer, "nothing was changed")?;
     let is_local =
         |setting: &&Value| setting["source"] == "file" || setting["source"] == "environment";
-    let (stored, left): (Vec<_>, Vec<_>) = settings(&body)
-        .filter(is_local)
-        .partition(|it| it["stored"] == true);
+    let (stored, left): (Vec<_>, Vec<_>) =
+        settings(&body).filter(is_local).partition(|it| it["stored"] == true);
     stored.iter().copied().for_each(print_stored);
     for setting in left.into_iter().filter(|setting| setting["secret"] == true) {
         say(&format!(
@@ -199,10 +177,7 @@ async fn adopt(cluster: &ClusterArgs) -> anyhow::Result<()> {
         ));
     }
     say(&if stored.is_empty() {
-        format!(
-            "the file of node {} sets no key that the cluster can store",
-            body["node"]
-        )
+        format!("the file of node {} sets no key that the cluster can store", body["node"])
     } else {
         format!(
             "these are the values of node {}. Files still override them: remove these keys from every node's file and environment, \
@@ -217,10 +192,8 @@ async fn adopt(cluster: &ClusterArgs) -> anyhow::Result<()> {
 fn parse_values(arguments: &[String]) -> anyhow::Result<Map<String, Value>> {
     let mut values = Map::new();
     for (position, argument) in (1..).zip(arguments) {
-        let is_key = |key: &str| {
-            key.bytes()
-                .all(|it| it.is_ascii_alphanumeric() || b"._- ".contains(&it))
-        };
+        let is_key =
+            |key: &str| key.bytes().all(|it| it.is_ascii_alphanumeric() || b"._- ".contains(&it));
         let Some((key, value)) = argument.split_once('=').filter(|(key, _)| is_key(key)) else {
             bail!(
                 "argument {position} is not KEY=VALUE; write no spaces around =, and quote a value that has spaces"
@@ -228,11 +201,7 @@ fn parse_values(arguments: &[String]) -> anyhow::Result<Map<String, Value>> {
         };
         let key = key.trim();
         ensure!(!values.contains_key(key), "{key} is given twice");
-        let value = if value == "-" {
-            read_line(key)?
-        } else {
-            value.to_owned()
-        };
+        let value = if value == "-" { read_line(key)? } else { value.to_owned() };
         values.insert(key.to_owned(), value.into());
     }
     Ok(values)
@@ -246,9 +215,7 @@ fn read_line(key: &str) -> anyhow::Result<String> {
     });
     let read = io::Read::take(stdin.lock(), 1 << 16).read_line(&mut line);
     read.with_context(|| format!("cannot read {key} from standard input"))?;
-    let line = line
-        .trim_start_matches('\u{feff}')
-        .trim_end_matches(['\r', '\n']);
+    let line = line.trim_start_matches('\u{feff}').trim_end_matches(['\r', '\n']);
     ensure!(!line.is_empty(), "standard input has no line for {key}");
     Ok(line.to_owned())
 }
@@ -276,11 +243,7 @@ fn success(answer: Answer, outcome: &str) -> anyhow::Result<Value> {
     }
     let errors = answer.body["errors"].as_array().into_iter().flatten();
     let line = |it: &Value| {
-        format!(
-            "\n  {}: {}",
-            text(&it["pointer"]).trim_start_matches('/'),
-            text(&it["detail"])
-        )
+        format!("\n  {}: {}", text(&it["pointer"]).trim_start_matches('/'), text(&it["detail"]))
     };
     let errors: String = errors.map(line).collect();
     match answer.code() {
@@ -306,9 +269,7 @@ fn settings(body: &Value) -> impl Iterator<Item = &Value> {
 }
 
 fn text(value: &Value) -> String {
-    value
-        .as_str()
-        .map_or_else(|| value.to_string(), str::to_owned)
+    value.as_str().map_or_else(|| value.to_string(), str::to_owned)
 }
 
 fn shown(setting: &Value, value: &Value, is_set: bool) -> String {

@@ -26,29 +26,18 @@ pub(super) async fn run(args: &DoctorArgs) -> anyhow::Result<ExitCode> {
             status.to_lines().join("\n")
         );
     };
-    let findings = diagnosis["findings"]
-        .as_array()
-        .map_or(&[][..], Vec::as_slice);
-    let problems = findings
-        .iter()
-        .filter(|it| it["severity"] == "problem")
-        .count();
+    let findings = diagnosis["findings"].as_array().map_or(&[][..], Vec::as_slice);
+    let problems = findings.iter().filter(|it| it["severity"] == "problem").count();
     if args.json {
         say(&diagnosis.to_string());
     } else {
         for finding in findings {
             say(&status::describe_finding(finding));
-            say(&format!(
-                "  {}\n",
-                finding["remedy"].as_str().unwrap_or_default()
-            ));
+            say(&format!("  {}\n", finding["remedy"].as_str().unwrap_or_default()));
         }
         if let Some(failures) = diagnosis["failures_tolerated"].as_u64() {
             say(&format!("voters that can fail now: {failures}"));
-            say(&format!(
-                "backup: {}",
-                describe_backup(&diagnosis["backup"])
-            ));
+            say(&format!("backup: {}", describe_backup(&diagnosis["backup"])));
         }
         say(&match problems {
             0 => "no problems".to_owned(),
@@ -56,11 +45,7 @@ pub(super) async fn run(args: &DoctorArgs) -> anyhow::Result<ExitCode> {
             _ => format!("{problems} PROBLEMS"),
         });
     }
-    Ok(if problems == 0 {
-        ExitCode::SUCCESS
-    } else {
-        ExitCode::FAILURE
-    })
+    Ok(if problems == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
 fn describe_backup(backup: &Value) -> String {

@@ -63,22 +63,13 @@ impl FakeNode {
     /// Starts a node on a free port, on a thread of its own.
     pub(crate) fn start(id: u64) -> Self {
         let listener = std::net::TcpListener::bind("127.0.0.1:0").expect("a free port");
-        listener
-            .set_nonblocking(true)
-            .expect("a socket can be made non-blocking");
-        let address = listener
-            .local_addr()
-            .expect("a bound socket has an address");
-        let memory: Shared = Arc::new(Mutex::new(Memory {
-            id,
-            ..Memory::default()
-        }));
+        listener.set_nonblocking(true).expect("a socket can be made non-blocking");
+        let address = listener.local_addr().expect("a bound socket has an address");
+        let memory: Shared = Arc::new(Mutex::new(Memory { id, ..Memory::default() }));
         let (stop, stopped) = oneshot::channel();
         let app = router(Arc::clone(&memory));
         let thread = std::thread::spawn(move || {
-            let runtime = tokio::runtime::Builder::new_current_thread()
-                .enable_all()
-                .build();
+            let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
             runtime.expect("a runtime").block_on(async move {
                 let listener = tokio::net::TcpListener::from_std(listener).expect("a listener");
                 tokio::select! {
@@ -87,12 +78,7 @@ impl FakeNode {
                 }
             });
         });
-        Self {
-            address,
-            memory,
-            stop: Some(stop),
-            thread: Some(thread),
-        }
+        Self { address, memory, stop: Some(stop), thread: Some(thread) }
     }
 }
 
@@ -120,11 +106,8 @@ impl FakeCluster {
             let (http, data) = (node.address, format!("data/node-{id}"));
             format!("[[nodes]]\nid = {id}\nhttp = \"{http}\"\npeer = \"127.0.0.1:{id}\"\ndata = \"{data}\"\n")
         });
-        std::fs::write(
-            directory.path().join("cluster.toml"),
-            entries.collect::<String>(),
-        )
-        .expect("it is written");
+        std::fs::write(directory.path().join("cluster.toml"), entries.collect::<String>())
+            .expect("it is written");
         for name in ["cluster.secret", "operator.token"] {
             let path = directory.path().join("data").join(name);
             crate::config::create_secret_file(&path).expect("it is created");
@@ -149,20 +132,11 @@ fn router(memory: Shared) -> Router {
     Router::new()
         .route("/livez", get(|| async { "ok" }))
         .route("/readyz", get(ready))
-        .route(
-            "/metrics",
-            get(|| async { "mesto_storage_flushes_total 5\n" }),
-        )
+        .route("/metrics", get(|| async { "mesto_storage_flushes_total 5\n" }))
         .route("/api/v1/cluster", get(view))
         .route("/api/v1/cluster/init", post(init))
-        .route(
-            "/api/v1/cluster/transfer-leader",
-            post(|| async { Json(json!({ "leader": 2 })) }),
-        )
-        .route(
-            "/api/v1/cluster/snapshot",
-            post(|| async { Json(json!({ "index": 812 })) }),
-        )
+        .route("/api/v1/cluster/transfer-leader", post(|| async { Json(json!({ "leader": 2 })) }))
+        .route("/api/v1/cluster/snapshot", post(|| async { Json(json!({ "index": 812 })) }))
         .route("/api/v1/cluster/nodes", post(add_member))
         .route("/api/v1/cluster/nodes/{id}", delete(remove_member))
         .route("/api/v1/cluster/backup", get(backup))
@@ -184,16 +158,10 @@ fn router(memory: Shared) -> Router {
         .route("/api/v1/me", any(accept))
         .route("/api/v1/sessions/current", delete(accept))
         .route("/api/v1/users", post(register))
-        .route(
-            "/api/v1/me/notifications",
-            put(|| async { done(json!({})) }),
-        )
+        .route("/api/v1/me/notifications", put(|| async { done(json!({})) }))
         .route("/api/v1/sessions", post(sign_in))
         .route("/api/v1/sessions/refresh", post(sign_in))
-        .route(
-            "/api/v1/bookings",
-            get(|| async { Json(json!({ "items": [] })) }).post(book),
-        )
+        .route("/api/v1/bookings", get(|| async { Json(json!({ "items": [] })) }).post(book))
         .route("/api/v1/bookings/{id}/cancel", post(cancel))
         .layer(from_fn_with_state(Arc::clone(&memory), remember))
         .with_state(memory)
@@ -205,11 +173,7 @@ async fn accept() -> Answer {
 
 async fn remember(State(memory): State<Shared>, request: Request, next: Next) -> Response {
     let header = |headers: &HeaderMap, name: &str| {
-        headers
-            .get(name)
-            .and_then(|value| value.to_str().ok())
-            .unwrap_or_default()
-            .to_owned()
+        headers.get(name).and_then(|value| value.to_str().ok()).unwrap_or_default().to_owned()
     };
     let refused = {
         let mut memory = memory.lock();
@@ -217,12 +181,7 @@ async fn remember(State(memory): State<Shared>, request: Request, next: Next) ->
             header(request.headers(), "idempotency-key"),
             header(request.headers(), "authorization"),
         );
-        memory.requests.push((
-            request.method().to_string(),
-            request.uri().to_string(),
-            key,
-            token,
-        ));
+        memory.requests.push((request.method().to_string(), request.uri().to_string(), key, token));
         let refuse = memory.unavailable > 0;
         memory.unavailable = memory.unavailable.saturating_sub(1);
         refuse
@@ -257,15 +216,10 @@ async fn ready(State(memory): State<Shared>) -> Answer {
 async fn view(State(memory): State<Shared>) -> Answer {
     let memory = memory.lock();
     let state = if memory.id == 1 { "leader" } else { "follower" };
-    let was_waited_for = memory
-        .requests
-        .iter()
-        .any(|(_, path, ..)| path == "/readyz");
+    let was_waited_for = memory.requests.iter().any(|(_, path, ..)| path == "/readyz");
     let leader = memory.former_leader.filter(|_| !was_waited_for);
     let nodes = memory.learner.iter();
-    let nodes: Vec<Value> = nodes
-        .map(|id| json!({ "id": id, "voter": false }))
-        .collect();
+    let nodes: Vec<Value> = nodes.map(|id| json!({ "id": id, "voter": false })).collect();
     done(json!({
         "cluster": memory.cluster, "node": memory.id, "state": state, "leader": leader.unwrap_or(1), "term": 3,
         "applied": 40, "commit": 41, "digest": "5eed", "nodes": nodes,
@@ -296,11 +250,7 @@ async fn add_member(State(memory): State<Shared>, Json(body): Json<Value>) -> An
 
 async fn remove_member(State(memory): State<Shared>, Segment(id): Segment<u64>) -> Answer {
     let known = memory.lock().members.remove(&id);
-    if known {
-        done(json!({}))
-    } else {
-        problem(StatusCode::NOT_FOUND, "not_found")
-    }
+    if known { done(json!({})) } else { problem(StatusCode::NOT_FOUND, "not_found") }
 }
 
 /// All that a fake sends of a backup.
@@ -358,9 +308,7 @@ async fn set_role(
     if !memory.emails.contains(&email) {
         return problem(StatusCode::NOT_FOUND, "not_found");
     }
-    memory
-        .roles
-        .insert(email, body["role"].as_str().unwrap_or_default().to_owned());
+    memory.roles.insert(email, body["role"].as_str().unwrap_or_default().to_owned());
     done(json!({}))
 }
 
@@ -401,18 +349,11 @@ async fn book(State(memory): State<Shared>, Json(body): Json<Value>) -> Answer {
     memory.booked += 1;
     let number = memory.booked;
     memory.taken.insert(wanted, number);
-    (
-        StatusCode::CREATED,
-        Json(json!({ "id": format!("bkg_{}_{number}", memory.id) })),
-    )
+    (StatusCode::CREATED, Json(json!({ "id": format!("bkg_{}_{number}", memory.id) })))
 }
 
 async fn cancel(State(memory): State<Shared>, Segment(id): Segment<String>) -> Answer {
-    let number: u64 = id
-        .rsplit('_')
-        .next()
-        .and_then(|number| number.parse().ok())
-        .unwrap_or(0);
+    let number: u64 = id.rsplit('_').next().and_then(|number| number.parse().ok()).unwrap_or(0);
     memory.lock().taken.retain(|_, booked| *booked != number);
     done(json!({}))
 }

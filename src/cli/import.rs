@@ -71,11 +71,7 @@ impl ImportArgs {
         let given = given.iter().filter_map(|(name, it)| Some((name, (*it)?)));
         let given = given.chain(self.column.iter().map(|it| (&"column", it.as_str())));
         let mut query = url::form_urlencoded::Serializer::new(String::new());
-        format!(
-            "{PATH}/{}?{}",
-            self.kind,
-            query.extend_pairs(given).finish()
-        )
+        format!("{PATH}/{}?{}", self.kind, query.extend_pairs(given).finish())
     }
 }
 
@@ -104,17 +100,11 @@ pub(super) async fn run(args: &ImportArgs) -> anyhow::Result<ExitCode> {
         bail!("cannot import {name}: {}", cause(&answer));
     }
     let stored = Kind::from_name(&args.kind).filter(|_| args.dry_run);
-    let stored = stored
-        .into_iter()
-        .flat_map(|kind| preview(&answer.body, kind));
+    let stored = stored.into_iter().flat_map(|kind| preview(&answer.body, kind));
     for line in stored.chain(summary(&answer.body, args.dry_run)) {
         say(&line);
     }
-    Ok(if answer.body["refused"] == 0 {
-        ExitCode::SUCCESS
-    } else {
-        ExitCode::from(SOME_REFUSED)
-    })
+    Ok(if answer.body["refused"] == 0 { ExitCode::SUCCESS } else { ExitCode::from(SOME_REFUSED) })
 }
 
 fn read(path: &Path) -> anyhow::Result<Bytes> {
@@ -167,19 +157,10 @@ fn preview(report: &Value, kind: Kind) -> Vec<String> {
         let names = kind.fields().iter().map(|field| field.name());
         let values =
             names.filter_map(|name| Some(format!("{name} “{}”", row["values"][name].as_str()?)));
-        let line = format!(
-            "row {} is read as {}",
-            row["row"],
-            Vec::from_iter(values).join(", ")
-        );
+        let line = format!("row {} is read as {}", row["row"], Vec::from_iter(values).join(", "));
         line.replace(char::is_control, " ")
     };
-    report["preview"]
-        .as_array()
-        .into_iter()
-        .flatten()
-        .map(line)
-        .collect()
+    report["preview"].as_array().into_iter().flatten().map(line).collect()
 }
 
 /// A line for each problem, and then the counts.
@@ -187,10 +168,7 @@ fn summary(report: &Value, is_dry_run: bool) -> Vec<String> {
     let count = |name: &str| report[name].as_u64().unwrap_or_default();
     let (mut lines, mut unlisted) = (Vec::new(), count("refused"));
     if let Some(sheet) = report["sheet"].as_str() {
-        lines.push(format!(
-            "the sheet “{}” is read",
-            sheet.replace(char::is_control, " ")
-        ));
+        lines.push(format!("the sheet “{}” is read", sheet.replace(char::is_control, " ")));
     }
     for problem in report["problems"].as_array().into_iter().flatten() {
         let detail = problem["detail"].as_str().unwrap_or_default();
@@ -199,14 +177,8 @@ fn summary(report: &Value, is_dry_run: bool) -> Vec<String> {
             (Some(row), None) => format!("row {row}: {detail}"),
             (Some(row), Some(column)) => format!("row {row}, {column}: {detail}"),
         };
-        let is_warning = mesto_service::imports::WARNINGS
-            .iter()
-            .any(|it| problem["code"] == *it);
-        let line = if is_warning {
-            format!("warning: {line}")
-        } else {
-            line
-        };
+        let is_warning = mesto_service::imports::WARNINGS.iter().any(|it| problem["code"] == *it);
+        let line = if is_warning { format!("warning: {line}") } else { line };
         unlisted = unlisted.saturating_sub((problem["row"].is_u64() && !is_warning).into());
         // The line quotes the file, which must not control the terminal.
         lines.push(line.replace(char::is_control, " "));
@@ -252,9 +224,6 @@ mod tests {
     fn the_preview_cannot_control_the_terminal() {
         let report =
             json!({"preview": [{"row": 2, "values": {"name": "A\u{1b}", "email": "a@b.c"}}]});
-        assert_eq!(
-            preview(&report, Kind::Members),
-            ["row 2 is read as email “a@b.c”, name “A ”"]
-        );
+        assert_eq!(preview(&report, Kind::Members), ["row 2 is read as email “a@b.c”, name “A ”"]);
     }
 }

@@ -281,12 +281,12 @@ fn execute(command: Command) -> anyhow::Result<ExitCode> {
         Command::Recover(args) => client_runtime()?.block_on(Box::pin(restore::recover(&args))),
         Command::Cluster(command) => client_runtime()?.block_on(Box::pin(cluster::run(command))),
         Command::Doctor(args) => client_runtime()?.block_on(Box::pin(doctor::run(&args))),
-        Command::Config(command) => client_runtime()?
-            .block_on(Box::pin(config::run(command)))
-            .map(|()| ExitCode::SUCCESS),
-        Command::Mail(command) => client_runtime()?
-            .block_on(Box::pin(config::mail(command)))
-            .map(|()| ExitCode::SUCCESS),
+        Command::Config(command) => {
+            client_runtime()?.block_on(Box::pin(config::run(command))).map(|()| ExitCode::SUCCESS)
+        }
+        Command::Mail(command) => {
+            client_runtime()?.block_on(Box::pin(config::mail(command))).map(|()| ExitCode::SUCCESS)
+        }
         Command::Admin(command) => client_runtime()?.block_on(Box::pin(admin::run(command))),
         Command::Import(args) => client_runtime()?.block_on(Box::pin(import::run(&args))),
         Command::Demo(args) => client_runtime()?.block_on(Box::pin(demo(&args))),

@@ -71,9 +71,7 @@ fn obstacle(path: &Path) -> Option<PathBuf> {
 
     // The database's errors name only its folder.
     let entries = fs::read_dir(nearest).into_iter().flatten().flatten();
-    let denied = entries
-        .map(|entry| entry.path())
-        .find(|file| is_denied(file));
+    let denied = entries.map(|entry| entry.path()).find(|file| is_denied(file));
     denied.or_else(|| Some(nearest.to_owned()))
 }
 
@@ -91,24 +89,15 @@ mod tests {
         let folder = tempfile::TempDir::with_prefix("with space").expect("a folder");
         let path = folder.path().display();
 
-        let said = advice_for(
-            &format!("could not create {path}/data/node-1"),
-            Errno::ACCESS,
-        );
+        let said = advice_for(&format!("could not create {path}/data/node-1"), Errno::ACCESS);
         let owner = format!("{path} belongs to uid {} ", geteuid().as_raw());
         assert!(said.contains(&owner), "{said}");
     }
 
     #[test]
     fn the_advice_depends_on_the_cause() {
-        assert_eq!(
-            advice_for("could not open /data/lock", Errno::ROFS),
-            READ_ONLY
-        );
-        assert_eq!(
-            advice_for("cannot listen on 127.0.0.1:80", Errno::ACCESS),
-            PRIVILEGED_PORT
-        );
+        assert_eq!(advice_for("could not open /data/lock", Errno::ROFS), READ_ONLY);
+        assert_eq!(advice_for("cannot listen on 127.0.0.1:80", Errno::ACCESS), PRIVILEGED_PORT);
         assert_eq!(advice_for("could not open /data/lock", Errno::NOSPC), "");
     }
 }

@@ -41,9 +41,7 @@ pub(super) async fn run(args: &RemoveNodeArgs) -> anyhow::Result<()> {
     };
     let path = format!("/api/v1/cluster/nodes/{id}");
     client.expect(Method::DELETE, &path, None).await?;
-    say(&format!(
-        "node {id} is no longer a member; stop it, and never use its number again"
-    ));
+    say(&format!("node {id} is no longer a member; stop it, and never use its number again"));
     if let Some(peer) = members.get(&id) {
         print_error(&format!("its peer address was {peer}"));
     }

@@ -33,12 +33,7 @@ const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(2);
 #[derive(Debug, Args)]
 pub(super) struct ServeArgs {
     /// The configuration
-    #[arg(
-        long,
-        value_name = "FILE",
-        env = "MESTO_CONFIG",
-        default_value = "cluster.toml"
-    )]
+    #[arg(long, value_name = "FILE", env = "MESTO_CONFIG", default_value = "cluster.toml")]
     pub(super) config: PathBuf,
     /// The id of this node in the configuration; needed only if it names several
     #[arg(long, value_name = "N", env = "MESTO_NODE")]
@@ -138,10 +133,7 @@ fn end_with_parent(parent: i32) -> anyhow::Result<()> {
     #[cfg(target_os = "linux")]
     rustix::process::set_parent_process_death_signal(Some(rustix::process::Signal::KILL))
         .context("cannot tie this process to its parent")?;
-    anyhow::ensure!(
-        Pid::as_raw(getppid()) == parent,
-        "the parent process {parent} has ended"
-    );
+    anyhow::ensure!(Pid::as_raw(getppid()) == parent, "the parent process {parent} has ended");
     Ok(())
 }
 
@@ -152,10 +144,7 @@ const RESERVED_FILES: u64 = 256;
 /// neither the log nor a snapshot can go on, which ends the node.
 fn budget_open_files(config: &mut Config) {
     let limit = getrlimit(Resource::Nofile);
-    let raised = Rlimit {
-        current: limit.maximum,
-        ..limit
-    };
+    let raised = Rlimit { current: limit.maximum, ..limit };
     let files = match setrlimit(Resource::Nofile, raised) {
         Ok(()) => raised.current,
         Err(_) => limit.current,
@@ -201,20 +190,15 @@ struct ConsensusThread {
 impl ConsensusThread {
     fn start() -> anyhow::Result<Self> {
         let mut builder = tokio::runtime::Builder::new_current_thread();
-        let runtime = builder
-            .enable_all()
-            .thread_name("consensus-blocking")
-            .build();
+        let runtime = builder.enable_all().thread_name("consensus-blocking").build();
         let runtime = runtime.context("cannot start the runtime for consensus")?;
         let handle = runtime.handle().clone();
         let (stop, stopped) = oneshot::channel();
-        let thread = std::thread::Builder::new()
-            .name("consensus".to_owned())
-            .spawn(move || {
-                // Told to stop, or abandoned: both end it.
-                let _ = runtime.block_on(stopped);
-                runtime.shutdown_timeout(SHUTDOWN_TIMEOUT);
-            });
+        let thread = std::thread::Builder::new().name("consensus".to_owned()).spawn(move || {
+            // Told to stop, or abandoned: both end it.
+            let _ = runtime.block_on(stopped);
+            runtime.shutdown_timeout(SHUTDOWN_TIMEOUT);
+        });
         Ok(Self {
             handle,
             stop: Some(stop),
@@ -231,11 +215,7 @@ impl ConsensusThread {
 }
 
 fn ids(config: &Config) -> String {
-    let ids: Vec<String> = config
-        .nodes
-        .iter()
-        .map(|node| node.id.to_string())
-        .collect();
+    let ids: Vec<String> = config.nodes.iter().map(|node| node.id.to_string()).collect();
     ids.join(", ")
 }
 
@@ -278,14 +258,12 @@ fn start_log(settings: &LogSettings) -> anyhow::Result<SetLogLevel> {
     let lines = fmt::layer().log_internal_errors(false);
     let started = match settings.format {
         LogFormat::Json => filtered.with(lines.json().flatten_event(true)).try_init(),
-        LogFormat::Text => filtered
-            .with(lines.with_ansi(std::io::stdout().is_terminal()))
-            .try_init(),
+        LogFormat::Text => {
+            filtered.with(lines.with_ansi(std::io::stdout().is_terminal())).try_init()
+        }
     };
     started.context("cannot start the log")?;
-    Ok(Box::new(
-        move |level| Ok(handle.reload(log_filter(level)?)?),
-    ))
+    Ok(Box::new(move |level| Ok(handle.reload(log_filter(level)?)?)))
 }
 
 #[cfg(test)]

@@ -123,10 +123,8 @@ impl MachineArgs {
         );
         super::owner::check_new(&self.dir)?;
         ensure!(self.http != self.peer, "--http and --peer must differ");
-        let roles = [
-            ("http", &self.http, &self.http_listen),
-            ("peer", &self.peer, &self.peer_listen),
-        ];
+        let roles =
+            [("http", &self.http, &self.http_listen), ("peer", &self.peer, &self.peer_listen)];
         for (name, address, listen) in roles {
             ensure!(
                 !address.is_unspecified(),
@@ -162,14 +160,8 @@ impl MachineArgs {
 
     fn say_next(&self, id: u64, then: &str) {
         let path = self.config_path();
-        say(&format!(
-            "wrote {} and the secrets for node {id}",
-            path.display()
-        ));
-        say(&format!(
-            "start it with `mesto serve --config {}`; {then}",
-            path.display()
-        ));
+        say(&format!("wrote {} and the secrets for node {id}", path.display()));
+        say(&format!("start it with `mesto serve --config {}`; {then}", path.display()));
     }
 }
 
@@ -194,10 +186,7 @@ pub(super) fn init(InitArgs { machine: args, tls }: &InitArgs) -> anyhow::Result
     create_secret_file(&config.data_key_file())?;
     write_private_file(&node.bootstrap_marker(), "")?;
     write_private_file(&args.config_path(), &text)?;
-    args.say_next(
-        node.id,
-        "`mesto cluster token` then lets another machine join",
-    );
+    args.say_next(node.id, "`mesto cluster token` then lets another machine join");
     Ok(ExitCode::SUCCESS)
 }
 
@@ -205,14 +194,9 @@ pub(super) async fn join(args: &JoinArgs) -> anyhow::Result<ExitCode> {
     let machine = &args.machine;
     let token: JoinToken = args.token.parse()?;
     let hash = blake3::hash(token.expose().as_bytes()).to_hex();
-    let heading = format!(
-        "# Written by `mesto join`, with a token whose hash begins {}.\n",
-        &hash[..12]
-    );
-    if machine
-        .existing()
-        .is_some_and(|(_, text)| text.starts_with(&heading))
-    {
+    let heading =
+        format!("# Written by `mesto join`, with a token whose hash begins {}.\n", &hash[..12]);
+    if machine.existing().is_some_and(|(_, text)| text.starts_with(&heading)) {
         return Ok(machine.say_unchanged());
     }
     let (_, draft) = machine.check()?;
@@ -232,18 +216,12 @@ pub(super) async fn join(args: &JoinArgs) -> anyhow::Result<ExitCode> {
     );
 
     let _lock = machine.lock_dir()?;
-    let (data, marker) = (
-        draft.data_dir(&draft.nodes[0]),
-        draft.nodes[0].join_marker(),
-    );
+    let (data, marker) = (draft.data_dir(&draft.nodes[0]), draft.nodes[0].join_marker());
     let is_repeat = marker.exists();
     let is_new = !data.exists();
     if !is_repeat {
         DataDir::check_empty(&data).context("a node joins with an empty data directory")?;
-        for path in [
-            &draft.security.secret_file,
-            &draft.security.operator_token_file,
-        ] {
+        for path in [&draft.security.secret_file, &draft.security.operator_token_file] {
             ensure!(
                 !path.exists(),
                 "{} exists already: move it away, or give another --dir",
@@ -260,10 +238,7 @@ pub(super) async fn join(args: &JoinArgs) -> anyhow::Result<ExitCode> {
         write_private_file(&marker, "")?;
     }
     let disk = DataDir::open(&data, &DataDirOptions::default());
-    let storage = StorageId(
-        disk.context("cannot create the data directory")?
-            .storage_id(),
-    );
+    let storage = StorageId(disk.context("cannot create the data directory")?.storage_id());
     let newcomer = Newcomer {
         peer: machine.peer.to_string(),
         http: machine.http.to_string(),
@@ -271,10 +246,7 @@ pub(super) async fn join(args: &JoinArgs) -> anyhow::Result<ExitCode> {
         formats: BookingApp.formats(),
         rejoin: None,
     };
-    let welcome = match token
-        .spend(newcomer, Duration::from_secs(args.timeout_s))
-        .await
-    {
+    let welcome = match token.spend(newcomer, Duration::from_secs(args.timeout_s)).await {
         Ok(welcome) => welcome,
         Err(error) if error.may_be_spent => {
             return Err(anyhow!(
@@ -284,9 +256,7 @@ pub(super) async fn join(args: &JoinArgs) -> anyhow::Result<ExitCode> {
         Err(error) => {
             // An earlier run may have spent a token on this disk. If something cannot be removed, the marker stays for the next run.
             if !is_repeat
-                && empty_dir(&data)
-                    .and_then(|()| fs::remove_file(&marker))
-                    .is_ok()
+                && empty_dir(&data).and_then(|()| fs::remove_file(&marker)).is_ok()
                 && is_new
             {
                 drop(fs::remove_dir(&data));
@@ -366,10 +336,8 @@ pub(super) fn write_secrets(config: &Config, setup: &Setup, data: &Path) -> anyh
             (false, _) => write_secret_files(path, in_use, accepted)?,
         }
     }
-    if let Some((path, token)) = security
-        .metrics_token_file
-        .as_ref()
-        .zip(setup.metrics_token.as_ref())
+    if let Some((path, token)) =
+        security.metrics_token_file.as_ref().zip(setup.metrics_token.as_ref())
         && !path.exists()
     {
         write_private_file(path, &format!("{token}\n"))?;

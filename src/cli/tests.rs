@@ -107,10 +107,7 @@ fn every_command_and_option_has_help() {
             let name = argument.get_id();
             assert!(argument.get_help().is_some(), "{path} {name} has no help");
         }
-        for inner in command
-            .get_subcommands()
-            .filter(|inner| inner.get_name() != "help")
-        {
+        for inner in command.get_subcommands().filter(|inner| inner.get_name() != "help") {
             walk(inner, &format!("{path} {}", inner.get_name()));
         }
     }
@@ -133,9 +130,7 @@ fn servers_given_by_hand_replace_those_of_the_configuration() {
 /// Runs a command against a fake cluster, as `main` would.
 fn run_against(cluster: &fake::FakeCluster, line: &str) -> anyhow::Result<ExitCode> {
     let config = cluster.config();
-    let words = line
-        .split(' ')
-        .chain(["--config", config.to_str().expect("a path in UTF-8")]);
+    let words = line.split(' ').chain(["--config", config.to_str().expect("a path in UTF-8")]);
     execute(
         CommandLine::try_parse_from(words)
             .unwrap_or_else(|error| panic!("{line}: {error}"))
@@ -145,21 +140,13 @@ fn run_against(cluster: &fake::FakeCluster, line: &str) -> anyhow::Result<ExitCo
 
 fn succeeds(cluster: &fake::FakeCluster, line: &str) {
     let code = run_against(cluster, line).unwrap_or_else(|error| panic!("{line}: {error:#}"));
-    assert_eq!(
-        format!("{code:?}"),
-        format!("{:?}", ExitCode::SUCCESS),
-        "{line}"
-    );
+    assert_eq!(format!("{code:?}"), format!("{:?}", ExitCode::SUCCESS), "{line}");
 }
 
 fn fails(cluster: &fake::FakeCluster, line: &str) -> String {
     match run_against(cluster, line) {
         Ok(code) => {
-            assert_ne!(
-                format!("{code:?}"),
-                format!("{:?}", ExitCode::SUCCESS),
-                "{line}"
-            );
+            assert_ne!(format!("{code:?}"), format!("{:?}", ExitCode::SUCCESS), "{line}");
             String::new()
         }
         Err(error) => format!("{error:#}"),
@@ -173,10 +160,7 @@ fn a_cluster_is_initialized_once_and_on_one_node() {
     succeeds(&cluster, "mesto cluster wait --live --timeout-s 5");
     succeeds(&cluster, "mesto cluster init");
     assert!(cluster.memory(0).cluster.is_some());
-    assert!(
-        cluster.memory(1).cluster.is_none(),
-        "one node is told, and tells the others"
-    );
+    assert!(cluster.memory(1).cluster.is_none(), "one node is told, and tells the others");
     assert!(fails(&cluster, "mesto cluster init").contains("belongs to the cluster fake-cluster"));
     succeeds(&cluster, "mesto cluster init --if-needed");
     succeeds(&cluster, "mesto cluster wait --node 1 --timeout-s 5");
@@ -209,10 +193,7 @@ fn status_queries_every_node() {
     }
     succeeds(&cluster, "mesto cluster status --json --check");
     assert!((0..3).all(|node| !cluster.memory(node).requests.is_empty()));
-    let second = format!(
-        "mesto cluster status --check --server {}",
-        cluster.nodes[1].address
-    );
+    let second = format!("mesto cluster status --check --server {}", cluster.nodes[1].address);
     succeeds(&cluster, &second);
     cluster.memory(1).cluster = None;
     fails(&cluster, "mesto cluster status --check");
@@ -234,10 +215,8 @@ fn status_names_the_leader_after_nodes_are_ready() {
         memory.former_leader = Some(3);
         asked.push((Some(id), node.address.to_string()));
     }
-    let asked: Vec<(Option<u64>, Address)> = asked
-        .into_iter()
-        .map(|(id, address)| (id, address.parse().expect("an address")))
-        .collect();
+    let asked: Vec<(Option<u64>, Address)> =
+        asked.into_iter().map(|(id, address)| (id, address.parse().expect("an address"))).collect();
     let nodes = asked.iter().map(|(_, address)| address.clone()).collect();
     let client = Client::new(nodes, Duration::from_secs(5)).expect("a client");
     let runtime = tokio::runtime::Runtime::new().expect("a runtime");
@@ -250,10 +229,7 @@ fn membership_and_leadership_are_changed_through_any_node() {
     let cluster = fake::FakeCluster::start(1);
     succeeds(&cluster, "mesto cluster transfer-leader --to 2");
     succeeds(&cluster, "mesto cluster snapshot --node 1");
-    succeeds(
-        &cluster,
-        "mesto cluster add-node --id 4 --http 127.0.0.1:8104 --peer 127.0.0.1:8204",
-    );
+    succeeds(&cluster, "mesto cluster add-node --id 4 --http 127.0.0.1:8104 --peer 127.0.0.1:8204");
     assert!(cluster.memory(0).members.contains(&4));
     succeeds(&cluster, "mesto cluster remove-node --id 4");
     assert!(fails(&cluster, "mesto cluster remove-node --id 4").contains("404 not_found"));
@@ -275,10 +251,7 @@ fn the_example_is_made_once_and_found_again() {
     let role = || cluster.memory(0).roles[crate::cli::demo::ADMIN.0].clone();
     succeeds(&cluster, "mesto demo");
     assert_eq!(role(), "admin");
-    succeeds(
-        &cluster,
-        "mesto admin grant admin@example.com --role member",
-    );
+    succeeds(&cluster, "mesto admin grant admin@example.com --role member");
     succeeds(&cluster, "mesto demo");
     assert_eq!(role(), "member", "what was changed since stays");
     let memory = cluster.memory(0);
@@ -288,14 +261,9 @@ fn the_example_is_made_once_and_found_again() {
         .iter()
         .filter(|(method, path, ..)| method == "PUT" && path.contains("spaces"));
     assert_eq!(puts.count(), 1, "the second time changes nothing");
-    let registrations = memory
-        .requests
-        .iter()
-        .filter(|(_, path, ..)| path == "/api/v1/users");
+    let registrations = memory.requests.iter().filter(|(_, path, ..)| path == "/api/v1/users");
     assert!(
-        registrations
-            .into_iter()
-            .all(|(.., token)| token.is_empty()),
+        registrations.into_iter().all(|(.., token)| token.is_empty()),
         "people register themselves"
     );
 }
@@ -313,10 +281,7 @@ fn the_example_is_refused_in_a_cluster_in_use() {
         let spaces = slug.map(|slug| (slug.to_owned(), space(slug)));
         cluster.memory(0).spaces.extend(spaces);
         let error = fails(&cluster, "mesto demo");
-        assert!(
-            error.contains(named) && error.contains("--force"),
-            "{error}"
-        );
+        assert!(error.contains(named) && error.contains("--force"), "{error}");
         succeeds(&cluster, "mesto demo --if-unused");
         let requests = cluster.memory(0).requests.clone();
         assert!(requests.iter().all(|(method, ..)| method == "GET"));
@@ -342,10 +307,7 @@ fn a_role_is_granted_to_an_account_that_exists() {
     let cluster = fake::FakeCluster::start(1);
     assert!(fails(&cluster, "mesto admin grant nobody@example.com").contains("404"));
     succeeds(&cluster, "mesto demo");
-    succeeds(
-        &cluster,
-        "mesto admin grant member@example.com --role admin",
-    );
+    succeeds(&cluster, "mesto admin grant member@example.com --role admin");
     assert_eq!(cluster.memory(0).roles["member@example.com"], "admin");
 }
 
@@ -354,15 +316,7 @@ fn a_retry_carries_the_same_key_to_the_next_node() {
     let cluster = fake::FakeCluster::start(2);
     cluster.memory(0).unavailable = 1;
     succeeds(&cluster, "mesto cluster transfer-leader");
-    let key = |node: usize| {
-        cluster
-            .memory(node)
-            .requests
-            .last()
-            .expect("it was asked")
-            .2
-            .clone()
-    };
+    let key = |node: usize| cluster.memory(node).requests.last().expect("it was asked").2.clone();
     assert!(!key(0).is_empty());
     assert_eq!(key(0), key(1));
 }
@@ -374,10 +328,7 @@ fn dead_node_is_skipped_and_all_dead_nodes_fail_the_request() {
     succeeds(&cluster, "mesto cluster transfer-leader");
     cluster.nodes.clear();
     let error = fails(&cluster, "mesto cluster transfer-leader --timeout-s 1");
-    assert!(
-        error.contains("no node answered") && error.contains("refused"),
-        "{error}"
-    );
+    assert!(error.contains("no node answered") && error.contains("refused"), "{error}");
 }
 
 #[test]
@@ -386,18 +337,10 @@ fn a_failure_shows_the_detail_of_a_living_node_before_a_dead_one() {
     drop(cluster.nodes.pop());
     cluster.memory(0).unavailable = u32::MAX;
     let backup = format!("backup {}/backup", cluster.directory().display());
-    for command in [
-        "cluster remove-node --id 2",
-        "cluster wait",
-        "cluster init",
-        &backup,
-    ] {
+    for command in ["cluster remove-node --id 2", "cluster wait", "cluster init", &backup] {
         let error = fails(&cluster, &format!("mesto {command} --timeout-s 1"));
         let before_dead = error.split("refused").next().unwrap_or_default();
-        assert!(
-            before_dead.contains("503 no_leader: a fake says so"),
-            "{error}"
-        );
+        assert!(before_dead.contains("503 no_leader: a fake says so"), "{error}");
     }
 }
 
@@ -407,13 +350,7 @@ fn the_operator_token_is_presented_and_never_shown() {
     succeeds(&cluster, "mesto cluster transfer-leader");
     let config = Config::load(&cluster.config()).expect("sound");
     let token = config.operator_token().expect("it exists");
-    let sent = cluster
-        .memory(0)
-        .requests
-        .last()
-        .expect("it was asked")
-        .3
-        .clone();
+    let sent = cluster.memory(0).requests.last().expect("it was asked").3.clone();
     assert_eq!(sent, format!("Bearer {}", token.expose()));
     let client = Client::new(Vec::new(), Duration::from_secs(1))
         .expect("a client")
@@ -426,10 +363,7 @@ fn load_passes_on_a_correct_cluster() {
     let cluster = fake::FakeCluster::start(1);
     let common = "--users 6 --desks 24 --seconds 1 --warmup-s 0 --quiet";
     succeeds(&cluster, &format!("mesto load {common} --rate 200"));
-    succeeds(
-        &cluster,
-        &format!("mesto load {common} --rate 100 --arrivals even --json"),
-    );
+    succeeds(&cluster, &format!("mesto load {common} --rate 100 --arrivals even --json"));
     succeeds(
         &cluster,
         &format!("mesto load {common} --clients 4 --think-ms 5 --mix book=1 --pattern hot"),
@@ -438,10 +372,7 @@ fn load_passes_on_a_correct_cluster() {
         &cluster,
         &format!("mesto load {common} --clients 4 --mix book=2,cancel=1 --pattern distinct"),
     );
-    succeeds(
-        &cluster,
-        "mesto load --users 6 --desks 24 --quiet --fill 1200",
-    );
+    succeeds(&cluster, "mesto load --users 6 --desks 24 --quiet --fill 1200");
     assert!(fails(&cluster, &format!("mesto load {common} --clients 7")).contains("raise --users"));
     assert!(
         fails(&cluster, "mesto load --users 6 --desks 24 --fill 9000000").contains("have room for")
@@ -457,12 +388,7 @@ fn load_notices_a_desk_that_was_given_twice() {
         &cluster,
         "mesto load --users 4 --desks 20 --seconds 1 --warmup-s 0 --quiet --clients 4 --mix book=1 --pattern hot",
     );
-    let space = cluster
-        .memory(0)
-        .spaces
-        .get(slug)
-        .or(cluster.memory(1).spaces.get(slug))
-        .cloned();
+    let space = cluster.memory(0).spaces.get(slug).or(cluster.memory(1).spaces.get(slug)).cloned();
     for node in 0..2 {
         cluster
             .memory(node)
@@ -470,11 +396,7 @@ fn load_notices_a_desk_that_was_given_twice() {
             .insert(slug.to_owned(), space.clone().expect("one of them has it"));
     }
     let line = "mesto load --users 4 --desks 20 --seconds 2 --warmup-s 0 --quiet --clients 4 --mix book=1 --pattern hot";
-    assert_eq!(
-        fails(&cluster, line),
-        "",
-        "it ran to its end, and was not good"
-    );
+    assert_eq!(fails(&cluster, line), "", "it ran to its end, and was not good");
 }
 
 #[test]
@@ -510,10 +432,7 @@ fn unwritable_backup_destination_fails_before_any_request() {
 fn backups_asked_for(cluster: &fake::FakeCluster) -> usize {
     let count = |node: &fake::FakeNode| {
         let requests = &node.memory.lock().requests;
-        requests
-            .iter()
-            .filter(|(_, path, ..)| path.ends_with("/backup"))
-            .count()
+        requests.iter().filter(|(_, path, ..)| path.ends_with("/backup")).count()
     };
     cluster.nodes.iter().map(count).sum()
 }
@@ -526,10 +445,7 @@ fn a_backup_to_a_full_disk_blames_no_node_and_is_not_retried() {
     let full = cluster.directory().join("full");
     std::os::unix::fs::symlink("/dev/full", &full).expect("a link");
     let error = fails(&cluster, &format!("mesto backup {}", full.display()));
-    assert!(
-        error.contains("No space left") && !error.contains("127.0.0.1"),
-        "{error}"
-    );
+    assert!(error.contains("No space left") && !error.contains("127.0.0.1"), "{error}");
     assert_eq!(backups_asked_for(&cluster), 1);
 }
 
@@ -544,10 +460,7 @@ fn an_incomplete_backup_stream_fails_and_gets_no_second_copy() {
         let line = format!("mesto backup {}", pipe.display());
         let reader = std::thread::spawn(|| std::fs::read_to_string(pipe));
         let error = fails(&cluster, &line);
-        assert!(
-            error.contains("incomplete") && error.contains("discard"),
-            "{error}"
-        );
+        assert!(error.contains("incomplete") && error.contains("discard"), "{error}");
         assert_eq!(error.contains("broke off"), cut, "{error}");
         let read = reader.join().expect("it ends").expect("it reads");
         assert_eq!(read, fake::BACKUP_START);

@@ -39,10 +39,7 @@ impl TlsFlags {
         if !self.acme_domain.is_empty() {
             tls.insert("acme_domains".into(), self.acme_domain.clone().into());
         }
-        let texts = [
-            ("acme_email", &self.acme_email),
-            ("acme_directory", &self.acme_directory),
-        ];
+        let texts = [("acme_email", &self.acme_email), ("acme_directory", &self.acme_directory)];
         for (key, text) in texts {
             tls.extend(text.clone().map(|text| (key.into(), text.into())));
         }
@@ -58,10 +55,6 @@ impl TlsFlags {
             let file = file.to_str().context("a path must be valid Unicode")?;
             tls.insert((*key).into(), Value::from(file));
         }
-        Ok(if tls.is_empty() {
-            String::new()
-        } else {
-            format!("\n[tls]\n{tls}")
-        })
+        Ok(if tls.is_empty() { String::new() } else { format!("\n[tls]\n{tls}") })
     }
 }

@@ -23,10 +23,7 @@ pub(super) struct UnfenceArgs {
 }
 
 pub(super) async fn run(args: &UnfenceArgs) -> anyhow::Result<()> {
-    let (client, rival) = (
-        args.cluster.client()?,
-        args.rival.trim().to_ascii_lowercase(),
-    );
+    let (client, rival) = (args.cluster.client()?, args.rival.trim().to_ascii_lowercase());
     // The rival may answer at an address of the configuration, so each node is first asked for its cluster.
     let (mut nodes, mut failure) = (BTreeMap::new(), None);
     for node in client.nodes() {
@@ -51,8 +48,7 @@ pub(super) async fn run(args: &UnfenceArgs) -> anyhow::Result<()> {
     };
     let body = json!({ "rival": rival, "accept_double_bookings": args.accept_double_bookings });
     let only = client.clone().only(node.clone());
-    only.expect(Method::POST, "/api/v1/cluster/unfence", Some(&body))
-        .await?;
+    only.expect(Method::POST, "/api/v1/cluster/unfence", Some(&body)).await?;
     say(&format!(
         "the cluster {cluster} no longer gives way to {rival}; `mesto doctor` reports that one until it is stopped"
     ));

@@ -42,10 +42,7 @@ pub(super) fn run(args: &VerifyArgs) -> anyhow::Result<ExitCode> {
     if report.is_sound() {
         Ok(ExitCode::SUCCESS)
     } else {
-        say(&format!(
-            "do not start this node: {}",
-            self_repair::remedy(directory)
-        ));
+        say(&format!("do not start this node: {}", self_repair::remedy(directory)));
         Ok(ExitCode::FAILURE)
     }
 }
@@ -62,10 +59,9 @@ fn check(directory: &Path) -> anyhow::Result<VerifyReport> {
     drop(bar);
     let mut report = report.with_context(|| format!("cannot check {}", directory.display()))?;
     match walk.finish() {
-        Ok(walked) if report.is_sound() => say(&format!(
-            "ledger    {} records, chain {}",
-            walked.records, walked.chain
-        )),
+        Ok(walked) if report.is_sound() => {
+            say(&format!("ledger    {} records, chain {}", walked.records, walked.chain))
+        }
         Err(broken) if report.is_sound() => report.damages.push(format!("ledger: {broken}")),
         // A damaged state is expected to break the chain too.
         _ => {}
@@ -89,12 +85,7 @@ mod tests {
     fn verify(directory: &Path) -> anyhow::Result<String> {
         let directory = directory.to_owned();
         let (identity, latest) = (None, false);
-        run(&VerifyArgs {
-            directory,
-            identity,
-            latest,
-        })
-        .map(|code| format!("{code:?}"))
+        run(&VerifyArgs { directory, identity, latest }).map(|code| format!("{code:?}"))
     }
 
     #[test]
@@ -130,11 +121,8 @@ mod tests {
         let (state, mut writer) = state.expect("a state");
         let mut transaction = state.transaction();
         for (slug, index) in ["nevsky", "moika", "arbat"].into_iter().zip(1_u8..) {
-            let command = Command::PutSpace {
-                space: None,
-                details: details(slug),
-                expected_revision: None,
-            };
+            let command =
+                Command::PutSpace { space: None, details: details(slug), expected_revision: None };
             let envelope = Envelope {
                 month: Default::default(),
                 timing: Default::default(),
@@ -144,17 +132,11 @@ mod tests {
                 command,
                 draw: None,
             };
-            let stamp = Stamp {
-                index: index.into(),
-                now_ms: 1_772_433_000_000,
-                format: 6,
-            };
+            let stamp = Stamp { index: index.into(), now_ms: 1_772_433_000_000, format: 6 };
             BookingApp.apply(&mut transaction, stamp, &envelope.encode());
         }
         tamper(&mut transaction);
-        state
-            .commit(transaction, Applied::default())
-            .expect("it can be committed");
+        state.commit(transaction, Applied::default()).expect("it can be committed");
         state.persist(Box::new(|_| {}));
         while writer.step() {}
         drop((state, writer, log, log_writer));
@@ -224,10 +206,7 @@ mod tests {
             let (key, _) = records(transaction).swap_remove(2);
             transaction.delete(&key);
         });
-        assert_eq!(
-            cut_off,
-            ["ledger: the ledger has 2 records, and its head knows of 3"]
-        );
+        assert_eq!(cut_off, ["ledger: the ledger has 2 records, and its head knows of 3"]);
         let put_elsewhere = damages(|transaction| {
             let (mut key, record) = records(transaction).swap_remove(2);
             transaction.delete(&key);

@@ -39,19 +39,13 @@ impl Address {
 
     /// Whether the address is reached from this machine only.
     pub fn is_loopback(&self) -> bool {
-        self.host() == "localhost"
-            || self
-                .host()
-                .parse::<IpAddr>()
-                .is_ok_and(|ip| ip.is_loopback())
+        self.host() == "localhost" || self.host().parse::<IpAddr>().is_ok_and(|ip| ip.is_loopback())
     }
 
     /// Whether the address means every interface of a machine. A server can listen on such an address, but clients cannot
     /// connect to it.
     pub fn is_unspecified(&self) -> bool {
-        self.host()
-            .parse::<IpAddr>()
-            .is_ok_and(|ip| ip.is_unspecified())
+        self.host().parse::<IpAddr>().is_ok_and(|ip| ip.is_unspecified())
     }
 }
 
@@ -59,19 +53,14 @@ impl FromStr for Address {
     type Err = AddressError;
 
     fn from_str(text: &str) -> Result<Self, AddressError> {
-        let refuse = |reason| AddressError {
-            text: text.to_owned(),
-            reason,
-        };
+        let refuse = |reason| AddressError { text: text.to_owned(), reason };
         if text.contains("://") {
             return Err(refuse("write host:port alone, without a scheme"));
         }
-        let (host, port) = text
-            .rsplit_once(':')
-            .ok_or_else(|| refuse("it has no port (write host:port)"))?;
-        let port = port
-            .parse::<u16>()
-            .map_err(|_| refuse("its port is not a number from 1 to 65535"))?;
+        let (host, port) =
+            text.rsplit_once(':').ok_or_else(|| refuse("it has no port (write host:port)"))?;
+        let port =
+            port.parse::<u16>().map_err(|_| refuse("its port is not a number from 1 to 65535"))?;
         if port == 0 {
             return Err(refuse("its port is not a number from 1 to 65535"));
         }
@@ -80,18 +69,12 @@ impl FromStr for Address {
                 "its host is neither a name, an IPv4 address nor an IPv6 address in brackets",
             ));
         }
-        Ok(Self {
-            host: host.to_owned(),
-            port,
-        })
+        Ok(Self { host: host.to_owned(), port })
     }
 }
 
 fn is_host(host: &str) -> bool {
-    if let Some(inner) = host
-        .strip_prefix('[')
-        .and_then(|rest| rest.strip_suffix(']'))
-    {
+    if let Some(inner) = host.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')) {
         return inner.parse::<std::net::Ipv6Addr>().is_ok();
     }
     let label = |label: &str| {
@@ -119,9 +102,7 @@ impl fmt::Debug for Address {
 
 impl<'de> Deserialize<'de> for Address {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        String::deserialize(deserializer)?
-            .parse()
-            .map_err(D::Error::custom)
+        String::deserialize(deserializer)?.parse().map_err(D::Error::custom)
     }
 }
 
@@ -131,12 +112,7 @@ mod tests {
 
     #[test]
     fn a_host_and_a_port_are_an_address() {
-        for text in [
-            "127.0.0.1:8101",
-            "localhost:1",
-            "node-1.example.com:65535",
-            "[::1]:8101",
-        ] {
+        for text in ["127.0.0.1:8101", "localhost:1", "node-1.example.com:65535", "[::1]:8101"] {
             let address: Address = text.parse().expect(text);
             assert_eq!(address.to_string(), text);
         }

@@ -12,10 +12,7 @@ use super::RENAMED_KEYS;
 pub fn changed_keys(before: &str, after: &str) -> Vec<String> {
     let (before, after) = (current_values(before), current_values(after));
     let keys: BTreeSet<&String> = before.keys().chain(after.keys()).collect();
-    keys.into_iter()
-        .filter(|key| before.get(*key) != after.get(*key))
-        .cloned()
-        .collect()
+    keys.into_iter().filter(|key| before.get(*key) != after.get(*key)).cloned().collect()
 }
 
 /// The first renamed key that the text sets under both of its names, as (old, new).

@@ -74,11 +74,7 @@ pub(super) fn warnings(config: &Config) -> Vec<String> {
     {
         said.push("the cookies of the pages are not kept to TLS; set pages.secure_cookies once a proxy is in front".to_owned());
     }
-    let loopback = config
-        .nodes
-        .iter()
-        .filter(|node| node.peer.is_loopback())
-        .count();
+    let loopback = config.nodes.iter().filter(|node| node.peer.is_loopback()).count();
     if loopback != 0 && loopback != config.nodes.len() {
         said.push("some peers have loopback addresses and some have not: they cannot reach each other across machines".to_owned());
     }
@@ -91,10 +87,7 @@ struct Found(Vec<Problem>);
 impl Found {
     fn unless(&mut self, holds: bool, key: impl Into<String>, message: impl Into<String>) {
         if !holds {
-            self.0.push(Problem {
-                key: key.into(),
-                message: message.into(),
-            });
+            self.0.push(Problem { key: key.into(), message: message.into() });
         }
     }
 
@@ -115,11 +108,7 @@ fn backup(config: &Config, found: &mut Found) {
     let backup = &config.backup;
     if let Some(to) = &backup.to {
         let in_data = config.nodes.iter().any(|node| to.starts_with(&node.data));
-        found.unless(
-            !in_data,
-            "backup.to",
-            "must not be inside a node's data directory",
-        );
+        found.unless(!in_data, "backup.to", "must not be inside a node's data directory");
         found.unless(
             !to.as_os_str().is_empty(),
             "backup.to",
@@ -146,22 +135,14 @@ fn nodes(config: &Config, found: &mut Found) {
     for (position, node) in config.nodes.iter().enumerate() {
         let key = |name: &str| format!("nodes[{position}].{name}");
         found.unless(node.id >= 1, key("id"), "must be 1 or more");
-        found.unless(
-            ids.insert(node.id),
-            key("id"),
-            format!("node {} is listed twice", node.id),
-        );
+        found.unless(ids.insert(node.id), key("id"), format!("node {} is listed twice", node.id));
         found.unless(
             directories.insert(&node.data),
             key("data"),
             "another node has the same directory; each needs one of its own",
         );
         for (name, address) in [("http", &node.http), ("peer", &node.peer)] {
-            found.unless(
-                reached.insert(address),
-                key(name),
-                format!("{address} is used twice"),
-            );
+            found.unless(reached.insert(address), key(name), format!("{address} is used twice"));
             found.unless(
                 !address.is_unspecified(),
                 key(name),
@@ -179,14 +160,9 @@ fn nodes(config: &Config, found: &mut Found) {
 /// The filter itself would take a misspelt level for the name of a module, and log nothing.
 fn are_log_directives(text: &str) -> bool {
     text.split(',').all(|directive| {
-        let level = directive
-            .rsplit_once('=')
-            .map_or(directive, |(_module, level)| level);
+        let level = directive.rsplit_once('=').map_or(directive, |(_module, level)| level);
         // An empty level would be taken, and switch everything off that is not named.
-        !level.is_empty()
-            && level
-                .parse::<tracing_subscriber::filter::LevelFilter>()
-                .is_ok()
+        !level.is_empty() && level.parse::<tracing_subscriber::filter::LevelFilter>().is_ok()
     })
 }
 
@@ -197,12 +173,7 @@ fn listens_apart(node: &NodeSettings) -> bool {
 fn raft(config: &Config, found: &mut Found) {
     let raft = &config.raft;
     // A clock is read over the network, which takes up to half a second.
-    found.range(
-        "raft.max_clock_skew_ms",
-        raft.max_clock_skew_ms,
-        250,
-        86_400_000,
-    );
+    found.range("raft.max_clock_skew_ms", raft.max_clock_skew_ms, 250, 86_400_000);
     found.range("raft.heartbeat_ms", raft.heartbeat_ms, 10, 10_000);
     let least = raft.heartbeat_ms.saturating_mul(MIN_MISSED_HEARTBEATS);
     found.unless(
@@ -229,59 +200,26 @@ fn raft(config: &Config, found: &mut Found) {
     found.unless(
         raft.quorum_loss_probe_ms >= raft.election_max_ms.saturating_mul(2),
         "raft.quorum_loss_probe_ms",
-        format!(
-            "must be at least twice election_max_ms, but is {}",
-            raft.quorum_loss_probe_ms
-        ),
+        format!("must be at least twice election_max_ms, but is {}", raft.quorum_loss_probe_ms),
     );
-    found.range(
-        "raft.append_timeout_ms",
-        raft.append_timeout_ms,
-        100,
-        60_000,
-    );
+    found.range("raft.append_timeout_ms", raft.append_timeout_ms, 100, 60_000);
     found.range(
         "raft.install_snapshot_timeout_ms",
         raft.install_snapshot_timeout_ms,
         1_000,
         DAY_MS,
     );
-    found.range(
-        "raft.max_append_entries",
-        raft.max_append_entries,
-        1,
-        100_000,
-    );
+    found.range("raft.max_append_entries", raft.max_append_entries, 1, 100_000);
     // The maximum is half of the frame size between nodes, because one more entry may be included.
     found.range("raft.max_append_kb", raft.max_append_kb, 64, 4_096);
-    found.range(
-        "raft.snapshot_every_entries",
-        raft.snapshot_every_entries,
-        100,
-        1_000_000_000,
-    );
-    found.range(
-        "raft.keep_log_entries",
-        raft.keep_log_entries,
-        0,
-        100_000_000,
-    );
-    found.count(
-        "raft.max_inflight_proposals",
-        raft.max_inflight_proposals,
-        1,
-        1_000_000,
-    );
+    found.range("raft.snapshot_every_entries", raft.snapshot_every_entries, 100, 1_000_000_000);
+    found.range("raft.keep_log_entries", raft.keep_log_entries, 0, 100_000_000);
+    found.count("raft.max_inflight_proposals", raft.max_inflight_proposals, 1, 1_000_000);
 }
 
 fn storage(config: &Config, found: &mut Found) {
     found.range("storage.cache_mb", config.storage.cache_mb, 8, 1_048_576);
-    found.range(
-        "storage.log_cache_mb",
-        config.storage.log_cache_mb,
-        1,
-        65_536,
-    );
+    found.range("storage.log_cache_mb", config.storage.log_cache_mb, 1, 65_536);
     if let Some(mb) = config.storage.low_disk_mb {
         found.range("storage.low_disk_mb", mb, 0, 1_000_000_000);
     }
@@ -293,38 +231,13 @@ fn http(config: &Config, found: &mut Found) {
     found.range("http.header_read_ms", http.header_read_ms, 100, 600_000);
     found.range("http.write_ms", http.write_ms, 100, http.request_ms);
     found.range("http.read_ms", http.read_ms, 100, http.request_ms);
-    found.range(
-        "http.min_index_wait_ms",
-        http.min_index_wait_ms,
-        0,
-        http.request_ms,
-    );
+    found.range("http.min_index_wait_ms", http.min_index_wait_ms, 0, http.request_ms);
     found.range("http.max_body_kb", http.max_body_kb, 4, 1_024);
-    found.range(
-        "http.max_page_body_kb",
-        http.max_page_body_kb,
-        http.max_body_kb,
-        65_536,
-    );
-    found.count(
-        "http.max_inflight_requests",
-        http.max_inflight_requests,
-        8,
-        1_000_000,
-    );
+    found.range("http.max_page_body_kb", http.max_page_body_kb, http.max_body_kb, 65_536);
+    found.count("http.max_inflight_requests", http.max_inflight_requests, 8, 1_000_000);
     found.count("http.max_connections", http.max_connections, 8, 1_000_000);
-    found.count(
-        "http.max_event_streams",
-        http.max_event_streams,
-        0,
-        1_000_000,
-    );
-    found.range(
-        "http.event_keep_alive_ms",
-        http.event_keep_alive_ms,
-        1_000,
-        600_000,
-    );
+    found.count("http.max_event_streams", http.max_event_streams, 0, 1_000_000);
+    found.range("http.event_keep_alive_ms", http.event_keep_alive_ms, 1_000, 600_000);
     found.range("http.shutdown_grace_ms", http.shutdown_grace_ms, 0, 600_000);
     found.count("http.trusted_proxies", http.trusted_proxies.len(), 0, 64);
 }
@@ -343,26 +256,11 @@ fn sign_in(config: &Config, found: &mut Found) {
         1,
         1_000_000,
     );
-    found.range(
-        "sign_in.failure_window_s",
-        limits.failure_window_s,
-        1,
-        24 * 3_600,
-    );
+    found.range("sign_in.failure_window_s", limits.failure_window_s, 1, 24 * 3_600);
     found.count("sign_in.hash_workers", limits.hash_workers, 0, 256);
     found.count("sign_in.hash_queue", limits.hash_queue, 0, 100_000);
-    found.range(
-        "sign_in.hash_wait_ms",
-        limits.hash_wait_ms,
-        100,
-        config.http.request_ms,
-    );
-    found.range(
-        "sign_in.access_token_ttl_s",
-        limits.access_token_ttl_s,
-        60,
-        24 * 3_600,
-    );
+    found.range("sign_in.hash_wait_ms", limits.hash_wait_ms, 100, config.http.request_ms);
+    found.range("sign_in.access_token_ttl_s", limits.access_token_ttl_s, 60, 24 * 3_600);
     found.range(
         "sign_in.refresh_token_ttl_s",
         limits.refresh_token_ttl_s,
@@ -381,12 +279,7 @@ fn sign_in(config: &Config, found: &mut Found) {
         1,
         1_000_000,
     );
-    found.range(
-        "sign_in.max_emails_unverified",
-        limits.max_emails_unverified.into(),
-        0,
-        1_000_000,
-    );
+    found.range("sign_in.max_emails_unverified", limits.max_emails_unverified.into(), 0, 1_000_000);
 }
 
 fn mail(config: &Config, found: &mut Found) {
@@ -406,11 +299,7 @@ fn mail(config: &Config, found: &mut Found) {
             && !url.contains(' ')
             && (url.starts_with("https://") || url.starts_with("http://"))
     };
-    found.unless(
-        url.is_none_or(is_url),
-        "mail.public_url",
-        "must start with https:// or http://",
-    );
+    found.unless(url.is_none_or(is_url), "mail.public_url", "must start with https:// or http://");
     let host = &config.mail.smtp_host;
     found.unless(
         is_header(host) && !host.contains(' '),
@@ -437,10 +326,5 @@ fn mail(config: &Config, found: &mut Found) {
         "must be an https URL without a user or password",
     );
     found.range("mail.alert_after_s", config.mail.alert_after_s, 0, 86_400);
-    found.range(
-        "mail.max_emails_per_second",
-        config.mail.max_emails_per_second.into(),
-        1,
-        10_000,
-    );
+    found.range("mail.max_emails_per_second", config.mail.max_emails_per_second.into(), 1, 10_000);
 }

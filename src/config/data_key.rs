@@ -36,8 +36,7 @@ pub fn read_data_keys(path: &Path) -> anyhow::Result<Vec<Secret>> {
     refuse_exposed(path, &metadata)?;
     let lines = text.lines().map(str::trim).zip(1..);
     let keys = lines.filter(|(line, _)| !line.is_empty());
-    keys.map(|(line, number)| Ok(Secret::new(line, &format!("line {number} of {name}"))?))
-        .collect()
+    keys.map(|(line, number)| Ok(Secret::new(line, &format!("line {number} of {name}"))?)).collect()
 }
 
 /// Durably adds the keys that the file lacks. Nodes that share the file add the same keys at the same time, so they lose none.

@@ -55,9 +55,7 @@ pub fn shared_settings(text: &str) -> anyhow::Result<String> {
 /// The text of `settings` with `cluster.self_repair` turned on.
 pub fn with_self_repair(settings: &str) -> anyhow::Result<String> {
     let mut table: Table = settings.parse()?;
-    let cluster = table
-        .entry("cluster")
-        .or_insert_with(|| Table::new().into());
+    let cluster = table.entry("cluster").or_insert_with(|| Table::new().into());
     if let Some(cluster) = cluster.as_table_mut() {
         cluster.insert("self_repair".to_owned(), true.into());
     }
@@ -78,20 +76,11 @@ pub fn with_node_id(text: &str, id: u64) -> Option<String> {
 /// The text of a configuration for `node` alone, followed by `settings`.
 pub fn generate(node: &NodeSettings, has_metrics_token: bool, settings: &str) -> String {
     let NodeSettings { id, http, peer, .. } = node;
-    let listens = [
-        ("http_listen", &node.http_listen),
-        ("peer_listen", &node.peer_listen),
-    ];
+    let listens = [("http_listen", &node.http_listen), ("peer_listen", &node.peer_listen)];
     let listens = listens.map(|(key, address)| {
-        address
-            .as_ref()
-            .map_or_else(String::new, |address| format!("{key} = \"{address}\"\n"))
+        address.as_ref().map_or_else(String::new, |address| format!("{key} = \"{address}\"\n"))
     });
-    let metrics = if has_metrics_token {
-        "metrics_token_file = \"metrics.token\"\n"
-    } else {
-        ""
-    };
+    let metrics = if has_metrics_token { "metrics_token_file = \"metrics.token\"\n" } else { "" };
     let text = format!(
         "# The configuration of one Mesto node. The cluster itself records its other members.\n\
          # Keys that are left out have their defaults. Relative paths start from the folder of this file.\n\n\
@@ -140,13 +129,8 @@ mod tests {
         let config = Config::parse(&text, "generated", Path::new("/ours")).expect("it is sound");
         assert!(!text.contains("writes_per_account"), "{text}");
         assert_eq!((config.mail.smtp_port, config.mail.spool), (25, None));
-        assert_eq!(
-            config.security.secret_file,
-            Path::new("/ours/cluster.secret")
-        );
-        let [own] = &config.nodes[..] else {
-            panic!("{text}")
-        };
+        assert_eq!(config.security.secret_file, Path::new("/ours/cluster.secret"));
+        let [own] = &config.nodes[..] else { panic!("{text}") };
         assert_eq!((own.id, own.peer_listen().port()), (7, 3));
     }
 }

@@ -97,9 +97,7 @@ impl Config {
 
     /// Gives the entry `id` the id that its node has had since a rejoin, and returns the node's id.
     pub fn use_replacement(&mut self, id: u64) -> u64 {
-        let replacement = self
-            .node(id)
-            .and_then(|node| Replacement::read(&self.data_dir(node)));
+        let replacement = self.node(id).and_then(|node| Replacement::read(&self.data_dir(node)));
         let Some(new) = replacement.filter(|it| it.former_ids.contains(&id) && it.id != id) else {
             return id;
         };
@@ -117,11 +115,7 @@ impl Config {
         if let [own] = &self.nodes[..] {
             let bytes = fs::read(self.data_dir(own).join(FILE)).unwrap_or_default();
             let noted: BTreeMap<u64, Address> = serde_json::from_slice(&bytes).unwrap_or_default();
-            known.extend(
-                noted
-                    .into_iter()
-                    .filter(|(id, http)| *id != own.id && *http != own.http),
-            );
+            known.extend(noted.into_iter().filter(|(id, http)| *id != own.id && *http != own.http));
         }
         known
     }

@@ -75,18 +75,9 @@ pub const MAX_NODES: usize = 9;
 
 /// Keys that were renamed, as (released name, current name). Each has a `serde(alias)` on its field.
 const RENAMED_KEYS: [(&str, &str); 4] = [
-    (
-        "sign_in.max_letters_per_account",
-        "sign_in.max_emails_per_account",
-    ),
-    (
-        "sign_in.max_letters_per_address",
-        "sign_in.max_emails_per_address",
-    ),
-    (
-        "sign_in.max_letters_unverified",
-        "sign_in.max_emails_unverified",
-    ),
+    ("sign_in.max_letters_per_account", "sign_in.max_emails_per_account"),
+    ("sign_in.max_letters_per_address", "sign_in.max_emails_per_address"),
+    ("sign_in.max_letters_unverified", "sign_in.max_emails_unverified"),
     ("mail.max_letters_per_second", "mail.max_emails_per_second"),
 ];
 
@@ -348,11 +339,7 @@ pub enum LogFormat {
 
 impl Default for ClusterSettings {
     fn default() -> Self {
-        Self {
-            name: "mesto".to_owned(),
-            self_repair: false,
-            auto_join: false,
-        }
+        Self { name: "mesto".to_owned(), self_repair: false, auto_join: false }
     }
 }
 
@@ -388,11 +375,7 @@ impl Default for RaftSettings {
 
 impl Default for StorageSettings {
     fn default() -> Self {
-        Self {
-            cache_mb: 64,
-            log_cache_mb: 16,
-            low_disk_mb: None,
-        }
+        Self { cache_mb: 64, log_cache_mb: 16, low_disk_mb: None }
     }
 }
 
@@ -437,19 +420,13 @@ impl Default for SignInSettings {
 
 impl Default for WebhookSettings {
     fn default() -> Self {
-        Self {
-            enabled: true,
-            allowed_networks: Vec::new(),
-        }
+        Self { enabled: true, allowed_networks: Vec::new() }
     }
 }
 
 impl Default for LogSettings {
     fn default() -> Self {
-        Self {
-            format: LogFormat::Text,
-            level: "info".to_owned(),
-        }
+        Self { format: LogFormat::Text, level: "info".to_owned() }
     }
 }
 
@@ -458,10 +435,7 @@ impl Default for LogSettings {
 pub enum ConfigError {
     /// The file could not be read.
     #[error("cannot read the configuration {path}: {source}")]
-    Read {
-        path: String,
-        source: std::io::Error,
-    },
+    Read { path: String, source: std::io::Error },
     /// The file is not TOML, or has an unknown key or a wrong type.
     #[error("the configuration {path} is not valid at `{key}`: {message}")]
     Syntax {
@@ -473,10 +447,7 @@ pub enum ConfigError {
     },
     /// The file reads well, but its values cannot work.
     #[error("the configuration {path} cannot work:{}", list(.problems))]
-    Unsound {
-        path: String,
-        problems: Vec<Problem>,
-    },
+    Unsound { path: String, problems: Vec<Problem> },
 }
 
 /// One unsound value.
@@ -495,10 +466,7 @@ fn read_text(path: &Path) -> std::io::Result<String> {
 }
 
 fn list(problems: &[Problem]) -> String {
-    problems
-        .iter()
-        .map(|problem| format!("\n  {}: {}", problem.key, problem.message))
-        .collect()
+    problems.iter().map(|problem| format!("\n  {}: {}", problem.key, problem.message)).collect()
 }
 
 impl Config {
@@ -510,13 +478,9 @@ impl Config {
     /// Like [`Config::load`], and also returns the text of the file, for [`changed_keys`].
     pub fn load_with_text(path: &Path) -> Result<(Self, String), ConfigError> {
         let name = path.display().to_string();
-        let text = read_text(path).map_err(|source| ConfigError::Read {
-            path: name.clone(),
-            source,
-        })?;
-        let directory = path
-            .parent()
-            .filter(|parent| !parent.as_os_str().is_empty());
+        let text =
+            read_text(path).map_err(|source| ConfigError::Read { path: name.clone(), source })?;
+        let directory = path.parent().filter(|parent| !parent.as_os_str().is_empty());
         let config = Self::parse(&text, &name, directory.unwrap_or_else(|| Path::new(".")))?;
         Ok((config, text))
     }
@@ -530,10 +494,7 @@ impl Config {
         };
         let reader = toml::Deserializer::parse(text).map_err(|error| {
             let hint = text::syntax_hint(text, error.span().map_or(0, |span| span.start));
-            syntax(
-                ".".to_owned(),
-                format!("{}{hint}", error.to_string().trim_end()),
-            )
+            syntax(".".to_owned(), format!("{}{hint}", error.to_string().trim_end()))
         })?;
         if let Some((old, new)) = changes::given_under_both_names(text) {
             let message =
@@ -554,10 +515,7 @@ impl Config {
             }
             Ok(config)
         } else {
-            Err(ConfigError::Unsound {
-                path: name.to_owned(),
-                problems,
-            })
+            Err(ConfigError::Unsound { path: name.to_owned(), problems })
         }
     }
 

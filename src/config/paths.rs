@@ -14,34 +14,17 @@ pub(super) fn resolve_all(config: &mut Config, directory: &Path) -> Vec<Problem>
     let nodes = nodes.map(|(position, node)| (format!("nodes[{position}].data"), &mut node.data));
     let archive = config.backup.to.as_mut();
     let others = [
-        (
-            "security.secret_file",
-            Some(&mut config.security.secret_file),
-        ),
-        (
-            "security.operator_token_file",
-            Some(&mut config.security.operator_token_file),
-        ),
-        (
-            "security.metrics_token_file",
-            config.security.metrics_token_file.as_mut(),
-        ),
-        (
-            "security.data_key_file",
-            config.security.data_key_file.as_mut(),
-        ),
+        ("security.secret_file", Some(&mut config.security.secret_file)),
+        ("security.operator_token_file", Some(&mut config.security.operator_token_file)),
+        ("security.metrics_token_file", config.security.metrics_token_file.as_mut()),
+        ("security.data_key_file", config.security.data_key_file.as_mut()),
         ("tls.cert_file", config.tls.cert_file.as_mut()),
         ("tls.key_file", config.tls.key_file.as_mut()),
         ("tls.acme_ca_file", config.tls.acme_ca_file.as_mut()),
         ("mail.spool", config.mail.spool.as_mut()),
-        (
-            "backup.to",
-            archive.filter(|to| !Location::is_url(to) && !to.as_os_str().is_empty()),
-        ),
+        ("backup.to", archive.filter(|to| !Location::is_url(to) && !to.as_os_str().is_empty())),
     ];
-    let others = others
-        .into_iter()
-        .filter_map(|(key, path)| Some((key.to_owned(), path?)));
+    let others = others.into_iter().filter_map(|(key, path)| Some((key.to_owned(), path?)));
     let mut problems = Vec::new();
     for (key, path) in nodes.chain(others) {
         let literal = directory.join(&*path);

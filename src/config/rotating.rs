@@ -88,21 +88,13 @@ impl RotatingSecret {
     fn load(variable: &'static str, path: &Path) -> Result<Self, SecretError> {
         let (in_use, mut accepted) = match Secret::from_environment(variable)? {
             Some(secret) => (secret, Vec::new()),
-            None => (
-                Secret::load(variable, path)?,
-                Secret::read_list(variable, &list_path(path))?,
-            ),
+            None => (Secret::load(variable, path)?, Secret::read_list(variable, &list_path(path))?),
         };
         // A rotation always lists the value in use. This one was replaced by hand, perhaps because the listed ones have leaked.
         if accepted.iter().all(|it| it.expose() != in_use.expose()) {
             accepted.clear();
         }
-        Ok(Self {
-            variable,
-            path: path.to_owned(),
-            in_use,
-            accepted,
-        })
+        Ok(Self { variable, path: path.to_owned(), in_use, accepted })
     }
 
     /// Every value that is valid, the one in use first.

@@ -85,9 +85,7 @@ impl Secret {
         if visible && (MIN_SECRET_CHARS..=MAX_SECRET_CHARS).contains(&text.len()) {
             Ok(Self(text.to_owned()))
         } else {
-            Err(SecretError::Malformed {
-                place: place.to_owned(),
-            })
+            Err(SecretError::Malformed { place: place.to_owned() })
         }
     }
 
@@ -141,15 +139,8 @@ impl Secret {
     fn read_file(variable: &'static str, path: &Path) -> Result<String, SecretError> {
         let name = path.display().to_string();
         let failed = |source: io::Error| match source.kind() {
-            io::ErrorKind::NotFound => SecretError::Missing {
-                path: name.clone(),
-                variable,
-            },
-            _ => SecretError::File {
-                action: "read",
-                path: name.clone(),
-                source,
-            },
+            io::ErrorKind::NotFound => SecretError::Missing { path: name.clone(), variable },
+            _ => SecretError::File { action: "read", path: name.clone(), source },
         };
         refuse_exposed(path, &fs::metadata(path).map_err(failed)?)?;
         super::read_text(path).map_err(failed)
@@ -168,11 +159,8 @@ pub(super) fn refuse_exposed(path: &Path, metadata: &fs::Metadata) -> Result<(),
 /// Creates the file with a new random secret, readable by its owner only, unless it exists.
 /// Returns whether it was created.
 pub fn create_secret_file(path: &Path) -> Result<bool, SecretError> {
-    let failed = |source| SecretError::File {
-        action: "create",
-        path: path.display().to_string(),
-        source,
-    };
+    let failed =
+        |source| SecretError::File { action: "create", path: path.display().to_string(), source };
     if let Some(parent) = path.parent() {
         fs::create_dir_all(parent).map_err(failed)?;
     }
@@ -185,9 +173,7 @@ pub fn create_secret_file(path: &Path) -> Result<bool, SecretError> {
     };
     let mut text = random_text();
     text.push('\n');
-    let written = file
-        .write_all(text.as_bytes())
-        .and_then(|()| file.sync_all());
+    let written = file.write_all(text.as_bytes()).and_then(|()| file.sync_all());
     if written.is_err() {
         // The next attempt must not mistake a partial file for a secret.
         let _ = fs::remove_file(path);

@@ -20,15 +20,9 @@ const MAX_TEXT_BYTES: usize = 512;
 /// The variables that override a key. If several are set for one key, the last wins.
 const VARIABLES: [(&str, &str); 9] = [
     (ConfigSecret::SmtpPassword.key(), SMTP_PASSWORD_VARIABLE),
-    (
-        ConfigSecret::SmtpClientSecret.key(),
-        SMTP_CLIENT_SECRET_VARIABLE,
-    ),
+    (ConfigSecret::SmtpClientSecret.key(), SMTP_CLIENT_SECRET_VARIABLE),
     (ConfigSecret::S3AccessKeyId.key(), "AWS_ACCESS_KEY_ID"),
-    (
-        ConfigSecret::S3SecretAccessKey.key(),
-        "AWS_SECRET_ACCESS_KEY",
-    ),
+    (ConfigSecret::S3SecretAccessKey.key(), "AWS_SECRET_ACCESS_KEY"),
     ("backup.s3_region", "AWS_DEFAULT_REGION"),
     ("backup.s3_region", "AWS_REGION"),
     ("backup.s3_endpoint", "AWS_ENDPOINT"),
@@ -54,11 +48,7 @@ impl Tables {
             let absolute = path::absolute(&to).ok().filter(|_| !Location::is_url(&to));
             absolute.unwrap_or(to).to_string_lossy().into_owned().into()
         });
-        Self {
-            mail: config.mail.clone(),
-            backup,
-            webhooks: config.webhooks.clone(),
-        }
+        Self { mail: config.mail.clone(), backup, webhooks: config.webhooks.clone() }
     }
 
     fn values(&self) -> Values {
@@ -113,10 +103,7 @@ impl Config {
             let error = Tables::parse([(key, value)]).err();
             let problem = error
                 .filter(|_| known.contains_key(key))
-                .map(|message| Problem {
-                    key: key.clone(),
-                    message,
-                });
+                .map(|message| Problem { key: key.clone(), message });
             let is_usable = known.contains_key(key) && problem.is_none();
             problems.extend(problem);
             is_usable
@@ -150,12 +137,7 @@ impl Config {
         if let Some(problem) = problems.into_iter().next() {
             return Err(problem.message);
         }
-        if let Some(to) = config
-            .backup
-            .to
-            .as_deref()
-            .filter(|to| !Location::is_url(to))
-        {
+        if let Some(to) = config.backup.to.as_deref().filter(|to| !Location::is_url(to)) {
             self.check_stored_directory(to)?;
         }
         Ok(Tables::of(&config).values().remove(key).unwrap_or_default())
@@ -169,10 +151,7 @@ impl Config {
                     .to_owned(),
             );
         }
-        let mut data = self
-            .nodes
-            .iter()
-            .map(|node| path::absolute(self.data_dir(node)));
+        let mut data = self.nodes.iter().map(|node| path::absolute(self.data_dir(node)));
         if data.any(|data| data.is_ok_and(|data| to.starts_with(data))) {
             return Err("must not be inside a node's data directory".to_owned());
         }
@@ -202,9 +181,7 @@ fn convert(key: &str, text: &str, default: &Value) -> Result<Value, String> {
         }
         Value::Number(_) => {
             let number = text.replace('_', "").parse::<u64>();
-            number
-                .map(Value::from)
-                .map_err(|_| "must be a whole number".to_owned())
+            number.map(Value::from).map_err(|_| "must be a whole number".to_owned())
         }
         Value::Array(_) => {
             let items = text.trim_start_matches('[').trim_end_matches(']');
@@ -239,10 +216,7 @@ mod tests {
             json!({"backup.to": "/etc/b", "mail.max_emails_per_second": 9, "mail.smtp_port": 587});
         assert_eq!(json!(config(tables).file_values()), expected);
         let repository = Config::parse(include_str!("../../cluster.toml"), "", Path::new("/"));
-        assert_eq!(
-            repository.expect("it is sound").file_values(),
-            Values::new()
-        );
+        assert_eq!(repository.expect("it is sound").file_values(), Values::new());
     }
 
     #[test]
@@ -251,37 +225,17 @@ mod tests {
         for (key, text, expected) in [
             ("mail.smtp_port", " 25 ", json!(25)),
             ("mail.transport", "SMTP", json!("smtp")),
-            (
-                "mail.smtp_host",
-                "\"münchen.example\"",
-                json!("xn--mnchen-3ya.example"),
-            ),
+            ("mail.smtp_host", "\"münchen.example\"", json!("xn--mnchen-3ya.example")),
             ("mail.smtp_user", "12345", json!("12345")),
-            (
-                "mail.from",
-                "\"Desks, Inc\" <a@b.example>",
-                json!("\"Desks, Inc\" <a@b.example>"),
-            ),
+            ("mail.from", "\"Desks, Inc\" <a@b.example>", json!("\"Desks, Inc\" <a@b.example>")),
             ("backup.full_every_s", "86_400", json!(86_400)),
             ("backup.to", "s3://bucket/a", json!("s3://bucket/a")),
             ("webhooks.enabled", "Off", json!(false)),
-            (
-                "webhooks.allowed_networks",
-                "10.0.0.0/8, ::1",
-                networks.clone(),
-            ),
-            (
-                "webhooks.allowed_networks",
-                "['10.0.0.0/8',\"::1\"]",
-                networks,
-            ),
+            ("webhooks.allowed_networks", "10.0.0.0/8, ::1", networks.clone()),
+            ("webhooks.allowed_networks", "['10.0.0.0/8',\"::1\"]", networks),
             ("webhooks.allowed_networks", "", json!([])),
         ] {
-            assert_eq!(
-                config("").parse_value(key, &text.into()),
-                Ok(expected),
-                "{text}"
-            );
+            assert_eq!(config("").parse_value(key, &text.into()), Ok(expected), "{text}");
         }
     }
 

@@ -34,10 +34,7 @@ fn unsound(result: Result<Config, ConfigError>) -> Vec<String> {
 fn file_with_only_nodes_is_valid() {
     let config = parse(ONE_NODE).expect("a list of nodes is a configuration");
     assert_eq!(config.raft.heartbeat_ms, 50);
-    assert_eq!(
-        config.node(1).expect("node 1").http.to_string(),
-        "127.0.0.1:8101"
-    );
+    assert_eq!(config.node(1).expect("node 1").http.to_string(), "127.0.0.1:8101");
     assert!(config.node(2).is_none());
 }
 
@@ -47,10 +44,7 @@ fn the_committed_file_states_the_defaults() {
     let text = fs::read_to_string(&path).expect("cluster.toml is readable");
     let mut whole =
         Config::parse(&text, "cluster.toml", Path::new("/etc/mesto")).expect("it is sound");
-    let nodes_only = format!(
-        "{}\n",
-        &text[text.find("[[nodes]]").expect("it lists nodes")..]
-    );
+    let nodes_only = format!("{}\n", &text[text.find("[[nodes]]").expect("it lists nodes")..]);
     let nodes_only = &nodes_only[..nodes_only.find("[security]").expect("security follows")];
     let defaults = parse(nodes_only).expect("its nodes alone are sound");
     whole.given.clone_from(&defaults.given);
@@ -64,11 +58,8 @@ fn the_committed_file_states_the_defaults() {
 fn the_configuration_of_the_guide_for_operators_is_sound() {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/operating/configuration.md");
     let guide = fs::read_to_string(path).expect("the guide is readable");
-    let pieces: Vec<&str> = guide
-        .split("```toml\n")
-        .skip(1)
-        .filter_map(|rest| rest.split("```").next())
-        .collect();
+    let pieces: Vec<&str> =
+        guide.split("```toml\n").skip(1).filter_map(|rest| rest.split("```").next()).collect();
     assert!(pieces.len() > 1, "the guide shows a configuration");
     let config = parse(&pieces.concat()).unwrap_or_else(|error| panic!("{error}"));
     assert_eq!(config.nodes.len(), 3);
@@ -83,22 +74,13 @@ fn every_default_is_written_and_explained_in_the_committed_file() {
     let text = fs::read_to_string(path).expect("cluster.toml is readable");
     // The derived Debug names every field, so a key that is added later cannot be forgotten there.
     let settings = parse(ONE_NODE).expect("sound");
-    let shown = format!(
-        "{:?} {:?} {:?}",
-        settings.raft, settings.storage, settings.http
-    ) + &format!(
-        "{:?} {:?} {:?}",
-        settings.sign_in, settings.log, settings.security
-    );
-    let names = shown
-        .split([' ', ','])
-        .filter_map(|word| word.strip_suffix(':'));
+    let shown = format!("{:?} {:?} {:?}", settings.raft, settings.storage, settings.http)
+        + &format!("{:?} {:?} {:?}", settings.sign_in, settings.log, settings.security);
+    let names = shown.split([' ', ',']).filter_map(|word| word.strip_suffix(':'));
     for name in names {
         assert!(
             // A key that the first release refuses is commented out, so that a node can go back to it with this file.
-            ["\n", "\n# "]
-                .iter()
-                .any(|start| text.contains(&format!("{start}{name} = "))),
+            ["\n", "\n# "].iter().any(|start| text.contains(&format!("{start}{name} = "))),
             "{name} is missing in cluster.toml"
         );
     }
@@ -131,19 +113,10 @@ fn a_renamed_key_works_under_either_name_but_not_under_both() {
 #[test]
 fn paths_are_relative_to_the_file() {
     let config = parse(ONE_NODE).expect("sound");
-    assert_eq!(
-        config.node(1).expect("node 1").data,
-        Path::new("/etc/mesto/data/node-1")
-    );
-    assert_eq!(
-        config.security.secret_file,
-        Path::new("/etc/mesto/data/cluster.secret")
-    );
+    assert_eq!(config.node(1).expect("node 1").data, Path::new("/etc/mesto/data/node-1"));
+    assert_eq!(config.security.secret_file, Path::new("/etc/mesto/data/cluster.secret"));
     let absolute = parse(&ONE_NODE.replace("data/node-1", "/var/lib/mesto")).expect("sound");
-    assert_eq!(
-        absolute.node(1).expect("node 1").data,
-        Path::new("/var/lib/mesto")
-    );
+    assert_eq!(absolute.node(1).expect("node 1").data, Path::new("/var/lib/mesto"));
 }
 
 #[test]
@@ -152,10 +125,7 @@ fn an_unknown_key_is_refused_by_its_path() {
     let text = error.to_string();
     assert!(text.contains("raft.heartbeat"), "{text}");
     assert!(text.contains("unknown field `heartbeat`"), "{text}");
-    assert!(
-        text.contains("heartbeat_ms"),
-        "the known keys are listed: {text}"
-    );
+    assert!(text.contains("heartbeat_ms"), "the known keys are listed: {text}");
     assert!(text.contains("line 2"), "{text}");
     let error = with("[rafts]").expect_err("there is no such section");
     assert!(error.to_string().contains("rafts"), "{error}");
@@ -200,14 +170,7 @@ fn all_invalid_values_are_reported_at_once() {
     let told = unsound(with(
         "[raft]\nheartbeat_ms = 100\n[http]\nmax_body_kb = 1\n[storage]\ncache_mb = 0",
     ));
-    assert_eq!(
-        told,
-        [
-            "raft.election_min_ms",
-            "storage.cache_mb",
-            "http.max_body_kb"
-        ]
-    );
+    assert_eq!(told, ["raft.election_min_ms", "storage.cache_mb", "http.max_body_kb"]);
 }
 
 #[test]
@@ -215,15 +178,9 @@ fn elections_must_leave_room_for_heartbeats() {
     for (section, key) in [
         ("[raft]\nelection_min_ms = 150", "raft.election_min_ms"),
         ("[raft]\nelection_max_ms = 210", "raft.election_max_ms"),
-        (
-            "[raft]\nquorum_loss_probe_ms = 799",
-            "raft.quorum_loss_probe_ms",
-        ),
+        ("[raft]\nquorum_loss_probe_ms = 799", "raft.quorum_loss_probe_ms"),
         ("[raft]\nelection_max_ms = 401", "raft.quorum_loss_probe_ms"),
-        (
-            "[sign_in]\nrefresh_token_ttl_s = 7_776_001",
-            "sign_in.refresh_token_ttl_s",
-        ),
+        ("[sign_in]\nrefresh_token_ttl_s = 7_776_001", "sign_in.refresh_token_ttl_s"),
         ("[log]\nlevel = \"\"", "log.level"),
         ("[log]\nlevel = \"info,\"", "log.level"),
         ("[raft]\nheartbeat_ms = 0", "raft.heartbeat_ms"),
@@ -252,30 +209,12 @@ fn nodes_must_be_distinct() {
     };
     two(2, "127.0.0.1:8102", "127.0.0.1:8202", "data/node-2").expect("two different nodes");
     for (result, key) in [
-        (
-            two(1, "127.0.0.1:8102", "127.0.0.1:8202", "data/node-2"),
-            "nodes[1].id",
-        ),
-        (
-            two(0, "127.0.0.1:8102", "127.0.0.1:8202", "data/node-2"),
-            "nodes[1].id",
-        ),
-        (
-            two(2, "127.0.0.1:8201", "127.0.0.1:8202", "data/node-2"),
-            "nodes[1].http",
-        ),
-        (
-            two(2, "127.0.0.1:8102", "127.0.0.1:8201", "data/node-2"),
-            "nodes[1].peer",
-        ),
-        (
-            two(2, "127.0.0.1:8102", "127.0.0.1:8202", "data/node-1"),
-            "nodes[1].data",
-        ),
-        (
-            two(2, "0.0.0.0:8102", "127.0.0.1:8202", "data/node-2"),
-            "nodes[1].http",
-        ),
+        (two(1, "127.0.0.1:8102", "127.0.0.1:8202", "data/node-2"), "nodes[1].id"),
+        (two(0, "127.0.0.1:8102", "127.0.0.1:8202", "data/node-2"), "nodes[1].id"),
+        (two(2, "127.0.0.1:8201", "127.0.0.1:8202", "data/node-2"), "nodes[1].http"),
+        (two(2, "127.0.0.1:8102", "127.0.0.1:8201", "data/node-2"), "nodes[1].peer"),
+        (two(2, "127.0.0.1:8102", "127.0.0.1:8202", "data/node-1"), "nodes[1].data"),
+        (two(2, "0.0.0.0:8102", "127.0.0.1:8202", "data/node-2"), "nodes[1].http"),
     ] {
         assert_eq!(unsound(result), [key]);
     }
@@ -325,18 +264,12 @@ mod secrets {
         assert!(create_secret_file(path).expect("it is created"));
         let first = config.cluster_secret().expect("it is read");
         assert!(!create_secret_file(path).expect("it is left alone"));
-        assert_eq!(
-            first.expose(),
-            config.cluster_secret().expect("it is read").expose()
-        );
+        assert_eq!(first.expose(), config.cluster_secret().expect("it is read").expose());
         assert_eq!(first.expose().len(), 64);
         let mode = fs::metadata(path).expect("it exists").permissions().mode();
         assert_eq!(mode & 0o777, 0o600);
         create_secret_file(&config.security.operator_token_file).expect("another");
-        assert_ne!(
-            first.expose(),
-            config.operator_token().expect("it is read").expose()
-        );
+        assert_ne!(first.expose(), config.operator_token().expect("it is read").expose());
     }
 
     #[test]
@@ -355,10 +288,7 @@ mod secrets {
         let path = &config.security.secret_file;
         create_secret_file(path).expect("it is created");
         fs::set_permissions(path, fs::Permissions::from_mode(0o640)).expect("it is opened up");
-        assert!(matches!(
-            config.cluster_secret(),
-            Err(SecretError::Exposed { mode: 0o640, .. })
-        ));
+        assert!(matches!(config.cluster_secret(), Err(SecretError::Exposed { mode: 0o640, .. })));
         fs::set_permissions(path, fs::Permissions::from_mode(0o660)).expect("as `fsGroup` does");
         assert!(config.cluster_secret().is_ok());
     }
@@ -369,16 +299,10 @@ mod secrets {
         let config = config_in(directory.path());
         let error = config.cluster_secret().expect_err("there is none");
         assert!(error.to_string().contains("cluster.secret"), "{error}");
-        assert!(
-            error.to_string().contains(CLUSTER_SECRET_VARIABLE),
-            "{error}"
-        );
-        for text in [
-            "",
-            "short",
-            "0123456789abcdef 123456789abcdef0",
-            "п0123456789abcdef0123456789abcdef",
-        ] {
+        assert!(error.to_string().contains(CLUSTER_SECRET_VARIABLE), "{error}");
+        for text in
+            ["", "short", "0123456789abcdef 123456789abcdef0", "п0123456789abcdef0123456789abcdef"]
+        {
             assert!(Secret::new(text, "a test").is_err(), "{text} was taken");
         }
     }
@@ -409,10 +333,7 @@ fn a_mistake_in_the_backup_settings_is_named_without_repeating_a_secret() {
         ("to = 'https://host/bucket'", "to"),
         ("keep_days = 0", "keep_days"),
         ("ship_every_s = 0", "ship_every_s"),
-        (
-            "to = 'a'\nrecipient = 'AGE-SECRET-KEY-1HIDDEN'",
-            "recipient",
-        ),
+        ("to = 'a'\nrecipient = 'AGE-SECRET-KEY-1HIDDEN'", "recipient"),
     ] {
         let refused = with(&format!("[backup]\n{settings}"));
         assert!(!format!("{refused:?}").contains("HIDDEN"));

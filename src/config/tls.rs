@@ -104,10 +104,7 @@ impl TlsSettings {
             note("acme_email", "must be one email address in ASCII");
         }
         if !is_directory(self.acme_directory()) {
-            note(
-                "acme_directory",
-                &format!("must be an https URL such as {LETS_ENCRYPT}"),
-            );
+            note("acme_directory", &format!("must be an https URL such as {LETS_ENCRYPT}"));
         }
         problems
     }

@@ -51,11 +51,7 @@ pub(super) async fn email_alerts(
         let reports = service.node_reports();
         reports.values().for_each(|it| alerts.merge(&it.alerts));
         let has_server = reports.values().any(|it| it.mail == MailRoute::Smtp);
-        let route = if has_server {
-            MailRoute::Smtp
-        } else {
-            MailRoute::File
-        };
+        let route = if has_server { MailRoute::Smtp } else { MailRoute::File };
         let mut senders = reports.iter().filter(|(_, it)| it.mail == route);
         let position = senders.position(|(id, _)| *id == view.node);
 
@@ -67,9 +63,7 @@ pub(super) async fn email_alerts(
         let Some(due) = due.filter(|_| may_send) else {
             continue;
         };
-        let emails = service
-            .alert_emails(&due, &current.origin)
-            .unwrap_or_default();
+        let emails = service.alert_emails(&due, &current.origin).unwrap_or_default();
         let sending = emails.iter().map(|email| {
             tokio::time::timeout(SEND_TIMEOUT, mail.send(email, FolderKind::Bookings))
         });

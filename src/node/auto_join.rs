@@ -75,9 +75,7 @@ impl<'a> AutoJoin<'a> {
             let is_empty = node.status().cluster.is_none();
             let is_misplaced = is_empty && foreign_data_owner(self.config, self.own).is_some();
             if is_misplaced || node.former_cluster().is_some() {
-                return Err(MustJoin::Empty {
-                    storage: self.storage,
-                });
+                return Err(MustJoin::Empty { storage: self.storage });
             }
 
             let serves = is_empty && self.finds_a_cluster().await;
@@ -131,9 +129,9 @@ impl<'a> AutoJoin<'a> {
                 "{} is the backup of an earlier cluster. Restore it, or run `mesto cluster init` to begin anew",
                 archive.location
             )),
-            Err(error) => Err(format!(
-                "backup.to may hold an earlier cluster, and cannot be read: {error:#}"
-            )),
+            Err(error) => {
+                Err(format!("backup.to may hold an earlier cluster, and cannot be read: {error:#}"))
+            }
         }
     }
 }

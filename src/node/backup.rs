@@ -38,11 +38,7 @@ impl Backup {
             if self.node.has_lost_directory() {
                 return None;
             }
-            settings
-                .current()
-                .backup()
-                .filter(|_| is_in_place())
-                .cloned()
+            settings.current().backup().filter(|_| is_in_place()).cloned()
         };
         supervise(wanted, |it, stop| self.clone().run_with(it, stop), stop).await;
     }
@@ -51,9 +47,7 @@ impl Backup {
         let (node, id, differs) = (&self.node, self.id, Arc::clone(&self.differs));
         let start =
             |it| ContinuousBackup::start(node, id, &self.data_dir, it, &self.metrics, differs);
-        let started = settings
-            .for_shipper()
-            .and_then(|it| it.map(start).transpose());
+        let started = settings.for_shipper().and_then(|it| it.map(start).transpose());
         if let Err(error) = &started {
             node.set_backup_problem(Some(format!("continuous backup cannot start: {error:#}")));
         }
@@ -77,13 +71,11 @@ impl Backup {
                     return node.formats.is_some_and(|[_, highest]| highest < 8);
                 };
                 let values = report.deviations.iter();
-                settings.insert(Vec::from_iter(
-                    values.filter(|(key, _)| key.starts_with("backup.")),
-                ));
+                settings
+                    .insert(Vec::from_iter(values.filter(|(key, _)| key.starts_with("backup."))));
                 true
             });
-            self.differs
-                .store(!is_known || settings.len() > 1, Ordering::Relaxed);
+            self.differs.store(!is_known || settings.len() > 1, Ordering::Relaxed);
             tokio::time::sleep(CHECK_INTERVAL).await;
         }
     }

@@ -24,10 +24,8 @@ impl DiskSpace {
     pub(super) fn of(folder: &Path) -> Option<Self> {
         let disk = rustix::fs::statvfs(folder).ok()?;
         let bytes = |blocks: u64| blocks.saturating_mul(disk.f_frsize);
-        (disk.f_blocks > 0).then(|| Self {
-            free_bytes: bytes(disk.f_bavail),
-            size_bytes: bytes(disk.f_blocks),
-        })
+        (disk.f_blocks > 0)
+            .then(|| Self { free_bytes: bytes(disk.f_bavail), size_bytes: bytes(disk.f_blocks) })
     }
 
     /// The alarm ends only an eighth above its threshold, so that log segments that come and go do not toggle it.
@@ -58,10 +56,7 @@ mod tests {
     use super::*;
 
     fn disk(free_mb: u64, size_mb: u64) -> DiskSpace {
-        DiskSpace {
-            free_bytes: free_mb << 20,
-            size_bytes: size_mb << 20,
-        }
+        DiskSpace { free_bytes: free_mb << 20, size_bytes: size_mb << 20 }
     }
 
     #[test]

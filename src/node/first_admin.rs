@@ -44,13 +44,7 @@ pub(super) async fn print_link(service: Arc<Service>, site: String) {
 
 async fn invite(service: &Service) -> Result<Option<String>, Failure> {
     let (operator, everybody) = (Admin::Operator, UserSearch::default());
-    let users = service.users(
-        &Staff::Operator,
-        Consistency::Linearizable,
-        &everybody,
-        None,
-        1,
-    );
+    let users = service.users(&Staff::Operator, Consistency::Linearizable, &everybody, None, 1);
     if !users.await?.value.items.is_empty() {
         return Ok(None);
     }
@@ -61,15 +55,7 @@ async fn invite(service: &Service) -> Result<Option<String>, Failure> {
         key: None,
         fingerprint: Fingerprint::of(&[b"first administrator"]),
     };
-    let wanted = NewInvite {
-        send_email: false,
-        email: None,
-        role: RequestedRole::Admin,
-        days: 1,
-    };
-    let (_, token) = service
-        .create_invite(&operator, &write, wanted)
-        .await?
-        .value;
+    let wanted = NewInvite { send_email: false, email: None, role: RequestedRole::Admin, days: 1 };
+    let (_, token) = service.create_invite(&operator, &write, wanted).await?.value;
     Ok(Some(token.reveal().to_owned()))
 }

@@ -91,9 +91,7 @@ fn is_mail_unreachable(service: &Service) -> bool {
 fn next_voter(view: &ClusterView) -> Option<u64> {
     let others = view.nodes.iter().filter(|node| node.id != view.node);
     let sound = others.filter(|node| node.voter && is_sound(node));
-    sound
-        .map(|node| node.id)
-        .min_by_key(|id| (*id < view.node, *id))
+    sound.map(|node| node.id).min_by_key(|id| (*id < view.node, *id))
 }
 
 #[cfg(test)]

@@ -68,10 +68,7 @@ pub(super) fn setup(
     let (config, settings, secrets) = (config.clone(), shared_settings(text)?, Arc::clone(secrets));
     let seen_file = folder.join(SEEN_FILE);
     Ok(move || {
-        let (secret, token) = (
-            secrets.cluster.lock().clone(),
-            secrets.operator.lock().clone(),
-        );
+        let (secret, token) = (secrets.cluster.lock().clone(), secrets.operator.lock().clone());
         let texts = |values: &[Secret]| values.iter().map(|it| it.expose().to_owned()).collect();
         let metrics_token = config.metrics_token().map_err(|error| error.to_string())?;
         let data_keys =
@@ -94,10 +91,7 @@ pub(super) fn setup(
 pub(super) async fn note_members(node: Node, settings: NodeSettings, folder: PathBuf) {
     let (mut noted, mut has_warned) = (None, false);
     while !node.has_lost_directory() {
-        if let Some(list) = node
-            .member_list()
-            .filter(|list| noted.as_ref() != Some(list))
-        {
+        if let Some(list) = node.member_list().filter(|list| noted.as_ref() != Some(list)) {
             match tokio::task::block_in_place(|| write_members(&folder, &list)) {
                 Ok(()) => {
                     // The folder may be read-only, so this is not tried again.

@@ -22,10 +22,7 @@ const LOOKUP_TIME: Duration = Duration::from_secs(10);
 pub(super) async fn listen(address: &Address) -> anyhow::Result<TcpListener> {
     let address = address.to_string();
 
-    if timeout(LOOKUP_TIME, dns::await_lookup(&address))
-        .await
-        .is_err()
-    {
+    if timeout(LOOKUP_TIME, dns::await_lookup(&address)).await.is_err() {
         if let Ok(listener) = bind_name(&address).await {
             return Ok(listener);
         }

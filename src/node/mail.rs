@@ -93,8 +93,7 @@ impl Mail {
 
     fn size_queue(&self) {
         let is_off = self.is_off(&self.settings.current());
-        self.queue
-            .set_capacity(if is_off { 0 } else { MAIL_QUEUE_EMAILS });
+        self.queue.set_capacity(if is_off { 0 } else { MAIL_QUEUE_EMAILS });
     }
 
     /// Sends an email that is in no queue.
@@ -128,12 +127,7 @@ impl Mail {
         let wanted = || {
             let current = self.settings.current();
             let runs = !self.is_off(&current) && !matches!(current.route, Route::Paused);
-            runs.then(|| {
-                (
-                    current.origin.clone(),
-                    current.config.mail.max_emails_per_second,
-                )
-            })
+            runs.then(|| (current.origin.clone(), current.config.mail.max_emails_per_second))
         };
         let run = |(origin, emails_per_second), stop| {
             let mailer = Mailer {
@@ -154,9 +148,7 @@ impl Mail {
         node.handle_messages(move |message| {
             let current = settings.upgrade().map(|settings| settings.current());
             current.is_some_and(|current| matches!(current.route, Route::Server(_)))
-                && receiver
-                    .upgrade()
-                    .is_some_and(|it| it.queue_forwarded_email(message))
+                && receiver.upgrade().is_some_and(|it| it.queue_forwarded_email(message))
         });
         loop {
             tokio::time::sleep(CHECK_INTERVAL).await;
@@ -194,11 +186,7 @@ impl Mail {
     /// A voter that is ready and has a mail server.
     fn sender(&self) -> Option<u64> {
         let reports = self.replica.member_reports();
-        let has_server = |id| {
-            reports
-                .get(&id)
-                .is_some_and(|it| it.mail == MailRoute::Smtp)
-        };
+        let has_server = |id| reports.get(&id).is_some_and(|it| it.mail == MailRoute::Smtp);
         let mut members = self.replica.cluster().nodes.into_iter();
         let found = members.find(|it| it.voter && it.problem.is_none() && has_server(it.id));
         found.map(|member| member.id)

@@ -35,13 +35,7 @@ impl NodeMetrics {
         data_dir: PathBuf,
         data_keys: Arc<DataKeyFile>,
     ) -> Self {
-        Self {
-            node,
-            engine,
-            data_dir,
-            data_keys,
-            started_at_s: SystemClock.now_ms() / 1_000,
-        }
+        Self { node, engine, data_dir, data_keys, started_at_s: SystemClock.now_ms() / 1_000 }
     }
 
     /// The metrics that have labels or fractions.
@@ -54,9 +48,7 @@ impl NodeMetrics {
             ProblemKind::ALL.map(|(kind, name)| (name, problems.iter().any(|it| it.kind == kind)));
         let missing_key = (data_key::PROBLEM, self.data_keys.problem().is_some());
         for (name, is_present) in kinds.into_iter().chain([missing_key]) {
-            family
-                .encode_family(&[("kind", name)])?
-                .encode_gauge(&i64::from(is_present))?;
+            family.encode_family(&[("kind", name)])?.encode_gauge(&i64::from(is_present))?;
         }
         let help = "Always 1; the labels describe this node's build";
         let mut family =
@@ -90,21 +82,13 @@ impl Collector for NodeMetrics {
         let log = self.node.log_stats();
         let state = self.node.state_stats();
         let store = self.engine.stats();
-        let up = status
-            .members
-            .iter()
-            .filter(|member| member.seen.is_some())
-            .count();
+        let up = status.members.iter().filter(|member| member.seen.is_some()).count();
         let mut gauge = |name: &str, help: &str, value: u64| {
             let metric = ConstGauge::new(i64::try_from(value).unwrap_or(i64::MAX));
             metric.encode(encoder.encode_descriptor(name, help, None, metric.metric_type())?)
         };
         let ready = u64::from(self.node.is_ready() && self.data_keys.problem().is_none());
-        gauge(
-            "mesto_ready",
-            "1 where this node can serve a booking",
-            ready,
-        )?;
+        gauge("mesto_ready", "1 where this node can serve a booking", ready)?;
         let worst = self.node.problem(Severity::Refusing);
         gauge(
             "mesto_state_diverged",
@@ -123,11 +107,7 @@ impl Collector for NodeMetrics {
                 "Bytes that this node may still write to the disk of its data",
                 disk.free_bytes,
             )?;
-            gauge(
-                "mesto_disk_size_bytes",
-                "The size of that disk",
-                disk.size_bytes,
-            )?;
+            gauge("mesto_disk_size_bytes", "The size of that disk", disk.size_bytes)?;
         }
         gauge("mesto_raft_term", "Current term", status.term)?;
         gauge(
@@ -140,36 +120,16 @@ impl Collector for NodeMetrics {
             "1 where this node knows a leader, which may be gone by now",
             u64::from(status.leader.is_some()),
         )?;
-        gauge(
-            "mesto_raft_last_log_index",
-            "Last index of the log",
-            status.last_log,
-        )?;
-        gauge(
-            "mesto_raft_commit_index",
-            "Last index known to be committed",
-            status.commit,
-        )?;
-        gauge(
-            "mesto_raft_applied_index",
-            "Last index applied",
-            status.applied,
-        )?;
+        gauge("mesto_raft_last_log_index", "Last index of the log", status.last_log)?;
+        gauge("mesto_raft_commit_index", "Last index known to be committed", status.commit)?;
+        gauge("mesto_raft_applied_index", "Last index applied", status.applied)?;
         gauge(
             "mesto_raft_snapshot_index",
             "Last index that the newest snapshot covers",
             status.snapshot.unwrap_or(0),
         )?;
-        gauge(
-            "mesto_raft_members",
-            "Members of the cluster",
-            status.members.len() as u64,
-        )?;
-        gauge(
-            "mesto_raft_members_up",
-            "Members that responded recently",
-            up as u64,
-        )?;
+        gauge("mesto_raft_members", "Members of the cluster", status.members.len() as u64)?;
+        gauge("mesto_raft_members_up", "Members that responded recently", up as u64)?;
         gauge(
             "mesto_log_queued_bytes",
             "Bytes that wait to be written to the log",
@@ -195,25 +155,13 @@ impl Collector for NodeMetrics {
             "Sorted tables that the stored state consists of",
             state.tables as u64,
         )?;
-        gauge(
-            "mesto_store_disk_bytes",
-            "Bytes of the store on disk",
-            store.bytes_on_disk,
-        )?;
+        gauge("mesto_store_disk_bytes", "Bytes of the store on disk", store.bytes_on_disk)?;
         let mut counter = |name: &str, help: &str, value: u64| {
             let metric = ConstCounter::new(value);
             metric.encode(encoder.encode_descriptor(name, help, None, metric.metric_type())?)
         };
-        counter(
-            "mesto_log_records",
-            "Records written to the log",
-            log.records,
-        )?;
-        counter(
-            "mesto_log_groups",
-            "Groups of records that were synced together",
-            log.groups,
-        )?;
+        counter("mesto_log_records", "Records written to the log", log.records)?;
+        counter("mesto_log_groups", "Groups of records that were synced together", log.groups)?;
         counter(
             "mesto_state_carried_layers",
             "Memtables flushed to the store",
@@ -234,11 +182,7 @@ impl Collector for NodeMetrics {
             "Microseconds that the writer of the state has worked",
             state.flush_us,
         )?;
-        counter(
-            "mesto_store_flushes",
-            "Times that the store was made durable",
-            store.flushes,
-        )?;
+        counter("mesto_store_flushes", "Times that the store was made durable", store.flushes)?;
         let syncs = encoder.encode_descriptor(
             "mesto_log_sync_duration_seconds",
             "How long the disk took to make a group of records durable",
@@ -252,10 +196,8 @@ impl Collector for NodeMetrics {
 fn encode_syncs(mut encoder: MetricEncoder<'_>, syncs: &SyncTimes) -> Result<(), fmt::Error> {
     let seconds = |us: u64| Duration::from_micros(us).as_secs_f64();
     let bounds = SYNC_BOUNDS_US.iter().map(|bound| seconds(*bound));
-    let buckets: Vec<(f64, u64)> = bounds
-        .chain([f64::INFINITY])
-        .zip(syncs.counts.iter().copied())
-        .collect();
+    let buckets: Vec<(f64, u64)> =
+        bounds.chain([f64::INFINITY]).zip(syncs.counts.iter().copied()).collect();
     let count = syncs.counts.iter().sum();
     encoder.encode_histogram::<NoLabelSet>(seconds(syncs.total_us), count, &buckets, None)
 }

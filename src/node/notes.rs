@@ -39,11 +39,7 @@ impl NotesFile {
         let bytes = fs::read(&path).unwrap_or_default();
         let notes: Notes = serde_json::from_slice(&bytes).unwrap_or_default();
         dns::remember(&notes.addresses);
-        Arc::new(Self {
-            path,
-            saved: Mutex::new(notes.clone()),
-            notes: Mutex::new(notes),
-        })
+        Arc::new(Self { path, saved: Mutex::new(notes.clone()), notes: Mutex::new(notes) })
     }
 
     pub(super) fn lock(&self) -> MutexGuard<'_, Notes> {

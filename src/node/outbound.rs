@@ -82,11 +82,8 @@ impl Outbound {
         settings.check_start()?;
         let settings = Arc::new(settings);
         let (stop, stopped) = watch::channel(false);
-        let shipping = tokio::spawn(backup.clone().run(
-            Arc::clone(&settings),
-            Arc::clone(&drill),
-            stopped,
-        ));
+        let shipping =
+            tokio::spawn(backup.clone().run(Arc::clone(&settings), Arc::clone(&drill), stopped));
         Ok(Self {
             mail: Mail::start(Arc::clone(&settings), replica, Arc::clone(&notes)),
             settings,
@@ -121,17 +118,8 @@ impl Outbound {
             tokio::spawn(Arc::clone(&self.drill).watch(settings())),
             tokio::spawn(self.backup.clone().compare_settings(service())),
             tokio::spawn(mail().pass_on(node(), service())),
-            tokio::spawn(super::handover::watch(
-                node(),
-                service(),
-                self.backup_metrics(),
-            )),
-            tokio::spawn(alerts::publish_report(
-                node(),
-                service(),
-                notes(),
-                self.backup_metrics(),
-            )),
+            tokio::spawn(super::handover::watch(node(), service(), self.backup_metrics())),
+            tokio::spawn(alerts::publish_report(node(), service(), notes(), self.backup_metrics())),
             tokio::spawn(alerts::email_alerts(service(), settings(), mail(), notes())),
         ];
         let stop = &self.senders.0;
@@ -150,10 +138,7 @@ impl Outbound {
             tracing::warn!("outgoing emails and webhooks did not finish in time");
         }
         if let emails @ 1.. = self.mail.queue.status().waiting {
-            tracing::warn!(
-                emails,
-                "unsent password reset and verification emails are lost"
-            );
+            tracing::warn!(emails, "unsent password reset and verification emails are lost");
         }
         self.notes.save(&self.backup.node);
     }

@@ -116,10 +116,7 @@ impl Reloader {
         need_restart.retain(|key| !handled.contains(&&**key));
         need_restart.retain(|key| !(reads_files && CERTIFICATE.contains(&&**key)));
         need_restart.extend(secret_changed.then(|| CLUSTER_SECRET.to_owned()));
-        Ok(Changes {
-            applied,
-            need_restart,
-        })
+        Ok(Changes { applied, need_restart })
     }
 }
 

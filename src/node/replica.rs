@@ -42,13 +42,7 @@ pub struct ClusterReplica {
 impl ClusterReplica {
     /// The replica of `node`; `initial_members` are the nodes that [`Control::initialize`] begins a cluster with.
     pub fn new(node: Node, initial_members: BTreeMap<u64, Address>) -> Self {
-        Self {
-            node,
-            initial_members,
-            https: None,
-            data_keys: None,
-            rotations: None,
-        }
+        Self { node, initial_members, https: None, data_keys: None, rotations: None }
     }
 
     /// The same replica, which also reports a problem with the certificate.
@@ -78,19 +72,16 @@ impl Replica for ClusterReplica {
     ) -> BoxFuture<'a, Result<Decided, ProposeError>> {
         async move {
             let decided = self.node.propose(command, deadline, request_id).await;
-            decided
-                .map(|decided| Decided {
-                    index: decided.index,
-                    reply: decided.reply,
-                })
-                .map_err(|error| match error {
+            decided.map(|decided| Decided { index: decided.index, reply: decided.reply }).map_err(
+                |error| match error {
                     mesto_raft::ProposeError::NoLeader => ProposeError::NoLeader,
                     mesto_raft::ProposeError::NoCluster => ProposeError::NotInitialized,
                     mesto_raft::ProposeError::Overloaded => ProposeError::Overloaded,
                     mesto_raft::ProposeError::TooLarge => ProposeError::TooLarge,
                     mesto_raft::ProposeError::DirectoryLost => ProposeError::DirectoryLost,
                     mesto_raft::ProposeError::Unknown => ProposeError::Unknown,
-                })
+                },
+            )
         }
         .boxed()
     }
@@ -107,22 +98,13 @@ impl Replica for ClusterReplica {
     }
 
     fn wait_applied(&self, index: u64, deadline: Duration) -> BoxFuture<'_, Result<(), ReadError>> {
-        async move {
-            self.node
-                .wait_applied(index, deadline)
-                .await
-                .map_err(read_error)
-        }
-        .boxed()
+        async move { self.node.wait_applied(index, deadline).await.map_err(read_error) }.boxed()
     }
 
     fn view(&self, f: &mut dyn FnMut(&dyn Store, ViewPosition)) -> Result<(), ReadError> {
         self.node.state().read(|view| {
             let applied = view.applied();
-            let viewed = ViewPosition {
-                index: applied.index,
-                now_ms: applied.now_ms,
-            };
+            let viewed = ViewPosition { index: applied.index, now_ms: applied.now_ms };
             let outcome = catch_unwind(AssertUnwindSafe(|| f(&Reading(view), viewed)));
             outcome.or_else(|unwound| match unwound.downcast::<StorageError>() {
                 // It ends this node, too: see `Node::failed`.
@@ -189,9 +171,7 @@ impl Replica for ClusterReplica {
                 read_only: member.read_only,
                 up: seen.is_some(),
                 applied: seen.as_ref().map(|seen| seen.applied),
-                lag: seen
-                    .as_ref()
-                    .map(|seen| status.commit.saturating_sub(seen.applied)),
+                lag: seen.as_ref().map(|seen| status.commit.saturating_sub(seen.applied)),
                 version: build.map(|build| build.version.clone()),
                 formats: build.map(|build| [*build.formats.start(), *build.formats.end()]),
                 problem: seen.as_ref().and_then(|seen| seen.problem.clone()),
@@ -274,10 +254,7 @@ impl Control for ClusterReplica {
     }
 
     fn add_node(&self, node: NewNode) -> BoxFuture<'_, Result<(), ControlError>> {
-        let address = Address {
-            peer: node.peer,
-            http: node.http,
-        };
+        let address = Address { peer: node.peer, http: node.http };
         let added = if node.read_only {
             self.node.add_read_only_node(node.id, address)
         } else {
@@ -319,12 +296,7 @@ impl Control for ClusterReplica {
     }
 
     fn new_data_key(&self) -> BoxFuture<'_, Result<DataKeyId, ControlError>> {
-        async move {
-            data_key::distribute_new(&self.node)
-                .await
-                .map_err(control_error)
-        }
-        .boxed()
+        async move { data_key::distribute_new(&self.node).await.map_err(control_error) }.boxed()
     }
 
     fn upgrade(&self) -> BoxFuture<'_, Result<(), ControlError>> {
@@ -431,10 +403,7 @@ mod tests {
     async fn alone() -> (ClusterReplica, Arc<AtomicBool>) {
         let disk = MemoryDisk::new();
         let unreadable = Arc::new(AtomicBool::new(false));
-        let engine = DamagedDisk {
-            engine: disk.engine(),
-            unreadable: Arc::clone(&unreadable),
-        };
+        let engine = DamagedDisk { engine: disk.engine(), unreadable: Arc::clone(&unreadable) };
         let node = Node::start(NodeParts {
             id: 1,
             storage_id: StorageId(1),
@@ -453,10 +422,7 @@ mod tests {
             app: Arc::new(BookingApp),
             tuning: Tuning::default(),
         });
-        let address = Address {
-            peer: "node-1".to_owned(),
-            http: "node-1".to_owned(),
-        };
+        let address = Address { peer: "node-1".to_owned(), http: "node-1".to_owned() };
         let node = node.await.expect("a node on an empty disk");
         let replica = ClusterReplica::new(node, BTreeMap::from([(1, address)]));
         replica.initialize().await.expect("a cluster of one");
@@ -471,13 +437,9 @@ mod tests {
         let (mut import, mut digest) = (state.import().expect("it begins"), Digest::EMPTY);
         for key in [&b"a key"[..], b"some other key"] {
             digest.add(key, &[]);
-            import
-                .put_page(vec![(key.to_vec(), vec![])])
-                .expect("it is written");
+            import.put_page(vec![(key.to_vec(), vec![])]).expect("it is written");
         }
-        import
-            .finish(state.applied(), digest)
-            .expect("both are on the disk");
+        import.finish(state.applied(), digest).expect("both are on the disk");
         let read = |key: &[u8]| {
             let mut went_on = false;
             let outcome = replica.view(&mut |store, _| {
@@ -490,10 +452,7 @@ mod tests {
         unreadable.store(true, Ordering::Relaxed);
         // A key that was read before is cached, so the read does not hit the damage.
         assert_eq!(read(b"a key"), (Ok(()), true));
-        assert_eq!(
-            read(b"some other key"),
-            (Err(ReadError::Unavailable), false)
-        );
+        assert_eq!(read(b"some other key"), (Err(ReadError::Unavailable), false));
         let ended = tokio::time::timeout(SOON, replica.node.failed()).await;
         assert!(ended.is_ok_and(|why| why.contains("a place of the state")));
     }
@@ -503,11 +462,7 @@ mod tests {
         let (replica, _) = alone().await;
         let mut transaction = replica.node.state().transaction();
         transaction.put(b"a key", vec![0; mesto_storage::MAX_VALUE_BYTES + 1]);
-        let stamp = mesto_raft::Stamp {
-            index: 9,
-            now_ms: 0,
-            format: 6,
-        };
+        let stamp = mesto_raft::Stamp { index: 9, now_ms: 0, format: 6 };
         let apply = || mesto_raft::App::apply(&BookingApp, &mut transaction, stamp, &[]);
         let unwound = catch_unwind(AssertUnwindSafe(apply));
         assert!(unwound.is_err_and(|why| why.is::<StorageError>()));

@@ -61,10 +61,7 @@ pub async fn serve(
     consensus: &Handle,
     reloader: Reloader,
 ) -> anyhow::Result<()> {
-    let settings = config
-        .node(id)
-        .with_context(|| format!("no node {id} is configured"))?
-        .clone();
+    let settings = config.node(id).with_context(|| format!("no node {id} is configured"))?.clone();
     let http_settings = config.http_settings()?;
     let folder = config.data_dir(&settings);
     let https = Https::new(&config)?;
@@ -81,18 +78,9 @@ pub async fn serve(
     let secrets = Secrets::load(&config, https.clone(), Arc::clone(&data_keys))?;
     let ((key, other_keys), transport) = (secrets.cluster_keys(), secrets.transport.clone());
     progress.step("checking the log, and loading the state");
-    let starting = Node::start(parts(
-        &config,
-        id,
-        &data,
-        Arc::clone(&clock),
-        key.clone(),
-        transport.clone(),
-    ));
-    let node = consensus
-        .spawn(starting)
-        .await
-        .context("the task that starts consensus failed")?;
+    let starting =
+        Node::start(parts(&config, id, &data, Arc::clone(&clock), key.clone(), transport.clone()));
+    let node = consensus.spawn(starting).await.context("the task that starts consensus failed")?;
     let node = node.context("cannot start consensus")?;
     node.set_keys(&key, &other_keys);
     let is_in_clear = node.format() < TLS_FORMAT && node.status().cluster.is_some();
@@ -141,12 +129,7 @@ pub async fn serve(
     node.check_health().await;
     let is_first_start =
         joining::bootstrap_once(&node, &settings, initial_members(&config)).await?;
-    let auto_join = AutoJoin::new(
-        &config,
-        &settings,
-        initial_members(&config),
-        data.storage_id(),
-    );
+    let auto_join = AutoJoin::new(&config, &settings, initial_members(&config), data.storage_id());
     if node.status().cluster.is_none() && auto_join.is_none() {
         tracing::warn!(
             "this node belongs to no cluster yet: after `mesto join` or `mesto rejoin` it only waits for the leader. If its volume is not mounted, mount it and restart the node. If it has lost its data, run `mesto rejoin`, or `mesto restore` if it was the only node. If it is new, bootstrap a cluster or add it to one"
@@ -201,9 +184,7 @@ pub async fn serve(
         Some(replica),
         registry,
         http_settings,
-        mesto_pages::Site {
-            secure_cookies: config.pages.secure_cookies,
-        },
+        mesto_pages::Site { secure_cookies: config.pages.secure_cookies },
     );
     if tls.is_some() {
         router = https::secure(router);
@@ -227,19 +208,12 @@ pub async fn serve(
         tokio::spawn(finding_data_key),
         tokio::spawn(super::descriptors::watch(node.clone())),
         tokio::spawn(systemd::report_status(node.clone())),
-        tokio::spawn(disk::watch(
-            node.clone(),
-            folder.clone(),
-            config.storage.low_disk_mb,
-        )),
+        tokio::spawn(disk::watch(node.clone(), folder.clone(), config.storage.low_disk_mb)),
     ];
 
     let sealing = tokio::spawn(keep_sealed(Arc::clone(&data), node.clone()));
-    let noting = tokio::spawn(joining::note_members(
-        node.clone(),
-        settings.clone(),
-        folder.clone(),
-    ));
+    let noting =
+        tokio::spawn(joining::note_members(node.clone(), settings.clone(), folder.clone()));
     let ended: anyhow::Result<()> = tokio::select! {
         name = stop_requested => { tracing::info!(signal = name, "stopping"); Ok(()) }
         Err(must_join) = Box::pin(joining) => Err(must_join.into()),
@@ -274,16 +248,10 @@ pub async fn serve(
     drop(outbound);
     // Stop the peer server before consensus, or incoming messages would have no receiver and be logged as failures.
     stop_peers.send_replace(true);
-    if tokio::time::timeout(STOP_TIMEOUT, &mut peers)
-        .await
-        .is_err()
-    {
+    if tokio::time::timeout(STOP_TIMEOUT, &mut peers).await.is_err() {
         peers.abort();
     }
-    if tokio::time::timeout(STOP_TIMEOUT, node.stop())
-        .await
-        .is_err()
-    {
+    if tokio::time::timeout(STOP_TIMEOUT, node.stop()).await.is_err() {
         tracing::warn!("consensus did not stop in time");
     }
     sealing.abort();
@@ -300,9 +268,7 @@ fn exit_after_timeout() {
         std::process::exit(1);
     };
     // If the thread cannot be spawned, the process still ends unless the disk hangs.
-    let _ = std::thread::Builder::new()
-        .name("end".to_owned())
-        .spawn(end);
+    let _ = std::thread::Builder::new().name("end".to_owned()).spawn(end);
 }
 
 fn parts(
@@ -357,15 +323,9 @@ fn tuning(cluster_name: &str, raft: &RaftSettings) -> Tuning {
 }
 
 fn initial_members(config: &Config) -> BTreeMap<u64, Address> {
-    let address = |node: &NodeSettings| Address {
-        peer: node.peer.to_string(),
-        http: node.http.to_string(),
-    };
-    config
-        .nodes
-        .iter()
-        .map(|node| (node.id, address(node)))
-        .collect()
+    let address =
+        |node: &NodeSettings| Address { peer: node.peer.to_string(), http: node.http.to_string() };
+    config.nodes.iter().map(|node| (node.id, address(node))).collect()
 }
 
 fn mib(count: u64) -> usize {

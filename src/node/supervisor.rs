@@ -29,9 +29,7 @@ pub(super) async fn supervise<S, F>(
         }
         end.send_replace(true);
         if let Some(mut task) = task
-            && tokio::time::timeout(FINISH_TIMEOUT, &mut task)
-                .await
-                .is_err()
+            && tokio::time::timeout(FINISH_TIMEOUT, &mut task).await.is_err()
         {
             task.abort();
         }

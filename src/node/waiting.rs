@@ -41,9 +41,7 @@ impl StartProgress {
             }
         };
         // Without the thread, the start is only silent.
-        let _ = thread::Builder::new()
-            .name("start".to_owned())
-            .spawn(report);
+        let _ = thread::Builder::new().name("start".to_owned()).spawn(report);
         Self(sender)
     }
 
@@ -70,15 +68,8 @@ pub async fn answer_probes<T>(
         systemd::status(&cause.borrow());
         let router = waiting_router(kind, cause);
         let stop = stop.map(drop).boxed();
-        serve_with_limits(
-            listener,
-            tls,
-            router,
-            &config.limits(),
-            stop,
-            Duration::from_secs(1),
-        )
-        .await;
+        serve_with_limits(listener, tls, router, &config.limits(), stop, Duration::from_secs(1))
+            .await;
         anyhow::Ok(())
     };
     let serve = serve.map(|served| {

@@ -56,16 +56,8 @@ struct Assets {
 
 /// Every asset, those first that others name.
 const SOURCES: &[(&str, &str, &[u8])] = &[
-    (
-        "onest-latin.woff2",
-        FONT,
-        include_bytes!("assets/onest-latin.woff2"),
-    ),
-    (
-        "onest-cyrillic.woff2",
-        FONT,
-        include_bytes!("assets/onest-cyrillic.woff2"),
-    ),
+    ("onest-latin.woff2", FONT, include_bytes!("assets/onest-latin.woff2")),
+    ("onest-cyrillic.woff2", FONT, include_bytes!("assets/onest-cyrillic.woff2")),
     ("icon.svg", SVG, include_bytes!("assets/icon.svg")),
     ("icon-192.png", PNG, include_bytes!("assets/icon-192.png")),
     ("icon-512.png", PNG, include_bytes!("assets/icon-512.png")),
@@ -73,11 +65,7 @@ const SOURCES: &[(&str, &str, &[u8])] = &[
     ("mesto.css", STYLE, include_bytes!("assets/mesto.css")),
     ("admin.css", STYLE, include_bytes!("assets/admin.css")),
     ("floor.js", SCRIPT, include_bytes!("assets/floor.js")),
-    (
-        "furniture.js",
-        SCRIPT,
-        include_bytes!("assets/furniture.js"),
-    ),
+    ("furniture.js", SCRIPT, include_bytes!("assets/furniture.js")),
     ("parts.js", SCRIPT, include_bytes!("assets/parts.js")),
     ("send.js", SCRIPT, include_bytes!("assets/send.js")),
     ("picker.js", SCRIPT, include_bytes!("assets/picker.js")),
@@ -87,25 +75,13 @@ const SOURCES: &[(&str, &str, &[u8])] = &[
     ("live.js", SCRIPT, include_bytes!("assets/live.js")),
     ("filter.js", SCRIPT, include_bytes!("assets/filter.js")),
     ("plan.js", SCRIPT, include_bytes!("assets/plan.js")),
-    (
-        "event-calendar.css",
-        STYLE,
-        include_bytes!("assets/event-calendar/event-calendar.min.css"),
-    ),
-    (
-        "event-calendar.js",
-        SCRIPT,
-        include_bytes!("assets/event-calendar/event-calendar.min.js"),
-    ),
+    ("event-calendar.css", STYLE, include_bytes!("assets/event-calendar/event-calendar.min.css")),
+    ("event-calendar.js", SCRIPT, include_bytes!("assets/event-calendar/event-calendar.min.js")),
     ("calendar.css", STYLE, include_bytes!("assets/calendar.css")),
     ("calendar.js", SCRIPT, include_bytes!("assets/calendar.js")),
     ("display.css", STYLE, include_bytes!("assets/display.css")),
     ("today.js", SCRIPT, include_bytes!("assets/today.js")),
-    (
-        "new-space.js",
-        SCRIPT,
-        include_bytes!("assets/new-space.js"),
-    ),
+    ("new-space.js", SCRIPT, include_bytes!("assets/new-space.js")),
     ("editor.js", SCRIPT, include_bytes!("assets/editor.js")),
     ("display.js", SCRIPT, include_bytes!("assets/display.js")),
     ("cluster.js", SCRIPT, include_bytes!("assets/cluster.js")),
@@ -118,10 +94,7 @@ const SOURCES: &[(&str, &str, &[u8])] = &[
 ];
 
 static ASSETS: LazyLock<Assets> = LazyLock::new(|| {
-    let mut assets = Assets {
-        by_name: BTreeMap::new(),
-        by_address: BTreeMap::new(),
-    };
+    let mut assets = Assets { by_name: BTreeMap::new(), by_address: BTreeMap::new() };
     for (name, kind, source) in SOURCES {
         let bytes = assets.link_assets(name, kind, source);
         let hash = blake3::hash(&bytes).to_hex();
@@ -172,11 +145,7 @@ fn minify(style: &str) -> String {
     let mut out = String::with_capacity(style.len());
     let parts = style.split("/*").enumerate().map(|(number, part)| {
         let after = part.split_once("*/").map(|(_, after)| after);
-        if number == 0 {
-            part
-        } else {
-            after.unwrap_or("")
-        }
+        if number == 0 { part } else { after.unwrap_or("") }
     });
     for line in parts.collect::<String>().lines() {
         let line = line.trim();
@@ -230,10 +199,7 @@ async fn manifest(State(app): State<Arc<App>>, headers: HeaderMap) -> Response<B
     };
     let name = serde_json::Value::from(name.as_str()).to_string();
     let text = String::from_utf8_lossy(&asset.bytes).replace("\"Mesto\"", &name);
-    let headers = [
-        (header::CONTENT_TYPE, asset.kind),
-        (header::CACHE_CONTROL, CHECK),
-    ];
+    let headers = [(header::CONTENT_TYPE, asset.kind), (header::CACHE_CONTROL, CHECK)];
     (headers, text).into_response()
 }
 
@@ -266,10 +232,7 @@ fn serve(asset: &Asset, headers: &HeaderMap, cache: &'static str) -> Response<Bo
     headers.insert(header::CONTENT_TYPE, HeaderValue::from_static(asset.kind));
     headers.insert(header::CACHE_CONTROL, HeaderValue::from_static(cache));
     headers.insert(header::ETAG, asset.etag.clone());
-    headers.insert(
-        header::X_CONTENT_TYPE_OPTIONS,
-        HeaderValue::from_static("nosniff"),
-    );
+    headers.insert(header::X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));
     response
 }
 
@@ -294,29 +257,20 @@ mod tests {
             let Ok(text) = std::str::from_utf8(&asset.bytes) else {
                 continue;
             };
-            assert!(
-                !text.contains("\"./"),
-                "{name} names what is not built before it"
-            );
+            assert!(!text.contains("\"./"), "{name} names what is not built before it");
             // The calendar's library names its home page, and the explanations of its errors.
             let names = [
                 "http://www.w3.org/",
                 "https://github.com/vkurko/calendar",
                 "https://svelte.dev/e/",
             ];
-            let elsewhere = names
-                .iter()
-                .fold(text.to_owned(), |text, it| text.replace(it, ""));
+            let elsewhere = names.iter().fold(text.to_owned(), |text, it| text.replace(it, ""));
             assert!(
                 !elsewhere.contains("http://") && !elsewhere.contains("https://"),
                 "{name} ({kind}) names another host"
             );
         }
         let style = String::from_utf8_lossy(&ASSETS.by_name["mesto.css"].bytes).into_owned();
-        assert_eq!(
-            style.matches("color-scheme:dark;").count(),
-            2,
-            "the dark theme stands twice"
-        );
+        assert_eq!(style.matches("color-scheme:dark;").count(), 2, "the dark theme stands twice");
     }
 }

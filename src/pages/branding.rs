@@ -58,10 +58,7 @@ fn style_sheet(accent: Color) -> String {
             "{{ --brand: {brand}; --on-brand: {on_brand}; --link: {link}; --brand-soft: {soft}; }}"
         )
     };
-    let (light, dark) = (
-        tokens(Palette::light(accent)),
-        tokens(Palette::dark(accent)),
-    );
+    let (light, dark) = (tokens(Palette::light(accent)), tokens(Palette::dark(accent)));
     format!(
         ":root {light}\n\
          @media screen and (prefers-color-scheme: dark) {{ :root:not([data-theme]) {dark} }}\n\
@@ -98,9 +95,7 @@ mod tests {
 
     /// The first value of a token in style sheets.
     fn token(sheets: [&str; 2], name: &str) -> Color {
-        let after = sheets
-            .iter()
-            .find_map(|it| it.split_once(&format!("--{name}: ")));
+        let after = sheets.iter().find_map(|it| it.split_once(&format!("--{name}: ")));
         let value = after.and_then(|(_, after)| after.split(';').next());
         value.and_then(|it| it.parse().ok()).expect(name)
     }
@@ -108,12 +103,7 @@ mod tests {
     #[test]
     fn contrast_matches_wcag() {
         let on_white = |color: &str| contrast(color.parse().expect("a colour"), Color([255; 3]));
-        for (color, ratio) in [
-            ("#000", 21.0),
-            ("#767676", 4.54),
-            ("#f00", 4.0),
-            ("#00f", 8.59),
-        ] {
+        for (color, ratio) in [("#000", 21.0), ("#767676", 4.54), ("#f00", 4.0), ("#00f", 8.59)] {
             assert!((on_white(color) - ratio).abs() < 0.01, "{color}");
         }
     }
@@ -127,19 +117,13 @@ mod tests {
             color
         });
         let corners = (0..8_u8).map(|bits| [0, 1, 2].map(|bit| (bits >> bit & 1) * 255));
-        let themes = [
-            include_str!("assets/mesto.css"),
-            include_str!("assets/dark.css"),
-        ];
+        let themes = [include_str!("assets/mesto.css"), include_str!("assets/dark.css")];
         for accent in corners.chain(random.take(500)).map(Color) {
             let sheet = style_sheet(accent);
             for (own, theme) in sheet.lines().zip(themes) {
                 let check = |front: &str, back: &str, least: f64| {
                     let ratio = contrast(token([own, theme], front), token([own, theme], back));
-                    assert!(
-                        ratio >= least,
-                        "{accent}: {front} on {back} is {ratio} in {own}"
-                    );
+                    assert!(ratio >= least, "{accent}: {front} on {back} is {ratio} in {own}");
                 };
                 for back in [
                     "page",

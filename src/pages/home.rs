@@ -97,10 +97,7 @@ pub(super) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
         Err(_) => anonymous_main(&ctx, &days, erased),
     };
     let page = Page::new(locale.t("start-title"), NavItem::Home, main);
-    Ok(page
-        .at_index(spaces.indexed.index, spaces.stale)
-        .wide()
-        .show(&ctx))
+    Ok(page.at_index(spaces.indexed.index, spaces.stale).wide().show(&ctx))
 }
 
 fn anonymous_main(ctx: &PageContext, days: &[Day], erased: bool) -> Markup {
@@ -131,20 +128,12 @@ fn right_now(ctx: &PageContext, days: &[Day]) -> Markup {
     let Some(day) = days.first() else {
         return html! {};
     };
-    let view = View {
-        ctx,
-        day,
-        params: &params,
-        chosen: TimeRange::of(&params, day),
-        moving: None,
-    };
+    let view =
+        View { ctx, day, params: &params, chosen: TimeRange::of(&params, day), moving: None };
     let Some(hall) = view.hall().filter(|_| view.chosen.is_some()) else {
         return html! {};
     };
-    let drawing = crate::spaces::Drawing {
-        live: false,
-        ..view.drawing(hall)
-    };
+    let drawing = crate::spaces::Drawing { live: false, ..view.drawing(hall) };
     html! {
         figure.hero-plan {
             a.plan.picture href={ "/spaces/" (day.space.details.slug) } { (draw(&drawing)) }
@@ -158,10 +147,7 @@ fn right_now(ctx: &PageContext, days: &[Day]) -> Markup {
 /// From when to when, by the clock of the space.
 fn when(ctx: &PageContext, day: &Day, time: TimeRange) -> String {
     let span = Interval::new(time.from, time.to);
-    span.map_or_else(
-        |_| String::new(),
-        |span| ctx.interval(span, &day.space.details.time_zone),
-    )
+    span.map_or_else(|_| String::new(), |span| ctx.interval(span, &day.space.details.time_zone))
 }
 
 async fn member_main(
@@ -194,9 +180,7 @@ async fn member_main(
     let invitations = attendees::invitations(ctx).await?;
     let groups = bookings::group_page::for_others(ctx, caller).await?;
     let has = |kind: &DeskKind| {
-        days.iter()
-            .flat_map(|day| &day.desks)
-            .any(|(desk, _)| desk.kind() == *kind)
+        days.iter().flat_map(|day| &day.desks).any(|(desk, _)| desk.kind() == *kind)
     };
     let kinds = Vec::from_iter([DeskKind::Desk, DeskKind::Room].into_iter().filter(has));
     let kind = kinds
@@ -207,18 +191,9 @@ async fn member_main(
         .unwrap_or_default();
     let mut week = html! {};
     if let Some(day) = days.first().filter(|day| !day.halls.is_empty()) {
-        let (slug, local) = (
-            day.space.details.slug.as_str(),
-            mesto_service::Consistency::LOCAL,
-        );
+        let (slug, local) = (day.space.details.slug.as_str(), mesto_service::Consistency::LOCAL);
         let coming = service
-            .calendar(
-                Some(caller),
-                local,
-                slug,
-                (Period::Coming, None),
-                &Subject::Viewer,
-            )
+            .calendar(Some(caller), local, slug, (Period::Coming, None), &Subject::Viewer)
             .await?
             .value;
         let free = |date| {
@@ -263,13 +238,8 @@ async fn member_main(
 fn offer(ctx: &PageContext, day: &Day, recent: &[BookingWithPlace], booked: &[Interval]) -> Markup {
     let locale = &ctx.locale;
     let params = DayParams::default();
-    let view = View {
-        ctx,
-        day,
-        params: &params,
-        chosen: TimeRange::beside(day, booked),
-        moving: None,
-    };
+    let view =
+        View { ctx, day, params: &params, chosen: TimeRange::beside(day, booked), moving: None };
     let name = day.space.details.name.as_str();
     let path = format!("/spaces/{}", day.space.details.slug);
     let viewer = ctx.caller().map(|caller| caller.user);
@@ -280,25 +250,17 @@ fn offer(ctx: &PageContext, day: &Day, recent: &[BookingWithPlace], booked: &[In
             && !booking.is_guest()
             && placed.desk.active
             && !placed.desk.is_archived()
-            && placed
-                .desk
-                .owner()
-                .is_none_or(|owner| Some(owner) == viewer)
+            && placed.desk.owner().is_none_or(|owner| Some(owner) == viewer)
             && placed.desk.kind() == DeskKind::Desk
     });
     // The last one that has started, or else the newest.
-    let last = here
-        .clone()
-        .filter(|placed| placed.shown.details.booking.interval.starts() <= day.now);
+    let last =
+        here.clone().filter(|placed| placed.shown.details.booking.interval.starts() <= day.now);
     let last = last.max_by_key(|placed| placed.shown.details.booking.interval);
     let shortcuts = shortcuts::show(ctx, day, last.or(here.clone().next()), booked);
     let meetings = html! { p { (visitors::link(ctx, &day.space)) } };
     let Some(chosen) = view.chosen else {
-        let why = if day.slots.is_empty() {
-            "shut-why"
-        } else {
-            "offer-booked"
-        };
+        let why = if day.slots.is_empty() { "shut-why" } else { "offer-booked" };
         return html! { section.offer { h2 { (name) } p { (locale.t(why)) } (shortcuts) a.button href=(path) { (locale.t("to-plan")) } (meetings) } };
     };
     let left_ms = day.allowance_ms.get(&DeskKind::Desk);
@@ -319,18 +281,13 @@ fn offer(ctx: &PageContext, day: &Day, recent: &[BookingWithPlace], booked: &[In
         .iter()
         .filter(|(desk, _)| desk.kind() == DeskKind::Desk)
         .filter(|(_, cells)| chosen.state(day, cells) == DeskState::Free)
-        .filter(|(desk, _)| {
-            day.grids
-                .allows_length(desk, chosen.to.ms_since(chosen.from))
-        })
+        .filter(|(desk, _)| day.grids.allows_length(desk, chosen.to.ms_since(chosen.from)))
         .collect();
     let all = free.len();
     free.sort_by_key(|(desk, cells)| (rank(desk), std::cmp::Reverse(free_count(cells)), desk.hall));
     let mut refusal = None;
     let can_book = |(desk, _): &&&(Desk, Vec<Cell>)| {
-        let time = view
-            .chosen_for(desk)
-            .and_then(|it| Interval::new(it.from, it.to).ok());
+        let time = view.chosen_for(desk).and_then(|it| Interval::new(it.from, it.to).ok());
         let refused = ctx
             .caller()
             .zip(time)
@@ -340,9 +297,8 @@ fn offer(ctx: &PageContext, day: &Day, recent: &[BookingWithPlace], booked: &[In
         can_book
     };
     let offered = Vec::from_iter(free.iter().take(TRIED).filter(can_book).take(OFFERED));
-    let refusal = refusal
-        .filter(|_| offered.is_empty())
-        .map(|it| Problem::from(Failure::refused(it, 0)));
+    let refusal =
+        refusal.filter(|_| offered.is_empty()).map(|it| Problem::from(Failure::refused(it, 0)));
     html! {
         section.offer {
             div.offer-head {

@@ -58,10 +58,7 @@ pub(crate) async fn page(
     sent: Option<(&Form, &Problem)>,
 ) -> PageResult {
     let found = read(|consistency| ctx.service().room(ctx.viewer(), consistency, id)).await;
-    let room = found
-        .map_err(|failure| ctx.unless_unknown(failure))?
-        .indexed
-        .value;
+    let room = found.map_err(|failure| ctx.unless_unknown(failure))?.indexed.value;
     let (locale, details) = (&ctx.locale, &room.space.details);
     let mut week = Shown::read(ctx, details.slug.as_str(), query, Some(id)).await?;
     week.request_link = (ctx.caller().is_none() && room.is_open_to_requests)
@@ -85,13 +82,8 @@ pub(crate) async fn page(
     let page = Page::new(room.desk.label.to_string(), NavItem::Calendar, main)
         .scripts(calendar::SCRIPTS)
         .wide();
-    let status = sent
-        .map(|(_, problem)| problem.code().status())
-        .unwrap_or_default();
-    Ok(page
-        .status(status)
-        .at_index(week.read.indexed.index, week.read.stale)
-        .show(ctx))
+    let status = sent.map(|(_, problem)| problem.code().status()).unwrap_or_default();
+    Ok(page.status(status).at_index(week.read.indexed.index, week.read.stale).show(ctx))
 }
 
 pub(crate) async fn photo(
@@ -104,15 +96,10 @@ pub(crate) async fn photo(
     let image = read(|consistency| ctx.service().room_photo(ctx.viewer(), consistency, id)).await?;
     let mut response = image_response(
         image.indexed,
-        &ImageVersion(crate::shared::links::parameter(
-            &query.unwrap_or_default(),
-            "v",
-        )),
+        &ImageVersion(crate::shared::links::parameter(&query.unwrap_or_default(), "v")),
         &headers,
     );
     // Pages vary by cookie, which would make the browser load the photo again with every new access token.
-    response
-        .headers_mut()
-        .insert(header::VARY, HeaderValue::from_static("Accept-Encoding"));
+    response.headers_mut().insert(header::VARY, HeaderValue::from_static("Accept-Encoding"));
     Ok(response)
 }

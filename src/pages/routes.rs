@@ -30,10 +30,7 @@ pub(crate) fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Ar
         .post("/sign-in", accounts::sign_in::sign_in)
         .post("/sign-out", accounts::sign_in::sign_out)
         .get("/sign-in/providers/{number}", accounts::sso::begin)
-        .get(
-            "/sign-in/providers/{number}/callback",
-            accounts::sso::callback,
-        )
+        .get("/sign-in/providers/{number}/callback", accounts::sso::callback)
         .post("/sign-in/code", accounts::sso::code)
         .get(PASSWORD_RESET_PATH, accounts::email_links::password_form)
         .post(PASSWORD_RESET_PATH, accounts::email_links::password)
@@ -86,10 +83,7 @@ pub(crate) fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Ar
         .post("/bookings/{id}/title", bookings::sheet::change)
         // Meetings, visitors, requests from the public, and displays.
         .post("/bookings/{id}/details", bookings::sheet::change)
-        .get(
-            "/bookings/{id}/calendar.ics",
-            meetings::details::calendar_file,
-        )
+        .get("/bookings/{id}/calendar.ics", meetings::details::calendar_file)
         .post("/bookings/{id}/decline", meetings::attendees::decline)
         .post("/bookings/{id}/accept", meetings::attendees::accept)
         .get("/attendance", meetings::attendance::show)
@@ -121,14 +115,8 @@ pub(crate) fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Ar
         .get("/team", memberships::team::show)
         .post("/team/invitations", memberships::team::invite)
         .post("/team/invitations/{id}/accept", memberships::team::accept)
-        .post(
-            "/team/invitations/{id}/delete",
-            memberships::team::delete_invitation,
-        )
-        .post(
-            "/team/members/{user}/remove",
-            memberships::team::remove_member,
-        )
+        .post("/team/invitations/{id}/delete", memberships::team::delete_invitation)
+        .post("/team/members/{user}/remove", memberships::team::remove_member)
         .get("/spaces/{space}/for-team", bookings::sheet::for_team)
         .post("/spaces/{space}/for-team", bookings::sheet::create_for_team)
         .post("/desks/{desk}/release", memberships::desks::release)
@@ -137,10 +125,7 @@ pub(crate) fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Ar
         .get("/profile", accounts::profile::show)
         .post("/profile/name", accounts::profile::rename)
         .post("/profile/password", accounts::profile::change_password)
-        .post(
-            "/profile/sign-out-everywhere",
-            accounts::profile::sign_out_everywhere,
-        )
+        .post("/profile/sign-out-everywhere", accounts::profile::sign_out_everywhere)
         .post("/profile/email", accounts::email_change::request)
         .post("/profile/privacy", accounts::privacy::save)
         .post("/profile/letters", accounts::notifications::save)
@@ -151,25 +136,17 @@ pub(crate) fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Ar
         .post("/profile/factor/confirm", accounts::security::confirm)
         .post("/profile/factor/remove", accounts::security::remove)
         .post("/profile/tokens", accounts::security::make_token)
-        .post(
-            "/profile/tokens/{id}/revoke",
-            accounts::security::revoke_token,
-        )
+        .post("/profile/tokens/{id}/revoke", accounts::security::revoke_token)
         .get("/profile/export", accounts::profile::export)
         .post("/profile/erase", accounts::profile::erase)
-        .post(
-            "/profile/verify-email",
-            accounts::email_links::ask_for_verification,
-        )
+        .post("/profile/verify-email", accounts::email_links::ask_for_verification)
         .post("/preferences", shared::preferences::choose)
         .get("/offline", shared::offline::show)
         .into_router()
-        .merge(
-            admin::routes::routes().route_layer(middleware::from_fn_with_state(
-                Arc::clone(app),
-                admin::context::keep_input,
-            )),
-        )
+        .merge(admin::routes::routes().route_layer(middleware::from_fn_with_state(
+            Arc::clone(app),
+            admin::context::keep_input,
+        )))
         .fallback(not_found)
         .layer(middleware::from_fn_with_state(
             (Arc::clone(app), secure_cookies),

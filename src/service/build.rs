@@ -32,11 +32,7 @@ fn main() -> io::Result<()> {
 
     let (mut code, mut list) = (String::new(), String::new());
     for (number, tag) in tags.iter().enumerate() {
-        let fallback = if number == 0 {
-            "None"
-        } else {
-            "Some(&TEXTS_0)"
-        };
+        let fallback = if number == 0 { "None" } else { "Some(&TEXTS_0)" };
         code += &format!("static TEXTS_{number}: Texts = Texts::new({tag:?}, {fallback}, &[\n");
         for name in names(&Path::new(root).join(tag))? {
             if name.ends_with(".ftl") {

@@ -23,10 +23,7 @@ pub struct CachedBody {
 impl From<Vec<u8>> for CachedBody {
     fn from(bytes: Vec<u8>) -> Self {
         let hash = blake3::hash(&bytes).to_hex();
-        Self {
-            bytes: bytes.into(),
-            hash: Arc::from(&hash[..20]),
-        }
+        Self { bytes: bytes.into(), hash: Arc::from(&hash[..20]) }
     }
 }
 

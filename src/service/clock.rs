@@ -34,9 +34,7 @@ impl Clock for SystemClock {
         // than a panic.
         SystemTime::now()
             .duration_since(UNIX_EPOCH)
-            .map_or(0, |since| {
-                u64::try_from(since.as_millis()).unwrap_or(u64::MAX)
-            })
+            .map_or(0, |since| u64::try_from(since.as_millis()).unwrap_or(u64::MAX))
             .saturating_add_signed(test_offset_ms("wall"))
     }
 }
@@ -74,9 +72,7 @@ impl ManualClock {
     /// A clock that shows `now_ms`.
     #[must_use]
     pub fn new(now_ms: u64) -> Self {
-        Self {
-            now_ms: Arc::new(AtomicU64::new(now_ms)),
-        }
+        Self { now_ms: Arc::new(AtomicU64::new(now_ms)) }
     }
 
     /// Moves the clock forward.

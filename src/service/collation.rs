@@ -60,9 +60,7 @@ pub fn sorted_by_floor<T>(halls: impl IntoIterator<Item = T>, name: impl Fn(&T) 
     halls.sort_by_cached_key(|hall| {
         let name = name(hall).to_lowercase();
         let is_in_name = |word| name.split_whitespace().take(2).any(|own| own == word);
-        let floor = FLOORS
-            .iter()
-            .position(|words| words.split(' ').any(is_in_name));
+        let floor = FLOORS.iter().position(|words| words.split(' ').any(is_in_name));
         floor.unwrap_or(FLOORS.len())
     });
     halls
@@ -74,13 +72,7 @@ mod tests {
 
     #[test]
     fn floors_are_in_order_of_height() {
-        let names = [
-            "Ground floor",
-            "First floor",
-            "Second floor",
-            "Annex 2",
-            "Annex 10",
-        ];
+        let names = ["Ground floor", "First floor", "Second floor", "Annex 2", "Annex 10"];
         assert_eq!(sorted_by_floor(names.into_iter().rev(), |name| name), names);
     }
 

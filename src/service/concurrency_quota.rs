@@ -22,10 +22,7 @@ pub struct Permit<K: Ord> {
 impl<K: Ord + Clone> ConcurrencyQuota<K> {
     /// Each may have `limit` at once.
     pub fn new(limit: usize) -> Self {
-        Self {
-            limit,
-            taken: Arc::default(),
-        }
+        Self { limit, taken: Arc::default() }
     }
 
     /// Takes a permit; `None` if the client's quota is used up.
@@ -36,10 +33,7 @@ impl<K: Ord + Clone> ConcurrencyQuota<K> {
             return None;
         }
         taken.insert(client.clone(), count + 1);
-        Some(Permit {
-            client: client.clone(),
-            taken: Arc::clone(&self.taken),
-        })
+        Some(Permit { client: client.clone(), taken: Arc::clone(&self.taken) })
     }
 }
 

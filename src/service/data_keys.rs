@@ -27,10 +27,7 @@ impl DataKeys {
     pub fn add(&self, text: &str) -> DataKeyId {
         let (id, mut keys) = (Self::id_of(text), self.0.write());
         if keys.iter().all(|(known, _)| *known != id) {
-            keys.push((
-                id,
-                blake3::derive_key("mesto 2026 data key", text.as_bytes()),
-            ));
+            keys.push((id, blake3::derive_key("mesto 2026 data key", text.as_bytes())));
         }
         id
     }

@@ -61,10 +61,7 @@ pub enum Failure {
         retry_after_s: u64,
     },
     /// The caller's account has asked for too much costly work.
-    AccountLimited {
-        limit: AccountLimit,
-        retry_after_s: u64,
-    },
+    AccountLimited { limit: AccountLimit, retry_after_s: u64 },
     /// The command needs this format, which is not active yet.
     UpgradePending(u32),
     /// This node lacks the data key that wraps a key in the state.
@@ -131,21 +128,13 @@ pub struct FieldError {
 
 impl FieldError {
     pub fn new(pointer: &str, code: &'static str, detail: impl Into<String>) -> Self {
-        Self {
-            pointer: pointer.to_owned(),
-            code,
-            detail: detail.into(),
-            expected: None,
-        }
+        Self { pointer: pointer.to_owned(), code, detail: detail.into(), expected: None }
     }
 
     /// The same error, in this field.
     #[must_use]
     pub fn at(self, pointer: &str) -> Self {
-        Self {
-            pointer: pointer.to_owned(),
-            ..self
-        }
+        Self { pointer: pointer.to_owned(), ..self }
     }
 
     /// The member of a problem's `errors`.
@@ -175,10 +164,7 @@ impl Failure {
     /// Whether a form is to be sent again after its user has been asked something.
     #[must_use]
     pub fn is_question(&self) -> bool {
-        matches!(
-            self,
-            Self::Questions(_) | Self::Overage(_) | Self::Affects(_) | Self::NewTerms(_)
-        )
+        matches!(self, Self::Questions(_) | Self::Overage(_) | Self::Affects(_) | Self::NewTerms(_))
     }
 
     /// The state machine's refusal, if this is one.

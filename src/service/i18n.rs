@@ -24,12 +24,7 @@ impl Texts {
         fallback: Option<&'static Texts>,
         files: &'static [(&'static str, &'static str)],
     ) -> Self {
-        Self {
-            tag,
-            files,
-            fallback,
-            bundle: OnceLock::new(),
-        }
+        Self { tag, files, fallback, bundle: OnceLock::new() }
     }
 
     fn bundle(&self) -> &FluentBundle<FluentResource> {

@@ -29,54 +29,20 @@ pub fn show_kind(kind: &EventKind, zone: &TimeZoneName) -> Value {
         json!({"wait": wait.to_string(), "booking": booking})
     };
     let mut shown = match kind {
-        EventKind::Booked {
-            booking,
-            desk,
-            interval,
-        }
-        | EventKind::Cancelled {
-            booking,
-            desk,
-            interval,
-        }
-        | EventKind::CheckedIn {
-            booking,
-            desk,
-            interval,
-        }
-        | EventKind::NoShow {
-            booking,
-            desk,
-            interval,
-        }
-        | EventKind::ReminderDue {
-            booking,
-            desk,
-            interval,
-        } => held(booking, desk, interval),
-        EventKind::Moved {
-            booking,
-            from_desk,
-            from,
-            to_desk,
-            to,
-        } => {
+        EventKind::Booked { booking, desk, interval }
+        | EventKind::Cancelled { booking, desk, interval }
+        | EventKind::CheckedIn { booking, desk, interval }
+        | EventKind::NoShow { booking, desk, interval }
+        | EventKind::ReminderDue { booking, desk, interval } => held(booking, desk, interval),
+        EventKind::Moved { booking, from_desk, from, to_desk, to } => {
             let mut moved = held(booking, to_desk, to);
             let (starts_at, ends_at) = when(from);
             moved["from"] =
                 json!({"desk": from_desk.to_string(), "starts_at": starts_at, "ends_at": ends_at});
             moved
         }
-        EventKind::Blocked {
-            block,
-            desks,
-            interval,
-        }
-        | EventKind::Unblocked {
-            block,
-            desks,
-            interval,
-        } => {
+        EventKind::Blocked { block, desks, interval }
+        | EventKind::Unblocked { block, desks, interval } => {
             let ((starts_at, ends_at), block) = (when(interval), block.to_string());
             let desks: Vec<String> = desks.iter().map(ToString::to_string).collect();
             json!({"block": block, "desks": desks, "starts_at": starts_at, "ends_at": ends_at})
@@ -96,9 +62,7 @@ pub fn show_kind(kind: &EventKind, zone: &TimeZoneName) -> Value {
             json!({"booking": booking.to_string()})
         }
         EventKind::AttendeeArrived { booking, number }
-        | EventKind::AttendeeDeclined {
-            booking, number, ..
-        } => {
+        | EventKind::AttendeeDeclined { booking, number, .. } => {
             json!({"booking": booking.to_string(), "attendee": number})
         }
         EventKind::VisitorExpected { visitor }
@@ -138,9 +102,7 @@ pub fn show_kind(kind: &EventKind, zone: &TimeZoneName) -> Value {
         EventKind::Identity(Identity::TeamSaved { team } | Identity::TeamDeleted { team }) => {
             json!({"team": team.to_string()})
         }
-        EventKind::Identity(Identity::TeamSet {
-            team, is_manager, ..
-        }) => {
+        EventKind::Identity(Identity::TeamSet { team, is_manager, .. }) => {
             json!({"team": team.map(|it| it.to_string()), "manages_team": is_manager})
         }
         EventKind::Identity(

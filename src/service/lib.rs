@@ -183,9 +183,7 @@ impl Service {
                 RATE_LIMITER_ENTRIES,
             ),
             failures_by_account_anywhere: RateLimiter::new(
-                limits
-                    .failed_sign_ins_per_account
-                    .saturating_mul(FAILURES_FROM_ANYWHERE),
+                limits.failed_sign_ins_per_account.saturating_mul(FAILURES_FROM_ANYWHERE),
                 window_ms,
                 RATE_LIMITER_ENTRIES,
             ),
@@ -291,9 +289,7 @@ impl Service {
 
 impl fmt::Debug for Service {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Service")
-            .field("limits", &self.limits)
-            .finish_non_exhaustive()
+        f.debug_struct("Service").field("limits", &self.limits).finish_non_exhaustive()
     }
 }
 

@@ -58,9 +58,7 @@ mod tests {
     fn a_network_contains_the_addresses_with_its_prefix() {
         let network = |text: &str| text.parse::<Network>();
         let holds = |text: &str, address: &str| {
-            network(text)
-                .expect("a network")
-                .contains(address.parse().expect("an address"))
+            network(text).expect("a network").contains(address.parse().expect("an address"))
         };
         assert!(holds("10.1.0.0/16", "10.1.255.255"));
         assert!(!holds("10.1.0.0/16", "10.2.0.0"));

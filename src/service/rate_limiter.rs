@@ -38,12 +38,7 @@ impl RateLimiter {
     /// Allows `limit` failures of one key within `window_ms`, and remembers up to `entries_max` keys.
     #[must_use]
     pub fn new(limit: u32, window_ms: u64, entries_max: usize) -> Self {
-        Self {
-            limit,
-            window_ms,
-            entries_max: entries_max.max(1),
-            table: Mutex::default(),
-        }
+        Self { limit, window_ms, entries_max: entries_max.max(1), table: Mutex::default() }
     }
 
     /// Whether another attempt of `key` may be made.
@@ -68,25 +63,13 @@ impl RateLimiter {
         match table.counters.get(&key).copied() {
             Some(counter) if self.is_open(counter, now_ms) => {
                 let failures = counter.failures.saturating_add(1);
-                table.counters.insert(
-                    key,
-                    Counter {
-                        failures,
-                        ..counter
-                    },
-                );
+                table.counters.insert(key, Counter { failures, ..counter });
             }
             stale => {
                 if let Some(counter) = stale {
                     table.by_age.remove(&(counter.since_ms, key));
                 }
-                table.counters.insert(
-                    key,
-                    Counter {
-                        since_ms: now_ms,
-                        failures: 1,
-                    },
-                );
+                table.counters.insert(key, Counter { since_ms: now_ms, failures: 1 });
                 table.by_age.insert((now_ms, key), ());
             }
         }
@@ -139,11 +122,7 @@ mod tests {
         assert_eq!(limiter.check("b", 4_000), Ok(()));
         assert_eq!(limiter.check("a", 10_000), Ok(()));
         limiter.failed("a", 10_000);
-        assert_eq!(
-            limiter.check("a", 10_001),
-            Ok(()),
-            "a new window counts from one"
-        );
+        assert_eq!(limiter.check("a", 10_001), Ok(()), "a new window counts from one");
     }
 
     #[test]

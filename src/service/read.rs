@@ -39,9 +39,7 @@ pub enum Consistency {
 
 impl Consistency {
     /// This node's state at once, however old.
-    pub const LOCAL: Self = Self::Local {
-        max_staleness_ms: None,
-    };
+    pub const LOCAL: Self = Self::Local { max_staleness_ms: None };
 }
 
 /// A value, and the log index of the state that it was read from.
@@ -55,10 +53,7 @@ pub struct Indexed<T> {
 impl<T> Indexed<T> {
     /// Converts the value, and keeps the index.
     pub fn map<U>(self, convert: impl FnOnce(T) -> U) -> Indexed<U> {
-        Indexed {
-            value: convert(self.value),
-            index: self.index,
-        }
+        Indexed { value: convert(self.value), index: self.index }
     }
 }
 
@@ -73,10 +68,7 @@ impl<T> Indexed<Result<T, Failure>> {
     /// Moves the value's error outward.
     pub(crate) fn transpose(self) -> Result<Indexed<T>, Failure> {
         let value = self.value?;
-        Ok(Indexed {
-            value,
-            index: self.index,
-        })
+        Ok(Indexed { value, index: self.index })
     }
 }
 
@@ -100,20 +92,12 @@ pub struct ReadView<'a> {
 impl ReadView<'_> {
     /// The view that the booking rules judge by.
     pub(crate) fn judged(&self) -> View<'_> {
-        View {
-            store: self.store,
-            now: self.now,
-            format: self.format,
-        }
+        View { store: self.store, now: self.now, format: self.format }
     }
 
     /// The stamp of the last entry.
     pub(crate) fn stamp(&self) -> Stamp {
-        Stamp {
-            index: self.index,
-            now: self.stamped,
-            format: self.format,
-        }
+        Stamp { index: self.index, now: self.stamped, format: self.format }
     }
 
     /// The caller as this state has them.
@@ -166,17 +150,13 @@ impl Service {
             Consistency::Linearizable => {
                 self.replica.read_barrier(self.read_deadline()).await?;
             }
-            Consistency::Local {
-                max_staleness_ms: Some(bound_ms),
-            } => {
+            Consistency::Local { max_staleness_ms: Some(bound_ms) } => {
                 let bound = Duration::from_millis(bound_ms);
                 if self.replica.staleness().is_none_or(|age| age > bound) {
                     return Err(ReadError::TooStale.into());
                 }
             }
-            Consistency::Local {
-                max_staleness_ms: None,
-            } => {}
+            Consistency::Local { max_staleness_ms: None } => {}
         }
         Ok(())
     }
@@ -187,8 +167,7 @@ impl Service {
         admin: &Admin,
         reader: impl FnOnce(&ReadView<'_>) -> T,
     ) -> Result<Indexed<T>, Failure> {
-        self.read_as_admin_at(admin, Consistency::Linearizable, reader)
-            .await
+        self.read_as_admin_at(admin, Consistency::Linearizable, reader).await
     }
 
     /// Like [`Self::read_as_admin`], with the requested consistency.
@@ -217,9 +196,7 @@ impl Service {
             let space = query::space_by_id_or_slug(view.store, space);
             let space = space.ok_or(Failure::NotFound("space"))?;
             let manages = view.caller.is_none_or(|caller| caller.manages(space.id));
-            manages
-                .then(|| reader(view, &space))
-                .ok_or(Failure::Forbidden)
+            manages.then(|| reader(view, &space)).ok_or(Failure::Forbidden)
         });
         indexed.await?.transpose()
     }
@@ -250,11 +227,7 @@ impl Service {
                 let caller = view.reauthenticate(&caller, consistency)?;
                 let public = query::PublicStore::over(view.store).for_user(caller.user);
                 reader(&ReadView {
-                    store: if caller.is_stranger {
-                        &public
-                    } else {
-                        view.store
-                    },
+                    store: if caller.is_stranger { &public } else { view.store },
                     caller: Some(caller),
                     is_stranger: caller.is_stranger,
                     ..*view
@@ -267,18 +240,17 @@ impl Service {
     fn view(&self, reader: Reader<'_>) -> Result<(), Failure> {
         let (clock_ms, format) = (self.now_ms(), self.replica.format());
         let mut result = Ok(());
-        self.replica
-            .view(&mut |store, ViewPosition { index, now_ms }| {
-                result = reader(&ReadView {
-                    store,
-                    now: Instant::from_ms(now_ms.max(clock_ms)),
-                    stamped: Instant::from_ms(now_ms),
-                    index,
-                    format,
-                    caller: None,
-                    is_stranger: false,
-                });
-            })?;
+        self.replica.view(&mut |store, ViewPosition { index, now_ms }| {
+            result = reader(&ReadView {
+                store,
+                now: Instant::from_ms(now_ms.max(clock_ms)),
+                stamped: Instant::from_ms(now_ms),
+                index,
+                format,
+                caller: None,
+                is_stranger: false,
+            });
+        })?;
         result
     }
 

@@ -42,9 +42,7 @@ impl Service {
         revoke: bool,
     ) -> Result<Indexed<KeyId>, Failure> {
         let proposed = self.propose_wrapped(Actor::Operator, write, |active| {
-            let secret = self
-                .data_keys
-                .protect(active, self.new_key(), self.entropy())?;
+            let secret = self.data_keys.protect(active, self.new_key(), self.entropy())?;
             Ok(RotationCommand::SigningKey { secret, revoke }.into())
         });
         let proposed = proposed.await?;
@@ -72,9 +70,7 @@ impl Service {
         });
         let value = webhooks.await?.value;
         let proposed = self.propose_wrapped(Actor::Operator, write, |active| {
-            let key = self
-                .data_keys
-                .protect(active, self.new_key(), self.entropy())?;
+            let key = self.data_keys.protect(active, self.new_key(), self.entropy())?;
             Ok(RotationCommand::WebhookKey { key }.into())
         });
         let index = proposed.await?.index;
@@ -176,9 +172,8 @@ impl Service {
     }
 
     async fn active_data_key(&self) -> Result<Option<ActiveDataKey>, Failure> {
-        let active = self.read(Viewer::System, Consistency::Linearizable, |view| {
-            query::data_key(view.store)
-        });
+        let active = self
+            .read(Viewer::System, Consistency::Linearizable, |view| query::data_key(view.store));
         Ok(active.await?.value)
     }
 

@@ -70,13 +70,7 @@ impl Service {
         label: &str,
         command: impl FnOnce(&[u8; N]) -> Result<Command, Failure>,
     ) -> Result<WithSecret<N>, Failure> {
-        let SecretRequest {
-            context,
-            actor,
-            dedup,
-            fingerprint,
-            key,
-        } = request;
+        let SecretRequest { context, actor, dedup, fingerprint, key } = request;
         let (draw, secret) = match key {
             None => (None, random(self.entropy())),
             Some(key) => {
@@ -90,15 +84,7 @@ impl Service {
         let reply = match command(&secret) {
             Ok(command) => {
                 let (month, timing) = self.calendar_for(actor, &command, Default::default())?;
-                let envelope = Envelope {
-                    dedup,
-                    fingerprint,
-                    actor,
-                    month,
-                    timing,
-                    command,
-                    draw,
-                };
+                let envelope = Envelope { dedup, fingerprint, actor, month, timing, command, draw };
                 self.send(context, &envelope).await?
             }
             Err(failure) if key.is_some() => {
@@ -106,11 +92,7 @@ impl Service {
             }
             Err(failure) => return Err(failure),
         };
-        let Reply {
-            replayed: again,
-            draw: decided,
-            ..
-        } = reply;
+        let Reply { replayed: again, draw: decided, .. } = reply;
         let proposed = into_proposed(reply)?;
         let secret = match key {
             Some(key) if decided != draw => {
@@ -119,11 +101,7 @@ impl Service {
             }
             _ => secret,
         };
-        Ok(WithSecret {
-            proposed,
-            secret,
-            again,
-        })
+        Ok(WithSecret { proposed, secret, again })
     }
 
     /// The secret of the try that was decided at this index.

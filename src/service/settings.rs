@@ -41,8 +41,7 @@ impl Service {
         admin: &Admin,
         consistency: Consistency,
     ) -> Result<Indexed<Settings>, Failure> {
-        self.read_as_admin_at(admin, consistency, |view| self.settings_in(view))
-            .await
+        self.read_as_admin_at(admin, consistency, |view| self.settings_in(view)).await
     }
 
     /// For how many days after a month's end its lines keep the name of a deleted account.
@@ -74,9 +73,7 @@ impl Service {
         if !password.is_common() {
             return Ok(());
         }
-        let settings = self.read(None, Consistency::Linearizable, |view| {
-            self.settings_in(view)
-        });
+        let settings = self.read(None, Consistency::Linearizable, |view| self.settings_in(view));
         if settings.await?.value.refuses_common_passwords() {
             let why = "this password is too common; a few unrelated words make a strong one";
             return Err(Failure::field(pointer, "too_common", why));
@@ -95,12 +92,10 @@ impl Service {
         write: &Write,
         change: SettingsChange,
     ) -> Result<Indexed<Settings>, Failure> {
-        let refuse_common_passwords = self
-            .switch(since::COMMON_PASSWORDS, change.refuse_common_passwords)
-            .await?;
-        let front_desk_sees_members = self
-            .switch(since::FRONT_DESK_SEARCH, change.front_desk_sees_members)
-            .await?;
+        let refuse_common_passwords =
+            self.switch(since::COMMON_PASSWORDS, change.refuse_common_passwords).await?;
+        let front_desk_sees_members =
+            self.switch(since::FRONT_DESK_SEARCH, change.front_desk_sees_members).await?;
         // The defaults of retention need no new format either.
         let mut wanted = change.retention;
         // An older format keeps no names, which is what 0 asks for.
@@ -109,9 +104,7 @@ impl Service {
         }
         let is_default = wanted.invoice_names_days.0.is_none()
             && wanted.anonymize_after_days.flatten().is_none()
-            && wanted
-                .guest_retention_days
-                .is_none_or(|days| days == DEFAULT_GUEST_RETENTION_DAYS);
+            && wanted.guest_retention_days.is_none_or(|days| days == DEFAULT_GUEST_RETENTION_DAYS);
         let retention = if wanted == RetentionChange::default() {
             None
         } else {
@@ -121,13 +114,8 @@ impl Service {
             }
         };
         let default_plan = match &change.default_plan {
-            Some(Some(name)) => Some(Some(
-                self.plan_for_user(admin, "/default_plan", name).await?,
-            )),
-            Some(None) => self
-                .switch(since::ALLOWANCES, Some(false))
-                .await?
-                .map(|_| None),
+            Some(Some(name)) => Some(Some(self.plan_for_user(admin, "/default_plan", name).await?)),
+            Some(None) => self.switch(since::ALLOWANCES, Some(false)).await?.map(|_| None),
             None => None,
         };
         let command = AccessCommand::ChangeSettings {

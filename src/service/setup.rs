@@ -11,10 +11,7 @@ use crate::{Admin, Consistency, Failure, Indexed, Service};
 impl Service {
     /// Whether it is certain that the cluster has no administrator. Anyone may learn that: only an invitation makes one.
     pub fn lacks_administrator(&self) -> Result<bool, Failure> {
-        let admins = UserFilter {
-            role: Some(RoleKind::Admin),
-            ..UserFilter::default()
-        };
+        let admins = UserFilter { role: Some(RoleKind::Admin), ..UserFilter::default() };
         let found = self.read_local(|view| query::users_filtered(view.store, &admins, None, 1))?;
         Ok(found.value.items.is_empty() && found.value.next.is_none())
     }
@@ -26,7 +23,6 @@ impl Service {
         admin: &Admin,
         consistency: Consistency,
     ) -> Result<Indexed<Totals>, Failure> {
-        self.read_as_admin_at(admin, consistency, |view| query::totals(view.store))
-            .await
+        self.read_as_admin_at(admin, consistency, |view| query::totals(view.store)).await
     }
 }

@@ -76,9 +76,7 @@ impl Service {
                 let write = Write::unkeyed(&Context::new(work));
                 let index = self.propose(Actor::System, &write, command).await?.index;
                 // The next read must see this proposal's effect.
-                self.replica
-                    .wait_applied(index, self.read_deadline())
-                    .await?;
+                self.replica.wait_applied(index, self.read_deadline()).await?;
             }
             Ok::<_, Failure>(())
         };

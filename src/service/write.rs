@@ -133,15 +133,7 @@ impl Service {
     ) -> Result<Proposed, Failure> {
         let (month, timing) = self.calendar_for(actor, &command, write.terms_start)?;
         let (dedup, fingerprint) = (write.dedup(self, actor), write.fingerprint);
-        let envelope = Envelope {
-            dedup,
-            fingerprint,
-            actor,
-            command,
-            month,
-            timing,
-            draw: None,
-        };
+        let envelope = Envelope { dedup, fingerprint, actor, command, month, timing, draw: None };
         into_proposed(self.send(&write.context, &envelope).await?)
     }
 
@@ -155,15 +147,7 @@ impl Service {
         command: Command,
     ) -> Result<Proposed, Failure> {
         let (month, timing) = self.calendar_for(actor, &command, TermsStart::default())?;
-        let envelope = Envelope {
-            dedup,
-            fingerprint,
-            actor,
-            command,
-            month,
-            timing,
-            draw: None,
-        };
+        let envelope = Envelope { dedup, fingerprint, actor, command, month, timing, draw: None };
         into_proposed(self.send(context, &envelope).await?)
     }
 
@@ -196,9 +180,7 @@ impl Service {
             // This node may not have heard of an upgrade yet.
             self.replica.read_barrier(self.read_deadline()).await?;
         }
-        is_active()
-            .then_some(())
-            .ok_or(Failure::UpgradePending(needed))
+        is_active().then_some(()).ok_or(Failure::UpgradePending(needed))
     }
 
     /// Prepares a command from this node's schedule and proposes it. If the schedule has changed, catches up and retries, a
@@ -265,10 +247,7 @@ impl Service {
             return Err(failure);
         }
         let dedup = write.dedup(self, actor);
-        into_proposed(
-            self.stored_reply_or(dedup, write.fingerprint, failure)
-                .await?,
-        )
+        into_proposed(self.stored_reply_or(dedup, write.fingerprint, failure).await?)
     }
 
     /// The stored reply of a dedup key. Returns `failure` if there is none, or if the failure is not a local one.
@@ -310,9 +289,7 @@ impl Service {
         }
         let dedup = write.dedup(self, Actor::Member(user));
         let given = self.stored_reply(dedup, write.fingerprint).await?;
-        given
-            .and_then(|reply| into_proposed(reply).ok())
-            .ok_or(Failure::Unauthenticated)
+        given.and_then(|reply| into_proposed(reply).ok()).ok_or(Failure::Unauthenticated)
     }
 }
 

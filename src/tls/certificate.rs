@@ -134,9 +134,8 @@ fn signed_part(reader: BERReader<'_, '_>) -> ASN1Result<Fields> {
         for _ in 0..2 {
             parts.next().read_der()?;
         }
-        let (not_before, not_after) = parts
-            .next()
-            .read_sequence(|dates| Ok((time(dates.next())?, time(dates.next())?)))?;
+        let (not_before, not_after) =
+            parts.next().read_sequence(|dates| Ok((time(dates.next())?, time(dates.next())?)))?;
         let mut extensions = Vec::new();
         while let Some(part) = parts.read_optional(|part| part.read_tagged_der())? {
             if part.tag() == Tag::context(3) {
@@ -179,9 +178,7 @@ fn read_extensions(extensions: BERReader<'_, '_>) -> ASN1Result<Vec<(ObjectIdent
 
 /// The parts of an extension that is a sequence.
 fn parts(extension: &[u8]) -> ASN1Result<Vec<TaggedDerValue>> {
-    yasna::parse_der(extension, |parts| {
-        parts.collect_sequence_of(|part| part.read_tagged_der())
-    })
+    yasna::parse_der(extension, |parts| parts.collect_sequence_of(|part| part.read_tagged_der()))
 }
 
 fn key_identifier(extension: &[u8]) -> Option<Vec<u8>> {

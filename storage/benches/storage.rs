@@ -44,8 +44,7 @@ fn append(c: &mut Criterion) {
         });
         group.bench_function(format!("written file/{size}"), |bencher| {
             let mut file = tempfile::tempfile().expect("a file is created");
-            file.write_all(&vec![1; WRITTEN_BYTES])
-                .expect("a write succeeds");
+            file.write_all(&vec![1; WRITTEN_BYTES]).expect("a write succeeds");
             file.sync_all().expect("a sync succeeds");
             let mut at = WRITTEN_BYTES;
             bencher.iter(|| {
@@ -67,10 +66,7 @@ fn append(c: &mut Criterion) {
             let mut next = 1;
             bencher.iter(|| {
                 let records = (next..next + size)
-                    .map(|index| Record {
-                        index,
-                        bytes: payload.clone(),
-                    })
+                    .map(|index| Record { index, bytes: payload.clone() })
                     .collect();
                 next += size;
                 let (sender, receiver) = channel();
@@ -78,10 +74,7 @@ fn append(c: &mut Criterion) {
                     records,
                     Box::new(move |result| sender.send(result).expect("someone waits")),
                 );
-                receiver
-                    .recv()
-                    .expect("an answer comes")
-                    .expect("the append is durable");
+                receiver.recv().expect("an answer comes").expect("the append is durable");
                 if next.is_multiple_of(4096) && next > KEPT {
                     log.purge_to(next - KEPT, Vec::new(), Box::new(drop));
                 }
@@ -111,19 +104,13 @@ fn group_commit(c: &mut Criterion) {
                 for index in next..next + clients {
                     let sender = sender.clone();
                     log.append(
-                        vec![Record {
-                            index,
-                            bytes: payload.clone(),
-                        }],
+                        vec![Record { index, bytes: payload.clone() }],
                         Box::new(move |result| sender.send(result).expect("someone waits")),
                     );
                 }
                 next += clients;
                 for _ in 0..clients {
-                    receiver
-                        .recv()
-                        .expect("an answer comes")
-                        .expect("the append is durable");
+                    receiver.recv().expect("an answer comes").expect("the append is durable");
                 }
             });
             drop(log);
@@ -139,10 +126,7 @@ fn book(state: &State, bookings: u64, next: &mut u64) {
     state.when_room(Box::new(move |result| {
         sender.send(result).expect("someone waits");
     }));
-    receiver
-        .recv()
-        .expect("an answer comes")
-        .expect("the writer is sound");
+    receiver.recv().expect("an answer comes").expect("the writer is sound");
     let mut transaction = state.transaction();
     for _ in 0..bookings {
         *next += 1;
@@ -163,14 +147,8 @@ fn book(state: &State, bookings: u64, next: &mut u64) {
         }
         transaction.put(format!("event/{number:016}").as_bytes(), vec![7; 120]);
     }
-    let applied = Applied {
-        index: *next,
-        now_ms: *next,
-        record: vec![0; 100],
-    };
-    state
-        .commit(transaction, applied)
-        .expect("a commit succeeds");
+    let applied = Applied { index: *next, now_ms: *next, record: vec![0; 100] };
+    state.commit(transaction, applied).expect("a commit succeeds");
 }
 
 fn state(c: &mut Criterion) {
@@ -198,9 +176,7 @@ fn state(c: &mut Criterion) {
         bencher.iter(|| {
             desk = (desk + 7) % 5_000;
             let key = format!("day/{desk:08}");
-            state
-                .read(|view| view.get(key.as_bytes()))
-                .expect("a read succeeds")
+            state.read(|view| view.get(key.as_bytes())).expect("a read succeeds")
         });
     });
     group.bench_function("scan 40", |bencher| {

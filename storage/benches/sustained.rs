@@ -41,10 +41,7 @@ fn main() {
     let (log, _log_writer) =
         Log::open(directory.engine(), LogOptions::default()).expect("the log opens");
     let mib = usize::try_from(number("MESTO_BENCH_LAYER_MIB", 8)).expect("a small number");
-    let options = StateOptions {
-        max_memtable_bytes: mib << 20,
-        ..StateOptions::default()
-    };
+    let options = StateOptions { max_memtable_bytes: mib << 20, ..StateOptions::default() };
     let (state, writer) = State::open(directory.engine(), &log, options).expect("the state opens");
     let state_writer = std::thread::Builder::new()
         .name("state-writer".to_owned())
@@ -96,10 +93,7 @@ fn run(state: &State, group: u64, count: u64, next: &mut u64) {
         let spent = time - before.get(&thread).copied().unwrap_or(0);
         total += spent;
         if per_booking(spent) >= 0.1 {
-            println!(
-                "  {:8.1} us of {thread} for each booking",
-                per_booking(spent)
-            );
+            println!("  {:8.1} us of {thread} for each booking", per_booking(spent));
         }
     }
     println!("  {:8.1} us of all for each booking", per_booking(total));
@@ -147,10 +141,7 @@ fn wait_for(start: impl FnOnce(Done)) {
     start(Box::new(move |result| {
         sender.send(result).expect("someone waits");
     }));
-    receiver
-        .recv()
-        .expect("an answer comes")
-        .expect("the state is sound");
+    receiver.recv().expect("an answer comes").expect("the state is sound");
 }
 
 /// Nanoseconds of processor time that each thread has used, by its name.
@@ -253,11 +244,7 @@ fn fill(state: &State, existing: u64) -> u64 {
     }
     import.put_page(page).expect("a page is written");
     let entries = import.entries();
-    let applied = Applied {
-        index: existing,
-        now_ms: 0,
-        record: vec![0; 100],
-    };
+    let applied = Applied { index: existing, now_ms: 0, record: vec![0; 100] };
     import.finish(applied, digest).expect("the digest is right");
     entries
 }
@@ -271,14 +258,7 @@ fn book(state: &State, group: u64, next: &mut u64) {
         let (desk, day) = desk_and_day(number);
         let user = scramble(number + 1) % USERS;
         let fresh = number.to_le_bytes();
-        let value = |bytes: usize| {
-            fresh
-                .iter()
-                .copied()
-                .cycle()
-                .take(bytes)
-                .collect::<Vec<u8>>()
-        };
+        let value = |bytes: usize| fresh.iter().copied().cycle().take(bytes).collect::<Vec<u8>>();
         black_box(transaction.get(&answer(number)));
         black_box(transaction.get(&desk_sheet(day, desk)));
         black_box(transaction.get(&user_sheet(user, day)));
@@ -292,12 +272,6 @@ fn book(state: &State, group: u64, next: &mut u64) {
         transaction.put(&totals(), value(40));
         transaction.put(&answer(number), value(120));
     }
-    let applied = Applied {
-        index: *next,
-        now_ms: *next,
-        record: vec![0; 100],
-    };
-    state
-        .commit(transaction, applied)
-        .expect("a commit succeeds");
+    let applied = Applied { index: *next, now_ms: *next, record: vec![0; 100] };
+    state.commit(transaction, applied).expect("a commit succeeds");
 }

@@ -79,10 +79,7 @@ pub struct DataDirOptions {
 
 impl Default for DataDirOptions {
     fn default() -> DataDirOptions {
-        DataDirOptions {
-            cache_bytes: 64 * 1024 * 1024,
-            segment_bytes: SEGMENT_BYTES,
-        }
+        DataDirOptions { cache_bytes: 64 * 1024 * 1024, segment_bytes: SEGMENT_BYTES }
     }
 }
 
@@ -139,11 +136,7 @@ impl DataDir {
     /// # Errors
     /// `Refused`; `Io`.
     pub fn check_empty(path: &Path) -> Result<(), StorageError> {
-        if path.exists() {
-            refuse_unless_empty(path)
-        } else {
-            Ok(())
-        }
+        if path.exists() { refuse_unless_empty(path) } else { Ok(()) }
     }
 
     /// Makes a new store in `path`, which must be empty or not exist, to be filled from elsewhere. No node opens it before
@@ -215,10 +208,7 @@ impl DataDir {
     /// every few seconds. Costs two or three syncs.
     pub fn seal(&self) -> Result<(), StorageError> {
         let mut seals = self.seals.lock();
-        let next = Marker {
-            storage_id: self.storage_id,
-            seals: *seals + 1,
-        };
+        let next = Marker { storage_id: self.storage_id, seals: *seals + 1 };
         let meta_value = frame(SEAL_KEY, &next.seals.to_be_bytes())?;
         self.engine.stamp(SEAL_KEY, &meta_value)?;
         self.engine.flush()?;
@@ -343,9 +333,9 @@ pub(crate) fn lock(path: &Path) -> Result<File, StorageError> {
         .map_err(|error| StorageError::file("open", &lock_path, error))?;
     match file.try_lock() {
         Ok(()) => Ok(file),
-        Err(TryLockError::WouldBlock) => Err(StorageError::Locked {
-            path: Arc::from(path.display().to_string()),
-        }),
+        Err(TryLockError::WouldBlock) => {
+            Err(StorageError::Locked { path: Arc::from(path.display().to_string()) })
+        }
         Err(TryLockError::Error(error)) => Err(StorageError::file("lock", &lock_path, error)),
     }
 }
@@ -358,11 +348,7 @@ pub(crate) fn check_belongs(engine: &DiskEngine, marker: Marker) -> Result<(), S
     let ids = stored_numbers::<16>(engine, ID_KEY)?;
     let seals = stored_numbers::<8>(engine, SEAL_KEY)?;
     for (id, seals) in ids.into_iter().zip(seals) {
-        check_part(
-            id.map(u128::from_be_bytes),
-            seals.map_or(0, u64::from_be_bytes),
-            marker,
-        )?;
+        check_part(id.map(u128::from_be_bytes), seals.map_or(0, u64::from_be_bytes), marker)?;
     }
     Ok(())
 }
@@ -430,10 +416,7 @@ pub(crate) fn read_marker(path: &Path) -> Result<Option<Marker>, StorageError> {
     }
     match text.and_then(parse_marker) {
         Some(marker) => Ok(Some(marker)),
-        None => Err(StorageError::corruption(format!(
-            "{} is malformed",
-            marker.display()
-        ))),
+        None => Err(StorageError::corruption(format!("{} is malformed", marker.display()))),
     }
 }
 
@@ -480,10 +463,7 @@ fn initialise(path: &Path, engine: &DiskEngine) -> Result<Marker, StorageError> 
     engine.flush()?;
     sync_directories(&path.join(DATABASE))?;
     sync_directory(path)?;
-    let marker = Marker {
-        storage_id,
-        seals: 0,
-    };
+    let marker = Marker { storage_id, seals: 0 };
     write_marker(path, marker)?;
     Ok(marker)
 }
@@ -492,8 +472,7 @@ fn write_marker(path: &Path, marker: Marker) -> Result<(), StorageError> {
     let temp = path.join(format!("{MARKER_FILE}.aside"));
     let failed = |error| StorageError::file("write", &temp, error);
     let mut file = File::create(&temp).map_err(failed)?;
-    file.write_all(marker_text(marker).as_bytes())
-        .map_err(failed)?;
+    file.write_all(marker_text(marker).as_bytes()).map_err(failed)?;
     file.sync_all().map_err(failed)?;
     fs::rename(&temp, path.join(MARKER_FILE)).map_err(failed)?;
     sync_directory(path)
@@ -507,9 +486,7 @@ pub(crate) fn sync_directories(directory: &Path) -> Result<(), StorageError> {
         if path.is_dir() {
             sync_directories(&path)?;
         } else {
-            File::open(&path)
-                .and_then(|file| file.sync_all())
-                .map_err(failed)?;
+            File::open(&path).and_then(|file| file.sync_all()).map_err(failed)?;
         }
     }
     sync_directory(directory)

@@ -246,18 +246,13 @@ mod tests {
         let engine =
             DiskEngine::open(root.path(), 1 << 20, SEGMENT_BYTES).expect("the engine opens");
         let value = || Value::try_from(vec![1; crate::MAX_VALUE_BYTES]).expect("a value");
-        engine
-            .insert(Tree::State, b"a", value())
-            .expect("an insert succeeds");
+        engine.insert(Tree::State, b"a", value()).expect("an insert succeeds");
         assert!(!engine.is_failed());
         // The next segment has no place to be.
         fs::remove_dir_all(root.path().join(JOURNAL)).expect("the journal is removed");
         let failure = (0..4_000_u32)
             .find_map(|key| engine.insert(Tree::Log, &key.to_be_bytes(), value()).err());
-        assert!(
-            matches!(failure, Some(StorageError::Io { .. })),
-            "{failure:?}"
-        );
+        assert!(matches!(failure, Some(StorageError::Io { .. })), "{failure:?}");
         assert!(engine.is_failed());
         let poisoned = |outcome| matches!(outcome, Err(StorageError::Poisoned { .. }));
         assert!(poisoned(engine.get(Tree::State, b"a").map(drop)));
@@ -272,9 +267,7 @@ mod tests {
         let engine =
             DiskEngine::open(root.path(), 1 << 20, SEGMENT_BYTES).expect("the engine opens");
         let value = Value::try_from(vec![1; 30]).expect("a short value");
-        engine
-            .insert(Tree::State, b"a", value)
-            .expect("an insert succeeds");
+        engine.insert(Tree::State, b"a", value).expect("an insert succeeds");
 
         let (entered, syncing) = channel();
         let (release, gate) = channel::<()>();

@@ -33,11 +33,7 @@ pub enum StorageError {
         reason: Arc<str>,
     },
     #[error("{what} of {bytes} bytes exceeds the limit of {limit_bytes} bytes")]
-    TooLarge {
-        what: &'static str,
-        bytes: usize,
-        limit_bytes: usize,
-    },
+    TooLarge { what: &'static str, bytes: usize, limit_bytes: usize },
     /// The directory may not be opened as it is; the reason says what to do.
     #[error("refusing to open the data directory: {reason}")]
     Refused {
@@ -55,10 +51,7 @@ pub enum StorageError {
 
 impl StorageError {
     pub(crate) fn io(action: impl Into<String>, source: io::Error) -> StorageError {
-        StorageError::Io {
-            action: Arc::from(action.into()),
-            source: Arc::new(source),
-        }
+        StorageError::Io { action: Arc::from(action.into()), source: Arc::new(source) }
     }
 
     pub(crate) fn file(verb: &str, path: &Path, source: io::Error) -> StorageError {
@@ -66,21 +59,15 @@ impl StorageError {
     }
 
     pub(crate) fn corruption(what: impl Into<String>) -> StorageError {
-        StorageError::Corruption {
-            what: Arc::from(what.into()),
-        }
+        StorageError::Corruption { what: Arc::from(what.into()) }
     }
 
     pub(crate) fn refused(reason: impl Into<String>) -> StorageError {
-        StorageError::Refused {
-            reason: Arc::from(reason.into()),
-        }
+        StorageError::Refused { reason: Arc::from(reason.into()) }
     }
 
     pub(crate) fn misuse(reason: impl Into<String>) -> StorageError {
-        StorageError::Misuse {
-            reason: Arc::from(reason.into()),
-        }
+        StorageError::Misuse { reason: Arc::from(reason.into()) }
     }
 
     /// Refuses `what` where it is longer than it may be.
@@ -91,11 +78,7 @@ impl StorageError {
     ) -> Result<(), StorageError> {
         let bytes = bytes.len();
         if bytes > limit_bytes {
-            return Err(StorageError::TooLarge {
-                what,
-                bytes,
-                limit_bytes,
-            });
+            return Err(StorageError::TooLarge { what, bytes, limit_bytes });
         }
         Ok(())
     }
@@ -110,9 +93,7 @@ impl StorageError {
     pub(crate) fn poison(&self) -> StorageError {
         match self {
             StorageError::Poisoned { .. } | StorageError::Closed => self.clone(),
-            first => StorageError::Poisoned {
-                reason: Arc::from(first.to_string()),
-            },
+            first => StorageError::Poisoned { reason: Arc::from(first.to_string()) },
         }
     }
 }

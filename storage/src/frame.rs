@@ -34,11 +34,7 @@ pub(crate) fn frame(key: &[u8], content: &[u8]) -> Result<Value, StorageError> {
 /// `Corruption` that names the tree and key.
 pub(crate) fn unframe(tree: Tree, key: &[u8], value: &[u8]) -> Result<Vec<u8>, StorageError> {
     let damaged = |what: &str| {
-        StorageError::corruption(format!(
-            "{what} at key {} of tree {}",
-            hex(key),
-            tree.name()
-        ))
+        StorageError::corruption(format!("{what} at key {} of tree {}", hex(key), tree.name()))
     };
     let (header, content) = value
         .split_first_chunk::<HEADER_BYTES>()

@@ -34,9 +34,9 @@ pub fn examples(name: &str) -> Vec<Vec<u8>> {
         "log_chunk" => {
             log::fuzzing::examples(&[record(7, 0), record(8, 40), record(9, 9_000), record(10, 3)])
         }
-        "stored_fact" => frame(b"fact", b"content")
-            .map(|value| vec![value.into_bytes()])
-            .unwrap_or_default(),
+        "stored_fact" => {
+            frame(b"fact", b"content").map(|value| vec![value.into_bytes()]).unwrap_or_default()
+        }
         "state_head" => state::fuzzing::head_examples(),
         "state_block" => state::fuzzing::block_examples(),
         "journal_segment" => vec![journal::fuzzing::example()],
@@ -46,10 +46,7 @@ pub fn examples(name: &str) -> Vec<Vec<u8>> {
 }
 
 fn record(index: u64, length: usize) -> Record {
-    Record {
-        index,
-        bytes: Bytes::from(vec![0x5a; length]),
-    }
+    Record { index, bytes: Bytes::from(vec![0x5a; length]) }
 }
 
 fn stored_fact(bytes: &[u8]) -> Result<(), String> {
@@ -58,10 +55,7 @@ fn stored_fact(bytes: &[u8]) -> Result<(), String> {
         return Ok(());
     };
     let content = unframe(Tree::Meta, b"fact", sealed.as_bytes());
-    same(
-        &bytes.to_vec(),
-        &content.map_err(|error| error.to_string())?,
-    )
+    same(&bytes.to_vec(), &content.map_err(|error| error.to_string())?)
 }
 
 struct InMemory(Vec<u8>);

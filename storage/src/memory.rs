@@ -117,19 +117,13 @@ impl MemoryDisk {
             disk.forget_undo();
         }
         disk.opened = true;
-        Arc::new(Handle {
-            inner: Arc::clone(&self.inner),
-            life: disk.life,
-        })
+        Arc::new(Handle { inner: Arc::clone(&self.inner), life: disk.life })
     }
 
     /// The snapshot files on this disk. Dead after the next cut or crash.
     #[must_use]
     pub fn snapshots(&self) -> Arc<dyn SnapshotFiles> {
-        Arc::new(Handle {
-            inner: Arc::clone(&self.inner),
-            life: self.inner.lock().life,
-        })
+        Arc::new(Handle { inner: Arc::clone(&self.inner), life: self.inner.lock().life })
     }
 
     /// Cuts the power. Flushed writes survive, and so does a prefix of the later ones, which `seed` chooses separately
@@ -153,14 +147,8 @@ impl MemoryDisk {
     #[must_use]
     pub fn copy(&self) -> MemoryDisk {
         let disk = self.inner.lock();
-        let copy = Disk {
-            trees: disk.trees.clone(),
-            files: disk.files.clone(),
-            ..Disk::default()
-        };
-        MemoryDisk {
-            inner: Arc::new(Mutex::new(copy)),
-        }
+        let copy = Disk { trees: disk.trees.clone(), files: disk.files.clone(), ..Disk::default() };
+        MemoryDisk { inner: Arc::new(Mutex::new(copy)) }
     }
 
     /// The next flush fails, for good.
@@ -199,11 +187,8 @@ impl MemoryDisk {
     pub fn corrupt_value(&self, tree: Tree, seed: u64) -> Option<Vec<u8>> {
         let mut disk = self.inner.lock();
         let map = &mut disk.trees[tree.number()];
-        let candidates: Vec<&Vec<u8>> = map
-            .iter()
-            .filter(|(_, value)| !value.is_empty())
-            .map(|(key, _)| key)
-            .collect();
+        let candidates: Vec<&Vec<u8>> =
+            map.iter().filter(|(_, value)| !value.is_empty()).map(|(key, _)| key).collect();
         let key = (*pick(&candidates, scramble(seed))?).clone();
         let value = map.get_mut(&key)?;
         flip_bit(value, scramble(seed ^ 1));
@@ -246,11 +231,7 @@ impl Disk {
         let unflushed = journal.len();
         let choices = u64::try_from(unflushed).expect("a length fits 64 bits") + 1;
         let keep = usize::try_from(order_seed % choices).expect("at most the journal's length");
-        let mut loss = TailLoss {
-            unflushed,
-            lost: unflushed - keep,
-            lost_entries: 0,
-        };
+        let mut loss = TailLoss { unflushed, lost: unflushed - keep, lost_entries: 0 };
         for undo in journal.drain(keep..).rev() {
             loss.lost_entries += usize::from(undo.previous.is_none());
             self.restore(undo);
@@ -268,14 +249,8 @@ impl Disk {
     }
 
     fn bytes(&self) -> u64 {
-        let entries = self
-            .trees
-            .iter()
-            .flatten()
-            .map(|(key, value)| key.len() + value.len());
-        let total = entries
-            .chain(self.files.values().map(|file| file.len()))
-            .sum::<usize>();
+        let entries = self.trees.iter().flatten().map(|(key, value)| key.len() + value.len());
+        let total = entries.chain(self.files.values().map(|file| file.len())).sum::<usize>();
         u64::try_from(total).expect("a length fits 64 bits")
     }
 
@@ -293,11 +268,7 @@ impl Disk {
             Some(value) => map.insert(key.clone(), value.into_bytes()),
             None => map.remove(&key),
         };
-        Undo {
-            tree,
-            key,
-            previous,
-        }
+        Undo { tree, key, previous }
     }
 
     fn write(&mut self, tree: Tree, key: &[u8], value: Option<Value>) -> Result<(), StorageError> {
@@ -388,11 +359,7 @@ impl Engine for Handle {
         if !to.is_empty() && from >= to {
             return Ok(Vec::new());
         }
-        let upper = if to.is_empty() {
-            Bound::Unbounded
-        } else {
-            Bound::Excluded(to)
-        };
+        let upper = if to.is_empty() { Bound::Unbounded } else { Bound::Excluded(to) };
         let range = disk.trees[tree.number()].range::<[u8], _>((Bound::Included(from), upper));
         let own = |(key, value): (&Vec<u8>, &Vec<u8>)| (key.clone(), value.clone());
         Ok(match order {
@@ -436,20 +403,14 @@ impl SnapshotFiles for Handle {
     fn create(&self, name: &str) -> Result<Box<dyn SnapshotWriter>, StorageError> {
         check_name(name)?;
         drop(self.disk()?);
-        Ok(Box::new(FileWriter {
-            handle: self.clone(),
-            name: name.to_owned(),
-            bytes: Vec::new(),
-        }))
+        Ok(Box::new(FileWriter { handle: self.clone(), name: name.to_owned(), bytes: Vec::new() }))
     }
 
     fn open(&self, name: &str) -> Result<Arc<dyn SnapshotReader>, StorageError> {
         check_name(name)?;
         let disk = self.disk()?;
         match disk.files.get(name) {
-            Some(bytes) => Ok(Arc::new(FileReader {
-                bytes: Arc::clone(bytes),
-            })),
+            Some(bytes) => Ok(Arc::new(FileReader { bytes: Arc::clone(bytes) })),
             None => Err(StorageError::io(
                 format!("open the snapshot {name}"),
                 io::Error::from(io::ErrorKind::NotFound),
@@ -490,11 +451,7 @@ impl SnapshotWriter for FileWriter {
     }
 
     fn commit(self: Box<Self>) -> Result<(), StorageError> {
-        let FileWriter {
-            handle,
-            name,
-            bytes,
-        } = *self;
+        let FileWriter { handle, name, bytes } = *self;
         let mut disk = handle.disk()?;
         disk.counts.files += 1;
         disk.files.insert(name, Arc::new(bytes));
@@ -514,10 +471,7 @@ impl SnapshotReader for FileReader {
     fn read_at(&self, offset: u64, buffer: &mut [u8]) -> Result<(), StorageError> {
         let start = usize::try_from(offset).ok();
         let end = start.and_then(|start| start.checked_add(buffer.len()));
-        match start
-            .zip(end)
-            .and_then(|(start, end)| self.bytes.get(start..end))
-        {
+        match start.zip(end).and_then(|(start, end)| self.bytes.get(start..end)) {
             Some(bytes) => {
                 buffer.copy_from_slice(bytes);
                 Ok(())

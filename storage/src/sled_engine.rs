@@ -61,14 +61,9 @@ impl SledEngine {
         remove_generating(path)?;
         let db = open_database(path, cache_bytes)?;
         let open = |name: &str| {
-            db.open_tree(name)
-                .map_err(|error| failed(&format!("open the tree {name}"), error))
+            db.open_tree(name).map_err(|error| failed(&format!("open the tree {name}"), error))
         };
-        let trees = [
-            open(Tree::Log.name())?,
-            open(Tree::Meta.name())?,
-            open(Tree::State.name())?,
-        ];
+        let trees = [open(Tree::Log.name())?, open(Tree::Meta.name())?, open(Tree::State.name())?];
 
         let data_path = path.join(DATA_FILE);
         let data_file = File::open(&data_path)
@@ -241,10 +236,7 @@ fn open_database(path: &Path, cache_bytes: u64) -> Result<sled::Db, StorageError
                 std::thread::sleep(LOCK_PAUSE);
             }
             Err(error) => {
-                return Err(failed(
-                    &format!("open the database in {}", path.display()),
-                    error,
-                ));
+                return Err(failed(&format!("open the database in {}", path.display()), error));
             }
         }
     }
@@ -276,10 +268,7 @@ fn guarded<T>(call: impl FnOnce() -> sled::Result<T>) -> sled::Result<T> {
 }
 
 fn reading(tree: Tree, key: &[u8], error: sled::Error) -> StorageError {
-    failed(
-        &format!("read {} at key {}", tree.name(), crate::util::hex(key)),
-        error,
-    )
+    failed(&format!("read {} at key {}", tree.name(), crate::util::hex(key)), error)
 }
 
 fn failed(action: &str, error: sled::Error) -> StorageError {
@@ -328,9 +317,7 @@ mod tests {
         let root = tempfile::tempdir().expect("a temporary directory");
         let engine = open(root.path());
         for key in 0..=255 {
-            engine
-                .insert(Tree::State, &[key], value(key))
-                .expect("an insert succeeds");
+            engine.insert(Tree::State, &[key], value(key)).expect("an insert succeeds");
         }
         engine.flush().expect("a flush succeeds");
         drop(engine);
@@ -342,11 +329,7 @@ mod tests {
             let noise = vec![noise; usize::try_from(bytes).expect("it is short")];
             file.write_all_at(&noise, 0).expect("it is written");
             assert!(engine.get(Tree::State, &[100]).is_err());
-            assert!(
-                engine
-                    .scan(Tree::State, &[100], &[], Order::Ascending, 9)
-                    .is_err()
-            );
+            assert!(engine.scan(Tree::State, &[100], &[], Order::Ascending, 9).is_err());
         }
         assert!(engine.insert(Tree::State, &[100], value(1)).is_err());
     }

@@ -124,10 +124,7 @@ impl DirSnapshots {
 
     /// The files in `directory`, which is left as it is.
     pub(crate) fn existing(directory: &Path) -> DirSnapshots {
-        DirSnapshots {
-            directory: directory.to_owned(),
-            reserve_bytes: RESERVE_BYTES,
-        }
+        DirSnapshots { directory: directory.to_owned(), reserve_bytes: RESERVE_BYTES }
     }
 }
 
@@ -190,14 +187,8 @@ impl SnapshotFiles for DirSnapshots {
 /// Opens a snapshot file that may be anywhere, such as one that an operator keeps.
 pub fn open_file(path: &Path) -> Result<Arc<dyn SnapshotReader>, StorageError> {
     let file = File::open(path).map_err(|error| StorageError::file("open", path, error))?;
-    let metadata = file
-        .metadata()
-        .map_err(|error| StorageError::file("measure", path, error))?;
-    Ok(Arc::new(FileReader {
-        file,
-        path: path.to_owned(),
-        bytes: metadata.len(),
-    }))
+    let metadata = file.metadata().map_err(|error| StorageError::file("measure", path, error))?;
+    Ok(Arc::new(FileReader { file, path: path.to_owned(), bytes: metadata.len() }))
 }
 
 struct FileWriter {
@@ -219,18 +210,14 @@ impl SnapshotWriter for FileWriter {
         self.unsynced_bytes += bytes.len();
         if self.unsynced_bytes >= SYNC_EVERY_BYTES {
             self.unsynced_bytes = 0;
-            self.file
-                .sync_data()
-                .map_err(|error| StorageError::file("sync", &self.temp, error))?;
+            self.file.sync_data().map_err(|error| StorageError::file("sync", &self.temp, error))?;
             self.files.check_room(self.bytes)?;
         }
         Ok(())
     }
 
     fn commit(mut self: Box<Self>) -> Result<(), StorageError> {
-        self.file
-            .sync_all()
-            .map_err(|error| StorageError::file("sync", &self.temp, error))?;
+        self.file.sync_all().map_err(|error| StorageError::file("sync", &self.temp, error))?;
         fs::rename(&self.temp, &self.target)
             .map_err(|error| StorageError::file("rename", &self.temp, error))?;
         self.committed = true;
@@ -278,9 +265,7 @@ pub(crate) fn check_name(name: &str) -> Result<(), StorageError> {
     if sound {
         Ok(())
     } else {
-        Err(StorageError::misuse(format!(
-            "{name:?} is no name for a snapshot"
-        )))
+        Err(StorageError::misuse(format!("{name:?} is no name for a snapshot")))
     }
 }
 

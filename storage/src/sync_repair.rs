@@ -15,10 +15,7 @@
 //! The hooks at the end exist so that tests can watch each sync, and switch the repair off to
 //! show that the power-cut test fails without it.
 
-#![cfg_attr(
-    target_os = "linux",
-    expect(unsafe_code, reason = "defines a C symbol")
-)]
+#![cfg_attr(target_os = "linux", expect(unsafe_code, reason = "defines a C symbol"))]
 
 use std::fs::File;
 use std::io;

@@ -35,9 +35,5 @@ pub(crate) fn hex(bytes: &[u8]) -> String {
 
 /// Checks a round trip in a fuzz target.
 pub(crate) fn same<T: PartialEq + std::fmt::Debug>(one: &T, other: &T) -> Result<(), String> {
-    if one == other {
-        Ok(())
-    } else {
-        Err(format!("{one:?} came back as {other:?}"))
-    }
+    if one == other { Ok(()) } else { Err(format!("{one:?} came back as {other:?}")) }
 }

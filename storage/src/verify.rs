@@ -80,19 +80,11 @@ impl fmt::Display for VerifyReport {
         if let Some(index) = self.purged_index {
             writeln!(f, "purged    up to {index}")?;
         }
-        writeln!(
-            f,
-            "state     {} entries at index {}",
-            self.entries, self.applied_index
-        )?;
+        writeln!(f, "state     {} entries at index {}", self.entries, self.applied_index)?;
         writeln!(f, "digest    {}", self.digest)?;
         for (name, summary) in &self.snapshots {
             let index = summary.header.applied.index;
-            writeln!(
-                f,
-                "snapshot  {name}: {} entries at index {index}",
-                summary.entries
-            )?;
+            writeln!(f, "snapshot  {name}: {} entries at index {index}", summary.entries)?;
         }
         for damage in &self.damages {
             writeln!(f, "DAMAGED   {damage}")?;
@@ -121,17 +113,12 @@ pub fn verify_with(
     if !path.is_dir()
         || (!database.exists() && read_marker(path).is_ok_and(|marker| marker.is_none()))
     {
-        return Err(StorageError::refused(format!(
-            "{} is no data directory",
-            path.display()
-        )));
+        return Err(StorageError::refused(format!("{} is no data directory", path.display())));
     }
     let _lock = lock(path)?;
     let mut report = VerifyReport::default();
     if is_unfinished(path) {
-        report
-            .damages
-            .push("it was to be filled, and that was broken off".to_owned());
+        report.damages.push("it was to be filled, and that was broken off".to_owned());
     }
     let marker = match read_marker(path) {
         Ok(marker) => {
@@ -144,9 +131,7 @@ pub fn verify_with(
         }
     };
     if let Some(part) = DiskEngine::missing(&database) {
-        report
-            .damages
-            .push(format!("{} is missing", database.join(part).display()));
+        report.damages.push(format!("{} is missing", database.join(part).display()));
     } else {
         let temp = TempCopy(path.join(TEMP_NAME));
         remove_directory(&temp.0)?;
@@ -178,28 +163,20 @@ fn check_database(
     let engine = match catching(|| DiskEngine::open(copy, CACHE_BYTES, SEGMENT_BYTES)) {
         Ok(Ok(engine)) => Arc::new(engine),
         Ok(Err(error)) => {
-            report
-                .damages
-                .push(format!("the database does not open: {error}"));
+            report.damages.push(format!("the database does not open: {error}"));
             return;
         }
         Err(panic) => {
-            report
-                .damages
-                .push(format!("the database does not open: {panic}"));
+            report.damages.push(format!("the database does not open: {panic}"));
             return;
         }
     };
     if let Err(panic) = catching(|| check_contents(&engine, marker, report, visit)) {
-        report
-            .damages
-            .push(format!("the database cannot be read: {panic}"));
+        report.damages.push(format!("the database cannot be read: {panic}"));
     }
     // Closing writes to the copy, and may trip over the same damage.
     if let Err(panic) = catching(|| drop(engine)) {
-        report
-            .damages
-            .push(format!("the database does not close: {panic}"));
+        report.damages.push(format!("the database does not close: {panic}"));
     }
 }
 
@@ -214,9 +191,7 @@ pub(crate) fn check_contents(
             Ok(()) => report.storage_id = Some(marker.storage_id),
             Err(error) => report.damages.push(error.to_string()),
         },
-        None => report
-            .damages
-            .push("there is no readable marker".to_owned()),
+        None => report.damages.push("there is no readable marker".to_owned()),
     }
     check_log(engine, report);
     check_state(engine, report, visit);
@@ -227,9 +202,7 @@ pub(crate) fn check_contents(
 fn check_reach(report: &mut VerifyReport) {
     let applied = report.applied_index;
     if report.is_sound() {
-        report
-            .damages
-            .extend(state::gap(applied, report.purged_index));
+        report.damages.extend(state::gap(applied, report.purged_index));
     }
     let last = report.log.map(|(_, last)| last).max(report.purged_index);
     let installed = |(_, summary): &(_, SnapshotSummary)| summary.header.applied.index == applied;
@@ -282,10 +255,7 @@ fn check_snapshots(directory: &Path, report: &mut VerifyReport) -> Result<(), St
     }
     let files = DirSnapshots::existing(directory);
     for name in files.list()? {
-        match files
-            .open(&name)
-            .and_then(|reader| snapshot::check(reader.as_ref()))
-        {
+        match files.open(&name).and_then(|reader| snapshot::check(reader.as_ref())) {
             Ok(summary) => report.snapshots.push((name, summary)),
             Err(error) => report.damages.push(format!("snapshot {name}: {error}")),
         }

@@ -94,9 +94,7 @@ fn read(path: &Path) -> Option<(u64, Vec<u8>)> {
 /// another; of the others none is in the shadow.)
 fn is_recorded(path: &Path) -> bool {
     path.ends_with("db/state/db")
-        || path
-            .parent()
-            .is_some_and(|folder| folder.ends_with("db/journal"))
+        || path.parent().is_some_and(|folder| folder.ends_with("db/journal"))
 }
 
 /// Everything in `root` as it is now counts as durable.
@@ -130,11 +128,7 @@ fn cut(
     let still_promised =
         |index: &u64, epoch: &mut u64| after.acknowledged.get(index) == Some(epoch);
     promised.acknowledged.retain(still_promised);
-    Acknowledgements {
-        purge_asked: after.purge_asked,
-        epoch: after.epoch,
-        ..promised
-    }
+    Acknowledgements { purge_asked: after.purge_asked, epoch: after.epoch, ..promised }
 }
 
 fn copy(recorder: &Recorder, from: &Path, to: &Path, rng: &mut Rng) {
@@ -143,10 +137,7 @@ fn copy(recorder: &Recorder, from: &Path, to: &Path, rng: &mut Rng) {
         let path = entry.expect("an entry is read").path();
         let target = to.join(path.file_name().expect("entries have names"));
         if path.is_dir() {
-            assert!(
-                !path.ends_with("db/state/blobs") || is_empty(&path),
-                "no page became a blob"
-            );
+            assert!(!path.ends_with("db/state/blobs") || is_empty(&path), "no page became a blob");
             copy(recorder, &path, &target, rng);
             continue;
         }
@@ -164,10 +155,7 @@ fn copy(recorder: &Recorder, from: &Path, to: &Path, rng: &mut Rng) {
 }
 
 fn is_empty(path: &Path) -> bool {
-    fs::read_dir(path)
-        .expect("a directory is listed")
-        .next()
-        .is_none()
+    fs::read_dir(path).expect("a directory is listed").next().is_none()
 }
 
 /// The shadow with some of the live file's differing blocks.
@@ -234,10 +222,7 @@ fn model_at(applied: u64) -> Model {
 
 /// One life of a node: appends, applies, votes, truncates and purges until told to stop.
 fn live(directory: &DataDir, told: &Arc<Mutex<Acknowledgements>>, stop: &AtomicBool, mut rng: Rng) {
-    let options = LogOptions {
-        cache_bytes: 64 * 1024,
-        ..LogOptions::default()
-    };
+    let options = LogOptions { cache_bytes: 64 * 1024, ..LogOptions::default() };
     let (log, writer) = Log::open(directory.engine(), options).expect("the log opens");
     let options = StateOptions {
         max_memtable_bytes: 4_000 + 120_000 * rng.index(2),
@@ -255,9 +240,7 @@ fn live(directory: &DataDir, told: &Arc<Mutex<Acknowledgements>>, stop: &AtomicB
         // Memtables are flushed and the log is synced at once, so that a sync makes half a memtable
         // durable.
         scope.spawn(|| apply_all(&log, &state, &horizon, stop, applier_rng));
-        change_all(
-            directory, &log, &state, &horizon, told, stop, &in_flight, &mut rng,
-        );
+        change_all(directory, &log, &state, &horizon, told, stop, &in_flight, &mut rng);
     });
     drop((log, state));
     flushing.join().expect("the state's writer ends");
@@ -265,10 +248,7 @@ fn live(directory: &DataDir, told: &Arc<Mutex<Acknowledgements>>, stop: &AtomicB
 }
 
 /// Appends, votes, truncates, purges and seals.
-#[expect(
-    clippy::too_many_arguments,
-    reason = "they are what one life consists of"
-)]
+#[expect(clippy::too_many_arguments, reason = "they are what one life consists of")]
 fn change_all(
     directory: &DataDir,
     log: &Log,
@@ -304,10 +284,7 @@ fn append(log: &Log, told: &Arc<Mutex<Acknowledgements>>, in_flight: &Arc<Atomic
     let next = next_index(log);
     let epoch = told.lock().epoch;
     let records = (next..next + count)
-        .map(|index| Record {
-            index,
-            bytes: Bytes::from(bytes_of(index, epoch)),
-        })
+        .map(|index| Record { index, bytes: Bytes::from(bytes_of(index, epoch)) })
         .collect();
     let (told, in_flight) = (Arc::clone(told), Arc::clone(in_flight));
     in_flight.fetch_add(1, Ordering::SeqCst);
@@ -318,8 +295,7 @@ fn append(log: &Log, told: &Arc<Mutex<Acknowledgements>>, in_flight: &Arc<Atomic
             let mut told = told.lock();
             // A truncation that was asked for since may have taken these back.
             if result.is_ok() && told.epoch == epoch {
-                told.acknowledged
-                    .extend((next..next + count).map(|index| (index, epoch)));
+                told.acknowledged.extend((next..next + count).map(|index| (index, epoch)));
             }
         }),
     );
@@ -398,10 +374,7 @@ fn apply(log: &Log, state: &State, horizon: &Mutex<u64>, count: u64) {
     state.when_room(Box::new(move |result| {
         sender.send(result).expect("it waits");
     }));
-    receiver
-        .recv()
-        .expect("an answer comes")
-        .expect("the state is sound");
+    receiver.recv().expect("an answer comes").expect("the state is sound");
     let mut transaction = state.transaction();
     for index in from..to {
         match effect(index) {
@@ -409,14 +382,8 @@ fn apply(log: &Log, state: &State, horizon: &Mutex<u64>, count: u64) {
             (key, None) => transaction.delete(&key),
         }
     }
-    let applied = Applied {
-        index: to - 1,
-        now_ms: to,
-        record: to.to_le_bytes().to_vec(),
-    };
-    state
-        .commit(transaction, applied)
-        .expect("a commit succeeds");
+    let applied = Applied { index: to - 1, now_ms: to, record: to.to_le_bytes().to_vec() };
+    state.commit(transaction, applied).expect("a commit succeeds");
 }
 
 /// Checks that every acknowledged write is present, and that the recovered data is consistent.
@@ -427,16 +394,11 @@ fn check(directory: &DataDir, told: &Acknowledgements) -> Result<(), String> {
         State::open(directory.engine(), &log, StateOptions::default()).map_err(said)?;
     let purged = log.purge_mark().map_or(0, |mark| number(&mark));
     if purged > told.purge_asked {
-        return Err(format!(
-            "purged up to {purged}, asked for {}",
-            told.purge_asked
-        ));
+        return Err(format!("purged up to {purged}, asked for {}", told.purge_asked));
     }
     let records = log.read(0, u64::MAX - 1, usize::MAX).map_err(said)?;
-    let found: BTreeMap<u64, &Record> = records
-        .iter()
-        .map(|record| (record.index, record))
-        .collect();
+    let found: BTreeMap<u64, &Record> =
+        records.iter().map(|record| (record.index, record)).collect();
     for (index, epoch) in told.acknowledged.range(purged + 1..) {
         match found.get(index) {
             None => return Err(format!("the acknowledged record {index} is lost")),
@@ -451,10 +413,7 @@ fn check(directory: &DataDir, told: &Acknowledgements) -> Result<(), String> {
             return Err(format!("record {} has wrong bytes", record.index));
         }
     }
-    let vote = log
-        .get_meta("vote")
-        .map_err(said)?
-        .map_or(0, |bytes| number(&bytes));
+    let vote = log.get_meta("vote").map_err(said)?.map_or(0, |bytes| number(&bytes));
     if vote < told.vote {
         return Err(format!("the vote went back from {} to {vote}", told.vote));
     }
@@ -464,15 +423,10 @@ fn check(directory: &DataDir, told: &Acknowledgements) -> Result<(), String> {
 fn check_state(state: &State, purged: u64, next: u64) -> Result<(), String> {
     let applied = state.applied().index;
     if applied < purged || applied >= next {
-        return Err(format!(
-            "the state is at {applied}, the log has {purged}..{next}"
-        ));
+        return Err(format!("the state is at {applied}, the log has {purged}..{next}"));
     }
     let entries = state.read(|view| view.scan(&[], &[], Order::Ascending, usize::MAX));
-    let entries: Model = entries
-        .map_err(|error| error.to_string())?
-        .into_iter()
-        .collect();
+    let entries: Model = entries.map_err(|error| error.to_string())?.into_iter().collect();
     if entries != model_at(applied) {
         return Err(format!("the state at {applied} has wrong entries"));
     }
@@ -487,10 +441,7 @@ fn check_state(state: &State, purged: u64, next: u64) -> Result<(), String> {
 }
 
 fn open(path: &Path) -> Result<DataDir, StorageError> {
-    let options = DataDirOptions {
-        segment_bytes: SEGMENT_BYTES,
-        ..DataDirOptions::default()
-    };
+    let options = DataDirOptions { segment_bytes: SEGMENT_BYTES, ..DataDirOptions::default() };
     DataDir::open(path, &options)
 }
 
@@ -530,10 +481,7 @@ fn live_and_cut(
 }
 
 fn from_environment(name: &str, otherwise: u64) -> u64 {
-    std::env::var(name)
-        .ok()
-        .and_then(|text| text.parse().ok())
-        .unwrap_or(otherwise)
+    std::env::var(name).ok().and_then(|text| text.parse().ok()).unwrap_or(otherwise)
 }
 
 #[test]
@@ -558,10 +506,7 @@ fn no_power_cut_loses_acknowledged_writes() {
     let directory = open(&root.path().join(format!("life-{cuts}"))).expect("the last one opens");
     check(&directory, &told).expect("the last one is sound");
     observe_syncs_for_tests(None);
-    assert!(
-        acknowledged > 20 * cuts,
-        "only {acknowledged} records in {cuts} lives"
-    );
+    assert!(acknowledged > 20 * cuts, "only {acknowledged} records in {cuts} lives");
     let reuses = recorder.lock().reuses;
     assert!(reuses > 0, "no segment was used again in {cuts} lives");
     eprintln!(
@@ -600,15 +545,8 @@ fn without_the_repair_power_cuts_lose_acknowledged_data() {
         }
     }
     observe_syncs_for_tests(None);
-    assert!(
-        losses.len() >= 3,
-        "lost data in {} of 6 cuts only: {losses:?}",
-        losses.len()
-    );
-    eprintln!(
-        "without the repair {} of 6 cuts lost data: {losses:?}",
-        losses.len()
-    );
+    assert!(losses.len() >= 3, "lost data in {} of 6 cuts only: {losses:?}", losses.len());
+    eprintln!("without the repair {} of 6 cuts lost data: {losses:?}", losses.len());
 }
 
 /// If the linker took the C library's function, no node may start.

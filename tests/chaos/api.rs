@@ -56,9 +56,7 @@ impl Request<'_> {
             (true, true) => "&consistency=local",
         };
         let (path, token) = (path + state, Some(&*self.person.token));
-        let mut request = self
-            .node
-            .request(method, &path, token, self.key, body.as_ref());
+        let mut request = self.node.request(method, &path, token, self.key, body.as_ref());
         if let Some(index) = self.min_index {
             request = request.header("Mesto-Min-Index", index);
         }
@@ -78,31 +76,16 @@ impl Request<'_> {
             Action::Create { desk, slots, .. } => {
                 (Method::POST, "/bookings".into(), Some(place(desk, slots)))
             }
-            Action::Cancel { booking, .. } => (
-                Method::POST,
-                format!("/bookings/{booking}/cancel"),
-                Some(json!({})),
-            ),
-            Action::Move {
-                booking,
-                desk,
-                slots,
-                ..
-            } => (
-                Method::PATCH,
-                format!("/bookings/{booking}"),
-                Some(place(desk, slots)),
-            ),
-            Action::Availability { .. } => (
-                Method::GET,
-                format!("/spaces/{SPACE}/availability?date={}", self.grid.date),
-                None,
-            ),
-            Action::List { .. } => (
-                Method::GET,
-                "/bookings?status=active&limit=100".into(),
-                None,
-            ),
+            Action::Cancel { booking, .. } => {
+                (Method::POST, format!("/bookings/{booking}/cancel"), Some(json!({})))
+            }
+            Action::Move { booking, desk, slots, .. } => {
+                (Method::PATCH, format!("/bookings/{booking}"), Some(place(desk, slots)))
+            }
+            Action::Availability { .. } => {
+                (Method::GET, format!("/spaces/{SPACE}/availability?date={}", self.grid.date), None)
+            }
+            Action::List { .. } => (Method::GET, "/bookings?status=active&limit=100".into(), None),
             Action::Get { booking, .. } => (Method::GET, format!("/bookings/{booking}"), None),
         }
     }
@@ -110,9 +93,7 @@ impl Request<'_> {
     async fn conclude(&self, response: Response) -> Attempt {
         let status = response.status();
         let index = response.headers().get("mesto-index");
-        let index = index
-            .and_then(|value| value.to_str().ok())
-            .and_then(|text| text.parse().ok());
+        let index = index.and_then(|value| value.to_str().ok()).and_then(|text| text.parse().ok());
         let Ok(body) = response.json::<Value>().await else {
             return Attempt::Unknown;
         };
@@ -153,21 +134,15 @@ impl Request<'_> {
                     view.slots.iter().any(|slot| self.grid.slots.contains(slot))
                 };
                 let items = all?.into_iter().filter(here).collect();
-                Some(Outcome::Bookings {
-                    items,
-                    whole: body["next_cursor"].is_null(),
-                })
+                Some(Outcome::Bookings { items, whole: body["next_cursor"].is_null() })
             }
             _ => view(body).map(Outcome::Booking),
         }
     }
 
     fn free(&self, body: &Value) -> Option<Outcome> {
-        let slots: Option<Vec<u64>> = body["slots"]
-            .as_array()?
-            .iter()
-            .map(|slot| hour(&slot["starts_at"]))
-            .collect();
+        let slots: Option<Vec<u64>> =
+            body["slots"].as_array()?.iter().map(|slot| hour(&slot["starts_at"])).collect();
         let slots = slots?;
         let mut free = Vec::new();
         for desk in body["desks"].as_array()? {
@@ -182,18 +157,12 @@ impl Request<'_> {
 
     /// Which of the wanted slots are in the way, as the answer says.
     fn taken(&self, body: &Value) -> Option<Vec<u64>> {
-        let (from, to) = (
-            hour(&body["taken"]["starts_at"])?,
-            hour(&body["taken"]["ends_at"])?,
-        );
+        let (from, to) = (hour(&body["taken"]["starts_at"])?, hour(&body["taken"]["ends_at"])?);
         let (Action::Create { slots, .. } | Action::Move { slots, .. }) = self.action else {
             return None;
         };
-        let taken: Vec<u64> = slots
-            .iter()
-            .copied()
-            .filter(|slot| (from..to).contains(slot))
-            .collect();
+        let taken: Vec<u64> =
+            slots.iter().copied().filter(|slot| (from..to).contains(slot)).collect();
         (!taken.is_empty()).then_some(taken)
     }
 }
@@ -216,9 +185,7 @@ fn hour(value: &Value) -> Option<u64> {
 
 fn time(hour: u64) -> String {
     let seconds = i64::try_from(hour * 3_600).expect("hours of this century");
-    jiff::Timestamp::from_second(seconds)
-        .expect("hours of this century")
-        .to_string()
+    jiff::Timestamp::from_second(seconds).expect("hours of this century").to_string()
 }
 
 /// The value of a node's metric without labels; nothing if the node does not answer now.
@@ -226,27 +193,16 @@ pub(crate) async fn metric(cluster: &Cluster, node: u64, name: &str) -> Option<f
     let request = cluster.http.get(cluster.url(node, "/metrics"));
     let answer = request.timeout(Duration::from_secs(2)).send().await.ok()?;
     let text = answer.text().await.ok()?;
-    let mut values = text
-        .lines()
-        .filter_map(|line| line.strip_prefix(name)?.strip_prefix(' '));
+    let mut values = text.lines().filter_map(|line| line.strip_prefix(name)?.strip_prefix(' '));
     values.next()?.parse().ok()
 }
 
 /// The grid of epoch `number`: a day of its own.
 pub(crate) fn grid(desks: &[Id], number: u64) -> anyhow::Result<Grid> {
     let days = i64::try_from(number)? + 2;
-    let today = jiff::Timestamp::now()
-        .to_zoned_datetime(jiff::tz::TimeZone::UTC)
-        .date();
+    let today = jiff::Timestamp::now().to_zoned_datetime(jiff::tz::TimeZone::UTC).date();
     let date = today.checked_add(jiff::Span::new().days(days))?;
-    let midnight = date
-        .to_zoned_datetime(jiff::tz::TimeZone::UTC)?
-        .timestamp()
-        .as_second();
+    let midnight = date.to_zoned_datetime(jiff::tz::TimeZone::UTC)?.timestamp().as_second();
     let first = u64::try_from(midnight / 3_600)?;
-    Ok(Grid {
-        desks: desks.to_vec(),
-        date,
-        slots: (first..first + 24).collect(),
-    })
+    Ok(Grid { desks: desks.to_vec(), date, slots: (first..first + 24).collect() })
 }

@@ -101,10 +101,7 @@ pub(crate) enum Reach {
 
 impl Fault {
     pub(crate) fn name(self) -> String {
-        self.to_possible_value()
-            .expect("none is hidden")
-            .get_name()
-            .to_owned()
+        self.to_possible_value().expect("none is hidden").get_name().to_owned()
     }
 
     pub(crate) fn reach(self) -> Reach {
@@ -158,12 +155,7 @@ pub(crate) struct Schedule {
 
 impl Schedule {
     pub(crate) fn new(chosen: Vec<Fault>, seed: u64) -> Self {
-        Self {
-            chosen,
-            round: Vec::new(),
-            rounds: 0,
-            rng: Rng::new(seed, "schedule"),
-        }
+        Self { chosen, round: Vec::new(), rounds: 0, rng: Rng::new(seed, "schedule") }
     }
 
     pub(crate) fn next(&mut self) -> Fault {
@@ -273,12 +265,7 @@ impl Chaos<'_> {
         if leader {
             return Ok(now);
         }
-        let others: Vec<u64> = self
-            .cluster
-            .ids()
-            .into_iter()
-            .filter(|id| *id != now)
-            .collect();
+        let others: Vec<u64> = self.cluster.ids().into_iter().filter(|id| *id != now).collect();
         Ok(*self.rng.pick(&others))
     }
 
@@ -289,10 +276,6 @@ impl Chaos<'_> {
 
     /// Just healed.
     fn held(&self, nodes: Vec<u64>, note: impl Into<String>) -> Held {
-        Held {
-            nodes,
-            healed: self.shared.recorder.now(),
-            note: note.into(),
-        }
+        Held { nodes, healed: self.shared.recorder.now(), note: note.into() }
     }
 }

@@ -41,11 +41,7 @@ pub(crate) fn judge(epoch: u64, history: &History, folder: &Path) -> Judgement {
             0
         }
     };
-    let changes = if faults.is_empty() {
-        planted(history)
-    } else {
-        Vec::new()
-    };
+    let changes = if faults.is_empty() { planted(history) } else { Vec::new() };
     for (name, caught) in &changes {
         if *caught == Some(false) {
             faults.push(format!("the checker let a planted bug pass: {name}"));
@@ -60,12 +56,7 @@ pub(crate) fn judge(epoch: u64, history: &History, folder: &Path) -> Judgement {
     Judgement {
         epoch,
         violation: matches!(verdict, Verdict::Violation(_)),
-        verdict: verdict
-            .to_string()
-            .lines()
-            .next()
-            .unwrap_or_default()
-            .to_owned(),
+        verdict: verdict.to_string().lines().next().unwrap_or_default().to_owned(),
         kept,
         faults,
         changes,
@@ -78,10 +69,7 @@ fn planted(history: &History) -> Vec<(&'static str, Option<bool>)> {
     // A checker that gives up has caught nothing.
     let caught =
         |changed: History| matches!(checker::check(&changed, BUDGET), Verdict::Violation(_));
-    CHANGES
-        .iter()
-        .map(|(name, change)| (*name, change(history).map(caught)))
-        .collect()
+    CHANGES.iter().map(|(name, change)| (*name, change(history).map(caught))).collect()
 }
 
 /// Every booking that was acknowledged, and that nobody tried to cancel or move, is in its user's last list as it was
@@ -101,10 +89,7 @@ fn untouched(history: &History) -> Result<usize, String> {
                 touched.insert(booking);
             }
             (Action::Create { user, .. }, Some(Outcome::Booking(view))) => {
-                let at = record
-                    .answer
-                    .as_ref()
-                    .map_or(record.call, |answer| answer.at);
+                let at = record.answer.as_ref().map_or(record.call, |answer| answer.at);
                 made.insert(&view.booking, (at, user, view));
             }
             (

@@ -69,31 +69,17 @@ struct Trial {
 async fn run_cell(cell: Cell, folder: &Path, tools: Tools) -> Result<u64> {
     let mut cluster = Cluster::start_with(folder, 3, SETTINGS, None, tools).await?;
     let leader = cluster.try_leader().await?;
-    let faulty = if cell.hits_leader {
-        leader
-    } else {
-        leader % 3 + 1
-    };
+    let faulty = if cell.hits_leader { leader } else { leader % 3 + 1 };
     let healthy: Vec<u64> = (1..=3).filter(|id| *id != faulty).collect();
 
     let load = Load::start(&cluster, &healthy).await?;
     sleep(WARM_UP).await;
     let before = cluster.view(healthy[0]).await.context("no view")?;
-    ensure!(
-        before["leader"] == leader,
-        "the leader has changed without a fault"
-    );
+    ensure!(before["leader"] == leader, "the leader has changed without a fault");
 
     let fault_ms = load.now_ms();
     faults::begin(&mut cluster, cell.fault, faulty, &healthy).await?;
-    let mut trial = Trial {
-        cell,
-        cluster,
-        load,
-        faulty,
-        healthy,
-        fault_ms,
-    };
+    let mut trial = Trial { cell, cluster, load, faulty, healthy, fault_ms };
     while let Err(error) = trial.check_settled().await {
         ensure!(trial.load.now_ms() < fault_ms + SETTLE_MS, error);
         trial.pass_time().await?;
@@ -107,10 +93,7 @@ async fn run_cell(cell: Cell, folder: &Path, tools: Tools) -> Result<u64> {
     }
 
     let wanted = if cell.hits_leader { settled } else { before };
-    ensure!(
-        trial.view().await?["term"] == wanted["term"],
-        "the leader has not stayed"
-    );
+    ensure!(trial.view().await?["term"] == wanted["term"], "the leader has not stayed");
     trial.load.check_speed(settled_ms)?;
     let panics = trial.cluster.panics();
     ensure!(panics.is_empty(), "{panics:?}");
@@ -134,10 +117,7 @@ impl Trial {
         self.cell.check_pause(pause_ms)?;
 
         let leader = self.view().await?["leader"].as_u64();
-        ensure!(
-            leader.is_some_and(|id| id != self.faulty),
-            "no healthy node leads"
-        );
+        ensure!(leader.is_some_and(|id| id != self.faulty), "no healthy node leads");
 
         let mut doctor = self.cluster.mesto(&["doctor", "--json"]);
         let output = block_in_place(|| doctor.output())?;
@@ -164,10 +144,7 @@ impl Trial {
                 return Ok(());
             }
 
-            ensure!(
-                self.load.now_ms() < end_ms,
-                "emailed: {is_emailed}, archived: {is_archived}"
-            );
+            ensure!(self.load.now_ms() < end_ms, "emailed: {is_emailed}, archived: {is_archived}");
             self.pass_time().await?;
         }
     }
@@ -181,10 +158,7 @@ fn last_index(file: &Path) -> Option<u64> {
 
 fn files(path: &Path) -> Vec<PathBuf> {
     match fs::read_dir(path) {
-        Ok(entries) => entries
-            .flatten()
-            .flat_map(|entry| files(&entry.path()))
-            .collect(),
+        Ok(entries) => entries.flatten().flat_map(|entry| files(&entry.path())).collect(),
         Err(_) => vec![path.to_owned()],
     }
 }

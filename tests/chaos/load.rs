@@ -36,12 +36,7 @@ pub(crate) struct Shared {
 
 impl Shared {
     pub(crate) fn new(nodes: Vec<Endpoint>, plant: Option<Plant>) -> Self {
-        Self {
-            recorder: Recorder::new(),
-            nodes: Mutex::new(nodes),
-            plant,
-            keys: AtomicU64::new(0),
-        }
+        Self { recorder: Recorder::new(), nodes: Mutex::new(nodes), plant, keys: AtomicU64::new(0) }
     }
 }
 
@@ -89,35 +84,20 @@ impl Client {
                 slots: self.grid.slots.clone(),
             },
             14..26 => Action::List { local, user },
-            26..36 if !known.is_empty() => Action::Get {
-                local,
-                user,
-                booking: self.rng.pick(&known).clone(),
-            },
-            36..62 if !known.is_empty() => Action::Cancel {
-                user,
-                booking: self.rng.pick(&known).clone(),
-                key: self.key(),
-            },
+            26..36 if !known.is_empty() => {
+                Action::Get { local, user, booking: self.rng.pick(&known).clone() }
+            }
+            36..62 if !known.is_empty() => {
+                Action::Cancel { user, booking: self.rng.pick(&known).clone(), key: self.key() }
+            }
             62..72 if !known.is_empty() => {
                 let booking = self.rng.pick(&known).clone();
                 let (desk, slots) = self.place();
-                Action::Move {
-                    user,
-                    booking,
-                    desk,
-                    slots,
-                    key: self.key(),
-                }
+                Action::Move { user, booking, desk, slots, key: self.key() }
             }
             _ => {
                 let (desk, slots) = self.place();
-                Action::Create {
-                    user,
-                    desk,
-                    slots,
-                    key: self.key(),
-                }
+                Action::Create { user, desk, slots, key: self.key() }
             }
         }
     }
@@ -125,22 +105,11 @@ impl Client {
     /// A desk and slots. Half of all want the same few.
     fn place(&mut self) -> (Id, Vec<u64>) {
         let hot = self.rng.one_in(2);
-        let (desks, hours) = if hot {
-            (2, 3)
-        } else {
-            (self.grid.desks.len() as u64, 24)
-        };
+        let (desks, hours) = if hot { (2, 3) } else { (self.grid.desks.len() as u64, 24) };
         let desk = usize::try_from(self.rng.below(desks)).expect("small");
         let from = usize::try_from(self.rng.below(hours)).expect("small");
         let count = 1 + usize::from(self.rng.one_in(3)) + usize::from(self.rng.one_in(6));
-        let slots = self
-            .grid
-            .slots
-            .iter()
-            .skip(from)
-            .take(count)
-            .copied()
-            .collect();
+        let slots = self.grid.slots.iter().skip(from).take(count).copied().collect();
         (self.grid.desks[desk].clone(), slots)
     }
 
@@ -193,13 +162,7 @@ impl Client {
                 }
             }
         }
-        recorder.sample(Sample {
-            kind,
-            from,
-            until: recorder.now(),
-            tries,
-            end,
-        });
+        recorder.sample(Sample { kind, from, until: recorder.now(), tries, end });
         done
     }
 
@@ -215,13 +178,9 @@ impl Client {
         };
         // A planted bug: another key with each try, while the history says that it was the same.
         let other_key = self.shared.plant == Some(Plant::ForgottenKeys) && number > 1;
-        let key = action.key().map(|key| {
-            if other_key {
-                format!("{key}-{number}")
-            } else {
-                key.to_string()
-            }
-        });
+        let key = action
+            .key()
+            .map(|key| if other_key { format!("{key}-{number}") } else { key.to_string() });
         let stale = self.shared.plant == Some(Plant::StaleReads) && !action.is_write();
         let request = Request {
             node: &node,
@@ -231,11 +190,7 @@ impl Client {
             key: key.as_deref(),
             min_index,
             local: action.is_local() || stale,
-            timeout: if number.is_multiple_of(4) {
-                TRY_TIMEOUT
-            } else {
-                PATIENCE
-            },
+            timeout: if number.is_multiple_of(4) { TRY_TIMEOUT } else { PATIENCE },
         };
         let mut tried = request.send().await;
         if stale && let Attempt::Settled(index, _) = &mut tried {
@@ -243,16 +198,12 @@ impl Client {
         }
         let at = self.shared.recorder.now();
         let answer = match &tried {
-            Attempt::Settled(index, outcome) => Some(Answer {
-                at,
-                index: *index,
-                outcome: outcome.clone(),
-            }),
-            Attempt::NotApplied => Some(Answer {
-                at,
-                index: None,
-                outcome: Outcome::Refused(Refusal::NotApplied),
-            }),
+            Attempt::Settled(index, outcome) => {
+                Some(Answer { at, index: *index, outcome: outcome.clone() })
+            }
+            Attempt::NotApplied => {
+                Some(Answer { at, index: None, outcome: Outcome::Refused(Refusal::NotApplied) })
+            }
             Attempt::Unknown | Attempt::Unexpected(_) => None,
         };
         (tried, answer)
@@ -263,19 +214,14 @@ impl Client {
         let mut known = self.known.lock();
         for view in outcome.views() {
             if view.active {
-                known.insert(
-                    view.booking.clone(),
-                    (view.desk.clone(), view.slots.clone()),
-                );
+                known.insert(view.booking.clone(), (view.desk.clone(), view.slots.clone()));
             } else if !self.rng.one_in(8) {
                 // Some clients keep requesting bookings that they have cancelled.
                 known.remove(&view.booking);
             }
         }
-        let gone = matches!(
-            outcome,
-            Outcome::Refused(Refusal::BookingCancelled | Refusal::NotFound)
-        );
+        let gone =
+            matches!(outcome, Outcome::Refused(Refusal::BookingCancelled | Refusal::NotFound));
         if gone && let Some(booking) = action.booking() {
             known.remove(booking);
         }

@@ -18,11 +18,7 @@
 //! As `cargo test -- --include-ignored` runs it, it takes some twenty seconds with faults that need nothing special.
 
 #![expect(clippy::disallowed_methods, reason = "real nodes keep real time")]
-#![expect(
-    clippy::print_stdout,
-    clippy::print_stderr,
-    reason = "a report is what this is for"
-)]
+#![expect(clippy::print_stdout, clippy::print_stderr, reason = "a report is what this is for")]
 
 mod api;
 mod faults;
@@ -112,10 +108,7 @@ impl Options {
         if let Some(plant) = self.plant {
             words += &format!(
                 " --plant {}",
-                plant
-                    .to_possible_value()
-                    .expect("none is hidden")
-                    .get_name()
+                plant.to_possible_value().expect("none is hidden").get_name()
             );
         }
         words

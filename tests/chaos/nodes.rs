@@ -84,14 +84,9 @@ impl Cluster {
         tools: Tools,
     ) -> anyhow::Result<Self> {
         let mut nodes = processes::Cluster::empty(folder, settings, chosen_binary());
-        nodes.http = mesto_raft::http_client_builder()
-            .pool_max_idle_per_host(64)
-            .build()?;
-        nodes.limits = Limits {
-            until: RECOVERY_LIMIT,
-            leader: RECOVERY_LIMIT,
-            converge: RECOVERY_LIMIT,
-        };
+        nodes.http = mesto_raft::http_client_builder().pool_max_idle_per_host(64).build()?;
+        nodes.limits =
+            Limits { until: RECOVERY_LIMIT, leader: RECOVERY_LIMIT, converge: RECOVERY_LIMIT };
         let mut cluster = Self {
             nodes,
             net: Net::new(),
@@ -249,11 +244,7 @@ impl Cluster {
             "-e",
             &format!("inject={calls}:{injection}"),
         ]);
-        let tracer = tracer
-            .stdin(Stdio::null())
-            .stdout(Stdio::null())
-            .stderr(log)
-            .spawn()?;
+        let tracer = tracer.stdin(Stdio::null()).stdout(Stdio::null()).stderr(log).spawn()?;
         self.tracers.insert(id, tracer);
         let mut patience = Deadline::of(Duration::from_secs(5));
         while !is_traced(pid) {
@@ -272,9 +263,7 @@ impl Cluster {
         processes::Cluster::signal_pid(tracer.id(), "INT");
         let _ = tracer.wait();
         let said = fs::read_to_string(self.strace_log(id)).unwrap_or_default();
-        said.lines()
-            .filter(|line| line.contains("(DELAYED)"))
-            .count()
+        said.lines().filter(|line| line.contains("(DELAYED)")).count()
     }
 
     /// Returns the panics in the nodes' logs. No node may panic, under any fault.
@@ -312,8 +301,6 @@ fn is_traced(pid: u32) -> bool {
     };
     threads.flatten().all(|thread| {
         let status = fs::read_to_string(thread.path().join("status")).unwrap_or_default();
-        status
-            .lines()
-            .any(|line| line.starts_with("TracerPid:") && !line.ends_with("\t0"))
+        status.lines().any(|line| line.starts_with("TracerPid:") && !line.ends_with("\t0"))
     })
 }

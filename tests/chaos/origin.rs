@@ -48,10 +48,7 @@ impl Origins {
                 answer(questions, &processes);
             }
         });
-        Self {
-            processes,
-            questions,
-        }
+        Self { processes, questions }
     }
 
     pub(crate) fn register(&self, id: u64, pid: u32) {
@@ -90,18 +87,9 @@ fn answer(questions: Vec<Question>, processes: &BTreeMap<u64, u32>) {
 /// The kernel's number of each connection's socket, by the two ends.
 fn sockets() -> HashMap<(String, String), String> {
     let table = fs::read_to_string("/proc/net/tcp").unwrap_or_default();
-    let lines = table
-        .lines()
-        .skip(1)
-        .map(|line| line.split_whitespace().collect::<Vec<_>>());
+    let lines = table.lines().skip(1).map(|line| line.split_whitespace().collect::<Vec<_>>());
     let open = lines.filter(|words| words.len() > 9 && words[9] != "0");
-    open.map(|words| {
-        (
-            (words[1].to_owned(), words[2].to_owned()),
-            words[9].to_owned(),
-        )
-    })
-    .collect()
+    open.map(|words| ((words[1].to_owned(), words[2].to_owned()), words[9].to_owned())).collect()
 }
 
 /// The node that has each socket.
@@ -111,14 +99,9 @@ fn owners(processes: &BTreeMap<u64, u32>) -> HashMap<String, u64> {
         let Ok(files) = fs::read_dir(format!("/proc/{pid}/fd")) else {
             continue;
         };
-        for target in files
-            .flatten()
-            .filter_map(|file| fs::read_link(file.path()).ok())
-        {
+        for target in files.flatten().filter_map(|file| fs::read_link(file.path()).ok()) {
             let target = target.to_string_lossy();
-            let number = target
-                .strip_prefix("socket:[")
-                .and_then(|rest| rest.strip_suffix(']'));
+            let number = target.strip_prefix("socket:[").and_then(|rest| rest.strip_suffix(']'));
             if let Some(number) = number {
                 owners.insert(number.to_owned(), *node);
             }

@@ -39,22 +39,12 @@ fn last_list(history: &History) -> Option<usize> {
             matches!(outcome, Some(Outcome::Bookings { items, whole: true }) if !items.is_empty());
         full && !record.action.is_local()
     };
-    let records = history
-        .records
-        .iter()
-        .enumerate()
-        .filter(|(_, record)| has_items(record));
-    records
-        .max_by_key(|(_, record)| record.call)
-        .map(|(number, _)| number)
+    let records = history.records.iter().enumerate().filter(|(_, record)| has_items(record));
+    records.max_by_key(|(_, record)| record.call).map(|(number, _)| number)
 }
 
 fn items(history: &mut History, number: usize) -> &mut Vec<BookingView> {
-    match history.records[number]
-        .answer
-        .as_mut()
-        .map(|answer| &mut answer.outcome)
-    {
+    match history.records[number].answer.as_mut().map(|answer| &mut answer.outcome) {
         Some(Outcome::Bookings { items, .. }) => items,
         _ => unreachable!("it was found to be a list"),
     }
@@ -69,10 +59,7 @@ fn lose(history: &History) -> Option<History> {
 fn twice(history: &History) -> Option<History> {
     let (number, mut history) = (last_list(history)?, history.clone());
     let items = items(&mut history, number);
-    let again = BookingView {
-        booking: "bkg_twice".into(),
-        ..items[0].clone()
-    };
+    let again = BookingView { booking: "bkg_twice".into(), ..items[0].clone() };
     items.push(again);
     Some(history)
 }
@@ -131,15 +118,12 @@ fn free(history: &History) -> Option<History> {
     let Action::Availability { desks, slots, .. } = &last.action else {
         return None;
     };
-    let cells = desks
-        .iter()
-        .flat_map(|desk| slots.iter().map(|slot| (desk.clone(), *slot)));
+    let cells = desks.iter().flat_map(|desk| slots.iter().map(|slot| (desk.clone(), *slot)));
     let Some(Outcome::Free(free)) = last.answer.as_mut().map(|answer| &mut answer.outcome) else {
         return None;
     };
-    let taken = cells
-        .into_iter()
-        .find(|cell| surely_taken.contains(cell) && !free.contains(cell))?;
+    let taken =
+        cells.into_iter().find(|cell| surely_taken.contains(cell) && !free.contains(cell))?;
     free.push(taken);
     Some(history)
 }
@@ -160,9 +144,7 @@ fn back(history: &History) -> Option<History> {
 /// For whom a create asks for which slots of which desk.
 fn wanted(action: &Action) -> Option<(&Id, &Id, &[u64])> {
     match action {
-        Action::Create {
-            user, desk, slots, ..
-        } => Some((user, desk, slots)),
+        Action::Create { user, desk, slots, .. } => Some((user, desk, slots)),
         _ => None,
     }
 }
@@ -190,20 +172,10 @@ fn applied(history: &History) -> Option<History> {
     };
     let mut all = history.records.iter().filter(made);
     let key = all.find(is_alone)?.action.key()?.clone();
-    for record in history
-        .records
-        .iter_mut()
-        .filter(|record| record.action.key() == Some(&key))
-    {
-        let at = record
-            .answer
-            .as_ref()
-            .map_or(record.call, |answer| answer.at);
-        record.answer = Some(Answer {
-            at,
-            index: None,
-            outcome: Outcome::Refused(Refusal::NotApplied),
-        });
+    for record in history.records.iter_mut().filter(|record| record.action.key() == Some(&key)) {
+        let at = record.answer.as_ref().map_or(record.call, |answer| answer.at);
+        record.answer =
+            Some(Answer { at, index: None, outcome: Outcome::Refused(Refusal::NotApplied) });
     }
     Some(history)
 }

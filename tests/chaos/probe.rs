@@ -64,9 +64,7 @@ impl Probe {
         nodes: &[u64],
         patience: Duration,
     ) -> anyhow::Result<u64> {
-        let all = nodes
-            .iter()
-            .flat_map(|node| std::iter::repeat_n(*node, AT_ONCE));
+        let all = nodes.iter().flat_map(|node| std::iter::repeat_n(*node, AT_ONCE));
         let asked = all.map(|node| async move {
             let (wrote, read) = tokio::join!(
                 self.write(cluster, node, patience),
@@ -76,14 +74,8 @@ impl Probe {
         });
         let mut made = 0;
         for (node, wrote, read) in join_all(asked).await {
-            anyhow::ensure!(
-                !wrote,
-                "node {node} has no quorum and acknowledged a booking"
-            );
-            anyhow::ensure!(
-                !read,
-                "node {node} has no quorum and answered a linearizable read"
-            );
+            anyhow::ensure!(!wrote, "node {node} has no quorum and acknowledged a booking");
+            anyhow::ensure!(!read, "node {node} has no quorum and answered a linearizable read");
             made += 2;
         }
         Ok(made)
@@ -117,9 +109,7 @@ impl Probe {
     }
 
     async fn read(&self, cluster: &Cluster, node: u64, patience: Duration) -> bool {
-        let request = cluster
-            .http
-            .get(cluster.url(node, &format!("/api/v1/spaces/{SPACE}")));
+        let request = cluster.http.get(cluster.url(node, &format!("/api/v1/spaces/{SPACE}")));
         let answer = request.timeout(patience).send().await;
         answer.is_ok_and(|answer| answer.status().is_success())
     }

@@ -42,11 +42,7 @@ pub(crate) struct Flow {
 
 impl Flow {
     fn for_piece(self, bytes: usize) -> Self {
-        if bytes > self.spared_bytes {
-            self
-        } else {
-            Self::default()
-        }
+        if bytes > self.spared_bytes { self } else { Self::default() }
     }
 
     fn blocks_all(self) -> bool {
@@ -72,23 +68,13 @@ pub(crate) struct Rule {
 impl Rule {
     /// Nothing passes, and nobody is told.
     pub(crate) fn silent() -> Self {
-        let blocked = Flow {
-            blocked: true,
-            ..Flow::default()
-        };
-        Self {
-            asks: blocked,
-            answers: blocked,
-            ..Self::default()
-        }
+        let blocked = Flow { blocked: true, ..Flow::default() };
+        Self { asks: blocked, answers: blocked, ..Self::default() }
     }
 
     /// Nothing passes: connections are refused.
     pub(crate) fn refusing() -> Self {
-        Self {
-            cut: true,
-            ..Self::default()
-        }
+        Self { cut: true, ..Self::default() }
     }
 }
 
@@ -158,10 +144,7 @@ impl Net {
 
     fn link(&self, link: Direction) -> watch::Sender<Rule> {
         let mut links = self.inner.links.lock();
-        links
-            .entry(link)
-            .or_insert_with(|| watch::Sender::new(Rule::default()))
-            .clone()
+        links.entry(link).or_insert_with(|| watch::Sender::new(Rule::default())).clone()
     }
 
     /// Carries what comes to `port` to node `to`, which listens at `target`. A node that has no process has no open port

@@ -122,13 +122,7 @@ impl Recorder {
         action: Action,
         answer: Option<Answer>,
     ) {
-        self.records.lock().push(Record {
-            client,
-            call,
-            min_index,
-            action,
-            answer,
-        });
+        self.records.lock().push(Record { client, call, min_index, action, answer });
     }
 
     pub(crate) fn sample(&self, sample: Sample) {
@@ -145,9 +139,7 @@ impl Recorder {
 
     /// The history since the last time this was asked.
     pub(crate) fn take_history(&self) -> History {
-        History {
-            records: std::mem::take(&mut self.records.lock()),
-        }
+        History { records: std::mem::take(&mut self.records.lock()) }
     }
 
     pub(crate) fn samples(&self) -> Vec<Sample> {

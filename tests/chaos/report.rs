@@ -56,11 +56,7 @@ struct Section {
 }
 
 fn outcome(run: &Run) -> Section {
-    let verdict = if run.failures.is_empty() {
-        "Passed."
-    } else {
-        "FAILED."
-    };
+    let verdict = if run.failures.is_empty() { "Passed." } else { "FAILED." };
     let kept: usize = run.judgements.iter().map(|judgement| judgement.kept).sum();
     let paragraph = format!(
         "{verdict} Seed {}, {:.1} minutes, {} operations of clients, {} faults, {} pieces of data between the \
@@ -74,16 +70,8 @@ fn outcome(run: &Run) -> Section {
         run.pieces,
         run.command,
     );
-    let failures = run
-        .failures
-        .iter()
-        .map(|failure| vec![failure.replace('|', "/")]);
-    Section {
-        title: "Outcome",
-        paragraph,
-        head: vec!["failure"],
-        rows: failures.collect(),
-    }
+    let failures = run.failures.iter().map(|failure| vec![failure.replace('|', "/")]);
+    Section { title: "Outcome", paragraph, head: vec!["failure"], rows: failures.collect() }
 }
 
 fn availability(run: &Run) -> Section {
@@ -138,12 +126,7 @@ fn faults(run: &Run) -> Section {
             Reach::Network => "network",
             Reach::Majority => "majority",
         };
-        let Percentiles {
-            count,
-            p50,
-            p99,
-            max,
-        } = waited;
+        let Percentiles { count, p50, p99, max } = waited;
         rows.push(vec![
             fault.name(),
             reach.to_owned(),
@@ -156,15 +139,8 @@ fn faults(run: &Run) -> Section {
         ]);
     }
     for (fault, why) in &run.skipped {
-        rows.push(vec![
-            fault.name(),
-            "SKIPPED".to_owned(),
-            "0".to_owned(),
-            (*why).to_owned(),
-        ]);
-        rows.last_mut()
-            .expect("just pushed")
-            .resize(8, String::new());
+        rows.push(vec![fault.name(), "SKIPPED".to_owned(), "0".to_owned(), (*why).to_owned()]);
+        rows.last_mut().expect("just pushed").resize(8, String::new());
     }
     Section {
         title: "Faults",
@@ -241,26 +217,14 @@ fn events(run: &Run) -> Section {
     Section {
         title: "Events",
         paragraph: "In order of time.".to_owned(),
-        head: vec![
-            "at",
-            "fault",
-            "nodes",
-            "held",
-            "recovered after",
-            "without service",
-            "seen",
-        ],
+        head: vec!["at", "fault", "nodes", "held", "recovered after", "without service", "seen"],
         rows: run.events.iter().zip(waits).map(row).collect(),
     }
 }
 
 fn proofs(run: &Run) -> Section {
     let mut caught: BTreeMap<&str, [usize; 3]> = BTreeMap::new();
-    for (name, outcome) in run
-        .judgements
-        .iter()
-        .flat_map(|judgement| &judgement.changes)
-    {
+    for (name, outcome) in run.judgements.iter().flat_map(|judgement| &judgement.changes) {
         let which = match outcome {
             Some(true) => 0,
             Some(false) => 1,

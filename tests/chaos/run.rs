@@ -48,11 +48,7 @@ const QUICK_FAULTS: [Fault; 6] = [
 ];
 
 pub(crate) fn run(options: &Options) -> anyhow::Result<bool> {
-    let name = if options.minutes.is_some() {
-        "seed"
-    } else {
-        "quick"
-    };
+    let name = if options.minutes.is_some() { "seed" } else { "quick" };
     let folder = options.out.join(format!("{name}-{}", options.seed));
     let nodes = folder.join("nodes");
     if nodes.exists() {
@@ -88,11 +84,7 @@ fn tell(options: &Options, run: &Run, page: &Path) -> bool {
         "{} operations, {} faults of {} kinds; served within 2 s: {:.3} % while one node at a time failed, {:.3} % over all",
         run.samples.len(),
         run.events.len(),
-        run.events
-            .iter()
-            .map(|event| event.fault)
-            .collect::<BTreeSet<_>>()
-            .len(),
+        run.events.iter().map(|event| event.fault).collect::<BTreeSet<_>>().len(),
         Share::with_one_node_failing(&run.calm, &run.events).percent(),
         Share::of(&run.calm).percent(),
     );
@@ -105,10 +97,7 @@ fn tell(options: &Options, run: &Run, page: &Path) -> bool {
     println!("report: {}", page.display());
     if let Some(plant) = options.plant {
         let caught = run.judgements.iter().any(|judgement| judgement.violation);
-        println!(
-            "the planted bug {plant:?} was {}",
-            if caught { "found" } else { "NOT found" }
-        );
+        println!("the planted bug {plant:?} was {}", if caught { "found" } else { "NOT found" });
         return caught;
     }
     if !run.failures.is_empty() {
@@ -141,14 +130,9 @@ async fn whole(
     };
     let missing = |fault: &Fault| fault.missing(&tools).map(|why| (*fault, why));
     let skipped: Vec<_> = chosen.iter().filter_map(missing).collect();
-    let possible: Vec<Fault> = chosen
-        .into_iter()
-        .filter(|fault| fault.missing(&tools).is_none())
-        .collect();
-    anyhow::ensure!(
-        !possible.is_empty(),
-        "none of the chosen faults can be had here: {skipped:?}"
-    );
+    let possible: Vec<Fault> =
+        chosen.into_iter().filter(|fault| fault.missing(&tools).is_none()).collect();
+    anyhow::ensure!(!possible.is_empty(), "none of the chosen faults can be had here: {skipped:?}");
     anyhow::ensure!(
         !options.strict || skipped.is_empty(),
         "some faults cannot be had here: {skipped:?}"
@@ -158,18 +142,13 @@ async fn whole(
     let stalling = stalls::watch(Arc::clone(&world.shared), Arc::clone(&stop));
 
     let mut schedule = Schedule::new(possible.clone(), options.seed);
-    let length = options
-        .minutes
-        .map_or(QUICK, |minutes| Duration::from_secs_f64(minutes * 60.0));
+    let length = options.minutes.map_or(QUICK, |minutes| Duration::from_secs_f64(minutes * 60.0));
     let deadline = Instant::now() + length;
     let (mut events, mut failures, mut judging) = (Vec::new(), Vec::new(), Vec::new());
     let mut epoch = 0;
     while Instant::now() < deadline && failures.is_empty() {
         let end = deadline.min(Instant::now() + EPOCH);
-        if let Err(error) = world
-            .epoch(options, epoch, end, &mut schedule, &mut events)
-            .await
-        {
+        if let Err(error) = world.epoch(options, epoch, end, &mut schedule, &mut events).await {
             failures.push(format!("epoch {epoch}: {error:#}"));
         }
         let (history, folder) = (world.shared.recorder.take_history(), folder.to_owned());
@@ -180,9 +159,7 @@ async fn whole(
     }
     let length_ns = world.shared.recorder.now();
     stop.store(true, Ordering::Relaxed);
-    let stalls = stalling
-        .join()
-        .map_err(|_| anyhow::anyhow!("the watch for stalls panicked"))?;
+    let stalls = stalling.join().map_err(|_| anyhow::anyhow!("the watch for stalls panicked"))?;
     let mut judgements = Vec::new();
     for judge in judging {
         judgements.push(judge.await?);
@@ -240,9 +217,7 @@ fn never_tried(options: &Options, judgements: &[Judgement]) -> BTreeSet<String> 
     let tried = |name: &str| changes().any(|(other, caught)| *other == name && caught.is_some());
     let names = changes().map(|(name, _)| *name);
     let missing = names.filter(|name| !tried(name));
-    missing
-        .map(|name| format!("no history had a place for a planted bug: {name}"))
-        .collect()
+    missing.map(|name| format!("no history had a place for a planted bug: {name}")).collect()
 }
 
 /// Lists the operations and faults that occurred too rarely to prove anything.
@@ -256,25 +231,16 @@ fn too_little(
     let mut found = Vec::new();
     let least = LEAST_A_MINUTE * length.as_secs_f64() / 60.0;
     for kind in Kind::ALL {
-        let done = samples
-            .iter()
-            .filter(|sample| sample.kind == kind && sample.end == End::Done)
-            .count();
+        let done =
+            samples.iter().filter(|sample| sample.kind == kind && sample.end == End::Done).count();
         if (done as f64) < least {
-            found.push(format!(
-                "only {done} times was a {} done, which proves little",
-                kind.name()
-            ));
+            found
+                .push(format!("only {done} times was a {} done, which proves little", kind.name()));
         }
     }
     let had: BTreeSet<Fault> = events.iter().map(|event| event.fault).collect();
-    let enough = options
-        .minutes
-        .is_some_and(|minutes| minutes >= FULL_MINUTES);
-    for fault in possible
-        .iter()
-        .filter(|fault| enough && !had.contains(fault))
-    {
+    let enough = options.minutes.is_some_and(|minutes| minutes >= FULL_MINUTES);
+    for fault in possible.iter().filter(|fault| enough && !had.contains(fault)) {
         found.push(format!("{} never came", fault.name()));
     }
     let percent = Share::with_one_node_failing(samples, events).percent();
@@ -289,9 +255,7 @@ fn too_little(
 
 /// Rounds `minutes` up to whole minutes.
 fn whole_minutes(minutes: f64) -> u64 {
-    Duration::from_secs_f64(minutes * 60.0)
-        .as_secs()
-        .div_ceil(60)
+    Duration::from_secs_f64(minutes * 60.0).as_secs().div_ceil(60)
 }
 
 impl World {
@@ -315,20 +279,10 @@ impl World {
         let far = api::grid(&desks, 360)?;
         let starts_at =
             jiff::Timestamp::from_second(i64::try_from(far.slots[0])? * 3_600)?.to_string();
-        let probe = Probe {
-            person,
-            desk: desks[0].to_string(),
-            starts_at,
-        };
+        let probe = Probe { person, desk: desks[0].to_string(), starts_at };
         probe.must_work(&cluster).await?;
         let shared = Arc::new(Shared::new(cluster.endpoints(), options.plant));
-        Ok(Self {
-            cluster,
-            shared,
-            probe,
-            people,
-            desks,
-        })
+        Ok(Self { cluster, shared, probe, people, desks })
     }
 
     /// Load and faults until `end`, then healing, and final reads through every node.
@@ -383,20 +337,12 @@ impl World {
     }
 
     fn chaos(&mut self, rng: Rng) -> Chaos<'_> {
-        Chaos {
-            cluster: &mut self.cluster,
-            shared: &self.shared,
-            probe: &self.probe,
-            rng,
-        }
+        Chaos { cluster: &mut self.cluster, shared: &self.shared, probe: &self.probe, rng }
     }
 
     fn clients(&self, options: &Options, epoch: u64, grid: &Grid) -> Vec<Client> {
-        let known: Vec<_> = self
-            .people
-            .iter()
-            .map(|_| Arc::new(Mutex::new(BTreeMap::new())))
-            .collect();
+        let known: Vec<_> =
+            self.people.iter().map(|_| Arc::new(Mutex::new(BTreeMap::new()))).collect();
         (0..options.clients)
             .map(|number| {
                 let person = usize::try_from(number).expect("few") % self.people.len();
@@ -438,10 +384,7 @@ impl World {
                         .await
                         .context("a healed cluster does not answer")?;
                 }
-                let list = Action::List {
-                    local: false,
-                    user: Id::from(&*client.person.id),
-                };
+                let list = Action::List { local: false, user: Id::from(&*client.person.id) };
                 let listed = client
                     .execute(&list, false)
                     .await
@@ -469,11 +412,7 @@ impl World {
         let node = &self.cluster.endpoints()[0];
         let (path, body) = (format!("/bookings/{booking}/cancel"), json!({}));
         let request = node.request(Method::POST, &path, Some(&person.token), None, Some(&body));
-        request
-            .timeout(Duration::from_secs(10))
-            .send()
-            .await?
-            .error_for_status()?;
+        request.timeout(Duration::from_secs(10)).send().await?.error_for_status()?;
         Ok(())
     }
 }

@@ -29,12 +29,7 @@ impl Percentiles {
             return Self::default();
         };
         let at = |percent: usize| times[(times.len() * percent).div_ceil(100).max(1) - 1];
-        Self {
-            count: times.len(),
-            p50: at(50),
-            p99: at(99),
-            max,
-        }
+        Self { count: times.len(), p50: at(50), p99: at(99), max }
     }
 }
 
@@ -44,11 +39,7 @@ pub(crate) fn calm(samples: &[Sample], stalls: &[Stall]) -> Vec<Sample> {
         let mut stalls = stalls.iter();
         stalls.any(|(from, until)| sample.from < *until && sample.until + AFTER_NS > *from)
     };
-    samples
-        .iter()
-        .filter(|sample| !stalled(sample))
-        .copied()
-        .collect()
+    samples.iter().filter(|sample| !stalled(sample)).copied().collect()
 }
 
 /// The share of careful clients' operations that were settled within two seconds.
@@ -75,41 +66,27 @@ impl Share {
         let times = |event: &Event| (event.from, event.recovered + AFTER_NS);
         let wide: Vec<_> = events.iter().filter(wide).map(times).collect();
         Self::of(samples.iter().filter(|sample| {
-            !wide
-                .iter()
-                .any(|(from, until)| sample.from < *until && sample.until > *from)
+            !wide.iter().any(|(from, until)| sample.from < *until && sample.until > *from)
         }))
     }
 
     pub(crate) fn percent(self) -> f64 {
-        if self.all == 0 {
-            100.0
-        } else {
-            self.served as f64 * 100.0 / self.all as f64
-        }
+        if self.all == 0 { 100.0 } else { self.served as f64 * 100.0 / self.all as f64 }
     }
 }
 
 /// For each event the longest time that a careful client waited for one write: from its first try to the answer that
 /// settled it.
 pub(crate) fn longest_waits(samples: &[Sample], events: &[Event]) -> Vec<u64> {
-    let mut writes: Vec<&Sample> = samples
-        .iter()
-        .filter(|sample| sample.kind.is_write())
-        .collect();
+    let mut writes: Vec<&Sample> = samples.iter().filter(|sample| sample.kind.is_write()).collect();
     writes.sort_by_key(|sample| sample.from);
     let longest = |event: &Event| {
         let until = event.recovered + AFTER_NS;
         let first = writes.partition_point(|sample| sample.from + LONGEST_TRY_NS < event.from);
-        let around = writes[first..]
-            .iter()
-            .take_while(|sample| sample.from < until);
+        let around = writes[first..].iter().take_while(|sample| sample.from < until);
         let around =
             around.filter(|sample| sample.until > event.from && sample.end != End::GivenUp);
-        around
-            .map(|sample| sample.until - sample.from)
-            .max()
-            .unwrap_or_default()
+        around.map(|sample| sample.until - sample.from).max().unwrap_or_default()
     };
     events.iter().map(longest).collect()
 }
@@ -126,8 +103,5 @@ pub(crate) fn without_service(
         recovery.push(event.recovered - event.healed);
     }
     let spread = |(waited, recovery)| (Percentiles::of(waited), Percentiles::of(recovery));
-    times
-        .into_iter()
-        .map(|(fault, times)| (fault, spread(times)))
-        .collect()
+    times.into_iter().map(|(fault, times)| (fault, spread(times))).collect()
 }

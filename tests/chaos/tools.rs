@@ -30,20 +30,8 @@ impl Tools {
 
 fn strace() -> bool {
     let mut command = Command::new("strace");
-    command.args([
-        "-f",
-        "-qq",
-        "-e",
-        "trace=fsync",
-        "-e",
-        "inject=fsync:error=EIO",
-        "true",
-    ]);
-    let status = command
-        .stdin(Stdio::null())
-        .stdout(Stdio::null())
-        .stderr(Stdio::null())
-        .status();
+    command.args(["-f", "-qq", "-e", "trace=fsync", "-e", "inject=fsync:error=EIO", "true"]);
+    let status = command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null()).status();
     status.is_ok_and(|status| status.success())
 }
 
@@ -51,10 +39,8 @@ fn strace() -> bool {
 pub(crate) fn mount(at: &Path, megabytes: u64) -> anyhow::Result<()> {
     std::fs::create_dir_all(at)?;
     let size = format!("size={megabytes}m");
-    let output = Command::new("mount")
-        .args(["-t", "tmpfs", "-o", &size, "tmpfs"])
-        .arg(at)
-        .output()?;
+    let output =
+        Command::new("mount").args(["-t", "tmpfs", "-o", &size, "tmpfs"]).arg(at).output()?;
     anyhow::ensure!(
         output.status.success(),
         "cannot mount: {}",

@@ -102,31 +102,15 @@ pub(crate) async fn run(
     }
     let nodes = nodes.try_begin().await?;
     let people = People::prepare(&nodes, PEOPLE, rng).await?;
-    let mut fixture = Fixture {
-        nodes,
-        disks,
-        people,
-        coverage: Coverage::default(),
-        rng,
-    };
+    let mut fixture = Fixture { nodes, disks, people, coverage: Coverage::default(), rng };
     let mut kinds = Vec::new();
     while kinds.len() < count {
-        let mut round = [
-            Kind::All,
-            Kind::One,
-            Kind::Witness,
-            Kind::CatchingUp,
-            Kind::Compacting,
-        ];
+        let mut round = [Kind::All, Kind::One, Kind::Witness, Kind::CatchingUp, Kind::Compacting];
         fixture.rng.shuffle(&mut round);
         kinds.extend(round);
     }
     for (number, kind) in kinds.into_iter().take(count).enumerate() {
-        let moment = if fixture.rng.chance(0.5) {
-            Moment::Snapshot
-        } else {
-            Moment::AnyTime
-        };
+        let moment = if fixture.rng.chance(0.5) { Moment::Snapshot } else { Moment::AnyTime };
         let began = std::time::Instant::now();
         let cut = fixture.make(kind, moment).await;
         cut.with_context(|| format!("cut {number} ({kind:?}, {moment:?}) failed"))?;
@@ -267,10 +251,7 @@ impl Fixture<'_> {
         ensure!(output.status.success(), "compact failed: {output:?}");
         folders::remove(&trial);
 
-        let mut process = compact()
-            .stdout(Stdio::null())
-            .stderr(Stdio::null())
-            .spawn()?;
+        let mut process = compact().stdout(Stdio::null()).stderr(Stdio::null()).spawn()?;
         self.pause(took_ms / 4, took_ms + 10).await;
         let cut = self.disk(id).cut();
         process.kill()?;
@@ -328,14 +309,8 @@ impl Coverage {
             self.lost_data, self.half_snapshots, self.leftovers, self.purges
         );
         if count >= 8 {
-            ensure!(
-                self.lost_data > 0,
-                "no cut ever took anything: this run proves nothing"
-            );
-            ensure!(
-                self.purges > 0,
-                "no log was ever purged: this run proves less than it says"
-            );
+            ensure!(self.lost_data > 0, "no cut ever took anything: this run proves nothing");
+            ensure!(self.purges > 0, "no log was ever purged: this run proves less than it says");
             ensure!(self.at_snapshot > 0, "no cut was made at a snapshot");
         }
         Ok(())
@@ -346,9 +321,7 @@ impl Coverage {
 fn half_snapshots(data: &Path) -> usize {
     let entries = fs::read_dir(data.join("snapshots")).into_iter().flatten();
     let names = entries.flatten().map(|entry| entry.file_name());
-    names
-        .filter(|name| name.to_string_lossy().contains("aside"))
-        .count()
+    names.filter(|name| name.to_string_lossy().contains("aside")).count()
 }
 
 /// A digest of every file under `folder`, with its name.
@@ -366,9 +339,7 @@ pub(crate) fn build_no_sync(folder: &Path) -> anyhow::Result<PathBuf> {
     fs::write(&source, include_str!("no_sync.c"))?;
     let library = folder.join("no_sync.so");
     let mut build = Command::new("cc");
-    build
-        .args(["-shared", "-fPIC", "-o"])
-        .args([&library, &source]);
+    build.args(["-shared", "-fPIC", "-o"]).args([&library, &source]);
     let built = build.status().context("cannot run the C compiler")?;
     ensure!(built.success(), "the planted fault cannot be compiled");
     Ok(library)

@@ -137,14 +137,8 @@ impl<'a> Fixture<'a> {
         }
         let nodes = nodes.try_begin().await?;
         let people = People::prepare(&nodes, PEOPLE, rng).await?;
-        let mut fixture = Fixture {
-            nodes,
-            people,
-            victim: 3,
-            killed: false,
-            is_sled_damaged: false,
-            rng,
-        };
+        let mut fixture =
+            Fixture { nodes, people, victim: 3, killed: false, is_sled_damaged: false, rng };
         fixture.load(1_500).await?;
         fixture.nodes.try_converge().await?;
         fixture.leave()?;
@@ -185,11 +179,7 @@ impl<'a> Fixture<'a> {
         }
         println!(
             "{what}: {}, {}  {:.1} s",
-            if sound {
-                "verified sound"
-            } else {
-                "found by verify"
-            },
+            if sound { "verified sound" } else { "found by verify" },
             match &outcome {
                 Outcome::Refused(why) => format!("refused: {why}"),
                 Outcome::Harmless => "harmless".to_owned(),
@@ -265,10 +255,7 @@ impl<'a> Fixture<'a> {
                 if self.killed {
                     return Ok(Outcome::StaysBehind);
                 }
-                bail!(
-                    "it neither serves nor refuses:\n{}",
-                    self.nodes.log_tail(id)
-                );
+                bail!("it neither serves nor refuses:\n{}", self.nodes.log_tail(id));
             }
             tokio::time::sleep(Duration::from_millis(20)).await;
         }
@@ -295,10 +282,7 @@ impl<'a> Fixture<'a> {
             return Ok(Outcome::Harmless);
         }
         // Only sled takes in damage without a word, and may show it some starts later. All else is checked whole at each start.
-        ensure!(
-            self.is_sled_damaged,
-            "it served, and is damaged afterwards:\n{said}"
-        );
+        ensure!(self.is_sled_damaged, "it served, and is damaged afterwards:\n{said}");
         let logged = self.nodes.logged(self.victim).len();
         self.nodes.spawn(self.victim);
         let stopped = self.await_end(logged).await?;
@@ -365,8 +349,7 @@ impl<'a> Fixture<'a> {
         self.nodes.spawn(new);
         self.nodes.try_answering(new, "/livez").await?;
         self.nodes.try_add(new, &[])?;
-        self.nodes
-            .try_done(&["cluster", "remove-node", "--id", &old.to_string()])?;
+        self.nodes.try_done(&["cluster", "remove-node", "--id", &old.to_string()])?;
         self.nodes.forget(old);
         (self.victim, self.is_sled_damaged) = (new, false);
         self.nodes.try_ready().await?;
@@ -384,10 +367,7 @@ impl<'a> Fixture<'a> {
 
 fn no_panic(said: &str) -> anyhow::Result<()> {
     for word in ["panicked", "RUST_BACKTRACE"] {
-        ensure!(
-            !said.contains(word),
-            "an operator is shown a panic:\n{said}"
-        );
+        ensure!(!said.contains(word), "an operator is shown a panic:\n{said}");
     }
     Ok(())
 }
@@ -449,12 +429,8 @@ fn apply_once(damage: Damage, bytes: &mut Vec<u8>, rng: &mut Rng) {
 fn block<'b>(bytes: &'b mut [u8], rng: &mut Rng) -> &'b mut [u8] {
     let used = |(_, block): &(usize, &[u8])| block.iter().any(|byte| *byte != 0);
     let mut blocks: Vec<usize> = (0..bytes.len().div_ceil(BLOCK_BYTES)).collect();
-    let filled: Vec<usize> = bytes
-        .chunks(BLOCK_BYTES)
-        .enumerate()
-        .filter(used)
-        .map(|(at, _)| at)
-        .collect();
+    let filled: Vec<usize> =
+        bytes.chunks(BLOCK_BYTES).enumerate().filter(used).map(|(at, _)| at).collect();
     if !filled.is_empty() && rng.chance(0.9) {
         blocks = filled;
     }

@@ -30,10 +30,7 @@ pub(crate) struct Disk {
 
 impl Disk {
     pub(crate) fn create(folder: &Path, name: &str) -> anyhow::Result<Disk> {
-        let disk = Disk {
-            image: folder.join(format!("{name}.image")),
-            mount: folder.join(name),
-        };
+        let disk = Disk { image: folder.join(format!("{name}.image")), mount: folder.join(name) };
         File::create(&disk.image)?.set_len(IMAGE_BYTES)?;
         fs::create_dir_all(&disk.mount)?;
         let mut make = Command::new("mkfs.ext4");
@@ -61,10 +58,7 @@ impl Disk {
             disk.cut()?;
             disk.repower()?;
             anyhow::ensure!(kept.exists(), "a cut took what was synced");
-            anyhow::ensure!(
-                !disk.path().join("lost").exists(),
-                "a cut left what was not synced"
-            );
+            anyhow::ensure!(!disk.path().join("lost").exists(), "a cut left what was not synced");
             Ok(())
         };
         proof().map_err(|error| format!("{error:#}"))
@@ -87,9 +81,7 @@ impl Disk {
 
     fn mount(&self) -> anyhow::Result<()> {
         let mut mount = Command::new("mount");
-        mount
-            .args(["-t", "ext4", "-o", "loop"])
-            .args([&self.image, &self.mount]);
+        mount.args(["-t", "ext4", "-o", "loop"]).args([&self.image, &self.mount]);
         run(&mut mount)
     }
 
@@ -115,9 +107,7 @@ impl Drop for Disk {
 
 fn run(command: &mut Command) -> anyhow::Result<()> {
     let name = command.get_program().to_string_lossy().into_owned();
-    let output = command
-        .output()
-        .with_context(|| format!("cannot run {name}"))?;
+    let output = command.output().with_context(|| format!("cannot run {name}"))?;
     if !output.status.success() {
         let said = String::from_utf8_lossy(&output.stderr);
         bail!("{name} failed: {}", said.trim());

@@ -77,11 +77,7 @@ impl People {
             });
         }
         let today_s = jiff::Timestamp::now().as_second() / DAY_S * DAY_S;
-        Ok(People {
-            people,
-            desks: Arc::new(desks),
-            first_s: today_s + 2 * DAY_S,
-        })
+        Ok(People { people, desks: Arc::new(desks), first_s: today_s + 2 * DAY_S })
     }
 
     pub(crate) fn acknowledged(&self) -> usize {
@@ -131,9 +127,7 @@ impl People {
     /// Checks that a local read on one node agrees with the responses that each person received.
     pub(crate) async fn check_locally(&self, nodes: &Cluster, id: u64) -> anyhow::Result<()> {
         for person in &self.people {
-            let listed = person
-                .list(&nodes.endpoint(id), "&consistency=local")
-                .await?;
+            let listed = person.list(&nodes.endpoint(id), "&consistency=local").await?;
             fail_if_any(&person.account.contradictions(&listed))?;
         }
         Ok(())
@@ -149,10 +143,8 @@ fn bookings_of(page: &Value) -> Option<Bookings> {
             _ => return None,
         };
         let starts_at: jiff::Timestamp = item["starts_at"].as_str()?.parse().ok()?;
-        let cell = Cell {
-            desk: item["desk"].as_str()?.to_owned(),
-            starts_s: starts_at.as_second(),
-        };
+        let cell =
+            Cell { desk: item["desk"].as_str()?.to_owned(), starts_s: starts_at.as_second() };
         Some((item["id"].as_str()?.to_owned(), Booking { cell, status }))
     };
     page["items"].as_array()?.iter().map(read).collect()
@@ -223,11 +215,8 @@ impl Person {
                 return Operation::Cancel(id.clone());
             }
         }
-        let (desks, hours) = if self.rng.chance(HOT_SHARE) {
-            (&desks[..HOT_DESKS], 24)
-        } else {
-            (desks, DAYS * 24)
-        };
+        let (desks, hours) =
+            if self.rng.chance(HOT_SHARE) { (&desks[..HOT_DESKS], 24) } else { (desks, DAYS * 24) };
         let hour = i64::try_from(self.rng.below(hours)).expect("a few thousand hours");
         Operation::Book(Cell {
             desk: self.rng.pick(desks).clone(),
@@ -259,10 +248,7 @@ impl Person {
         let (path, body) = match &asked.operation {
             Operation::Book(cell) => {
                 let starts_at = jiff::Timestamp::from_second(cell.starts_s)?.to_string();
-                (
-                    "/bookings".to_owned(),
-                    json!({ "desk": cell.desk, "starts_at": starts_at }),
-                )
+                ("/bookings".to_owned(), json!({ "desk": cell.desk, "starts_at": starts_at }))
             }
             Operation::Cancel(id) => (format!("/bookings/{id}/cancel"), json!({})),
         };
@@ -273,9 +259,7 @@ impl Person {
         };
         match status {
             200 | 201 => {
-                let id = answer["id"]
-                    .as_str()
-                    .ok_or_else(|| unexpected(&path, status, &answer))?;
+                let id = answer["id"].as_str().ok_or_else(|| unexpected(&path, status, &answer))?;
                 Ok(Outcome::Done(id.to_owned()))
             }
             409 => Ok(Outcome::Refused),
@@ -318,9 +302,7 @@ impl Person {
                         break;
                     }
                     Outcome::Refused | Outcome::Open(_) => {
-                        found.push(format!(
-                            "{asked:?} gave {id}, and was refused the second time"
-                        ));
+                        found.push(format!("{asked:?} gave {id}, and was refused the second time"));
                         break;
                     }
                 }

@@ -7,10 +7,7 @@
 //! the cuts need root.
 
 #![expect(clippy::disallowed_methods, reason = "real nodes keep real time")]
-#![expect(
-    clippy::print_stdout,
-    reason = "what a run does is shown where it is run"
-)]
+#![expect(clippy::print_stdout, reason = "what a run does is shown where it is run")]
 
 mod cuts;
 mod damage;
@@ -34,10 +31,7 @@ use rng::Rng;
 const SKIPPED: u8 = 77;
 
 #[derive(Debug, Parser)]
-#[command(
-    name = "disks",
-    about = "Cuts the power of real nodes, and damages their files"
-)]
+#[command(name = "disks", about = "Cuts the power of real nodes, and damages their files")]
 struct Options {
     /// Make this many power cuts, on file systems of their own (needs root)
     #[arg(long, default_value_t = 0)]
@@ -99,13 +93,8 @@ fn run(options: &Options) -> anyhow::Result<ExitCode> {
         }
         if options.damages > 0 {
             let file = options.file.as_deref();
-            damage::run(
-                folder.path(),
-                options.damages,
-                file,
-                &mut Rng::new(seed, "damage"),
-            )
-            .await?;
+            damage::run(folder.path(), options.damages, file, &mut Rng::new(seed, "damage"))
+                .await?;
         }
         anyhow::Ok(())
     });
@@ -115,11 +104,7 @@ fn run(options: &Options) -> anyhow::Result<ExitCode> {
         }
         return Err(error.context(format!("replay with: {}", options.replay(seed))));
     }
-    Ok(if skipped {
-        ExitCode::from(SKIPPED)
-    } else {
-        ExitCode::SUCCESS
-    })
+    Ok(if skipped { ExitCode::from(SKIPPED) } else { ExitCode::SUCCESS })
 }
 
 async fn cuts(options: &Options, seed: u64, folder: &TempDir) -> anyhow::Result<()> {
@@ -129,10 +114,7 @@ async fn cuts(options: &Options, seed: u64, folder: &TempDir) -> anyhow::Result<
     }
     let library = cuts::build_no_sync(folder.path())?;
     match cuts::run(folder.path(), options.cuts, &mut rng, Some(library)).await {
-        Ok(()) => bail!(
-            "every sync was a lie, and {} cuts did not find it",
-            options.cuts
-        ),
+        Ok(()) => bail!("every sync was a lie, and {} cuts did not find it", options.cuts),
         Err(error) if error.downcast_ref::<cuts::Finding>().is_some() => {
             println!("every sync was a lie, and the cuts found it: {error:#}");
             Ok(())

@@ -62,8 +62,7 @@ impl Account {
                 (booking.cell.clone(), Status::Cancelled)
             }
         };
-        self.acknowledged
-            .insert(id.to_owned(), Booking { cell, status });
+        self.acknowledged.insert(id.to_owned(), Booking { cell, status });
     }
 
     /// Compares the listed bookings with this person's responses, and returns every contradiction.
@@ -119,9 +118,7 @@ pub(crate) fn doubles<'a>(everyone: impl IntoIterator<Item = &'a Bookings>) -> V
                 found.push(format!("{id}: its desk is booked twice: {booking:?}"));
             }
             if !busy.insert(booking.cell.starts_s) {
-                found.push(format!(
-                    "{id}: person {person} is booked twice: {booking:?}"
-                ));
+                found.push(format!("{id}: person {person} is booked twice: {booking:?}"));
             }
         }
     }
@@ -130,14 +127,8 @@ pub(crate) fn doubles<'a>(everyone: impl IntoIterator<Item = &'a Bookings>) -> V
 
 /// Plants each contradiction and demands that it is found: a check that cannot fail is none.
 pub(crate) fn self_test() {
-    let cell = |desk: &str, starts_s| Cell {
-        desk: desk.to_owned(),
-        starts_s,
-    };
-    let booking = |desk: &str, starts_s, status| Booking {
-        cell: cell(desk, starts_s),
-        status,
-    };
+    let cell = |desk: &str, starts_s| Cell { desk: desk.to_owned(), starts_s };
+    let booking = |desk: &str, starts_s, status| Booking { cell: cell(desk, starts_s), status };
     let asked = |operation, may_have_happened| Request {
         key: "key".to_owned(),
         operation,
@@ -151,10 +142,7 @@ pub(crate) fn self_test() {
     let sound = account.acknowledged.clone();
     let expect = |account: &Account, listed: &Bookings, part: &str| {
         let found = account.contradictions(listed);
-        assert!(
-            found.len() == 1 && found[0].contains(part),
-            "{part}: {found:?}"
-        );
+        assert!(found.len() == 1 && found[0].contains(part), "{part}: {found:?}");
     };
     assert!(account.contradictions(&sound).is_empty());
 
@@ -198,13 +186,7 @@ pub(crate) fn self_test() {
 fn cancelled_of(bookings: &Bookings) -> Bookings {
     let cancelled = bookings.iter().map(|(id, booking)| {
         let status = Status::Cancelled;
-        (
-            id.clone(),
-            Booking {
-                status,
-                ..booking.clone()
-            },
-        )
+        (id.clone(), Booking { status, ..booking.clone() })
     });
     cancelled.collect()
 }

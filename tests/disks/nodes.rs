@@ -37,10 +37,7 @@ pub(crate) fn freeze(nodes: &Cluster, id: u64) -> anyhow::Result<()> {
         for task in fs::read_dir(&tasks)? {
             let stat = fs::read_to_string(task?.path().join("stat")).unwrap_or_default();
             // The name of the thread is in parentheses and may hold anything; the state follows it.
-            let state = stat
-                .rsplit(") ")
-                .next()
-                .and_then(|rest| rest.chars().next());
+            let state = stat.rsplit(") ").next().and_then(|rest| rest.chars().next());
             states.push(state.unwrap_or('?'));
         }
         if states.iter().all(|state| *state == 'T') {

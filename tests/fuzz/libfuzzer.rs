@@ -17,12 +17,8 @@ use targets::Target;
 
 static TARGET: LazyLock<Target> = LazyLock::new(|| {
     let wanted = env::var("MESTO_FUZZ_TARGET").expect("MESTO_FUZZ_TARGET names a target");
-    let mut all = targets::all()
-        .into_iter()
-        .chain([("planted", planted as Target)]);
-    all.find(|(name, _)| *name == wanted)
-        .expect("the target exists")
-        .1
+    let mut all = targets::all().into_iter().chain([("planted", planted as Target)]);
+    all.find(|(name, _)| *name == wanted).expect("the target exists").1
 });
 
 libfuzzer_sys::fuzz_target!(

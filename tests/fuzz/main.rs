@@ -28,12 +28,7 @@ fn the_fuzz_corpus_passes() -> anyhow::Result<()> {
         for file in fs::read_dir(&folder)? {
             let path = file?.path();
             let result = passes(*target, &fs::read(&path)?);
-            assert_eq!(
-                result,
-                Ok(()),
-                "scripts/fuzz --target {name} --input {}",
-                path.display()
-            );
+            assert_eq!(result, Ok(()), "scripts/fuzz --target {name} --input {}", path.display());
         }
     }
     Ok(())

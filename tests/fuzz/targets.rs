@@ -116,11 +116,7 @@ pub(crate) fn examples(name: &str) -> anyhow::Result<Vec<Vec<u8>>> {
         ],
         _ => {
             let storage = mesto_storage::fuzzing::examples(name);
-            if storage.is_empty() {
-                mesto_raft::fuzzing::examples(name)
-            } else {
-                storage
-            }
+            if storage.is_empty() { mesto_raft::fuzzing::examples(name) } else { storage }
         }
     })
 }
@@ -174,10 +170,8 @@ fn apply_anything(bytes: &[u8]) -> Result<(), String> {
     let once = || {
         let mut store = world().clone();
         let reply = apply(&mut store, stamp(1_000), bytes);
-        let state: Vec<(Vec<u8>, Vec<u8>)> = store
-            .iter()
-            .map(|(key, value)| (key.to_vec(), value.to_vec()))
-            .collect();
+        let state: Vec<(Vec<u8>, Vec<u8>)> =
+            store.iter().map(|(key, value)| (key.to_vec(), value.to_vec())).collect();
         (reply, state)
     };
     let first = once();
@@ -241,11 +235,7 @@ fn text(bytes: &[u8]) -> Result<(), String> {
     round_trip::<Cursor<Walked>>(text)?;
     round_trip::<Cursor<UserCursor>>(text)?;
     round_trip::<Cursor<(Instant, BookingId)>>(text)?;
-    let _parsed = (
-        text.parse::<Network>(),
-        text.parse::<WebhookUrl>(),
-        parse_minute(text),
-    );
+    let _parsed = (text.parse::<Network>(), text.parse::<WebhookUrl>(), parse_minute(text));
     if let Some(token) = SecretToken::parse(text) {
         same(&text.to_owned(), &token.reveal())?;
     }
@@ -258,9 +248,7 @@ fn round_trip<T: std::str::FromStr + std::fmt::Display>(text: &str) -> Result<()
         return Ok(());
     };
     let shown = value.to_string();
-    let again: T = shown
-        .parse()
-        .map_err(|_| format!("{shown:?} does not parse again"))?;
+    let again: T = shown.parse().map_err(|_| format!("{shown:?} does not parse again"))?;
     same(&shown, &again.to_string())
 }
 
@@ -290,9 +278,5 @@ fn configuration(bytes: &[u8]) -> Result<(), String> {
 }
 
 fn same<T: PartialEq + std::fmt::Debug>(one: &T, other: &T) -> Result<(), String> {
-    if one == other {
-        Ok(())
-    } else {
-        Err(format!("{one:?} came back as {other:?}"))
-    }
+    if one == other { Ok(()) } else { Err(format!("{one:?} came back as {other:?}")) }
 }

@@ -14,10 +14,7 @@ const PACKAGES: &[(&str, &[&str])] = &[
     ("src/booking", &[]),
     ("src/service", &["mesto-booking"]),
     ("src/api", &["mesto-booking", "mesto-service"]),
-    (
-        "src/pages",
-        &["mesto-api", "mesto-booking", "mesto-service"],
-    ),
+    ("src/pages", &["mesto-api", "mesto-booking", "mesto-service"]),
 ];
 
 /// All that `apply` can reach beside the standard library: no clock, randomness, threads, files or network.
@@ -34,17 +31,9 @@ type Names = &'static [&'static str];
 
 const RULES: &[Rule] = &[
     // The lint against `unsafe` code yields to an `#[expect]` anywhere.
-    (
-        EVERYWHERE,
-        &["unsafe_code"],
-        &["storage/src/sync_repair.rs"],
-    ),
+    (EVERYWHERE, &["unsafe_code"], &["storage/src/sync_repair.rs"]),
     // Each library is used in one place.
-    (
-        &["src", "storage/src"],
-        &["openraft"],
-        &["src/cli/serve.rs"],
-    ),
+    (&["src", "storage/src"], &["openraft"], &["src/cli/serve.rs"]),
     (EVERYWHERE, &["lettre::"], &["src/service/mail"]),
     // Text from people is normalised and decoded in one place, and no other code handles the domain's errors about text.
     (
@@ -59,11 +48,7 @@ const RULES: &[Rule] = &[
         ],
         &["src/service/text"],
     ),
-    (
-        EVERYWHERE,
-        &["TextError"],
-        &["src/booking", "src/service/text"],
-    ),
+    (EVERYWHERE, &["TextError"], &["src/booking", "src/service/text"]),
     (&["storage/src"], &["axum", "reqwest"], &[]),
     // The domain is deterministic.
     (
@@ -82,11 +67,7 @@ const RULES: &[Rule] = &[
     ),
     (&["src/booking", "raft/src"], &["HashMap", "HashSet"], &[]),
     // A booking's texts leave the domain only through `booking_details`.
-    (
-        &["src/service", "src/api", "src/pages"],
-        &["query::attendee", "query::attendees"],
-        &[],
-    ),
+    (&["src/service", "src/api", "src/pages"], &["query::attendee", "query::attendees"], &[]),
     // One file stores bookings.
     (
         &["src/booking"],
@@ -160,9 +141,7 @@ fn imported(source: &str, prefix: &str) -> BTreeSet<String> {
     let source = source.lines().map(code).collect::<Vec<_>>().join(" ");
     let first_name = |path: &str| -> String {
         let chars = path.trim_start().chars();
-        chars
-            .take_while(|c| c.is_alphanumeric() || *c == '_')
-            .collect()
+        chars.take_while(|c| c.is_alphanumeric() || *c == '_').collect()
     };
     let mut found = BTreeSet::new();
     for path in source.split(prefix).skip(1) {
@@ -222,19 +201,13 @@ fn top_level_modules_have_no_import_cycle() {
     for folder in LAYERED {
         let mut imports = Imports::new();
         for path in files(Path::new(folder), &|inner| !is_package(inner)) {
-            let inner = path
-                .strip_prefix(folder)
-                .expect("it is inside")
-                .with_extension("");
+            let inner = path.strip_prefix(folder).expect("it is inside").with_extension("");
             if inner.iter().any(|part| part == "tests") {
                 continue;
             }
             let module = inner.iter().next().expect("a name").to_string_lossy();
             let source = read(&path);
-            let source = source
-                .split("#[cfg(test)]\nmod tests {")
-                .next()
-                .unwrap_or_default();
+            let source = source.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default();
             let used = imports.entry(module.into_owned()).or_default();
             used.extend(imported(source, "crate::"));
         }
@@ -248,9 +221,7 @@ fn restricted_words_appear_exactly_where_they_are_allowed() {
     let is_product =
         |inner: &Path| !(inner.ends_with("tests") && inner.parent().is_some_and(is_package));
     for (folders, words, allowed) in RULES {
-        let paths = folders
-            .iter()
-            .flat_map(|folder| files(Path::new(folder), &is_product));
+        let paths = folders.iter().flat_map(|folder| files(Path::new(folder), &is_product));
         let sources: Vec<(String, PathBuf)> = paths.map(|path| (read(&path), path)).collect();
         for word in *words {
             let mut users = Vec::new();
@@ -277,24 +248,16 @@ fn a_planted_cycle_is_found() {
             ("node", "let a = crate::config::load(); // crate::cli"),
             ("config", back),
         ];
-        modules
-            .map(|(name, source)| (name.to_owned(), imported(source, "crate::")))
-            .into()
+        modules.map(|(name, source)| (name.to_owned(), imported(source, "crate::"))).into()
     };
     assert!(in_cycles(imports("use crate::{other::{cli, node}};")).is_empty());
-    assert_eq!(
-        in_cycles(imports("use crate::{\n    a::b,\n    cli::say,\n};")).len(),
-        3
-    );
+    assert_eq!(in_cycles(imports("use crate::{\n    a::b,\n    cli::say,\n};")).len(), 3);
 }
 
 #[test]
 fn a_planted_word_is_found() {
     assert!(names("use tokio::time;", "tokio"));
-    assert!(names(
-        "    let now = std::time::Instant::now();",
-        "std::time"
-    ));
+    assert!(names("    let now = std::time::Instant::now();", "std::time"));
     assert!(names("let x: f64 = 1.0;", "f64"));
     assert!(!names("// tokio is not here", "tokio"));
     assert!(!names("let tokio_free = 1;", "tokio"));

@@ -36,9 +36,7 @@ fn links(text: &str) -> Vec<(String, Option<String>)> {
         }
         let inline = line.split("](").skip(1);
         found.extend(inline.filter_map(|rest| Some((rest.split_once(')')?.0.to_owned(), None))));
-        let definition = line
-            .strip_prefix('[')
-            .and_then(|rest| rest.split_once("]: "));
+        let definition = line.strip_prefix('[').and_then(|rest| rest.split_once("]: "));
         if let Some((_, rest)) = definition {
             let (target, title) = rest.split_once(' ').unwrap_or((rest, ""));
             let title = title.trim_matches('"');
@@ -82,9 +80,7 @@ fn dead_links(document: &Path, text: &str) -> Vec<String> {
         let there = if path.is_dir() {
             Some(String::new())
         } else {
-            fs::read(&path)
-                .ok()
-                .map(|bytes| String::from_utf8_lossy(&bytes).into_owned())
+            fs::read(&path).ok().map(|bytes| String::from_utf8_lossy(&bytes).into_owned())
         };
         let is_alive = there.is_some_and(|there| {
             let has_anchor = anchor.is_empty() || anchors(&there).contains(anchor);
@@ -147,17 +143,7 @@ fn a_dead_link_is_noticed() {
     fs::metadata(&document).expect_err("it is a name alone");
     let dead = dead_links(&document, text);
     // A document that is not on the disk has no anchors there either.
-    let named: Vec<&str> = dead
-        .iter()
-        .filter_map(|line| line.split_once(": ")?.1.split(' ').next())
-        .collect();
-    assert_eq!(
-        named,
-        [
-            "#one-thing",
-            "nothing.md",
-            "upgrading.md#nothing",
-            "../tests/it/main.rs"
-        ]
-    );
+    let named: Vec<&str> =
+        dead.iter().filter_map(|line| line.split_once(": ")?.1.split(' ').next()).collect();
+    assert_eq!(named, ["#one-thing", "nothing.md", "upgrading.md#nothing", "../tests/it/main.rs"]);
 }

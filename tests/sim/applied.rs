@@ -47,10 +47,7 @@ pub(crate) struct AppliedLog {
 
 impl AppliedLog {
     pub(crate) fn new(shared: Arc<Shared>) -> Self {
-        Self {
-            shared,
-            book: Mutex::default(),
-        }
+        Self { shared, book: Mutex::default() }
     }
 
     /// The last index that anyone applied.
@@ -62,9 +59,7 @@ impl AppliedLog {
     /// The replicated time of that entry.
     pub(crate) fn time_ms(&self) -> u64 {
         let book = self.book.lock();
-        book.entries
-            .last_key_value()
-            .map_or(0, |(_, entry)| entry.now_ms)
+        book.entries.last_key_value().map_or(0, |(_, entry)| entry.now_ms)
     }
 
     fn enter(&self, node: NodeId, stamp: Stamp, command: &[u8], reply: &[u8]) {
@@ -93,23 +88,14 @@ impl AppliedLog {
             );
             return;
         }
-        let before = book
-            .entries
-            .range(..stamp.index)
-            .next_back()
-            .map(|(_, entry)| entry.now_ms);
+        let before = book.entries.range(..stamp.index).next_back().map(|(_, entry)| entry.now_ms);
         if before.is_some_and(|before| before > stamp.now_ms) {
-            self.shared.fail(
-                "replicated time",
-                format!("it ran backwards at entry {}", stamp.index),
-            );
+            self.shared
+                .fail("replicated time", format!("it ran backwards at entry {}", stamp.index));
         }
         book.entries.insert(stamp.index, entry);
         if mesto_booking::format::judges_changes_on_what_they_add(stamp.format) {
-            self.shared
-                .check_ins_stay_from
-                .lock()
-                .get_or_insert(stamp.index);
+            self.shared.check_ins_stay_from.lock().get_or_insert(stamp.index);
         }
         self.look_at(&mut book, stamp.index, command, reply);
     }
@@ -117,19 +103,14 @@ impl AppliedLog {
     /// Counts an entry that is applied for the first time, and passes it to the models.
     fn look_at(&self, book: &mut Entries, index: u64, command: &[u8], reply: &[u8]) {
         let Ok(Envelope { dedup, command, .. }) = Envelope::decode(command) else {
-            self.shared
-                .fail("nothing unasked", format!("entry {index} is no command"));
+            self.shared.fail("nothing unasked", format!("entry {index} is no command"));
             return;
         };
         if book.keys.insert(dedup, index).is_some() {
             self.shared.count(Event::EntryRepeated);
         }
-        let Ok(Reply {
-            replayed, result, ..
-        }) = decode_reply(reply)
-        else {
-            self.shared
-                .fail("equal application", format!("entry {index} has no reply"));
+        let Ok(Reply { replayed, result, .. }) = decode_reply(reply) else {
+            self.shared.fail("equal application", format!("entry {index} has no reply"));
             return;
         };
         if replayed {
@@ -144,11 +125,7 @@ impl AppliedLog {
             return;
         }
         self.shared.count(Event::Command(Kind::of(&command)));
-        if let Command::Rotate {
-            command: RotationCommand::DeskCodes { .. },
-            ..
-        } = command
-        {
+        if let Command::Rotate { command: RotationCommand::DeskCodes { .. }, .. } = command {
             self.shared.count(Event::DeskCodesRotated);
         }
     }

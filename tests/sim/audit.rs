@@ -102,10 +102,9 @@ pub(crate) fn audit(world: &World) {
         };
         match everything(&running) {
             Ok(state) => states.push((id, state)),
-            Err(error) => world.shared.fail(
-                "equal states",
-                format!("the state of node {id} cannot be read: {error}"),
-            ),
+            Err(error) => world
+                .shared
+                .fail("equal states", format!("the state of node {id} cannot be read: {error}")),
         }
     }
     let Some((first, state)) = states.first() else {
@@ -113,10 +112,9 @@ pub(crate) fn audit(world: &World) {
     };
     for (id, other) in &states[1..] {
         if other != state {
-            world.shared.fail(
-                "equal states",
-                format!("nodes {first} and {id} do not hold the same bytes"),
-            );
+            world
+                .shared
+                .fail("equal states", format!("nodes {first} and {id} do not hold the same bytes"));
         }
     }
     let (pairs, now_ms) = state;
@@ -164,13 +162,9 @@ pub(crate) fn audit(world: &World) {
         for _ in 0..told.expired {
             world.shared.count(Event::HoldExpired);
         }
-        stored_state
-            .groups_and_series
-            .check(&stored_state.bookings)?;
+        stored_state.groups_and_series.check(&stored_state.bookings)?;
         let acknowledged = world.clients.groups_and_series.lock();
-        stored_state
-            .groups_and_series
-            .check_acknowledged(&acknowledged)?;
+        stored_state.groups_and_series.check_acknowledged(&acknowledged)?;
         stored_state.check_history(&history)
     });
     if let Err(what) = found {
@@ -193,9 +187,7 @@ pub(crate) fn look_at(shared: &Shared, id: NodeId, running: &Running) {
         stored_state.check_timers(now_ms)?;
         stored_state.check_waits(now_ms)?;
         stored_state.check_reminders(shared, now_ms)?;
-        stored_state
-            .groups_and_series
-            .check(&stored_state.bookings)?;
+        stored_state.groups_and_series.check(&stored_state.bookings)?;
         stored_state.ledger.check(&stored_state.bookings)
     });
     if let Err(what) = found {
@@ -281,28 +273,22 @@ impl Stored {
                 self.bookings.insert(booking.id, booking);
             }
             BOOKING_OF_USER => {
-                self.of_users.insert((
-                    UserId::from_number(number(1)),
-                    BookingId::from_number(number(9)),
-                ));
+                self.of_users
+                    .insert((UserId::from_number(number(1)), BookingId::from_number(number(9))));
             }
             DESK_SHEET => {
                 let (day, desk) = (day(9), DeskId::from_number(number(13)));
                 for taken in Sheet::<Taken>::decode(value.to_vec())?.lines() {
-                    let (from, to) = (
-                        taken.interval.starts().as_ms(),
-                        taken.interval.ends().as_ms(),
-                    );
-                    self.desk_sheets
-                        .insert((desk, day, from, to, taken.booking));
+                    let (from, to) =
+                        (taken.interval.starts().as_ms(), taken.interval.ends().as_ms());
+                    self.desk_sheets.insert((desk, day, from, to, taken.booking));
                 }
             }
             USER_SHEET | USER_SHEET_OF_ROOMS | USER_SHEET_OF_PARKING => {
                 let (user, day) = (UserId::from_number(number(1)), day(9));
                 for stay in Sheet::<Stay>::decode(value.to_vec())?.lines() {
                     let (from, to) = (stay.interval.starts().as_ms(), stay.interval.ends().as_ms());
-                    self.user_sheets
-                        .insert((user, key[0], day, from, to, stay.booking));
+                    self.user_sheets.insert((user, key[0], day, from, to, stay.booking));
                 }
             }
             GROUP => {
@@ -315,11 +301,8 @@ impl Stored {
             }
             LEDGER => self.ledger.records.push(codec::decode(value)?),
             DESK_MONTH => {
-                let place = (
-                    SpaceId::from_number(number(1)),
-                    day(9),
-                    DeskId::from_number(number(13)),
-                );
+                let place =
+                    (SpaceId::from_number(number(1)), day(9), DeskId::from_number(number(13)));
                 self.counts.insert(place, codec::decode(value)?);
             }
             TIMER => {
@@ -352,10 +335,7 @@ impl Stored {
                 self.waits.of_spaces.insert(WaitId::from_number(number(9)));
             }
             WAIT_OF_USER => {
-                let row = (
-                    UserId::from_number(number(1)),
-                    WaitId::from_number(number(9)),
-                );
+                let row = (UserId::from_number(number(1)), WaitId::from_number(number(9)));
                 self.waits.of_users.insert(row);
             }
             IMAGE => {
@@ -388,20 +368,12 @@ impl Stored {
 
     fn check_rules(&self) -> Result<(), String> {
         let active: Vec<&Booking> = self.active().collect();
-        let is_ruled = |booking: &&Booking| {
-            booking
-                .zone
-                .is_some_and(|zone| self.ruled_zones.contains(&zone))
-        };
+        let is_ruled =
+            |booking: &&Booking| booking.zone.is_some_and(|zone| self.ruled_zones.contains(&zone));
         let in_zone: Vec<&Booking> = active.iter().copied().filter(is_ruled).collect();
         check_zone(&in_zone)?;
         removal::check(&self.waits, self.bookings.values())?;
-        memberships::check(
-            &self.ledger.records,
-            &self.bookings,
-            &self.users,
-            &self.plans,
-        )?;
+        memberships::check(&self.ledger.records, &self.bookings, &self.users, &self.plans)?;
         self.charges.check(&self.users)?;
         self.blocks.check(&active)
     }
@@ -410,22 +382,10 @@ impl Stored {
     fn check_timers(&self, now_ms: u64) -> Result<(), String> {
         self.images.check(&self.timers)?;
         self.charges.check_timers(&self.users, &self.timers.0)?;
-        retention::check(
-            &self.bookings,
-            &self.groups_and_series,
-            &self.ledger.records,
-            now_ms,
-        )?;
+        retention::check(&self.bookings, &self.groups_and_series, &self.ledger.records, now_ms)?;
         let waits = &self.waits.waits;
         let told = (&self.ledger.head, &self.ledger.records[..]);
-        self.timers.check(
-            &self.bookings,
-            waits,
-            &self.reminders,
-            &self.pending_work,
-            told,
-            now_ms,
-        )
+        self.timers.check(&self.bookings, waits, &self.reminders, &self.pending_work, told, now_ms)
     }
 
     /// From when on people must be reminded: since they were told that it is noted.
@@ -433,23 +393,19 @@ impl Stored {
         for user in self.users.values() {
             let email = user.email.as_ref().map(Email::as_str);
             let index = email.and_then(|email| told.get(email));
-            self.reminders
-                .known
-                .extend(index.map(|index| (user.id, *index)));
+            self.reminders.known.extend(index.map(|index| (user.id, *index)));
         }
     }
 
     /// Checks the reminders that were sent against those that were due.
     fn check_reminders(&self, shared: &Shared, now_ms: u64) -> Result<usize, String> {
         let stay_from = *shared.check_ins_stay_from.lock();
-        self.reminders
-            .check(&self.ledger.records, &self.bookings, stay_from, now_ms)
+        self.reminders.check(&self.ledger.records, &self.bookings, stay_from, now_ms)
     }
 
     /// Checks the waiting entries and the served ones.
     fn check_waits(&self, now_ms: u64) -> Result<Promoted, String> {
-        self.waits
-            .check(&self.ledger.records, &self.bookings, now_ms)
+        self.waits.check(&self.ledger.records, &self.bookings, now_ms)
     }
 
     fn active(&self) -> impl Iterator<Item = &Booking> {
@@ -485,19 +441,11 @@ impl Stored {
         // No simulated change goes to another desk, so the sheets have the approved time that it does not cover.
         let reserved = self.active().flat_map(|booking| {
             let approved = booking.as_approved().into_iter();
-            let rest = approved
-                .flat_map(|it| it.interval.without(booking.interval))
-                .flatten();
-            rest.map(|interval| Booking {
-                interval,
-                ..booking.clone()
-            })
+            let rest = approved.flat_map(|it| it.interval.without(booking.interval)).flatten();
+            rest.map(|interval| Booking { interval, ..booking.clone() })
         });
         for booking in self.active().cloned().chain(reserved) {
-            let (from, to) = (
-                booking.interval.starts().as_ms(),
-                booking.interval.ends().as_ms(),
-            );
+            let (from, to) = (booking.interval.starts().as_ms(), booking.interval.ends().as_ms());
             let sheet = match booking.kind() {
                 DeskKind::Desk => USER_SHEET,
                 DeskKind::Room => USER_SHEET_OF_ROOMS,
@@ -523,20 +471,15 @@ impl Stored {
             return Err("the sheets of the users are not what the bookings say".to_owned());
         }
         if of_users != self.of_users {
-            return Err(
-                "the lists of the users' bookings are not what the bookings say".to_owned(),
-            );
+            return Err("the lists of the users' bookings are not what the bookings say".to_owned());
         }
         Ok(())
     }
 
     /// Checks that every acknowledged write is stored, and that everything stored was requested.
     fn check_history(&self, history: &History) -> Result<(), String> {
-        let by_id: BTreeMap<String, &Booking> = self
-            .bookings
-            .iter()
-            .map(|(id, booking)| (id.to_string(), booking))
-            .collect();
+        let by_id: BTreeMap<String, &Booking> =
+            self.bookings.iter().map(|(id, booking)| (id.to_string(), booking)).collect();
         let mut made = BTreeSet::new();
         let mut may_be_cancelled = BTreeSet::new();
         let mut must_be_cancelled = BTreeSet::new();
@@ -544,9 +487,7 @@ impl Stored {
             let booking = acknowledged(record);
             match &record.action {
                 Action::Create { .. } => made.extend(booking),
-                Action::Cancel {
-                    booking: wanted, ..
-                } => {
+                Action::Cancel { booking: wanted, .. } => {
                     may_be_cancelled.insert(wanted.to_string());
                     must_be_cancelled.extend(booking);
                 }
@@ -554,21 +495,15 @@ impl Stored {
             }
         }
         for id in &made {
-            let booking = by_id
-                .get(id)
-                .ok_or(format!("{id} was acknowledged and is not there"))?;
+            let booking = by_id.get(id).ok_or(format!("{id} was acknowledged and is not there"))?;
             if booking.cancelled_at.is_some() && !may_be_cancelled.contains(id) {
                 return Err(format!("{id} was acknowledged, and cancelled by nobody"));
             }
         }
         for id in &must_be_cancelled {
-            let booking = by_id
-                .get(id)
-                .ok_or(format!("{id} was cancelled and is not there"))?;
+            let booking = by_id.get(id).ok_or(format!("{id} was cancelled and is not there"))?;
             if booking.cancelled_at.is_none() {
-                return Err(format!(
-                    "{id} is active though its cancelling was acknowledged"
-                ));
+                return Err(format!("{id} is active though its cancelling was acknowledged"));
             }
         }
         self.check_asked_for(history, &made)
@@ -583,13 +518,9 @@ impl Stored {
             if made.contains(&booking.id.to_string()) || !is_on_the_day(booking) {
                 continue;
             }
-            let email = self
-                .users
-                .get(&booking.user)
-                .and_then(|user| user.email.as_ref());
-            let name = email.map_or("", |email| {
-                email.as_str().split('@').next().unwrap_or_default()
-            });
+            let email = self.users.get(&booking.user).and_then(|user| user.email.as_ref());
+            let name =
+                email.map_or("", |email| email.as_str().split('@').next().unwrap_or_default());
             let wanted = Wanted {
                 user: name.to_owned(),
                 desk: booking.desk.to_string(),
@@ -622,9 +553,8 @@ fn open_creates(history: &History) -> BTreeMap<Wanted, usize> {
     let mut tries: BTreeMap<String, Vec<&Record>> = BTreeMap::new();
     for (number, record) in history.records.iter().enumerate() {
         if let Action::Create { user, key, .. } = &record.action {
-            let name = key.as_ref().map_or(format!("without key {number}"), |key| {
-                format!("{user} {key}")
-            });
+            let name =
+                key.as_ref().map_or(format!("without key {number}"), |key| format!("{user} {key}"));
             tries.entry(name).or_default().push(record);
         }
     }
@@ -637,15 +567,9 @@ fn open_creates(history: &History) -> BTreeMap<Wanted, usize> {
         if tries.iter().any(is_settled) || tries.iter().all(|record| record.answer.is_some()) {
             continue;
         }
-        if let Action::Create {
-            user, desk, slots, ..
-        } = &tries[0].action
-        {
-            let wanted = Wanted {
-                user: user.to_string(),
-                desk: desk.to_string(),
-                slots: slots.clone(),
-            };
+        if let Action::Create { user, desk, slots, .. } = &tries[0].action {
+            let wanted =
+                Wanted { user: user.to_string(), desk: desk.to_string(), slots: slots.clone() };
             *open.entry(wanted).or_default() += 1;
         }
     }

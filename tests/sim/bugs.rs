@@ -145,12 +145,7 @@ impl Bug {
             | Self::BlocksForgotten
             | Self::ConfigVersionIgnored
             | Self::ConfigForgotten
-            | Self::RemindersForgotten => Arc::new(BadApp {
-                app,
-                bug: self,
-                node,
-                clock,
-            }),
+            | Self::RemindersForgotten => Arc::new(BadApp { app, bug: self, node, clock }),
             _ => app,
         }
     }
@@ -160,10 +155,7 @@ impl Bug {
         if self != Self::MinIndexIgnored {
             return request;
         }
-        Arc::new(Request {
-            min_index: None,
-            ..(*request).clone()
-        })
+        Arc::new(Request { min_index: None, ..(*request).clone() })
     }
 
     /// Plants it between a node and the service on it.
@@ -198,9 +190,7 @@ impl EngineLayer for BadEngine {
     fn remove(&self, tree: Tree, key: &[u8]) -> Result<(), StorageError> {
         self.engine.remove(tree, key)?;
         if self.bug == Bug::PurgeTooFar && tree == Tree::Log {
-            let next = self
-                .engine
-                .scan(tree, key, &[], mesto_storage::Order::Ascending, 1)?;
+            let next = self.engine.scan(tree, key, &[], mesto_storage::Order::Ascending, 1)?;
             if let Some((next, _)) = next.first() {
                 self.engine.remove(tree, next)?;
             }
@@ -229,8 +219,7 @@ impl App for BadApp {
         match self.bug {
             Bug::OwnClock => {
                 let now_ms = self.clock.now_ms();
-                self.app
-                    .apply(transaction, Stamp { now_ms, ..stamp }, command)
+                self.app.apply(transaction, Stamp { now_ms, ..stamp }, command)
             }
             Bug::DedupForgotten => {
                 let forgotten = Envelope::decode(command).map(|envelope| {
@@ -253,22 +242,16 @@ impl App for BadApp {
                     }
                     .encode()
                 });
-                self.app
-                    .apply(transaction, stamp, &noop.unwrap_or_default())
+                self.app.apply(transaction, stamp, &noop.unwrap_or_default())
             }
             Bug::LimitsForgotten | Bug::BlocksForgotten => {
-                let kind = if self.bug == Bug::LimitsForgotten {
-                    ZONE_RULES
-                } else {
-                    BLOCK_SHEET
-                };
+                let kind = if self.bug == Bug::LimitsForgotten { ZONE_RULES } else { BLOCK_SHEET };
                 forget(transaction, kind);
                 self.app.apply(transaction, stamp, command)
             }
             Bug::ConfigVersionIgnored => {
                 let current = with_current_config_version(transaction, command);
-                self.app
-                    .apply(transaction, stamp, current.as_deref().unwrap_or(command))
+                self.app.apply(transaction, stamp, current.as_deref().unwrap_or(command))
             }
             Bug::ConfigForgotten => {
                 let reply = self.app.apply(transaction, stamp, command);
@@ -331,12 +314,7 @@ fn hide_first_desk(transaction: &mut Transaction) {
     let Some((desk, _)) = desks.first() else {
         return;
     };
-    let sheets = transaction.scan(
-        &[0x22],
-        &[0x23],
-        mesto_storage::Order::Ascending,
-        usize::MAX,
-    );
+    let sheets = transaction.scan(&[0x22], &[0x23], mesto_storage::Order::Ascending, usize::MAX);
     for (key, _) in sheets {
         if key.ends_with(&desk[1..]) {
             transaction.delete(&key);
@@ -364,16 +342,10 @@ impl BadReplica {
         }
         let (mut guessed, format) = (None, self.replica.format());
         let read = self.replica.view(&mut |store, viewed| {
-            let mut overlay = Overlay {
-                store,
-                changed: BTreeMap::new(),
-            };
+            let mut overlay = Overlay { store, changed: BTreeMap::new() };
             let index = viewed.index + 1;
-            let stamp = mesto_booking::Stamp {
-                index,
-                now: Instant::from_ms(viewed.now_ms),
-                format,
-            };
+            let stamp =
+                mesto_booking::Stamp { index, now: Instant::from_ms(viewed.now_ms), format };
             let reply = Bytes::from(mesto_booking::apply(&mut overlay, stamp, command));
             guessed = Some(Decided { index, reply });
         });

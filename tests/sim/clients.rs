@@ -207,9 +207,7 @@ impl Client {
         let all = self.clients.plan.load.slots;
         let first = self.rng.below(all);
         let length = self.rng.between(1, 3).min(all - first);
-        let slots = (0..length)
-            .map(|number| FIRST_SLOT + first + number)
-            .collect();
+        let slots = (0..length).map(|number| FIRST_SLOT + first + number).collect();
         (desk, slots)
     }
 }

@@ -17,10 +17,7 @@ pub(crate) struct WallClock {
 
 impl WallClock {
     pub(crate) fn new(shared: Arc<Shared>) -> Self {
-        Self {
-            shared,
-            off_ms: Arc::default(),
-        }
+        Self { shared, off_ms: Arc::default() }
     }
 
     /// Sets it forward, or back.

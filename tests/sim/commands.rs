@@ -14,9 +14,7 @@ pub(crate) struct Kind(usize, Option<usize>);
 impl Kind {
     pub(crate) fn all() -> impl Iterator<Item = Self> {
         (0..variants::names::<Command>().len()).flat_map(|tag| match inner_names(tag) {
-            Some(names) => (0..names.len())
-                .map(|inner| Self(tag, Some(inner)))
-                .collect(),
+            Some(names) => (0..names.len()).map(|inner| Self(tag, Some(inner))).collect(),
             None => vec![Self(tag, None)],
         })
     }

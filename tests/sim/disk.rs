@@ -44,10 +44,7 @@ impl DiskFaults {
 
     /// The engine as it is on a sick disk.
     pub(crate) fn wrap(&self, engine: Arc<dyn Engine>) -> Arc<dyn Engine> {
-        Arc::new(FaultyEngine {
-            engine,
-            disk_faults: self.clone(),
-        })
+        Arc::new(FaultyEngine { engine, disk_faults: self.clone() })
     }
 
     fn check(&self, tree: Tree, hit: impl FnOnce(&[u8]) -> bool) -> Result<(), StorageError> {
@@ -102,8 +99,7 @@ impl EngineLayer for FaultyEngine {
         limit: usize,
     ) -> Result<Vec<Entry>, StorageError> {
         let pairs = self.engine.scan(tree, from, to, order, limit)?;
-        self.disk_faults
-            .check(tree, |bad| pairs.iter().any(|(key, _)| key == bad))?;
+        self.disk_faults.check(tree, |bad| pairs.iter().any(|(key, _)| key == bad))?;
         Ok(pairs)
     }
 }

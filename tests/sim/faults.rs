@@ -139,9 +139,7 @@ impl FaultInjector {
     pub(crate) fn set_clock(&mut self, plan: &Plan, machine: &mut Machine, shared: &Shared) {
         if plan.has(Fault::ClockSkew) {
             let skew_ms = self.rng.between(0, 120_000);
-            machine
-                .clock
-                .jump(60_000 - i64::try_from(skew_ms).unwrap_or(0));
+            machine.clock.jump(60_000 - i64::try_from(skew_ms).unwrap_or(0));
             shared.count(Event::ClockSkew);
         }
         if plan.has(Fault::ClockDrift) {
@@ -244,10 +242,7 @@ impl World {
             let running = machine.running();
             running.is_some_and(|running| running.node.vitals().leads)
         };
-        let leaders = self
-            .machines
-            .iter()
-            .filter(|(_, machine)| machine.is_up() && leads(machine));
+        let leaders = self.machines.iter().filter(|(_, machine)| machine.is_up() && leads(machine));
         leaders.map(|(id, _)| *id).last()
     }
 

@@ -48,10 +48,7 @@ impl World {
     pub(crate) fn prove_liveness(&mut self) {
         let mut rng = Rng::new(self.plan.seed, "liveness");
         let (core, rest) = self.choose_core(&mut rng);
-        note!(
-            self.shared,
-            "{core:?} are healed, {rest:?} are left for good"
-        );
+        note!(self.shared, "{core:?} are healed, {rest:?} are left for good");
         for id in &rest {
             self.abandon(*id, &mut rng);
         }
@@ -65,11 +62,7 @@ impl World {
         let began_ms = self.shared.now_ms();
         let served = self.run_until(LIVENESS_MS, |world| world.leader_of(&core).is_some());
         self.demand(served, "elected no leader", &core);
-        let proven: Vec<_> = core
-            .iter()
-            .copied()
-            .filter(|id| self.is_voter(*id, &core))
-            .collect();
+        let proven: Vec<_> = core.iter().copied().filter(|id| self.is_voter(*id, &core)).collect();
         for id in &proven {
             let probe = probe(Arc::clone(&self.clients), *id, began_ms);
             self.client_runtime.spawn(probe);
@@ -82,9 +75,7 @@ impl World {
         };
         let has_served =
             |world: &Self, id: &NodeId| world.clients.proven.lock().contains(id) || gone(world, id);
-        let served = self.run_until(left_ms, |world| {
-            proven.iter().all(|id| has_served(world, id))
-        });
+        let served = self.run_until(left_ms, |world| proven.iter().all(|id| has_served(world, id)));
         self.demand(served, "did not serve on every node", &core);
         let target = self.invariants.committed();
         let left_ms = (began_ms + LIVENESS_MS).saturating_sub(self.shared.now_ms());
@@ -120,26 +111,15 @@ impl World {
         let with = jobs.members.clone();
         let memberships: Vec<BTreeSet<NodeId>> = vec![
             with.clone(),
-            with.iter()
-                .copied()
-                .filter(|id| Some(*id) != jobs.leaving)
-                .collect(),
-            with.iter()
-                .copied()
-                .filter(|id| Some(*id) != jobs.joining)
-                .collect(),
+            with.iter().copied().filter(|id| Some(*id) != jobs.leaving).collect(),
+            with.iter().copied().filter(|id| Some(*id) != jobs.joining).collect(),
             with.difference(&changing).copied().collect(),
         ];
         let is_quorum = |core: &BTreeSet<NodeId>| {
-            memberships
-                .iter()
-                .all(|members| members.intersection(core).count() * 2 > members.len())
+            memberships.iter().all(|members| members.intersection(core).count() * 2 > members.len())
         };
-        let mut core: BTreeSet<NodeId> = with
-            .iter()
-            .copied()
-            .filter(|id| !self.injector.lost.contains(id))
-            .collect();
+        let mut core: BTreeSet<NodeId> =
+            with.iter().copied().filter(|id| !self.injector.lost.contains(id)).collect();
         let mut order: Vec<NodeId> = core.iter().copied().collect();
         rng.shuffle(&mut order);
         for id in order {
@@ -205,16 +185,8 @@ impl World {
     }
 
     fn is_voter(&self, id: NodeId, core: &[NodeId]) -> bool {
-        let leader = self
-            .leader_of(core)
-            .and_then(|leader| self.machines[&leader].running());
-        leader.is_some_and(|leader| {
-            leader
-                .node
-                .voters()
-                .iter()
-                .any(|voters| voters.contains(&id))
-        })
+        let leader = self.leader_of(core).and_then(|leader| self.machines[&leader].running());
+        leader.is_some_and(|leader| leader.node.voters().iter().any(|voters| voters.contains(&id)))
     }
 
     /// Everybody whose disk is whole is healed.
@@ -233,10 +205,7 @@ impl World {
                 .iter()
                 .filter_map(|(id, machine)| {
                     let vitals = machine.running()?.node.vitals();
-                    Some((
-                        id,
-                        (vitals.leads, vitals.term, vitals.last_log, vitals.applied),
-                    ))
+                    Some((id, (vitals.leads, vitals.term, vitals.last_log, vitals.applied)))
                 })
                 .collect();
             self.shared.fail(
@@ -250,11 +219,7 @@ impl World {
         let seen: Vec<_> = self
             .whole_members()
             .iter()
-            .map(|id| {
-                self.machines[id]
-                    .running()
-                    .map(|running| running.node.vitals())
-            })
+            .map(|id| self.machines[id].running().map(|running| running.node.vitals()))
             .collect();
         let first = seen.first().copied().flatten();
         let same = |vitals: &Option<mesto_raft::Vitals>| {
@@ -272,22 +237,14 @@ impl World {
     /// The voters and read-only members as the leader knows them, but for those whose disks were damaged.
     pub(crate) fn whole_members(&self) -> Vec<NodeId> {
         let all: Vec<NodeId> = self.machines.keys().copied().collect();
-        let leader = self
-            .leader_of(&all)
-            .and_then(|leader| self.machines[&leader].running());
+        let leader = self.leader_of(&all).and_then(|leader| self.machines[&leader].running());
         let Some(leader) = leader else { return all };
         let mut members: BTreeSet<_> = leader.node.voters().into_iter().flatten().collect();
         if !self.clients.jobs.lock().read_only.is_empty() {
             let known = leader.node.status().members.into_iter();
-            members.extend(
-                known
-                    .filter(|member| member.read_only)
-                    .map(|member| member.id),
-            );
+            members.extend(known.filter(|member| member.read_only).map(|member| member.id));
         }
-        let whole = members
-            .into_iter()
-            .filter(|id| !self.injector.lost.contains(id));
+        let whole = members.into_iter().filter(|id| !self.injector.lost.contains(id));
         whole.collect()
     }
 
@@ -432,9 +389,7 @@ async fn probe(clients: Arc<Clients>, node: NodeId, number: u64) {
     let body = json!({"email": email, "password": "a password of a probe"});
     let mut key = format!("probe-{node}-{number}");
     loop {
-        let write = Request::new("POST", "/api/v1/users")
-            .body(body.clone())
-            .key(&key);
+        let write = Request::new("POST", "/api/v1/users").body(body.clone()).key(&key);
         let read = Request::new("GET", "/api/v1/spaces");
         let told = clients.ask(node, write, 3_000).await;
         // The old key would get this refusal again when passwords are back on.

@@ -71,9 +71,7 @@ impl Request {
     }
 
     fn to_http(&self) -> HttpRequest<Body> {
-        let mut request = HttpRequest::builder()
-            .method(self.method)
-            .uri(self.uri.as_str());
+        let mut request = HttpRequest::builder().method(self.method).uri(self.uri.as_str());
         if let Some(token) = &self.token {
             request = request.header("authorization", format!("Bearer {token}"));
         }
@@ -93,9 +91,7 @@ impl Request {
             }
             None => self.file.clone().map_or_else(Body::empty, Body::from),
         };
-        request
-            .body(body)
-            .expect("the simulation makes requests that can be sent")
+        request.body(body).expect("the simulation makes requests that can be sent")
     }
 }
 
@@ -142,11 +138,7 @@ impl Response {
 impl std::fmt::Display for Response {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let index = self.index.unwrap_or(0);
-        write!(
-            f,
-            "{} @{index} {} {:08x}",
-            self.status, self.bytes, self.hash
-        )?;
+        write!(f, "{} @{index} {} {:08x}", self.status, self.bytes, self.hash)?;
         match self.code() {
             "" => Ok(()),
             code => write!(f, " {code}"),
@@ -156,9 +148,7 @@ impl std::fmt::Display for Response {
 
 /// The beginning of a text.
 pub(crate) fn short(text: &str) -> &str {
-    let end = (0..=160.min(text.len()))
-        .rev()
-        .find(|at| text.is_char_boundary(*at));
+    let end = (0..=160.min(text.len())).rev().find(|at| text.is_char_boundary(*at));
     &text[..end.unwrap_or(0)]
 }
 
@@ -167,12 +157,8 @@ pub(crate) async fn answer(router: Router, request: Arc<Request>) -> Response {
     let address = SocketAddr::from((Ipv4Addr::LOCALHOST, 1));
     let router = Extension(ConnectInfo(address)).layer(router);
     let answered = router.oneshot(request.to_http()).await;
-    let (parts, body) = answered
-        .expect("the router answers everything")
-        .into_parts();
-    let bytes = to_bytes(body, MAX_ANSWER_BYTES)
-        .await
-        .expect("an answer in memory ends");
+    let (parts, body) = answered.expect("the router answers everything").into_parts();
+    let bytes = to_bytes(body, MAX_ANSWER_BYTES).await.expect("an answer in memory ends");
     let header = |name: &str| parts.headers.get(name)?.to_str().ok();
     let hash = blake3::hash(&bytes);
     Response {
@@ -180,10 +166,6 @@ pub(crate) async fn answer(router: Router, request: Arc<Request>) -> Response {
         index: header("mesto-index").and_then(|text| text.parse().ok()),
         body: serde_json::from_slice(&bytes).unwrap_or(Value::Null),
         bytes: bytes.len(),
-        hash: u32::from_be_bytes(
-            hash.as_bytes()[..4]
-                .try_into()
-                .expect("a hash has four bytes"),
-        ),
+        hash: u32::from_be_bytes(hash.as_bytes()[..4].try_into().expect("a hash has four bytes")),
     }
 }

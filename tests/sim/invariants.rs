@@ -90,9 +90,7 @@ impl Invariants {
 
     /// The last index that is known to be committed.
     pub(crate) fn committed(&self) -> u64 {
-        self.committed
-            .last_key_value()
-            .map_or(0, |(index, _)| *index)
+        self.committed.last_key_value().map_or(0, |(index, _)| *index)
     }
 
     /// A node's process has ended; its disk has been through a crash.
@@ -112,9 +110,7 @@ impl Invariants {
 
     /// The highest term and the last index that a node was seen with.
     pub(crate) fn reached(&self, id: NodeId) -> (u64, u64) {
-        self.copies
-            .get(&id)
-            .map_or((0, 0), |copy| (copy.term, copy.last_log))
+        self.copies.get(&id).map_or((0, 0), |copy| (copy.term, copy.last_log))
     }
 
     /// A node's disk was put back from a copy, so it owes nothing that it had.
@@ -171,23 +167,16 @@ impl Invariants {
         }
         self.read_log(id, copy, vitals, running);
         self.compare_committed(id, copy, vitals);
-        let digest = self
-            .digests
-            .entry(vitals.applied)
-            .or_insert((vitals.digest, id));
+        let digest = self.digests.entry(vitals.applied).or_insert((vitals.digest, id));
         if digest.0 != vitals.digest {
             self.shared.fail(
                 "equal digests",
-                format!(
-                    "nodes {} and {id} differ at index {}",
-                    digest.1, vitals.applied
-                ),
+                format!("nodes {} and {id} differ at index {}", digest.1, vitals.applied),
             );
         }
         let mut problems = running.node.problems().into_iter();
         if let Some(alarm) = problems.find(|problem| problem.kind == ProblemKind::Diverged) {
-            self.shared
-                .fail("no false alarm", format!("node {id}: {}", alarm.message));
+            self.shared.fail("no false alarm", format!("node {id}: {}", alarm.message));
         }
         self.count(copy.seen, vitals);
         copy.term = copy.term.max(vitals.term);
@@ -210,17 +199,11 @@ impl Invariants {
         if vitals.term < owed {
             self.shared.fail(
                 "flushed stays",
-                format!(
-                    "node {id} is back in term {} but had reached term {owed}",
-                    vitals.term
-                ),
+                format!("node {id} is back in term {} but had reached term {owed}", vitals.term),
             );
         }
         let first = vitals.first_log.unwrap_or(vitals.last_log + 1);
-        let kept = copy
-            .marks
-            .range(first..)
-            .map(|(index, mark)| (*index, *mark));
+        let kept = copy.marks.range(first..).map(|(index, mark)| (*index, *mark));
         let kept: Vec<_> = kept.collect();
         let Some(((from, _), (to, _))) = kept.first().zip(kept.last()) else {
             return true;
@@ -231,10 +214,8 @@ impl Invariants {
             // start.
             Err(_) => return false,
         };
-        let found: BTreeMap<u64, (u64, [u8; 16])> = found
-            .into_iter()
-            .map(|mark| (mark.index, (mark.term, mark.hash)))
-            .collect();
+        let found: BTreeMap<u64, (u64, [u8; 16])> =
+            found.into_iter().map(|mark| (mark.index, (mark.term, mark.hash))).collect();
         // A leader of a later term may already have replaced what was never committed.
         let last_term = found.last_key_value().map_or(0, |(_, mark)| mark.0);
         for (index, mark) in kept {
@@ -311,10 +292,7 @@ impl Invariants {
                 Some(own) => vec![*own],
                 None => self.marks_at(applied),
             };
-            if !marks
-                .into_iter()
-                .any(|mark| self.is_on_quorum(applied, mark))
-            {
+            if !marks.into_iter().any(|mark| self.is_on_quorum(applied, mark)) {
                 self.shared.fail(
                     "applied within commit",
                     format!(
@@ -350,10 +328,7 @@ impl Invariants {
         }
         let first = vitals.first_log.unwrap_or(vitals.last_log + 1);
         copy.marks = copy.marks.split_off(&first);
-        let mut from = copy
-            .marks
-            .last_key_value()
-            .map_or(first, |(index, _)| *index);
+        let mut from = copy.marks.last_key_value().map_or(first, |(index, _)| *index);
         loop {
             let Ok(read) = running.node.log_marks(from, vitals.last_log + 1) else {
                 // It is about to stop, or the entries were just purged.
@@ -398,10 +373,7 @@ impl Invariants {
     }
 
     fn note_entry(&mut self, id: NodeId, mark: EntryMark) {
-        let known = self
-            .entries
-            .entry((mark.index, mark.term))
-            .or_insert(mark.hash);
+        let known = self.entries.entry((mark.index, mark.term)).or_insert(mark.hash);
         if *known != mark.hash {
             self.shared.fail(
                 "logs match",
@@ -446,9 +418,8 @@ impl Invariants {
         for (index, mark) in new {
             if !self.is_on_quorum(index, mark) {
                 let all = self.copies.keys();
-                let holders: BTreeSet<_> = all
-                    .filter(|id| self.has_durably(**id, index, mark))
-                    .collect();
+                let holders: BTreeSet<_> =
+                    all.filter(|id| self.has_durably(**id, index, mark)).collect();
                 self.shared.fail(
                     "committed on a quorum",
                     format!(
@@ -464,8 +435,7 @@ impl Invariants {
     /// Returns the mark at `index` from each log that has one.
     fn marks_at(&self, index: u64) -> Vec<(u64, [u8; 16])> {
         let logs = self.copies.values();
-        logs.filter_map(|copy| copy.marks.get(&index).copied())
-            .collect()
+        logs.filter_map(|copy| copy.marks.get(&index).copied()).collect()
     }
 
     /// Whether a quorum of the voters has an entry on its disks.
@@ -480,8 +450,7 @@ impl Invariants {
     /// An entry may have been committed just before the membership changed.
     fn note_groups(&mut self, groups: Vec<BTreeSet<NodeId>>) {
         let now_ms = self.shared.now_ms();
-        self.groups
-            .retain(|(seen_ms, known)| *known != groups && seen_ms + GROUPS_MS >= now_ms);
+        self.groups.retain(|(seen_ms, known)| *known != groups && seen_ms + GROUPS_MS >= now_ms);
         self.groups.push_back((now_ms, groups));
     }
 
@@ -493,10 +462,7 @@ impl Invariants {
         if copy.lost_at.is_some_and(|lost_at| index <= lost_at) {
             return true;
         }
-        let first = copy
-            .marks
-            .first_key_value()
-            .map_or(copy.durable + 1, |(first, _)| *first);
+        let first = copy.marks.first_key_value().map_or(copy.durable + 1, |(first, _)| *first);
         let purged = index < first && index <= copy.durable;
         let last = copy.marks.last_key_value().map_or(0, |(last, _)| *last);
         let unread = copy.unread && index > last && index <= copy.durable;

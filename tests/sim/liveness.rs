@@ -33,16 +33,11 @@ impl World {
         self.shared.mail_server.calm.store(true, Ordering::Relaxed);
         self.shared.receiver.calm.store(true, Ordering::Relaxed);
         let leader = self.leader().context("nobody leads")?;
-        let faulty = if cell.hits_leader {
-            leader
-        } else {
-            leader % 3 + 1
-        };
+        let faulty = if cell.hits_leader { leader } else { leader % 3 + 1 };
         let healthy: Vec<NodeId> = (1..=3).filter(|id| *id != faulty).collect();
 
         let load = Arc::new(Load::new(&self.clients));
-        self.client_runtime
-            .spawn(Arc::clone(&load).run(healthy.clone()));
+        self.client_runtime.spawn(Arc::clone(&load).run(healthy.clone()));
         self.run_until(WARM_UP_MS + self.plan.seed * 37 % 500, |_| false);
 
         let first_term = self.term_of(&healthy);
@@ -50,10 +45,7 @@ impl World {
         self.begin_lasting_fault(cell.fault, faulty);
 
         let check_settled = |world: &Self| {
-            let pause_ms = load
-                .waits
-                .lock()
-                .longest_ms(fault_ms, world.shared.now_ms());
+            let pause_ms = load.waits.lock().longest_ms(fault_ms, world.shared.now_ms());
             cell.check_pause(pause_ms)?;
             ensure!(world.leader_of(&healthy).is_some(), "no healthy node leads");
             for id in &healthy {
@@ -62,33 +54,21 @@ impl World {
             Ok(pause_ms)
         };
         while let Err(error) = check_settled(self) {
-            ensure!(
-                self.goes_on() && self.shared.now_ms() < fault_ms + SETTLE_MS,
-                error
-            );
+            ensure!(self.goes_on() && self.shared.now_ms() < fault_ms + SETTLE_MS, error);
             self.run_until(100, |_| false);
         }
 
         let settled_ms = self.shared.now_ms();
-        let term = if cell.hits_leader {
-            self.term_of(&healthy)
-        } else {
-            first_term
-        };
+        let term = if cell.hits_leader { self.term_of(&healthy) } else { first_term };
         self.run_until(STEADY_MS, |_| false);
         ensure!(self.term_of(&healthy) == term, "the leader has not stayed");
-        load.waits
-            .lock()
-            .check_speed(settled_ms, self.shared.now_ms())?;
+        load.waits.lock().check_speed(settled_ms, self.shared.now_ms())?;
         let pause_ms = check_settled(self)?;
 
         self.clients.closing.store(true, Ordering::Relaxed);
         self.expect_mail();
         self.expect_webhooks();
-        ensure!(
-            self.shared.coverage.lock().of(Event::Email) > 0,
-            "no email was due"
-        );
+        ensure!(self.shared.coverage.lock().of(Event::Email) > 0, "no email was due");
         Ok(pause_ms)
     }
 

@@ -89,14 +89,7 @@ impl App for OldApp {
     }
 
     fn apply(&self, transaction: &mut Transaction, stamp: Stamp, command: &[u8]) -> Vec<u8> {
-        BookingApp.apply(
-            transaction,
-            Stamp {
-                format: OLDEST,
-                ..stamp
-            },
-            command,
-        )
+        BookingApp.apply(transaction, Stamp { format: OLDEST, ..stamp }, command)
     }
 }
 
@@ -168,18 +161,12 @@ pub(crate) enum End {
 
 /// Where a node serves.
 pub(crate) fn place(id: NodeId) -> Address {
-    Address {
-        peer: format!("{}:1", name(id)),
-        http: format!("{}:2", name(id)),
-    }
+    Address { peer: format!("{}:1", name(id)), http: format!("{}:2", name(id)) }
 }
 
 /// The addresses of a machine that takes another's place. The network names machines by their ids, so only the HTTP address is shared.
 pub(crate) fn shared_place(id: NodeId, http_of: NodeId) -> Address {
-    Address {
-        http: place(http_of).http,
-        ..place(id)
-    }
+    Address { http: place(http_of).http, ..place(id) }
 }
 
 impl Machine {
@@ -219,11 +206,8 @@ impl Machine {
     pub(crate) fn start(&mut self) {
         assert!(self.process.is_none(), "one process at a time");
         self.incarnations += 1;
-        let seed = Rng::new(
-            self.site.seed,
-            &format!("process {} {}", self.id, self.incarnations),
-        )
-        .next();
+        let seed =
+            Rng::new(self.site.seed, &format!("process {} {}", self.id, self.incarnations)).next();
         self.site.net.power_on(self.host());
         note!(
             self.site.shared,
@@ -237,9 +221,7 @@ impl Machine {
         }
         let mut builder = runtime_builder(seed);
         let gate = Gate::install(&mut builder);
-        let runtime = builder
-            .build()
-            .expect("a runtime without I/O needs nothing of the system");
+        let runtime = builder.build().expect("a runtime without I/O needs nothing of the system");
         let slot = Arc::new(Mutex::new(Slot::default()));
         let arriving = self.site.net.listen(self.host());
         let life = ProcessContext {
@@ -259,23 +241,11 @@ impl Machine {
         };
         runtime.spawn(life.run(parts, arriving));
         self.paused = false;
-        self.process = Some(Process {
-            runtime,
-            gate,
-            slot,
-            began,
-            run_us: 0,
-            missed_us: 0,
-        });
+        self.process = Some(Process { runtime, gate, slot, began, run_us: 0, missed_us: 0 });
     }
 
     fn parts(&self, life: &ProcessContext) -> NodeParts {
-        let Site {
-            tuning,
-            bug,
-            applied_log,
-            ..
-        } = &self.site;
+        let Site { tuning, bug, applied_log, .. } = &self.site;
         let engine = self.disk_faults.wrap(self.disk.engine());
         let app: Arc<dyn App> = match self.build {
             Build::Old => Arc::new(OldApp),
@@ -411,9 +381,7 @@ impl Machine {
             return;
         }
         if let Some(panic) = process.step(own_us) {
-            self.site
-                .shared
-                .fail("no panic", format!("node {} panicked: {panic}", self.id));
+            self.site.shared.fail("no panic", format!("node {} panicked: {panic}", self.id));
         }
     }
 
@@ -491,9 +459,8 @@ impl ProcessContext {
         self.slot.lock().running = Some(running.clone());
         let (starting, id, role) = (node.clone(), self.id, self.role);
         let bootstraps = self.site.auto_join && (id, role) == (1, Role::Member);
-        let listed: BTreeMap<_, _> = (1..=self.site.initial_nodes)
-            .map(|id| (id, place(id)))
-            .collect();
+        let listed: BTreeMap<_, _> =
+            (1..=self.site.initial_nodes).map(|id| (id, place(id))).collect();
         tokio::spawn(async move {
             starting.check_health().await;
             // It tries at every start, also on a wiped disk.
@@ -525,20 +492,13 @@ impl ProcessContext {
                 why = &mut failed => break self.slot.lock().ended = Some(End::Stopped(why)),
             }
         }
-        note!(
-            self.site.shared,
-            "node {} stopped: {:?}",
-            self.id,
-            self.slot.lock().ended
-        );
+        note!(self.site.shared, "node {} stopped: {:?}", self.id, self.slot.lock().ended);
         // The process ends, so nobody listens any more.
         self.site.net.close(self.host, true);
     }
 
     fn serve(&self, node: Node) -> Running {
-        let initial_nodes = (1..=self.site.initial_nodes)
-            .map(|id| (id, place(id)))
-            .collect();
+        let initial_nodes = (1..=self.site.initial_nodes).map(|id| (id, place(id))).collect();
         let cluster = Arc::new(ClusterReplica::new(node.clone(), initial_nodes));
         let replica: Arc<dyn Replica> = match self.site.bug {
             Some(bug) => bug.replica(Arc::clone(&cluster) as _),
@@ -570,14 +530,9 @@ impl ProcessContext {
             sender: "mesto@example.com".to_owned(),
             public_url: "https://mesto.example".to_owned(),
         };
-        service.set_configurator(Arc::new(SimConfigurator {
-            replica,
-            origin: origin.clone(),
-        }));
-        let control: Arc<dyn Control> = Arc::new(SimControl {
-            cluster,
-            shared: Arc::clone(&self.site.shared),
-        });
+        service.set_configurator(Arc::new(SimConfigurator { replica, origin: origin.clone() }));
+        let control: Arc<dyn Control> =
+            Arc::new(SimControl { cluster, shared: Arc::clone(&self.site.shared) });
         let (stop_mail, mail_stopped) = watch::channel(false);
         let mailer = Mailer {
             service: Arc::clone(&service),
@@ -593,10 +548,7 @@ impl ProcessContext {
         // All machines share the queue of emails, which is the members' alone. The tasks end with the process.
         if self.role == Role::Member {
             tokio::spawn(Arc::clone(&service).run_timers());
-            tokio::spawn(configurator::publish_report(
-                node.clone(),
-                Arc::clone(&service),
-            ));
+            tokio::spawn(configurator::publish_report(node.clone(), Arc::clone(&service)));
             tokio::spawn(dispatcher.run(mail_stopped.clone()));
             tokio::spawn(mailer.run(mail_stopped));
         }
@@ -608,11 +560,7 @@ impl ProcessContext {
             mesto_pages::Site::default(),
         )
         .merge(routes::router(service, &node));
-        Running {
-            node,
-            router,
-            _mail: stop_mail,
-        }
+        Running { node, router, _mail: stop_mail }
     }
 
     fn take(&self, packet: Packet, receiver: &Arc<dyn Receive>, router: &Router) {

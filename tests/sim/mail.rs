@@ -49,12 +49,7 @@ pub(crate) struct MailServer {
 impl Transport for MailServer {
     fn send<'a>(&'a self, mail: &'a Email) -> BoxFuture<'a, Result<(), SendError>> {
         async move {
-            let name = mail
-                .id
-                .split(['.', '-'])
-                .next()
-                .unwrap_or_default()
-                .to_owned();
+            let name = mail.id.split(['.', '-']).next().unwrap_or_default().to_owned();
             let offered = {
                 let mut emails = self.emails.lock();
                 let (offered, _) = emails.entry(name.clone()).or_default();
@@ -74,10 +69,7 @@ impl Transport for MailServer {
                     }
                     0..12 => return Err(SendError::unavailable(OutageCause::Connection)),
                     12..16 => {
-                        return Err(SendError::Inconclusive {
-                            code: 554,
-                            blames_account: false,
-                        });
+                        return Err(SendError::Inconclusive { code: 554, blames_account: false });
                     }
                     16..28 => return Err(SendError::Rejected(Trouble::Postponed { code: 451 })),
                     28..32 => return Err(SendError::Rejected(Trouble::Refused { code: 550 })),
@@ -87,9 +79,7 @@ impl Transport for MailServer {
             if let Some((_, taken)) = self.emails.lock().get_mut(&name) {
                 *taken += 1;
             }
-            self.inboxes
-                .lock()
-                .insert(mail.to.clone(), mail.text.clone());
+            self.inboxes.lock().insert(mail.to.clone(), mail.text.clone());
             Ok(())
         }
         .boxed()
@@ -158,15 +148,11 @@ pub(crate) fn check(
             continue;
         }
         let email = EmailId::assigned(event.index, event.ordinal);
-        let taken = emails
-            .get(&email.to_string())
-            .is_some_and(|(_, taken)| *taken > 0);
+        let taken = emails.get(&email.to_string()).is_some_and(|(_, taken)| *taken > 0);
         let is_failed = query::failed_email(&store, email).is_some();
         failed += usize::from(is_failed);
         if email.number() >= cursor {
-            return Err(Wrong::NotYet(format!(
-                "the email of {event:?} is ahead of the cursor"
-            )));
+            return Err(Wrong::NotYet(format!("the email of {event:?} is ahead of the cursor")));
         }
         let is_given_up = server.given_up.lock().contains(&email.to_string());
         if !taken && !is_failed && !is_given_up && !is_overtaken {
@@ -200,9 +186,5 @@ pub(crate) fn check(
         }
     }
     let count = |least: u64| emails.values().filter(|(_, taken)| *taken >= least).count();
-    Ok(MailCounts {
-        emails: count(1),
-        doubled: count(2),
-        failed,
-    })
+    Ok(MailCounts { emails: count(1), doubled: count(2), failed })
 }

@@ -187,19 +187,12 @@ fn run_chosen(arguments: &Arguments) -> Result<bool, String> {
             Ok(runs::quick(&options) && liveness(&[]))
         }
         (None, None) => {
-            let tour = runs::Options {
-                tour: true,
-                ..options.clone()
-            };
+            let tour = runs::Options { tour: true, ..options.clone() };
             Ok(runs::seeds(&tour, 1..2, None) && liveness(&[]))
         }
         (count, minutes) => {
             let count = count.unwrap_or(u64::MAX - arguments.from);
-            Ok(runs::seeds(
-                &options,
-                arguments.from..arguments.from + count,
-                minutes,
-            ))
+            Ok(runs::seeds(&options, arguments.from..arguments.from + count, minutes))
         }
     }
 }

@@ -143,14 +143,7 @@ impl Net {
         let (outbox, outgoing) = unbounded_channel();
         let outgoing = Arc::new(tokio::sync::Mutex::new(outgoing));
         let net = Arc::clone(self);
-        self.table.lock().ports.insert(
-            host,
-            Port {
-                outbox,
-                inbox: None,
-                powered: true,
-            },
-        );
+        self.table.lock().ports.insert(host, Port { outbox, inbox: None, powered: true });
         sim.host(name(host), move || {
             let (net, outgoing) = (Arc::clone(&net), Arc::clone(&outgoing));
             async move {
@@ -237,12 +230,7 @@ impl Net {
             self.shared.count(Event::MessageDuplicated);
             copies = 2;
         }
-        let packet = Packet {
-            from,
-            to,
-            payload,
-            number,
-        };
+        let packet = Packet { from, to, payload, number };
         table.parcels.insert(number, (packet, copies));
         for copy in 0..copies {
             let mut delay_ms = 0;
@@ -314,10 +302,7 @@ impl Net {
         *newest = number.max(*newest);
         self.shared.line(
             false,
-            format_args!(
-                "{}>{} #{} {}",
-                packet.from, packet.to, packet.number, packet.payload
-            ),
+            format_args!("{}>{} #{} {}", packet.from, packet.to, packet.number, packet.payload),
         );
         let Some(port) = table.ports.get(&host) else {
             return;
@@ -367,10 +352,7 @@ impl Table {
         }
 
         let bytes = match payload {
-            Payload::Call { frame, .. }
-            | Payload::Answer {
-                frame: Some(frame), ..
-            } => frame.len(),
+            Payload::Call { frame, .. } | Payload::Answer { frame: Some(frame), .. } => frame.len(),
             _ => 0,
         };
         fault.delivery(Message {
@@ -398,20 +380,11 @@ impl std::fmt::Display for Payload {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let hash = |bytes: &[u8]| {
             let hash = blake3::hash(bytes);
-            u32::from_be_bytes(
-                hash.as_bytes()[..4]
-                    .try_into()
-                    .expect("a hash has four bytes"),
-            )
+            u32::from_be_bytes(hash.as_bytes()[..4].try_into().expect("a hash has four bytes"))
         };
         match self {
             Self::Call { call, lane, frame } => {
-                write!(
-                    f,
-                    "call {call} {lane:?} {} {:08x}",
-                    frame.len(),
-                    hash(frame)
-                )
+                write!(f, "call {call} {lane:?} {} {:08x}", frame.len(), hash(frame))
             }
             Self::Ask { call, question } => write!(f, "ask {call} {:08x}", hash(question)),
             Self::Answer { call, frame } => {

@@ -97,9 +97,7 @@ impl Operator {
 
     async fn ask(&mut self, node: Option<NodeId>, request: Request) -> Received {
         let node = node.unwrap_or_else(|| *self.rng.pick(&self.clients.nodes.lock()));
-        self.clients
-            .ask(node, request.token(OPERATOR), PATIENCE_MS)
-            .await
+        self.clients.ask(node, request.token(OPERATOR), PATIENCE_MS).await
     }
 
     /// Asks again and again until somebody succeeds or refuses for good.
@@ -138,8 +136,7 @@ impl Operator {
         let desks = |hall: usize| {
             let rows = space.body["halls"][hall]["desks"].as_array();
             let ids = rows.into_iter().flatten();
-            ids.filter_map(|desk| desk["id"].as_str().map(Id::from))
-                .collect()
+            ids.filter_map(|desk| desk["id"].as_str().map(Id::from)).collect()
         };
         let zone = &space.body["halls"][2]["zones"][0]["id"];
         *self.clients.check_in_zone.lock() = zone.as_str().map(Id::from);

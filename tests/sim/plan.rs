@@ -78,11 +78,7 @@ impl Fault {
     }
 
     fn stream<'a>(self, common: &'a mut Rng, later: &'a mut Rng) -> &'a mut Rng {
-        if self >= Self::Refusals {
-            later
-        } else {
-            common
-        }
+        if self >= Self::Refusals { later } else { common }
     }
 
     /// How much likelier it is than others, where it is enabled.
@@ -252,10 +248,7 @@ impl Plan {
         Self {
             initial_nodes: 3,
             fault_phase_ms: 0,
-            network: NetworkPlan {
-                latency_ms: (0, 1),
-                ..plan.network
-            },
+            network: NetworkPlan { latency_ms: (0, 1), ..plan.network },
             tuning: TuningPlan {
                 write_ms: 5_000,
                 read_ms: 3_000,
@@ -264,12 +257,7 @@ impl Plan {
                 max_memtable_bytes: 40_000,
                 ..plan.tuning
             },
-            load: LoadPlan {
-                clients: 1,
-                patience_ms: 7_000,
-                impatience: 0.0,
-                ..plan.load
-            },
+            load: LoadPlan { clients: 1, patience_ms: 7_000, impatience: 0.0, ..plan.load },
             has_past: true,
             has_data_key: false,
             is_tour: true,
@@ -319,14 +307,8 @@ impl NetworkPlan {
     fn draw(rng: &mut Rng, enabled: &[Fault]) -> Self {
         let least = rng.between(0, 2);
         let most = least + *rng.pick(&[1, 3, 8, 20]);
-        let (loss, duplicates) = (
-            *rng.pick(&[0.002, 0.01, 0.05]),
-            *rng.pick(&[0.002, 0.02, 0.1]),
-        );
-        let delayed = (
-            *rng.pick(&[0.002, 0.02, 0.05]),
-            *rng.pick(&[100, 400, 1_500]),
-        );
+        let (loss, duplicates) = (*rng.pick(&[0.002, 0.01, 0.05]), *rng.pick(&[0.002, 0.02, 0.1]));
+        let delayed = (*rng.pick(&[0.002, 0.02, 0.05]), *rng.pick(&[100, 400, 1_500]));
         let if_on = |fault, value| {
             if enabled.contains(&fault) { value } else { 0.0 }
         };

@@ -56,10 +56,7 @@ impl World {
         });
         match verdict {
             Ok(()) => {
-                note!(
-                    self.shared,
-                    "a cluster of {size} was restored from node {id}"
-                );
+                note!(self.shared, "a cluster of {size} was restored from node {id}");
                 self.shared.count(Event::Restored);
             }
             Err(why) => self.shared.fail(

@@ -109,14 +109,8 @@ impl Options {
         if second.trace == report.trace {
             return report;
         }
-        let detail = format!(
-            "one seed gave two traces: {} and {}",
-            report.trace, second.trace
-        );
-        let failure = Some(crate::shared::Failure {
-            check: "same seed, same bytes",
-            detail,
-        });
+        let detail = format!("one seed gave two traces: {} and {}", report.trace, second.trace);
+        let failure = Some(crate::shared::Failure { check: "same seed, same bytes", detail });
         Report { failure, ..second }
     }
 
@@ -200,11 +194,7 @@ pub(crate) fn seeds(options: &Options, seeds: Range<u64>, minutes: Option<u64>) 
         summary.add(options, report);
         let minutes = began.elapsed().as_secs() / 60;
         if told.swap(minutes, Ordering::Relaxed) != minutes {
-            say(&format!(
-                "{} seeds so far, {} failed",
-                summary.seeds,
-                summary.failures.len()
-            ));
+            say(&format!("{} seeds so far, {} failed", summary.seeds, summary.failures.len()));
         }
         true
     });
@@ -219,10 +209,7 @@ pub(crate) fn seeds(options: &Options, seeds: Range<u64>, minutes: Option<u64>) 
 /// Goes through the cells of the liveness test with these seeds.
 pub(crate) fn liveness(options: &Options, cells: Vec<Cell>, seeds: Range<u64>) -> bool {
     let began = Instant::now();
-    let options = Options {
-        cells,
-        ..options.clone()
-    };
+    let options = Options { cells, ..options.clone() };
 
     let mut summary = Summary::default();
     options.run_all(seeds, None, |report| {
@@ -241,18 +228,12 @@ pub(crate) fn quick(options: &Options) -> bool {
         summary.add(options, report);
         true
     });
-    let refusals = Options {
-        faults: Some(vec![Fault::Refusals]),
-        ..options.clone()
-    };
+    let refusals = Options { faults: Some(vec![Fault::Refusals]), ..options.clone() };
     refusals.run_all(1..=1, None, |report| {
         summary.add(&refusals, report);
         true
     });
-    let tour = Options {
-        tour: true,
-        ..options.clone()
-    };
+    let tour = Options { tour: true, ..options.clone() };
     tour.run_all(1..=1, None, |report| {
         summary.add(&tour, report);
         true
@@ -288,27 +269,16 @@ pub(crate) fn all_bugs(options: &Options, bugs: &[Bug]) -> bool {
 /// Runs seeds with this bug until its check finds it, then runs that seed without the bug to confirm that the bug
 /// caused the failure. Returns whether the bug was caught, and the check and seed that caught it.
 fn catch_bug(options: &Options, bug: Bug) -> (bool, String) {
-    let planted = Options {
-        bug: Some(bug),
-        twice: false,
-        ..options.clone()
-    };
+    let planted = Options { bug: Some(bug), twice: false, ..options.clone() };
     let caught = (1..=bug.seeds()).find_map(|seed| {
         let failure = planted.run_once(seed).failure?;
         (failure.check == bug.check()).then_some((seed, failure.check))
     });
     let Some((seed, check)) = caught else {
-        return (
-            false,
-            format!("{:<29} {:>4}", "NOT CAUGHT BY ITS CHECK", "-"),
-        );
+        return (false, format!("{:<29} {:>4}", "NOT CAUGHT BY ITS CHECK", "-"));
     };
     let sound = options.without_bug(bug).run_once(seed).failure.is_none();
-    let check = if sound {
-        check
-    } else {
-        "FAILS WITHOUT IT, TOO"
-    };
+    let check = if sound { check } else { "FAILS WITHOUT IT, TOO" };
     (sound, format!("{check:<29} {seed:>4}"))
 }
 
@@ -350,11 +320,7 @@ impl Summary {
         let seconds = began.elapsed().as_secs_f64();
         if table {
             for event in Event::all() {
-                say(&format!(
-                    "{:>10}  {}",
-                    self.coverage.of(event),
-                    event.text()
-                ));
+                say(&format!("{:>10}  {}", self.coverage.of(event), event.text()));
             }
         }
         let rate = f64::from(u32::try_from(self.seeds).unwrap_or(u32::MAX)) / seconds.max(0.001);

@@ -103,10 +103,7 @@ impl Shared {
     pub(crate) fn fail(&self, check: &'static str, detail: impl Into<String>) {
         let mut failure = self.failure.lock();
         if failure.is_none() {
-            let found = Failure {
-                check,
-                detail: detail.into(),
-            };
+            let found = Failure { check, detail: detail.into() };
             note!(self, "FAILED {found}");
             *failure = Some(found);
         }

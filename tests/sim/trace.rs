@@ -29,12 +29,7 @@ pub(crate) struct TraceId {
 
 impl std::fmt::Display for TraceId {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(
-            f,
-            "{:016x}, {} bytes",
-            u64::from_be_bytes(self.hash),
-            self.bytes
-        )
+        write!(f, "{:016x}, {} bytes", u64::from_be_bytes(self.hash), self.bytes)
     }
 }
 
@@ -86,10 +81,7 @@ impl Trace {
     pub(crate) fn id(&self) -> TraceId {
         let mut hash = [0; 8];
         hash.copy_from_slice(&self.hasher.finalize().as_bytes()[..8]);
-        TraceId {
-            hash,
-            bytes: self.bytes,
-        }
+        TraceId { hash, bytes: self.bytes }
     }
 
     pub(crate) fn tail(&self) -> String {

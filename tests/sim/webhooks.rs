@@ -105,10 +105,7 @@ pub(crate) fn check(
         }
         let passed = wanted.iter().filter(|id| id.number() < hook.cursor);
         if let Some(lost) = passed.copied().find(|id| !seen.contains(id)) {
-            return never(format!(
-                "{lost} was passed over by the cursor at {}",
-                hook.cursor
-            ));
+            return never(format!("{lost} was passed over by the cursor at {}", hook.cursor));
         }
         if !first.is_sorted() {
             return never(format!("it was told out of order: {first:?}"));

@@ -145,11 +145,7 @@ impl World {
             bug,
         };
         net.plug(&mut sim, CLIENTS);
-        let clients = Arc::new(Clients::new(
-            Arc::clone(shared),
-            Arc::clone(&net),
-            plan.clone(),
-        ));
+        let clients = Arc::new(Clients::new(Arc::clone(shared), Arc::clone(&net), plan.clone()));
         let client_runtime = ClientRuntime::new(&clients, &net, Rng::new(seed, "crowd").next());
         note!(shared, "seed {seed}: {}", plan.text());
         let mut world = Self {
@@ -185,8 +181,7 @@ impl World {
         self.net.plug(&mut self.sim, id);
         let mut machine = Machine::new(&self.site, id);
         machine.http_of = http_of;
-        self.injector
-            .set_clock(&self.plan, &mut machine, &self.shared);
+        self.injector.set_clock(&self.plan, &mut machine, &self.shared);
         if self.plan.has(Fault::Upgrade) && id <= self.plan.initial_nodes {
             machine.build = Build::Old;
         }
@@ -200,8 +195,7 @@ impl World {
             return self.run_cell(cell);
         }
 
-        self.client_runtime
-            .spawn(Client::new(&self.clients, 1).tour());
+        self.client_runtime.spawn(Client::new(&self.clients, 1).tour());
         for number in 2..=self.plan.load.clients {
             let client = Client::new(&self.clients, number);
             self.client_runtime.spawn(client.run());
@@ -209,10 +203,7 @@ impl World {
         self.client_count = self.plan.load.clients;
         if self.plan.is_tour && !self.run_until(CLOSING_MS, |world| *world.clients.left.lock() == 1)
         {
-            self.shared.fail(
-                "liveness",
-                format!("the tour did not end within {CLOSING_MS} ms"),
-            );
+            self.shared.fail("liveness", format!("the tour did not end within {CLOSING_MS} ms"));
         }
         let end_ms = self.shared.now_ms() + self.plan.fault_phase_ms;
         while self.shared.now_ms() < end_ms && self.goes_on() {
@@ -232,13 +223,8 @@ impl World {
     }
 
     fn open(&mut self) {
-        self.client_runtime
-            .spawn(Operator::new(&self.clients).run());
-        let past_ms = if self.plan.has_past {
-            PAST_MS.cast_signed()
-        } else {
-            0
-        };
+        self.client_runtime.spawn(Operator::new(&self.clients).run());
+        let past_ms = if self.plan.has_past { PAST_MS.cast_signed() } else { 0 };
         self.jump_all_clocks(-past_ms);
         self.await_job(Job::Open);
         if self.plan.has_past {
@@ -256,10 +242,7 @@ impl World {
             jobs.waiting.is_empty() && jobs.working.is_none()
         };
         if !self.run_until(OPEN_MS, is_done) {
-            self.shared.fail(
-                "liveness",
-                format!("{job:?} was not done within {OPEN_MS} ms"),
-            );
+            self.shared.fail("liveness", format!("{job:?} was not done within {OPEN_MS} ms"));
         }
     }
 
@@ -278,8 +261,7 @@ impl World {
         self.ticks += 1;
         self.shared.set_now_us(self.ticks * self.plan.tick_us);
         if let Err(error) = self.sim.step() {
-            self.shared
-                .fail("no panic", format!("the network failed: {error}"));
+            self.shared.fail("no panic", format!("the network failed: {error}"));
         }
         let mut ids: Vec<_> = self.machines.keys().copied().collect();
         self.order.shuffle(&mut ids);
@@ -308,11 +290,7 @@ impl World {
 
     /// Looks at all bookings of one node, another one each time.
     fn audit_one(&self) {
-        let up: Vec<_> = self
-            .machines
-            .iter()
-            .filter(|(_, machine)| machine.is_up())
-            .collect();
+        let up: Vec<_> = self.machines.iter().filter(|(_, machine)| machine.is_up()).collect();
         let turn = usize::try_from(self.ticks / AUDIT_TICKS).unwrap_or(0);
         if let Some((id, machine)) = up.get(turn % up.len().max(1))
             && let Some(running) = machine.running()

@@ -24,10 +24,7 @@ impl SyncCounter {
     /// A count of 0 in `folder`, with the library beside it, where servers of another account can reach both.
     pub(crate) fn new(folder: &Path) -> anyhow::Result<Self> {
         fs::create_dir_all(folder)?;
-        let counter = Self {
-            library: folder.join(LIBRARY),
-            file: folder.join("count"),
-        };
+        let counter = Self { library: folder.join(LIBRARY), file: folder.join("count") };
         let program = std::env::current_exe()?;
         let built = program.with_file_name(LIBRARY);
         fs::copy(&built, &counter.library)
@@ -39,9 +36,7 @@ impl SyncCounter {
 
     /// Makes `command`, and all that it starts, count here.
     pub(crate) fn apply(&self, command: &mut Command) {
-        command
-            .env("LD_PRELOAD", &self.library)
-            .env(COUNT_FILE, &self.file);
+        command.env("LD_PRELOAD", &self.library).env(COUNT_FILE, &self.file);
     }
 
     /// The count so far. No server serves without having synced once, so 0 means that nothing is counted.
@@ -49,11 +44,7 @@ impl SyncCounter {
         let bytes = fs::read(&self.file)?;
         let bytes = bytes.first_chunk().context("a count of eight bytes")?;
         let count = u64::from_ne_bytes(*bytes);
-        ensure!(
-            count > 0,
-            "the servers did not load {}",
-            self.library.display()
-        );
+        ensure!(count > 0, "the servers did not load {}", self.library.display());
         Ok(count)
     }
 }
@@ -66,15 +57,10 @@ mod tests {
     fn a_count_that_never_began_is_an_error() {
         let folder = std::env::temp_dir().join(format!("peers-count-{}", std::process::id()));
         fs::create_dir_all(&folder).expect("a folder");
-        let counter = SyncCounter {
-            library: folder.join(LIBRARY),
-            file: folder.join("count"),
-        };
-        for (bytes, expected) in [
-            (&0_u64.to_ne_bytes()[..], None),
-            (&7_u64.to_ne_bytes(), Some(7)),
-            (&[1, 2, 3], None),
-        ] {
+        let counter = SyncCounter { library: folder.join(LIBRARY), file: folder.join("count") };
+        for (bytes, expected) in
+            [(&0_u64.to_ne_bytes()[..], None), (&7_u64.to_ne_bytes(), Some(7)), (&[1, 2, 3], None)]
+        {
             fs::write(&counter.file, bytes).expect("it is written");
             assert_eq!(counter.read().ok(), expected, "{bytes:?}");
         }

@@ -141,17 +141,12 @@ async fn measure_table(
     let mut mesto = Mesto::start(place, &mesto_ledger.fixture, commit).await?;
 
     let style = version_18().map_or(Style::Function, |_| Style::Function18);
-    let postgres_place = Place {
-        ports: place.ports + 40,
-        ..place.clone()
-    };
+    let postgres_place = Place { ports: place.ports + 40, ..place.clone() };
     let mut postgres_ledger = Ledger::new(spans);
     let mut postgres = Postgres::start(style, &postgres_place, &postgres_ledger.fixture).await?;
 
-    let mut rows = SCENARIOS.map(|scenario| Row {
-        title: scenario.title.to_owned(),
-        ..Row::default()
-    });
+    let mut rows =
+        SCENARIOS.map(|scenario| Row { title: scenario.title.to_owned(), ..Row::default() });
     for _ in 0..rounds {
         for (scenario, row) in SCENARIOS.into_iter().zip(&mut rows) {
             measure_mesto(&mut mesto, &mut mesto_ledger, scenario, &mut row.mesto).await?;
@@ -159,9 +154,7 @@ async fn measure_table(
             // A standby takes no writes, and its reads are not linearizable.
             if scenario.request == Request::BookOnLeader {
                 let clients = postgres.clients(scenario.cell()).await?;
-                postgres_ledger
-                    .run(clients, scenario, &mut row.postgres)
-                    .await?;
+                postgres_ledger.run(clients, scenario, &mut row.postgres).await?;
                 postgres.settle().await?;
             }
             eprintln!("{:?}: {row:?}", place.round_trip);
@@ -196,21 +189,13 @@ async fn measure_mesto(
 
 impl Scenario {
     fn cell(self) -> Cell {
-        Cell {
-            clients: self.clients,
-            pattern: Pattern::Different,
-            way: Way::Leader,
-        }
+        Cell { clients: self.clients, pattern: Pattern::Different, way: Way::Leader }
     }
 }
 
 impl Ledger {
     fn new(spans: Spans) -> Self {
-        Self {
-            fixture: Arc::new(Fixture::new(MOST_CLIENTS)),
-            acknowledged: Vec::new(),
-            spans,
-        }
+        Self { fixture: Arc::new(Fixture::new(MOST_CLIENTS)), acknowledged: Vec::new(), spans }
     }
 
     /// Runs a scenario once, and adds its results to `figures`. Every request must succeed.
@@ -220,10 +205,7 @@ impl Ledger {
         scenario: Scenario,
         figures: &mut Figures,
     ) -> anyhow::Result<()> {
-        let spans = Spans {
-            max_pause: scenario.max_pause,
-            ..self.spans
-        };
+        let spans = Spans { max_pause: scenario.max_pause, ..self.spans };
         let no_cpu = || Ok(Default::default());
         let driven = drive(clients, scenario.cell(), &self.fixture, spans, no_cpu).await?;
         ensure!(
@@ -233,12 +215,8 @@ impl Ledger {
             driven.failures
         );
 
-        figures
-            .p50_us
-            .extend(quantile_us(&driven.latencies_us, 0.5));
-        figures
-            .per_s
-            .push((count(driven.booked) / driven.window.as_secs_f64()).round());
+        figures.p50_us.extend(quantile_us(&driven.latencies_us, 0.5));
+        figures.per_s.push((count(driven.booked) / driven.window.as_secs_f64()).round());
         if scenario.request != Request::ReadOnFollower {
             self.acknowledged.extend(driven.acknowledged);
         }

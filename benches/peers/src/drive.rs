@@ -251,28 +251,16 @@ mod tests {
             anyhow::ensure!(self.asked != 5, "the connection broke");
             let mut taken = self.taken.lock().expect("nobody panics with it");
             let free = taken.insert((booking.desk, booking.slot));
-            Ok(if free {
-                Answer::Booked
-            } else {
-                Answer::Refused
-            })
+            Ok(if free { Answer::Booked } else { Answer::Refused })
         }
     }
 
     #[tokio::test]
     async fn answers_are_counted_in_the_window_and_remembered_from_the_start() {
         let taken = Arc::default();
-        let clients: Vec<FakeClient> = (0..4)
-            .map(|_| FakeClient {
-                taken: Arc::clone(&taken),
-                asked: 0,
-            })
-            .collect();
-        let cell = Cell {
-            clients: 4,
-            pattern: Pattern::Hot,
-            way: Way::All,
-        };
+        let clients: Vec<FakeClient> =
+            (0..4).map(|_| FakeClient { taken: Arc::clone(&taken), asked: 0 }).collect();
+        let cell = Cell { clients: 4, pattern: Pattern::Hot, way: Way::All };
         let spans = Spans {
             warmup: Duration::from_millis(500),
             window: Duration::from_millis(500),
@@ -281,9 +269,7 @@ mod tests {
         let fixture = Arc::new(Fixture::new(16));
         let began = Instant::now();
         let cpu = || Ok((began.elapsed() * 2, began.elapsed()));
-        let driven = drive(clients, cell, &fixture, spans, cpu)
-            .await
-            .expect("it runs");
+        let driven = drive(clients, cell, &fixture, spans, cpu).await.expect("it runs");
         assert_eq!((driven.busy, driven.unknown), (4, 4));
         assert_eq!(driven.failures, ["the connection broke"]);
         assert_eq!(

@@ -122,11 +122,7 @@ async fn book<S: Backend>(
         Ok(user) => user,
         Err(error) => return error_response(StatusCode::UNAUTHORIZED, "unauthorized", &error),
     };
-    let booking = Booking {
-        desk: wanted.desk,
-        slot: wanted.slot,
-        user,
-    };
+    let booking = Booking { desk: wanted.desk, slot: wanted.slot, user };
     match endpoint.backend.book(booking).await {
         Ok(true) => (StatusCode::CREATED, Json(booking)).into_response(),
         Ok(false) => {
@@ -143,9 +139,7 @@ fn error_response(status: StatusCode, code: &'static str, error: &anyhow::Error)
 }
 
 async fn facts<S: Backend>(State(endpoint): State<Arc<EndpointState<S>>>) -> Json<Facts> {
-    Json(Facts {
-        leader: endpoint.backend.leader().await,
-    })
+    Json(Facts { leader: endpoint.backend.leader().await })
 }
 
 async fn audit<S: Backend>(State(endpoint): State<Arc<EndpointState<S>>>) -> Response {
@@ -164,10 +158,7 @@ pub(crate) struct EndpointClient {
 impl EndpointClient {
     /// One connection to `address`, with the tokens of all users.
     pub(crate) fn new(address: &str, tokens: &Arc<Vec<String>>) -> Self {
-        Self {
-            http: Http::new(address),
-            tokens: Arc::clone(tokens),
-        }
+        Self { http: Http::new(address), tokens: Arc::clone(tokens) }
     }
 }
 
@@ -187,10 +178,9 @@ impl Client for EndpointClient {
         match reply.status {
             201 => Ok(Answer::Booked),
             409 => Ok(Answer::Refused),
-            status => anyhow::bail!(
-                "it was answered {status} {}",
-                String::from_utf8_lossy(&reply.body)
-            ),
+            status => {
+                anyhow::bail!("it was answered {status} {}", String::from_utf8_lossy(&reply.body))
+            }
         }
     }
 }
@@ -245,11 +235,7 @@ mod tests {
 
         let tokens = tokens(3).expect("they are signed");
         let mut client = EndpointClient::new(&address, &tokens);
-        let booking = |slot| Booking {
-            desk: 1,
-            slot,
-            user: 2,
-        };
+        let booking = |slot| Booking { desk: 1, slot, user: 2 };
         let first = client.book(booking(5)).await.expect("it answers");
         let second = client.book(booking(5)).await.expect("it answers");
         assert_eq!((first, second), (Answer::Booked, Answer::Refused));

@@ -44,11 +44,7 @@ pub(crate) struct Request<'a> {
 impl Http {
     /// A connection to `address` ("127.0.0.1:8101").
     pub(crate) fn new(address: &str) -> Self {
-        Self {
-            address: address.to_owned(),
-            stream: None,
-            buffer: Vec::new(),
-        }
+        Self { address: address.to_owned(), stream: None, buffer: Vec::new() }
     }
 
     /// Sends a request and reads its answer. After an error the next request opens a new connection.
@@ -64,10 +60,7 @@ impl Http {
             if let Some(reply) = parse(&self.buffer)? {
                 break reply;
             }
-            ensure!(
-                self.buffer.len() < MAX_ANSWER_BYTES,
-                "the answer is too long"
-            );
+            ensure!(self.buffer.len() < MAX_ANSWER_BYTES, "the answer is too long");
             let read = stream.read_buf(&mut self.buffer).await?;
             ensure!(read > 0, "the connection was closed");
         };
@@ -79,12 +72,7 @@ impl Http {
 
     /// GETs a path; anything but 200 is an error.
     pub(crate) async fn get(&mut self, path: &str, token: Option<&str>) -> anyhow::Result<Vec<u8>> {
-        let request = Request {
-            method: "GET",
-            path,
-            token,
-            ..Request::default()
-        };
+        let request = Request { method: "GET", path, token, ..Request::default() };
         let reply = self.send(request).await?;
         ensure!(reply.status == 200, "{path} was answered {}", reply.status);
         Ok(reply.body)
@@ -163,17 +151,12 @@ fn parse(bytes: &[u8]) -> anyhow::Result<Option<Parsed>> {
         _ if chunked => unchunk(&bytes[head_bytes..])?,
         Some(length) => {
             ensure!(length <= MAX_ANSWER_BYTES, "the answer is too long");
-            bytes
-                .get(head_bytes..head_bytes + length)
-                .map(<[u8]>::to_vec)
+            bytes.get(head_bytes..head_bytes + length).map(<[u8]>::to_vec)
         }
         None if matches!(status, 204 | 304) => Some(Vec::new()),
         None => bail!("an answer {status} without a length"),
     };
-    Ok(body.map(|body| Parsed {
-        reply: Reply { status, etag, body },
-        closes,
-    }))
+    Ok(body.map(|body| Parsed { reply: Reply { status, etag, body }, closes }))
 }
 
 /// Decodes a chunked body. Returns `None` until the last chunk has arrived.
@@ -186,10 +169,9 @@ fn unchunk(mut bytes: &[u8]) -> anyhow::Result<Option<Vec<u8>>> {
             Err(_) => bail!("a chunk without a length"),
         };
         ensure!(length <= MAX_ANSWER_BYTES, "the answer is too long");
-        let (Some(chunk), Some(end)) = (
-            bytes.get(at..at + length),
-            bytes.get(at + length..at + length + 2),
-        ) else {
+        let (Some(chunk), Some(end)) =
+            (bytes.get(at..at + length), bytes.get(at + length..at + length + 2))
+        else {
             return Ok(None);
         };
         ensure!(end == b"\r\n", "a chunk without an end");
@@ -236,11 +218,7 @@ mod tests {
             b"HTTP/1.1 200 OK\r\ncontent-length: 99999999999\r\n\r\n",
             b"\x16\x03\x01 not HTTP",
         ] {
-            assert!(
-                parse(answer).is_err(),
-                "{}",
-                String::from_utf8_lossy(answer)
-            );
+            assert!(parse(answer).is_err(), "{}", String::from_utf8_lossy(answer));
         }
     }
 

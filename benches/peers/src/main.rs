@@ -145,11 +145,7 @@ struct Common {
 impl Common {
     fn place(&self) -> anyhow::Result<Place> {
         let data = self.data.canonicalize().context("the folder for data")?;
-        ensure!(
-            std::fs::read_dir(&data)?.next().is_none(),
-            "{} is not empty",
-            data.display()
-        );
+        ensure!(std::fs::read_dir(&data)?.next().is_none(), "{} is not empty", data.display());
         Ok(Place {
             data,
             root: self.root.canonicalize().context("the project's root")?,
@@ -247,10 +243,8 @@ async fn interruptible(
     run: impl Future<Output = anyhow::Result<ExitCode>>,
 ) -> anyhow::Result<ExitCode> {
     use tokio::signal::unix::{SignalKind, signal};
-    let (mut interrupt, mut terminate) = (
-        signal(SignalKind::interrupt())?,
-        signal(SignalKind::terminate())?,
-    );
+    let (mut interrupt, mut terminate) =
+        (signal(SignalKind::interrupt())?, signal(SignalKind::terminate())?);
     tokio::select! {
         done = run => done,
         _ = interrupt.recv() => stopped(),
@@ -288,19 +282,11 @@ async fn measure_distances(run: &DistanceRun) -> anyhow::Result<ExitCode> {
         window: Duration::from_secs(run.seconds),
         max_pause: Duration::ZERO,
     };
-    let round_trips: Vec<_> = run
-        .round_trips
-        .iter()
-        .copied()
-        .map(Duration::from_millis)
-        .collect();
+    let round_trips: Vec<_> = run.round_trips.iter().copied().map(Duration::from_millis).collect();
 
     let measured = distance::measure(&place, machine, spans, &round_trips, run.rounds).await?;
     report::write_distances(&measured, &run.common.out)?;
-    eprintln!(
-        "the report is {}/bench-distance.md",
-        run.common.out.display()
-    );
+    eprintln!("the report is {}/bench-distance.md", run.common.out.display());
     Ok(ExitCode::SUCCESS)
 }
 
@@ -334,11 +320,7 @@ async fn measure_all(run: &Run) -> anyhow::Result<ExitCode> {
     };
     report::write(&results, &run.common.out)?;
     eprintln!("the report is {}/bench-peers.md", run.common.out.display());
-    Ok(if results.is_good() {
-        ExitCode::SUCCESS
-    } else {
-        ExitCode::FAILURE
-    })
+    Ok(if results.is_good() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
 /// All peers, without PostgreSQL 18 where the run's script has found none.
@@ -360,23 +342,11 @@ struct Plan {
 
 impl Plan {
     fn of(run: &Run) -> anyhow::Result<Self> {
-        let mut clients = if run.quick {
-            QUICK_CLIENTS.to_vec()
-        } else {
-            run.clients.clone()
-        };
+        let mut clients = if run.quick { QUICK_CLIENTS.to_vec() } else { run.clients.clone() };
         clients.sort_unstable();
         clients.dedup();
-        let (seconds, warmup) = if run.quick {
-            (1, QUICK_WARMUP)
-        } else {
-            (run.seconds, WARMUP)
-        };
-        let patterns = if run.short {
-            &[Pattern::Different]
-        } else {
-            BOTH_PATTERNS
-        };
+        let (seconds, warmup) = if run.quick { (1, QUICK_WARMUP) } else { (run.seconds, WARMUP) };
+        let patterns = if run.short { &[Pattern::Different] } else { BOTH_PATTERNS };
         Ok(Self {
             cells: cells(&clients, patterns, BOTH_WAYS),
             clients,

@@ -61,11 +61,7 @@ pub(crate) fn cells(clients: &[u32], patterns: &[Pattern], ways: &[Way]) -> Vec<
     let mut cells = Vec::new();
     for &pattern in patterns {
         for &way in ways {
-            cells.extend(clients.iter().map(|&clients| Cell {
-                clients,
-                pattern,
-                way,
-            }));
+            cells.extend(clients.iter().map(|&clients| Cell { clients, pattern, way }));
         }
     }
     cells
@@ -115,11 +111,7 @@ impl Fixture {
         let mine = (self.users - client).div_ceil(clients);
         let user = client + turn % mine * clients;
         let slot = self.next[user as usize].fetch_add(1, Ordering::Relaxed);
-        (slot < HOT_FROM).then_some(Booking {
-            desk: user,
-            slot,
-            user,
-        })
+        (slot < HOT_FROM).then_some(Booking { desk: user, slot, user })
     }
 
     fn hot(&self, client: u32) -> Option<Booking> {
@@ -142,11 +134,7 @@ mod tests {
     use super::*;
 
     fn cell(clients: u32, pattern: Pattern) -> Cell {
-        Cell {
-            clients,
-            pattern,
-            way: Way::All,
-        }
+        Cell { clients, pattern, way: Way::All }
     }
 
     #[test]

@@ -34,9 +34,7 @@ impl Account {
             return Ok(None);
         }
         let accounts = fs::read_to_string("/etc/passwd").context("cannot read /etc/passwd")?;
-        Self::find(&accounts, name)
-            .with_context(|| format!("there is no account {name}"))
-            .map(Some)
+        Self::find(&accounts, name).with_context(|| format!("there is no account {name}")).map(Some)
     }
 
     fn find(accounts: &str, name: &str) -> Option<Self> {
@@ -89,12 +87,7 @@ impl Server {
             .process_group(0)
             .spawn()
             .with_context(|| format!("cannot start {name}"))?;
-        Ok(Self {
-            child,
-            name: name.to_owned(),
-            log: log.to_owned(),
-            stop,
-        })
+        Ok(Self { child, name: name.to_owned(), log: log.to_owned(), stop })
     }
 
     pub(crate) fn pid(&self) -> u32 {
@@ -104,11 +97,7 @@ impl Server {
     /// Fails, with the end of its log, when it runs no more.
     pub(crate) fn check(&mut self) -> anyhow::Result<()> {
         if let Some(status) = self.child.try_wait()? {
-            bail!(
-                "{} has stopped ({status}): {}",
-                self.name,
-                tail(&self.log).join(" | ")
-            );
+            bail!("{} has stopped ({status}): {}", self.name, tail(&self.log).join(" | "));
         }
         Ok(())
     }
@@ -156,10 +145,7 @@ pub(crate) fn stop_all(servers: &mut Vec<Server>) {
 fn tail(log: &Path) -> Vec<String> {
     let text = fs::read_to_string(log).unwrap_or_default();
     let lines: Vec<&str> = text.lines().collect();
-    lines[lines.len().saturating_sub(TAIL_LINES)..]
-        .iter()
-        .map(|line| (*line).to_owned())
-        .collect()
+    lines[lines.len().saturating_sub(TAIL_LINES)..].iter().map(|line| (*line).to_owned()).collect()
 }
 
 /// Lets this process and its children have `wanted` open files: one connection per client, and some to spare.
@@ -207,11 +193,7 @@ pub(crate) async fn until(
         if answer.with_context(|| format!("waiting until {what}"))? {
             return Ok(());
         }
-        ensure!(
-            Instant::now() < deadline,
-            "waited {} s until {what}",
-            limit.as_secs()
-        );
+        ensure!(Instant::now() < deadline, "waited {} s until {what}", limit.as_secs());
         tokio::time::sleep(POLL).await;
     }
 }
@@ -231,10 +213,7 @@ pub(crate) fn cpu_of(roots: &[u32]) -> anyhow::Result<Duration> {
         }
     }
     for root in roots {
-        ensure!(
-            stats.iter().any(|stat| stat.pid == *root),
-            "the process {root} is gone"
-        );
+        ensure!(stats.iter().any(|stat| stat.pid == *root), "the process {root} is gone");
     }
     Ok(sum_below(roots, &stats))
 }
@@ -263,9 +242,7 @@ pub(crate) fn thread_cpu(thread: u32) -> anyhow::Result<Duration> {
 /// The number of the calling thread.
 pub(crate) fn own_thread() -> anyhow::Result<u32> {
     let line = fs::read_to_string("/proc/thread-self/stat")?;
-    Stat::parse(&line)
-        .map(|stat| stat.pid)
-        .context("/proc/thread-self/stat has another form")
+    Stat::parse(&line).map(|stat| stat.pid).context("/proc/thread-self/stat has another form")
 }
 
 fn stat_cpu(path: &Path) -> anyhow::Result<Duration> {
@@ -333,12 +310,7 @@ mod tests {
     fn a_line_of_proc_is_read_past_a_name_with_anything_in_it() {
         let line = "42 (a (b) c) S 7 42 42 0 -1 4194560 1 2 3 4 150 25 10 5 20 0 9 0 88 1 2\n";
         let stat = Stat::parse(line).expect("it has the form");
-        let expected = Stat {
-            pid: 42,
-            parent: 7,
-            own: 175,
-            waited: 15,
-        };
+        let expected = Stat { pid: 42, parent: 7, own: 175, waited: 15 };
         assert_eq!(stat, expected);
         assert_eq!(Stat::parse("42 (short) S 7"), None);
         assert_eq!(Stat::parse(""), None);
@@ -346,12 +318,7 @@ mod tests {
 
     #[test]
     fn a_family_is_counted_once_and_strangers_are_not() {
-        let stat = |pid, parent, own, waited| Stat {
-            pid,
-            parent,
-            own,
-            waited,
-        };
+        let stat = |pid, parent, own, waited| Stat { pid, parent, own, waited };
         let stats = [
             stat(30, 20, 4, 0),
             stat(10, 1, 1, 100),
@@ -398,9 +365,8 @@ mod tests {
         let mut command = Command::new("sh");
         command.args(["-c", "echo it cannot work; exit 3"]);
         let mut server = Server::start("sh", command, &log, Signal::TERM).expect("it starts");
-        let ended = until("it has ended", Duration::from_secs(10), async || {
-            Ok(server.check().is_err())
-        });
+        let ended =
+            until("it has ended", Duration::from_secs(10), async || Ok(server.check().is_err()));
         ended.await.expect("it ends");
         let told = server.check().expect_err("it has ended").to_string();
         assert!(told.contains("it cannot work"), "{told}");

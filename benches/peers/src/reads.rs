@@ -75,13 +75,7 @@ struct Look {
 }
 
 const LOOKS: [Look; 6] = [
-    Look {
-        what: "a day of 40 desks",
-        desks: 40,
-        local: false,
-        again: false,
-        changes: false,
-    },
+    Look { what: "a day of 40 desks", desks: 40, local: false, again: false, changes: false },
     Look {
         what: "a day of 40 desks, changed 20 times a second",
         desks: 40,
@@ -103,13 +97,7 @@ const LOOKS: [Look; 6] = [
         again: false,
         changes: false,
     },
-    Look {
-        what: "a day of 1,000 desks",
-        desks: 1_000,
-        local: false,
-        again: false,
-        changes: false,
-    },
+    Look { what: "a day of 1,000 desks", desks: 1_000, local: false, again: false, changes: false },
     Look {
         what: "a day of 1,000 desks, changed 20 times a second",
         desks: 1_000,
@@ -141,35 +129,23 @@ pub(crate) async fn measure(
     let watched = watchers::measure(&cluster, &halls, watchers).await?;
     drop(cluster);
 
-    let place = Place {
-        ports: place.ports + 40,
-        ..place.clone()
-    };
+    let place = Place { ports: place.ports + 40, ..place.clone() };
     let etcd = Etcd::start(&place).await?;
     etcd.store(VALUE_BYTES).await?;
-    for (what, serializable) in [
-        ("a value of 4 KiB, linearizable", false),
-        ("a value of 4 KiB, serializable", true),
-    ] {
+    for (what, serializable) in
+        [("a value of 4 KiB, linearizable", false), ("a value of 4 KiB, serializable", true)]
+    {
         for &count in clients {
             let readers = etcd.readers(count, serializable).await?;
             let cpu = || Ok((cpu_of(&etcd.pids())?, own_cpu()?));
             let row = row("etcd", what, readers, count, spans, cpu).await?;
-            rows.push(Row {
-                bytes: VALUE_BYTES,
-                ..row
-            });
+            rows.push(Row { bytes: VALUE_BYTES, ..row });
         }
     }
     for row in &rows {
         eprintln!("{row:?}");
     }
-    Ok(Reads {
-        machine,
-        seconds: spans.window.as_secs(),
-        rows,
-        watched: Some(watched),
-    })
+    Ok(Reads { machine, seconds: spans.window.as_secs(), rows, watched: Some(watched) })
 }
 
 async fn row<C: Client>(
@@ -180,11 +156,7 @@ async fn row<C: Client>(
     spans: Spans,
     cpu: impl Fn() -> anyhow::Result<(Duration, Duration)>,
 ) -> anyhow::Result<Row> {
-    let cell = Cell {
-        clients: number,
-        pattern: Pattern::Different,
-        way: Way::All,
-    };
+    let cell = Cell { clients: number, pattern: Pattern::Different, way: Way::All };
     let fixture = Arc::new(Fixture::new(CALENDAR_USERS));
     let driven = drive(clients, cell, &fixture, spans, cpu).await?;
     Ok(Row {
@@ -216,10 +188,7 @@ impl Halls {
     async fn prepare(cluster: &MestoCluster) -> anyhow::Result<Self> {
         let addresses = cluster.addresses();
         let (leader, token) = (cluster.leader().await?, cluster.operator()?);
-        let operator = Caller {
-            address: &leader,
-            token: Some(&token),
-        };
+        let operator = Caller { address: &leader, token: Some(&token) };
         let mut http = Http::new(&leader);
         let date = (Utc::now().date_naive() + Days::new(1)).to_string();
         let sizes = [40, 1_000];
@@ -233,14 +202,7 @@ impl Halls {
             let taken = tokens.split_off(tokens.len() - (desks / TAKEN) as usize);
             for (token, desk) in taken.iter().zip(&ids) {
                 let body = booking(&date, desk, WORKDAY);
-                send(
-                    &mut http,
-                    "POST",
-                    "/api/v1/bookings",
-                    Some(token),
-                    Some(&body),
-                )
-                .await?;
+                send(&mut http, "POST", "/api/v1/bookings", Some(token), Some(&body)).await?;
             }
             free.extend(ids.into_iter().next_back());
         }
@@ -323,10 +285,7 @@ impl Changer {
 /// Makes a booking and returns its id.
 async fn book(http: &mut Http, token: &str, body: &Value) -> anyhow::Result<String> {
     let made = send(http, "POST", "/api/v1/bookings", Some(token), Some(body)).await?;
-    Ok(made["id"]
-        .as_str()
-        .context("a booking has an id")?
-        .to_owned())
+    Ok(made["id"].as_str().context("a booking has an id")?.to_owned())
 }
 
 fn shape(desks: u32) -> Space<'static> {

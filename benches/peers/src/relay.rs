@@ -31,10 +31,7 @@ impl Relay {
     pub(crate) fn start(port: u16, target: u16, round_trip: Duration) -> anyhow::Result<Self> {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port))
             .with_context(|| format!("cannot listen on port {port}"))?;
-        let relay = Self {
-            port: listener.local_addr()?.port(),
-            is_stopped: Arc::default(),
-        };
+        let relay = Self { port: listener.local_addr()?.port(), is_stopped: Arc::default() };
 
         let is_stopped = Arc::clone(&relay.is_stopped);
         thread::spawn(move || {

@@ -115,9 +115,7 @@ fn ms(us: Option<u32>) -> String {
 
 /// Escapes text for a table cell.
 fn text(text: &str) -> String {
-    text.replace('|', "\\|")
-        .replace('<', "&lt;")
-        .replace('\n', " ")
+    text.replace('|', "\\|").replace('<', "&lt;").replace('\n', " ")
 }
 
 #[cfg(test)]

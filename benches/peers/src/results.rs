@@ -160,9 +160,7 @@ pub(crate) fn check(
         pairs.sort_unstable();
         let twice = pairs.windows(2).filter(|pair| pair[0] == pair[1]).count();
         if twice > 0 {
-            faults.push(format!(
-                "{name} was acknowledged twice for one slot, {twice} times"
-            ));
+            faults.push(format!("{name} was acknowledged twice for one slot, {twice} times"));
         }
     }
     if audit.stored < count || audit.stored > count + unknown {
@@ -177,12 +175,7 @@ pub(crate) fn check(
             audit.stored, audit.desk_slots, audit.user_slots
         ));
     }
-    Check {
-        acknowledged: count,
-        unknown,
-        stored: audit.stored,
-        faults,
-    }
+    Check { acknowledged: count, unknown, stored: audit.stored, faults }
 }
 
 /// The sum of a metric over its series, in a text as Prometheus reads it; nothing if it is not there.
@@ -204,10 +197,7 @@ pub(crate) fn metric_sum(text: &str, name: &str) -> Option<u64> {
 }
 
 /// A count as a number to divide.
-#[expect(
-    clippy::cast_precision_loss,
-    reason = "exact below two to the power of 53"
-)]
+#[expect(clippy::cast_precision_loss, reason = "exact below two to the power of 53")]
 pub(crate) fn count(number: u64) -> f64 {
     number as f64
 }
@@ -227,11 +217,7 @@ mod tests {
     }
 
     fn audit(stored: u64) -> Audit {
-        Audit {
-            stored,
-            desk_slots: stored,
-            user_slots: stored,
-        }
+        Audit { stored, desk_slots: stored, user_slots: stored }
     }
 
     #[test]
@@ -239,10 +225,7 @@ mod tests {
         let good = [booking(1, 1, 1), booking(1, 2, 1), booking(2, 1, 2)];
         assert!(check(good.into_iter(), 0, audit(3)).faults.is_empty());
         let lost = check(good.into_iter(), 0, audit(2));
-        assert_eq!(
-            lost.faults,
-            ["2 are stored, of 3 acknowledged and 0 unknown"]
-        );
+        assert_eq!(lost.faults, ["2 are stored, of 3 acknowledged and 0 unknown"]);
         assert_eq!(check(good.into_iter(), 0, audit(4)).faults.len(), 1);
         assert!(check(good.into_iter(), 1, audit(4)).faults.is_empty());
         assert_eq!(check(good.into_iter(), 1, audit(5)).faults.len(), 1);
@@ -252,21 +235,11 @@ mod tests {
     fn double_booking_is_a_fault_whether_acknowledged_or_stored() {
         let desk = [booking(1, 1, 1), booking(1, 1, 2)];
         let told = check(desk.into_iter(), 0, audit(2)).faults;
-        assert_eq!(
-            told,
-            ["a desk was acknowledged twice for one slot, 1 times"]
-        );
+        assert_eq!(told, ["a desk was acknowledged twice for one slot, 1 times"]);
         let user = [booking(1, 1, 1), booking(2, 1, 1)];
         let told = check(user.into_iter(), 0, audit(2)).faults;
-        assert_eq!(
-            told,
-            ["a user was acknowledged twice for one slot, 1 times"]
-        );
-        let stored = Audit {
-            stored: 2,
-            desk_slots: 1,
-            user_slots: 2,
-        };
+        assert_eq!(told, ["a user was acknowledged twice for one slot, 1 times"]);
+        let stored = Audit { stored: 2, desk_slots: 1, user_slots: 2 };
         let good = [booking(1, 1, 1), booking(1, 2, 2)];
         assert_eq!(check(good.into_iter(), 0, stored).faults.len(), 1);
     }
@@ -292,11 +265,7 @@ mod tests {
             latencies_us: (1..=1_000).collect(),
             ..Driven::default()
         };
-        let cell = Cell {
-            clients: 16,
-            pattern: Pattern::Hot,
-            way: Way::All,
-        };
+        let cell = Cell { clients: 16, pattern: Pattern::Hot, way: Way::All };
         let result = CellResult::of(cell, &driven, 100);
         assert!((result.booked_per_s - 300.0).abs() < 1e-9);
         assert!((result.refused_per_s - 200.0).abs() < 1e-9);

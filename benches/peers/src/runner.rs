@@ -54,19 +54,12 @@ pub(crate) async fn measure<P: Peer>(
             },
         }
     } else {
-        Check {
-            faults,
-            ..Check::default()
-        }
+        Check { faults, ..Check::default() }
     };
     for fault in &check.faults {
         eprintln!("{}: FAULT: {fault}", about.name);
     }
-    PeerResult {
-        about,
-        cells: results,
-        check,
-    }
+    PeerResult { about, cells: results, check }
 }
 
 async fn one<P: Peer>(
@@ -102,11 +95,7 @@ async fn connect<P: Peer>(peer: &mut P, cell: Cell) -> anyhow::Result<Vec<P::Cli
 }
 
 fn describe(cell: Cell) -> String {
-    let Cell {
-        clients,
-        pattern,
-        way,
-    } = cell;
+    let Cell { clients, pattern, way } = cell;
     format!("{clients} clients, {pattern:?}, {way:?}")
 }
 

@@ -49,16 +49,11 @@ impl Tokens {
     /// Returns the token's user, or an error if the token is not ours or has expired.
     pub(crate) fn verify(&self, token: &str) -> anyhow::Result<u32> {
         let (signed, mac) = token.rsplit_once('.').context("a token without a MAC")?;
-        let mac = URL_SAFE_NO_PAD
-            .decode(mac)
-            .context("a MAC in other letters")?;
+        let mac = URL_SAFE_NO_PAD.decode(mac).context("a MAC in other letters")?;
         let expected = self.0.clone().chain_update(signed.as_bytes());
         expected.verify_slice(&mac).context("a foreign token")?;
         let (header, claims) = signed.split_once('.').context("a token without claims")?;
-        ensure!(
-            URL_SAFE_NO_PAD.decode(header)? == HEADER.as_bytes(),
-            "a token of another kind"
-        );
+        ensure!(URL_SAFE_NO_PAD.decode(header)? == HEADER.as_bytes(), "a token of another kind");
         let claims: Claims = serde_json::from_slice(&URL_SAFE_NO_PAD.decode(claims)?)?;
         ensure!(claims.exp > now_s()?, "the token has expired");
         Ok(claims.sub)

@@ -46,10 +46,7 @@ async fn next_piece(
     blocking: Blocking,
 ) -> io::Result<Option<(Bytes, SnapshotBuild)>> {
     let one_step = |build: &mut SnapshotBuild| build.step().map(|_| true);
-    let build = blocking
-        .run(build, one_step)
-        .await?
-        .map_err(io::Error::other)?;
+    let build = blocking.run(build, one_step).await?.map_err(io::Error::other)?;
 
     // Only a step after the last one writes nothing.
     let piece = std::mem::take(&mut *buffer.0.lock());

@@ -56,10 +56,7 @@ pub(crate) struct Clocks {
 
 impl Clocks {
     pub(crate) fn new(node: NodeId, max_skew_ms: u64, clock_ms: u64) -> Self {
-        let reading = Reading {
-            clock_ms,
-            confirmed: false,
-        };
+        let reading = Reading { clock_ms, confirmed: false };
         Self {
             node,
             max_skew_ms,
@@ -82,18 +79,11 @@ impl Clocks {
         let has_jumped = jump_ms > self.max_skew_ms;
         if has_jumped {
             self.has_jumped = true;
-            let direction = if clock_ms > before.clock_ms {
-                "forward"
-            } else {
-                "back"
-            };
+            let direction = if clock_ms > before.clock_ms { "forward" } else { "back" };
             let length = describe_ms(jump_ms);
             tracing::warn!("the clock of this node has jumped {direction} by {length}");
         }
-        let reading = Reading {
-            clock_ms,
-            confirmed: before.confirmed && !has_jumped,
-        };
+        let reading = Reading { clock_ms, confirmed: before.confirmed && !has_jumped };
         self.own = (Instant::now(), reading);
         reading
     }
@@ -146,9 +136,8 @@ impl Clocks {
             readings.retain(|reading| reading.confirmed);
             readings.extend((!is_voter || !own.confirmed).then_some(own));
         }
-        let (median_ms, safe_ms) = self
-            .median(&mut readings, cluster_ms)
-            .unwrap_or((clock_ms, clock_ms));
+        let (median_ms, safe_ms) =
+            self.median(&mut readings, cluster_ms).unwrap_or((clock_ms, clock_ms));
         self.reference = Some((Instant::now(), median_ms));
         if !has_majority {
             return None;
@@ -174,26 +163,15 @@ impl Clocks {
             let is_possible = reading.clock_ms.saturating_add(self.max_skew_ms) >= cluster_ms;
             (reading.confirmed, is_possible)
         };
-        let better = if rank(later) > rank(earlier) {
-            later
-        } else {
-            earlier
-        };
-        let safe = if later.confirmed && !earlier.confirmed {
-            later
-        } else {
-            earlier
-        };
+        let better = if rank(later) > rank(earlier) { later } else { earlier };
+        let safe = if later.confirmed && !earlier.confirmed { later } else { earlier };
         Some((better.clock_ms, safe.clock_ms))
     }
 }
 
 /// Estimates a clock's current time, assuming that it has not jumped since the reading.
 fn carried_forward((at, reading): (Instant, Reading)) -> Reading {
-    Reading {
-        clock_ms: plus(reading.clock_ms, at.elapsed()),
-        ..reading
-    }
+    Reading { clock_ms: plus(reading.clock_ms, at.elapsed()), ..reading }
 }
 
 fn plus(clock_ms: u64, elapsed: Duration) -> u64 {
@@ -211,10 +189,7 @@ mod tests {
     fn stamp(own_ms: u64, others: &[Option<(u64, bool)>], cluster_ms: u64) -> Option<u64> {
         let mut clocks = Clocks::new(1, 5_000, own_ms);
         for (node, other) in (2..).zip(others) {
-            let reading = other.map(|(clock_ms, confirmed)| Reading {
-                clock_ms,
-                confirmed,
-            });
+            let reading = other.map(|(clock_ms, confirmed)| Reading { clock_ms, confirmed });
             clocks.record(node, Instant::now(), reading);
         }
         let comparison = clocks.compare(own_ms, &[1, 2, 3], cluster_ms);
@@ -230,11 +205,7 @@ mod tests {
         let ahead = Some((NOW + MINUTE, false));
         assert_eq!(stamp(NOW - MINUTE, &[right, ahead], 0), Some(NOW));
         assert_eq!(stamp(NOW, &[], 0), None, "nobody was heard");
-        assert_eq!(
-            stamp(NOW, &[None], 0),
-            Some(NOW),
-            "an old build tells no time"
-        );
+        assert_eq!(stamp(NOW, &[None], 0), Some(NOW), "an old build tells no time");
     }
 
     #[tokio::test(start_paused = true)]
@@ -251,14 +222,9 @@ mod tests {
     async fn of_two_unconfirmed_clocks_one_behind_the_clusters_time_is_blamed() {
         let is_blamed = |cluster_ms| {
             let mut clocks = Clocks::new(1, 5_000, NOW - MINUTE);
-            let reading = Reading {
-                clock_ms: NOW,
-                confirmed: false,
-            };
+            let reading = Reading { clock_ms: NOW, confirmed: false };
             clocks.record(2, Instant::now(), Some(reading));
-            clocks
-                .compare(NOW - MINUTE, &[1, 2, 3], cluster_ms)
-                .map(|found| found.is_skewed)
+            clocks.compare(NOW - MINUTE, &[1, 2, 3], cluster_ms).map(|found| found.is_skewed)
         };
         assert_eq!([NOW, 0].map(is_blamed), [Some(true), Some(false)]);
     }
@@ -271,10 +237,7 @@ mod tests {
             assert_eq!(clocks.compare(own_ms, &voters, 0), None);
             assert_eq!(clocks.reference_ms(), None, "nobody was heard");
             let (clock_ms, confirmed) = other;
-            let reading = Reading {
-                clock_ms,
-                confirmed,
-            };
+            let reading = Reading { clock_ms, confirmed };
             clocks.record(2, Instant::now(), Some(reading));
             assert_eq!(clocks.compare(own_ms, &voters, 0), None);
             (clocks.corrected_ms(own_ms), clocks)
@@ -297,10 +260,7 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn a_jump_ends_the_confirmation_and_readings_expire() {
         let mut clocks = Clocks::new(1, 5_000, NOW);
-        let reading = Reading {
-            clock_ms: NOW,
-            confirmed: true,
-        };
+        let reading = Reading { clock_ms: NOW, confirmed: true };
         clocks.record(2, Instant::now(), Some(reading));
         clocks.compare(NOW, &[1, 2, 3], 0);
         tokio::time::advance(Duration::from_secs(1)).await;

@@ -32,8 +32,7 @@ impl Damping {
                 self.recovered_at.insert(id, Instant::now());
             }
         }
-        self.recovered_at
-            .retain(|_, at| at.elapsed() <= TOLERANCE_TIME);
+        self.recovered_at.retain(|_, at| at.elapsed() <= TOLERANCE_TIME);
     }
 
     pub(crate) fn tolerates_slowness(&self) -> bool {

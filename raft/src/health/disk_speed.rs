@@ -71,11 +71,7 @@ impl DiskSpeed {
 
     /// Whether this disk is slow, and at its best much slower than the other at its worst.
     pub(crate) fn is_worse_than(self, other: Self, timing: Timing) -> bool {
-        let own = if self.hangs(timing) {
-            self.waiting.max(self.shortest)
-        } else {
-            self.shortest
-        };
+        let own = if self.hangs(timing) { self.waiting.max(self.shortest) } else { self.shortest };
 
         let others = other.longest.max(other.waiting);
         own >= timing.interval / 2 && own / WORSE_FACTOR > others

@@ -37,12 +37,10 @@ impl Digests {
     }
 
     pub(crate) fn at(&self, index: u64) -> Option<Digest> {
-        [&self.checkpoints, &self.recent]
-            .into_iter()
-            .find_map(|list| {
-                let found = list.binary_search_by_key(&index, |(index, _)| *index);
-                found.ok().map(|at| list[at].1)
-            })
+        [&self.checkpoints, &self.recent].into_iter().find_map(|list| {
+            let found = list.binary_search_by_key(&index, |(index, _)| *index);
+            found.ok().map(|at| list[at].1)
+        })
     }
 
     pub(crate) fn last_checkpoint(&self) -> Option<(u64, Digest)> {
@@ -89,17 +87,13 @@ impl Divergence {
     /// The index at which a member differs, whichever of the two noticed it.
     pub(crate) fn index_of(&self, id: NodeId) -> Option<u64> {
         let members = self.0.lock();
-        members
-            .get(&id)
-            .and_then(|member| member.found.or(member.told))
+        members.get(&id).and_then(|member| member.found.or(member.told))
     }
 
     /// The differences that this node has found itself.
     pub(crate) fn found(&self) -> BTreeMap<NodeId, u64> {
         let members = self.0.lock();
-        let found = members
-            .iter()
-            .filter_map(|(id, member)| Some((*id, member.found?)));
+        let found = members.iter().filter_map(|(id, member)| Some((*id, member.found?)));
         found.collect()
     }
 }

@@ -128,11 +128,7 @@ impl Link {
 
     pub(crate) fn state(&self) -> LinkState {
         if self.is_down() {
-            let fault = if self.is_refused {
-                LinkFault::Refused
-            } else {
-                LinkFault::Silent
-            };
+            let fault = if self.is_refused { LinkFault::Refused } else { LinkFault::Silent };
             return LinkState::Faulty(fault);
         }
 

@@ -54,9 +54,8 @@ impl Survey<'_> {
     /// Whether a majority has trouble with `node`, and one of that majority could lead the rest.
     pub(crate) fn is_faulty(&self, node: NodeId) -> bool {
         let known = self.conditions.keys().copied();
-        let troubled: Vec<NodeId> = known
-            .filter(|voter| self.has_trouble_with(*voter, node))
-            .collect();
+        let troubled: Vec<NodeId> =
+            known.filter(|voter| self.has_trouble_with(*voter, node)).collect();
 
         troubled.iter().any(|candidate| {
             let follows = |voter: &&NodeId| {
@@ -85,10 +84,7 @@ impl Survey<'_> {
 
     /// Whether load could explain all the trouble with `node`.
     pub(crate) fn is_only_slow(&self, node: NodeId) -> bool {
-        let troubles = self
-            .conditions
-            .keys()
-            .filter_map(|voter| self.trouble(*voter, node));
+        let troubles = self.conditions.keys().filter_map(|voter| self.trouble(*voter, node));
         troubles.max() == Some(Trouble::Slowness)
     }
 
@@ -100,9 +96,8 @@ impl Survey<'_> {
         });
 
         let of_machine = self.conditions.get(&node).and_then(|other| {
-            let has_worse_disk = other
-                .disk
-                .is_worse_than(self.conditions[&voter].disk, self.timing);
+            let has_worse_disk =
+                other.disk.is_worse_than(self.conditions[&voter].disk, self.timing);
             if other.lacks_descriptors || (has_worse_disk && other.disk.hangs(self.timing)) {
                 Some(Trouble::Failure)
             } else {
@@ -142,11 +137,7 @@ impl Survey<'_> {
             (ProblemKind::Network, self.explain_links(node)?)
         };
 
-        Some(Problem {
-            kind,
-            severity: Severity::Warning,
-            message,
-        })
+        Some(Problem { kind, severity: Severity::Warning, message })
     }
 
     fn explain_disk(&self, node: NodeId) -> Option<String> {
@@ -181,16 +172,10 @@ impl Survey<'_> {
         let mut failures = BTreeMap::<(&str, LinkFault), Vec<String>>::new();
         for other in self.running.iter().filter(|other| !self.is_faulty(**other)) {
             if is_faulty && let Some(fault) = self.link_fault(*other, node) {
-                failures
-                    .entry(("to", fault))
-                    .or_default()
-                    .push(format!("from node {other}"));
+                failures.entry(("to", fault)).or_default().push(format!("from node {other}"));
             }
             if let Some(fault) = self.link_fault(node, *other) {
-                failures
-                    .entry(("from", fault))
-                    .or_default()
-                    .push(format!("to node {other}"));
+                failures.entry(("from", fault)).or_default().push(format!("to node {other}"));
             }
         }
 
@@ -203,10 +188,7 @@ impl Survey<'_> {
                 LinkFault::NewConnections => "fail on new connections",
                 LinkFault::LargeMessages => "lose or delay large messages",
             };
-            clauses.push(format!(
-                "calls {direction} it {symptom} ({})",
-                others.join(" and ")
-            ));
+            clauses.push(format!("calls {direction} it {symptom} ({})", others.join(" and ")));
         }
         (!clauses.is_empty()).then(|| format!("node {node} runs, but {}", clauses.join(", and ")))
     }

@@ -57,10 +57,7 @@ mod tests {
 
     /// Builds a request with `entries` entries and the commit index `committed`.
     fn request(entries: u64, committed: u64) -> AppendEntriesRequest<Types> {
-        let entry = |index| Entry {
-            log_id: log_id(index),
-            payload: EntryPayload::Blank,
-        };
+        let entry = |index| Entry { log_id: log_id(index), payload: EntryPayload::Blank };
         AppendEntriesRequest {
             vote: Vote::new_committed(1, 1),
             prev_log_id: None,
@@ -100,11 +97,7 @@ mod tests {
         let input = stream::poll_fn(move |context| receiver.poll_recv(context));
         merge_commits(input, wanted)
             .map(|request| {
-                let ms = began
-                    .elapsed()
-                    .as_millis()
-                    .try_into()
-                    .expect("a second at most");
+                let ms = began.elapsed().as_millis().try_into().expect("a second at most");
                 (ms, request.leader_commit.map_or(0, |id| id.index))
             })
             .collect()
@@ -116,11 +109,7 @@ mod tests {
         let both = merged([(0, request(0, 1)), (0, request(2, 1))], SECOND).await;
         assert_eq!(both, [(0, 1)], "one request for the two");
         let entries = merged([(0, request(1, 1)), (0, request(1, 2))], SECOND).await;
-        assert_eq!(
-            entries,
-            [(0, 1), (0, 2)],
-            "nothing that carries entries is left out"
-        );
+        assert_eq!(entries, [(0, 1), (0, 2)], "nothing that carries entries is left out");
     }
 
     #[tokio::test(start_paused = true)]

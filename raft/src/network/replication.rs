@@ -107,8 +107,7 @@ impl Replication<'_> {
         let timeout = bandwidth.time_for(load.bytes, self.client.network.append_timeout);
         let answer = self.client.append(request, timeout);
         self.used += load;
-        self.in_flight
-            .push_back(Box::pin(async { (sent, answer.await) }));
+        self.in_flight.push_back(Box::pin(async { (sent, answer.await) }));
     }
 
     fn accept(&mut self, sent: &Sent, answer: Appended) -> Option<Appended> {

@@ -12,9 +12,7 @@ impl Node {
     /// it is not applied. It blocks on the disk.
     pub fn read_segment(&self, from: u64, to: u64) -> io::Result<Option<LogSegment>> {
         let inner = &self.inner;
-        let (applied, digest) = inner
-            .state
-            .read(|view| (view.applied().clone(), view.digest()));
+        let (applied, digest) = inner.state.read(|view| (view.applied().clone(), view.digest()));
         let end = applied.index + 1;
         let Some(cluster) = inner.peers.identity.cluster().filter(|_| from < end) else {
             return Ok(None);

@@ -47,11 +47,7 @@ impl Inner {
         let us = identity.party();
         let begun = identity.begun_bootstrap().map_err(|error| broken(&error))?;
         let unfinished = begun.is_some() && begun == identity.cluster();
-        let initialized = self
-            .raft
-            .is_initialized()
-            .await
-            .map_err(|error| broken(&error))?;
+        let initialized = self.raft.is_initialized().await.map_err(|error| broken(&error))?;
         if initialized || (identity.cluster().is_some() && !unfinished) {
             return Err(ControlError::AlreadyInitialized);
         }
@@ -71,11 +67,7 @@ impl Inner {
                 format = format.min(*build.formats.end());
                 introduction.storage
             };
-            let member = Member {
-                peer: address.peer,
-                http: address.http,
-                storage,
-            };
+            let member = Member { peer: address.peer, http: address.http, storage };
             members.insert(id, member);
         }
         let id = begun.unwrap_or_else(|| cluster_id(&members));
@@ -93,10 +85,7 @@ impl Inner {
             )));
         }
         let history = self.history_for(&members);
-        let cluster = identity
-            .begin_bootstrap(id)
-            .await
-            .map_err(|error| broken(&error))?;
+        let cluster = identity.begin_bootstrap(id).await.map_err(|error| broken(&error))?;
         let learned = self.learn_history(&history).await;
         learned.map_err(|error| broken(&error))?;
         let raised = identity.raise_format(format).await;
@@ -104,13 +93,10 @@ impl Inner {
         // The other members are empty, and cannot call yet.
         let incoming = &self.peers.incoming;
         incoming.conclude(incoming.count(), Verdict::Confirmed);
-        self.raft
-            .initialize(members)
-            .await
-            .map_err(|error| match error {
-                RaftError::APIError(_) => ControlError::AlreadyInitialized,
-                RaftError::Fatal(fatal) => broken(&fatal),
-            })?;
+        self.raft.initialize(members).await.map_err(|error| match error {
+            RaftError::APIError(_) => ControlError::AlreadyInitialized,
+            RaftError::Fatal(fatal) => broken(&fatal),
+        })?;
         tracing::info!(%cluster, "a new cluster was bootstrapped");
         Ok(cluster.to_string())
     }

@@ -39,8 +39,7 @@ impl Inner {
             self.no_majority(),
             self.disk_low(),
         ];
-        self.monitor
-            .publish(problems.into_iter().flatten().collect());
+        self.monitor.publish(problems.into_iter().flatten().collect());
     }
 
     /// Whether this node has been out of step with a majority for longer than an election takes.
@@ -56,9 +55,8 @@ impl Inner {
         let differing: BTreeMap<NodeId, u64> = membership.nodes().filter_map(differs).collect();
         let index = differing.values().min()?;
         let nodes = name_nodes(differing.keys());
-        let (agreeing, others): (Vec<_>, Vec<_>) = membership
-            .voter_ids()
-            .partition(|voter| !differing.contains_key(voter));
+        let (agreeing, others): (Vec<_>, Vec<_>) =
+            membership.voter_ids().partition(|voter| !differing.contains_key(voter));
         let (severity, verdict) = if agreeing.len() <= others.len() || self.is_out_of_step() {
             let verdict = "no majority agrees with this node, so it does not serve. If the others serve, \
                            stop it and run `mesto rejoin`, which keeps its directory for an inquiry";
@@ -76,11 +74,7 @@ impl Inner {
     }
 
     fn clock_skew(&self, clocks: Comparison) -> Option<Problem> {
-        let direction = if clocks.skew_ms > 0 {
-            "ahead of"
-        } else {
-            "behind"
-        };
+        let direction = if clocks.skew_ms > 0 { "ahead of" } else { "behind" };
         clocks.is_skewed.then(|| Problem {
             kind: ProblemKind::ClockSkew,
             severity: Severity::Refusing,
@@ -214,27 +208,19 @@ impl Inner {
         .to_owned();
         if !is_removed
             && !self.peers.is_confirmed()
-            && self
-                .membership()
-                .nodes()
-                .any(|(id, _)| self.answers_now(*id))
+            && self.membership().nodes().any(|(id, _)| self.answers_now(*id))
         {
             message.push_str("; other members answer, but cannot call it at its address, so it has moved, is behind a firewall, or is a copy of a machine that is down");
         }
         for (id, error) in self.silent_members().into_iter().filter(|_| !is_removed) {
             message.push_str(&format!("; node {id}: {error}"));
         }
-        Some(Problem {
-            kind: ProblemKind::NoMajority,
-            severity: Severity::Warning,
-            message,
-        })
+        Some(Problem { kind: ProblemKind::NoMajority, severity: Severity::Warning, message })
     }
 
     /// Whether this node has moved to an address at which its peers do not call it. As a leader it would get no forwarded write.
     pub(super) fn is_unreachable(&self) -> bool {
-        self.address_changed()
-            .is_some_and(|problem| problem.severity == Severity::NotReady)
+        self.address_changed().is_some_and(|problem| problem.severity == Severity::NotReady)
     }
 }
 

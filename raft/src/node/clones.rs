@@ -48,11 +48,7 @@ pub(super) struct Clones {
 
 impl Clones {
     pub(super) fn new() -> Self {
-        Self {
-            incarnation: random_u64(),
-            heard: Mutex::default(),
-            second_writer: Mutex::default(),
-        }
+        Self { incarnation: random_u64(), heard: Mutex::default(), second_writer: Mutex::default() }
     }
 }
 
@@ -102,11 +98,7 @@ impl Inner {
         if self.is_alone() {
             // There is nobody to call back. But a node that has left its address can ask who is there now.
             let is_clone = self.address_changed().is_some() && ask((&self.id(), own)).await;
-            let verdict = if is_clone {
-                Verdict::Clone
-            } else {
-                Verdict::Confirmed
-            };
+            let verdict = if is_clone { Verdict::Clone } else { Verdict::Confirmed };
             calls.conclude(count, verdict);
         } else if verdict != Verdict::Confirmed || calls.since_last() >= QUIET_TIME {
             let others = membership.nodes().filter(|(id, _)| **id != self.id());
@@ -149,11 +141,7 @@ impl Inner {
             let causes = Vec::from_iter(self.heard_clones().into_iter().chain(second_writer));
             (!causes.is_empty()).then(|| (Severity::Warning, causes.join(". Also, ")))
         })?;
-        Some(Problem {
-            kind: ProblemKind::Cloned,
-            severity,
-            message,
-        })
+        Some(Problem { kind: ProblemKind::Cloned, severity, message })
     }
 
     fn own_clone_problem(&self) -> Option<(Severity, String)> {

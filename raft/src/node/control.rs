@@ -108,12 +108,7 @@ impl Inner {
         self: &Arc<Self>,
         request: ControlRequest,
     ) -> ControlAnswer {
-        if let ControlRequest::UpdateNode {
-            id,
-            peer: Some(peer),
-            ..
-        } = &request
-        {
+        if let ControlRequest::UpdateNode { id, peer: Some(peer), .. } = &request {
             self.expect_move(*id, peer).await?;
         }
         if !self.raft.is_leader() {
@@ -137,11 +132,9 @@ impl Inner {
                 ControlRequest::AddToken { hash, role, ttl_ms } => {
                     inner.add_token(hash, role, ttl_ms).await
                 }
-                ControlRequest::Join {
-                    hash,
-                    member,
-                    formats,
-                } => inner.join(hash, member, &formats).await,
+                ControlRequest::Join { hash, member, formats } => {
+                    inner.join(hash, member, &formats).await
+                }
                 ControlRequest::RemoveNode { id } => {
                     let _turn = inner.lock_membership().await?;
                     inner.remove_member(id).await

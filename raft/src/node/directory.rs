@@ -24,10 +24,7 @@ pub(super) struct Directory {
 
 impl Directory {
     pub(super) fn new(engine: Arc<dyn Engine>) -> Self {
-        Self {
-            engine,
-            write_error: Mutex::default(),
-        }
+        Self { engine, write_error: Mutex::default() }
     }
 
     pub(super) fn is_lost(&self) -> bool {

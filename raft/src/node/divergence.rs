@@ -23,13 +23,7 @@ impl Inner {
     pub(super) fn position(&self) -> Option<Position> {
         let applied = self.progress.record.lock().log_id?;
         // A follower's metrics show a term only after it has done what that term's leader asked for.
-        let shown = self
-            .raft
-            .server_metrics()
-            .borrow_watched()
-            .vote
-            .leader_id
-            .term;
+        let shown = self.raft.server_metrics().borrow_watched().vote.leader_id.term;
         let term = self.highest_term.load(Ordering::Relaxed).max(shown);
         Some(Position { applied, term })
     }
@@ -67,10 +61,7 @@ impl Inner {
         divergence.record_status(id, status.applied, told);
         let checkpoint = report.and_then(|report| report.checkpoint.as_ref());
         let checkpoint = checkpoint.map(|(index, digest)| (*index, digest));
-        for (index, theirs) in checkpoint
-            .into_iter()
-            .chain([(status.applied, &status.digest)])
-        {
+        for (index, theirs) in checkpoint.into_iter().chain([(status.applied, &status.digest)]) {
             if let Some(ours) = self.progress.digests.lock().at(index) {
                 divergence.record_comparison(id, index, ours.to_string() == *theirs);
             }
@@ -105,10 +96,7 @@ impl Inner {
 
     fn fits(&self, from: NodeId, id: Option<LogId>, position: Position, is_leader: bool) -> bool {
         let applied = position.applied;
-        let Some(id) = id
-            .map(StoredLogId::from)
-            .filter(|id| id.index <= applied.index)
-        else {
+        let Some(id) = id.map(StoredLogId::from).filter(|id| id.index <= applied.index) else {
             return true;
         };
         // A node that was cut off may have uncommitted entries of any past term, but a current leader may not.
@@ -120,9 +108,7 @@ impl Inner {
                 && self.term_at(id.index).is_some_and(|term| term != id.term)
         };
         if is_fork {
-            self.peers
-                .divergence
-                .record_comparison(from, id.index, false);
+            self.peers.divergence.record_comparison(from, id.index, false);
         }
         !is_fork
     }

@@ -155,9 +155,7 @@ impl Inner {
         let patience = failover.patience();
         // The call's own time limit is the longer one, because the transport reports a connection that timed out as unreachable too.
         let wait = patience.unwrap_or(failover.call_timeout);
-        let probe = self
-            .peers
-            .status((leader, &member), wait + failover.give_up);
+        let probe = self.peers.status((leader, &member), wait + failover.give_up);
 
         // A leader that answers but cannot call is about to be replaced anyway. An agreed successor avoids a split vote.
         let is_overdue =
@@ -258,10 +256,7 @@ mod tests {
         let pick = |witnesses: &[(NodeId, (u64, u64), bool)], groups: &[&BTreeSet<NodeId>]| {
             let witnesses = witnesses.iter().map(|&(id, (term, index), may_stand)| {
                 let last_log = Some(StoredLogId { term, index });
-                let witness = Witness {
-                    last_log,
-                    may_stand,
-                };
+                let witness = Witness { last_log, may_stand };
                 (id, witness)
             });
             let groups: Vec<_> = groups.iter().copied().cloned().collect();

@@ -62,21 +62,13 @@ struct SyncWatchdog {
 impl SyncWatchdog {
     fn new(limit: Duration) -> Self {
         let checks = (limit.as_millis() / FAILURE_INTERVAL.as_millis()).max(1);
-        Self {
-            checks,
-            left: checks,
-            groups: 0,
-        }
+        Self { checks, left: checks, groups: 0 }
     }
 
     fn is_over(&mut self, log: &LogStats) -> bool {
         let is_same = log.flushing && log.groups == self.groups;
         self.groups = log.groups;
-        self.left = if is_same {
-            self.left.saturating_sub(1)
-        } else {
-            self.checks
-        };
+        self.left = if is_same { self.left.saturating_sub(1) } else { self.checks };
         self.left == 0
     }
 }

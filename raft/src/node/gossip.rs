@@ -47,11 +47,7 @@ impl Node {
     /// notes does not know messages either.
     pub fn send_message(&self, to: NodeId, message: Bytes) -> BoxFuture<'_, bool> {
         Box::pin(async move {
-            let Some(member) = self
-                .inner
-                .member(to)
-                .filter(|_| self.format() >= TLS_FORMAT)
-            else {
+            let Some(member) = self.inner.member(to).filter(|_| self.format() >= TLS_FORMAT) else {
                 return false;
             };
             let (peers, to) = (&self.inner.peers, (to, &member));

@@ -58,9 +58,8 @@ impl Node {
                 metrics.local_committed.map_or(0, |id| id.index),
             )
         };
-        let (applied, digest) = inner
-            .state
-            .read(|view| (view.applied().index, view.digest().to_bytes()));
+        let (applied, digest) =
+            inner.state.read(|view| (view.applied().index, view.digest().to_bytes()));
         let last = inner.log.last().map(|record| record.index);
         // For an empty log, this is the purge point. Consensus' own metrics report a purge only after a delay.
         let durable_log = inner.log.stats().durable.unwrap_or(0);
@@ -91,19 +90,12 @@ impl Node {
     /// The entries with `from <= index < to` that are in the log.
     pub fn log_marks(&self, from: u64, to: u64) -> io::Result<Vec<EntryMark>> {
         let records = self.inner.log.read(from, to, usize::MAX);
-        let marks = records
-            .map_err(io::Error::other)?
-            .into_iter()
-            .map(|record| {
-                let entry = decode_entry(record.index, &record.bytes).map_err(io::Error::other)?;
-                let mut hash = [0; 16];
-                hash.copy_from_slice(&blake3::hash(&record.bytes).as_bytes()[..16]);
-                Ok(EntryMark {
-                    index: record.index,
-                    term: *entry.log_id.leader_id,
-                    hash,
-                })
-            });
+        let marks = records.map_err(io::Error::other)?.into_iter().map(|record| {
+            let entry = decode_entry(record.index, &record.bytes).map_err(io::Error::other)?;
+            let mut hash = [0; 16];
+            hash.copy_from_slice(&blake3::hash(&record.bytes).as_bytes()[..16]);
+            Ok(EntryMark { index: record.index, term: *entry.log_id.leader_id, hash })
+        });
         marks.collect()
     }
 }

@@ -45,8 +45,7 @@ impl Node {
             let key = inner.peers.keys.own();
             let authority = Authority::derive(&key).and_then(|it| it.fingerprint());
             let (authority, secret) = (authority.map_err(|error| broken(&error))?, random_u128());
-            self.add_token(hash_secret(&key, secret), read_only, ttl)
-                .await?;
+            self.add_token(hash_secret(&key, secret), read_only, ttl).await?;
             // This node first, then those that are up: any of them may be gone when the token is used.
             let membership = inner.membership();
             let mut members: Vec<_> = membership.nodes().collect();
@@ -95,11 +94,7 @@ impl Receive for JoinReceiver {
 
 impl JoinReceiver {
     async fn admit(&self, JoinRequest { secret, newcomer }: JoinRequest) -> JoinAnswer {
-        let member = Member {
-            peer: newcomer.peer,
-            http: newcomer.http,
-            storage: newcomer.storage,
-        };
+        let member = Member { peer: newcomer.peer, http: newcomer.http, storage: newcomer.storage };
         let hash_now = || hash_secret(&self.node.inner.peers.keys.own(), secret);
         let hash = hash_now();
         let has_removed = match newcomer.rejoin {
@@ -109,20 +104,11 @@ impl JoinReceiver {
             }
             None => false,
         };
-        let request = ControlRequest::Join {
-            hash,
-            member: member.clone(),
-            formats: newcomer.formats,
-        };
+        let request =
+            ControlRequest::Join { hash, member: member.clone(), formats: newcomer.formats };
         let joined = self.node.control(request).await;
         // Any other error would say that nothing was done. The newcomer asks again, and then hears the cause.
-        joined.map_err(|error| {
-            if has_removed {
-                ControlError::Unknown
-            } else {
-                error
-            }
-        })?;
+        joined.map_err(|error| if has_removed { ControlError::Unknown } else { error })?;
 
         let applied = self.node.read_barrier(APPLY_TIMEOUT).await;
         applied.map_err(|_| ControlError::Unknown)?;
@@ -149,10 +135,7 @@ impl JoinReceiver {
             read_only: record.admissions.role(node) == Some(Role::ReadOnly),
             format: self.node.format(),
             setup,
-            is_replacement: record
-                .admissions
-                .replacements
-                .has_recent(&member.peer, now_ms),
+            is_replacement: record.admissions.replacements.has_recent(&member.peer, now_ms),
         })
     }
 }
@@ -186,15 +169,9 @@ impl Inner {
 
         // A newcomer with the cluster secret renews its expired token. Its interrupted join goes on under the id that it was given.
         let earlier = after.admissions.token(hash);
-        let spent_on = earlier
-            .and_then(|token| token.spent_on)
-            .filter(|(node, _)| !after.is_removed(*node));
-        let token = Token {
-            hash,
-            role,
-            expires_ms: now_ms.saturating_add(ttl_ms),
-            spent_on,
-        };
+        let spent_on =
+            earlier.and_then(|token| token.spent_on).filter(|(node, _)| !after.is_removed(*node));
+        let token = Token { hash, role, expires_ms: now_ms.saturating_add(ttl_ms), spent_on };
 
         let change = Change::AddToken { token, now_ms };
         after.change_admissions(&change);
@@ -309,26 +286,15 @@ impl Inner {
     ) -> Result<NodeId, ControlError> {
         // A configured node may be about to be added under its own id.
         let configured = self.monitor.configured.keys().next_back().copied();
-        let last = self
-            .progress
-            .record
-            .lock()
-            .last_node()
-            .max(configured.unwrap_or(0));
+        let last = self.progress.record.lock().last_node().max(configured.unwrap_or(0));
         let Some(node) = last.checked_add(1) else {
             return refuse(
                 "the highest node id is in use: add the node with `mesto cluster add-node`",
             );
         };
-        self.change_admissions(&Change::SpendToken {
-            hash,
-            node,
-            storage,
-        })
-        .await?;
+        self.change_admissions(&Change::SpendToken { hash, node, storage }).await?;
         // Another leader may have come in between.
-        self.check_token(hash, storage, now_ms)?
-            .ok_or(ControlError::NoLeader)
+        self.check_token(hash, storage, now_ms)?.ok_or(ControlError::NoLeader)
     }
 
     async fn promote_newcomer(&self, id: NodeId) -> ControlAnswer {

@@ -76,10 +76,7 @@ impl Inner {
         // A node that is in our cluster but is not a member was being added when the leader that began adding it lost
         // leadership.
         let ours = self.peers.identity.cluster();
-        if introduction
-            .cluster
-            .is_some_and(|theirs| ours != Some(theirs))
-        {
+        if introduction.cluster.is_some_and(|theirs| ours != Some(theirs)) {
             return Err(in_other_cluster(id));
         }
         Ok((introduction, build))
@@ -124,9 +121,7 @@ impl Inner {
         let refuse = |why: String| Err(ControlError::Refused(why));
         let record = self.progress.record.lock().clone();
         if record.is_removed(id) {
-            return refuse(format!(
-                "node id {id} was used before; a new node needs a new id"
-            ));
+            return refuse(format!("node id {id} was used before; a new node needs a new id"));
         }
         let member = match self.member(id) {
             Some(member) if member.peer == peer && member.http == http => member,
@@ -137,11 +132,7 @@ impl Inner {
             }
             None => {
                 let storage = self.introduce(id, &peer).await?.0.storage;
-                Member {
-                    peer,
-                    http,
-                    storage,
-                }
+                Member { peer, http, storage }
             }
         };
         if !record.has_room_for(&member) {
@@ -162,8 +153,7 @@ impl Inner {
             ));
         }
         if role != recorded {
-            self.change_admissions(&Change::SetRole { node: id, role })
-                .await?;
+            self.change_admissions(&Change::SetRole { node: id, role }).await?;
         }
         if voters.contains(&id) && !joint {
             if self.is_wiped(id, &member).await {
@@ -175,10 +165,7 @@ impl Inner {
         }
         let mut begun = false;
         if !voters.contains(&id) {
-            self.raft
-                .add_learner(id, member, false)
-                .await
-                .map_err(|error| refused(&error))?;
+            self.raft.add_learner(id, member, false).await.map_err(|error| refused(&error))?;
             self.wait_for_learner(id).await.map_err(half_done)?;
             begun = true;
         }
@@ -257,9 +244,7 @@ impl Inner {
                 "node {id} is a learner and has not caught up yet; ask again to wait for it"
             )))
         };
-        tokio::time::timeout(CATCH_UP_TIMEOUT, caught_up)
-            .await
-            .unwrap_or_else(|_| late())
+        tokio::time::timeout(CATCH_UP_TIMEOUT, caught_up).await.unwrap_or_else(|_| late())
     }
 
     /// Removes a node; one that was removed before is gone, as was wanted.
@@ -276,10 +261,7 @@ impl Inner {
         }
         if begun {
             let demote = ChangeMembers::RemoveVoters(BTreeSet::from([id]));
-            self.raft
-                .change_membership(demote, true)
-                .await
-                .map_err(|error| refused(&error))?;
+            self.raft.change_membership(demote, true).await.map_err(|error| refused(&error))?;
         }
         let remove = ChangeMembers::RemoveNodes(BTreeSet::from([id]));
         self.raft
@@ -304,11 +286,7 @@ impl Inner {
             return Ok(());
         }
         let left = voters.len() - silent.len() - usize::from(!answers(&&id));
-        let or_remove = if left * 2 > voters.len() {
-            ", or remove it first"
-        } else {
-            ""
-        };
+        let or_remove = if left * 2 > voters.len() { ", or remove it first" } else { "" };
         let silent: Vec<String> = silent.iter().map(ToString::to_string).collect();
         Err(ControlError::Refused(format!(
             "node {id} is needed, since too few of the other voters answer: bring back node {}{or_remove}",
@@ -320,10 +298,7 @@ impl Inner {
     pub(super) fn voters(&self) -> (BTreeSet<NodeId>, bool) {
         let stored = self.membership();
         let membership = stored.membership();
-        (
-            membership.voter_ids().collect(),
-            membership.get_joint_config().len() > 1,
-        )
+        (membership.voter_ids().collect(), membership.get_joint_config().len() > 1)
     }
 }
 

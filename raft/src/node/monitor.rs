@@ -83,10 +83,7 @@ impl Monitor {
     /// The worst problem, if it is at least that severe.
     pub(super) fn problem(&self, severity: Severity) -> Option<Problem> {
         let problems = self.problems.read();
-        problems
-            .first()
-            .filter(|worst| worst.severity >= severity)
-            .cloned()
+        problems.first().filter(|worst| worst.severity >= severity).cloned()
     }
 
     /// Replaces the problems, and logs those that begin or end.
@@ -258,11 +255,7 @@ struct Stall {
 impl Stall {
     fn check(&mut self, commit: Option<u64>) -> bool {
         let stands_still = commit.is_some() && commit == self.commit;
-        self.checks = if stands_still {
-            self.checks.saturating_add(1)
-        } else {
-            0
-        };
+        self.checks = if stands_still { self.checks.saturating_add(1) } else { 0 };
         self.commit = commit;
         self.checks >= STALLED_CHECKS
     }

@@ -93,11 +93,7 @@ struct Sighting {
 
 impl Sighting {
     fn new(node: NodeId, rival: Rival) -> Self {
-        Self {
-            at: Instant::now(),
-            node,
-            rival,
-        }
+        Self { at: Instant::now(), node, rival }
     }
 }
 
@@ -179,27 +175,17 @@ impl OtherClusters {
         if known.is_none_or(|known| known.rival.announcement.cluster != cluster) {
             tracing::info!(%cluster, peer = target.peer, "another cluster answers at an address of this one");
         }
-        let rival = Rival {
-            announcement: theirs,
-            addresses: 1,
-            is_proven,
-        };
-        self.answers
-            .insert(target.peer.clone(), Sighting::new(target.node, rival));
+        let rival = Rival { announcement: theirs, addresses: 1, is_proven };
+        self.answers.insert(target.peer.clone(), Sighting::new(target.node, rival));
     }
 
     /// Forgets callers that have gone, and what no longer concerns another cluster at this one's addresses.
     fn forget_outdated(&mut self, addresses: &Addresses, ours: Option<ClusterId>) {
         let is_other = |sighting: &Sighting| Some(sighting.rival.announcement.cluster) != ours;
         self.answers.retain(|address, answer| {
-            is_other(answer)
-                && addresses
-                    .unanswered
-                    .iter()
-                    .any(|target| target.peer == *address)
+            is_other(answer) && addresses.unanswered.iter().any(|target| target.peer == *address)
         });
-        self.callers
-            .retain(|_, caller| is_other(caller) && caller.at.elapsed() < RESTART_TIME);
+        self.callers.retain(|_, caller| is_other(caller) && caller.at.elapsed() < RESTART_TIME);
     }
 
     /// Decides whether this node may serve. Returns the rival that supersedes its cluster, if there is one.
@@ -222,19 +208,14 @@ impl OtherClusters {
         } else {
             self.turn.stopped()
         };
-        let has_listened = self
-            .listening_since
-            .is_some_and(|since| self.asked_at >= since + listen_time);
+        let has_listened =
+            self.listening_since.is_some_and(|since| self.asked_at >= since + listen_time);
         if has_listened || !next.is_taken() {
             self.turn = next;
         }
         self.insists = !self.turn.gives_way() && rivals.iter().any(|rival| rival.contests(own));
 
-        let candidates = if winners.is_empty() {
-            &rivals
-        } else {
-            &winners
-        };
+        let candidates = if winners.is_empty() { &rivals } else { &winners };
         let strongest = candidates
             .iter()
             .map(|rival| &rival.announcement)
@@ -243,9 +224,7 @@ impl OtherClusters {
             self.rival = strongest.cloned();
         }
 
-        winners
-            .iter()
-            .find_map(|winner| superseded::superseding(own, self.turn, winner))
+        winners.iter().find_map(|winner| superseded::superseding(own, self.turn, winner))
     }
 
     /// Counts a rival that ignores this node's calls as insisting. It may lack the key that proves them, and then says nothing.
@@ -337,10 +316,7 @@ impl Inner {
             return Ok(());
         }
         self.others.lock().history.clone_from(history);
-        self.snapshots
-            .predecessors
-            .lock()
-            .clone_from(&history.predecessors);
+        self.snapshots.predecessors.lock().clone_from(&history.predecessors);
         history.store(&self.log).await
     }
 
@@ -348,10 +324,7 @@ impl Inner {
     pub(super) fn history_for(&self, members: &BTreeMap<NodeId, Member>) -> History {
         let remembered = self.others.lock().remembered.clone();
         let mut history = History::default();
-        history.inherit(
-            remembered.into_iter().flat_map(MemberList::into_clusters),
-            members,
-        );
+        history.inherit(remembered.into_iter().flat_map(MemberList::into_clusters), members);
         history
     }
 
@@ -393,9 +366,7 @@ impl Inner {
 
     /// How long this node listens for callers before it serves. Only a new cluster of one may not know the cluster that calls it.
     fn listen_time(&self) -> Duration {
-        let restored_at_ms = self
-            .history()
-            .and_then(|it| Some(it.ancestor?.restored_at_ms));
+        let restored_at_ms = self.history().and_then(|it| Some(it.ancestor?.restored_at_ms));
         let is_new = restored_at_ms.is_some_and(|ms| self.monitor.now_ms().abs_diff(ms) < DAY_MS);
         if self.trusts_callers() || (self.is_alone() && is_new) {
             LISTEN_TIME

@@ -51,10 +51,7 @@ impl Node {
 
     /// Tells the other voters why this process ends, so that their doctors can name the cause.
     pub fn announce_exit(&self, reason: &str, is_failure: bool) -> BoxFuture<'_, ()> {
-        let exit = Exit {
-            reason: reason.chars().take(MAX_REASON_CHARS).collect(),
-            is_failure,
-        };
+        let exit = Exit { reason: reason.chars().take(MAX_REASON_CHARS).collect(), is_failure };
         self.inner.probes.lock().own.exit = Some(exit);
         self.inner.announce_condition().boxed()
     }
@@ -86,11 +83,7 @@ pub(super) async fn run(inner: Arc<Inner>) {
         }
         let has_news = records.update_own_condition();
         if has_news || number == 0 {
-            pending.extend(
-                voters
-                    .iter()
-                    .map(|voter| inner.send_small_probe(*voter).boxed()),
-            );
+            pending.extend(voters.iter().map(|voter| inner.send_small_probe(*voter).boxed()));
         }
         records.judge(membership.membership().get_joint_config(), leader);
     }
@@ -128,9 +121,7 @@ impl Inner {
         let member = self.member(voter).ok_or(CallError::NoCluster)?;
         let probe = self.probes.lock().new_probe(Bytes::from(vec![0; bytes]));
 
-        let call = self
-            .peers
-            .call(lane, Kind::Probe, (voter, &member), &probe, timeout);
+        let call = self.peers.call(lane, Kind::Probe, (voter, &member), &probe, timeout);
         let answer = call.await?;
         self.probes.lock().note_probe(voter, answer);
         Ok(())
@@ -141,9 +132,7 @@ impl Inner {
         let timeout = self.probes.lock().timing.timeout();
         let began = Instant::now();
         let result = self.send_probe(voter, Lane::Forward, 0, timeout).await;
-        self.probes
-            .lock()
-            .end_small_probe(voter, &result, began.elapsed());
+        self.probes.lock().end_small_probe(voter, &result, began.elapsed());
     }
 
     async fn send_large_probe(&self, voter: NodeId, bytes: usize) {
@@ -154,9 +143,7 @@ impl Inner {
         if matches!(result, LargeResult::Failed(_)) {
             result = self.try_large_probe(voter, bytes).await;
         }
-        self.probes
-            .lock()
-            .end_large_probe(voter, result, began.elapsed());
+        self.probes.lock().end_large_probe(voter, result, began.elapsed());
     }
 
     async fn try_large_probe(&self, voter: NodeId, bytes: usize) -> LargeResult {

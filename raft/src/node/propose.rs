@@ -52,10 +52,7 @@ impl Node {
         if self.inner.peers.identity.cluster().is_none() {
             return Err(ProposeError::NoCluster);
         }
-        let command = TracedCommand {
-            request_id: Arc::from(request_id),
-            bytes: command,
-        };
+        let command = TracedCommand { request_id: Arc::from(request_id), bytes: command };
         let end = Instant::now() + deadline;
         let mut uncertain = false;
         loop {
@@ -76,20 +73,12 @@ impl Node {
             }
             let pause = RETRY_PAUSE.min(end.saturating_duration_since(Instant::now()));
             if pause.is_zero() {
-                return Err(if uncertain {
-                    ProposeError::Unknown
-                } else {
-                    ProposeError::NoLeader
-                });
+                return Err(if uncertain { ProposeError::Unknown } else { ProposeError::NoLeader });
             }
             if let Ok(false) = tokio::time::timeout(pause, self.inner.await_other_vote(vote)).await
             {
                 // Consensus has ended, so there is nothing more to wait for.
-                return Err(if uncertain {
-                    ProposeError::Unknown
-                } else {
-                    ProposeError::NoLeader
-                });
+                return Err(if uncertain { ProposeError::Unknown } else { ProposeError::NoLeader });
             }
         }
     }
@@ -165,10 +154,7 @@ impl Inner {
         batch: &[Submission],
     ) -> Result<Vec<Outcome>, Outcome> {
         let message = ProposeBatch {
-            commands: batch
-                .iter()
-                .map(|submission| submission.command.clone())
-                .collect(),
+            commands: batch.iter().map(|submission| submission.command.clone()).collect(),
         };
         let call = self.peers.call(
             Lane::Forward,
@@ -206,9 +192,7 @@ pub(super) async fn write_batch(inner: Arc<Inner>, batch: Vec<Submission>) {
     };
     let commands: Vec<_> = batch.iter().map(stamped).collect();
     let began = Instant::now();
-    let written = inner
-        .raft
-        .client_write_many(commands, WriteOption::default());
+    let written = inner.raft.client_write_many(commands, WriteOption::default());
     let Ok(mut answers) = written.await else {
         return answer_all(batch, &Outcome::Unknown);
     };
@@ -220,10 +204,7 @@ pub(super) async fn write_batch(inner: Arc<Inner>, batch: Vec<Submission>) {
             Some(Ok(Ok(written))) => {
                 let index = written.log_id.index;
                 inner.note_fresh(began);
-                submission.answer(Outcome::Applied {
-                    index,
-                    reply: written.response.0,
-                });
+                submission.answer(Outcome::Applied { index, reply: written.response.0 });
             }
             Some(Ok(Err(ClientWriteError::ForwardToLeader(_)))) => {
                 submission.answer(Outcome::NotLeader);

@@ -39,8 +39,7 @@ impl Node {
             }
             tokio::time::sleep(RETRY_PAUSE).await;
         };
-        self.wait_applied(index, end.saturating_duration_since(Instant::now()))
-            .await?;
+        self.wait_applied(index, end.saturating_duration_since(Instant::now())).await?;
         self.inner.note_fresh(began);
         // A node that has just started or reconnected can reach its leader before it has heard any other clock.
         if !self.inner.await_reference_clock(end).await {
@@ -134,9 +133,7 @@ impl Inner {
         let ask = async |voter: NodeId| {
             let to = (voter, membership.get_node(&voter)?);
             let kind = Kind::AppendEntries;
-            let call = self
-                .peers
-                .call(Lane::Confirmation, kind, to, &heartbeat, SMALL_TIMEOUT);
+            let call = self.peers.call(Lane::Confirmation, kind, to, &heartbeat, SMALL_TIMEOUT);
             matches!(call.await, Ok(AppendAnswer::Success)).then_some(voter)
         };
         let others = membership.voter_ids().filter(|voter| *voter != self.id());

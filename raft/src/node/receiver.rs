@@ -112,19 +112,14 @@ impl Receiver {
             Some(_) => {}
             // A sender that knows this disk's id was told to admit it.
             None => {
-                self.identity
-                    .join(cluster)
-                    .await
-                    .map_err(|_| Refusal::NotRunning)?;
+                self.identity.join(cluster).await.map_err(|_| Refusal::NotRunning)?;
                 tracing::info!(%cluster, "this node was admitted to a cluster");
             }
         }
         self.admit_sender(header.from)?;
         // The sender may not be able to read the reply. If it can, the next frame raises its format, and it asks again.
         if header.kind == Kind::Propose && header.from.format < us.format() {
-            return Err(Refusal::Format {
-                theirs: us.format(),
-            });
+            return Err(Refusal::Format { theirs: us.format() });
         }
         let raised = us.raise_format(header.from.format).await;
         raised.map_err(|_| Refusal::NotRunning)
@@ -251,10 +246,7 @@ impl Receiver {
             *slot = None;
             let nothing = Snapshot {
                 meta,
-                snapshot: SnapshotData::Received {
-                    name: String::new(),
-                    filled: Filled::default(),
-                },
+                snapshot: SnapshotData::Received { name: String::new(), filled: Filled::default() },
             };
             let response = node.raft.install_full_snapshot(vote, nothing).await;
             return response
@@ -301,10 +293,7 @@ impl Receiver {
         }
         let name = format!("{}-from-{from}", snapshot_name(&incoming.meta));
         let commit = |writer: &mut Option<Box<dyn SnapshotWriter>>| {
-            writer
-                .take()
-                .map_or(Ok(()), SnapshotWriter::commit)
-                .map(|()| true)
+            writer.take().map_or(Ok(()), SnapshotWriter::commit).map(|()| true)
         };
         let committed = node.blocking.run(Some(incoming.writer), commit).await?;
         committed.map_err(std::io::Error::other)?;
@@ -319,15 +308,9 @@ impl Receiver {
         }
         let snapshot = Snapshot {
             meta: incoming.meta,
-            snapshot: SnapshotData::Received {
-                name: name.clone(),
-                filled: Arc::clone(&filled),
-            },
+            snapshot: SnapshotData::Received { name: name.clone(), filled: Arc::clone(&filled) },
         };
-        let response = node
-            .raft
-            .install_full_snapshot(incoming.vote, snapshot)
-            .await;
+        let response = node.raft.install_full_snapshot(incoming.vote, snapshot).await;
         let unused = filled.lock().take();
         let response = response.map_err(std::io::Error::other)?;
         if unused.is_some() {
@@ -365,7 +348,5 @@ fn read<T: DeserializeOwned>(body: &[u8]) -> Result<T, Refusal> {
 
 /// Encodes openraft's response. An error means that openraft has stopped, and becomes a refusal.
 fn reply<T: Serialize, E>(answer: Result<T, E>) -> Result<Vec<u8>, Refusal> {
-    answer
-        .map(|value| codec::encode(&value))
-        .map_err(|_| Refusal::NotRunning)
+    answer.map(|value| codec::encode(&value)).map_err(|_| Refusal::NotRunning)
 }

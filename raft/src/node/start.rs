@@ -84,10 +84,7 @@ impl Node {
         let retention = LogRetention::default();
         let highest_term = get_vote(&log)?.map_or(0, |vote| vote.leader_id.term);
         let history = History::load(&log).map_err(std::io::Error::from)?;
-        snapshots
-            .predecessors
-            .lock()
-            .clone_from(&history.predecessors);
+        snapshots.predecessors.lock().clone_from(&history.predecessors);
         let overruled = load_overruled(&log).map_err(std::io::Error::from)?;
         let superseded = load_superseded(&log).map_err(std::io::Error::from)?;
         let network = Network {
@@ -99,12 +96,8 @@ impl Node {
             commit_wanted: Arc::clone(&commit_wanted),
             retention: retention.clone(),
         };
-        let log_store = LogStore::new(
-            log.clone(),
-            state.clone(),
-            parts.tuning.max_append_bytes,
-            parts.id,
-        );
+        let log_store =
+            LogStore::new(log.clone(), state.clone(), parts.tuning.max_append_bytes, parts.id);
         let disk_timer = Arc::clone(&log_store.disk_timer);
         let raft = Raft::new(parts.id, Arc::new(config), network, log_store, machine).await;
         let raft = raft.map_err(|error| StartError::Consensus(error.to_string()))?;
@@ -153,8 +146,7 @@ impl Node {
             gossip: super::gossip::Gossip::default(),
             directory: super::directory::Directory::new(parts.engine),
         });
-        own.set(Arc::downgrade(&inner))
-            .expect("it is set once, here");
+        own.set(Arc::downgrade(&inner)).expect("it is set once, here");
         let receiver = Arc::new(Receiver {
             keys: Arc::clone(&inner.peers.keys),
             identity,
@@ -163,11 +155,8 @@ impl Node {
             incoming: tokio::sync::Mutex::new(None),
             log_throttle: LogThrottle::default(),
         });
-        let mut tasks = vec![
-            tokio::spawn(run_local),
-            tokio::spawn(run_remote),
-            tokio::spawn(run_reads),
-        ];
+        let mut tasks =
+            vec![tokio::spawn(run_local), tokio::spawn(run_remote), tokio::spawn(run_reads)];
         tasks.push(tokio::spawn(track_staleness(Arc::clone(&inner))));
         tasks.push(tokio::spawn(poll_status(Arc::clone(&inner))));
         tasks.push(tokio::spawn(keep_pipelines_open(Arc::clone(&inner))));

@@ -78,10 +78,7 @@ impl ObservedStatus {
             _ => Standing::Yielded,
         };
         Self {
-            standing: report
-                .as_ref()
-                .and_then(|it| it.standing)
-                .unwrap_or(assumed),
+            standing: report.as_ref().and_then(|it| it.standing).unwrap_or(assumed),
             state: status.state,
             applied: status.applied,
             digest: status.digest,
@@ -89,10 +86,7 @@ impl ObservedStatus {
             is_refusing: report.as_ref().is_some_and(|report| report.refusing),
             has_data: report.as_ref().is_some_and(|report| report.has_data),
             stalled: report.as_ref().is_some_and(|report| report.stalled),
-            notes: report
-                .as_ref()
-                .map(|it| it.notes.clone())
-                .unwrap_or_default(),
+            notes: report.as_ref().map(|it| it.notes.clone()).unwrap_or_default(),
             problem: report.and_then(|report| report.problem),
         }
     }
@@ -140,11 +134,7 @@ impl Inner {
             fault: self.member_fault(*id),
             voter: voters.contains(id),
             read_only: admissions.role(*id) == Some(Role::ReadOnly),
-            seen: if *id == us {
-                Some(own.clone())
-            } else {
-                self.seen(*id)
-            },
+            seen: if *id == us { Some(own.clone()) } else { self.seen(*id) },
         });
         Status {
             cluster: self.peers.identity.cluster().map(|id| id.to_string()),
@@ -184,9 +174,7 @@ impl Inner {
             (metrics.state, metrics.last_log_index)
         };
         // Index and digest are read together, so that two nodes at the same index can be compared.
-        let (applied, digest) = self
-            .state
-            .read(|view| (view.applied().index, view.digest()));
+        let (applied, digest) = self.state.read(|view| (view.applied().index, view.digest()));
         PeerStatus {
             state: state_name(self.runs(), state).to_owned(),
             last_log,
@@ -199,19 +187,14 @@ impl Inner {
         let leads_in = {
             let metrics = self.raft.server_metrics();
             let metrics = metrics.borrow_watched();
-            metrics
-                .state
-                .is_leader()
-                .then_some(metrics.vote.leader_id.term)
+            metrics.state.is_leader().then_some(metrics.vote.leader_id.term)
         };
         // In this order, since a purge moves entries from the first to the second.
         let logged = self.log.last().map(|record| record.index);
         let logged = logged.max(self.log.purged_index()).unwrap_or(0);
         let checkpoint = self.progress.digests.lock().last_checkpoint();
-        let (clock, problem) = (
-            self.monitor.read_clock(),
-            self.monitor.problem(Severity::NotReady),
-        );
+        let (clock, problem) =
+            (self.monitor.read_clock(), self.monitor.problem(Severity::NotReady));
         Report {
             build: Build {
                 version: env!("CARGO_PKG_VERSION").to_owned(),
@@ -279,10 +262,7 @@ impl Inner {
         let others = membership.nodes().filter(|(id, _)| **id != self.id());
         let asked =
             others.map(|(id, member)| async move { (*id, self.ask_member(*id, member).await) });
-        futures_util::future::join_all(asked)
-            .await
-            .into_iter()
-            .collect()
+        futures_util::future::join_all(asked).await.into_iter().collect()
     }
 
     /// Asks a member how it is, and compares its clock and its state with this node's.

@@ -117,9 +117,7 @@ impl Inner {
             self.take_step(request.clone()).await
         } else {
             let to = (id, member);
-            let call = self
-                .peers
-                .call(Lane::Forward, Kind::Step, to, request, STEP_TIMEOUT);
+            let call = self.peers.call(Lane::Forward, Kind::Step, to, request, STEP_TIMEOUT);
             let answer: Result<_, CallError> = call.await;
             answer.unwrap_or_else(|error| Err(error.to_string()))
         };
@@ -132,9 +130,7 @@ impl Inner {
             // Nobody waits if the leader has given up.
             let _ = done.send(inner.handle_step(&request));
         });
-        result
-            .await
-            .unwrap_or_else(|_| Err("the step was interrupted".to_owned()))
+        result.await.unwrap_or_else(|_| Err("the step was interrupted".to_owned()))
     }
 
     fn handle_step(&self, request: &StepRequest) -> Result<(), String> {

@@ -92,9 +92,7 @@ impl Inner {
     fn furthest_fit_voter(&self) -> Option<NodeId> {
         let is_fit = |id: &NodeId| {
             *id != self.id()
-                && self
-                    .seen(*id)
-                    .is_some_and(|seen| self.obstacle(*id, &seen).is_none())
+                && self.seen(*id).is_some_and(|seen| self.obstacle(*id, &seen).is_none())
         };
         let voters: Vec<NodeId> = self.membership().voter_ids().filter(is_fit).collect();
         let metrics = self.raft.metrics();

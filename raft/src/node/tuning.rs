@@ -118,8 +118,6 @@ impl Tuning {
             enable_leader_restore: Some(false),
             ..Config::default()
         };
-        config
-            .validate()
-            .map_err(|error| StartError::Tuning(error.to_string()))
+        config.validate().map_err(|error| StartError::Tuning(error.to_string()))
     }
 }

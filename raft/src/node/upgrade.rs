@@ -35,20 +35,14 @@ impl Inner {
         let identity = &self.peers.identity;
         let mut members = self.ask_members().await;
         members.insert(self.id(), Ok(self.own_seen()));
-        let highest = members
-            .values()
-            .flatten()
-            .map(|seen| *seen.build.formats.end());
+        let highest = members.values().flatten().map(|seen| *seen.build.formats.end());
         let (common, newest) = (highest.clone().min(), highest.max());
         let active = Some(identity.format());
         let obstacles = members.iter().filter_map(|(id, answer)| match answer {
             Err(error) if newest > active => Some(format!("node {id} is down ({error})")),
             Ok(seen) if newest > active && Some(*seen.build.formats.end()) <= active => {
                 let formats = describe_formats(&seen.build.formats);
-                Some(format!(
-                    "node {id} has mesto {}, which runs {formats}",
-                    seen.build.version
-                ))
+                Some(format!("node {id} has mesto {}, which runs {formats}", seen.build.version))
             }
             _ => None,
         });

@@ -126,16 +126,9 @@ impl Announcement {
 
     /// The strength of its claim to the place of a relative: that of a decision, that of a successor, or 0.
     pub(crate) fn precedence_over(&self, other: &Self) -> u64 {
-        let decisions = self
-            .overruled
-            .iter()
-            .filter(|decision| decision.cluster == other.cluster);
+        let decisions = self.overruled.iter().filter(|decision| decision.cluster == other.cluster);
         let by_descent = self.succeeds(other).then_some(SUCCESSOR_PRECEDENCE);
-        decisions
-            .map(Overruled::precedence)
-            .chain(by_descent)
-            .max()
-            .unwrap_or(0)
+        decisions.map(Overruled::precedence).chain(by_descent).max().unwrap_or(0)
     }
 
     /// Whether it comes before a relative by descent, or by the operator's latest decision.

@@ -113,8 +113,7 @@ impl Peers {
         if !self.is_confirmed() {
             return Err(CallError::Unconfirmed);
         }
-        self.call_unconfirmed(lane, kind, to, request, timeout)
-            .await
+        self.call_unconfirmed(lane, kind, to, request, timeout).await
     }
 
     /// The same, for the few requests that a process may make although it might be a clone.
@@ -127,9 +126,7 @@ impl Peers {
         timeout: Duration,
     ) -> Result<A, CallError> {
         let body = codec::encode(request);
-        let answer = self
-            .send(lane, kind, self.member(to)?, body, timeout)
-            .await?;
+        let answer = self.send(lane, kind, self.member(to)?, body, timeout).await?;
         codec::decode(&answer).map_err(|_| lost(&to.1.peer))
     }
 
@@ -141,15 +138,8 @@ impl Peers {
     ) -> Result<(PeerStatus, Option<Report>), CallError> {
         let member = self.member(to)?;
         let began = Instant::now();
-        let answer = self
-            .send(
-                Lane::Heartbeat,
-                Kind::Status,
-                member,
-                report::request(),
-                timeout,
-            )
-            .await?;
+        let answer =
+            self.send(Lane::Heartbeat, Kind::Status, member, report::request(), timeout).await?;
 
         self.round_trips.record(to.0, began.elapsed());
         report::decode(&answer).ok_or_else(|| lost(&to.1.peer))
@@ -164,19 +154,14 @@ impl Peers {
     ) -> Result<(Introduction, Option<Report>), CallError> {
         let route = Route {
             // Every build answers this format, and none takes it for the sender's.
-            from: Party {
-                format: FIRST_FORMAT,
-                ..self.identity.party()
-            },
+            from: Party { format: FIRST_FORMAT, ..self.identity.party() },
             cluster: None,
             node,
             storage: None,
             address: address.into(),
         };
         let body = report::request();
-        let answer = self
-            .send(Lane::Forward, Kind::Identify, route, body, timeout)
-            .await?;
+        let answer = self.send(Lane::Forward, Kind::Identify, route, body, timeout).await?;
         report::decode(&answer).ok_or_else(|| lost(address))
     }
 
@@ -229,9 +214,7 @@ impl Peers {
     ) -> Result<Bytes, CallError> {
         let key = self.keys.own();
         let sealed = wire::seal_request(&key, kind, to.cluster, to.from, to.node, to.storage, body);
-        let call = self
-            .transport
-            .call(lane, &to.address, sealed.frame.clone(), timeout);
+        let call = self.transport.call(lane, &to.address, sealed.frame.clone(), timeout);
         let frame = match kind {
             Kind::AppendEntries | Kind::Propose | Kind::ReadIndex => {
                 self.note_delay(call, to.node, sealed.frame.len()).await

@@ -95,12 +95,7 @@ pub(crate) struct Append {
 impl Append {
     /// A heartbeat that says nothing about the log. A follower accepts it unless it has a higher vote.
     pub(crate) fn heartbeat(vote: Vote) -> Self {
-        Self {
-            vote: WireVote(vote),
-            prev_log_id: None,
-            entries: Vec::new(),
-            leader_commit: None,
-        }
+        Self { vote: WireVote(vote), prev_log_id: None, entries: Vec::new(), leader_commit: None }
     }
 }
 
@@ -158,10 +153,7 @@ pub(crate) struct AppendRange {
 impl AppendRange {
     pub(crate) fn of(request: &AppendEntriesRequest<Types>) -> Self {
         let last_entry = request.entries.last().map(|entry| entry.log_id);
-        Self {
-            prev: request.prev_log_id,
-            last: last_entry.or(request.prev_log_id),
-        }
+        Self { prev: request.prev_log_id, last: last_entry.or(request.prev_log_id) }
     }
 }
 
@@ -175,10 +167,7 @@ impl AppendAnswer {
                 let was_sent = (sent.prev..=sent.last).contains(&stored);
                 was_sent.then_some(Ok(stored))
             }
-            Self::Conflict => Some(Err(AppendError::Conflict {
-                log_id: sent.prev?,
-                hint: None,
-            })),
+            Self::Conflict => Some(Err(AppendError::Conflict { log_id: sent.prev?, hint: None })),
             Self::HigherVote(WireVote(vote)) => Some(Err(AppendError::HigherVote(vote))),
         }
     }
@@ -273,23 +262,16 @@ pub(crate) type TransferAnswer = Result<(), TransferRefusal>;
 
 #[derive(Serialize, Deserialize)]
 pub(crate) enum TransferRefusal {
-    VoteChanged {
-        expected: WireVote,
-        actual: WireVote,
-    },
-    LogNotFlushed {
-        expected: Option<StoredLogId>,
-        actual: Option<StoredLogId>,
-    },
+    VoteChanged { expected: WireVote, actual: WireVote },
+    LogNotFlushed { expected: Option<StoredLogId>, actual: Option<StoredLogId> },
 }
 
 impl From<TransferLeaderError<Types>> for TransferRefusal {
     fn from(error: TransferLeaderError<Types>) -> Self {
         match error {
-            TransferLeaderError::VoteChanged { expected, actual } => Self::VoteChanged {
-                expected: WireVote(expected),
-                actual: WireVote(actual),
-            },
+            TransferLeaderError::VoteChanged { expected, actual } => {
+                Self::VoteChanged { expected: WireVote(expected), actual: WireVote(actual) }
+            }
             TransferLeaderError::LogNotFlushed { expected, actual } => Self::LogNotFlushed {
                 expected: expected.map(StoredLogId::from),
                 actual: actual.map(StoredLogId::from),
@@ -301,10 +283,9 @@ impl From<TransferLeaderError<Types>> for TransferRefusal {
 impl From<TransferRefusal> for TransferLeaderError<Types> {
     fn from(refusal: TransferRefusal) -> Self {
         match refusal {
-            TransferRefusal::VoteChanged { expected, actual } => Self::VoteChanged {
-                expected: expected.0,
-                actual: actual.0,
-            },
+            TransferRefusal::VoteChanged { expected, actual } => {
+                Self::VoteChanged { expected: expected.0, actual: actual.0 }
+            }
             TransferRefusal::LogNotFlushed { expected, actual } => Self::LogNotFlushed {
                 expected: expected.map(LogId::from),
                 actual: actual.map(LogId::from),

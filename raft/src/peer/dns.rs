@@ -68,11 +68,8 @@ pub(crate) fn is_stale(address: &str) -> bool {
 /// The last good addresses of the names that this process has used, for [`remember`] after a restart.
 pub fn known() -> Known {
     let names = CACHE.names.lock();
-    let used = names
-        .iter()
-        .filter(|(_, it)| it.borrow().began_at.is_some());
-    used.map(|(host, name)| (host.clone(), name.borrow().addresses.clone()))
-        .collect()
+    let used = names.iter().filter(|(_, it)| it.borrow().began_at.is_some());
+    used.map(|(host, name)| (host.clone(), name.borrow().addresses.clone())).collect()
 }
 
 /// Gives names the addresses that an earlier process knew.
@@ -174,12 +171,10 @@ impl Cache {
             return;
         }
         let (lookup, host, shared) = (self.lookup, host.to_owned(), name.clone());
-        let spawned = thread::Builder::new()
-            .name("dns".to_owned())
-            .spawn(move || {
-                let result = lookup(&host);
-                shared.send_modify(|name| name.finish(now, result));
-            });
+        let spawned = thread::Builder::new().name("dns".to_owned()).spawn(move || {
+            let result = lookup(&host);
+            shared.send_modify(|name| name.finish(now, result));
+        });
         if let Err(error) = spawned {
             name.send_modify(|name| name.finish(now, Err(error)));
         }
@@ -269,11 +264,7 @@ mod tests {
         name.send_modify(|name| name.began_at = Some(Instant::now() - REFRESH_INTERVAL));
         cache.refresh("peer", &name);
         while name.borrow().addresses.is_empty() {
-            assert!(
-                name.borrow()
-                    .began_at
-                    .is_some_and(|it| it.elapsed().as_secs() < 30)
-            );
+            assert!(name.borrow().began_at.is_some_and(|it| it.elapsed().as_secs() < 30));
             thread::yield_now();
         }
         drop(gate);

@@ -27,11 +27,7 @@ struct Record {
 
 impl Default for IncomingCalls {
     fn default() -> Self {
-        Self(Mutex::new(Record {
-            verdict: Verdict::Unknown,
-            count: 0,
-            last_at: Instant::now(),
-        }))
+        Self(Mutex::new(Record { verdict: Verdict::Unknown, count: 0, last_at: Instant::now() }))
     }
 }
 

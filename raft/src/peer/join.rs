@@ -166,10 +166,7 @@ impl JoinToken {
         newcomer: Newcomer,
         patience: Duration,
     ) -> BoxFuture<'_, Result<Welcome, JoinError>> {
-        let request = JoinRequest {
-            secret: self.secret,
-            newcomer,
-        };
+        let request = JoinRequest { secret: self.secret, newcomer };
         let request = serde_json::to_vec(&request).expect("a request is plain data");
         Box::pin(async move {
             let (end, mut may_be_spent) = (Instant::now() + patience, false);
@@ -193,18 +190,13 @@ impl JoinToken {
                     causes.insert(address, cause);
                 }
                 if is_hopeless || Instant::now() + RETRY_PAUSE >= end {
-                    let causes = causes
-                        .iter()
-                        .map(|(address, cause)| format!("\n  {address}: {cause}"));
+                    let causes =
+                        causes.iter().map(|(address, cause)| format!("\n  {address}: {cause}"));
                     let message = format!(
                         "no node of the cluster accepted the token:{}",
                         causes.collect::<String>()
                     );
-                    return Err(JoinError {
-                        message,
-                        may_be_spent,
-                        is_refusal: false,
-                    });
+                    return Err(JoinError { message, may_be_spent, is_refusal: false });
                 }
                 tokio::time::sleep(RETRY_PAUSE).await;
             }
@@ -239,11 +231,7 @@ impl FromStr for JoinToken {
     type Err = JoinError;
 
     fn from_str(text: &str) -> Result<Self, JoinError> {
-        let refuse = |message| JoinError {
-            message,
-            may_be_spent: false,
-            is_refusal: false,
-        };
+        let refuse = |message| JoinError { message, may_be_spent: false, is_refusal: false };
         let Some(text) = text.trim().strip_prefix(PREFIX) else {
             return Err(refuse(format!(
                 "this is not a join token: one begins with `{PREFIX}`, and `mesto cluster token` prints it"
@@ -279,11 +267,8 @@ mod tests {
 
     #[test]
     fn a_token_that_is_cut_or_changed_anywhere_is_refused() {
-        let token = JoinToken {
-            authority: [3; 32],
-            secret: 77,
-            addresses: vec!["[::1]:8201".to_owned()],
-        };
+        let token =
+            JoinToken { authority: [3; 32], secret: 77, addresses: vec!["[::1]:8201".to_owned()] };
         let text = token.expose();
         let read: JoinToken = format!(" {text}\n").parse().expect("it is whole");
         assert_eq!(read.expose(), text);

@@ -87,13 +87,8 @@ pub fn serve_peers(
 }
 
 async fn serve(listener: TcpListener, acceptor: Acceptor, mut stop: BoxFuture<'static, ()>) {
-    let peers = Arc::new(Peers {
-        acceptor: Arc::new(acceptor),
-        connections: Mutex::default(),
-    });
-    let router = Router::new()
-        .route("/peer", get(upgrade))
-        .with_state(Arc::clone(&peers));
+    let peers = Arc::new(Peers { acceptor: Arc::new(acceptor), connections: Mutex::default() });
+    let router = Router::new().route("/peer", get(upgrade)).with_state(Arc::clone(&peers));
     let mut handshakes = JoinSet::new();
     loop {
         let accepted = tokio::select! {
@@ -143,10 +138,7 @@ async fn accept_tls(stream: TcpStream, peers: &Peers) -> io::Result<()> {
         let offered = begun.client_hello().alpn();
         offered.is_some_and(|mut names| names.any(|name| name == protocol))
     };
-    let (wants_to_join, asks) = (
-        offers(tls::JOIN_PROTOCOL),
-        offers(tls::ANNOUNCEMENT_PROTOCOL),
-    );
+    let (wants_to_join, asks) = (offers(tls::JOIN_PROTOCOL), offers(tls::ANNOUNCEMENT_PROTOCOL));
     let configs = acceptor.transport.tls();
     if !wants_to_join && !asks {
         let frames = Frames::new(begun.into_stream(Arc::clone(&configs.server)).await?);
@@ -193,21 +185,14 @@ impl Peers {
 impl Acceptor {
     fn warn_of_other_secret(&self) {
         if let Some(silenced) = self.log_throttle.due() {
-            tracing::warn!(
-                silenced,
-                "a peer was refused: has a node another cluster secret?"
-            );
+            tracing::warn!(silenced, "a peer was refused: has a node another cluster secret?");
         }
     }
 }
 
 async fn upgrade(State(peers): State<Arc<Peers>>, mut request: Request) -> Response {
     if *peers.acceptor.transport.tls_only.borrow() {
-        return (
-            StatusCode::UPGRADE_REQUIRED,
-            [(header::UPGRADE, TLS_REQUIRED)],
-        )
-            .into_response();
+        return (StatusCode::UPGRADE_REQUIRED, [(header::UPGRADE, TLS_REQUIRED)]).into_response();
     }
     let asks = |headers: &HeaderMap| headers.get(header::UPGRADE) == Some(&UPGRADE);
     let upgrade = request.extensions_mut().remove::<OnUpgrade>();
@@ -320,10 +305,7 @@ mod tests {
         let authority =
             tls::Authority::derive(&server.transport.key).and_then(|it| it.fingerprint());
         let config = tls::newcomer_config(authority.expect("a fingerprint"));
-        for (length, answers) in [
-            (join::MAX_REQUEST_BYTES, 1),
-            (join::MAX_REQUEST_BYTES + 1, 0),
-        ] {
+        for (length, answers) in [(join::MAX_REQUEST_BYTES, 1), (join::MAX_REQUEST_BYTES + 1, 0)] {
             let stream = tls::connect(&config, &server.address).await;
             let (mut frames, mut received) = (Frames::new(stream.expect("it serves")), Vec::new());
             while frames.send(&vec![7; length]).await.is_ok()
@@ -362,12 +344,7 @@ mod tests {
             transport.clone(),
             Box::pin(stopped),
         ));
-        Server {
-            address,
-            transport,
-            stop,
-            task,
-        }
+        Server { address, transport, stop, task }
     }
 
     impl Server {
@@ -432,11 +409,7 @@ mod tests {
     #[tokio::test]
     async fn a_raise_ends_connections_in_clear_and_sends_their_callers_to_tls() {
         let (server, lagging) = (serve("127.0.0.1:0").await, transport(b"secret"));
-        let mut frames = lagging
-            .connect(&server.address)
-            .await
-            .expect("it serves")
-            .frames;
+        let mut frames = lagging.connect(&server.address).await.expect("it serves").frames;
         frames.send(b"before").await.expect("it listens");
         assert_eq!(frames.receive().await.expect("open"), Some("before".into()));
         server.transport.set_format(crate::TLS_FORMAT);
@@ -477,30 +450,16 @@ mod tests {
         let address = listener.local_addr().expect("bound").to_string();
         let transport = transport(b"secret");
         for _ in 0..5 {
-            let call = transport.call(
-                Lane::Forward,
-                &address,
-                "?".into(),
-                Duration::from_millis(5),
-            );
+            let call =
+                transport.call(Lane::Forward, &address, "?".into(), Duration::from_millis(5));
             assert!(matches!(call.await, Err(TransportError::Unreachable(_))));
         }
         let (own, never) = (self::transport(b"secret"), Box::pin(pending()));
-        tokio::spawn(serve_peers(
-            listener,
-            Arc::new(Echo),
-            Arc::new(Newcomers),
-            own,
-            never,
-        ));
+        tokio::spawn(serve_peers(listener, Arc::new(Echo), Arc::new(Newcomers), own, never));
         let call = transport.call(Lane::Forward, &address, "!".into(), Duration::from_secs(5));
         assert_eq!(call.await, Ok("!".into()));
         tokio::time::sleep(Duration::from_millis(50)).await;
-        assert_eq!(
-            transport.idle_connections(),
-            1,
-            "one was opened for all six calls"
-        );
+        assert_eq!(transport.idle_connections(), 1, "one was opened for all six calls");
     }
 
     async fn ask_pipelined(
@@ -510,9 +469,7 @@ mod tests {
         timeout_ms: u64,
     ) -> Result<Bytes, TransportError> {
         let timeout = Duration::from_millis(timeout_ms);
-        transport
-            .call(Lane::Log, address, frame.into(), timeout)
-            .await
+        transport.call(Lane::Log, address, frame.into(), timeout).await
     }
 
     /// Answers no call until it has three, and records their order.
@@ -542,19 +499,11 @@ mod tests {
         let receiver = Arc::clone(&gatherer);
         let never = Box::pin(pending());
         let own = raised(b"secret");
-        tokio::spawn(serve_peers(
-            listener,
-            receiver,
-            Arc::new(Newcomers),
-            own,
-            never,
-        ));
+        tokio::spawn(serve_peers(listener, receiver, Arc::new(Newcomers), own, never));
 
         let transport = raised(b"secret");
         let frames = [Bytes::from(vec![7; 3 << 20]), "b".into(), "c".into()];
-        let calls = frames
-            .clone()
-            .map(|frame| ask_pipelined(&transport, &address, frame, 10_000));
+        let calls = frames.clone().map(|frame| ask_pipelined(&transport, &address, frame, 10_000));
         let answers = futures_util::future::join_all(calls).await;
 
         assert!(answers == frames.clone().map(Ok));
@@ -610,11 +559,7 @@ mod tests {
         let transport = transport(b"secret");
         let stranger = ask(&transport, &server, "stranger").await;
         assert!(matches!(stranger, Err(TransportError::Lost(_))));
-        let mut frames = transport
-            .connect(&server.address)
-            .await
-            .expect("it serves")
-            .frames;
+        let mut frames = transport.connect(&server.address).await.expect("it serves").frames;
         let length = u32::try_from(MAX_FRAME_BYTES + 1).expect("it fits");
         let sent = frames.stream.write_all(&length.to_le_bytes()).await;
         sent.expect("it listens");
@@ -678,10 +623,7 @@ mod tests {
         let address = server.address.clone();
         server.stop().await;
         let gone = transport.call(Lane::Forward, &address, "?".into(), Duration::from_secs(1));
-        assert_eq!(
-            gone.await,
-            Err(TransportError::Unreachable(address.clone()))
-        );
+        assert_eq!(gone.await, Err(TransportError::Unreachable(address.clone())));
         let server = serve(&address).await;
         assert_eq!(ask(&transport, &server, "after").await, Ok("after".into()));
         server.stop().await;

@@ -29,10 +29,8 @@ pub struct Build {
 impl Build {
     /// The build that sent this report, or none.
     pub(crate) fn of(report: Option<&Report>) -> Self {
-        let first = || Self {
-            version: FIRST_VERSION.to_owned(),
-            formats: FIRST_FORMAT..=FIRST_FORMAT,
-        };
+        let first =
+            || Self { version: FIRST_VERSION.to_owned(), formats: FIRST_FORMAT..=FIRST_FORMAT };
         report.map_or_else(first, |report| report.build.clone())
     }
 }

@@ -26,19 +26,13 @@ impl RoundTrips {
         let samples = members.entry(member).or_default();
         samples.newest_first.truncate(SAMPLES - 1);
         samples.newest_first.push_front(round_trip);
-        samples.shortest = samples
-            .newest_first
-            .iter()
-            .copied()
-            .fold(round_trip, Duration::min);
+        samples.shortest = samples.newest_first.iter().copied().fold(round_trip, Duration::min);
     }
 
     /// Zero for this node itself, and for a member that has never answered.
     pub(crate) fn to(&self, member: NodeId) -> Duration {
         let members = self.0.lock();
-        members
-            .get(&member)
-            .map_or(Duration::ZERO, |samples| samples.shortest)
+        members.get(&member).map_or(Duration::ZERO, |samples| samples.shortest)
     }
 
     /// The time in which a majority of `voters` answers.

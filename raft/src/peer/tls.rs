@@ -70,9 +70,7 @@ impl Authority {
         let pkcs8 = [&ED25519_PKCS8_PREFIX[..], &key.derive(AUTHORITY_CONTEXT)].concat();
         let pair = KeyPair::from_pkcs8_der_and_sign_algo(&pkcs8.into(), &PKCS_ED25519);
         let mut params = CertificateParams::default();
-        params
-            .distinguished_name
-            .push(DnType::CommonName, AUTHORITY_NAME);
+        params.distinguished_name.push(DnType::CommonName, AUTHORITY_NAME);
         params.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
         let issuer = pair.and_then(|pair| CertifiedIssuer::self_signed(params, pair));
         issuer.map(Self).map_err(SetupError::of)
@@ -88,9 +86,7 @@ impl Authority {
     ) -> Result<(Vec<CertificateDer<'static>>, PrivateKeyDer<'static>), rcgen::Error> {
         let pair = KeyPair::generate_for(&PKCS_ED25519)?;
         let mut params = CertificateParams::new([NODE_NAME.to_owned()])?;
-        params
-            .distinguished_name
-            .push(DnType::CommonName, NODE_NAME);
+        params.distinguished_name.push(DnType::CommonName, NODE_NAME);
         let own = params.signed_by(&pair, &self.0)?;
         let chain = vec![own.der().clone(), self.0.der().clone()];
         Ok((chain, PrivatePkcs8KeyDer::from(pair.serialize_der()).into()))
@@ -110,9 +106,7 @@ impl Tls {
     pub(crate) fn new(issuer: &Authority, trusted: &[&Authority]) -> Result<Self, SetupError> {
         let mut roots = RootCertStore::empty();
         for authority in trusted {
-            roots
-                .add(authority.0.der().clone())
-                .map_err(SetupError::of)?;
+            roots.add(authority.0.der().clone()).map_err(SetupError::of)?;
         }
         let roots = Arc::new(roots);
         let (chain, key) = issuer.issue().map_err(SetupError::of)?;
@@ -132,9 +126,7 @@ impl Tls {
         let peers = WebPkiClientVerifier::builder_with_provider(roots, provider());
         let server =
             server_builder().with_client_cert_verifier(peers.build().map_err(SetupError::of)?);
-        let mut server = server
-            .with_single_cert(chain, key)
-            .map_err(SetupError::of)?;
+        let mut server = server.with_single_cert(chain, key).map_err(SetupError::of)?;
         server.send_tls13_tickets = 0;
         Ok(Self {
             client: Arc::new(client),
@@ -158,13 +150,9 @@ fn config_without_certificate(
     authority: Option<Fingerprint>,
     protocol: &[u8],
 ) -> Arc<ClientConfig> {
-    let verifier = PinnedAuthority {
-        authority,
-        algorithms: provider().signature_verification_algorithms,
-    };
-    let builder = client_builder()
-        .dangerous()
-        .with_custom_certificate_verifier(Arc::new(verifier));
+    let verifier =
+        PinnedAuthority { authority, algorithms: provider().signature_verification_algorithms };
+    let builder = client_builder().dangerous().with_custom_certificate_verifier(Arc::new(verifier));
     let mut config = builder.with_no_client_auth();
     config.alpn_protocols = vec![protocol.to_vec()];
     config.enable_sni = false;
@@ -238,16 +226,12 @@ fn provider() -> Arc<CryptoProvider> {
 
 fn client_builder() -> ConfigBuilder<ClientConfig, WantsVerifier> {
     let builder = ClientConfig::builder_with_details(provider(), Arc::new(FixedTime));
-    builder
-        .with_protocol_versions(&[&TLS13])
-        .expect("ring has TLS 1.3")
+    builder.with_protocol_versions(&[&TLS13]).expect("ring has TLS 1.3")
 }
 
 fn server_builder() -> ConfigBuilder<ServerConfig, WantsVerifier> {
     let builder = ServerConfig::builder_with_details(provider(), Arc::new(FixedTime));
-    builder
-        .with_protocol_versions(&[&TLS13])
-        .expect("ring has TLS 1.3")
+    builder.with_protocol_versions(&[&TLS13]).expect("ring has TLS 1.3")
 }
 
 /// Certificates are checked as of one moment within their validity. A node with a wrong clock must reach its peers to learn that.
@@ -256,9 +240,7 @@ struct FixedTime;
 
 impl TimeProvider for FixedTime {
     fn current_time(&self) -> Option<UnixTime> {
-        Some(UnixTime::since_unix_epoch(Duration::from_secs(
-            1_800_000_000,
-        )))
+        Some(UnixTime::since_unix_epoch(Duration::from_secs(1_800_000_000)))
     }
 }
 
@@ -284,9 +266,7 @@ pub(crate) async fn handshake(
     stream: TcpStream,
 ) -> io::Result<TlsStream<TcpStream>> {
     let name = ServerName::try_from(NODE_NAME).expect("it is a valid name");
-    TlsConnector::from(Arc::clone(config))
-        .connect(name, stream)
-        .await
+    TlsConnector::from(Arc::clone(config)).connect(name, stream).await
 }
 
 fn tls_error(error: &io::Error) -> Option<&rustls::Error> {
@@ -338,28 +318,14 @@ mod tests {
     async fn a_newcomer_accepts_only_a_certificate_of_its_tokens_authority() {
         let ours = authority("a");
         let newcomer = || newcomer_config(ours.fingerprint().expect("a fingerprint"));
-        assert!(
-            handshake(newcomer(), &tls("a", &["a"]).join_server)
-                .await
-                .is_ok()
-        );
-        assert!(
-            handshake(newcomer(), &tls("b", &["b"]).join_server)
-                .await
-                .is_err()
-        );
+        assert!(handshake(newcomer(), &tls("a", &["a"]).join_server).await.is_ok());
+        assert!(handshake(newcomer(), &tls("b", &["b"]).join_server).await.is_err());
 
         // The authority's own certificate is public, so sending it along proves nothing.
         let (mut chain, key) = authority("b").issue().expect("a certificate");
         chain[1] = ours.0.der().clone();
-        let server = server_builder()
-            .with_no_client_auth()
-            .with_single_cert(chain, key);
-        assert!(
-            handshake(newcomer(), &Arc::new(server.expect("it is set up")))
-                .await
-                .is_err()
-        );
+        let server = server_builder().with_no_client_auth().with_single_cert(chain, key);
+        assert!(handshake(newcomer(), &Arc::new(server.expect("it is set up"))).await.is_err());
     }
 
     #[test]
@@ -386,13 +352,7 @@ mod tests {
         }
         let mut roots = RootCertStore::empty();
         roots.add(authority("a").0.der().clone()).expect("a root");
-        let anonymous = client_builder()
-            .with_root_certificates(roots)
-            .with_no_client_auth();
-        assert!(
-            handshake(Arc::new(anonymous), &tls("a", &["a"]).server)
-                .await
-                .is_err()
-        );
+        let anonymous = client_builder().with_root_certificates(roots).with_no_client_auth();
+        assert!(handshake(Arc::new(anonymous), &tls("a", &["a"]).server).await.is_err());
     }
 }

@@ -150,11 +150,7 @@ pub(crate) struct Frames<S> {
 
 impl<S> Frames<S> {
     pub(crate) fn new(stream: S) -> Self {
-        Self {
-            stream,
-            read: BytesMut::new(),
-            max_bytes: MAX_FRAME_BYTES,
-        }
+        Self { stream, read: BytesMut::new(), max_bytes: MAX_FRAME_BYTES }
     }
 }
 
@@ -200,10 +196,8 @@ impl<S: AsyncRead + Unpin> Frames<S> {
     /// is to read between two calls is the end.
     fn is_open(&mut self) -> bool {
         let mut byte = [0];
-        let read = Pin::new(&mut self.stream).poll_read(
-            &mut Context::from_waker(Waker::noop()),
-            &mut ReadBuf::new(&mut byte),
-        );
+        let read = Pin::new(&mut self.stream)
+            .poll_read(&mut Context::from_waker(Waker::noop()), &mut ReadBuf::new(&mut byte));
         matches!(read, Poll::Pending)
     }
 }
@@ -298,9 +292,7 @@ impl HttpTransport {
     ) -> Result<Bytes, TransportError> {
         let queued = self.with_pool(lane, address, |pool| {
             pool.pipeline.take_if(|pipeline| !pipeline.is_open());
-            let pipeline = pool
-                .pipeline
-                .get_or_insert_with(|| self.open_pipeline(address));
+            let pipeline = pool.pipeline.get_or_insert_with(|| self.open_pipeline(address));
             pipeline.call(frame, timeout)
         });
 
@@ -366,9 +358,7 @@ impl HttpTransport {
         });
         let opened = opened.await.map_err(|_| unreachable(address))??;
         // The format may have risen meanwhile.
-        self.may_use(&opened)
-            .then_some(opened)
-            .ok_or_else(|| unreachable(address))
+        self.may_use(&opened).then_some(opened).ok_or_else(|| unreachable(address))
     }
 
     fn may_use(&self, connection: &Connection) -> bool {
@@ -381,13 +371,12 @@ impl HttpTransport {
             return Ok(connection);
         }
         match Box::pin(tls::connect(&self.tls().client, address)).await {
-            Ok(stream) => Ok(Connection {
-                frames: Frames::new(Box::new(stream)),
-                is_encrypted: true,
-            }),
-            Err(error) if tls::is_other_authority(&error) => Err(unreachable(&format!(
-                "{address}: it has another cluster secret"
-            ))),
+            Ok(stream) => {
+                Ok(Connection { frames: Frames::new(Box::new(stream)), is_encrypted: true })
+            }
+            Err(error) if tls::is_other_authority(&error) => {
+                Err(unreachable(&format!("{address}: it has another cluster secret")))
+            }
             Err(error) if tls::is_not_tls(&error) => Err(unreachable(&format!(
                 "{address}: it does not speak TLS, which format {TLS_FORMAT} needs; it runs mesto 0.1.0, or this is not a peer address"
             ))),
@@ -398,9 +387,8 @@ impl HttpTransport {
     /// Returns `None` if the peer asks for TLS instead.
     async fn connect_in_clear(&self, address: &str) -> Result<Option<Connection>, TransportError> {
         let request = self.client.get(format!("http://{address}/peer"));
-        let request = request
-            .header(header::CONNECTION, "upgrade")
-            .header(header::UPGRADE, UPGRADE);
+        let request =
+            request.header(header::CONNECTION, "upgrade").header(header::UPGRADE, UPGRADE);
         let response = request.send().await.map_err(|_| unreachable(address))?;
         if response.headers().get(header::UPGRADE) == Some(&TLS_REQUIRED) {
             return Ok(None);
@@ -410,10 +398,7 @@ impl HttpTransport {
         let mut stream = response.upgrade().await.map_err(|_| unreachable(address))?;
         let met = stream.write_all(&challenge.meet(&self.key)).await;
         met.map_err(|_| unreachable(address))?;
-        Ok(Some(Connection {
-            frames: Frames::new(Box::new(stream)),
-            is_encrypted: false,
-        }))
+        Ok(Some(Connection { frames: Frames::new(Box::new(stream)), is_encrypted: false }))
     }
 
     #[cfg(test)]
@@ -518,9 +503,7 @@ impl Transport for HttpTransport {
     fn ready_index<'a>(&'a self, http: &'a str) -> BoxFuture<'a, Option<u64>> {
         Box::pin(async move {
             let index = announcement::ready_index(&self.client, http);
-            tokio::time::timeout(announcement::ANSWER_TIMEOUT, index)
-                .await
-                .ok()?
+            tokio::time::timeout(announcement::ANSWER_TIMEOUT, index).await.ok()?
         })
     }
 }

@@ -250,10 +250,7 @@ pub(crate) fn seal_request(
     };
     let payload = codec::encode(&header);
     let mac = *blake3::keyed_hash(&key.0, &payload).as_bytes();
-    Sealed {
-        frame: join(&mac, &payload),
-        mac,
-    }
+    Sealed { frame: join(&mac, &payload), mac }
 }
 
 /// A frame whose MAC is right, around whatever `payload` is; for fuzzing.
@@ -278,10 +275,7 @@ pub(crate) fn open_request(key: &ClusterKey, frame: &[u8]) -> Result<Request, Fr
         let answer = seal_answer(key, &mac, Err(Refusal::Protocol));
         return Err(FrameError::Protocol { protocol, answer });
     }
-    Ok(Request {
-        header: codec::decode(payload)?,
-        mac,
-    })
+    Ok(Request { header: codec::decode(payload)?, mac })
 }
 
 impl Request {
@@ -330,9 +324,7 @@ fn join(mac: &[u8; MAC_BYTES], payload: &[u8]) -> Bytes {
 }
 
 fn split(frame: &[u8]) -> Result<([u8; MAC_BYTES], &[u8]), FrameError> {
-    let (mac, payload) = frame
-        .split_first_chunk::<MAC_BYTES>()
-        .ok_or(FrameError::NotAuthentic)?;
+    let (mac, payload) = frame.split_first_chunk::<MAC_BYTES>().ok_or(FrameError::NotAuthentic)?;
     Ok((*mac, payload))
 }
 
@@ -341,11 +333,7 @@ mod tests {
     use super::*;
 
     fn party(node: NodeId) -> Party {
-        Party {
-            node,
-            storage: StorageId(u128::from(node) << 64),
-            format: 1,
-        }
+        Party { node, storage: StorageId(u128::from(node) << 64), format: 1 }
     }
 
     fn sealed(key: &ClusterKey) -> Sealed {
@@ -370,16 +358,12 @@ mod tests {
         assert_eq!(&request.header.body()[..], [1, 2, 3]);
         let answer = request.seal_answer(&key, Ok(vec![4]));
         assert_eq!(
-            sealed
-                .open_answer(&key, &answer)
-                .expect("an authentic answer"),
+            sealed.open_answer(&key, &answer).expect("an authentic answer"),
             Ok(Bytes::from_static(&[4]))
         );
         let refusal = request.seal_answer(&key, Err(Refusal::Storage));
         assert_eq!(
-            sealed
-                .open_answer(&key, &refusal)
-                .expect("an authentic refusal"),
+            sealed.open_answer(&key, &refusal).expect("an authentic refusal"),
             Err(Refusal::Storage)
         );
     }
@@ -388,17 +372,10 @@ mod tests {
     fn another_protocol_is_understood_by_its_number_alone_and_refused_in_words() {
         let key = ClusterKey::from_secret(b"secret");
         // A header of a build to come, or of one long gone: the number, and then whatever it likes.
-        for (protocol, rest) in [
-            (1_u16, vec![]),
-            (PROTOCOL + 1, vec![255; 40]),
-            (999, vec![0]),
-        ] {
+        for (protocol, rest) in [(1_u16, vec![]), (PROTOCOL + 1, vec![255; 40]), (999, vec![0])] {
             let payload = [codec::encode(&protocol), rest].concat();
             let frame = authentic(&key, &payload);
-            let Err(FrameError::Protocol {
-                protocol: named,
-                answer,
-            }) = open_request(&key, &frame)
+            let Err(FrameError::Protocol { protocol: named, answer }) = open_request(&key, &frame)
             else {
                 panic!("protocol {protocol} was taken for ours")
             };
@@ -416,10 +393,7 @@ mod tests {
         let key = ClusterKey::from_secret(b"secret");
         let frame = sealed(&key).frame;
         let other = ClusterKey::from_secret(b"another");
-        assert!(matches!(
-            open_request(&other, &frame),
-            Err(FrameError::NotAuthentic)
-        ));
+        assert!(matches!(open_request(&other, &frame), Err(FrameError::NotAuthentic)));
         for at in 0..frame.len() {
             let mut changed = frame.to_vec();
             changed[at] ^= 1;
@@ -435,21 +409,11 @@ mod tests {
     fn an_answer_belongs_to_one_request() {
         let key = ClusterKey::from_secret(b"secret");
         let first = sealed(&key);
-        let second = seal_request(
-            &key,
-            Kind::PreVote,
-            Some(ClusterId(9)),
-            party(1),
-            2,
-            None,
-            vec![1, 2, 3],
-        );
+        let second =
+            seal_request(&key, Kind::PreVote, Some(ClusterId(9)), party(1), 2, None, vec![1, 2, 3]);
         let request = open_request(&key, &first.frame).expect("an authentic request");
         let answer = request.seal_answer(&key, Ok(vec![]));
-        assert!(matches!(
-            second.open_answer(&key, &answer),
-            Err(FrameError::NotAuthentic)
-        ));
+        assert!(matches!(second.open_answer(&key, &answer), Err(FrameError::NotAuthentic)));
     }
 
     #[test]
@@ -458,17 +422,11 @@ mod tests {
         let (earlier, later) = (sealed(&key), sealed(&key));
         let request = open_request(&key, &earlier.frame).expect("an authentic request");
         let answer = request.seal_answer(&key, Ok(vec![]));
-        assert!(matches!(
-            later.open_answer(&key, &answer),
-            Err(FrameError::NotAuthentic)
-        ));
+        assert!(matches!(later.open_answer(&key, &answer), Err(FrameError::NotAuthentic)));
     }
 
     #[test]
     fn the_key_is_never_shown() {
-        assert_eq!(
-            format!("{:?}", ClusterKey::from_secret(b"secret")),
-            "ClusterKey(…)"
-        );
+        assert_eq!(format!("{:?}", ClusterKey::from_secret(b"secret")), "ClusterKey(…)");
     }
 }

@@ -94,9 +94,7 @@ impl Snapshots {
         let purged = purged.unwrap_or(0);
         let file = newest_file(&*files, purged, state.applied().index)?;
         let meta = file.as_ref().map(|file| file.meta.clone());
-        progress
-            .snapshot_index
-            .send_replace(meta.as_ref().and_then(index_of));
+        progress.snapshot_index.send_replace(meta.as_ref().and_then(index_of));
         Ok(Arc::new(Self {
             state,
             files,
@@ -134,10 +132,7 @@ impl Snapshots {
 
     /// Notes that the state is now that of a received snapshot, whose file has this name.
     pub(super) async fn note_installed(&self, meta: &SnapshotMeta, name: Option<String>) {
-        let file = name.map(|name| KeptFile {
-            meta: meta.clone(),
-            name,
-        });
+        let file = name.map(|name| KeptFile { meta: meta.clone(), name });
         self.record(Some(meta.clone()), file).await;
         self.prepare_purge(index_of(meta).unwrap_or(0)).await;
     }
@@ -232,16 +227,11 @@ impl Snapshots {
             Err(error) => Err(error),
         };
         let lacks_room = written.as_ref().is_err_and(StorageError::is_full);
-        self.progress
-            .lacks_room
-            .store(lacks_room, Ordering::Relaxed);
+        self.progress.lacks_room.store(lacks_room, Ordering::Relaxed);
         written.map_err(|error| self.report(error))?;
         // Opened first, because a file that the purge has passed meanwhile is removed at once.
         let opened = self.files.open(&name);
-        let kept = KeptFile {
-            meta: meta.clone(),
-            name,
-        };
+        let kept = KeptFile { meta: meta.clone(), name };
         self.record(None, Some(kept)).await;
         let reader = opened.map_err(|error| self.report(error))?;
         Ok(SnapshotFile { meta, reader })

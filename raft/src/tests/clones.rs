@@ -144,10 +144,7 @@ async fn a_leader_that_nobody_can_call_any_more_stays() {
     cluster.network.refused.lock().extend(links);
     sleep(A_WHILE).await;
     cluster.propose(leader, "desk=later").await;
-    assert_eq!(
-        (cluster.leader().await, cluster.cloned(leader)),
-        (leader, None)
-    );
+    assert_eq!((cluster.leader().await, cluster.cloned(leader)), (leader, None));
 }
 
 #[tokio::test(start_paused = true)]
@@ -169,19 +166,13 @@ async fn a_single_node_and_its_copy_serve_and_both_raise_the_alarm() {
 
 #[tokio::test(start_paused = true)]
 async fn nodes_that_bootstrap_at_the_same_moment_make_one_cluster() {
-    let mut cluster = Cluster::empty(Tuning {
-        simulated_sync_ms: 300,
-        ..Tuning::default()
-    });
+    let mut cluster = Cluster::empty(Tuning { simulated_sync_ms: 300, ..Tuning::default() });
     cluster.app = CALLS_BACK;
     for id in 1..=3 {
         cluster.start(id).await;
     }
     let members: BTreeMap<_, _> = (1..=3).map(|id| (id, place(id))).collect();
-    let all = cluster
-        .nodes
-        .values()
-        .map(|it| it.initialize(members.clone()));
+    let all = cluster.nodes.values().map(|it| it.initialize(members.clone()));
     futures_util::future::join_all(all).await;
     cluster.propose(1, "desk=first").await;
     cluster.converge().await;

@@ -30,15 +30,9 @@ async fn a_command_is_decided_through_any_node_and_read_on_any_node() {
         assert!(decided.index > last, "the log goes on");
         last = decided.index;
         for reader in [1, 2, 3] {
-            let index = cluster.nodes[&reader]
-                .read_barrier(SOON)
-                .await
-                .expect("a quorum is there");
+            let index = cluster.nodes[&reader].read_barrier(SOON).await.expect("a quorum is there");
             assert!(index >= last, "a read sees every acknowledged write");
-            assert_eq!(
-                cluster.value(reader, "desk").as_deref(),
-                Some(format!("={name}").as_str())
-            );
+            assert_eq!(cluster.value(reader, "desk").as_deref(), Some(format!("={name}").as_str()));
         }
     }
     cluster.converge().await;
@@ -89,10 +83,7 @@ async fn service_goes_on_without_the_leader_and_nothing_acknowledged_is_lost() {
         cluster.converge().await;
     }
     for round in 0..5 {
-        assert_eq!(
-            cluster.value(1, &format!("round-{round}")).as_deref(),
-            Some("=a")
-        );
+        assert_eq!(cluster.value(1, &format!("round-{round}")).as_deref(), Some("=a"));
     }
 }
 
@@ -124,23 +115,13 @@ async fn a_minority_neither_acknowledges_nor_answers_linearizable_reads() {
     cluster.cut(leader, true);
     let alone = &cluster.nodes[&leader];
     let written = alone.propose(command("desk=alone"), SOON, "test").await;
-    assert!(
-        matches!(written, Err(ProposeError::Unknown | ProposeError::NoLeader)),
-        "{written:?}"
-    );
+    assert!(matches!(written, Err(ProposeError::Unknown | ProposeError::NoLeader)), "{written:?}");
     assert_eq!(alone.read_barrier(SOON).await, Err(ReadError::NoLeader));
     let other = cluster.any_but(leader);
     let decided = cluster.propose(other, "desk=majority").await;
-    assert!(
-        alone
-            .staleness()
-            .is_none_or(|age| age > Duration::from_secs(1))
-    );
+    assert!(alone.staleness().is_none_or(|age| age > Duration::from_secs(1)));
     cluster.cut(leader, false);
-    let index = alone
-        .read_barrier(Duration::from_secs(5))
-        .await
-        .expect("it is back");
+    let index = alone.read_barrier(Duration::from_secs(5)).await.expect("it is back");
     assert!(index >= decided.index);
     assert_eq!(cluster.value(leader, "desk"), cluster.value(other, "desk"));
 }
@@ -150,9 +131,7 @@ async fn all_nodes_restart_and_still_have_everything() {
     seed_this_thread(5);
     let mut cluster = Cluster::new(3, Tuning::default()).await;
     for number in 0..50 {
-        cluster
-            .propose(number % 3 + 1, &format!("desk-{number}=taken"))
-            .await;
+        cluster.propose(number % 3 + 1, &format!("desk-{number}=taken")).await;
     }
     for id in 1..=3 {
         cluster.kill(id).await;
@@ -161,15 +140,9 @@ async fn all_nodes_restart_and_still_have_everything() {
         cluster.start(id).await;
     }
     cluster.leader().await;
-    cluster.nodes[&2]
-        .read_barrier(SOON)
-        .await
-        .expect("a quorum is there");
+    cluster.nodes[&2].read_barrier(SOON).await.expect("a quorum is there");
     for number in 0..50 {
-        assert_eq!(
-            cluster.value(2, &format!("desk-{number}")).as_deref(),
-            Some("=taken")
-        );
+        assert_eq!(cluster.value(2, &format!("desk-{number}")).as_deref(), Some("=taken"));
     }
 }
 
@@ -179,23 +152,13 @@ async fn leadership_is_handed_over_without_a_gap() {
     let cluster = Cluster::new(3, Tuning::default()).await;
     let leader = cluster.leader().await;
     let began = tokio::time::Instant::now();
-    cluster.nodes[&leader]
-        .transfer_leader(None)
-        .await
-        .expect("it is handed over");
+    cluster.nodes[&leader].transfer_leader(None).await.expect("it is handed over");
     let through = cluster.any_but(leader);
     cluster.propose(through, "desk=after").await;
-    assert!(
-        began.elapsed() < Duration::from_millis(100),
-        "no service for {:?}",
-        began.elapsed()
-    );
+    assert!(began.elapsed() < Duration::from_millis(100), "no service for {:?}", began.elapsed());
     assert_ne!(cluster.leader().await, leader);
     let refused = cluster.nodes[&leader].transfer_leader(Some(9)).await;
-    assert!(
-        matches!(refused, Err(ControlError::Refused(_))),
-        "{refused:?}"
-    );
+    assert!(matches!(refused, Err(ControlError::Refused(_))), "{refused:?}");
 }
 
 #[tokio::test(start_paused = true)]
@@ -215,40 +178,22 @@ async fn members_come_and_go_and_a_removed_id_never_returns() {
     let mut cluster = Cluster::new(3, Tuning::default()).await;
     cluster.propose(1, "desk=before").await;
     cluster.start(4).await;
-    cluster.nodes[&2]
-        .add_node(4, place(4))
-        .await
-        .expect("a fresh node is taken in");
+    cluster.nodes[&2].add_node(4, place(4)).await.expect("a fresh node is taken in");
     cluster.converge().await;
     assert_eq!(cluster.value(4, "desk").as_deref(), Some("=before"));
     let leader = cluster.leader().await;
-    let gone = [1, 2, 3]
-        .into_iter()
-        .find(|id| *id != leader)
-        .expect("two followers");
-    cluster.nodes[&leader]
-        .remove_node(gone)
-        .await
-        .expect("a follower is removed");
+    let gone = [1, 2, 3].into_iter().find(|id| *id != leader).expect("two followers");
+    cluster.nodes[&leader].remove_node(gone).await.expect("a follower is removed");
     cluster.propose(leader, "desk=after").await;
     let removed = cluster.nodes.remove(&gone).expect("it still runs");
     assert!(
-        removed
-            .propose(command("desk=ghost"), SOON, "test")
-            .await
-            .is_err(),
+        removed.propose(command("desk=ghost"), SOON, "test").await.is_err(),
         "a removed node is not heard"
     );
     assert_eq!(cluster.value(leader, "desk").as_deref(), Some("=after"));
     // A retry, as from a client that got no response, leaves the removal in place.
-    cluster.nodes[&leader]
-        .remove_node(gone)
-        .await
-        .expect("it is gone already");
-    cluster.nodes[&leader]
-        .add_node(4, place(4))
-        .await
-        .expect("it is a voter already");
+    cluster.nodes[&leader].remove_node(gone).await.expect("it is gone already");
+    cluster.nodes[&leader].add_node(4, place(4)).await.expect("it is a voter already");
     let itself = cluster.nodes[&leader].add_node(leader, place(leader)).await;
     assert_eq!(itself, Ok(()), "who leads is a voter already");
     let back = cluster.nodes[&leader].add_node(gone, place(gone)).await;
@@ -274,10 +219,7 @@ async fn changes_of_the_membership_wait_for_each_other() {
     cluster.converge().await;
     let leader = cluster.leader().await;
     let status = cluster.nodes[&leader].status();
-    assert_eq!(
-        status.members.iter().filter(|member| member.voter).count(),
-        5
-    );
+    assert_eq!(status.members.iter().filter(|member| member.voter).count(), 5);
 }
 
 /// The addresses of all members are in a record of bounded size.
@@ -286,15 +228,9 @@ async fn a_member_that_the_record_has_no_room_for_is_refused() {
     seed_this_thread(29);
     let mut cluster = Cluster::new(3, Tuning::default()).await;
     cluster.start(4).await;
-    let long = |bytes: usize| Address {
-        http: "h".repeat(bytes),
-        ..place(4)
-    };
+    let long = |bytes: usize| Address { http: "h".repeat(bytes), ..place(4) };
     let refused = cluster.nodes[&1].add_node(4, long(2_500)).await;
-    assert!(
-        matches!(refused, Err(ControlError::Refused(_))),
-        "{refused:?}"
-    );
+    assert!(matches!(refused, Err(ControlError::Refused(_))), "{refused:?}");
     let added = cluster.nodes[&1].add_node(4, long(1_500)).await;
     added.expect("there is room for it, twice over");
     cluster.propose(4, "desk=x").await;
@@ -307,9 +243,7 @@ async fn a_wiped_disk_is_refused_under_its_old_id() {
     let leader = cluster.leader().await;
     let wiped = cluster.any_but(leader);
     cluster.kill(wiped).await;
-    cluster
-        .disks
-        .insert(wiped, (MemoryDisk::new(), StorageId(random_u128())));
+    cluster.disks.insert(wiped, (MemoryDisk::new(), StorageId(random_u128())));
     cluster.start(wiped).await;
     cluster.propose(leader, "desk=two-of-three").await;
     tokio::time::sleep(Duration::from_secs(2)).await;
@@ -320,14 +254,9 @@ async fn a_wiped_disk_is_refused_under_its_old_id() {
         "it was not admitted"
     );
     // With the other follower gone too there is no quorum, and the wiped node must not make one.
-    let last = [1, 2, 3]
-        .into_iter()
-        .find(|id| ![leader, wiped].contains(id))
-        .expect("three nodes");
+    let last = [1, 2, 3].into_iter().find(|id| ![leader, wiped].contains(id)).expect("three nodes");
     cluster.kill(last).await;
-    let written = cluster.nodes[&leader]
-        .propose(command("desk=lost"), SOON, "test")
-        .await;
+    let written = cluster.nodes[&leader].propose(command("desk=lost"), SOON, "test").await;
     assert!(written.is_err(), "a wiped disk voted: {written:?}");
 }
 
@@ -352,25 +281,15 @@ async fn a_receiver_says_why_it_refuses() {
     seed_this_thread(28);
     let mut cluster = Cluster::new(3, Tuning::default()).await;
     cluster.start(4).await;
-    cluster.nodes[&1]
-        .add_node(4, place(4))
-        .await
-        .expect("it is taken in");
-    cluster.nodes[&1]
-        .remove_node(4)
-        .await
-        .expect("it is removed");
+    cluster.nodes[&1].add_node(4, place(4)).await.expect("it is taken in");
+    cluster.nodes[&1].remove_node(4).await.expect("it is removed");
     cluster.kill(4).await;
     cluster.converge().await;
     let id = cluster.nodes[&1].status().cluster.expect("it has one");
     let id = u128::from_str_radix(&id, 16).expect("it is hexadecimal");
     let storage = |node| cluster.disks[&node].1;
     let format = 6;
-    let party = |node, storage| Party {
-        node,
-        storage,
-        format,
-    };
+    let party = |node, storage| Party { node, storage, format };
     let key = ClusterKey::from_secret(cluster.secret);
     let receiver = cluster.nodes[&1].receiver();
     let ask = async |cluster, from, to, to_storage| {
@@ -384,16 +303,10 @@ async fn a_receiver_says_why_it_refuses() {
     let peer = party(2, storage(2));
     assert_eq!(ask(ours, peer, 1, us).await, Ok(()));
     assert_eq!(ask(ours, peer, 3, us).await, Err(Refusal::Node));
-    assert_eq!(
-        ask(ours, peer, 1, Some(storage(3))).await,
-        Err(Refusal::Storage)
-    );
+    assert_eq!(ask(ours, peer, 1, Some(storage(3))).await, Err(Refusal::Storage));
     assert_eq!(ask(ours, peer, 1, None).await, Err(Refusal::Storage));
     assert_eq!(ask(None, peer, 1, us).await, Err(Refusal::Cluster));
-    assert_eq!(
-        ask(Some(ClusterId(!id)), peer, 1, us).await,
-        Err(Refusal::Cluster)
-    );
+    assert_eq!(ask(Some(ClusterId(!id)), peer, 1, us).await, Err(Refusal::Cluster));
     let wiped = party(2, StorageId(random_u128()));
     assert_eq!(ask(ours, wiped, 1, us).await, Err(Refusal::Sender));
     let removed = party(4, storage(4));
@@ -405,10 +318,7 @@ async fn a_receiver_says_why_it_refuses() {
     // that format.
     let format = format + 1;
     let newer = Party { format, ..removed };
-    assert_eq!(
-        ask(None, newer, 1, us).await,
-        Err(Refusal::Format { theirs: 6 })
-    );
+    assert_eq!(ask(None, newer, 1, us).await, Err(Refusal::Format { theirs: 6 }));
 }
 
 #[tokio::test(start_paused = true)]
@@ -418,26 +328,17 @@ async fn another_secret_is_not_heard() {
     cluster.secret = b"another";
     cluster.start(4).await;
     let refused = cluster.nodes[&1].add_node(4, place(4)).await;
-    assert!(
-        matches!(refused, Err(ControlError::Refused(_))),
-        "{refused:?}"
-    );
+    assert!(matches!(refused, Err(ControlError::Refused(_))), "{refused:?}");
     // Nor does the stranger hear this cluster, where it is asked to take the others in.
     let initial_members = BTreeMap::from([(1, place(1)), (4, place(4))]);
     let refused = cluster.nodes[&4].initialize(initial_members).await;
-    assert!(
-        matches!(refused, Err(ControlError::Refused(_))),
-        "{refused:?}"
-    );
+    assert!(matches!(refused, Err(ControlError::Refused(_))), "{refused:?}");
 }
 
 #[tokio::test(start_paused = true)]
 async fn replicated_time_never_runs_backwards() {
     seed_this_thread(12);
-    let tuning = Tuning {
-        max_clock_skew_ms: 60_000,
-        ..Tuning::default()
-    };
+    let tuning = Tuning { max_clock_skew_ms: 60_000, ..Tuning::default() };
     let mut cluster = Cluster::new(3, tuning).await;
     let times = |cluster: &Cluster| [1, 2, 3].map(|id| cluster.nodes[&id].state().applied().now_ms);
     cluster.clock.set(5_000);
@@ -473,23 +374,15 @@ async fn a_command_that_is_too_long_is_refused() {
     seed_this_thread(13);
     let cluster = Cluster::new(1, Tuning::default()).await;
     let long = Bytes::from(vec![b'x'; crate::MAX_COMMAND_BYTES + 1]);
-    assert_eq!(
-        cluster.nodes[&1].propose(long, SOON, "test").await,
-        Err(ProposeError::TooLarge)
-    );
+    assert_eq!(cluster.nodes[&1].propose(long, SOON, "test").await, Err(ProposeError::TooLarge));
     let longest = Bytes::from([b"k=".to_vec(), vec![b'x'; 5_000]].concat());
-    cluster.nodes[&1]
-        .propose(longest, SOON, "test")
-        .await
-        .expect("within the bound");
+    cluster.nodes[&1].propose(longest, SOON, "test").await.expect("within the bound");
 }
 
 /// Returns the trace of a run, which must be the same for the same seed.
 fn trace(seed: u64) -> Vec<String> {
-    let runtime = tokio::runtime::Builder::new_current_thread()
-        .enable_time()
-        .start_paused(true)
-        .build();
+    let runtime =
+        tokio::runtime::Builder::new_current_thread().enable_time().start_paused(true).build();
     runtime.expect("a runtime").block_on(async {
         seed_this_thread(seed);
         let mut cluster = Cluster::new(3, Tuning::default()).await;
@@ -497,9 +390,7 @@ fn trace(seed: u64) -> Vec<String> {
         let began = tokio::time::Instant::now();
         for round in 0..3 {
             let leader = cluster.leader().await;
-            let decided = cluster
-                .propose(cluster.any_but(leader), &format!("round={round}"))
-                .await;
+            let decided = cluster.propose(cluster.any_but(leader), &format!("round={round}")).await;
             cluster.kill(leader).await;
             let next = cluster.leader().await;
             cluster.start(leader).await;
@@ -533,10 +424,7 @@ async fn writes_through_a_follower_do_not_wait_for_a_leader_that_is_cut_off() {
     let writes = (0..64).map(|number| cluster.propose_owned(through, format!("desk-{number}=x")));
     futures_util::future::join_all(writes).await;
     let took = began.elapsed();
-    assert!(
-        took < Duration::from_millis(1_500),
-        "no service for {took:?}"
-    );
+    assert!(took < Duration::from_millis(1_500), "no service for {took:?}");
 }
 
 #[tokio::test(start_paused = true)]
@@ -579,10 +467,8 @@ async fn a_bootstrap_that_is_asked_for_twice_at_once_makes_one_cluster() {
     }
     let initial_members: BTreeMap<_, _> = (1..=3).map(|id| (id, place(id))).collect();
     let node = &cluster.nodes[&1];
-    let (one, two) = tokio::join!(
-        node.initialize(initial_members.clone()),
-        node.initialize(initial_members)
-    );
+    let (one, two) =
+        tokio::join!(node.initialize(initial_members.clone()), node.initialize(initial_members));
     let made: Vec<_> = [one, two].into_iter().flatten().collect();
     assert!(!made.is_empty(), "one of them succeeds");
     cluster.leader().await;
@@ -600,16 +486,9 @@ async fn a_learner_that_does_not_answer_is_not_made_a_voter() {
     // The node can report its identity, and do nothing more.
     cluster.disks[&4].0.fail_writes(true);
     let refused = cluster.nodes[&leader].add_node(4, place(4)).await;
-    assert!(
-        matches!(refused, Err(ControlError::Refused(_))),
-        "{refused:?}"
-    );
+    assert!(matches!(refused, Err(ControlError::Refused(_))), "{refused:?}");
     let status = cluster.nodes[&leader].status();
-    let voters: Vec<_> = status
-        .members
-        .iter()
-        .filter(|member| member.voter)
-        .collect();
+    let voters: Vec<_> = status.members.iter().filter(|member| member.voter).collect();
     assert_eq!(voters.len(), 3, "the majority is still two of three");
     // Its store has failed before consensus had anything to write; it must not live on like that.
     let failed = tokio::time::timeout(SOON, cluster.nodes[&4].failed()).await;
@@ -664,9 +543,7 @@ async fn power_loss_on_all_nodes_loses_no_acknowledged_write() {
         seed_this_thread(seed);
         let mut cluster = Cluster::new(3, Tuning::default()).await;
         for number in 0..30 {
-            cluster
-                .propose(number % 3 + 1, &format!("desk-{number}=taken"))
-                .await;
+            cluster.propose(number % 3 + 1, &format!("desk-{number}=taken")).await;
         }
         for id in 1..=3 {
             cluster.lose_power(id, seed).await;
@@ -675,10 +552,7 @@ async fn power_loss_on_all_nodes_loses_no_acknowledged_write() {
             cluster.start(id).await;
         }
         cluster.leader().await;
-        cluster.nodes[&2]
-            .read_barrier(SOON)
-            .await
-            .expect("a quorum is there");
+        cluster.nodes[&2].read_barrier(SOON).await.expect("a quorum is there");
         for number in 0..30 {
             let value = cluster.value(2, &format!("desk-{number}"));
             assert_eq!(value.as_deref(), Some("=taken"), "seed {seed}");

@@ -35,15 +35,9 @@ fn open_with(
         State::open(engine, &log, StateOptions::default()).expect("an empty state opens");
     std::thread::spawn(move || state_writer.run());
     let application = Arc::new(REGISTER);
-    let (machine, _) = StateMachine::open(
-        state.clone(),
-        &log,
-        application,
-        snapshots,
-        blocking,
-        Arc::default(),
-    )
-    .expect("an empty machine opens");
+    let (machine, _) =
+        StateMachine::open(state.clone(), &log, application, snapshots, blocking, Arc::default())
+            .expect("an empty machine opens");
     (LogStore::new(log, state, 1 << 20, 1), machine)
 }
 
@@ -117,21 +111,13 @@ async fn a_snapshot_that_was_overtaken_while_it_was_built_is_thrown_away() {
     let (mut log, mut machine) = open_with(disk.engine(), disk.snapshots(), Blocking::Inline);
     let mut entry = blanks(1).next().expect("one entry");
     entry.payload = EntryPayload::Normal(Command::new(0, 6, "desk=x".into()));
-    log.blocking_append([entry.clone()])
-        .await
-        .expect("it is appended");
-    machine
-        .apply(stream::iter([Ok((entry, None))]))
-        .await
-        .expect("it is applied");
+    log.blocking_append([entry.clone()]).await.expect("it is appended");
+    machine.apply(stream::iter([Ok((entry, None))])).await.expect("it is applied");
     let snapshots = Arc::clone(&machine.snapshots);
     let mut building = Box::pin(snapshots.file(None));
     assert!(building.as_mut().now_or_never().is_none(), "it has begun");
     tokio::task::yield_now().await;
-    machine
-        .install_snapshot(&sent.meta, sent.snapshot)
-        .await
-        .expect("it is installed");
+    machine.install_snapshot(&sent.meta, sent.snapshot).await.expect("it is installed");
     let overtaken = building.await.expect("it is built");
     assert_eq!(overtaken.meta.last_log_id.map(|id| id.index), Some(1));
     let current = machine.get_current_snapshot().await.expect("it is found");
@@ -164,9 +150,7 @@ async fn of_several_snapshots_the_newest_that_was_applied_is_found() {
 async fn a_range_of_entries_has_the_ends_that_it_names() {
     let disk = MemoryDisk::new();
     let (mut log, _machine) = open(disk.engine(), disk.snapshots());
-    log.blocking_append(blanks(5))
-        .await
-        .expect("it is appended");
+    log.blocking_append(blanks(5)).await.expect("it is appended");
     for (range, expected) in [
         ((Bound::Excluded(2), Bound::Excluded(5)), 3..=4),
         ((Bound::Included(2), Bound::Included(4)), 2..=4),
@@ -180,14 +164,10 @@ async fn a_range_of_entries_has_the_ends_that_it_names() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_store_on_sled_conforms() {
-    Suite::test_all(Store::OnSled)
-        .await
-        .expect("the suite passes");
+    Suite::test_all(Store::OnSled).await.expect("the suite passes");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_store_in_memory_conforms() {
-    Suite::test_all(Store::InMemory)
-        .await
-        .expect("the suite passes");
+    Suite::test_all(Store::InMemory).await.expect("the suite passes");
 }

@@ -74,10 +74,7 @@ async fn a_leader_that_refuses_connections_for_a_moment_and_sends_heartbeats_sta
 #[tokio::test(start_paused = true)]
 async fn one_follower_that_neither_hears_nor_reaches_the_leader_cannot_unseat_it() {
     let (cluster, leader) = settled(3, 12).await;
-    let (term, follower) = (
-        cluster.nodes[&leader].vitals().term,
-        cluster.any_but(leader),
-    );
+    let (term, follower) = (cluster.nodes[&leader].vitals().term, cluster.any_but(leader));
     let links = [(follower, address(leader)), (leader, address(follower))];
     cluster.network.refused.lock().extend(links);
     sleep(Duration::from_secs(10)).await;
@@ -128,9 +125,7 @@ async fn replaced_leaders_that_return_do_not_slow_the_next_failover() {
         let leader = cluster.leader().await;
         let began = Instant::now();
         cluster.cut(leader, true);
-        cluster
-            .propose(cluster.any_but(leader), &format!("desk={round}"))
-            .await;
+        cluster.propose(cluster.any_but(leader), &format!("desk={round}")).await;
         // Simulated time.
         let took = began.elapsed();
         assert!(took < Duration::from_millis(350), "round {round}: {took:?}");
@@ -168,10 +163,7 @@ async fn a_short_silence_is_waited_out_and_makes_the_followers_patient_for_a_min
 #[ignore = "long; scripts/verify runs it"]
 async fn distant_peers_and_slow_disks_cause_no_election() {
     for (seed, (way_ms, simulated_sync_ms)) in (20..).zip([(50, 0), (0, 500), (50, 500)]) {
-        let tuning = Tuning {
-            simulated_sync_ms,
-            ..Tuning::default()
-        };
+        let tuning = Tuning { simulated_sync_ms, ..Tuning::default() };
         let (cluster, leader) = settled_with(3, seed, tuning).await;
         let term = cluster.nodes[&leader].vitals().term;
         cluster.network.distance_ms.store(way_ms, Ordering::SeqCst);

@@ -54,11 +54,7 @@ async fn faulty_cluster(size: u64, tuning: Tuning) -> (Cluster, Arc<Faults>) {
     let shared = Arc::clone(&faults);
     cluster.wrap_engine = Some(Box::new(move |node, below| {
         let faults = Arc::clone(&shared);
-        Arc::new(FaultyEngine {
-            node,
-            below,
-            faults,
-        })
+        Arc::new(FaultyEngine { node, below, faults })
     }));
     for id in 1..=size {
         cluster.start(id).await;
@@ -77,10 +73,7 @@ async fn failure(node: &Node) -> String {
 
 #[tokio::test]
 async fn a_node_whose_disk_does_not_answer_ends() {
-    let tuning = Tuning {
-        sync_timeout_ms: 300,
-        ..Tuning::default()
-    };
+    let tuning = Tuning { sync_timeout_ms: 300, ..Tuning::default() };
     let (cluster, faults) = faulty_cluster(3, tuning).await;
     let leader = cluster.leader().await;
     cluster.propose(leader, "desk=taken").await;

@@ -29,33 +29,20 @@ pub(crate) struct Register {
 }
 
 /// The register of a build that limits replacements.
-pub(super) const LIMITS_REPLACEMENTS: Register = Register {
-    newest_format: crate::format::REPLACEMENT_LIMIT_FORMAT,
-    ..NEW
-};
+pub(super) const LIMITS_REPLACEMENTS: Register =
+    Register { newest_format: crate::format::REPLACEMENT_LIMIT_FORMAT, ..NEW };
 
 /// The register of a build with the first format only.
-pub(crate) const REGISTER: Register = Register {
-    newest_format: 6,
-    node: 0,
-};
+pub(crate) const REGISTER: Register = Register { newest_format: 6, node: 0 };
 /// The register of the next build.
-pub(crate) const NEW: Register = Register {
-    newest_format: 7,
-    node: 0,
-};
+pub(crate) const NEW: Register = Register { newest_format: 7, node: 0 };
 
 /// The register of a build whose members call each other back.
-pub(crate) const CALLS_BACK: Register = Register {
-    newest_format: crate::CALLBACK_FORMAT,
-    node: 0,
-};
+pub(crate) const CALLS_BACK: Register = Register { newest_format: crate::CALLBACK_FORMAT, node: 0 };
 
 /// The register of a build whose voters probe each other.
-pub(crate) const PROBES: Register = Register {
-    newest_format: crate::format::PROBE_FORMAT,
-    node: 0,
-};
+pub(crate) const PROBES: Register =
+    Register { newest_format: crate::format::PROBE_FORMAT, node: 0 };
 
 impl App for Register {
     fn has_data(&self, state: &View<'_>) -> bool {
@@ -84,10 +71,7 @@ impl App for Register {
         if let Some(answer) = transaction.get(&answered) {
             return answer;
         }
-        let at = command
-            .iter()
-            .position(|byte| *byte == b'=')
-            .unwrap_or(command.len());
+        let at = command.iter().position(|byte| *byte == b'=').unwrap_or(command.len());
         let (key, value) = command.split_at(at);
         let key = [b"key/", key].concat();
         let old = transaction.get(&key).unwrap_or_default();
@@ -199,11 +183,7 @@ impl Transport for Endpoint {
                     self.network.large_frames_ms.load(Ordering::SeqCst)
                 };
                 let slow_node = self.network.slow_node.load(Ordering::SeqCst);
-                let slower_ms = if address == place(slow_node).peer {
-                    100
-                } else {
-                    0
-                };
+                let slower_ms = if address == place(slow_node).peer { 100 } else { 0 };
                 let way_ms = 2 + self.network.distance_ms.load(Ordering::SeqCst) + slower_ms;
                 let bytes_per_ms = self.network.append_bytes_per_ms.load(Ordering::SeqCst);
                 let sending_ms = match lane {
@@ -211,12 +191,7 @@ impl Transport for Endpoint {
                     _ => 0,
                 };
                 tokio::time::sleep(Duration::from_millis(way_ms + larger_ms + sending_ms)).await;
-                if self
-                    .network
-                    .cut
-                    .lock()
-                    .contains(&(self.from, address.to_owned()))
-                {
+                if self.network.cut.lock().contains(&(self.from, address.to_owned())) {
                     std::future::pending::<()>().await;
                 }
                 let receiver = self.network.receivers.lock().get(address).cloned();
@@ -228,9 +203,7 @@ impl Transport for Endpoint {
                 tokio::time::sleep(Duration::from_millis(way_ms)).await;
                 Ok(answer)
             };
-            tokio::time::timeout(timeout, travel)
-                .await
-                .unwrap_or_else(|_| Err(lost()))
+            tokio::time::timeout(timeout, travel).await.unwrap_or_else(|_| Err(lost()))
         })
     }
 
@@ -284,19 +257,12 @@ pub(crate) fn address(id: NodeId) -> String {
 }
 
 pub(crate) fn place(id: NodeId) -> Address {
-    Address {
-        peer: address(id),
-        http: format!("http-{id}"),
-    }
+    Address { peer: address(id), http: format!("http-{id}") }
 }
 
 /// Returns a tuning that takes a snapshot every `entries` entries, and keeps `kept` entries behind it.
 pub(crate) fn snapshots_every(entries: u64, kept: u64) -> Tuning {
-    Tuning {
-        snapshot_every_entries: entries,
-        keep_log_entries: kept,
-        ..Tuning::default()
-    }
+    Tuning { snapshot_every_entries: entries, keep_log_entries: kept, ..Tuning::default() }
 }
 
 impl Cluster {
@@ -361,10 +327,7 @@ impl Cluster {
             cluster.start(id).await;
         }
         let initial_members = (1..=size).map(|id| (id, place(id))).collect();
-        cluster.nodes[&1]
-            .initialize(initial_members)
-            .await
-            .expect("a first bootstrap");
+        cluster.nodes[&1].initialize(initial_members).await.expect("a first bootstrap");
         cluster.leader().await;
         cluster
     }
@@ -412,21 +375,12 @@ impl Cluster {
             key: ClusterKey::from_secret(self.secret),
             configured: self.configured.clone(),
             clock: Arc::new(NodeClock(Arc::clone(&self.clock), id)),
-            app: Arc::new(Register {
-                node: id,
-                ..self.app
-            }),
+            app: Arc::new(Register { node: id, ..self.app }),
             tuning: self.tuning.clone(),
         };
         let node = Node::start(parts).await?;
-        let address = self
-            .configured
-            .get(&id)
-            .map_or_else(|| address(id), |own| own.peer.clone());
-        self.network
-            .receivers
-            .lock()
-            .insert(address, node.receiver());
+        let address = self.configured.get(&id).map_or_else(|| address(id), |own| own.peer.clone());
+        self.network.receivers.lock().insert(address, node.receiver());
         self.nodes.insert(id, node);
         Ok(())
     }
@@ -486,17 +440,11 @@ impl Cluster {
                 tokio::time::sleep(Duration::from_millis(10)).await;
             }
         };
-        tokio::time::timeout(Duration::from_secs(20), found)
-            .await
-            .expect("a leader is found")
+        tokio::time::timeout(Duration::from_secs(20), found).await.expect("a leader is found")
     }
 
     pub(crate) fn any_but(&self, id: NodeId) -> NodeId {
-        *self
-            .nodes
-            .keys()
-            .find(|other| **other != id)
-            .expect("another node runs")
+        *self.nodes.keys().find(|other| **other != id).expect("another node runs")
     }
 
     /// Has `command` decided through node `id`.
@@ -534,21 +482,14 @@ impl Cluster {
         let seen = tokio::time::timeout(Duration::from_secs(30), converged)
             .await
             .expect("the nodes converge");
-        assert!(
-            seen.windows(2).all(|entry| entry[0] == entry[1]),
-            "{seen:?}"
-        );
+        assert!(seen.windows(2).all(|entry| entry[0] == entry[1]), "{seen:?}");
         seen.into_iter().next().expect("a node runs")
     }
 
     /// Returns the value of `key` on node `id`.
     pub(crate) fn value(&self, id: NodeId, key: &str) -> Option<String> {
         let key = format!("key/{key}");
-        let stored = self.nodes[&id]
-            .state()
-            .read(|view| view.get(key.as_bytes()));
-        stored
-            .expect("the store reads")
-            .map(|bytes| String::from_utf8_lossy(&bytes).into_owned())
+        let stored = self.nodes[&id].state().read(|view| view.get(key.as_bytes()));
+        stored.expect("the store reads").map(|bytes| String::from_utf8_lossy(&bytes).into_owned())
     }
 }

@@ -49,9 +49,7 @@ async fn three(seed: u64) -> (Cluster, NodeId, [NodeId; 2]) {
 async fn assert_time_is_right(cluster: &Cluster, through: NodeId, key: &str) {
     let decided = cluster.propose(through, &format!("{key}=x")).await;
     let node = &cluster.nodes[&through];
-    node.wait_applied(decided.index, A_WHILE)
-        .await
-        .expect("it follows");
+    node.wait_applied(decided.index, A_WHILE).await.expect("it follows");
     let off_ms = node.state().applied().now_ms.abs_diff(NOW_MS);
     assert!(off_ms <= 5_000, "the cluster's time is {off_ms} ms off");
 }
@@ -159,10 +157,7 @@ async fn a_time_that_most_clocks_have_moved_is_named() {
     cluster.clock.set(NOW_MS);
     sleep(A_WHILE).await;
     let (_, message) = problem(&cluster, leader, ProblemKind::TimeAhead).expect("it knows");
-    assert!(
-        message.contains("3 days ahead") && message.contains("--reset-time"),
-        "{message}"
-    );
+    assert!(message.contains("3 days ahead") && message.contains("--reset-time"), "{message}");
     assert_eq!(ready(&cluster), [0; 0]);
 }
 
@@ -180,12 +175,7 @@ async fn distant_followers_restart_without_an_election() {
         sleep(A_WHILE).await;
         assert_eq!(ready(&cluster), [1, 2, 3]);
     }
-    assert!(
-        cluster
-            .nodes
-            .values()
-            .all(|node| node.status().term == term)
-    );
+    assert!(cluster.nodes.values().all(|node| node.status().term == term));
 }
 
 #[tokio::test(start_paused = true)]
@@ -214,19 +204,13 @@ async fn the_node_that_a_restored_majority_differs_from_stops_serving() {
         let (mut cluster, _, _) = three(seed).await;
         let copies = [1, 2].map(|id| (id, cluster.disks[&id].0.copy()));
         for _ in 0..elections {
-            cluster.nodes[&1]
-                .transfer_leader(None)
-                .await
-                .expect("all are up");
+            cluster.nodes[&1].transfer_leader(None).await.expect("all are up");
         }
         for number in 0..30 {
             cluster.propose(1, &format!("desk-{number}=first")).await;
         }
         cluster.converge().await;
-        cluster.nodes[&3]
-            .snapshot()
-            .await
-            .expect("its state is on its disk then");
+        cluster.nodes[&3].snapshot().await.expect("its state is on its disk then");
         for id in 1..=3 {
             cluster.kill(id).await;
         }
@@ -243,16 +227,9 @@ async fn the_node_that_a_restored_majority_differs_from_stops_serving() {
         assert_eq!(ready(&cluster), [1, 2], "{case}");
         let (severity, _) = problem(&cluster, 3, ProblemKind::Diverged).expect(&case);
         assert_eq!(severity, Severity::Refusing, "{case}");
-        assert!(
-            cluster.nodes[&3].read_barrier(A_WHILE).await.is_err(),
-            "{case}"
-        );
+        assert!(cluster.nodes[&3].read_barrier(A_WHILE).await.is_err(), "{case}");
         cluster.propose(2, "desk-0=third").await;
-        assert_eq!(
-            cluster.value(3, "desk-0").as_deref(),
-            Some("=first"),
-            "{case}"
-        );
+        assert_eq!(cluster.value(3, "desk-0").as_deref(), Some("=first"), "{case}");
         assert_eq!(cluster.nodes[&1].remove_node(3).await, Ok(()), "{case}");
     }
 }
@@ -273,22 +250,11 @@ async fn a_leader_whose_state_alone_differs_is_replaced() {
 async fn a_leader_that_cannot_commit_is_not_ready() {
     let (mut cluster, leader, [other, dead]) = three(75).await;
     cluster.kill(dead).await;
-    cluster
-        .network
-        .large_frames_ms
-        .store(60_000, Ordering::SeqCst);
+    cluster.network.large_frames_ms.store(60_000, Ordering::SeqCst);
     let large = vec![b' '; 100 << 10].into();
-    assert!(
-        cluster.nodes[&leader]
-            .propose(large, A_WHILE, "test")
-            .await
-            .is_err()
-    );
+    assert!(cluster.nodes[&leader].propose(large, A_WHILE, "test").await.is_err());
     for id in [leader, other] {
-        assert!(
-            problem(&cluster, id, ProblemKind::WritesStalled).is_some(),
-            "node {id}"
-        );
+        assert!(problem(&cluster, id, ProblemKind::WritesStalled).is_some(), "node {id}");
     }
     assert_eq!(ready(&cluster), [0; 0]);
     cluster.network.large_frames_ms.store(0, Ordering::SeqCst);
@@ -301,26 +267,16 @@ async fn a_node_at_another_address_says_so_until_it_is_updated() {
     let (mut cluster, leader, [moved, _]) = three(76).await;
     cluster.kill(moved).await;
     let peer = "elsewhere".to_owned();
-    let address = Address {
-        peer: peer.clone(),
-        ..place(moved)
-    };
+    let address = Address { peer: peer.clone(), ..place(moved) };
     cluster.configured.insert(moved, address);
     let update = async |cluster: &Cluster| {
-        cluster.nodes[&leader]
-            .update_node(moved, Some(peer.clone()), None)
-            .await
+        cluster.nodes[&leader].update_node(moved, Some(peer.clone()), None).await
     };
-    assert!(
-        matches!(update(&cluster).await, Err(ControlError::Refused(_))),
-        "nobody is there"
-    );
+    assert!(matches!(update(&cluster).await, Err(ControlError::Refused(_))), "nobody is there");
     let taken = cluster.nodes[&leader].update_node(moved, None, Some(place(leader).http));
     assert_eq!(
         taken.await,
-        Err(ControlError::Refused(format!(
-            "that address belongs to node {leader}"
-        )))
+        Err(ControlError::Refused(format!("that address belongs to node {leader}")))
     );
     cluster.start(moved).await;
     sleep(A_WHILE).await;
@@ -363,10 +319,7 @@ async fn a_full_disk_and_an_empty_one_are_named() {
         cluster.disks[&leader].0.fail_snapshots(is_full);
         assert_eq!(cluster.nodes[&leader].snapshot().await.is_err(), is_full);
         sleep(Duration::from_secs(1)).await;
-        assert_eq!(
-            problem(&cluster, leader, ProblemKind::DiskFull).is_some(),
-            is_full
-        );
+        assert_eq!(problem(&cluster, leader, ProblemKind::DiskFull).is_some(), is_full);
     }
     assert!(problem(&cluster, wiped, ProblemKind::DiskReplaced).is_some());
 }

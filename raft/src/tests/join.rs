@@ -74,10 +74,7 @@ async fn token_admits_one_disk_under_any_leader() {
     cluster.kill(second).await;
     let third = cluster.leader().await;
     assert_refused(join(&cluster, third, &token, 5, 50).await, "has been used");
-    assert_refused(
-        join(&cluster, third, &token, 5, 40).await,
-        "give those addresses",
-    );
+    assert_refused(join(&cluster, third, &token, 5, 40).await, "give those addresses");
     assert_eq!(join(&cluster, third, &token, 4, 40).await, Ok(4));
 
     let votes = |cluster: &Cluster| cluster.nodes[&third].voters() == [(1..=4).collect()];
@@ -94,15 +91,9 @@ async fn token_admits_one_disk_under_any_leader() {
 async fn a_refusal_spends_nothing_and_ids_are_never_reused() {
     seed_this_thread(63);
     let cluster = upgraded(Tuning::default()).await;
-    let (first, second, late) = (
-        token(&cluster, 1).await,
-        token(&cluster, 2).await,
-        token(&cluster, 3).await,
-    );
-    let wrong = JoinToken {
-        secret: first.secret ^ 1,
-        ..first.clone()
-    };
+    let (first, second, late) =
+        (token(&cluster, 1).await, token(&cluster, 2).await, token(&cluster, 3).await);
+    let wrong = JoinToken { secret: first.secret ^ 1, ..first.clone() };
     let before = cluster.converge().await;
     assert_refused(join(&cluster, 1, &wrong, 4, 40).await, "does not know");
     assert_refused(join(&cluster, 1, &first, 2, 40).await, "belongs to node 2");
@@ -133,11 +124,7 @@ async fn an_expired_token_removes_nobody_through_a_follower_whose_clock_is_behin
     tokio::time::sleep(Duration::from_secs(3)).await;
     assert_eq!(cluster.leader().await, leader);
 
-    let rejoin = Rejoin {
-        read_only: false,
-        member_of: None,
-        is_auto_join: false,
-    };
+    let rejoin = Rejoin { read_only: false, member_of: None, is_auto_join: false };
     let answer = join_or_rejoin(&cluster, behind, &token, (replaced, 40), Some(rejoin)).await;
     assert_refused(answer, "token has expired");
     assert_eq!(cluster.nodes[&leader].voters(), [(1..=5).collect()]);
@@ -151,10 +138,7 @@ async fn unused_tokens_are_bounded() {
     for _ in 0..32 {
         tokens.push(token(&cluster, 1).await);
     }
-    assert_refused(
-        cluster.nodes[&1].join_token(false, MINUTE).await,
-        "too many",
-    );
+    assert_refused(cluster.nodes[&1].join_token(false, MINUTE).await, "too many");
     assert_eq!(join(&cluster, 2, &tokens[31], 4, 40).await, Ok(4));
     token(&cluster, 1).await;
 }
@@ -166,11 +150,7 @@ async fn auto_join_replaces_one_machine_at_most_twice_a_minute() {
     let key = ClusterKey::from_secret(cluster.secret);
     let rejoin = async |disk, is_auto_join| {
         let token = JoinToken::from_secret(&key, StorageId(disk), Vec::new()).expect("a token");
-        let rejoin = Rejoin {
-            read_only: false,
-            member_of: None,
-            is_auto_join,
-        };
+        let rejoin = Rejoin { read_only: false, member_of: None, is_auto_join };
         join_or_rejoin(&cluster, 1, &token, (9, disk), Some(rejoin)).await
     };
     assert_eq!(rejoin(40, true).await, Ok(4));
@@ -192,11 +172,7 @@ async fn auto_join(
 ) -> Result<NodeId, ControlError> {
     let key = ClusterKey::from_secret(cluster.secret);
     let token = JoinToken::from_secret(&key, StorageId(disk), Vec::new()).expect("a token");
-    let rejoin = Rejoin {
-        read_only: false,
-        member_of: None,
-        is_auto_join: true,
-    };
+    let rejoin = Rejoin { read_only: false, member_of: None, is_auto_join: true };
     join_or_rejoin(cluster, through, &token, (at, disk), Some(rejoin)).await
 }
 
@@ -209,25 +185,17 @@ async fn the_limit_on_replacements_survives_a_race_and_restarts_and_ends_after_a
         cluster.start(id).await;
     }
     let members = (1..=3).map(|id| (id, place(id))).collect();
-    cluster.nodes[&1]
-        .initialize(members)
-        .await
-        .expect("a first bootstrap");
+    cluster.nodes[&1].initialize(members).await.expect("a first bootstrap");
     cluster.leader().await;
 
     // Of five members, two may be replaced.
     for at in [14, 15] {
-        join(&cluster, 1, &token(&cluster, 1).await, at, at.into())
-            .await
-            .expect("it joins");
+        join(&cluster, 1, &token(&cluster, 1).await, at, at.into()).await.expect("it joins");
     }
     assert_eq!(auto_join(&cluster, 1, 14, 140).await, Ok(6));
     cluster.kill(3).await;
     cluster.leader().await;
-    let answers = tokio::join!(
-        auto_join(&cluster, 1, 3, 30),
-        auto_join(&cluster, 2, 15, 150)
-    );
+    let answers = tokio::join!(auto_join(&cluster, 1, 3, 30), auto_join(&cluster, 2, 15, 150));
     let waiting = match answers {
         (Ok(_), Err(_)) => 15,
         (Err(_), Ok(_)) => 3,
@@ -247,10 +215,7 @@ async fn the_limit_on_replacements_survives_a_race_and_restarts_and_ends_after_a
 
     // More attempts than the cluster has room for tokens.
     for disk in 200..240 {
-        assert_refused(
-            auto_join(&cluster, 1, waiting, disk).await,
-            "a person must agree",
-        );
+        assert_refused(auto_join(&cluster, 1, waiting, disk).await, "a person must agree");
     }
 
     cluster.clock.set(25 * 3_600_000);

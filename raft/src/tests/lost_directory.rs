@@ -54,18 +54,14 @@ async fn start(size: u64, victim: &Arc<AtomicU64>) -> Cluster {
     }
 
     let members = (1..=size).map(|id| (id, place(id))).collect();
-    cluster.nodes[&1]
-        .initialize(members)
-        .await
-        .expect("a bootstrap");
+    cluster.nodes[&1].initialize(members).await.expect("a bootstrap");
     cluster.propose(cluster.leader().await, "desk=free").await;
     cluster.converge().await;
     cluster
 }
 
 async fn write(node: &Node) -> Result<Decided, ProposeError> {
-    node.propose(Bytes::from_static(b"desk=taken"), PATIENCE, "test")
-        .await
+    node.propose(Bytes::from_static(b"desk=taken"), PATIENCE, "test").await
 }
 
 #[tokio::test(start_paused = true)]
@@ -90,10 +86,7 @@ async fn a_follower_does_not_count_towards_the_majority() {
     let leader = cluster.leader().await;
 
     victim.store(cluster.any_but(leader), Ordering::SeqCst);
-    assert_eq!(
-        write(&cluster.nodes[&leader]).await,
-        Err(ProposeError::Unknown)
-    );
+    assert_eq!(write(&cluster.nodes[&leader]).await, Err(ProposeError::Unknown));
 }
 
 #[tokio::test(start_paused = true)]
@@ -105,14 +98,9 @@ async fn the_others_replace_a_leader_within_two_seconds_though_its_process_linge
 
     victim.store(leader, Ordering::SeqCst);
     let failover = async { tokio::join!(write(other), cluster.nodes[&leader].failed()) };
-    let (written, reason) = timeout(Duration::from_secs(2), failover)
-        .await
-        .expect("it is quick");
+    let (written, reason) = timeout(Duration::from_secs(2), failover).await.expect("it is quick");
 
     assert!(written.is_ok(), "{written:?}");
-    assert!(
-        reason.contains("the data directory was deleted"),
-        "{reason}"
-    );
+    assert!(reason.contains("the data directory was deleted"), "{reason}");
     assert_ne!(other.status().leader, Some(leader));
 }

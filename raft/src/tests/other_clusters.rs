@@ -103,13 +103,7 @@ impl Site {
         };
         let source = RestoreSource::Backup(reader(&self.backup));
         let app = Arc::new(self.cluster.app);
-        let restored = restore(
-            source,
-            targets(&disks),
-            app,
-            Blocking::Inline,
-            Some(options),
-        );
+        let restored = restore(source, targets(&disks), app, Blocking::Inline, Some(options));
         restored.await.expect("it is restored");
         self.cluster.disks.extend(disks);
     }
@@ -130,9 +124,7 @@ impl Site {
     async fn book(&mut self, id: NodeId) {
         self.now_ms += 1;
         self.cluster.clock.set(self.now_ms);
-        self.cluster
-            .propose(id, &format!("room={}", self.now_ms))
-            .await;
+        self.cluster.propose(id, &format!("room={}", self.now_ms)).await;
     }
 
     fn ready(&self) -> Vec<NodeId> {
@@ -177,16 +169,10 @@ async fn siblings_that_start_together_agree_on_one() {
             site.restore(id, false).await;
         }
         site.start(&[1, 2, 3]).await;
-        let [winner] = site.settle().await[..] else {
-            panic!("none serves")
-        };
+        let [winner] = site.settle().await[..] else { panic!("none serves") };
         let losers: Vec<NodeId> = (1..=3).filter(|id| *id != winner).collect();
         assert_eq!(site.alarm(winner), Some(Severity::Warning));
-        assert!(
-            losers
-                .iter()
-                .all(|id| site.alarm(*id) == Some(Severity::Refusing))
-        );
+        assert!(losers.iter().all(|id| site.alarm(*id) == Some(Severity::Refusing)));
 
         // Neither a restart of the winner nor its silence lets a loser in.
         site.stop(&[winner]).await;
@@ -358,21 +344,13 @@ async fn a_copy_elsewhere_serves_and_its_new_members_learn_what_it_is() {
     added.expect("it is empty");
     sleep(A_WHILE).await;
     assert_eq!(site.ready(), [1, 2, 3, 7, 8]);
-    assert!(
-        site.cluster
-            .nodes
-            .values()
-            .all(|node| node.problems().is_empty())
-    );
+    assert!(site.cluster.nodes.values().all(|node| node.problems().is_empty()));
     assert!(site.cluster.nodes[&8].ancestor_serves());
 
     site.stop(&[1, 2, 3, 7, 8]).await;
     site.start(&[8]).await;
     let known = site.cluster.nodes[&8].ancestor().expect("it was stored");
-    assert_eq!(
-        (Some(known.cluster), known.restored_at_ms),
-        (ancestor, RESTORED_AT_MS)
-    );
+    assert_eq!((Some(known.cluster), known.restored_at_ms), (ancestor, RESTORED_AT_MS));
     assert!(known.is_copy && known.index > 0);
     assert!(!site.cluster.nodes[&8].ancestor_serves());
 }
@@ -497,10 +475,9 @@ async fn old_nodes_keep_giving_way_to_a_cluster_that_also_runs_elsewhere() {
 
 #[tokio::test(start_paused = true)]
 async fn of_clusters_that_start_together_the_one_that_was_used_last_serves() {
-    for (written_at_ms, serving) in [
-        (RESTORED_AT_MS - 1, vec![1]),
-        (RESTORED_AT_MS + 1, vec![2, 3]),
-    ] {
+    for (written_at_ms, serving) in
+        [(RESTORED_AT_MS - 1, vec![1]), (RESTORED_AT_MS + 1, vec![2, 3])]
+    {
         let mut site = Site::new(15, false).await;
         site.cluster.clock.set(written_at_ms);
         site.cluster.propose(1, "desk=free").await;
@@ -597,8 +574,7 @@ async fn no_order_of_slips_lets_two_clusters_serve() {
                 // It is refused unless the other machines are down or empty.
                 let _ = site.bootstrap(id).await;
             }
-            site.watch(Duration::from_millis(random_u64() % 4_000))
-                .await;
+            site.watch(Duration::from_millis(random_u64() % 4_000)).await;
             if let [serving, ..] = site.ready()[..]
                 && slip == 4
                 && stranger != Some(serving)

@@ -28,10 +28,7 @@ use crate::read_barrier::{NoIndex, ReadIndex};
 use crate::types::{ClusterId, Member, NodeId, StorageId, StoredLogId};
 
 const CLUSTER: ClusterId = ClusterId(0xc0c1_c2c3_c4c5_c6c7_c8c9_cacb_cccd_cecf);
-const LOG_ID: StoredLogId = StoredLogId {
-    term: 299,
-    index: 70_000,
-};
+const LOG_ID: StoredLogId = StoredLogId { term: 299, index: 70_000 };
 
 fn key() -> ClusterKey {
     ClusterKey::from_secret(b"the secret of a test")
@@ -42,11 +39,7 @@ fn disk(node: NodeId) -> StorageId {
 }
 
 fn member(node: NodeId) -> Member {
-    Member {
-        peer: format!("n{node}:8201"),
-        http: format!("n{node}:8101"),
-        storage: disk(node),
-    }
+    Member { peer: format!("n{node}:8201"), http: format!("n{node}:8101"), storage: disk(node) }
 }
 
 #[test]
@@ -82,50 +75,28 @@ fn the_request_and_answer_of_every_kind_keep_their_bytes() {
 }
 
 fn propose(golden: &mut Golden) {
-    let command = TracedCommand {
-        request_id: "req_1".into(),
-        bytes: Bytes::from_static(b"command"),
-    };
-    golden.pin(
-        "request",
-        &ProposeBatch {
-            commands: vec![command],
-        },
-    );
+    let command =
+        TracedCommand { request_id: "req_1".into(), bytes: Bytes::from_static(b"command") };
+    golden.pin("request", &ProposeBatch { commands: vec![command] });
 
-    let applied = Outcome::Applied {
-        index: 70_000,
-        reply: Bytes::from_static(b"reply"),
-    };
+    let applied = Outcome::Applied { index: 70_000, reply: Bytes::from_static(b"reply") };
     golden.pin("answer", &vec![applied.clone(), Outcome::Unknown]);
     golden.pin_variants(
         "outcome",
-        &[
-            applied,
-            Outcome::NotLeader,
-            Outcome::Overloaded,
-            Outcome::Unknown,
-        ],
+        &[applied, Outcome::NotLeader, Outcome::Overloaded, Outcome::Unknown],
     );
 }
 
 fn read_index(golden: &mut Golden) {
     golden.pin("request", &());
     golden.pin_variants::<ReadIndex>("answer", &[Ok(70_000), Err(NoIndex::Lost)]);
-    golden.pin_variants(
-        "error",
-        &[NoIndex::NotLeader, NoIndex::NoQuorum, NoIndex::Lost],
-    );
+    golden.pin_variants("error", &[NoIndex::NotLeader, NoIndex::NoQuorum, NoIndex::Lost]);
 }
 
 fn identify(golden: &mut Golden) {
     golden.pin_bytes("request", &report::request());
 
-    let introduction = |cluster| Introduction {
-        node: 2,
-        storage: disk(2),
-        cluster,
-    };
+    let introduction = |cluster| Introduction { node: 2, storage: disk(2), cluster };
     golden.pin("answer", &introduction(Some(CLUSTER)));
     golden.pin("answer_without_cluster", &introduction(None));
 }
@@ -147,42 +118,18 @@ fn control(golden: &mut Golden) {
     let Member { peer, http, .. } = member(4);
     let requests = [
         ControlRequest::TransferLeader { to: Some(2) },
-        ControlRequest::AddNode {
-            id: 4,
-            peer: peer.clone(),
-            http: http.clone(),
-        },
+        ControlRequest::AddNode { id: 4, peer: peer.clone(), http: http.clone() },
         ControlRequest::RemoveNode { id: 4 },
         ControlRequest::Upgrade,
-        ControlRequest::UpdateNode {
-            id: 4,
-            peer: Some(peer.clone()),
-            http: Some(http.clone()),
-        },
+        ControlRequest::UpdateNode { id: 4, peer: Some(peer.clone()), http: Some(http.clone()) },
         ControlRequest::AddReadOnlyNode { id: 4, peer, http },
-        ControlRequest::AddToken {
-            hash: [7; 16],
-            role: Role::Joining,
-            ttl_ms: 3_600_000,
-        },
-        ControlRequest::Join {
-            hash: [7; 16],
-            member: member(4),
-            formats: 6..=9,
-        },
-        ControlRequest::RunOnMembers {
-            steps: vec![Step(vec![1, 255]), Step(vec![3])],
-        },
-        ControlRequest::RecordReplacement {
-            old: 2,
-            peer: member(2).peer,
-        },
+        ControlRequest::AddToken { hash: [7; 16], role: Role::Joining, ttl_ms: 3_600_000 },
+        ControlRequest::Join { hash: [7; 16], member: member(4), formats: 6..=9 },
+        ControlRequest::RunOnMembers { steps: vec![Step(vec![1, 255]), Step(vec![3])] },
+        ControlRequest::RecordReplacement { old: 2, peer: member(2).peer },
     ];
     golden.pin_variants("request", &requests);
-    golden.pin(
-        "request_to_any_voter",
-        &ControlRequest::TransferLeader { to: None },
-    );
+    golden.pin("request_to_any_voter", &ControlRequest::TransferLeader { to: None });
     golden.pin_variants("role", &[Role::ReadOnly, Role::Joining]);
 
     let errors = [
@@ -197,11 +144,7 @@ fn control(golden: &mut Golden) {
 }
 
 fn step(golden: &mut Golden) {
-    let request = StepRequest {
-        term: 300,
-        number: 5,
-        step: Step(vec![1, 255]),
-    };
+    let request = StepRequest { term: 300, number: 5, step: Step(vec![1, 255]) };
     golden.pin("request", &request);
     golden.pin_variants("answer", &[Ok(()), Err("why".to_owned())]);
 }
@@ -236,10 +179,7 @@ fn probe(golden: &mut Golden) {
         },
         lacks_descriptors: false,
         tolerates_slowness: true,
-        exit: Some(Exit {
-            reason: "why".to_owned(),
-            is_failure: true,
-        }),
+        exit: Some(Exit { reason: "why".to_owned(), is_failure: true }),
     };
     let probe = Probe {
         incarnation: 1 << 60,

@@ -46,9 +46,7 @@ async fn a_write_takes_one_round_trip_on_the_leader_and_two_through_a_follower()
 
     for (node, expected) in [(leader, 1.0), (cluster.any_but(leader), 2.0)] {
         let write = async |number| {
-            cluster
-                .propose(node, &format!("desk-{node}={number}"))
-                .await;
+            cluster.propose(node, &format!("desk-{node}={number}")).await;
         };
         let taken = round_trips(write).await;
         assert!((expected..expected + 0.1).contains(&taken), "{taken}");
@@ -97,10 +95,7 @@ async fn a_follower_that_does_not_answer_costs_the_leader_one_window() {
     }
 
     let limit = window::MAX_BYTES + cluster.tuning.max_append_bytes + COMMAND_BYTES;
-    assert!(
-        (window::MAX_BYTES..limit).contains(&most_bytes),
-        "{most_bytes}"
-    );
+    assert!((window::MAX_BYTES..limit).contains(&most_bytes), "{most_bytes}");
 
     cluster.cut(silent, false);
     cluster.converge().await;
@@ -117,10 +112,7 @@ async fn a_follower_catches_up_over_a_link_that_is_too_narrow_for_a_whole_append
         cluster.propose(leader, &" ".repeat(bytes)).await;
     }
 
-    cluster
-        .network
-        .append_bytes_per_ms
-        .store(100, Ordering::SeqCst);
+    cluster.network.append_bytes_per_ms.store(100, Ordering::SeqCst);
     cluster.start(away).await;
     cluster.converge().await;
 }

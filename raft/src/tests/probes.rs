@@ -27,9 +27,7 @@ fn term(cluster: &Cluster) -> u64 {
 
 fn has_network_problem(cluster: &Cluster, id: NodeId) -> bool {
     let problems = cluster.nodes[&id].problems();
-    problems
-        .iter()
-        .any(|problem| problem.kind == ProblemKind::Network)
+    problems.iter().any(|problem| problem.kind == ProblemKind::Network)
 }
 
 #[tokio::test(start_paused = true)]
@@ -77,13 +75,7 @@ async fn a_faulty_node_is_not_given_the_lead_until_it_has_recovered() {
     sleep(Duration::from_secs(3)).await;
 
     let problems = cluster.nodes[&faulty].problems();
-    assert!(
-        problems
-            .iter()
-            .map(|problem| problem.kind)
-            .eq([ProblemKind::Network]),
-        "{problems:?}"
-    );
+    assert!(problems.iter().map(|problem| problem.kind).eq([ProblemKind::Network]), "{problems:?}");
 
     let refused = cluster.nodes[&leader].transfer_leader(Some(faulty)).await;
     assert!(matches!(refused, Err(ControlError::Refused(_))));
@@ -92,9 +84,7 @@ async fn a_faulty_node_is_not_given_the_lead_until_it_has_recovered() {
     assert!(![leader, faulty].contains(&successor));
 
     cluster.network.refused.lock().clear();
-    let handed = cluster.nodes[&successor]
-        .transfer_leader(Some(faulty))
-        .await;
+    let handed = cluster.nodes[&successor].transfer_leader(Some(faulty)).await;
     assert_eq!(handed, Ok(()));
     sleep(Duration::from_secs(5)).await;
     assert_eq!(cluster.leader().await, faulty);
@@ -116,11 +106,7 @@ async fn a_node_with_a_slow_disk_leads_again_if_no_other_can() {
         sleep(Duration::from_millis(300)).await;
     }
     let problems = cluster.nodes[&slow].problems();
-    assert!(
-        problems
-            .iter()
-            .any(|problem| problem.kind == ProblemKind::DiskSlow)
-    );
+    assert!(problems.iter().any(|problem| problem.kind == ProblemKind::DiskSlow));
 
     refuse(&cluster, &[leader], behind);
     cluster.propose(leader, "desk=only-on-two").await;
@@ -158,14 +144,9 @@ async fn a_node_that_restarts_behind_a_firewall_is_not_reported_as_stopped() {
     };
 
     refuse(&cluster, &others(&cluster, follower), follower);
-    cluster.nodes[&follower]
-        .announce_exit("a signal", false)
-        .await;
+    cluster.nodes[&follower].announce_exit("a signal", false).await;
     cluster.kill(follower).await;
-    assert_eq!(
-        fault(&cluster),
-        Some(MemberFault::Down("it has ended: a signal".to_owned()))
-    );
+    assert_eq!(fault(&cluster), Some(MemberFault::Down("it has ended: a signal".to_owned())));
 
     cluster.start(follower).await;
     sleep(Duration::from_secs(4)).await;
@@ -185,10 +166,7 @@ async fn a_node_that_stops_and_returns_is_no_network_problem() {
         sleep(Duration::from_millis(100)).await;
 
         let members = cluster.nodes[&leader].status().members;
-        assert!(
-            members.iter().all(|member| member.fault.is_none()),
-            "{members:?}"
-        );
+        assert!(members.iter().all(|member| member.fault.is_none()), "{members:?}");
         assert!(!has_network_problem(&cluster, leader));
     }
 }
@@ -208,7 +186,5 @@ async fn slowness_that_follows_the_leader_costs_two_elections() {
     // A failure is never tolerated.
     let leader = cluster.leader().await;
     refuse(&cluster, &others(&cluster, leader), leader);
-    cluster
-        .propose(cluster.any_but(leader), "desk=second")
-        .await;
+    cluster.propose(cluster.any_but(leader), "desk=second").await;
 }

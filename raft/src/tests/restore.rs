@@ -50,14 +50,7 @@ async fn restore_new(
 }
 
 async fn restore_onto(source: RestoreSource, disks: &Disks) -> Result<Restored, RestoreError> {
-    restore(
-        source,
-        targets(disks),
-        Arc::new(REGISTER),
-        Blocking::Inline,
-        None,
-    )
-    .await
+    restore(source, targets(disks), Arc::new(REGISTER), Blocking::Inline, None).await
 }
 
 pub(super) fn targets(disks: &Disks) -> Vec<RestoreTarget> {
@@ -96,21 +89,14 @@ async fn a_backup_becomes_a_new_cluster_with_the_same_state() {
     assert_eq!((info.index, &info.digest), (index, &digest));
     assert_eq!(info.cluster, cluster.nodes[&1].status().cluster);
     assert_eq!(info.format, 6);
-    assert_eq!(
-        entries, 203,
-        "a value and an answer for each command, and the format"
-    );
+    assert_eq!(entries, 203, "a value and an answer for each command, and the format");
 
     let source = RestoreSource::Backup(reader(&bytes));
-    let (restored, disks) = restore_new(source, &[1, 2, 3])
-        .await
-        .expect("a new cluster");
+    let (restored, disks) = restore_new(source, &[1, 2, 3]).await.expect("a new cluster");
     assert_eq!((restored.old_index, &restored.digest), (index, &digest));
     assert!(restored.index >= index + INDEX_LEAP);
     let source = RestoreSource::Backup(reader(&bytes));
-    let (other, _) = restore_new(source, &[1])
-        .await
-        .expect("another new cluster");
+    let (other, _) = restore_new(source, &[1]).await.expect("another new cluster");
     assert_eq!(other.digest, digest);
     let apart = other.index.abs_diff(restored.index);
     assert!(apart > 1_000_000, "no index means two things: {apart}");
@@ -150,11 +136,7 @@ async fn a_restored_cluster_survives_power_cuts_and_takes_nodes_in() {
     for id in [1, 6] {
         renewed.start(id).await;
         let added = renewed.nodes[&5].add_node(id, place(id)).await;
-        assert_eq!(
-            added,
-            Ok(()),
-            "a number of the old cluster is as good as any"
-        );
+        assert_eq!(added, Ok(()), "a number of the old cluster is as good as any");
     }
     for number in 0..30 {
         renewed.propose(6, &format!("desk-{number}=again")).await;
@@ -187,16 +169,9 @@ async fn the_last_disk_of_a_cluster_gives_all_that_is_in_its_log() {
     let info = survivor.info().expect("its log reads");
     assert_eq!(info.node, Some(2));
     assert_eq!(info.cluster, old);
-    assert!(
-        info.applied < index,
-        "the state is flushed to the disk behind the log: {info:?}"
-    );
+    assert!(info.applied < index, "the state is flushed to the disk behind the log: {info:?}");
     assert_eq!(info.last.1, index);
-    let voters: Vec<_> = info
-        .members
-        .iter()
-        .map(|(id, _, votes)| (*id, *votes))
-        .collect();
+    let voters: Vec<_> = info.members.iter().map(|(id, _, votes)| (*id, *votes)).collect();
     assert_eq!(voters, [(1, true), (2, true), (3, true)]);
 
     // Under the old number and address, beside the others, which live after all.
@@ -212,11 +187,7 @@ async fn the_last_disk_of_a_cluster_gives_all_that_is_in_its_log() {
     assert!(booked.index > INDEX_LEAP);
     assert_eq!(cluster.value(2, "desk-49").as_deref(), Some("=taken"));
     for (id, key) in [(2, "desk-50"), (1, "desk-51"), (3, "desk-51")] {
-        assert_eq!(
-            cluster.value(id, key),
-            None,
-            "they never speak to each other"
-        );
+        assert_eq!(cluster.value(id, key), None, "they never speak to each other");
     }
     assert_eq!(cluster.nodes[&2].status().members.len(), 1);
 }
@@ -238,11 +209,7 @@ async fn a_surviving_disk_is_left_as_it_was() {
         let (restored, _) = restore_new(RestoreSource::SurvivingDisk(Box::new(survivor)), &[9])
             .await
             .expect("a new cluster");
-        assert_eq!(
-            (restored.old_index, restored.digest),
-            before,
-            "all have the same"
-        );
+        assert_eq!((restored.old_index, restored.digest), before, "all have the same");
     }
     for id in 1..=3 {
         cluster.start(id).await;
@@ -257,9 +224,7 @@ async fn a_disk_whose_state_is_ahead_of_its_log_is_as_good() {
     seed_this_thread(76);
     let (mut cluster, leader, away) = Cluster::with_one_away(Tuning::default()).await;
     for number in 0..30 {
-        cluster
-            .propose(leader, &format!("desk-{number}=taken"))
-            .await;
+        cluster.propose(leader, &format!("desk-{number}=taken")).await;
     }
     let (index, digest) = cluster.converge().await;
     let bytes = backup(&cluster, leader).await;
@@ -322,11 +287,7 @@ async fn a_new_cluster_keeps_the_format_and_may_have_its_time_set_back() {
         old.app = build;
         old.clock.set(900_000);
         let initial_members = BTreeMap::from([(1, place(1))]);
-        old.start(1)
-            .await
-            .initialize(initial_members)
-            .await
-            .expect("a first bootstrap");
+        old.start(1).await.initialize(initial_members).await.expect("a first bootstrap");
         old.propose(1, "desk=taken").await;
         let source = RestoreSource::Backup(reader(&backup(&old, 1).await));
         let disks = Disks::from([(1, (MemoryDisk::new(), StorageId(1)))]);
@@ -357,9 +318,7 @@ async fn a_new_cluster_keeps_the_format_and_may_have_its_time_set_back() {
 
 /// Everything that node 1 has applied from `from` on.
 fn segment(cluster: &Cluster, from: u64) -> LogSegment {
-    let segment = cluster.nodes[&1]
-        .read_segment(from, u64::MAX)
-        .expect("a sound log");
+    let segment = cluster.nodes[&1].read_segment(from, u64::MAX).expect("a sound log");
     segment.expect("the log has it")
 }
 
@@ -397,10 +356,9 @@ async fn an_archive_is_restored_to_any_index_in_the_format_that_was_active_there
     cluster.propose(1, "desk=third").await;
     let end = cluster.converge().await;
     let overlapping = segment(&cluster, middle.0);
-    for (segments, (last, digest), format) in [
-        (&[&segment(&cluster, based + 1)][..], &middle, 6),
-        (&[&early, &overlapping], &end, 7),
-    ] {
+    for (segments, (last, digest), format) in
+        [(&[&segment(&cluster, based + 1)][..], &middle, 6), (&[&early, &overlapping], &end, 7)]
+    {
         let restored = restore_archive(&base, segments, *last).await;
         let (restored, disks) = restored.expect("it is whole");
         assert_eq!((restored.old_index, &restored.digest), (*last, digest));
@@ -426,17 +384,12 @@ async fn an_archive_is_restored_to_any_index_in_the_format_that_was_active_there
 #[tokio::test(start_paused = true)]
 async fn entries_stay_in_the_log_until_they_are_shipped_or_too_many() {
     seed_this_thread(79);
-    let tuning = Tuning {
-        hold_log_entries: 100,
-        ..snapshots_every(20, 5)
-    };
+    let tuning = Tuning { hold_log_entries: 100, ..snapshots_every(20, 5) };
     let cluster = Cluster::new(1, tuning).await;
     let node = &cluster.nodes[&1];
     let has = async |index| {
         tokio::time::sleep(std::time::Duration::from_secs(1)).await;
-        node.read_segment(index, u64::MAX)
-            .expect("a sound log")
-            .is_some()
+        node.read_segment(index, u64::MAX).expect("a sound log").is_some()
     };
     node.hold_log_after(Some(10));
     for number in 0..80 {

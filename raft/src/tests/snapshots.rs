@@ -21,21 +21,13 @@ async fn a_node_that_was_away_catches_up_by_log_and_by_snapshot() {
     for number in 0..400 {
         cluster.propose(leader, &format!("long-{number}=x")).await;
     }
-    let purged = cluster.nodes[&leader]
-        .status()
-        .purged
-        .expect("the log was purged behind a snapshot");
+    let purged =
+        cluster.nodes[&leader].status().purged.expect("the log was purged behind a snapshot");
     assert!(purged > 100, "purged up to {purged}");
     cluster.start(away).await;
     cluster.converge().await;
     assert_eq!(cluster.value(away, "long-399").as_deref(), Some("=x"));
-    assert!(
-        cluster.nodes[&away]
-            .status()
-            .snapshot
-            .expect("it was sent one")
-            > 100
-    );
+    assert!(cluster.nodes[&away].status().snapshot.expect("it was sent one") > 100);
 }
 
 #[tokio::test(start_paused = true)]
@@ -46,9 +38,7 @@ async fn a_snapshot_travels_in_pieces() {
     let long = "x".repeat(6_000);
     cluster.clock.set(5_000);
     for number in 0..400 {
-        cluster
-            .propose(leader, &format!("long-{number}={long}"))
-            .await;
+        cluster.propose(leader, &format!("long-{number}={long}")).await;
     }
     let purged = cluster.nodes[&leader].status().purged;
     assert!(purged > Some(100), "purged up to {purged:?}");
@@ -79,10 +69,7 @@ async fn a_node_catches_up_though_snapshots_are_built_faster_than_it_takes_one_i
         let command = format!("long-{number}={long}");
         cluster.propose(leader, &command).await;
     }
-    cluster
-        .network
-        .large_frames_ms
-        .store(2_000, Ordering::SeqCst);
+    cluster.network.large_frames_ms.store(2_000, Ordering::SeqCst);
     cluster.start(away).await;
     let began = tokio::time::Instant::now();
     let mut written = 0;
@@ -90,10 +77,7 @@ async fn a_node_catches_up_though_snapshots_are_built_faster_than_it_takes_one_i
         cluster.propose(leader, &format!("desk={written}")).await;
         written += 1;
     }
-    assert!(
-        written > 1_000,
-        "many a snapshot in each transfer: {written}"
-    );
+    assert!(written > 1_000, "many a snapshot in each transfer: {written}");
     let seen = cluster.nodes[&leader].status();
     let applied = cluster.nodes[&away].status().applied;
     assert!(applied + 50 > seen.applied, "{applied} of {}", seen.applied);
@@ -117,11 +101,7 @@ async fn a_damaged_snapshot_is_refused_by_its_receiver_which_goes_on() {
     assert!(damaged.is_some(), "a snapshot was built");
     cluster.start(away).await;
     tokio::time::sleep(Duration::from_secs(3)).await;
-    assert_ne!(
-        cluster.nodes[&away].status().state,
-        "stopped",
-        "it survives what it was sent"
-    );
+    assert_ne!(cluster.nodes[&away].status().state, "stopped", "it survives what it was sent");
     // The next snapshot is whole again, and brings it along.
     for number in 0..100 {
         cluster.propose(leader, &format!("later-{number}=x")).await;

@@ -22,9 +22,7 @@ fn refusal(answer: Result<(), ControlError>) -> String {
 async fn active_format(cluster: &Cluster, through: NodeId, key: &str) -> String {
     cluster.propose(through, &format!("{key}=x")).await;
     cluster.converge().await;
-    cluster
-        .value(through, "format")
-        .expect("a command was decided")
+    cluster.value(through, "format").expect("a command was decided")
 }
 
 #[test]
@@ -44,16 +42,10 @@ async fn nodes_roll_forward_and_back_until_the_format_is_raised() {
     let mut cluster = Cluster::new(3, Tuning::default()).await;
     for (id, build) in [(1, NEW), (2, NEW), (1, REGISTER), (1, NEW)] {
         cluster.restart_with(id, build).await;
-        assert_eq!(
-            active_format(&cluster, id, &format!("{id}{build:?}")).await,
-            "6"
-        );
+        assert_eq!(active_format(&cluster, id, &format!("{id}{build:?}")).await, "6");
     }
     let why = refusal(cluster.nodes[&1].upgrade().await);
-    assert!(
-        why.contains("node 3 has mesto") && why.contains("format 6 only"),
-        "{why}"
-    );
+    assert!(why.contains("node 3 has mesto") && why.contains("format 6 only"), "{why}");
     cluster.kill(3).await;
     cluster.leader().await;
     let why = refusal(cluster.nodes[&1].upgrade().await);
@@ -68,15 +60,8 @@ async fn nodes_roll_forward_and_back_until_the_format_is_raised() {
 
     cluster.kill(3).await;
     cluster.app = REGISTER;
-    let why = cluster
-        .try_to_start(3)
-        .await
-        .expect_err("the way back is closed")
-        .to_string();
-    assert!(
-        why.contains("this disk has format 7, and this build runs format 6 only"),
-        "{why}"
-    );
+    let why = cluster.try_to_start(3).await.expect_err("the way back is closed").to_string();
+    assert!(why.contains("this disk has format 7, and this build runs format 6 only"), "{why}");
     cluster.start(4).await;
     cluster.leader().await;
     let why = refusal(cluster.nodes[&1].add_node(4, place(4)).await);
@@ -102,9 +87,7 @@ async fn an_old_build_on_a_disk_that_missed_the_raise_is_sent_nothing() {
     for number in 0..20 {
         cluster.propose(through, &format!("{number}=x")).await;
     }
-    let read = cluster.nodes[&late]
-        .read_barrier(Duration::from_secs(3))
-        .await;
+    let read = cluster.nodes[&late].read_barrier(Duration::from_secs(3)).await;
     assert!(read.is_err());
     let write =
         cluster.nodes[&late].propose(Bytes::from_static(b"a=x"), Duration::from_secs(1), "test");
@@ -126,10 +109,7 @@ async fn a_new_cluster_begins_at_the_highest_format_of_all_its_nodes() {
             cluster.start(id).await;
         }
         let initial_members = (1..=3).map(|id| (id, place(id))).collect();
-        cluster.nodes[&1]
-            .initialize(initial_members)
-            .await
-            .expect("a first bootstrap");
+        cluster.nodes[&1].initialize(initial_members).await.expect("a first bootstrap");
         assert_eq!(active_format(&cluster, 1, "first").await, format);
     }
 }

@@ -13,11 +13,7 @@ const SOON: Duration = Duration::from_secs(2);
 
 /// Memtables of a few commands, flushed a few entries at a time.
 fn small_memtables() -> StateOptions {
-    StateOptions {
-        max_memtable_bytes: 2_000,
-        step_entries: 2,
-        ..StateOptions::default()
-    }
+    StateOptions { max_memtable_bytes: 2_000, step_entries: 2, ..StateOptions::default() }
 }
 
 fn persisted(cluster: &Cluster, id: NodeId) -> u64 {
@@ -36,10 +32,7 @@ async fn has_all(cluster: &Cluster, count: u64, seed: u64) {
     eprintln!("looking for all that was acknowledged, seed {seed}");
     cluster.converge().await;
     for id in 1..=3 {
-        cluster.nodes[&id]
-            .read_barrier(SOON)
-            .await
-            .expect("a quorum is there");
+        cluster.nodes[&id].read_barrier(SOON).await.expect("a quorum is there");
         for number in 0..count {
             let value = cluster.value(id, &format!("desk-{number}"));
             assert_eq!(value.as_deref(), Some("=taken"), "seed {seed}, node {id}");
@@ -78,10 +71,7 @@ async fn a_restart_in_the_middle_of_memtables_applies_the_rest_again() {
         }
         has_all(&cluster, count, seed).await;
     }
-    assert!(
-        behind > 20,
-        "hardly ever was anything in memory only: {behind}"
-    );
+    assert!(behind > 20, "hardly ever was anything in memory only: {behind}");
 }
 
 /// A purge waits for the state on the disk, however much room its memtables have.
@@ -90,16 +80,11 @@ async fn a_log_is_purged_only_as_far_as_the_state_was_persisted() {
     seed_this_thread(220);
     let mut cluster = Cluster::new(3, snapshots_every(40, 5)).await;
     for number in 0..200 {
-        cluster
-            .propose(number % 3 + 1, &format!("desk-{number}=taken"))
-            .await;
+        cluster.propose(number % 3 + 1, &format!("desk-{number}=taken")).await;
         for id in 1..=3 {
             let purged = cluster.nodes[&id].status().purged.unwrap_or(0);
             let persisted = persisted(&cluster, id);
-            assert!(
-                purged <= persisted,
-                "purged {purged}, persisted {persisted}"
-            );
+            assert!(purged <= persisted, "purged {purged}, persisted {persisted}");
         }
     }
     for id in 1..=3 {
@@ -133,17 +118,13 @@ async fn a_snapshot_takes_over_in_the_middle_of_memtables() {
         let away = cluster.any_but(leader);
         let mut count = 0;
         for _ in 0..10 + seed % 7 {
-            cluster
-                .propose(leader, &format!("desk-{count}=taken"))
-                .await;
+            cluster.propose(leader, &format!("desk-{count}=taken")).await;
             count += 1;
         }
         // Cut off, not killed: what it holds in memory is still above its disk when the snapshot arrives.
         cluster.cut(away, true);
         for _ in 0..200 {
-            cluster
-                .propose(leader, &format!("desk-{count}=taken"))
-                .await;
+            cluster.propose(leader, &format!("desk-{count}=taken")).await;
             count += 1;
         }
         cluster.cut(away, false);
@@ -186,9 +167,7 @@ async fn a_node_that_is_stopped_persists_what_it_applied() {
     seed_this_thread(260);
     let mut cluster = Cluster::new(3, Tuning::default()).await;
     for number in 0..20 {
-        cluster
-            .propose(number % 3 + 1, &format!("desk-{number}=taken"))
-            .await;
+        cluster.propose(number % 3 + 1, &format!("desk-{number}=taken")).await;
     }
     cluster.converge().await;
     let node = cluster.nodes.remove(&2).expect("it runs");

@@ -53,15 +53,9 @@ pub(crate) async fn list(
     StaffMember(staff): StaffMember,
     query: Query<UserQuery>,
 ) -> Result<JsonResponse<ListBody<UserBody>>, Problem> {
-    let UserQuery {
-        search,
-        after,
-        limit,
-    } = query.value;
-    let result = app
-        .service
-        .users(&staff, query.consistency, &search, after.as_ref(), limit)
-        .await?;
+    let UserQuery { search, after, limit } = query.value;
+    let result =
+        app.service.users(&staff, query.consistency, &search, after.as_ref(), limit).await?;
     Ok(JsonResponse::ok(result, |page| {
         ListBody::new(&page.items, page.next.map(Cursor), UserBody::for_staff)
     }))
@@ -103,11 +97,7 @@ impl Parameters for UserQuery {
         let PageOf { cursor, limit } = PageOf::<Cursor<UserCursor>>::take(query)?;
         Ok(Self {
             search: UserSearch {
-                filter: UserFilter {
-                    role: role.transpose()?,
-                    status: status.transpose()?,
-                    email,
-                },
+                filter: UserFilter { role: role.transpose()?, status: status.transpose()?, email },
                 words: PersonSearch::new(&words),
                 plan,
                 team,
@@ -130,10 +120,7 @@ pub(crate) async fn show(
     PathText(user): PathText,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<UserBody>, Problem> {
-    let result = app
-        .service
-        .member_details(&staff, query.consistency, &user)
-        .await?;
+    let result = app.service.member_details(&staff, query.consistency, &user).await?;
     Ok(JsonResponse::ok(result, |it| UserBody::for_staff(&it.user)).version(|user| user.version))
 }
 
@@ -158,10 +145,7 @@ pub(crate) async fn change(
     request: Json<UserChangeRequest>,
 ) -> Result<JsonResponse<UserBody>, Problem> {
     let change = request.value.parse(if_match.version()?)?;
-    let result = app
-        .service
-        .change_user(&admin, &request.write, &user, change)
-        .await?;
+    let result = app.service.change_user(&admin, &request.write, &user, change).await?;
     Ok(JsonResponse::ok(result, |user| UserBody::for_staff(&user)).version(|user| user.version))
 }
 
@@ -203,14 +187,8 @@ pub(crate) async fn set_role(
     let result = match if_match.version()? {
         None => app.service.set_role(&admin, write, &user, &role).await?,
         expected_version => {
-            let change = UserChange {
-                role: Some(role),
-                expected_version,
-                ..UserChange::default()
-            };
-            app.service
-                .change_user(&admin, write, &user, change)
-                .await?
+            let change = UserChange { role: Some(role), expected_version, ..UserChange::default() };
+            app.service.change_user(&admin, write, &user, change).await?
         }
     };
     Ok(JsonResponse::ok(result, |user| UserBody::for_staff(&user)).version(|user| user.version))
@@ -231,14 +209,9 @@ pub(crate) async fn set_password(
 ) -> Result<NoContent, Problem> {
     let takes_over = request.value.take_over;
     let password = request.value.parse()?;
-    let mut index = app
-        .service
-        .set_password_as_operator(&request.write, &user, password)
-        .await?;
+    let mut index = app.service.set_password_as_operator(&request.write, &user, password).await?;
     if takes_over {
-        let revoked = app
-            .service
-            .revoke_access_as_operator(&request.write.context, &user);
+        let revoked = app.service.revoke_access_as_operator(&request.write.context, &user);
         index = revoked.await.map_err(Failure::after)?;
     }
     Ok(NoContent { index })

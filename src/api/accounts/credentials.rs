@@ -47,10 +47,7 @@ pub(crate) async fn close_session(
     request: NoBody,
 ) -> Result<NoContent, Problem> {
     let session = id_in_path(&id, "session")?;
-    let index = app
-        .service
-        .close_session(&caller, &request.write, session)
-        .await?;
+    let index = app.service.close_session(&caller, &request.write, session).await?;
     Ok(NoContent { index })
 }
 
@@ -68,13 +65,8 @@ pub(crate) async fn create_token(
     request: Json<NewTokenBody>,
 ) -> Result<JsonResponse<MadeTokenBody>, Problem> {
     let wanted = request.value.parse()?;
-    let result = app
-        .service
-        .create_api_token(&caller, &request.write, wanted)
-        .await?;
-    Ok(JsonResponse::created(result, |(token, secret)| {
-        MadeTokenBody::show(&token, &secret)
-    }))
+    let result = app.service.create_api_token(&caller, &request.write, wanted).await?;
+    Ok(JsonResponse::created(result, |(token, secret)| MadeTokenBody::show(&token, &secret)))
 }
 
 /// My API tokens
@@ -106,10 +98,7 @@ pub(crate) async fn revoke_token(
     request: NoBody,
 ) -> Result<NoContent, Problem> {
     let token = id_in_path(&id, "API token")?;
-    let index = app
-        .service
-        .delete_api_token(&caller, &request.write, token)
-        .await?;
+    let index = app.service.delete_api_token(&caller, &request.write, token).await?;
     Ok(NoContent { index })
 }
 
@@ -122,13 +111,8 @@ pub(crate) async fn totp(
     SignedIn(caller): SignedIn,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<TotpBody>, Problem> {
-    let result = app
-        .service
-        .second_factor(&caller, query.consistency)
-        .await?;
-    Ok(JsonResponse::ok(result, |factor| {
-        TotpBody::show(factor.as_ref())
-    }))
+    let result = app.service.second_factor(&caller, query.consistency).await?;
+    Ok(JsonResponse::ok(result, |factor| TotpBody::show(factor.as_ref())))
 }
 
 /// Set up a second factor
@@ -144,13 +128,8 @@ pub(crate) async fn set_up_totp(
     SignedIn(caller): SignedIn,
     request: NoBody,
 ) -> Result<JsonResponse<NewTotpBody>, Problem> {
-    let result = app
-        .service
-        .set_up_second_factor(&caller, &request.write)
-        .await?;
-    Ok(JsonResponse::created(result, |factor| {
-        NewTotpBody::show(&factor)
-    }))
+    let result = app.service.set_up_second_factor(&caller, &request.write).await?;
+    Ok(JsonResponse::created(result, |factor| NewTotpBody::show(&factor)))
 }
 
 /// Turn my second factor on
@@ -169,10 +148,7 @@ pub(crate) async fn confirm_totp(
     request: Json<CodeBody>,
 ) -> Result<JsonResponse<RecoveryBody>, Problem> {
     let code = &request.value.code;
-    let result = app
-        .service
-        .confirm_second_factor(&caller, &request.write, code)
-        .await?;
+    let result = app.service.confirm_second_factor(&caller, &request.write, code).await?;
     Ok(JsonResponse::ok(result, |codes| RecoveryBody::show(&codes)))
 }
 
@@ -189,10 +165,7 @@ pub(crate) async fn remove_totp(
     SignedIn(caller): SignedIn,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
-    let index = app
-        .service
-        .remove_second_factor(&caller, &request.write)
-        .await?;
+    let index = app.service.remove_second_factor(&caller, &request.write).await?;
     Ok(NoContent { index })
 }
 
@@ -211,9 +184,6 @@ pub(crate) async fn remove_totp_of(
     PathText(user): PathText,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
-    let index = app
-        .service
-        .remove_second_factor_of(&admin, &request.write, &user)
-        .await?;
+    let index = app.service.remove_second_factor_of(&admin, &request.write, &user).await?;
     Ok(NoContent { index })
 }

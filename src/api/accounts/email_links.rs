@@ -31,10 +31,7 @@ pub(crate) async fn request_password_reset(
 ) -> Result<JsonResponse<AcceptedBody>, Problem> {
     let email = request.value.parse()?;
     let key = request.write.key.as_ref();
-    let index = app
-        .service
-        .request_password_reset(&context, address, key, &email)
-        .await?;
+    let index = app.service.request_password_reset(&context, address, key, &email).await?;
     Ok(accepted(index))
 }
 
@@ -54,10 +51,7 @@ pub(crate) async fn reset_password(
 ) -> Result<NoContent, Problem> {
     let (token, password) = request.value.parse()?;
     let key = request.write.key.as_ref();
-    let index = app
-        .service
-        .reset_password(&context, address, key, &token, password)
-        .await?;
+    let index = app.service.reset_password(&context, address, key, &token, password).await?;
     Ok(NoContent { index })
 }
 
@@ -74,10 +68,7 @@ pub(crate) async fn request_email_verification(
     SignedIn(caller): SignedIn,
     request: NoBody,
 ) -> Result<JsonResponse<AcceptedBody>, Problem> {
-    let index = app
-        .service
-        .request_email_verification(&caller, &request.write)
-        .await?;
+    let index = app.service.request_email_verification(&caller, &request.write).await?;
     Ok(accepted(index))
 }
 
@@ -98,10 +89,7 @@ pub(crate) async fn request_email_change(
     request: Json<NewEmail>,
 ) -> Result<JsonResponse<AcceptedBody>, Problem> {
     let email = request.value.parse()?;
-    let index = app
-        .service
-        .request_email_change(&caller, &request.write, &email)
-        .await?;
+    let index = app.service.request_email_change(&caller, &request.write, &email).await?;
     Ok(accepted(index))
 }
 
@@ -120,10 +108,7 @@ pub(crate) async fn verify_email(
     ClientAddress(address): ClientAddress,
     request: Json<VerificationBody>,
 ) -> Result<NoContent, Problem> {
-    let index = app
-        .service
-        .verify_email(address, &request.write, &request.value.token)
-        .await?;
+    let index = app.service.verify_email(address, &request.write, &request.value.token).await?;
     Ok(NoContent { index })
 }
 

@@ -41,10 +41,8 @@ pub(crate) async fn change(
 ) -> Result<JsonResponse<UserBody>, Problem> {
     let expected_version = if_match.version()?;
     let change = request.value.parse()?;
-    let result = app
-        .service
-        .change_profile(&caller, &request.write, change, expected_version)
-        .await?;
+    let result =
+        app.service.change_profile(&caller, &request.write, change, expected_version).await?;
     Ok(JsonResponse::ok(result, |user| UserBody::show(&user)).version(|user| user.version))
 }
 
@@ -63,10 +61,7 @@ pub(crate) async fn change_password(
 ) -> Result<NoContent, Problem> {
     let (current, new) = request.value.parse()?;
     let key = request.write.key.as_ref();
-    let index = app
-        .service
-        .change_password(&context, &caller, key, current, new)
-        .await?;
+    let index = app.service.change_password(&context, &caller, key, current, new).await?;
     Ok(NoContent { index })
 }
 

@@ -29,10 +29,8 @@ pub(crate) async fn show(
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<SettingsBody>, Problem> {
     let result = app.service.settings(&admin, query.consistency).await?;
-    Ok(
-        JsonResponse::ok(result, |settings| SettingsBody::show(&settings))
-            .version(|body| body.version),
-    )
+    Ok(JsonResponse::ok(result, |settings| SettingsBody::show(&settings))
+        .version(|body| body.version))
 }
 
 /// Change settings of the cluster
@@ -51,14 +49,9 @@ pub(crate) async fn change(
     request: Json<SettingsPatch>,
 ) -> Result<JsonResponse<SettingsBody>, Problem> {
     let change = request.value.parse(if_match.version()?)?;
-    let result = app
-        .service
-        .change_settings(&admin, &request.write, change)
-        .await?;
-    Ok(
-        JsonResponse::ok(result, |settings| SettingsBody::show(&settings))
-            .version(|body| body.version),
-    )
+    let result = app.service.change_settings(&admin, &request.write, change).await?;
+    Ok(JsonResponse::ok(result, |settings| SettingsBody::show(&settings))
+        .version(|body| body.version))
 }
 
 /// Invite somebody
@@ -75,13 +68,8 @@ pub(crate) async fn create_invite(
     request: Json<NewInviteBody>,
 ) -> Result<JsonResponse<MadeInviteBody>, Problem> {
     let wanted = request.value.parse()?;
-    let result = app
-        .service
-        .create_invite(&admin, &request.write, wanted)
-        .await?;
-    Ok(JsonResponse::created(result, |(invite, token)| {
-        MadeInviteBody::show(&invite, &token)
-    }))
+    let result = app.service.create_invite(&admin, &request.write, wanted).await?;
+    Ok(JsonResponse::created(result, |(invite, token)| MadeInviteBody::show(&invite, &token)))
 }
 
 /// Invitations
@@ -96,13 +84,8 @@ pub(crate) async fn invites(
     query: Query<PageOf<InviteId>>,
 ) -> Result<JsonResponse<ListBody<InviteBody>>, Problem> {
     let PageOf { cursor, limit } = query.value;
-    let result = app
-        .service
-        .invites(&admin, query.consistency, cursor, limit)
-        .await?;
-    Ok(JsonResponse::ok(result, |page| {
-        ListBody::new(&page.items, page.next, InviteBody::show)
-    }))
+    let result = app.service.invites(&admin, query.consistency, cursor, limit).await?;
+    Ok(JsonResponse::ok(result, |page| ListBody::new(&page.items, page.next, InviteBody::show)))
 }
 
 /// Revoke an invitation
@@ -118,9 +101,6 @@ pub(crate) async fn remove_invite(
     request: NoBody,
 ) -> Result<NoContent, Problem> {
     let invite = id_in_path(&id, "invitation")?;
-    let index = app
-        .service
-        .delete_invite(&admin, &request.write, invite)
-        .await?;
+    let index = app.service.delete_invite(&admin, &request.write, invite).await?;
     Ok(NoContent { index })
 }

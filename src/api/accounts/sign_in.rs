@@ -32,13 +32,8 @@ pub(crate) async fn register(
 ) -> Result<JsonResponse<UserBody>, Problem> {
     let account = request.value.parse()?;
     let key = request.write.key.as_ref();
-    let result = app
-        .service
-        .register(&context, key, address, account)
-        .await?;
-    app.service
-        .send_needed_verification(&context, result.value.id)
-        .await;
+    let result = app.service.register(&context, key, address, account).await?;
+    app.service.send_needed_verification(&context, result.value.id).await;
     Ok(JsonResponse::created(result, |user| UserBody::show(&user))
         .at(|_| "/api/v1/me".to_owned())
         .version(|user| user.version))
@@ -63,13 +58,8 @@ pub(crate) async fn sign_in(
 ) -> Result<JsonResponse<SessionBody>, Problem> {
     let key = request.write.key.clone();
     let wanted = request.value.parse(label)?;
-    let result = app
-        .service
-        .sign_in(&context, key.as_ref(), address, wanted)
-        .await?;
-    Ok(JsonResponse::created(result, |session| {
-        SessionBody::show(&session)
-    }))
+    let result = app.service.sign_in(&context, key.as_ref(), address, wanted).await?;
+    Ok(JsonResponse::created(result, |session| SessionBody::show(&session)))
 }
 
 /// Refresh a session
@@ -87,15 +77,9 @@ pub(crate) async fn refresh(
 ) -> Result<JsonResponse<SessionBody>, Problem> {
     let result = app
         .service
-        .refresh(
-            &context,
-            request.write.key.as_ref(),
-            &request.value.refresh_token,
-        )
+        .refresh(&context, request.write.key.as_ref(), &request.value.refresh_token)
         .await?;
-    Ok(JsonResponse::created(result, |session| {
-        SessionBody::show(&session)
-    }))
+    Ok(JsonResponse::created(result, |session| SessionBody::show(&session)))
 }
 
 /// Sign out

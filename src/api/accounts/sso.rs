@@ -35,9 +35,7 @@ pub(crate) async fn create(
     request: Json<NewIdentityProvider>,
 ) -> Result<JsonResponse<IdentityProviderBody>, Problem> {
     let wanted = IdentityProviderChange::from(request.value).parse()?;
-    let saved = app
-        .service
-        .save_provider(&admin, &request.write, None, &wanted, None);
+    let saved = app.service.save_provider(&admin, &request.write, None, &wanted, None);
     let response = JsonResponse::created(saved.await?, |it| IdentityProviderBody::show(&it));
     let response = response.at(|it| format!("/api/v1/admin/identity-providers/{}", it.id));
     Ok(response.version(|it| it.version))
@@ -56,9 +54,7 @@ pub(crate) async fn list(
 ) -> Result<JsonResponse<ListBody<IdentityProviderBody>>, Problem> {
     let result = app.service.providers(&admin, query.consistency).await?;
     Ok(JsonResponse::ok(result, |all| {
-        query
-            .value
-            .cut(&all, |it| it.id, IdentityProviderBody::show)
+        query.value.cut(&all, |it| it.id, IdentityProviderBody::show)
     }))
 }
 
@@ -72,9 +68,7 @@ pub(crate) async fn show(
     PathText(id): PathText,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<IdentityProviderBody>, Problem> {
-    let result = app
-        .service
-        .provider(&admin, query.consistency, id_in_path(&id, WHAT)?);
+    let result = app.service.provider(&admin, query.consistency, id_in_path(&id, WHAT)?);
     let response = JsonResponse::ok(result.await?, |it| IdentityProviderBody::show(&it));
     Ok(response.version(|it| it.version))
 }
@@ -98,9 +92,7 @@ pub(crate) async fn change(
 ) -> Result<JsonResponse<IdentityProviderBody>, Problem> {
     let id = id_in_path(&id, WHAT)?;
     let (wanted, version) = (request.value.parse()?, if_match.version()?);
-    let saved = app
-        .service
-        .save_provider(&admin, &request.write, Some(id), &wanted, version);
+    let saved = app.service.save_provider(&admin, &request.write, Some(id), &wanted, version);
     let response = JsonResponse::ok(saved.await?, |it| IdentityProviderBody::show(&it));
     Ok(response.version(|it| it.version))
 }
@@ -120,12 +112,8 @@ pub(crate) async fn delete(
     PathText(id): PathText,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
-    let deleted = app
-        .service
-        .delete_provider(&admin, &request.write, id_in_path(&id, WHAT)?);
-    Ok(NoContent {
-        index: deleted.await?,
-    })
+    let deleted = app.service.delete_provider(&admin, &request.write, id_in_path(&id, WHAT)?);
+    Ok(NoContent { index: deleted.await? })
 }
 
 /// Whether passwords are on
@@ -136,13 +124,8 @@ pub(crate) async fn passwords(
     Administrator(admin): Administrator,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<PasswordSignInBody>, Problem> {
-    let result = app
-        .service
-        .allows_passwords(&admin, query.consistency)
-        .await?;
-    Ok(JsonResponse::ok(result, |enabled| PasswordSignInBody {
-        enabled,
-    }))
+    let result = app.service.allows_passwords(&admin, query.consistency).await?;
+    Ok(JsonResponse::ok(result, |enabled| PasswordSignInBody { enabled }))
 }
 
 /// Turn passwords on or off
@@ -159,12 +142,8 @@ pub(crate) async fn set_passwords(
     Administrator(admin): Administrator,
     request: Json<PasswordSignInBody>,
 ) -> Result<JsonResponse<PasswordSignInBody>, Problem> {
-    let result = app
-        .service
-        .allow_passwords(&admin, &request.write, request.value.enabled);
-    Ok(JsonResponse::ok(result.await?, |enabled| {
-        PasswordSignInBody { enabled }
-    }))
+    let result = app.service.allow_passwords(&admin, &request.write, request.value.enabled);
+    Ok(JsonResponse::ok(result.await?, |enabled| PasswordSignInBody { enabled }))
 }
 
 /// Unlink a user from identity providers
@@ -182,9 +161,6 @@ pub(crate) async fn unlink(
     PathText(user): PathText,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
-    let index = app
-        .service
-        .unlink_identities(&admin, &request.write, &user)
-        .await?;
+    let index = app.service.unlink_identities(&admin, &request.write, &user).await?;
     Ok(NoContent { index })
 }

@@ -46,10 +46,7 @@ pub(crate) async fn list(
     StaffMember(staff): StaffMember,
     query: Query<BookingList>,
 ) -> Result<JsonResponse<ListBody<ListedBookingBody>>, Problem> {
-    let result = app
-        .service
-        .list_bookings(&staff, query.consistency, &query.value)
-        .await?;
+    let result = app.service.list_bookings(&staff, query.consistency, &query.value).await?;
     Ok(JsonResponse::ok(result, |(items, next)| ListBody {
         items: items.iter().map(ListedBookingBody::show).collect(),
         next_cursor: next.map(|next| Cursor(next).to_string()),
@@ -138,13 +135,8 @@ pub(crate) async fn cancel(
     request: Json<BulkCancelRequest>,
 ) -> Result<JsonResponse<BulkCancelBody>, Problem> {
     let wanted = request.value.parse()?;
-    let result = app
-        .service
-        .bulk_cancel(&staff, &request.write, wanted)
-        .await?;
-    Ok(JsonResponse::ok(result, |outcome| {
-        BulkCancelBody::show(&outcome)
-    }))
+    let result = app.service.bulk_cancel(&staff, &request.write, wanted).await?;
+    Ok(JsonResponse::ok(result, |outcome| BulkCancelBody::show(&outcome)))
 }
 
 /// Import bookings
@@ -164,11 +156,6 @@ pub(crate) async fn import(
     LargeJson(request): LargeJson<ImportRequest>,
 ) -> Result<JsonResponse<ImportBody>, Problem> {
     let lines = request.value.parse()?;
-    let result = app
-        .service
-        .import(&admin, &request.write, &request.value.space, &lines)
-        .await?;
-    Ok(JsonResponse::ok(result, |imported| {
-        ImportBody::show(&imported)
-    }))
+    let result = app.service.import(&admin, &request.write, &request.value.space, &lines).await?;
+    Ok(JsonResponse::ok(result, |imported| ImportBody::show(&imported)))
 }

@@ -43,27 +43,18 @@ pub(crate) async fn create(
 ) -> Result<JsonResponse<BookingBody>, Problem> {
     let address = take_address(&mut value.user)?;
     let wanted = value.parse()?;
-    let details = &NewDetails {
-        info: value.info()?,
-        exception: value.exception(),
-        answers: value.answers,
-    };
+    let details =
+        &NewDetails { info: value.info()?, exception: value.exception(), answers: value.answers };
     let service = &app.service;
     let result = match address {
         Some(address) => {
             let booked = service.book_for(&caller, &write, &address, wanted, details);
             booked.await?
         }
-        None => {
-            service
-                .book(&caller, &write, Channel::Api, wanted, details)
-                .await?
-        }
+        None => service.book(&caller, &write, Channel::Api, wanted, details).await?,
     };
-    Ok(with_etag(JsonResponse::created(result, |shown| {
-        BookingBody::show(&shown)
-    }))
-    .at(|body| format!("/api/v1/bookings/{}", body.id)))
+    Ok(with_etag(JsonResponse::created(result, |shown| BookingBody::show(&shown)))
+        .at(|body| format!("/api/v1/bookings/{}", body.id)))
 }
 
 /// Check a booking (dry run)
@@ -78,11 +69,7 @@ pub(crate) async fn create(
 pub(crate) async fn check(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    JsonRead {
-        context,
-        mut value,
-        consistency,
-    }: JsonRead<CheckRequest>,
+    JsonRead { context, mut value, consistency }: JsonRead<CheckRequest>,
 ) -> Result<JsonResponse<CheckBody>, Problem> {
     // A move takes no user, which `parse` reports.
     let address = match value.booking {
@@ -93,19 +80,11 @@ pub(crate) async fn check(
     let service = &app.service;
     let result = match address {
         Some(address) => {
-            service
-                .check_for(&context, &caller, consistency, &address, wanted)
-                .await?
+            service.check_for(&context, &caller, consistency, &address, wanted).await?
         }
-        None => {
-            service
-                .check(&context, &caller, consistency, &wanted)
-                .await?
-        }
+        None => service.check(&context, &caller, consistency, &wanted).await?,
     };
-    Ok(JsonResponse::ok(result, |checked| {
-        CheckBody::show(&checked)
-    }))
+    Ok(JsonResponse::ok(result, |checked| CheckBody::show(&checked)))
 }
 
 /// My bookings
@@ -126,20 +105,12 @@ pub(crate) async fn list(
     SignedIn(caller): SignedIn,
     query: Query<ListQuery>,
 ) -> Result<JsonResponse<ListBody<BookingBody>>, Problem> {
-    let ListQuery {
-        listing,
-        is_attending,
-    } = query.value;
+    let ListQuery { listing, is_attending } = query.value;
     let result = if is_attending {
-        let invitations = app
-            .service
-            .invitations(&caller, query.consistency, listing)
-            .await?;
+        let invitations = app.service.invitations(&caller, query.consistency, listing).await?;
         invitations.map(|(items, next)| (items.into_iter().map(|it| it.shown).collect(), next))
     } else {
-        app.service
-            .bookings(&caller, query.consistency, listing)
-            .await?
+        app.service.bookings(&caller, query.consistency, listing).await?
     };
     Ok(JsonResponse::ok(result, |(items, next)| {
         ListBody::new(&items, next.map(Cursor), BookingBody::show)
@@ -181,25 +152,12 @@ impl Parameters for ListQuery {
             }
             Some(name @ ("start" | "-start")) => {
                 let PageOf { cursor, limit } = PageOf::<Cursor<StartCursor>>::take(query)?;
-                let order = if name == "start" {
-                    Order::Start
-                } else {
-                    Order::LatestStart
-                };
+                let order = if name == "start" { Order::Start } else { Order::LatestStart };
                 (order(cursor.map(|Cursor(place)| place)), limit)
             }
             Some(_) => return Err(bad_query("order", "it is newest, start or -start")),
         };
-        Ok(Self {
-            listing: Listing {
-                status,
-                from,
-                to,
-                order,
-                limit,
-            },
-            is_attending,
-        })
+        Ok(Self { listing: Listing { status, from, to, order, limit }, is_attending })
     }
 }
 
@@ -243,10 +201,8 @@ pub(crate) async fn change(
     let id = id_in_path(&id, "booking")?;
     let wanted = request.value.parse(id, if_match.version()?)?;
     let edit = request.value.details()?;
-    let result = app
-        .service
-        .change_booking(&caller, &request.write, Channel::Api, wanted, &edit)
-        .await?;
+    let result =
+        app.service.change_booking(&caller, &request.write, Channel::Api, wanted, &edit).await?;
     Ok(shown(result))
 }
 
@@ -270,13 +226,7 @@ pub(crate) async fn cancel(
     let id = id_in_path(&id, "booking")?;
     let result = app
         .service
-        .cancel(
-            &caller,
-            &request.write,
-            id,
-            if_match.version()?,
-            request.value.parse()?,
-        )
+        .cancel(&caller, &request.write, id, if_match.version()?, request.value.parse()?)
         .await?;
     Ok(shown(result))
 }
@@ -300,10 +250,7 @@ pub(crate) async fn end(
     request: NoBody,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
     let id = id_in_path(&id, "booking")?;
-    let result = app
-        .service
-        .end_booking(&caller, &request.write, id, if_match.version()?)
-        .await?;
+    let result = app.service.end_booking(&caller, &request.write, id, if_match.version()?).await?;
     Ok(shown(result))
 }
 

@@ -64,10 +64,7 @@ pub(crate) async fn record_arrival(
     request: NoBody,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
     let id = id_in_path(&id, "booking")?;
-    let result = app
-        .service
-        .record_arrival(&caller, &request.write, id)
-        .await?;
+    let result = app.service.record_arrival(&caller, &request.write, id).await?;
     Ok(JsonResponse::ok(result, |shown| BookingBody::show(&shown)).version(|body| body.version))
 }
 
@@ -90,10 +87,8 @@ pub(crate) async fn check_in_at_desk(
 ) -> Result<JsonResponse<BookingBody>, Problem> {
     let desk = id_in_path(&id, "desk")?;
     let scan = request.value.parse()?;
-    let result = app
-        .service
-        .check_in_at_desk(&caller, &request.write, Channel::Api, desk, &scan)
-        .await?;
+    let result =
+        app.service.check_in_at_desk(&caller, &request.write, Channel::Api, desk, &scan).await?;
     Ok(JsonResponse::ok(result, |shown| BookingBody::show(&shown)).version(|body| body.version))
 }
 
@@ -111,13 +106,8 @@ pub(crate) async fn code(
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<DeskCodeBody>, Problem> {
     let desk = id_in_path(&id, "desk")?;
-    let result = app
-        .service
-        .desk_code(&admin, query.consistency, desk)
-        .await?;
-    Ok(JsonResponse::ok(result, |(desk, code)| {
-        DeskCodeBody::show(&desk, code)
-    }))
+    let result = app.service.desk_code(&admin, query.consistency, desk).await?;
+    Ok(JsonResponse::ok(result, |(desk, code)| DeskCodeBody::show(&desk, code)))
 }
 
 /// The QR code of a desk
@@ -134,31 +124,18 @@ pub(crate) async fn qr(
     query: Query<NoParameters>,
 ) -> Result<Response<Body>, Problem> {
     let desk = id_in_path(&id, "desk")?;
-    let result = app
-        .service
-        .desk_code(&admin, query.consistency, desk)
-        .await?;
+    let result = app.service.desk_code(&admin, query.consistency, desk).await?;
     let (desk, code) = result.value;
-    let link = format!(
-        "{}{}",
-        origin(&headers),
-        DeskCodeBody::show(&desk, code).path
-    );
+    let link = format!("{}{}", origin(&headers), DeskCodeBody::show(&desk, code).path);
     let kind = HeaderValue::from_static("image/svg+xml");
     let mut response = ([(header::CONTENT_TYPE, kind)], qr_svg(&link)).into_response();
-    response
-        .extensions_mut()
-        .insert(ResponseIndex(result.index));
+    response.extensions_mut().insert(ResponseIndex(result.index));
     Ok(response)
 }
 
 /// Returns the origin that the client used, from the request's and the proxy's headers, or an empty string if it is unknown.
 fn origin(headers: &HeaderMap) -> String {
     let host = host_of(headers);
-    let scheme = if is_forwarded_https(headers) {
-        "https"
-    } else {
-        "http"
-    };
+    let scheme = if is_forwarded_https(headers) { "https" } else { "http" };
     host.map_or(String::new(), |host| format!("{scheme}://{host}"))
 }

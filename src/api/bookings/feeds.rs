@@ -63,9 +63,7 @@ impl Parameters for WithToken {
     const NAMES: &'static [(&'static str, bool)] = &[("token", false)];
 
     fn take(query: &mut RawQuery) -> Result<Self, Problem> {
-        let token = query
-            .one("token")
-            .ok_or_else(|| bad_query("token", "it is needed"))?;
+        let token = query.one("token").ok_or_else(|| bad_query("token", "it is needed"))?;
         let token = FeedToken::parse(&token).ok_or(Failure::Unauthenticated)?;
         Ok(Self(token))
     }
@@ -109,13 +107,8 @@ pub(crate) async fn open_room(
     request: NoBody,
 ) -> Result<JsonResponse<FeedBody>, Problem> {
     let desk = id_in_path(&desk, "desk")?;
-    let result = app
-        .service
-        .open_room_feed(&caller, &request.write, desk)
-        .await?;
-    Ok(JsonResponse::created(result, |feed| {
-        FeedBody::of_room(desk, &feed)
-    }))
+    let result = app.service.open_room_feed(&caller, &request.write, desk).await?;
+    Ok(JsonResponse::created(result, |feed| FeedBody::of_room(desk, &feed)))
 }
 
 /// Close a room's feed
@@ -130,10 +123,8 @@ pub(crate) async fn close_room(
     PathText(desk): PathText,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
-    let index = app
-        .service
-        .close_room_feed(&caller, &request.write, id_in_path(&desk, "desk")?)
-        .await?;
+    let index =
+        app.service.close_room_feed(&caller, &request.write, id_in_path(&desk, "desk")?).await?;
     Ok(NoContent { index })
 }
 
@@ -159,11 +150,7 @@ pub(crate) async fn of_room(
 ) -> Result<Response<Body>, Problem> {
     let result = app
         .service
-        .room_feed(
-            query.consistency,
-            id_in_path(&desk, "desk")?,
-            &query.value.0,
-        )
+        .room_feed(query.consistency, id_in_path(&desk, "desk")?, &query.value.0)
         .await?;
     Ok(calendar(&headers, &result))
 }
@@ -189,10 +176,7 @@ pub(crate) async fn of_desk(
     query: Query<NoParameters>,
 ) -> Result<Response<Body>, Problem> {
     let desk = id_in_path(&desk, "desk")?;
-    let result = app
-        .service
-        .feed_of_desk(&admin, query.consistency, desk)
-        .await?;
+    let result = app.service.feed_of_desk(&admin, query.consistency, desk).await?;
     Ok(calendar(&headers, &result))
 }
 
@@ -211,12 +195,7 @@ fn calendar(headers: &HeaderMap, result: &Indexed<Calendar>) -> Response<Body> {
     };
     let headers = response.headers_mut();
     headers.insert(header::ETAG, tag);
-    headers.insert(
-        header::CACHE_CONTROL,
-        HeaderValue::from_static("private, no-cache"),
-    );
-    response
-        .extensions_mut()
-        .insert(ResponseIndex(result.index));
+    headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("private, no-cache"));
+    response.extensions_mut().insert(ResponseIndex(result.index));
     response
 }

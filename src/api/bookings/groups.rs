@@ -32,14 +32,9 @@ pub(crate) async fn create(
     request: Json<GroupRequest>,
 ) -> Result<JsonResponse<GroupBody>, Problem> {
     let wanted = request.value.parse()?;
-    let result = app
-        .service
-        .book_group(&caller, &request.write, Channel::Api, &wanted)
-        .await?;
-    Ok(
-        JsonResponse::created(result, |shown| GroupBody::show(&shown))
-            .at(|body| format!("/api/v1/bookings/groups/{}", body.id)),
-    )
+    let result = app.service.book_group(&caller, &request.write, Channel::Api, &wanted).await?;
+    Ok(JsonResponse::created(result, |shown| GroupBody::show(&shown))
+        .at(|body| format!("/api/v1/bookings/groups/{}", body.id)))
 }
 
 /// Desks near each other
@@ -56,13 +51,9 @@ pub(crate) async fn suggest(
     request: JsonRead<SuggestRequest>,
 ) -> Result<JsonResponse<SuggestBody>, Problem> {
     let wanted = request.value.parse()?;
-    let result = app
-        .service
-        .suggest(&request.context, &caller, request.consistency, &wanted)
-        .await?;
-    Ok(JsonResponse::ok(result, |suggested| {
-        SuggestBody::show(&suggested)
-    }))
+    let result =
+        app.service.suggest(&request.context, &caller, request.consistency, &wanted).await?;
+    Ok(JsonResponse::ok(result, |suggested| SuggestBody::show(&suggested)))
 }
 
 /// A group
@@ -99,9 +90,6 @@ pub(crate) async fn cancel(
     request: NoBody,
 ) -> Result<JsonResponse<GroupBody>, Problem> {
     let id = id_in_path(&id, "group")?;
-    let result = app
-        .service
-        .cancel_group(&caller, &request.write, id)
-        .await?;
+    let result = app.service.cancel_group(&caller, &request.write, id).await?;
     Ok(JsonResponse::ok(result, |shown| GroupBody::show(&shown)))
 }

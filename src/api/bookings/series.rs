@@ -37,21 +37,11 @@ pub(crate) async fn create(
     let wanted = value.parse()?;
     let service = &app.service;
     let result = match address {
-        Some(address) => {
-            service
-                .book_series_for(&caller, &write, &address, wanted)
-                .await?
-        }
-        None => {
-            service
-                .book_series(&caller, &write, Channel::Api, &wanted)
-                .await?
-        }
+        Some(address) => service.book_series_for(&caller, &write, &address, wanted).await?,
+        None => service.book_series(&caller, &write, Channel::Api, &wanted).await?,
     };
-    Ok(
-        JsonResponse::created(result, |shown| SeriesBody::show(&shown))
-            .at(|body| format!("/api/v1/bookings/series/{}", body.id)),
-    )
+    Ok(JsonResponse::created(result, |shown| SeriesBody::show(&shown))
+        .at(|body| format!("/api/v1/bookings/series/{}", body.id)))
 }
 
 /// A series
@@ -86,10 +76,7 @@ pub(crate) async fn change(
     Json { value, write }: Json<SeriesChangeRequest>,
 ) -> Result<JsonResponse<SeriesBody>, Problem> {
     let (id, edit) = (id_in_path(&id, "series")?, value.parse()?);
-    let result = app
-        .service
-        .change_series(&caller, &write, Channel::Api, id, &edit)
-        .await?;
+    let result = app.service.change_series(&caller, &write, Channel::Api, id, &edit).await?;
     Ok(JsonResponse::ok(result, |shown| SeriesBody::show(&shown)))
 }
 
@@ -112,9 +99,6 @@ pub(crate) async fn cancel(
 ) -> Result<JsonResponse<SeriesBody>, Problem> {
     let JsonOrNothing(request) = request;
     let (id, (from, until)) = (id_in_path(&id, "series")?, request.value.parse()?);
-    let result = app
-        .service
-        .cancel_series(&caller, &request.write, id, from, until)
-        .await?;
+    let result = app.service.cancel_series(&caller, &request.write, id, from, until).await?;
     Ok(JsonResponse::ok(result, |shown| SeriesBody::show(&shown)))
 }

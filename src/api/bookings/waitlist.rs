@@ -39,20 +39,12 @@ pub(crate) async fn join(
     let (service, space) = (&app.service, value.space.as_deref());
     let result = match address {
         Some(address) => {
-            service
-                .join_waitlist_for(&caller, &write, &address, space, wanted)
-                .await?
+            service.join_waitlist_for(&caller, &write, &address, space, wanted).await?
         }
-        None => {
-            service
-                .join_waitlist(&caller, &write, Channel::Api, space, &wanted)
-                .await?
-        }
+        None => service.join_waitlist(&caller, &write, Channel::Api, space, &wanted).await?,
     };
-    Ok(
-        JsonResponse::created(result, |waiting| WaitBody::show(&waiting))
-            .at(|body| format!("/api/v1/waitlist/{}", body.id)),
-    )
+    Ok(JsonResponse::created(result, |waiting| WaitBody::show(&waiting))
+        .at(|body| format!("/api/v1/waitlist/{}", body.id)))
 }
 
 /// My waitlist entries
@@ -100,10 +92,7 @@ pub(crate) async fn leave(
     request: NoBody,
 ) -> Result<NoContent, Problem> {
     let id = id_in_path(&id, "waitlist entry")?;
-    let index = app
-        .service
-        .leave_waitlist(&caller, &request.write, id)
-        .await?;
+    let index = app.service.leave_waitlist(&caller, &request.write, id).await?;
     Ok(NoContent { index })
 }
 
@@ -123,9 +112,6 @@ pub(crate) async fn confirm(
     request: NoBody,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
     let id = id_in_path(&id, "waitlist entry")?;
-    let result = app
-        .service
-        .confirm_hold(&caller, &request.write, id)
-        .await?;
+    let result = app.service.confirm_hold(&caller, &request.write, id).await?;
     Ok(JsonResponse::ok(result, |shown| BookingBody::show(&shown)).version(|body| body.version))
 }

@@ -36,9 +36,7 @@ pub(crate) async fn show(
     headers: HeaderMap,
     query: Query<ImageVersion>,
 ) -> Result<Response<Body>, Problem> {
-    let image = app
-        .service
-        .hall_image(viewer, query.consistency, (&space, &hall));
+    let image = app.service.hall_image(viewer, query.consistency, (&space, &hall));
     Ok(image_response(image.await?, &query.value, &headers))
 }
 
@@ -59,12 +57,8 @@ pub(crate) async fn put(
     PathTexts(space, hall): PathTexts,
     ImageUpload { file, write }: ImageUpload,
 ) -> Result<JsonResponse<ImageBody>, Problem> {
-    let result = app
-        .service
-        .put_hall_image(&admin, &write, (&space, &hall), file);
-    Ok(JsonResponse::ok(result.await?, |(hall, info)| {
-        ImageBody::show(&hall, info)
-    }))
+    let result = app.service.put_hall_image(&admin, &write, (&space, &hall), file);
+    Ok(JsonResponse::ok(result.await?, |(hall, info)| ImageBody::show(&hall, info)))
 }
 
 /// Remove the picture of a hall
@@ -77,10 +71,6 @@ pub(crate) async fn remove(
     PathTexts(space, hall): PathTexts,
     NoBody { write }: NoBody,
 ) -> Result<NoContent, Problem> {
-    let index = app
-        .service
-        .remove_hall_image(&admin, &write, (&space, &hall));
-    Ok(NoContent {
-        index: index.await?,
-    })
+    let index = app.service.remove_hall_image(&admin, &write, (&space, &hall));
+    Ok(NoContent { index: index.await? })
 }

@@ -65,10 +65,7 @@ pub(crate) async fn put_logo(
     Administrator(admin): Administrator,
     ImageUpload { file, write }: ImageUpload,
 ) -> Result<JsonResponse<BrandingBody>, Problem> {
-    let change = BrandingChange {
-        logo: Some(Some(file)),
-        ..BrandingChange::default()
-    };
+    let change = BrandingChange { logo: Some(Some(file)), ..BrandingChange::default() };
     let result = app.service.change_branding(&admin, &write, change).await?;
     Ok(JsonResponse::ok(result, BrandingBody::show).version(|body| body.version))
 }
@@ -81,14 +78,9 @@ pub(crate) async fn remove_logo(
     Administrator(admin): Administrator,
     NoBody { write }: NoBody,
 ) -> Result<NoContent, Problem> {
-    let change = BrandingChange {
-        logo: Some(None),
-        ..BrandingChange::default()
-    };
+    let change = BrandingChange { logo: Some(None), ..BrandingChange::default() };
     let result = app.service.change_branding(&admin, &write, change).await?;
-    Ok(NoContent {
-        index: result.index,
-    })
+    Ok(NoContent { index: result.index })
 }
 
 /// The logo

@@ -57,8 +57,7 @@ impl BrandingDocument {
             let encoded: String = encoded.split_ascii_whitespace().collect();
             let file = BASE64_STANDARD.decode(encoded).map(Bytes::from);
             let why = "must be an image file in Base64";
-            file.map_err(|_| fields.refuse("/logo", "malformed", why))
-                .ok()
+            file.map_err(|_| fields.refuse("/logo", "malformed", why)).ok()
         });
         fields.finish(Some(BrandingChange {
             name: Some(name),
@@ -172,9 +171,7 @@ pub fn image_response(
     } else {
         *response.body_mut() = Body::from(bytes);
         let media_type = HeaderValue::from_static(info.format.media_type());
-        response
-            .headers_mut()
-            .insert(header::CONTENT_TYPE, media_type);
+        response.headers_mut().insert(header::CONTENT_TYPE, media_type);
     }
     response.extensions_mut().insert(ResponseIndex(index));
     let headers = response.headers_mut();

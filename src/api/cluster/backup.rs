@@ -42,10 +42,7 @@ pub(crate) async fn take(
 ) -> Result<Response, Problem> {
     let control = Arc::clone(cluster::control(&app)?);
     let permit = Arc::clone(&app.backups).try_acquire_owned().map_err(|_| {
-        Problem::new(
-            Code::Overloaded,
-            "too many backups are being fetched from this node",
-        )
+        Problem::new(Code::Overloaded, "too many backups are being fetched from this node")
     })?;
     let reached = app.service.read(None, query.consistency, |_| ()).await?;
     let (sender, mut receiver) = mpsc::channel(CHUNKS_AHEAD);
@@ -56,9 +53,7 @@ pub(crate) async fn take(
     let body = Body::from_stream(stream::poll_fn(move |context| receiver.poll_recv(context)));
     let kind = HeaderValue::from_static("application/octet-stream");
     let mut response = (StatusCode::OK, [(header::CONTENT_TYPE, kind)], body).into_response();
-    response
-        .extensions_mut()
-        .insert(ResponseIndex(reached.index));
+    response.extensions_mut().insert(ResponseIndex(reached.index));
     Ok(response)
 }
 

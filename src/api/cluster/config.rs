@@ -71,19 +71,13 @@ impl ConfigPatch {
             let values = match value {
                 Value::Object(table) => {
                     let table = table.into_iter();
-                    table
-                        .map(|(key, value)| (format!("{name}.{key}"), value))
-                        .collect()
+                    table.map(|(key, value)| (format!("{name}.{key}"), value)).collect()
                 }
                 value => vec![(name, value)],
             };
             for (key, value) in values {
                 if changes.contains_key(&key) {
-                    return Err(Problem::field(
-                        &pointer(&key),
-                        "malformed",
-                        "is given twice",
-                    ));
+                    return Err(Problem::field(&pointer(&key), "malformed", "is given twice"));
                 }
                 changes.insert(key, value);
             }
@@ -103,10 +97,7 @@ impl From<ConfigView> for ConfigBody {
             stored_value: setting.stored.unwrap_or_default(),
             overridden_on: setting.overridden_on,
         };
-        Self {
-            node: view.node,
-            settings: view.settings.into_iter().map(body).collect(),
-        }
+        Self { node: view.node, settings: view.settings.into_iter().map(body).collect() }
     }
 }
 
@@ -121,9 +112,7 @@ pub(crate) async fn show(
     _: Operator,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<ConfigBody>, Problem> {
-    let view = app
-        .service
-        .cluster_config(&Admin::Operator, query.consistency);
+    let view = app.service.cluster_config(&Admin::Operator, query.consistency);
     Ok(JsonResponse::ok(view.await?, ConfigBody::from))
 }
 
@@ -142,10 +131,7 @@ pub(crate) async fn change(
     request: Json<ConfigPatch>,
 ) -> Result<JsonResponse<ConfigBody>, Problem> {
     let (write, changes) = (request.write, request.value.into_changes()?);
-    let view = Box::pin(
-        app.service
-            .change_cluster_config(&Admin::Operator, &write, changes),
-    );
+    let view = Box::pin(app.service.change_cluster_config(&Admin::Operator, &write, changes));
     Ok(JsonResponse::ok(view.await?, ConfigBody::from))
 }
 

@@ -35,10 +35,7 @@ pub fn waiting_router(kind: &'static str, cause: watch::Receiver<String>) -> Rou
         let problem = Problem::new(Code::Unavailable, without_addresses(&cause.borrow()));
         std::future::ready(problem.with("problems", vec![kind]).render("none"))
     };
-    Router::new()
-        .route("/livez", get(livez))
-        .route("/api/v1/livez", get(livez))
-        .fallback(refuse)
+    Router::new().route("/livez", get(livez)).route("/api/v1/livez", get(livez)).fallback(refuse)
 }
 
 /// Whether this is the path of a probe, which is let through however busy the node is.
@@ -69,9 +66,8 @@ pub(crate) async fn readyz(State(app): State<Arc<App>>) -> Result<Response, Prob
     let problems = replica.cluster().problems;
     let kinds: Vec<&str> = problems.iter().map(|problem| problem.kind).collect();
     // Anybody may ask. Problems that never make a node unready name paths and other hosts, so only `GET /cluster` describes them.
-    let causes = problems
-        .iter()
-        .filter(|problem| !matches!(problem.kind, "backup" | "certificate"));
+    let causes =
+        problems.iter().filter(|problem| !matches!(problem.kind, "backup" | "certificate"));
     let messages: Vec<&str> = causes.map(|problem| &*problem.message).collect();
     let causes = without_addresses(&messages.join(". Also, "));
     let problem = match read {
@@ -87,10 +83,9 @@ pub(crate) async fn readyz(State(app): State<Arc<App>>) -> Result<Response, Prob
         {
             Problem::from(error).with_detail(&causes)
         }
-        Err(ReadError::NoLeader) => Problem::new(
-            Code::NoLeader,
-            "this node reaches no leader with a majority",
-        ),
+        Err(ReadError::NoLeader) => {
+            Problem::new(Code::NoLeader, "this node reaches no leader with a majority")
+        }
         Err(error) => error.into(),
     };
     Err(problem.with("problems", kinds))
@@ -100,9 +95,7 @@ pub(crate) async fn readyz(State(app): State<Arc<App>>) -> Result<Response, Prob
 fn without_addresses(text: &str) -> String {
     let words = text.split(' ').map(|word| {
         let inner = word.trim_matches(|it| "`(),.:;\"".contains(it));
-        let has_port = inner
-            .rsplit_once(':')
-            .is_some_and(|(_, port)| port.parse::<u16>().is_ok());
+        let has_port = inner.rsplit_once(':').is_some_and(|(_, port)| port.parse::<u16>().is_ok());
         if has_port || inner.contains("://") {
             word.replace(inner, "ADDRESS")
         } else {

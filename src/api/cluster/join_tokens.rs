@@ -59,10 +59,5 @@ pub(crate) async fn create(
     let control = control(&app)?;
     check_admissions_format(&app)?;
     let token = control.join_token(request.value.read_only, Duration::from_secs(ttl_s));
-    Ok(respond(
-        &app,
-        JoinTokenBody {
-            token: token.await?,
-        },
-    ))
+    Ok(respond(&app, JoinTokenBody { token: token.await? }))
 }

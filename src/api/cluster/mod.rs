@@ -183,25 +183,13 @@ pub(super) async fn add_node(
     _: Administrator,
     request: Json<NodeRequest>,
 ) -> Result<JsonResponse<Confirmation>, Problem> {
-    let NodeRequest {
-        id,
-        http,
-        peer,
-        read_only,
-    } = request.value;
+    let NodeRequest { id, http, peer, read_only } = request.value;
     check_addresses(Some(&http), Some(&peer))?;
     let control = control(&app)?;
     if read_only {
         check_admissions_format(&app)?;
     }
-    control
-        .add_node(NewNode {
-            id,
-            http,
-            peer,
-            read_only,
-        })
-        .await?;
+    control.add_node(NewNode { id, http, peer, read_only }).await?;
     Ok(respond(&app, Confirmation { done: true }))
 }
 
@@ -259,13 +247,8 @@ pub(super) async fn unfence(
     _: Operator,
     request: Json<Unfence>,
 ) -> Result<JsonResponse<Confirmation>, Problem> {
-    let Unfence {
-        rival,
-        accept_double_bookings,
-    } = request.value;
-    control(&app)?
-        .unfence(rival, accept_double_bookings)
-        .await?;
+    let Unfence { rival, accept_double_bookings } = request.value;
+    control(&app)?.unfence(rival, accept_double_bookings).await?;
     Ok(respond(&app, Confirmation { done: true }))
 }
 
@@ -315,20 +298,12 @@ pub fn control(app: &App) -> Result<&Arc<dyn Control>, Problem> {
 }
 
 fn respond<T>(app: &App, value: T) -> JsonResponse<T> {
-    JsonResponse::ok(
-        Indexed {
-            value,
-            index: *app.applied.borrow(),
-        },
-        |value| value,
-    )
+    JsonResponse::ok(Indexed { value, index: *app.applied.borrow() }, |value| value)
 }
 
 /// A host and a port.
 fn is_address(text: &str) -> bool {
-    let split = text
-        .rsplit_once(':')
-        .filter(|_| text.len() <= 261 && text.is_ascii());
+    let split = text.rsplit_once(':').filter(|_| text.len() <= 261 && text.is_ascii());
     split.is_some_and(|(host, port)| {
         let good = |byte: u8| {
             byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'-' | b'[' | b']' | b':')

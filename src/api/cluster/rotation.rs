@@ -69,11 +69,7 @@ pub(crate) async fn signing_key(
     let key = service.rotate_signing_key(&request.write, revoke).await?;
     Ok(JsonResponse::ok(key, |key| SigningKeyBody {
         key_id: key.to_string(),
-        old_keys_valid_s: if revoke {
-            0
-        } else {
-            service.retired_key_valid_s()
-        },
+        old_keys_valid_s: if revoke { 0 } else { service.retired_key_valid_s() },
     }))
 }
 
@@ -107,9 +103,7 @@ pub(crate) async fn webhook_key(
     request: NoBody,
 ) -> Result<JsonResponse<WebhookKeyBody>, Problem> {
     let rotated = app.service.rotate_webhook_key(&request.write).await?;
-    Ok(JsonResponse::ok(rotated, |webhooks| WebhookKeyBody {
-        webhooks,
-    }))
+    Ok(JsonResponse::ok(rotated, |webhooks| WebhookKeyBody { webhooks }))
 }
 
 /// Rotate the data key

@@ -41,9 +41,8 @@ impl FromRequestParts<Arc<App>> for ClientAddress {
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
         let connected = parts.extensions.get::<ConnectInfo<SocketAddr>>();
-        let address = connected.map_or(IpAddr::from([0, 0, 0, 0]), |ConnectInfo(address)| {
-            address.ip()
-        });
+        let address =
+            connected.map_or(IpAddr::from([0, 0, 0, 0]), |ConnectInfo(address)| address.ip());
         let trusted = &app.settings.trusted_proxies;
         let client = behind_proxies(address, &parts.headers, trusted);
         Ok(Self(network_of(client)))
@@ -124,14 +123,8 @@ mod tests {
         assert_eq!(client("10.0.0.1", &["5.6.7.8"]), "5.6.7.8");
         assert_eq!(client("::ffff:10.0.0.1", &["5.6.7.8"]), "5.6.7.8");
         // Addresses that the client itself sent come before its real address.
-        assert_eq!(
-            client("10.0.0.1", &["9.9.9.9, 5.6.7.8, 10.0.0.2"]),
-            "5.6.7.8"
-        );
-        assert_eq!(
-            client("::1", &["9.9.9.9", "5.6.7.8:4711", "10.0.0.2"]),
-            "5.6.7.8"
-        );
+        assert_eq!(client("10.0.0.1", &["9.9.9.9, 5.6.7.8, 10.0.0.2"]), "5.6.7.8");
+        assert_eq!(client("::1", &["9.9.9.9", "5.6.7.8:4711", "10.0.0.2"]), "5.6.7.8");
         assert_eq!(client("10.0.0.1", &["[2001:db8::7]:443"]), "2001:db8::7");
         assert_eq!(client("10.0.0.1", &["5.6.7.8, unknown"]), "10.0.0.1");
         assert_eq!(client("10.0.0.1", &[]), "10.0.0.1");

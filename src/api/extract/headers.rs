@@ -22,11 +22,8 @@ pub(super) fn idempotency_key(headers: &HeaderMap) -> Result<Option<IdempotencyK
     let Some(value) = values.next() else {
         return Ok(None);
     };
-    let key = value
-        .to_str()
-        .ok()
-        .and_then(IdempotencyKey::parse)
-        .filter(|_| values.next().is_none());
+    let key =
+        value.to_str().ok().and_then(IdempotencyKey::parse).filter(|_| values.next().is_none());
     key.map(Some).ok_or_else(|| {
         Problem::new(
             Code::InvalidHeader,
@@ -43,10 +40,7 @@ pub fn log_index(headers: &HeaderMap, name: &str) -> Result<Option<u64>, Problem
     let Some(value) = headers.get(name) else {
         return Ok(None);
     };
-    let digits = value
-        .to_str()
-        .ok()
-        .filter(|text| text.bytes().all(|byte| byte.is_ascii_digit()));
+    let digits = value.to_str().ok().filter(|text| text.bytes().all(|byte| byte.is_ascii_digit()));
     match digits.and_then(|text| text.parse().ok()) {
         Some(index) => Ok(Some(index)),
         None => Err(Problem::new(

@@ -117,12 +117,7 @@ impl<T: DeserializeOwned> FromRequest<Arc<App>> for Json<T> {
     type Rejection = Problem;
 
     async fn from_request(request: Request, app: &Arc<App>) -> Result<Self, Problem> {
-        json(
-            request,
-            app.service.limits(),
-            app.service.limits().body_bytes,
-        )
-        .await
+        json(request, app.service.limits(), app.service.limits().body_bytes).await
     }
 }
 
@@ -136,11 +131,7 @@ impl<T: DeserializeOwned> FromRequest<Arc<App>> for JsonRead<T> {
         let request = Request::from_parts(parts, body);
         let limits = app.service.limits();
         let body = json_body(request, limits, limits.body_bytes).await?;
-        Ok(Self {
-            context,
-            value: parse(&body)?,
-            consistency: query.consistency,
-        })
+        Ok(Self { context, value: parse(&body)?, consistency: query.consistency })
     }
 }
 
@@ -148,13 +139,7 @@ impl<T: DeserializeOwned> FromRequest<Arc<App>> for LargeJson<T> {
     type Rejection = Problem;
 
     async fn from_request(request: Request, app: &Arc<App>) -> Result<Self, Problem> {
-        json(
-            request,
-            app.service.limits(),
-            app.service.limits().page_body_bytes,
-        )
-        .await
-        .map(Self)
+        json(request, app.service.limits(), app.service.limits().page_body_bytes).await.map(Self)
     }
 }
 
@@ -177,10 +162,7 @@ impl<T: DeserializeOwned> FromRequest<Arc<App>> for Document<T> {
             value: parse(canonical.as_bytes()).map_err(|problem| with_lines(problem, &text))?,
             write: head.write(canonical.as_bytes()),
         };
-        Ok(Self {
-            json,
-            toml: Some(text),
-        })
+        Ok(Self { json, toml: Some(text) })
     }
 }
 
@@ -199,10 +181,7 @@ impl<T: DeserializeOwned + Default> FromRequest<Arc<App>> for JsonOrNothing<T> {
                 "send the body as application/json",
             ));
         }
-        Ok(Self(Json {
-            value: T::default(),
-            write: head.write(b"{}"),
-        }))
+        Ok(Self(Json { value: T::default(), write: head.write(b"{}") }))
     }
 }
 
@@ -212,18 +191,11 @@ impl<T: DeserializeOwned> FromRequest<Arc<App>> for OptionalBody<T> {
     async fn from_request(request: Request, app: &Arc<App>) -> Result<Self, Problem> {
         let (head, limits) = (write_head(&request)?, app.service.limits());
         let text = read_text(request, limits, limits.body_bytes, Code::MalformedJson).await?;
-        let body = if text.is_empty() {
-            b"{}"
-        } else {
-            text.as_bytes()
-        };
+        let body = if text.is_empty() { b"{}" } else { text.as_bytes() };
         let (value, canonical) = (parse(body)?, canonical(body)?);
         // The fingerprint of no fields is that of `NoBody`, which such a route may have had before an upgrade.
         let canonical = if canonical == "{}" { "" } else { &canonical };
-        Ok(Self(Json {
-            value,
-            write: head.write(canonical.as_bytes()),
-        }))
+        Ok(Self(Json { value, write: head.write(canonical.as_bytes()) }))
     }
 }
 
@@ -232,12 +204,7 @@ impl FromRequest<Arc<App>> for NoBody {
 
     async fn from_request(request: Request, app: &Arc<App>) -> Result<Self, Problem> {
         let head = write_head(&request)?;
-        let body = read(
-            request,
-            app.service.limits(),
-            app.service.limits().body_bytes,
-        )
-        .await?;
+        let body = read(request, app.service.limits(), app.service.limits().body_bytes).await?;
         if !body.is_empty() {
             let value: Value =
                 serde_json::from_slice(&body).map_err(|error| malformed(&body, &error))?;
@@ -256,9 +223,7 @@ impl FromRequest<Arc<App>> for NoBody {
                 _ => return Err(Problem::field("", "wrong_type", "this call takes no body")),
             }
         }
-        Ok(Self {
-            write: head.write(b""),
-        })
+        Ok(Self { write: head.write(b"") })
     }
 }
 
@@ -296,12 +261,7 @@ impl WriteHead {
     fn write(self, canonical: &[u8]) -> Write {
         let fingerprint =
             Fingerprint::of(&[self.method.as_bytes(), self.path.as_bytes(), canonical]);
-        Write {
-            terms_start: Default::default(),
-            context: self.context,
-            key: self.key,
-            fingerprint,
-        }
+        Write { terms_start: Default::default(), context: self.context, key: self.key, fingerprint }
     }
 }
 
@@ -314,10 +274,7 @@ pub fn context_of(extensions: &Extensions) -> Context {
 fn write_head(request: &Request) -> Result<WriteHead, Problem> {
     let query = request.uri().query().unwrap_or("").as_bytes();
     if let Some((name, _)) = form_urlencoded::parse(query).next() {
-        return Err(bad_query(
-            &bounded(&name),
-            "a write takes no query parameters",
-        ));
+        return Err(bad_query(&bounded(&name), "a write takes no query parameters"));
     }
     Ok(WriteHead {
         context: context_of(request.extensions()),
@@ -334,16 +291,12 @@ async fn json<T: DeserializeOwned>(
 ) -> Result<Json<T>, Problem> {
     let head = write_head(&request)?;
     let body = json_body(request, limits, max_bytes).await?;
-    Ok(Json {
-        value: parse(&body)?,
-        write: head.write(canonical(&body)?.as_bytes()),
-    })
+    Ok(Json { value: parse(&body)?, write: head.write(canonical(&body)?.as_bytes()) })
 }
 
 /// Parses an id in a path. A malformed id is `not_found`.
 pub fn id_in_path<T: std::str::FromStr>(text: &str, what: &str) -> Result<T, Problem> {
-    text.parse()
-        .map_err(|_| Problem::new(Code::NotFound, format!("there is no such {what}")))
+    text.parse().map_err(|_| Problem::new(Code::NotFound, format!("there is no such {what}")))
 }
 
 /// One path parameter.

@@ -97,9 +97,7 @@ impl RawQuery {
 
     /// A bound of a period, in RFC 3339.
     pub fn moment(&mut self, name: &str) -> Result<Option<mesto_booking::Instant>, Problem> {
-        let parsed = self
-            .one(name)
-            .map(|text| crate::wire::parse_bound(&time_in_query(&text)));
+        let parsed = self.one(name).map(|text| crate::wire::parse_bound(&time_in_query(&text)));
         parsed.transpose().map_err(|why| bad_query(name, why))
     }
 
@@ -141,11 +139,7 @@ impl RawQuery {
 pub fn address_in_query(decoded: &str) -> String {
     // A domain has no `+`, so a space after it was pasted.
     let has_domain = decoded.contains('@');
-    let address = if has_domain {
-        decoded.trim_end()
-    } else {
-        decoded
-    };
+    let address = if has_domain { decoded.trim_end() } else { decoded };
     address.replace(' ', "+")
 }
 
@@ -177,16 +171,12 @@ impl<C: std::str::FromStr> Parameters for PageOf<C> {
         query.skip_empty("cursor");
         let most = u64::try_from(PAGE_ITEMS_MAX).unwrap_or(u64::MAX);
         let limit = query.number("limit", 1..=most)?;
-        let limit = limit
-            .and_then(|limit| usize::try_from(limit).ok())
-            .unwrap_or(PAGE_ITEMS_DEFAULT);
+        let limit =
+            limit.and_then(|limit| usize::try_from(limit).ok()).unwrap_or(PAGE_ITEMS_DEFAULT);
         let cursor = match query.one("cursor") {
             None => None,
             Some(text) => Some(text.parse().map_err(|_| {
-                Problem::new(
-                    Code::InvalidCursor,
-                    "the cursor is not one that this API gave",
-                )
+                Problem::new(Code::InvalidCursor, "the cursor is not one that this API gave")
             })?),
         };
         Ok(Self { cursor, limit })
@@ -211,10 +201,7 @@ impl<T: Parameters> FromRequestParts<Arc<App>> for Query<T> {
             }
         }
         let consistency = consistency(&mut query)?;
-        Ok(Self {
-            value: T::take(&mut query)?,
-            consistency,
-        })
+        Ok(Self { value: T::take(&mut query)?, consistency })
     }
 }
 
@@ -223,10 +210,9 @@ fn consistency(query: &mut RawQuery) -> Result<Consistency, Problem> {
     match (query.one("consistency").as_deref(), max_staleness_ms) {
         (Some("local"), max_staleness_ms) => Ok(Consistency::Local { max_staleness_ms }),
         (Some("linearizable") | None, None) => Ok(Consistency::Linearizable),
-        (Some("linearizable") | None, Some(_)) => Err(bad_query(
-            "max_staleness_ms",
-            "it goes with consistency=local",
-        )),
+        (Some("linearizable") | None, Some(_)) => {
+            Err(bad_query("max_staleness_ms", "it goes with consistency=local"))
+        }
         (Some(_), _) => Err(bad_query("consistency", "it is linearizable or local")),
     }
 }
@@ -241,8 +227,7 @@ mod tests {
             let sent = [("cursor", cursor), ("limit", limit)];
             let sent = sent.map(|(name, value)| (name.to_owned(), vec![value.to_owned()]));
             let page = PageOf::<u8>::take(&mut RawQuery(BTreeMap::from(sent)));
-            page.map(|page| (page.cursor, page.limit))
-                .map_err(|problem| problem.code())
+            page.map(|page| (page.cursor, page.limit)).map_err(|problem| problem.code())
         };
         assert_eq!(page("", "5"), Ok((None, 5)));
         assert_eq!(page("7", "5"), Ok((Some(7), 5)));

@@ -131,12 +131,7 @@ async fn import(
         let why = format!("{} have no field `{}`", kind.name(), field.name());
         return Err(bad_query("column", &why));
     }
-    let import = Import {
-        kind,
-        space: query.space,
-        dry_run: query.dry_run,
-        invite: query.invite,
-    };
+    let import = Import { kind, space: query.space, dry_run: query.dry_run, invite: query.invite };
     let options = Options {
         date_order: query.date_order,
         email: query.email,

@@ -61,17 +61,11 @@ impl Parameters for ImportParameters {
         });
         let columns = query.all("column");
         if columns.len() > MAX_COLUMNS {
-            return Err(bad_query(
-                "column",
-                "it is given more often than a file can have columns",
-            ));
+            return Err(bad_query("column", "it is given more often than a file can have columns"));
         }
         Ok(Self {
             sheet: query.one("sheet"),
-            columns: columns
-                .iter()
-                .map(|it| assignment(it))
-                .collect::<Result<_, _>>()?,
+            columns: columns.iter().map(|it| assignment(it)).collect::<Result<_, _>>()?,
             space: query.one("space"),
             dry_run,
             invite,
@@ -82,12 +76,10 @@ impl Parameters for ImportParameters {
 }
 
 fn assignment(text: &str) -> Result<(String, Option<Field>), Problem> {
-    let parsed = text
-        .rsplit_once('=')
-        .and_then(|(column, field)| match field {
-            "ignore" => Some((column.to_owned(), None)),
-            field => Some((column.to_owned(), Some(Field::from_name(field)?))),
-        });
+    let parsed = text.rsplit_once('=').and_then(|(column, field)| match field {
+        "ignore" => Some((column.to_owned(), None)),
+        field => Some((column.to_owned(), Some(Field::from_name(field)?))),
+    });
     let why = "it is a header or a column's letter, `=`, and a field such as `email`, or `ignore`";
     parsed.ok_or_else(|| bad_query("column", why))
 }

@@ -30,9 +30,7 @@ pub(super) async fn preferences(
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<NotificationsBody>, Problem> {
     let result = app.service.preferences(&caller, query.consistency).await?;
-    Ok(JsonResponse::ok(result, |wanted| {
-        NotificationsBody::show(&wanted)
-    }))
+    Ok(JsonResponse::ok(result, |wanted| NotificationsBody::show(&wanted)))
 }
 
 /// Set my notification preferences
@@ -48,14 +46,9 @@ pub(super) async fn set_preferences(
 ) -> Result<JsonResponse<NotificationsBody>, Problem> {
     let wanted = request.value.parse();
     let value = wanted.clone();
-    let index = app
-        .service
-        .set_preferences(&caller, &request.write, wanted)
-        .await?;
+    let index = app.service.set_preferences(&caller, &request.write, wanted).await?;
     let result = Indexed { value, index };
-    Ok(JsonResponse::ok(result, |wanted| {
-        NotificationsBody::show(&wanted)
-    }))
+    Ok(JsonResponse::ok(result, |wanted| NotificationsBody::show(&wanted)))
 }
 
 /// Failed emails
@@ -71,10 +64,7 @@ pub(super) async fn show(
     query: Query<PageOf<EmailId>>,
 ) -> Result<JsonResponse<OutboxBody>, Problem> {
     let PageOf { cursor, limit } = query.value;
-    let result = app
-        .service
-        .mail_state(&admin, query.consistency, cursor, limit)
-        .await?;
+    let result = app.service.mail_state(&admin, query.consistency, cursor, limit).await?;
     Ok(JsonResponse::ok(result, |state| OutboxBody::show(&state)))
 }
 
@@ -91,10 +81,7 @@ pub(super) async fn retry(
     request: NoBody,
 ) -> Result<NoContent, Problem> {
     let email = id_in_path(&id, "email")?;
-    let index = app
-        .service
-        .decide_email(&admin, &request.write, email, true)
-        .await?;
+    let index = app.service.decide_email(&admin, &request.write, email, true).await?;
     Ok(NoContent { index })
 }
 
@@ -109,9 +96,6 @@ pub(super) async fn discard(
     request: NoBody,
 ) -> Result<NoContent, Problem> {
     let email = id_in_path(&id, "email")?;
-    let index = app
-        .service
-        .decide_email(&admin, &request.write, email, false)
-        .await?;
+    let index = app.service.decide_email(&admin, &request.write, email, false).await?;
     Ok(NoContent { index })
 }

@@ -134,11 +134,7 @@ impl NotificationsBody {
         };
         let language = self.language.map(|body| body.0);
         let silent = Topic::ALL.into_iter().filter(|topic| !wanted(topic));
-        Preferences {
-            language,
-            silent: silent.collect(),
-            reminder_minutes: self.reminder_minutes,
-        }
+        Preferences { language, silent: silent.collect(), reminder_minutes: self.reminder_minutes }
     }
 
     #[must_use]
@@ -162,11 +158,7 @@ impl NotificationsBody {
 impl OutboxBody {
     #[must_use]
     pub fn show(state: &MailState) -> Self {
-        let MailStatus {
-            outbox,
-            queue,
-            outage,
-        } = state.status;
+        let MailStatus { outbox, queue, outage } = state.status;
         Self {
             worked_off: index_of(outbox.cursor),
             waiting: outbox.waiting,
@@ -180,12 +172,7 @@ impl OutboxBody {
             }),
             token_emails_waiting: queue.waiting,
             token_emails_failed: queue.failed,
-            items: state
-                .failed
-                .items
-                .iter()
-                .map(FailedEmailBody::show)
-                .collect(),
+            items: state.failed.items.iter().map(FailedEmailBody::show).collect(),
             next_cursor: state.failed.next.map(|next| next.to_string()),
             webhooks: state.failing.iter().map(WebhookBody::show).collect(),
         }

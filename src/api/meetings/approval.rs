@@ -39,11 +39,7 @@ pub(crate) async fn approve(
     request: NoBody,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
     let id = id_in_path(&id, "booking")?;
-    Ok(shown(
-        app.service
-            .approve(&staff, &request.write, id, if_match.version()?)
-            .await?,
-    ))
+    Ok(shown(app.service.approve(&staff, &request.write, id, if_match.version()?).await?))
 }
 
 /// Decline a booking
@@ -66,9 +62,7 @@ pub(crate) async fn decline(
 ) -> Result<JsonResponse<BookingBody>, Problem> {
     let (id, version) = (id_in_path(&id, "booking")?, if_match.version()?);
     Ok(shown(
-        app.service
-            .decline(&staff, &request.write, id, version, request.value.parse()?)
-            .await?,
+        app.service.decline(&staff, &request.write, id, version, request.value.parse()?).await?,
     ))
 }
 
@@ -91,10 +85,8 @@ pub(crate) async fn approve_series(
 ) -> Result<JsonResponse<SeriesBody>, Problem> {
     let id = id_in_path(&id, "series")?;
     let ((from, until), decision) = (request.value.parse()?, Decision::Approve);
-    let result = app
-        .service
-        .decide_series(&staff, &request.write, id, [from, until], decision)
-        .await?;
+    let result =
+        app.service.decide_series(&staff, &request.write, id, [from, until], decision).await?;
     Ok(JsonResponse::ok(result, |shown| SeriesBody::show(&shown)))
 }
 
@@ -117,9 +109,7 @@ pub(crate) async fn decline_series(
 ) -> Result<JsonResponse<SeriesBody>, Problem> {
     let id = id_in_path(&id, "series")?;
     let ((from, until), decision) = request.value.parse()?;
-    let result = app
-        .service
-        .decide_series(&staff, &request.write, id, [from, until], decision)
-        .await?;
+    let result =
+        app.service.decide_series(&staff, &request.write, id, [from, until], decision).await?;
     Ok(JsonResponse::ok(result, |shown| SeriesBody::show(&shown)))
 }

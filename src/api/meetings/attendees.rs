@@ -50,15 +50,9 @@ pub(crate) async fn check_in(
     PathTexts(id, number): PathTexts,
     request: NoBody,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
-    let (id, number) = (
-        id_in_path(&id, "booking")?,
-        number.parse().map_err(|_| Failure::NotFound("attendee"))?,
-    );
-    Ok(shown(
-        app.service
-            .check_in_attendee(&staff, &request.write, id, number)
-            .await?,
-    ))
+    let (id, number) =
+        (id_in_path(&id, "booking")?, number.parse().map_err(|_| Failure::NotFound("attendee"))?);
+    Ok(shown(app.service.check_in_attendee(&staff, &request.write, id, number).await?))
 }
 
 /// Reply to an invitation
@@ -95,9 +89,7 @@ pub(crate) async fn arrive(
     Extension(context): Extension<Context>,
     request: Json<AttendanceToken>,
 ) -> Result<JsonResponse<AttendanceBody>, Problem> {
-    let result = app
-        .service
-        .use_invitation(&context, &request.value.token, LinkAction::CheckIn)
-        .await?;
+    let result =
+        app.service.use_invitation(&context, &request.value.token, LinkAction::CheckIn).await?;
     Ok(JsonResponse::ok(result, |it| AttendanceBody::show(&it)))
 }

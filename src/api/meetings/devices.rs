@@ -29,10 +29,7 @@ pub(crate) async fn create(
     Administrator(admin): Administrator,
     Json { value, write }: Json<DeviceRequest>,
 ) -> Result<JsonResponse<DeviceBody>, Problem> {
-    let result = app
-        .service
-        .create_device(&admin, &write, &value.parse()?)
-        .await?;
+    let result = app.service.create_device(&admin, &write, &value.parse()?).await?;
     Ok(JsonResponse::created(result, |(shown, token)| DeviceBody {
         token: Some(token.reveal().to_owned()),
         ..DeviceBody::show(&shown)
@@ -48,9 +45,7 @@ pub(crate) async fn list(
     query: Query<PageOf<DeviceId>>,
 ) -> Result<JsonResponse<ListBody<DeviceBody>>, Problem> {
     let result = app.service.devices(&admin, query.consistency).await?;
-    Ok(JsonResponse::ok(result, |all| {
-        query.value.cut(&all, |it| it.device.id, DeviceBody::show)
-    }))
+    Ok(JsonResponse::ok(result, |all| query.value.cut(&all, |it| it.device.id, DeviceBody::show)))
 }
 
 /// Change a device
@@ -82,10 +77,8 @@ pub(crate) async fn delete(
     PathText(id): PathText,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
-    let index = app
-        .service
-        .delete_device(&admin, &request.write, id_in_path(&id, "device")?)
-        .await?;
+    let index =
+        app.service.delete_device(&admin, &request.write, id_in_path(&id, "device")?).await?;
     Ok(NoContent { index })
 }
 
@@ -101,10 +94,8 @@ pub(crate) async fn offer_pairing(
     PathText(id): PathText,
     request: NoBody,
 ) -> Result<JsonResponse<PairingBody>, Problem> {
-    let result = app
-        .service
-        .offer_pairing(&admin, &request.write, id_in_path(&id, "device")?)
-        .await?;
+    let result =
+        app.service.offer_pairing(&admin, &request.write, id_in_path(&id, "device")?).await?;
     Ok(JsonResponse::created(result, |it| PairingBody {
         code: it.code.reveal().to_owned(),
         expires_at: show_utc(it.expires_at),
@@ -124,9 +115,6 @@ pub(crate) async fn enter(
     PathText(space): PathText,
     Json { value, write }: Json<EntryRequest>,
 ) -> Result<JsonResponse<EntryBody>, Problem> {
-    let result = app
-        .service
-        .enter(&write.context, &door, &space, &value.parse()?)
-        .await?;
+    let result = app.service.enter(&write.context, &door, &space, &value.parse()?).await?;
     Ok(JsonResponse::ok(result, |allowed| EntryBody { allowed }))
 }

@@ -34,17 +34,9 @@ pub(crate) async fn create(
 ) -> Result<JsonResponse<AcceptedBody>, Problem> {
     let index = app
         .service
-        .request_room(
-            &context,
-            client,
-            Channel::Api,
-            &space,
-            &request.value.parse()?,
-        )
+        .request_room(&context, client, Channel::Api, &space, &request.value.parse()?)
         .await?;
-    Ok(JsonResponse::accepted(Indexed { value: (), index }, |()| {
-        AcceptedBody::new()
-    }))
+    Ok(JsonResponse::accepted(Indexed { value: (), index }, |()| AcceptedBody::new()))
 }
 
 /// Confirm a request
@@ -60,10 +52,7 @@ pub(crate) async fn confirm(
     Extension(context): Extension<Context>,
     request: Json<RequestToken>,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
-    let result = app
-        .service
-        .confirm_request(&context, &request.value.token)
-        .await?;
+    let result = app.service.confirm_request(&context, &request.value.token).await?;
     Ok(JsonResponse::created(result, |it| BookingBody::show(&it)))
 }
 
@@ -80,10 +69,7 @@ pub(crate) async fn withdraw(
     Extension(context): Extension<Context>,
     request: Json<RequestToken>,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
-    let result = app
-        .service
-        .withdraw_request(&context, &request.value.token)
-        .await?;
+    let result = app.service.withdraw_request(&context, &request.value.token).await?;
     Ok(JsonResponse::ok(result, |it| BookingBody::show(&it)))
 }
 
@@ -101,9 +87,6 @@ pub(crate) async fn check_in(
     Extension(context): Extension<Context>,
     request: Json<RequestToken>,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
-    let result = app
-        .service
-        .check_in_request(&context, &request.value.token)
-        .await?;
+    let result = app.service.check_in_request(&context, &request.value.token).await?;
     Ok(JsonResponse::ok(result, |it| BookingBody::show(&it)))
 }

@@ -33,10 +33,7 @@ pub(crate) async fn create(
     PathText(space): PathText,
     Json { value, write }: Json<VisitorRequest>,
 ) -> Result<JsonResponse<VisitorBody>, Problem> {
-    let result = app
-        .service
-        .expect_visitor(&caller, &write, &space, &value.parse()?)
-        .await?;
+    let result = app.service.expect_visitor(&caller, &write, &space, &value.parse()?).await?;
     Ok(JsonResponse::created(result, |it| VisitorBody::show(&it)))
 }
 
@@ -68,10 +65,7 @@ pub(crate) async fn list(
     query: Query<VisitorsQuery>,
 ) -> Result<JsonResponse<ListBody<VisitorBody>>, Problem> {
     let VisitorsQuery(date, page) = query.value;
-    let result = app
-        .service
-        .visitors(&caller, query.consistency, &space, date)
-        .await?;
+    let result = app.service.visitors(&caller, query.consistency, &space, date).await?;
     Ok(JsonResponse::ok(result, |mut all| {
         all.sort_unstable_by_key(|it| it.visitor.id);
         page.cut(&all, |it| it.visitor.id, VisitorBody::show)
@@ -90,10 +84,8 @@ pub(crate) async fn check_in(
     PathText(id): PathText,
     request: NoBody,
 ) -> Result<JsonResponse<VisitorBody>, Problem> {
-    let result = app
-        .service
-        .check_in_visitor(&caller, &request.write, id_in_path(&id, "visitor")?)
-        .await?;
+    let result =
+        app.service.check_in_visitor(&caller, &request.write, id_in_path(&id, "visitor")?).await?;
     Ok(JsonResponse::ok(result, |it| VisitorBody::show(&it)))
 }
 
@@ -109,9 +101,7 @@ pub(crate) async fn remove(
     PathText(id): PathText,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
-    let index = app
-        .service
-        .remove_visitor(&caller, &request.write, id_in_path(&id, "visitor")?)
-        .await?;
+    let index =
+        app.service.remove_visitor(&caller, &request.write, id_in_path(&id, "visitor")?).await?;
     Ok(NoContent { index })
 }

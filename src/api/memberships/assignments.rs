@@ -76,10 +76,6 @@ async fn change(
     request: &Json<ReleaseRequest>,
 ) -> Result<JsonResponse<AssignedDeskBody>, Problem> {
     let (desk, absence) = (id_in_path(desk, "desk")?, request.value.parse()?);
-    let changed = app
-        .service
-        .change_release(caller, &request.write, desk, action, absence);
-    Ok(JsonResponse::ok(changed.await?, |it| {
-        AssignedDeskBody::show(&it)
-    }))
+    let changed = app.service.change_release(caller, &request.write, desk, action, absence);
+    Ok(JsonResponse::ok(changed.await?, |it| AssignedDeskBody::show(&it)))
 }

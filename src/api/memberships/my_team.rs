@@ -33,15 +33,8 @@ pub(crate) async fn show(
     SignedIn(caller): SignedIn,
     query: Query<MonthQuery>,
 ) -> Result<JsonResponse<MyTeamBody>, Problem> {
-    let result = app
-        .service
-        .my_team(&caller, query.consistency, query.value.month)
-        .await?;
-    let body = result
-        .value
-        .as_ref()
-        .map(MyTeamBody::show)
-        .ok_or(Failure::NotFound("team"))?;
+    let result = app.service.my_team(&caller, query.consistency, query.value.month).await?;
+    let body = result.value.as_ref().map(MyTeamBody::show).ok_or(Failure::NotFound("team"))?;
     Ok(JsonResponse::ok(result, |_| body))
 }
 
@@ -70,17 +63,10 @@ pub(crate) async fn bookings(
     query: Query<BookingsQuery>,
 ) -> Result<JsonResponse<ListBody<BookingBody>>, Problem> {
     let BookingsQuery(MonthQuery { month }, page) = query.value;
-    let result = app
-        .service
-        .team_bookings(&caller, query.consistency, month)
-        .await?;
+    let result = app.service.team_bookings(&caller, query.consistency, month).await?;
     Ok(JsonResponse::ok(result, |mut all| {
         all.sort_unstable_by_key(|(_, it)| it.details.booking.id);
-        page.cut(
-            &all,
-            |(_, it)| it.details.booking.id,
-            |(_, it)| BookingBody::show(it),
-        )
+        page.cut(&all, |(_, it)| it.details.booking.id, |(_, it)| BookingBody::show(it))
     }))
 }
 
@@ -96,10 +82,7 @@ pub(crate) async fn remove_member(
     PathText(user): PathText,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
-    let index = app
-        .service
-        .remove_from_team(&caller, &request.write, &user)
-        .await?;
+    let index = app.service.remove_from_team(&caller, &request.write, &user).await?;
     Ok(NoContent { index })
 }
 
@@ -121,12 +104,8 @@ pub(crate) async fn invite(
 ) -> Result<JsonResponse<TeamInvitationBody>, Problem> {
     let mut fields = Fields::new();
     let email = fields.text("/email", &request.value.email);
-    let invited = app
-        .service
-        .invite_to_team(&caller, &request.write, fields.finish(email)?);
-    Ok(JsonResponse::created(invited.await?, |it| {
-        TeamInvitationBody::show(&it, None)
-    }))
+    let invited = app.service.invite_to_team(&caller, &request.write, fields.finish(email)?);
+    Ok(JsonResponse::created(invited.await?, |it| TeamInvitationBody::show(&it, None)))
 }
 
 /// Invitations to me
@@ -140,10 +119,7 @@ pub(crate) async fn invitations(
     SignedIn(caller): SignedIn,
     query: Query<PageOf<TeamInvitationId>>,
 ) -> Result<JsonResponse<ListBody<TeamInvitationBody>>, Problem> {
-    let result = app
-        .service
-        .my_team_invitations(&caller, query.consistency)
-        .await?;
+    let result = app.service.my_team_invitations(&caller, query.consistency).await?;
     Ok(JsonResponse::ok(result, |all| {
         query.value.cut(
             &all,
@@ -170,10 +146,7 @@ pub(crate) async fn accept(
     request: NoBody,
 ) -> Result<JsonResponse<UserBody>, Problem> {
     let id = id_in_path(&id, "invitation")?;
-    let result = app
-        .service
-        .accept_team_invitation(&caller, &request.write, id)
-        .await?;
+    let result = app.service.accept_team_invitation(&caller, &request.write, id).await?;
     Ok(JsonResponse::ok(result, |user| UserBody::show(&user)))
 }
 
@@ -190,9 +163,6 @@ pub(crate) async fn delete_invitation(
     request: NoBody,
 ) -> Result<NoContent, Problem> {
     let id = id_in_path(&id, "invitation")?;
-    let index = app
-        .service
-        .delete_team_invitation(&caller, &request.write, id)
-        .await?;
+    let index = app.service.delete_team_invitation(&caller, &request.write, id).await?;
     Ok(NoContent { index })
 }

@@ -33,9 +33,7 @@ pub(crate) async fn give(
 ) -> Result<JsonResponse<PassBody>, Problem> {
     let pass = request.value.parse()?;
     let given = app.service.give_pass(&staff, &request.write, &user, &pass);
-    Ok(JsonResponse::created(given.await?, |pass| {
-        PassBody::show(&pass)
-    }))
+    Ok(JsonResponse::created(given.await?, |pass| PassBody::show(&pass)))
 }
 
 /// A user's passes
@@ -51,9 +49,7 @@ pub(crate) async fn list(
     query: Query<PageOf<PassId>>,
 ) -> Result<JsonResponse<ListBody<PassBody>>, Problem> {
     let result = app.service.passes(&staff, query.consistency, &user).await?;
-    Ok(JsonResponse::ok(result, |all| {
-        query.value.cut(&all, |it| it.id, PassBody::show)
-    }))
+    Ok(JsonResponse::ok(result, |all| query.value.cut(&all, |it| it.id, PassBody::show)))
 }
 
 /// Remove a pass
@@ -69,9 +65,6 @@ pub(crate) async fn remove(
     request: NoBody,
 ) -> Result<NoContent, Problem> {
     let pass = id_in_path(&pass, "pass")?;
-    let index = app
-        .service
-        .remove_pass(&staff, &request.write, &user, pass)
-        .await?;
+    let index = app.service.remove_pass(&staff, &request.write, &user, pass).await?;
     Ok(NoContent { index })
 }

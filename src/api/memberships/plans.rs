@@ -34,9 +34,7 @@ pub(crate) async fn create(
     request: Json<NewMembershipPlan>,
 ) -> Result<JsonResponse<MembershipPlanBody>, Problem> {
     let wanted = MembershipPlanChange::from(request.value).parse()?;
-    let saved = app
-        .service
-        .save_plan(&admin, &request.write, None, &wanted, None);
+    let saved = app.service.save_plan(&admin, &request.write, None, &wanted, None);
     let response = JsonResponse::created(saved.await?, |plan| MembershipPlanBody::show(&plan));
     let response = response.at(|plan| format!("/api/v1/admin/plans/{}", plan.id));
     Ok(response.version(|plan| plan.version))
@@ -54,9 +52,7 @@ pub(crate) async fn list(
     query: Query<PageOf<MembershipPlanId>>,
 ) -> Result<JsonResponse<ListBody<MembershipPlanBody>>, Problem> {
     let result = app.service.plans(&admin, query.consistency).await?;
-    Ok(JsonResponse::ok(result, |all| {
-        query.value.cut(&all, |it| it.id, MembershipPlanBody::show)
-    }))
+    Ok(JsonResponse::ok(result, |all| query.value.cut(&all, |it| it.id, MembershipPlanBody::show)))
 }
 
 /// A membership plan
@@ -92,9 +88,7 @@ pub(crate) async fn change(
     request: Json<MembershipPlanChange>,
 ) -> Result<JsonResponse<MembershipPlanBody>, Problem> {
     let (wanted, version) = (request.value.parse()?, if_match.version()?);
-    let saved = app
-        .service
-        .save_plan(&admin, &request.write, Some(&plan), &wanted, version);
+    let saved = app.service.save_plan(&admin, &request.write, Some(&plan), &wanted, version);
     let response = JsonResponse::ok(saved.await?, |plan| MembershipPlanBody::show(&plan));
     Ok(response.version(|plan| plan.version))
 }
@@ -130,7 +124,5 @@ pub(crate) async fn mine(
 ) -> Result<JsonResponse<AllowanceBody>, Problem> {
     let month = query.value.month;
     let result = app.service.allowance(&caller, query.consistency, month);
-    Ok(JsonResponse::ok(result.await?, |it| {
-        AllowanceBody::show(&it)
-    }))
+    Ok(JsonResponse::ok(result.await?, |it| AllowanceBody::show(&it)))
 }

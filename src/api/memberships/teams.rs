@@ -30,9 +30,7 @@ pub(crate) async fn create(
     request: Json<NewTeam>,
 ) -> Result<JsonResponse<TeamBody>, Problem> {
     let wanted = TeamPatch::from(request.value).parse()?;
-    let saved = app
-        .service
-        .save_team(&admin, &request.write, None, &wanted, None);
+    let saved = app.service.save_team(&admin, &request.write, None, &wanted, None);
     let response = JsonResponse::created(saved.await?, |team| TeamBody::show(&team));
     let response = response.at(|team| format!("/api/v1/admin/teams/{}", team.id));
     Ok(response.version(|team| team.version))
@@ -50,9 +48,7 @@ pub(crate) async fn list(
     query: Query<PageOf<TeamId>>,
 ) -> Result<JsonResponse<ListBody<TeamBody>>, Problem> {
     let result = app.service.teams(&admin, query.consistency).await?;
-    Ok(JsonResponse::ok(result, |all| {
-        query.value.cut(&all, |it| it.id, TeamBody::show)
-    }))
+    Ok(JsonResponse::ok(result, |all| query.value.cut(&all, |it| it.id, TeamBody::show)))
 }
 
 /// A team
@@ -89,9 +85,7 @@ pub(crate) async fn change(
     request: Json<TeamPatch>,
 ) -> Result<JsonResponse<TeamBody>, Problem> {
     let (wanted, version) = (request.value.parse()?, if_match.version()?);
-    let saved = app
-        .service
-        .save_team(&admin, &request.write, Some(&team), &wanted, version);
+    let saved = app.service.save_team(&admin, &request.write, Some(&team), &wanted, version);
     Ok(JsonResponse::ok(saved.await?, |team| TeamBody::show(&team)).version(|team| team.version))
 }
 
@@ -108,9 +102,6 @@ pub(crate) async fn delete(
     PathText(team): PathText,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
-    let index = app
-        .service
-        .delete_team(&admin, &request.write, &team)
-        .await?;
+    let index = app.service.delete_team(&admin, &request.write, &team).await?;
     Ok(NoContent { index })
 }

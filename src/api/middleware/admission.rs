@@ -62,14 +62,9 @@ pub(super) async fn admit(
         return Err(Problem::of_status(StatusCode::URI_TOO_LONG));
     }
     // The server stops reading an endless header, but only some way past the limit.
-    let lengths = head
-        .headers
-        .iter()
-        .map(|(name, value)| name.as_str().len() + value.len());
+    let lengths = head.headers.iter().map(|(name, value)| name.as_str().len() + value.len());
     if lengths.sum::<usize>() > limits::HEADER_BYTES {
-        return Err(Problem::of_status(
-            StatusCode::REQUEST_HEADER_FIELDS_TOO_LARGE,
-        ));
+        return Err(Problem::of_status(StatusCode::REQUEST_HEADER_FIELDS_TOO_LARGE));
     }
     if let Some(wanted) = log_index(&head.headers, "Mesto-Min-Index")? {
         wait_for_index(app, wanted).await?;
@@ -81,10 +76,7 @@ pub(super) async fn admit(
     check_serving(app, uri)?;
     let permit = Arc::clone(&app.admission.permits).try_acquire_owned();
     permit.map(Some).map_err(|_| {
-        Problem::new(
-            Code::Overloaded,
-            "the node has too many requests in flight; try again soon",
-        )
+        Problem::new(Code::Overloaded, "the node has too many requests in flight; try again soon")
     })
 }
 
@@ -100,10 +92,7 @@ async fn wait_for_index(app: &App, wanted: u64) -> Result<(), Problem> {
         return Err(ReadError::Timeout.into());
     }
     let _wait = app.admission.index_waits.try_acquire().map_err(|_| {
-        Problem::new(
-            Code::Overloaded,
-            "too many requests are waiting for an index; try again soon",
-        )
+        Problem::new(Code::Overloaded, "too many requests are waiting for an index; try again soon")
     })?;
     let deadline = Duration::from_millis(app.service.limits().min_index_wait_ms);
     Ok(app.service.replica().wait_applied(wanted, deadline).await?)

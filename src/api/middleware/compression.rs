@@ -46,14 +46,8 @@ impl Document {
             *response.status_mut() = StatusCode::NOT_MODIFIED;
             return response;
         }
-        headers.insert(
-            header::CONTENT_TYPE,
-            HeaderValue::from_static(self.media_type),
-        );
-        let compressed = self
-            .compressed
-            .as_ref()
-            .filter(|_| accepts_gzip(request_headers));
+        headers.insert(header::CONTENT_TYPE, HeaderValue::from_static(self.media_type));
+        let compressed = self.compressed.as_ref().filter(|_| accepts_gzip(request_headers));
         if compressed.is_some() {
             let encoding = HeaderValue::from_static("gzip");
             headers.insert(header::CONTENT_ENCODING, encoding);
@@ -74,9 +68,7 @@ pub fn gzip(bytes: &[u8], level: Compression) -> Option<Bytes> {
 /// Whether `Accept-Encoding` names gzip or `*` with a weight above zero.
 pub fn accepts_gzip(headers: &HeaderMap) -> bool {
     let lines = headers.get_all(header::ACCEPT_ENCODING).iter();
-    let items = lines
-        .filter_map(|line| line.to_str().ok())
-        .flat_map(|line| line.split(','));
+    let items = lines.filter_map(|line| line.to_str().ok()).flat_map(|line| line.split(','));
     let mut any = false;
     for item in items {
         let mut parts = item.split(';').map(str::trim);
@@ -104,13 +96,7 @@ mod tests {
             headers.insert(header::ACCEPT_ENCODING, HeaderValue::from_static(line));
             accepts_gzip(&headers)
         };
-        for line in [
-            "gzip",
-            "br, GZIP;q=0.5",
-            "deflate, *",
-            "x-gzip",
-            "gzip ; q=1.0",
-        ] {
+        for line in ["gzip", "br, GZIP;q=0.5", "deflate, *", "x-gzip", "gzip ; q=1.0"] {
             assert!(takes(line), "{line}");
         }
         for line in ["", "identity", "br, gzip;q=0", "*;q=0", "gzip; q=0.000, *"] {
@@ -141,9 +127,7 @@ mod tests {
         assert_eq!(head.headers[header::VARY], "Accept-Encoding");
         let mut decompressed = String::new();
         let mut reader = flate2::read::GzDecoder::new(&*compressed);
-        reader
-            .read_to_string(&mut decompressed)
-            .expect("it is gzip");
+        reader.read_to_string(&mut decompressed).expect("it is gzip");
         assert_eq!(decompressed, text);
         let tag = &head.headers[header::ETAG];
         let (head, nothing) = ask(header::IF_NONE_MATCH, tag).await;

@@ -32,9 +32,7 @@ pub(crate) fn without_coding(tag: &[u8]) -> &[u8] {
 
 /// Splits the next tag off a list. Returns the text between its quotes, which may contain commas, and the rest of the list.
 fn next_tag(list: &[u8]) -> Option<(&[u8], &[u8])> {
-    let begins = list
-        .iter()
-        .position(|byte| !matches!(byte, b' ' | b'\t' | b','))?;
+    let begins = list.iter().position(|byte| !matches!(byte, b' ' | b'\t' | b','))?;
     let tag = &list[begins..];
     let quoted = tag.strip_prefix(b"W/").unwrap_or(tag).strip_prefix(b"\"")?;
     let ends = quoted.iter().position(|byte| *byte == b'"')?;

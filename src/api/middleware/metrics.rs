@@ -13,9 +13,8 @@ use prometheus_client::{
 use crate::{App, mail::metrics::MailMetrics};
 
 /// Upper bounds of the buckets of request durations, in seconds.
-const BUCKETS_S: [f64; 13] = [
-    0.000_5, 0.001, 0.002_5, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 10.0,
-];
+const BUCKETS_S: [f64; 13] =
+    [0.000_5, 0.001, 0.002_5, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 10.0];
 
 type Durations = Family<Route, Histogram, fn() -> Histogram>;
 
@@ -57,21 +56,13 @@ impl Metrics {
         let durations = Durations::new_with_constructor(|| Histogram::new(BUCKETS_S));
         let (in_flight, waiting, applied) = (Gauge::default(), Gauge::default(), Gauge::default());
         let totals = Family::default();
-        registry.register(
-            "mesto_http_requests",
-            "Requests by route and status",
-            requests.clone(),
-        );
+        registry.register("mesto_http_requests", "Requests by route and status", requests.clone());
         registry.register(
             "mesto_http_request_duration_seconds",
             "Response time by route",
             durations.clone(),
         );
-        registry.register(
-            "mesto_http_requests_in_flight",
-            "Requests in flight",
-            in_flight.clone(),
-        );
+        registry.register("mesto_http_requests_in_flight", "Requests in flight", in_flight.clone());
         registry.register(
             "mesto_passwords_waiting",
             "Requests that wait for a password to be hashed",
@@ -102,18 +93,9 @@ impl Metrics {
         let method = known.into_iter().find(|known| method == known);
         let (method, route) = (method.unwrap_or("other"), Arc::clone(route));
         self.durations
-            .get_or_create(&Route {
-                method,
-                route: Arc::clone(&route),
-            })
+            .get_or_create(&Route { method, route: Arc::clone(&route) })
             .observe(elapsed.as_secs_f64());
-        self.requests
-            .get_or_create(&Request {
-                method,
-                route,
-                status,
-            })
-            .inc();
+        self.requests.get_or_create(&Request { method, route, status }).inc();
     }
 
     /// Everything in the text format of OpenMetrics.
@@ -121,8 +103,7 @@ impl Metrics {
         let gauge = |number: usize| i64::try_from(number).unwrap_or(i64::MAX);
         self.in_flight.set(gauge(app.admission.in_flight()));
         self.waiting.set(gauge(app.service.passwords().waiting()));
-        self.applied
-            .set(i64::try_from(*app.applied.borrow()).unwrap_or(i64::MAX));
+        self.applied.set(i64::try_from(*app.applied.borrow()).unwrap_or(i64::MAX));
         if let Ok(result) = app.service.read_local(|view| query::totals(view.store)) {
             let totals = result.value;
             for (kind, count) in [
@@ -134,9 +115,7 @@ impl Metrics {
                 ("bookings", totals.bookings),
                 ("bookings_cancelled", totals.bookings_cancelled),
             ] {
-                let gauge = self.totals.get_or_create(&Kind {
-                    kind: kind.to_owned(),
-                });
+                let gauge = self.totals.get_or_create(&Kind { kind: kind.to_owned() });
                 gauge.set(i64::try_from(count).unwrap_or(i64::MAX));
             }
         }

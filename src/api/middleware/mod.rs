@@ -72,10 +72,8 @@ pub async fn handle(State(app): State<Arc<App>>, request: Request, next: Next) -
     let started = Instant::now();
     let request_id = request_id(&app, &head.headers);
     let method = head.method.clone();
-    let route = head
-        .extensions
-        .get::<MatchedPath>()
-        .map_or("none".into(), |path| Arc::from(path.as_str()));
+    let route =
+        head.extensions.get::<MatchedPath>().map_or("none".into(), |path| Arc::from(path.as_str()));
     let principal = Principal::default();
     let error_page = app.pages.error_page(&head);
     head.extensions.insert(principal.clone());
@@ -94,23 +92,14 @@ pub async fn handle(State(app): State<Arc<App>>, request: Request, next: Next) -
             let response = running.instrument(span).await;
             // If the clock jumped meanwhile, the response shows the wrong time.
             let serving = check_serving(&app, &uri);
-            serving.map_or_else(
-                |problem| problem.outcome_unknown().into_response(),
-                |()| response,
-            )
+            serving.map_or_else(|problem| problem.outcome_unknown().into_response(), |()| response)
         }
         Err(problem) => problem.into_response(),
     };
     let reads = is_read(&method) || READS_BY_POST.contains(&&*route);
     let response = finish(&app, response, &request_id, reads, error_page.as_deref());
     let principal = principal.0.get().map_or("", String::as_str);
-    record(
-        &app,
-        (&method, &route),
-        &response,
-        (&request_id, principal),
-        started,
-    );
+    record(&app, (&method, &route), &response, (&request_id, principal), started);
     response
 }
 
@@ -136,11 +125,8 @@ async fn run(app: &App, mut request: Request, next: Next) -> Response<Body> {
         Ok(Ok(response)) => response,
         Ok(Err(_panic)) => {
             tracing::error!("a handler panicked");
-            Problem::new(
-                Code::Internal,
-                "the failure has been logged under this request id",
-            )
-            .into_response()
+            Problem::new(Code::Internal, "the failure has been logged under this request id")
+                .into_response()
         }
         Err(_) => {
             Problem::new(Code::TimedOut, "the response was not ready in time").into_response()
@@ -182,16 +168,9 @@ fn finish(
     if let Ok(value) = HeaderValue::from_str(request_id) {
         headers.insert(X_REQUEST_ID, value);
     }
-    headers.insert(
-        header::X_CONTENT_TYPE_OPTIONS,
-        HeaderValue::from_static("nosniff"),
-    );
-    headers
-        .entry(header::CACHE_CONTROL)
-        .or_insert(HeaderValue::from_static("no-store"));
-    headers
-        .entry(header::REFERRER_POLICY)
-        .or_insert(HeaderValue::from_static("no-referrer"));
+    headers.insert(header::X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));
+    headers.entry(header::CACHE_CONTROL).or_insert(HeaderValue::from_static("no-store"));
+    headers.entry(header::REFERRER_POLICY).or_insert(HeaderValue::from_static("no-referrer"));
     response
 }
 
@@ -202,11 +181,7 @@ fn into_problem_where_needed(
     error_page: Option<&dyn ErrorPage>,
 ) -> Response<Body> {
     let shown = |problem: Problem, response: &Response<Body>| {
-        let problem = if is_read {
-            problem.outcome_not_applied()
-        } else {
-            problem
-        };
+        let problem = if is_read { problem.outcome_not_applied() } else { problem };
         let rendered = match error_page {
             Some(page) => page.render(&problem, response, request_id, is_read),
             None => problem.render(request_id),
@@ -221,18 +196,11 @@ fn into_problem_where_needed(
     }
     let status = response.status();
     let is_failure = status.is_client_error() || status.is_server_error();
-    let is_ours = response
-        .headers()
-        .get(header::CONTENT_TYPE)
-        .is_some_and(|kind| {
-            kind == HeaderValue::from_static("application/problem+json")
-                || kind == HeaderValue::from_static("application/json")
-        });
-    if is_failure && !is_ours {
-        shown(Problem::of_status(status), &response)
-    } else {
-        response
-    }
+    let is_ours = response.headers().get(header::CONTENT_TYPE).is_some_and(|kind| {
+        kind == HeaderValue::from_static("application/problem+json")
+            || kind == HeaderValue::from_static("application/json")
+    });
+    if is_failure && !is_ours { shown(Problem::of_status(status), &response) } else { response }
 }
 
 /// Copies the `Allow` header and the log index from the handler's response to the error response, and adds the code for the log.

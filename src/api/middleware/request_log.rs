@@ -33,14 +33,7 @@ pub(crate) struct RequestLog {
 
 impl RequestLog {
     pub(crate) fn write(&self, line: &Line<'_>) {
-        let Line {
-            method,
-            route,
-            request_id,
-            user,
-            code,
-            ..
-        } = *line;
+        let Line { method, route, request_id, user, code, .. } = *line;
         let status = line.status.as_u16();
         let duration_us = u64::try_from(line.elapsed.as_micros()).unwrap_or(u64::MAX);
         match (is_probe(route), line.status.is_server_error()) {

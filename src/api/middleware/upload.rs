@@ -19,18 +19,12 @@ pub(crate) struct UploadSlot {
 
 impl UploadSlot {
     pub(super) fn new(permits: &Arc<Semaphore>) -> Self {
-        Self {
-            permits: Arc::clone(permits),
-            permit: Arc::default(),
-        }
+        Self { permits: Arc::clone(permits), permit: Arc::default() }
     }
 
     pub(crate) fn take(&self) -> Result<(), Problem> {
         let permit = Arc::clone(&self.permits).try_acquire_owned().map_err(|_| {
-            Problem::new(
-                Code::Overloaded,
-                "too many files are being uploaded; try again soon",
-            )
+            Problem::new(Code::Overloaded, "too many files are being uploaded; try again soon")
         })?;
         self.permit.get_or_init(|| permit);
         Ok(())

@@ -42,9 +42,7 @@ impl Parameters for ReportQuery {
 
     fn take(query: &mut RawQuery) -> Result<Self, Problem> {
         let mut month = |name: &str| {
-            let text = query
-                .one(name)
-                .ok_or_else(|| bad_query(name, "it is needed"))?;
+            let text = query.one(name).ok_or_else(|| bad_query(name, "it is needed"))?;
             let month = text.parse();
             month.map_err(|_| bad_query(name, "it must be a month from 1970-01 on, YYYY-MM"))
         };
@@ -74,17 +72,7 @@ impl Parameters for ReportQuery {
                 bad_query("table", tables)
             })?,
         };
-        Ok(Self {
-            wanted: AnalyticsQuery {
-                from,
-                to,
-                hall,
-                zone,
-                kind,
-            },
-            csv,
-            table,
-        })
+        Ok(Self { wanted: AnalyticsQuery { from, to, hall, zone, kind }, csv, table })
     }
 }
 
@@ -112,15 +100,8 @@ pub(crate) async fn show(
     headers: HeaderMap,
     query: Query<ReportQuery>,
 ) -> Result<Response, Problem> {
-    let ReportQuery {
-        wanted,
-        csv: as_csv,
-        table,
-    } = query.value;
-    let result = app
-        .service
-        .analytics(&admin, query.consistency, &space, &wanted)
-        .await?;
+    let ReportQuery { wanted, csv: as_csv, table } = query.value;
+    let result = app.service.analytics(&admin, query.consistency, &space, &wanted).await?;
     if !as_csv.unwrap_or_else(|| accepts_csv(&headers)) {
         let response = JsonResponse::ok(result, |analytics| AnalyticsBody::show(&analytics));
         return Ok(response.into_response());

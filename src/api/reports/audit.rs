@@ -42,10 +42,7 @@ pub(crate) async fn list(
     Administrator(admin): Administrator,
     query: Query<AuditQuery>,
 ) -> Result<JsonResponse<ListBody<AuditRecordBody>>, Problem> {
-    let result = app
-        .service
-        .audit(&admin, query.consistency, &query.value)
-        .await?;
+    let result = app.service.audit(&admin, query.consistency, &query.value).await?;
     Ok(JsonResponse::ok(result, |page| {
         ListBody::new(&page.items, page.next.map(Cursor), AuditRecordBody::show)
     }))
@@ -131,11 +128,6 @@ pub(crate) async fn prove(
     query: Query<ProofQuery>,
 ) -> Result<JsonResponse<ProofBody>, Problem> {
     let ProofQuery(from) = query.value;
-    let result = app
-        .service
-        .verify_ledger(&admin, query.consistency, from)
-        .await?;
-    Ok(JsonResponse::ok(result, |proof| {
-        ProofBody::show(&proof, from)
-    }))
+    let result = app.service.verify_ledger(&admin, query.consistency, from).await?;
+    Ok(JsonResponse::ok(result, |proof| ProofBody::show(&proof, from)))
 }

@@ -34,13 +34,8 @@ pub(crate) async fn list(
     query: Query<PageOf<SpaceId>>,
 ) -> Result<JsonResponse<ListBody<AdminSpaceBody>>, Problem> {
     let PageOf { cursor, limit } = query.value;
-    let result = app
-        .service
-        .counted_spaces(&admin, query.consistency, cursor, limit)
-        .await?;
-    Ok(JsonResponse::ok(result, |page| {
-        ListBody::new(&page.items, page.next, AdminSpaceBody::show)
-    }))
+    let result = app.service.counted_spaces(&admin, query.consistency, cursor, limit).await?;
+    Ok(JsonResponse::ok(result, |page| ListBody::new(&page.items, page.next, AdminSpaceBody::show)))
 }
 
 /// Change a space
@@ -65,14 +60,9 @@ pub(crate) async fn change(
     let expected = if_match.version()?;
     let result = app
         .service
-        .change_space(
-            &admin,
-            &request.write,
-            Channel::Api,
-            &space,
-            expected,
-            |details| change.apply(details),
-        )
+        .change_space(&admin, &request.write, Channel::Api, &space, expected, |details| {
+            change.apply(details)
+        })
         .await?;
     Ok(JsonResponse::ok(result, |space| SpaceBody::show(&space))
         .version(|space| space.schedule_revision))
@@ -111,10 +101,7 @@ pub(crate) async fn export(
     PathText(space): PathText,
     query: Query<Format>,
 ) -> Result<Download, Problem> {
-    let result = app
-        .service
-        .exported_space(&admin, query.consistency, &space)
-        .await?;
+    let result = app.service.exported_space(&admin, query.consistency, &space).await?;
     let document = SpaceDocument::show(&result.value);
     let slug = &document.slug;
     let (text, kind, name) = match query.value {
@@ -123,18 +110,9 @@ pub(crate) async fn export(
             "application/json",
             format!("{slug}.json"),
         ),
-        Format::Toml => (
-            show_toml(&document),
-            "application/toml",
-            format!("{slug}.toml"),
-        ),
+        Format::Toml => (show_toml(&document), "application/toml", format!("{slug}.toml")),
     };
-    Ok(Download {
-        index: result.index,
-        kind,
-        name,
-        text,
-    })
+    Ok(Download { index: result.index, kind, name, text })
 }
 
 /// Create a hall
@@ -155,14 +133,7 @@ pub(crate) async fn create_hall(
     let floor = request.value.parse()?;
     let result = app
         .service
-        .put_floor(
-            &admin,
-            &request.write,
-            Channel::Api,
-            (&space, None),
-            floor,
-            None,
-        )
+        .put_floor(&admin, &request.write, Channel::Api, (&space, None), floor, None)
         .await?;
     let response = JsonResponse::created(result, |floor| {
         HallBody::show(&floor.hall, &floor.desks, &floor.zone_rules)
@@ -187,10 +158,7 @@ pub(crate) async fn show_hall(
     PathTexts(space, hall): PathTexts,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<HallBody>, Problem> {
-    let result = app
-        .service
-        .floor(&admin, query.consistency, &space, &hall)
-        .await?;
+    let result = app.service.floor(&admin, query.consistency, &space, &hall).await?;
     let response = JsonResponse::ok(result, |floor| {
         HallBody::show(&floor.hall, &floor.desks, &floor.zone_rules)
     });
@@ -225,14 +193,7 @@ pub(crate) async fn put_hall(
     let place = (space.as_str(), Some(hall.as_str()));
     let result = app
         .service
-        .put_floor(
-            &admin,
-            &request.write,
-            Channel::Api,
-            place,
-            floor,
-            if_match.version()?,
-        )
+        .put_floor(&admin, &request.write, Channel::Api, place, floor, if_match.version()?)
         .await?;
     let response = JsonResponse::ok(result, |floor| {
         HallBody::show(&floor.hall, &floor.desks, &floor.zone_rules)
@@ -280,14 +241,10 @@ pub(crate) async fn switch_desk(
             return Err(Problem::field("", "conflicting", why));
         }
         (Some(owner), active) => {
-            service
-                .assign_desk(&admin, write, desk, owner.as_deref(), active)
-                .await?
+            service.assign_desk(&admin, write, desk, owner.as_deref(), active).await?
         }
         (None, Some(active)) => {
-            service
-                .switch_desk(&admin, write, Channel::Api, desk, active)
-                .await?
+            service.switch_desk(&admin, write, Channel::Api, desk, active).await?
         }
         (None, None) => {
             let why = "send active, assigned_to or both";
@@ -326,11 +283,8 @@ pub(crate) async fn put_space(
             "the slug of the document is not that of the path",
         ));
     }
-    let (result, is_new) = app
-        .service
-        .put_space(&admin, &request.write, plan)
-        .await
-        .map_err(problem)?;
+    let (result, is_new) =
+        app.service.put_space(&admin, &request.write, plan).await.map_err(problem)?;
     let show = |space| SpaceBody::show(&space);
     Ok(if is_new {
         with_location(JsonResponse::created(result, show))
@@ -354,14 +308,8 @@ pub(crate) async fn create_space(
 ) -> Result<JsonResponse<SpaceBody>, Problem> {
     let (request, problem) = (&document.json, |failure| document.problem(failure));
     let plan = request.value.parse().map_err(problem)?;
-    let result = app
-        .service
-        .create_space(&admin, &request.write, plan)
-        .await
-        .map_err(problem)?;
-    Ok(with_location(JsonResponse::created(result, |space| {
-        SpaceBody::show(&space)
-    })))
+    let result = app.service.create_space(&admin, &request.write, plan).await.map_err(problem)?;
+    Ok(with_location(JsonResponse::created(result, |space| SpaceBody::show(&space))))
 }
 
 fn with_location(response: JsonResponse<SpaceBody>) -> JsonResponse<SpaceBody> {

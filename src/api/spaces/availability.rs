@@ -59,9 +59,7 @@ pub(crate) async fn show(
     let wanted = &query.value;
     let show =
         |free: &Availability| to_json(&AvailabilityBody::show(free, wanted.date.to_string()));
-    let free = app
-        .service
-        .availability(viewer, query.consistency, &space, wanted, show);
+    let free = app.service.availability(viewer, query.consistency, &space, wanted, show);
     let result = free.await?;
     let text = result.value;
     let tag = HeaderValue::try_from(format!("\"{}\"", text.hash)).expect("a hash is visible ASCII");
@@ -74,15 +72,10 @@ pub(crate) async fn show(
     let headers = response.headers_mut();
     headers.insert(header::ETAG, tag);
     // A shared cache must not keep a response that may be about a private space.
-    let caching = if viewer == mesto_service::Viewer::Stranger {
-        "no-cache"
-    } else {
-        "private, no-cache"
-    };
+    let caching =
+        if viewer == mesto_service::Viewer::Stranger { "no-cache" } else { "private, no-cache" };
     headers.insert(header::CACHE_CONTROL, HeaderValue::from_static(caching));
-    response
-        .extensions_mut()
-        .insert(ResponseIndex(result.index));
+    response.extensions_mut().insert(ResponseIndex(result.index));
     Ok(response)
 }
 
@@ -99,9 +92,7 @@ impl Parameters for AvailabilityQuery {
     ];
 
     fn take(query: &mut RawQuery) -> Result<Self, Problem> {
-        let date = query
-            .one("date")
-            .ok_or_else(|| bad_query("date", "it is needed"))?;
+        let date = query.one("date").ok_or_else(|| bad_query("date", "it is needed"))?;
         let date: LocalDate = date
             .parse()
             .map_err(|_| bad_query("date", "it must be a date from 1970-01-01 on, YYYY-MM-DD"))?;
@@ -126,10 +117,8 @@ impl Parameters for AvailabilityQuery {
         if features.len() > FILTER_FEATURES_MAX {
             return Err(bad_query("feature", "there are too many of them"));
         }
-        let features: Result<BTreeSet<Amenity>, _> = features
-            .iter()
-            .map(|feature| mesto_service::text::parse_amenity(feature))
-            .collect();
+        let features: Result<BTreeSet<Amenity>, _> =
+            features.iter().map(|feature| mesto_service::text::parse_amenity(feature)).collect();
         let features =
             features.map_err(|error| bad_query("feature", &format!("it {}", error.detail)))?;
         let kind = query.one("kind").map(|kind| kind.parse()).transpose();
@@ -138,15 +127,6 @@ impl Parameters for AvailabilityQuery {
         let capacity = query.one("capacity").map(people).transpose();
         let capacity =
             capacity.map_err(|error| bad_query("capacity", &format!("it {}", error.detail)))?;
-        Ok(Self {
-            date,
-            from_minute,
-            to_minute,
-            hall,
-            zone,
-            features,
-            kind,
-            capacity,
-        })
+        Ok(Self { date, from_minute, to_minute, hall, zone, features, kind, capacity })
     }
 }

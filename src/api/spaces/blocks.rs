@@ -32,17 +32,11 @@ pub(crate) async fn create(
     request: Json<BlockRequest>,
 ) -> Result<JsonResponse<BlockMadeBody>, Problem> {
     let wanted = request.value.parse()?;
-    let result = app
-        .service
-        .create_block(&staff, &request.write, &space, wanted)
-        .await?;
-    Ok(JsonResponse::created(
-        result,
-        |(shown, bookings_cancelled)| BlockMadeBody {
-            block: BlockBody::show(&shown),
-            bookings_cancelled,
-        },
-    ))
+    let result = app.service.create_block(&staff, &request.write, &space, wanted).await?;
+    Ok(JsonResponse::created(result, |(shown, bookings_cancelled)| BlockMadeBody {
+        block: BlockBody::show(&shown),
+        bookings_cancelled,
+    }))
 }
 
 /// Blocks of a space
@@ -58,13 +52,8 @@ pub(crate) async fn list(
     query: Query<PageOf<BlockId>>,
 ) -> Result<JsonResponse<ListBody<BlockBody>>, Problem> {
     let PageOf { cursor, limit } = query.value;
-    let result = app
-        .service
-        .blocks(&staff, query.consistency, &space, cursor, limit)
-        .await?;
-    Ok(JsonResponse::ok(result, |(items, next)| {
-        ListBody::new(&items, next, BlockBody::show)
-    }))
+    let result = app.service.blocks(&staff, query.consistency, &space, cursor, limit).await?;
+    Ok(JsonResponse::ok(result, |(items, next)| ListBody::new(&items, next, BlockBody::show)))
 }
 
 /// Remove a block
@@ -83,9 +72,6 @@ pub(crate) async fn remove(
     request: NoBody,
 ) -> Result<NoContent, Problem> {
     let block = id_in_path(&id, "block")?;
-    let index = app
-        .service
-        .delete_block(&staff, &request.write, &space, block)
-        .await?;
+    let index = app.service.delete_block(&staff, &request.write, &space, block).await?;
     Ok(NoContent { index })
 }

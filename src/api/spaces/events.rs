@@ -38,9 +38,7 @@ impl Parameters for EventsQuery {
     const NAMES: &'static [(&'static str, bool)] = &[("after", false)];
 
     fn take(query: &mut RawQuery) -> Result<Self, Problem> {
-        Ok(Self {
-            after: query.number("after", LOG_INDEXES)?,
-        })
+        Ok(Self { after: query.number("after", LOG_INDEXES)? })
     }
 }
 
@@ -77,10 +75,7 @@ pub async fn stream(
     query: Query<EventsQuery>,
 ) -> Result<Response, Problem> {
     let permit = app.admission.streams.take(&client).ok_or_else(|| {
-        Problem::new(
-            Code::Overloaded,
-            "too many event streams are open from your address",
-        )
+        Problem::new(Code::Overloaded, "too many event streams are open from your address")
     })?;
     let after = log_index(headers, "Last-Event-ID")?.or(query.value.after);
     let subscription = app.service.follow(viewer, space, after, query.consistency);
@@ -112,18 +107,11 @@ fn show_item(item: &Item, zone: &TimeZoneName) -> Event {
         Item::Change(change) => ("change", change.index, show_change(change, zone)),
     };
     // JSON on one line: it holds no line break that an event could not carry.
-    Event::default()
-        .event(name)
-        .id(index.to_string())
-        .data(data.to_string())
+    Event::default().event(name).id(index.to_string()).data(data.to_string())
 }
 
 /// Formats the changes of one log entry as the data of an event.
 fn show_change(change: &Change, zone: &TimeZoneName) -> Value {
-    let kinds: Vec<Value> = change
-        .kinds
-        .iter()
-        .map(|kind| show_kind(kind, zone))
-        .collect();
+    let kinds: Vec<Value> = change.kinds.iter().map(|kind| show_kind(kind, zone)).collect();
     json!({"index": change.index, "at": show_instant(change.at, zone), "changes": kinds})
 }

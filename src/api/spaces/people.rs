@@ -51,10 +51,6 @@ pub(crate) async fn list(
     query: Query<PeopleQuery>,
 ) -> Result<JsonResponse<PeopleBody>, Problem> {
     let PeopleQuery { date, cursor } = query.value;
-    let people = app
-        .service
-        .people(&caller, query.consistency, &space, date, cursor);
-    Ok(JsonResponse::ok(people.await?, |people| {
-        PeopleBody::show(&people)
-    }))
+    let people = app.service.people(&caller, query.consistency, &space, date, cursor);
+    Ok(JsonResponse::ok(people.await?, |people| PeopleBody::show(&people)))
 }

@@ -103,13 +103,7 @@ pub(crate) async fn remove_desk(
     PathText(id): PathText,
     request: JsonOrNothing<RemovalRequest>,
 ) -> Result<JsonResponse<RemovedBody>, Problem> {
-    remove(
-        &app,
-        &admin,
-        TargetName::Desk(id_in_path(&id, "desk")?),
-        request,
-    )
-    .await
+    remove(&app, &admin, TargetName::Desk(id_in_path(&id, "desk")?), request).await
 }
 
 /// Restore a desk
@@ -142,12 +136,8 @@ pub(crate) async fn archived(
     PathText(space): PathText,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<ArchivedBody>, Problem> {
-    let parts = app
-        .service
-        .archived_parts(&admin, query.consistency, &space);
-    Ok(JsonResponse::ok(parts.await?, |parts| {
-        ArchivedBody::show(&parts)
-    }))
+    let parts = app.service.archived_parts(&admin, query.consistency, &space);
+    Ok(JsonResponse::ok(parts.await?, |parts| ArchivedBody::show(&parts)))
 }
 
 async fn remove(

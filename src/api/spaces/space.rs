@@ -27,16 +27,9 @@ pub(crate) async fn list(
 ) -> Result<JsonResponse<ListBody<SpaceSummary>>, Problem> {
     let result = app
         .service
-        .spaces(
-            viewer,
-            query.consistency,
-            query.value.cursor,
-            query.value.limit,
-        )
+        .spaces(viewer, query.consistency, query.value.cursor, query.value.limit)
         .await?;
-    Ok(JsonResponse::ok(result, |page| {
-        ListBody::new(&page.items, page.next, SpaceSummary::show)
-    }))
+    Ok(JsonResponse::ok(result, |page| ListBody::new(&page.items, page.next, SpaceSummary::show)))
 }
 
 /// A space

@@ -31,10 +31,8 @@ pub(crate) async fn show(
     PathText(month): PathText,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<StatementBody>, Problem> {
-    let result = app
-        .service
-        .statement(&admin, query.consistency, Some(month_in_path(&month)?))
-        .await?;
+    let result =
+        app.service.statement(&admin, query.consistency, Some(month_in_path(&month)?)).await?;
     Ok(JsonResponse::ok(result, |it| StatementBody::show(&it)))
 }
 
@@ -54,10 +52,7 @@ pub(crate) async fn close(
     PathText(month): PathText,
     request: NoBody,
 ) -> Result<JsonResponse<StatementBody>, Problem> {
-    let result = app
-        .service
-        .close_month(&admin, &request.write, month_in_path(&month)?)
-        .await?;
+    let result = app.service.close_month(&admin, &request.write, month_in_path(&month)?).await?;
     Ok(JsonResponse::ok(result, |it| StatementBody::show(&it)))
 }
 
@@ -73,9 +68,7 @@ pub(crate) async fn mine(
     PathText(month): PathText,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<StatementBody>, Problem> {
-    let result = app
-        .service
-        .own_statement(&caller, query.consistency, month_in_path(&month)?)
-        .await?;
+    let result =
+        app.service.own_statement(&caller, query.consistency, month_in_path(&month)?).await?;
     Ok(JsonResponse::ok(result, |it| StatementBody::show(&it)))
 }

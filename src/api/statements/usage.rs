@@ -30,12 +30,8 @@ pub(crate) struct UsageQuery {
 }
 
 impl Parameters for UsageQuery {
-    const NAMES: &'static [(&'static str, bool)] = &[
-        ("month", false),
-        ("space", false),
-        ("format", false),
-        ("by", false),
-    ];
+    const NAMES: &'static [(&'static str, bool)] =
+        &[("month", false), ("space", false), ("format", false), ("by", false)];
 
     fn take(query: &mut RawQuery) -> Result<Self, Problem> {
         Ok(Self {
@@ -69,16 +65,8 @@ pub(crate) async fn show(
     headers: HeaderMap,
     query: Query<UsageQuery>,
 ) -> Result<Response, Problem> {
-    let UsageQuery {
-        month,
-        space,
-        csv,
-        by_team,
-    } = query.value;
-    let result = app
-        .service
-        .usage(&admin, query.consistency, month, space.as_deref())
-        .await?;
+    let UsageQuery { month, space, csv, by_team } = query.value;
+    let result = app.service.usage(&admin, query.consistency, month, space.as_deref()).await?;
     Ok(if csv.unwrap_or_else(|| accepts_csv(&headers)) {
         download(&result, Dialect::Api).into_response()
     } else {

@@ -31,11 +31,7 @@ pub(crate) async fn waive(
     request: Json<WaiveRequest>,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
     let id = id_in_path(&id, "booking")?;
-    Ok(shown(
-        app.service
-            .waive(&staff, &request.write, id, request.value.parse()?)
-            .await?,
-    ))
+    Ok(shown(app.service.waive(&staff, &request.write, id, request.value.parse()?).await?))
 }
 
 /// Remove a waiver
@@ -55,9 +51,5 @@ pub(crate) async fn remove(
     request: NoBody,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
     let id = id_in_path(&id, "booking")?;
-    Ok(shown(
-        app.service
-            .remove_waiver(&staff, &request.write, id)
-            .await?,
-    ))
+    Ok(shown(app.service.remove_waiver(&staff, &request.write, id).await?))
 }

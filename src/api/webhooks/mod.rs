@@ -35,13 +35,9 @@ pub(super) async fn create(
     request: Json<NewWebhookBody>,
 ) -> Result<JsonResponse<MadeWebhookBody>, Problem> {
     let wanted = request.value.parse()?;
-    let result = app
-        .service
-        .create_webhook(&admin, &request.write, wanted)
-        .await?;
-    let response = JsonResponse::created(result, |(hook, secret)| {
-        MadeWebhookBody::show(&hook, &secret)
-    });
+    let result = app.service.create_webhook(&admin, &request.write, wanted).await?;
+    let response =
+        JsonResponse::created(result, |(hook, secret)| MadeWebhookBody::show(&hook, &secret));
     Ok(response
         .at(|body| format!("/api/v1/admin/webhooks/{}", body.shown.id))
         .version(|body| body.shown.version))
@@ -59,13 +55,8 @@ pub(super) async fn list(
     query: Query<PageOf<WebhookId>>,
 ) -> Result<JsonResponse<ListBody<WebhookBody>>, Problem> {
     let PageOf { cursor, limit } = query.value;
-    let result = app
-        .service
-        .webhooks(&admin, query.consistency, cursor, limit)
-        .await?;
-    Ok(JsonResponse::ok(result, |page| {
-        ListBody::new(&page.items, page.next, WebhookBody::show)
-    }))
+    let result = app.service.webhooks(&admin, query.consistency, cursor, limit).await?;
+    Ok(JsonResponse::ok(result, |page| ListBody::new(&page.items, page.next, WebhookBody::show)))
 }
 
 /// A webhook
@@ -79,10 +70,7 @@ pub(super) async fn show(
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<WebhookBody>, Problem> {
     let webhook = id_in_path(&id, "webhook")?;
-    let result = app
-        .service
-        .webhook(&admin, query.consistency, webhook)
-        .await?;
+    let result = app.service.webhook(&admin, query.consistency, webhook).await?;
     Ok(JsonResponse::ok(result, |hook| WebhookBody::show(&hook)).version(|body| body.version))
 }
 
@@ -107,10 +95,7 @@ pub(super) async fn change(
 ) -> Result<JsonResponse<WebhookBody>, Problem> {
     let webhook = id_in_path(&id, "webhook")?;
     let change = request.value.parse(if_match.version()?)?;
-    let result = app
-        .service
-        .change_webhook(&admin, &request.write, webhook, change)
-        .await?;
+    let result = app.service.change_webhook(&admin, &request.write, webhook, change).await?;
     Ok(JsonResponse::ok(result, |hook| WebhookBody::show(&hook)).version(|body| body.version))
 }
 
@@ -125,10 +110,7 @@ pub(super) async fn remove(
     request: NoBody,
 ) -> Result<NoContent, Problem> {
     let webhook = id_in_path(&id, "webhook")?;
-    let index = app
-        .service
-        .delete_webhook(&admin, &request.write, webhook)
-        .await?;
+    let index = app.service.delete_webhook(&admin, &request.write, webhook).await?;
     Ok(NoContent { index })
 }
 
@@ -147,13 +129,8 @@ pub(super) async fn rotate(
 ) -> Result<JsonResponse<MadeWebhookBody>, Problem> {
     let webhook = id_in_path(&id, "webhook")?;
     let hours = request.value.parse()?;
-    let result = app
-        .service
-        .rotate_webhook_secret(&admin, &request.write, webhook, hours)
-        .await?;
-    let response = JsonResponse::ok(result, |(hook, secret)| {
-        MadeWebhookBody::show(&hook, &secret)
-    });
+    let result = app.service.rotate_webhook_secret(&admin, &request.write, webhook, hours).await?;
+    let response = JsonResponse::ok(result, |(hook, secret)| MadeWebhookBody::show(&hook, &secret));
     Ok(response.version(|body| body.shown.version))
 }
 
@@ -173,13 +150,8 @@ pub(super) async fn ping(
     request: NoBody,
 ) -> Result<JsonResponse<PingBody>, Problem> {
     let webhook = id_in_path(&id, "webhook")?;
-    let result = app
-        .service
-        .ping_webhook(&admin, &request.write, webhook)
-        .await?;
-    Ok(JsonResponse::accepted(result, |message| PingBody {
-        message: message.to_string(),
-    }))
+    let result = app.service.ping_webhook(&admin, &request.write, webhook).await?;
+    Ok(JsonResponse::accepted(result, |message| PingBody { message: message.to_string() }))
 }
 
 /// Replay a webhook from a log index
@@ -197,14 +169,8 @@ pub(super) async fn replay(
 ) -> Result<JsonResponse<WebhookBody>, Problem> {
     let webhook = id_in_path(&id, "webhook")?;
     let index = request.value.parse()?;
-    let result = app
-        .service
-        .replay_webhook(&admin, &request.write, webhook, index)
-        .await?;
-    Ok(
-        JsonResponse::accepted(result, |hook| WebhookBody::show(&hook))
-            .version(|body| body.version),
-    )
+    let result = app.service.replay_webhook(&admin, &request.write, webhook, index).await?;
+    Ok(JsonResponse::accepted(result, |hook| WebhookBody::show(&hook)).version(|body| body.version))
 }
 
 /// Replay one message
@@ -227,12 +193,6 @@ pub(super) async fn replay_message(
 ) -> Result<JsonResponse<WebhookBody>, Problem> {
     let webhook = id_in_path(&id, "webhook")?;
     let message = id_in_path(&message, "message")?;
-    let result = app
-        .service
-        .replay_message(&admin, &request.write, webhook, message)
-        .await?;
-    Ok(
-        JsonResponse::accepted(result, |hook| WebhookBody::show(&hook))
-            .version(|body| body.version),
-    )
+    let result = app.service.replay_message(&admin, &request.write, webhook, message).await?;
+    Ok(JsonResponse::accepted(result, |hook| WebhookBody::show(&hook)).version(|body| body.version))
 }

@@ -29,11 +29,7 @@ use crate::{
 pub struct NewWebhookBody {
     /// The destination: an absolute `https` URL in ASCII, without credentials or a fragment; `http` only into networks that the
     /// operator has named. An address that can never be called is refused with `address_forbidden`.
-    #[schema(
-        example = "https://example.com/mesto",
-        min_length = 1,
-        max_length = 512
-    )]
+    #[schema(example = "https://example.com/mesto", min_length = 1, max_length = 512)]
     pub url: String,
     /// The space, by id or slug. If omitted or `null`, all spaces.
     #[serde(default)]
@@ -51,11 +47,7 @@ pub struct NewWebhookBody {
 pub struct WebhookPatch {
     /// The destination URL, with the same restrictions as at creation.
     #[serde(default)]
-    #[schema(
-        example = "https://example.com/mesto",
-        min_length = 1,
-        max_length = 512
-    )]
+    #[schema(example = "https://example.com/mesto", min_length = 1, max_length = 512)]
     pub url: Option<String>,
     /// The event kinds; `null` for all.
     #[serde(default, deserialize_with = "given")]
@@ -259,10 +251,7 @@ impl FailingBody {
 impl MadeWebhookBody {
     #[must_use]
     pub fn show(hook: &Webhook, secret: &SigningSecret) -> Self {
-        Self {
-            secret: secret_text(secret),
-            shown: WebhookBody::show(hook),
-        }
+        Self { secret: secret_text(secret), shown: WebhookBody::show(hook) }
     }
 }
 

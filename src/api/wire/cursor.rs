@@ -27,9 +27,7 @@ impl FromStr for Cursor<UserCursor> {
 
     fn from_str(text: &str) -> Result<Self, CursorError> {
         let id = text.parse().map(UserCursor::Id);
-        id.or_else(|_| text.parse().map(UserCursor::Email))
-            .map(Self)
-            .map_err(|_| CursorError)
+        id.or_else(|_| text.parse().map(UserCursor::Email)).map(Self).map_err(|_| CursorError)
     }
 }
 
@@ -58,11 +56,7 @@ impl<T: FromStr> FromStr for Cursor<(Instant, T)> {
         let digits = ms.len() <= 15 && ms.bytes().all(|byte| byte.is_ascii_digit());
         let ms: u64 = ms.parse().map_err(|_| CursorError)?;
         let id = id.parse().map_err(|_| CursorError)?;
-        if digits {
-            Ok(Self((Instant::from_ms(ms), id)))
-        } else {
-            Err(CursorError)
-        }
+        if digits { Ok(Self((Instant::from_ms(ms), id))) } else { Err(CursorError) }
     }
 }
 
@@ -73,28 +67,14 @@ mod tests {
 
     #[test]
     fn cursors_round_trip() {
-        let start = Cursor((
-            Instant::from_ms(1_772_433_000_000),
-            BookingId::from_number(7),
-        ));
+        let start = Cursor((Instant::from_ms(1_772_433_000_000), BookingId::from_number(7)));
         assert_eq!(start.to_string().parse(), Ok(start));
         for user in ["usr_0000000002000", "anna@example.com"] {
             let cursor: Result<Cursor<UserCursor>, _> = user.parse();
             assert_eq!(cursor.map(|cursor| cursor.to_string()), Ok(user.to_owned()));
         }
-        for bad in [
-            "",
-            "-",
-            "1",
-            "1-",
-            "x-bkg_0000000002000",
-            "+1-bkg_0000000002000",
-        ] {
-            assert_eq!(
-                bad.parse::<Cursor<StartCursor>>(),
-                Err(CursorError),
-                "{bad}"
-            );
+        for bad in ["", "-", "1", "1-", "x-bkg_0000000002000", "+1-bkg_0000000002000"] {
+            assert_eq!(bad.parse::<Cursor<StartCursor>>(), Err(CursorError), "{bad}");
             assert_eq!(bad.parse::<Cursor<UserCursor>>(), Err(CursorError), "{bad}");
         }
     }

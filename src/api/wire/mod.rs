@@ -74,9 +74,7 @@ impl Fields {
 
     /// An id or anything else that is either well formed or not.
     pub fn parse<T: FromStr<Err: Display>>(&mut self, pointer: &str, text: &str) -> Option<T> {
-        text.parse()
-            .map_err(|error| self.refuse(pointer, "malformed", error))
-            .ok()
+        text.parse().map_err(|error| self.refuse(pointer, "malformed", error)).ok()
     }
 
     /// A moment: RFC 3339 with an offset, in whole seconds, between 1970 and 9999.
@@ -90,9 +88,7 @@ impl Fields {
     }
 
     fn time(&mut self, pointer: &str, parsed: Result<Instant, &'static str>) -> Option<Instant> {
-        parsed
-            .map_err(|why| self.refuse(pointer, "malformed", why))
-            .ok()
+        parsed.map_err(|why| self.refuse(pointer, "malformed", why)).ok()
     }
 
     /// A number of days in `/expires_in_days`, from 1 to `most`.
@@ -139,10 +135,7 @@ fn parse_timestamp(text: &str) -> Result<Timestamp, &'static str> {
     // The parser of the library takes more than RFC 3339 does: names of zones, missing colons, bare hours.
     let shaped = (20..=35).contains(&text.len())
         && text.is_ascii()
-        && text
-            .as_bytes()
-            .get(10)
-            .is_some_and(|byte| matches!(byte, b'T' | b't'));
+        && text.as_bytes().get(10).is_some_and(|byte| matches!(byte, b'T' | b't'));
     let with_offset = shaped && (text.ends_with(['Z', 'z']) || is_offset(&text[text.len() - 6..]));
     if !with_offset {
         return Err("a time is written as RFC 3339 with an offset, like 2026-03-02T09:00:00+03:00");
@@ -223,21 +216,9 @@ mod tests {
 
     #[test]
     fn times_are_rfc_3339_with_an_offset_in_whole_seconds() {
-        let ms = parse_instant("2026-03-02T09:00:00+03:00")
-            .expect("well formed")
-            .as_ms();
-        assert_eq!(
-            parse_instant("2026-03-02T06:00:00Z")
-                .expect("well formed")
-                .as_ms(),
-            ms
-        );
-        assert_eq!(
-            parse_instant("2026-03-02t06:00:00.000z")
-                .expect("well formed")
-                .as_ms(),
-            ms
-        );
+        let ms = parse_instant("2026-03-02T09:00:00+03:00").expect("well formed").as_ms();
+        assert_eq!(parse_instant("2026-03-02T06:00:00Z").expect("well formed").as_ms(), ms);
+        assert_eq!(parse_instant("2026-03-02t06:00:00.000z").expect("well formed").as_ms(), ms);
         for bad in [
             "",
             "now",

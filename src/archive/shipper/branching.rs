@@ -61,17 +61,9 @@ impl Shipper {
 
     /// Takes over a later branch from another voter.
     pub(super) fn follow_branch(&mut self, peers: &Peers) -> anyhow::Result<()> {
-        let Branching {
-            branch, cluster, ..
-        } = &self.branching;
-        let theirs = peers
-            .notes
-            .iter()
-            .filter_map(|(_, note)| note.branch.as_ref());
-        match theirs
-            .filter(|it| *it > branch && it.belongs_to(cluster))
-            .max()
-        {
+        let Branching { branch, cluster, .. } = &self.branching;
+        let theirs = peers.notes.iter().filter_map(|(_, note)| note.branch.as_ref());
+        match theirs.filter(|it| *it > branch && it.belongs_to(cluster)).max() {
             Some(later) => self.switch_to(later.clone()),
             None => Ok(()),
         }
@@ -123,21 +115,15 @@ impl Shipper {
         if !self.has_links() || is_early {
             return Ok(false);
         }
-        let (branch, is_foreign) = (
-            self.branching.branch.clone(),
-            self.view.inventory.is_foreign(),
-        );
+        let (branch, is_foreign) =
+            (self.branching.branch.clone(), self.view.inventory.is_foreign());
         let next = if self.must_move_out() {
             branch.moved(if is_foreign { 0 } else { self.view.end() })
         } else if is_foreign {
             branch.forked()
         } else if let Some(origin) = branch.returned().filter(|_| !self.has_moved()) {
             self.look_for_branches()?;
-            if self.branching.is_origin_taken() {
-                branch.settled()
-            } else {
-                origin
-            }
+            if self.branching.is_origin_taken() { branch.settled() } else { origin }
         } else {
             return Ok(false);
         };

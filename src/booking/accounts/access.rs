@@ -82,21 +82,13 @@ pub enum AccessCommand {
     /// System.
     RequestPasswordReset { email: Email, hash: TokenHash },
     /// Sets a new password, closes all sessions, and marks the address as verified, because the token came by email. System.
-    ResetPassword {
-        token: TokenHash,
-        password_hash: PasswordHash,
-    },
+    ResetPassword { token: TokenHash, password_hash: PasswordHash },
     /// Records an email verification token. The user.
     RequestEmailVerification { user: UserId, hash: TokenHash },
     /// Marks the address as verified, or changes it to the requested one, given the token from the email. System.
     VerifyEmail { token: TokenHash },
     /// Records a new address, and the token that confirms it. Whether the address is taken shows only then. The user.
-    RequestEmailChange {
-        since: Since<8>,
-        user: UserId,
-        email: Email,
-        hash: TokenHash,
-    },
+    RequestEmailChange { since: Since<8>, user: UserId, email: Email, hash: TokenHash },
 }
 
 impl From<AccessCommand> for Command {

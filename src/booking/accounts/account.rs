@@ -109,10 +109,7 @@ pub struct Privacy {
 
 impl Default for Privacy {
     fn default() -> Privacy {
-        Privacy {
-            show_on_plan: false,
-            bookable_by_others: true,
-        }
+        Privacy { show_on_plan: false, bookable_by_others: true }
     }
 }
 
@@ -129,8 +126,7 @@ impl User {
     #[must_use]
     pub fn name(&self) -> &str {
         let name = self.display_name.as_ref().map(DisplayName::as_str);
-        name.or(self.email.as_ref().map(Email::as_str))
-            .unwrap_or_default()
+        name.or(self.email.as_ref().map(Email::as_str)).unwrap_or_default()
     }
 
     #[must_use]

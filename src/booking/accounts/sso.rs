@@ -177,9 +177,6 @@ pub fn free_number(providers: &[Provider]) -> Option<u8> {
 
 impl From<SsoCommand> for Command {
     fn from(command: SsoCommand) -> Command {
-        Command::Sso {
-            since: Since,
-            command,
-        }
+        Command::Sso { since: Since, command }
     }
 }

@@ -55,9 +55,7 @@ impl Scopes {
     }
 
     pub fn iter(self) -> impl Iterator<Item = Scope> {
-        Scope::ALL
-            .into_iter()
-            .filter(move |scope| self.contains(*scope))
+        Scope::ALL.into_iter().filter(move |scope| self.contains(*scope))
     }
 
     /// Whether there is at least one scope, and all are known to this version.
@@ -109,11 +107,7 @@ impl TryFrom<[u8; 4]> for LastFour {
 
     fn try_from(bytes: [u8; 4]) -> Result<Self, LastFourError> {
         let good = |byte: &u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_');
-        bytes
-            .iter()
-            .all(good)
-            .then_some(LastFour(bytes))
-            .ok_or(LastFourError)
+        bytes.iter().all(good).then_some(LastFour(bytes)).ok_or(LastFourError)
     }
 }
 
@@ -194,9 +188,7 @@ mod tests {
 
     #[test]
     fn scopes_are_a_set() {
-        let some: Scopes = [Scope::Admin, Scope::Read, Scope::Admin]
-            .into_iter()
-            .collect();
+        let some: Scopes = [Scope::Admin, Scope::Read, Scope::Admin].into_iter().collect();
         assert!(some.contains(Scope::Read) && some.contains(Scope::Admin));
         assert!(!some.contains(Scope::Book));
         assert!(some.iter().eq([Scope::Read, Scope::Admin]));

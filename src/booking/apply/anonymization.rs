@@ -35,17 +35,11 @@ impl Entry<'_> {
 
     /// Takes one step, unless the setting is off.
     pub(super) fn anonymize_some(&mut self) {
-        let Some(days) = keys::SETTINGS
-            .get_or_default(self.store)
-            .anonymize_after_days
-            .0
-        else {
+        let Some(days) = keys::SETTINGS.get_or_default(self.store).anonymize_after_days.0 else {
             return;
         };
         let progress = keys::anonymization::get(self.store).expect("it is stored with its timer");
-        let Progress {
-            mut done, mut seen, ..
-        } = progress;
+        let Progress { mut done, mut seen, .. } = progress;
         // Until then, a booking that becomes anonymous could not be told from those that format 8 left.
         if format::stores_sales(self.stamp.format) && !query::is_history_indexed(self.store) {
             self.index_some_history();
@@ -55,12 +49,7 @@ impl Entry<'_> {
         }
         let cutoff = self.now().minus_ms(u64::from(days) * DAY_MS);
         let mut bookings = keys::BOOKING.list(self.store, Some(seen), STEP_BOOKINGS);
-        bookings.truncate(
-            bookings
-                .iter()
-                .take_while(|it| it.created_at <= cutoff)
-                .count(),
-        );
+        bookings.truncate(bookings.iter().take_while(|it| it.created_at <= cutoff).count());
         let is_last_step = bookings.len() < STEP_BOOKINGS;
         for mut booking in bookings {
             if !booking.is_anonymous() && booking.interval.ends() <= cutoff {
@@ -91,9 +80,7 @@ impl Entry<'_> {
         self.commit_anonymous(booking);
 
         // A series and a group name a user too, and go with their last booking.
-        if let Some(mut series) = booking
-            .series
-            .and_then(|id| keys::SERIES.get(self.store, id))
+        if let Some(mut series) = booking.series.and_then(|id| keys::SERIES.get(self.store, id))
             && self.are_anonymous(series.bookings())
         {
             series.user = UserId::NOBODY;
@@ -109,16 +96,10 @@ impl Entry<'_> {
     fn are_anonymous(&self, ids: impl Iterator<Item = BookingId>) -> bool {
         // The last one is the most likely not to be.
         let ids: Vec<BookingId> = ids.collect();
-        ids.iter()
-            .rev()
-            .all(|id| self.stored_booking(*id).is_anonymous())
+        ids.iter().rev().all(|id| self.stored_booking(*id).is_anonymous())
     }
 }
 
 fn timer(progress: &Progress) -> Timer {
-    Timer {
-        due: progress.due,
-        kind: TimerKind::Anonymize,
-        id: 0,
-    }
+    Timer { due: progress.due, kind: TimerKind::Anonymize, id: 0 }
 }

@@ -33,9 +33,7 @@ impl Entry<'_> {
         spares_started: bool,
     ) -> Result<Outcome, Refusal> {
         self.require_staff_of(space)?;
-        keys::SPACE
-            .get(self.store, space)
-            .ok_or(Refusal::NotFound(Kind::Space))?;
+        keys::SPACE.get(self.store, space).ok_or(Refusal::NotFound(Kind::Space))?;
         draft.validate().map_err(Refusal::Invalid)?;
         self.check_blockable(space, &draft)?;
         let starts = draft.interval.starts().max(self.now());
@@ -60,18 +58,13 @@ impl Entry<'_> {
             keys::notice::put(self.store, self.stamp.index, &notice, ids);
         }
         let block = self.block(space, draft, interval);
-        Ok(Outcome::Blocked {
-            block,
-            bookings_cancelled,
-        })
+        Ok(Outcome::Blocked { block, bookings_cancelled })
     }
 
     /// Checks that the desks belong to the space, and that none has reached its limit of blocks.
     fn check_blockable(&self, space: SpaceId, draft: &BlockDraft) -> Result<(), Refusal> {
         for desk in &draft.desks {
-            let found = keys::DESK
-                .get(self.store, *desk)
-                .filter(|desk| desk.space == space);
+            let found = keys::DESK.get(self.store, *desk).filter(|desk| desk.space == space);
             found.ok_or(Refusal::NotFound(Kind::Desk))?;
             let sheet = keys::block_sheet::get(self.store, space, *desk).into_iter();
             let left = sheet.filter(|blocked| blocked.interval.ends() > self.now());
@@ -124,10 +117,7 @@ impl Entry<'_> {
             reason: draft.reason,
             created_at: self.now(),
         };
-        let blocked = Blocked {
-            interval,
-            block: block.id,
-        };
+        let blocked = Blocked { interval, block: block.id };
         for desk in &block.desks {
             keys::block_sheet::insert(self.store, space, *desk, blocked, self.stamp.now);
         }
@@ -135,36 +125,22 @@ impl Entry<'_> {
         keys::block_by_end::put(self.store, &block);
         self.record(
             space,
-            EventKind::Blocked {
-                block: block.id,
-                desks: block.desks.clone(),
-                interval,
-            },
+            EventKind::Blocked { block: block.id, desks: block.desks.clone(), interval },
         );
         block
     }
 
     pub(super) fn delete_block(&mut self, space: SpaceId, id: BlockId) -> Result<Outcome, Refusal> {
         self.require_staff_of(space)?;
-        keys::SPACE
-            .get(self.store, space)
-            .ok_or(Refusal::NotFound(Kind::Space))?;
-        let block = keys::BLOCK
-            .get(self.store, (space, id))
-            .ok_or(Refusal::NotFound(Kind::Block))?;
+        keys::SPACE.get(self.store, space).ok_or(Refusal::NotFound(Kind::Space))?;
+        let block =
+            keys::BLOCK.get(self.store, (space, id)).ok_or(Refusal::NotFound(Kind::Block))?;
         self.forget_block(&block);
         for desk in &block.desks {
             self.promotion.freed.push((space, *desk, block.interval));
         }
         let (desks, interval) = (block.desks, block.interval);
-        self.record(
-            space,
-            EventKind::Unblocked {
-                block: id,
-                desks,
-                interval,
-            },
-        );
+        self.record(space, EventKind::Unblocked { block: id, desks, interval });
         Ok(Outcome::Done)
     }
 

@@ -60,8 +60,6 @@ impl Entry<'_> {
 
     /// A booking that a key or a timer names.
     pub(super) fn stored_booking(&self, id: BookingId) -> Booking {
-        keys::BOOKING
-            .get(self.store, id)
-            .expect("keys and timers name bookings that exist")
+        keys::BOOKING.get(self.store, id).expect("keys and timers name bookings that exist")
     }
 }

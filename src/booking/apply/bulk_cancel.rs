@@ -25,9 +25,7 @@ impl Entry<'_> {
         bulk_cancel: &BulkCancel,
     ) -> Result<Outcome, Refusal> {
         self.require_staff_of(space)?;
-        keys::SPACE
-            .get(self.store, space)
-            .ok_or(Refusal::NotFound(Kind::Space))?;
+        keys::SPACE.get(self.store, space).ok_or(Refusal::NotFound(Kind::Space))?;
         bulk_cancel.validate().map_err(Refusal::Invalid)?;
         let desks = self.selected_desks(space, bulk_cancel)?;
         let starts = bulk_cancel.interval.starts().max(self.now());
@@ -44,10 +42,7 @@ impl Entry<'_> {
         if let Some(notice) = bulk_cancel.notice.as_ref().filter(|_| !found.is_empty()) {
             keys::notice::put(self.store, self.stamp.index, notice, found);
         }
-        Ok(Outcome::BulkCancelled {
-            cancelled,
-            resume_at,
-        })
+        Ok(Outcome::BulkCancelled { cancelled, resume_at })
     }
 
     /// The selected desks; `None` for all desks of the space.
@@ -57,9 +52,7 @@ impl Entry<'_> {
         bulk_cancel: &BulkCancel,
     ) -> Result<Option<BTreeSet<DeskId>>, Refusal> {
         for desk in &bulk_cancel.desks {
-            let found = keys::DESK
-                .get(self.store, *desk)
-                .filter(|desk| desk.space == space);
+            let found = keys::DESK.get(self.store, *desk).filter(|desk| desk.space == space);
             found.ok_or(Refusal::NotFound(Kind::Desk))?;
         }
         let halls = keys::HALL.all_of(self.store, space);
@@ -87,11 +80,7 @@ impl Entry<'_> {
             bulk_cancel.hall.is_none_or(|hall| desk.hall == hall)
                 && bulk_cancel.zone.is_none_or(|zone| desk.zone == Some(zone))
         };
-        let read = |id| {
-            keys::DESK
-                .get(self.store, id)
-                .expect("the index of desks names them")
-        };
+        let read = |id| keys::DESK.get(self.store, id).expect("the index of desks names them");
         let desks = candidates.into_iter().map(read).filter(meant);
         Ok(Some(desks.map(|desk| desk.id).collect()))
     }
@@ -140,9 +129,7 @@ impl Entry<'_> {
         match desks {
             Some(desks) if desks.len() <= crate::bookings::bulk_cancel::MAX_BULK_CANCEL_DESKS => {
                 let get = |desk: &DeskId| {
-                    keys::desk_sheet::get(self.store, space, day, *desk)
-                        .lines()
-                        .collect()
+                    keys::desk_sheet::get(self.store, space, day, *desk).lines().collect()
                 };
                 (desks.len(), desks.iter().map(get).collect())
             }

@@ -40,11 +40,8 @@ const DAYS_TO_CHECK_IN: usize = 2;
 
 impl Entry<'_> {
     pub(super) fn check_in(&mut self, id: BookingId) -> Result<Outcome, Refusal> {
-        let attended = || {
-            keys::BOOKING
-                .get(self.store, id)
-                .filter(|it| self.as_attendee(it).is_some())
-        };
+        let attended =
+            || keys::BOOKING.get(self.store, id).filter(|it| self.as_attendee(it).is_some());
         let booking =
             own_booking(self.store, self.actor, id).or_else(|refusal| attended().ok_or(refusal))?;
         self.check_in_to(booking)
@@ -58,9 +55,8 @@ impl Entry<'_> {
         if user == booking.user || !format::has_invitations(self.stamp.format) {
             return None;
         }
-        let attendee = query::invited(self.store, booking)
-            .into_iter()
-            .find(|it| it.user == Some(user))?;
+        let attendee =
+            query::invited(self.store, booking).into_iter().find(|it| it.user == Some(user))?;
         let account = keys::USER.get(self.store, user)?;
         (account.is_active() && !is_stranger(self.store, &account)).then_some(attendee)
     }
@@ -121,14 +117,7 @@ impl Entry<'_> {
         booking.checked_in_at = Some(self.now());
         self.commit(&mut booking);
         let (id, desk, interval) = (booking.id, booking.desk, booking.interval);
-        self.record(
-            booking.space,
-            EventKind::CheckedIn {
-                booking: id,
-                desk,
-                interval,
-            },
-        );
+        self.record(booking.space, EventKind::CheckedIn { booking: id, desk, interval });
         booking
     }
 
@@ -180,9 +169,7 @@ impl Entry<'_> {
         let Actor::Member(user) = self.actor else {
             return Err(Refusal::BadCommand);
         };
-        let desk = keys::DESK
-            .get(self.store, desk)
-            .ok_or(Refusal::NotFound(Kind::Desk))?;
+        let desk = keys::DESK.get(self.store, desk).ok_or(Refusal::NotFound(Kind::Desk))?;
         let secret = keys::CHECK_IN_SECRET.get(self.store);
         if secret.map(|secret| DeskCode::of(&secret, desk.id)) != Some(code) {
             return Err(Refusal::WrongDeskCode);
@@ -240,12 +227,10 @@ impl Entry<'_> {
 
     /// The present rules of a booking's desk.
     pub(super) fn rules_of(&self, booking: &Booking) -> Rules {
-        let desk = keys::DESK
-            .get(self.store, booking.desk)
-            .expect("a booked desk is never deleted");
-        let space = keys::SPACE
-            .get(self.store, booking.space)
-            .expect("a booked space is never deleted");
+        let desk =
+            keys::DESK.get(self.store, booking.desk).expect("a booked desk is never deleted");
+        let space =
+            keys::SPACE.get(self.store, booking.space).expect("a booked space is never deleted");
         keys::zone_rules::limits_of_desk(self.store, &space, &desk)
     }
 
@@ -276,12 +261,6 @@ impl Entry<'_> {
 }
 
 fn no_show(booking: &Booking) -> Option<Timer> {
-    let window = booking
-        .check_in
-        .filter(|_| booking.checked_in_at.is_none())?;
-    Some(Timer {
-        due: window.ends(),
-        kind: TimerKind::NoShow,
-        id: booking.id.number(),
-    })
+    let window = booking.check_in.filter(|_| booking.checked_in_at.is_none())?;
+    Some(Timer { due: window.ends(), kind: TimerKind::NoShow, id: booking.id.number() })
 }

@@ -38,11 +38,7 @@ impl Entry<'_> {
                 true
             }
         };
-        if is_gone {
-            RemovalState::Deleted
-        } else {
-            RemovalState::Unfinished(progress)
-        }
+        if is_gone { RemovalState::Deleted } else { RemovalState::Unfinished(progress) }
     }
 
     fn delete_space(
@@ -123,10 +119,7 @@ impl Entry<'_> {
         if let Some(user) = desk.owner() {
             keys::DESK_OF_OWNER.remove(self.store, (user, desk.id));
             self.end_assignment(user, desk, false);
-            self.note(Identity::DeskUnassigned {
-                user,
-                desk: desk.id,
-            });
+            self.note(Identity::DeskUnassigned { user, desk: desk.id });
         }
         keys::block_sheet::delete(self.store, desk.space, desk.id);
         keys::DESK_OF_SPACE.remove(self.store, ((desk.space, desk.hall), desk.id));

@@ -21,10 +21,7 @@ impl Entry<'_> {
         self.account(user)?;
         check_unknown(keys::FEED_BY_TOKEN.get(self.store, token_hash).is_some())?;
         self.forget_feed(user);
-        let feed = Feed {
-            token_hash,
-            created_at: self.now(),
-        };
+        let feed = Feed { token_hash, created_at: self.now() };
         keys::FEED.put(self.store, user, &feed);
         keys::FEED_BY_TOKEN.put(self.store, token_hash, &user);
         self.record(None, EventKind::FeedOpened { user });
@@ -63,20 +60,13 @@ impl Entry<'_> {
             .get(self.store, desk)
             .filter(|it| query::may_follow_room(self.store, user, it));
         room.ok_or(Refusal::NotFound(Kind::Desk))?;
-        check_unknown(
-            keys::ROOM_FEED_BY_TOKEN
-                .get(self.store, token_hash)
-                .is_some(),
-        )?;
+        check_unknown(keys::ROOM_FEED_BY_TOKEN.get(self.store, token_hash).is_some())?;
         let others = keys::ROOM_FEED.all_of(self.store, user);
         if others.iter().filter(|it| it.desk != desk).count() >= MAX_ROOM_FEEDS {
             return Err(super::full(MAX_ROOM_FEEDS));
         }
         self.drop_room_feeds(user, |it| it.desk == desk);
-        let feed = Feed {
-            token_hash,
-            created_at: self.now(),
-        };
+        let feed = Feed { token_hash, created_at: self.now() };
         let record = RoomFeed { user, desk, feed };
         keys::ROOM_FEED.put(self.store, (user, desk), &record);
         keys::ROOM_FEED_BY_TOKEN.put(self.store, token_hash, &record);
@@ -85,11 +75,7 @@ impl Entry<'_> {
     }
 
     pub(super) fn drop_room_feeds(&mut self, user: UserId, ends: impl Fn(&RoomFeed) -> bool) {
-        for it in keys::ROOM_FEED
-            .all_of(self.store, user)
-            .into_iter()
-            .filter(ends)
-        {
+        for it in keys::ROOM_FEED.all_of(self.store, user).into_iter().filter(ends) {
             keys::ROOM_FEED.delete(self.store, (user, it.desk));
             keys::ROOM_FEED_BY_TOKEN.delete(self.store, it.feed.token_hash);
             self.record(None, EventKind::FeedClosed { user });

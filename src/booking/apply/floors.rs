@@ -69,17 +69,11 @@ impl Entry<'_> {
             keys::HALL.save(self.store, &hall);
             self.record(space, EventKind::HallChanged { hall: id });
         }
-        Ok(Outcome::Hall {
-            id,
-            zones,
-            version: hall.version,
-        })
+        Ok(Outcome::Hall { id, zones, version: hall.version })
     }
 
     fn schedule_revision(&self, space: SpaceId) -> Result<u32, Refusal> {
-        let space = keys::SPACE
-            .get(self.store, space)
-            .ok_or(Refusal::NotFound(Kind::Space))?;
+        let space = keys::SPACE.get(self.store, space).ok_or(Refusal::NotFound(Kind::Space))?;
         Ok(space.schedule_revision)
     }
 
@@ -89,10 +83,8 @@ impl Entry<'_> {
             let desk = draft.id.and_then(|id| keys::DESK.get(self.store, id));
             desk.is_some_and(|desk| desk.is_as_drafted(draft))
         };
-        let changed: Vec<DeskDraft> = drafts
-            .into_iter()
-            .filter(|draft| !is_as_drafted(draft))
-            .collect();
+        let changed: Vec<DeskDraft> =
+            drafts.into_iter().filter(|draft| !is_as_drafted(draft)).collect();
         if changed.iter().any(|draft| self.changes_rules(hall, draft)) {
             self.raise_schedule(hall.space);
         }
@@ -106,11 +98,8 @@ impl Entry<'_> {
     /// Checks that the named desks and zones belong to the hall, and that the resulting hall is valid: unique labels, desks on the
     /// plan and in existing zones, and no more desks than fit.
     fn check_floor(&self, old: Option<&Hall>, floor: &FloorDraft) -> Result<(), Refusal> {
-        let present: BTreeMap<DeskId, Desk> = old
-            .into_iter()
-            .flat_map(|hall| self.desks(hall))
-            .map(|desk| (desk.id, desk))
-            .collect();
+        let present: BTreeMap<DeskId, Desk> =
+            old.into_iter().flat_map(|hall| self.desks(hall)).map(|desk| (desk.id, desk)).collect();
         let zones_before = old.map_or(&[][..], |hall| &hall.zones);
         let known: BTreeSet<ZoneId> = zones_before.iter().map(|zone| zone.id).collect();
         let named: Vec<ZoneId> = floor.hall.zones.iter().filter_map(|zone| zone.id).collect();

@@ -17,10 +17,7 @@ impl Entry<'_> {
         let has_new_hours = (&old.opening_hours, &old.closures, old.slot_minutes)
             != (&new.opening_hours, &new.closures, new.slot_minutes);
         if has_new_hours {
-            let state = SpaceDetails {
-                questions: Added(None),
-                ..old.clone()
-            };
+            let state = SpaceDetails { questions: Added(None), ..old.clone() };
             self.keep_former(space, Former::Space(state.into()));
         }
         if has_new_hours || old.time_zone != new.time_zone {
@@ -46,10 +43,7 @@ impl Entry<'_> {
         if let Some(desk) = old.or(new)
             && old.map(counted) != new.map(counted)
         {
-            let state = old.map(|old| Desk {
-                assignment: Added(None),
-                ..old.clone()
-            });
+            let state = old.map(|old| Desk { assignment: Added(None), ..old.clone() });
             let state = Former::Desk(desk.id, state.map(Box::new));
             self.keep_former(desk.space, state);
         }
@@ -66,9 +60,7 @@ impl Entry<'_> {
         let until = rounded(self.now());
         let key = (space, (until, state.id(space)));
         if format::keeps_former_layouts(self.stamp.format)
-            && keys::desk_scan::months(self.store, space, None)
-                .next()
-                .is_some()
+            && keys::desk_scan::months(self.store, space, None).next().is_some()
             && keys::FORMER_LAYOUT.get(self.store, key).is_none()
         {
             keys::FORMER_LAYOUT.put(self.store, key, &FormerLayout { until, state });

@@ -73,20 +73,12 @@ impl Entry<'_> {
         let parts: Vec<Part<'_>> = parts.collect();
         check_shared_answers(answers.as_deref())?;
         let id = GroupId::assigned(self.stamp.index, self.next_ordinal);
-        let draft = Draft {
-            group: Some(id),
-            ..Draft::answering(answers)
-        };
+        let draft = Draft { group: Some(id), ..Draft::answering(answers) };
         let booked = self.book_all(space, &parts, &draft);
         let bookings =
             booked.map_err(|refusal| self.refusal_for(organiser, space, parts, refusal))?;
-        let group = Group {
-            id,
-            space,
-            organiser,
-            created_at: self.now(),
-            size: size_of(&bookings),
-        };
+        let group =
+            Group { id, space, organiser, created_at: self.now(), size: size_of(&bookings) };
         keys::GROUP.save(self.store, &group);
         self.index_group(&group, interval.ends());
         // An organiser with a seat gets that seat's email.
@@ -168,9 +160,7 @@ impl Entry<'_> {
             occurrences.len() <= max_occurrences(self.stamp.format) && in_order(occurrences)
         });
         let space = first.ok_or(Refusal::Invalid(Invalid::Occurrences))?.space;
-        keys::DESK
-            .get(self.store, desk)
-            .ok_or(Refusal::NotFound(Kind::Desk))?;
+        keys::DESK.get(self.store, desk).ok_or(Refusal::NotFound(Kind::Desk))?;
         let parts = occurrences.iter().map(|placement| Part {
             user: Ok(user),
             desk,
@@ -181,28 +171,15 @@ impl Entry<'_> {
         check_answers(answers.as_deref())?;
         let id = SeriesId::assigned(self.stamp.index, self.next_ordinal);
         let first = details.as_ref().map(|it| it.first);
-        let mut info = NewInfo {
-            answers: Added(answers),
-            ..NewInfo::default()
-        };
-        if let Some(SeriesDetails {
-            title,
-            description,
-            attendees,
-            ..
-        }) = details
-        {
+        let mut info = NewInfo { answers: Added(answers), ..NewInfo::default() };
+        if let Some(SeriesDetails { title, description, attendees, .. }) = details {
             check_people(&attendees)?;
             check_capacity(self.view(), desk, user, &attendees)?;
             (info.title, info.description) = (title, Added(description));
             info.attendees = Added(Some(attendees).filter(|it| !it.is_empty()));
         }
         let info = Some(info).filter(|it| *it != NewInfo::default());
-        let draft = Draft {
-            series: Some(id),
-            is_recurring: first.is_some(),
-            ..Draft::with(info)
-        };
+        let draft = Draft { series: Some(id), is_recurring: first.is_some(), ..Draft::with(info) };
         let bookings = self.book_all(space, &parts, &draft)?;
         let series = Series {
             id,
@@ -395,9 +372,7 @@ fn size_of(bookings: &[Booking]) -> u16 {
 
 fn in_order(occurrences: &[Placement]) -> bool {
     let starts = |placement: &Placement| placement.interval.starts();
-    occurrences
-        .windows(2)
-        .all(|pair| starts(&pair[0]) < starts(&pair[1]))
+    occurrences.windows(2).all(|pair| starts(&pair[0]) < starts(&pair[1]))
 }
 
 /// Drops the reasons that would make the stored reply larger than one value of the store.

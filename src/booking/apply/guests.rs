@@ -40,10 +40,7 @@ impl Entry<'_> {
         let timer_due = over_at(booking).max(self.now()).plus_ms(DAY_MS);
         self.arm(erasure_timer(booking, timer_due));
         let is_within_limit = emails == When::ByRules
-            && person
-                .email
-                .as_ref()
-                .is_some_and(|it| self.admit_recipient(booking, it, false));
+            && person.email.as_ref().is_some_and(|it| self.admit_recipient(booking, it, false));
         StoredGuest {
             emailed: emails.holds(is_within_limit),
             person,
@@ -58,10 +55,7 @@ impl Entry<'_> {
         if guest.is_some_and(|guest| guest.emailed)
             && (topic != Topic::Changed || self.may_email_change(booking))
         {
-            let kind = EventKind::GuestEmailDue {
-                booking: booking.id,
-                topic,
-            };
+            let kind = EventKind::GuestEmailDue { booking: booking.id, topic };
             self.record(booking.space, kind);
         }
         self.email_attendees(booking, topic);
@@ -125,9 +119,8 @@ impl Entry<'_> {
             return true;
         }
         let (host, today) = (booking.user, self.now().day());
-        let is_verified = keys::USER
-            .get(self.store, host)
-            .is_some_and(|user| user.email_verified_at.is_some());
+        let is_verified =
+            keys::USER.get(self.store, host).is_some_and(|user| user.email_verified_at.is_some());
         let sent = keys::guest_emails::get(self.store, host, today);
         let may = (is_verified || !is_first) && sent < MAX_GUEST_EMAILS_PER_DAY;
         if may {
@@ -176,9 +169,7 @@ impl Entry<'_> {
     /// Erases the guest, with the booking's title and reason, which may name them; or looks again later.
     pub(super) fn expire_guest(&mut self, timer: Timer) {
         let booking = self.stored_booking(BookingId::from_number(timer.id));
-        let days = keys::SETTINGS
-            .get_or_default(self.store)
-            .guest_retention_days();
+        let days = keys::SETTINGS.get_or_default(self.store).guest_retention_days();
         let expires = over_at(&booking).plus_ms(u64::from(days) * DAY_MS);
         if expires > self.now() {
             return self.set_guest_timer(&booking, expires.min(self.now().plus_ms(DAY_MS)));
@@ -194,9 +185,5 @@ pub(super) fn over_at(booking: &Booking) -> Instant {
 }
 
 pub(super) fn erasure_timer(booking: &Booking, due: Instant) -> Timer {
-    Timer {
-        due,
-        kind: TimerKind::GuestExpires,
-        id: booking.id.number(),
-    }
+    Timer { due, kind: TimerKind::GuestExpires, id: booking.id.number() }
 }

@@ -35,10 +35,7 @@ impl Entry<'_> {
                 Some(old.ok_or(Refusal::NotFound(Kind::Space))?)
             }
         };
-        check_version(
-            expected_revision,
-            old.as_ref().map_or(0, |old| old.schedule_revision),
-        )?;
+        check_version(expected_revision, old.as_ref().map_or(0, |old| old.schedule_revision))?;
         details.validate().map_err(Refusal::Invalid)?;
         let owner = keys::SPACE_BY_SLUG.get(self.store, &details.slug);
         if owner.is_some_and(|owner| Some(owner) != id) {
@@ -70,10 +67,7 @@ impl Entry<'_> {
 
     fn change_space(&mut self, mut space: Space, details: SpaceDetails) -> Outcome {
         if space.details == details {
-            return Outcome::Space {
-                id: space.id,
-                schedule_revision: space.schedule_revision,
-            };
+            return Outcome::Space { id: space.id, schedule_revision: space.schedule_revision };
         }
         if space.details.slug != details.slug {
             keys::SPACE_BY_SLUG.delete(self.store, &space.details.slug);
@@ -93,10 +87,7 @@ impl Entry<'_> {
         keys::SPACE.save(self.store, space);
         self.outdate_list(space.id);
         self.record(space.id, EventKind::SpaceChanged);
-        Outcome::Space {
-            id: space.id,
-            schedule_revision: space.schedule_revision,
-        }
+        Outcome::Space { id: space.id, schedule_revision: space.schedule_revision }
     }
 
     pub(super) fn put_hall(
@@ -107,9 +98,7 @@ impl Entry<'_> {
         expected_version: Option<u32>,
     ) -> Result<Outcome, Refusal> {
         self.require_admin()?;
-        keys::SPACE
-            .get(self.store, space)
-            .ok_or(Refusal::NotFound(Kind::Space))?;
+        keys::SPACE.get(self.store, space).ok_or(Refusal::NotFound(Kind::Space))?;
         let old = match id {
             None => None,
             Some(id) => {
@@ -142,11 +131,7 @@ impl Entry<'_> {
         keys::HALL.save(self.store, &hall);
         self.record(space, EventKind::HallChanged { hall: id });
         let zones = hall.zones.iter().map(|zone| zone.id).collect();
-        Ok(Outcome::Hall {
-            id,
-            zones,
-            version: hall.version,
-        })
+        Ok(Outcome::Hall { id, zones, version: hall.version })
     }
 
     /// Hall names are unique in a space. Otherwise two callers who both saw no such hall would create it twice, with the same desks
@@ -202,13 +187,7 @@ impl Entry<'_> {
         drafts: Vec<ZoneDraft>,
     ) -> Vec<Zone> {
         let (mut zones, mut changed) = (Vec::with_capacity(drafts.len()), false);
-        for ZoneDraft {
-            id,
-            name,
-            kind,
-            rules,
-        } in drafts
-        {
+        for ZoneDraft { id, name, kind, rules } in drafts {
             let id = id.unwrap_or_else(|| ZoneId::assigned(self.stamp.index, self.ordinal()));
             changed |= self.set_zone_rules(space, id, &rules);
             self.prepare_for_requests(rules.limits(Rules::default()));
@@ -230,19 +209,15 @@ impl Entry<'_> {
 
     /// Raises the schedule revision, which makes earlier placements stale.
     pub(super) fn raise_schedule(&mut self, space: SpaceId) {
-        let mut space = keys::SPACE
-            .get(self.store, space)
-            .expect("a hall's space exists");
+        let mut space = keys::SPACE.get(self.store, space).expect("a hall's space exists");
         space.schedule_revision += 1;
         self.save_space(&space);
     }
 
     /// Checks that changed zones exist, removed zones are empty, and all desks still lie on the plan.
     fn check_zones(&self, old: Option<&Hall>, draft: &HallDraft) -> Result<(), Refusal> {
-        let present: BTreeSet<ZoneId> = old
-            .iter()
-            .flat_map(|hall| hall.zones.iter().map(|zone| zone.id))
-            .collect();
+        let present: BTreeSet<ZoneId> =
+            old.iter().flat_map(|hall| hall.zones.iter().map(|zone| zone.id)).collect();
         let named: Vec<ZoneId> = draft.zones.iter().filter_map(|zone| zone.id).collect();
         let kept: BTreeSet<ZoneId> = named.iter().copied().collect();
         if !kept.is_subset(&present) {
@@ -265,11 +240,7 @@ impl Entry<'_> {
 
     pub(super) fn desks(&self, hall: &Hall) -> impl Iterator<Item = Desk> {
         let ids = keys::DESK_OF_SPACE.all_of(self.store, (hall.space, hall.id));
-        let read = |id| {
-            keys::DESK
-                .get(self.store, id)
-                .expect("the index of desks names them")
-        };
+        let read = |id| keys::DESK.get(self.store, id).expect("the index of desks names them");
         ids.into_iter().map(read)
     }
 
@@ -288,10 +259,7 @@ impl Entry<'_> {
         if drafts.iter().any(|draft| self.changes_rules(&hall, draft)) {
             self.raise_schedule(hall.space);
         }
-        let desks = drafts
-            .into_iter()
-            .map(|draft| self.put_desk(&hall, draft))
-            .collect();
+        let desks = drafts.into_iter().map(|draft| self.put_desk(&hall, draft)).collect();
         self.raise_hall(hall);
         Ok(Outcome::Desks(desks))
     }
@@ -305,10 +273,7 @@ impl Entry<'_> {
         let mut changed = BTreeSet::new();
         for draft in drafts {
             draft.validate(&hall.plan).map_err(Refusal::Invalid)?;
-            if draft
-                .zone
-                .is_some_and(|id| hall.zones.iter().all(|zone| zone.id != id))
-            {
+            if draft.zone.is_some_and(|id| hall.zones.iter().all(|zone| zone.id != id)) {
                 return Err(Refusal::NotFound(Kind::Zone));
             }
             let Some(id) = draft.id else { continue };
@@ -359,9 +324,7 @@ impl Entry<'_> {
 
     pub(super) fn set_desk_active(&mut self, id: DeskId, active: bool) -> Result<Outcome, Refusal> {
         self.require_admin()?;
-        let mut desk = keys::DESK
-            .get(self.store, id)
-            .ok_or(Refusal::NotFound(Kind::Desk))?;
+        let mut desk = keys::DESK.get(self.store, id).ok_or(Refusal::NotFound(Kind::Desk))?;
         if desk.is_archived() {
             return Err(Refusal::Archived(Kind::Desk));
         }
@@ -396,9 +359,7 @@ impl Entry<'_> {
             && news
             && let Ok(from_now_on) = Interval::new(self.now(), Instant::MAX)
         {
-            self.promotion
-                .freed
-                .push((desk.space, desk.id, from_now_on));
+            self.promotion.freed.push((desk.space, desk.id, from_now_on));
         }
         self.record(desk.space, EventKind::DeskChanged { desk: desk.id });
     }

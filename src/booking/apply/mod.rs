@@ -201,15 +201,7 @@ impl<'a> Entry<'a> {
 
     /// Replays the stored reply of an idempotency key, or decides the command unless timers are still due.
     fn answer(&mut self, envelope: Envelope, caught_up: Result<(), Refusal>) -> Reply {
-        let Envelope {
-            dedup,
-            fingerprint,
-            actor,
-            command,
-            month,
-            timing,
-            draw,
-        } = envelope;
+        let Envelope { dedup, fingerprint, actor, command, month, timing, draw } = envelope;
         if let Some(answer) = keys::answer::get(self.store, dedup, self.stamp.now) {
             return answer.replay(fingerprint, self.stamp);
         }
@@ -229,21 +221,11 @@ impl<'a> Entry<'a> {
         let draw = draw.filter(|_| result.is_ok());
         let is_transient = result.as_ref().is_err_and(Refusal::is_transient);
         if !is_empty && !is_transient {
-            let answer = Answer {
-                fingerprint,
-                index,
-                result,
-                draw,
-            };
+            let answer = Answer { fingerprint, index, result, draw };
             keys::answer::put_new(self.store, dedup, self.stamp.now, &answer);
             result = answer.result;
         }
-        Reply {
-            index,
-            replayed: false,
-            result,
-            draw,
-        }
+        Reply { index, replayed: false, result, draw }
     }
 
     fn now(&self) -> Instant {
@@ -251,11 +233,7 @@ impl<'a> Entry<'a> {
     }
 
     fn view(&self) -> View<'_> {
-        View {
-            store: self.store,
-            now: self.stamp.now,
-            format: self.stamp.format,
-        }
+        View { store: self.store, now: self.stamp.now, format: self.stamp.format }
     }
 
     /// The refusal that makes the proposer place its command again.
@@ -294,35 +272,20 @@ impl<'a> Entry<'a> {
             Command::InstallSigningKey { secret, replaces } => {
                 self.install_signing_key(secret, replaces)
             }
-            Command::RegisterUser {
-                email,
-                display_name,
-                password_hash,
-                invite,
-            } => self.register_user(email, display_name, password_hash, invite),
-            Command::UpdateUser {
-                user,
-                display_name,
-                expected_version,
-            } => {
-                let change = ProfileChange {
-                    display_name: Some(display_name),
-                    ..ProfileChange::default()
-                };
+            Command::RegisterUser { email, display_name, password_hash, invite } => {
+                self.register_user(email, display_name, password_hash, invite)
+            }
+            Command::UpdateUser { user, display_name, expected_version } => {
+                let change =
+                    ProfileChange { display_name: Some(display_name), ..ProfileChange::default() };
                 self.change_profile(user, change, expected_version)
             }
-            Command::ChangeProfile {
-                user,
-                change,
-                expected_version,
-                ..
-            } => self.change_profile(user, change, expected_version),
-            Command::ChangePassword {
-                user,
-                password_hash,
-                expected_credential,
-                keep_session,
-            } => self.change_password(user, password_hash, expected_credential, keep_session),
+            Command::ChangeProfile { user, change, expected_version, .. } => {
+                self.change_profile(user, change, expected_version)
+            }
+            Command::ChangePassword { user, password_hash, expected_credential, keep_session } => {
+                self.change_password(user, password_hash, expected_credential, keep_session)
+            }
             Command::DeleteUser { user } => self.delete_user(user),
             Command::SetRole { email, role } => self.set_role_by_email(&email, role),
             Command::SetRoleOf { user, role } => self.set_role(user, role),
@@ -335,13 +298,8 @@ impl<'a> Entry<'a> {
                 label,
                 factor,
             } => {
-                let opening = Opening {
-                    credential_version,
-                    refresh_token_hash,
-                    ttl_ms,
-                    label,
-                    factor,
-                };
+                let opening =
+                    Opening { credential_version, refresh_token_hash, ttl_ms, label, factor };
                 self.open_session(user, opening)
             }
             Command::RotateRefreshToken { old, new, ttl_ms } => {
@@ -349,79 +307,41 @@ impl<'a> Entry<'a> {
             }
             Command::CloseSession { session } => self.close_session(session),
             Command::CloseAllSessions { user } => self.close_all_sessions(user),
-            Command::PutSpace {
-                space,
-                details,
-                expected_revision,
-            } => self.put_space(space, details, expected_revision),
-            Command::PutHall {
-                space,
-                hall,
-                draft,
-                expected_version,
-                names_seen,
-            } => {
+            Command::PutSpace { space, details, expected_revision } => {
+                self.put_space(space, details, expected_revision)
+            }
+            Command::PutHall { space, hall, draft, expected_version, names_seen } => {
                 self.check_names_seen(names_seen, Some(space), None)?;
                 self.put_hall(space, hall, draft, expected_version)
             }
-            Command::PutDesks {
-                hall,
-                desks,
-                names_seen,
-            } => {
+            Command::PutDesks { hall, desks, names_seen } => {
                 self.check_names_seen(names_seen, None, Some(hall))?;
                 self.put_desks(hall, desks)
             }
             Command::SetDeskActive { desk, active } => self.set_desk_active(desk, active),
             Command::Remove { removal, .. } => self.remove(&removal),
             Command::Restore { target, .. } => self.restore(target),
-            Command::CreateBooking {
-                for_user,
-                desk,
-                placement,
-            } => self.create_booking(for_user, desk, &placement, None),
-            Command::MoveBooking {
-                booking,
-                desk,
-                placement,
-                expected_version,
-                placed_from,
-            } => {
+            Command::CreateBooking { for_user, desk, placement } => {
+                self.create_booking(for_user, desk, &placement, None)
+            }
+            Command::MoveBooking { booking, desk, placement, expected_version, placed_from } => {
                 let patch = Patch {
                     expected_version,
-                    to: Some(Destination {
-                        desk,
-                        placement,
-                        placed_from,
-                    }),
+                    to: Some(Destination { desk, placement, placed_from }),
                     ..Patch::default()
                 };
                 self.change_booking(booking, patch)
             }
-            Command::CancelBooking {
-                booking,
-                expected_version,
-            } => self.cancel_booking(booking, expected_version, None),
-            Command::EndBooking {
-                booking,
-                ends_at,
-                expected_version,
-                ..
-            } => self.end_booking(booking, ends_at, expected_version),
-            Command::CreateBookingWithInfo {
-                for_user,
-                desk,
-                placement,
-                info,
-                ..
-            } => self.create_booking(for_user, desk, &placement, Some(info)),
-            Command::SetTitle {
-                booking,
-                title,
-                expected_version,
-                to,
-                ..
-            } => {
+            Command::CancelBooking { booking, expected_version } => {
+                self.cancel_booking(booking, expected_version, None)
+            }
+            Command::EndBooking { booking, ends_at, expected_version, .. } => {
+                self.end_booking(booking, ends_at, expected_version)
+            }
+            Command::CreateBookingWithInfo { for_user, desk, placement, info, .. } => {
+                self.create_booking(for_user, desk, &placement, Some(info))
+            }
+            Command::SetTitle { booking, title, expected_version, to, .. } => {
                 let patch = Patch {
                     expected_version,
                     to: to.map(Destination::from),
@@ -430,60 +350,28 @@ impl<'a> Entry<'a> {
                 };
                 self.change_booking(booking, patch)
             }
-            Command::CancelBookingWithReason {
-                booking,
-                expected_version,
-                reason,
-                ..
-            } => self.cancel_booking(booking, expected_version, Some(reason)),
+            Command::CancelBookingWithReason { booking, expected_version, reason, .. } => {
+                self.cancel_booking(booking, expected_version, Some(reason))
+            }
             Command::RecordArrival { booking, .. } => self.record_arrival(booking),
-            Command::ImportBookings {
-                space,
-                schedule_revision,
-                rows,
-            } => self.import_bookings(space, schedule_revision, &rows),
+            Command::ImportBookings { space, schedule_revision, rows } => {
+                self.import_bookings(space, schedule_revision, &rows)
+            }
             Command::Import { batch, .. } => self.import_batch(batch),
-            Command::PutInvitationToken {
-                user,
-                hash,
-                expires_at,
-                ..
-            } => self.put_invitation_token(user, hash, expires_at),
-            Command::CreateBlock {
-                space,
-                block,
-                cancel_bookings,
-                notice,
-                spares_started,
-            } => self.create_block(
-                space,
-                block,
-                cancel_bookings,
-                notice.0,
-                spares_started.0.is_some(),
-            ),
+            Command::PutInvitationToken { user, hash, expires_at, .. } => {
+                self.put_invitation_token(user, hash, expires_at)
+            }
+            Command::CreateBlock { space, block, cancel_bookings, notice, spares_started } => self
+                .create_block(space, block, cancel_bookings, notice.0, spares_started.0.is_some()),
             Command::DeleteBlock { space, block } => self.delete_block(space, block),
-            Command::ChangeUser {
-                user,
-                role,
-                disabled,
-                plan,
-                details,
-                expected_version,
-            } => {
+            Command::ChangeUser { user, role, disabled, plan, details, expected_version } => {
                 let (mut plan, mut details) = (plan, details.0.unwrap_or_default());
                 self.postpone_if_asked(user, &mut plan.0, &mut details.membership);
                 self.check_details(user, role, &details, expected_version)?;
                 self.change_user(user, role, disabled, plan.0, expected_version)?;
                 Ok(Outcome::User(self.change_details(user, details)))
             }
-            Command::PutFloor {
-                space,
-                hall,
-                floor,
-                expected_version,
-                names_seen,
-            } => {
+            Command::PutFloor { space, hall, floor, expected_version, names_seen } => {
                 self.check_names_seen(names_seen, Some(space), hall)?;
                 self.put_floor(space, hall, floor, expected_version)
             }
@@ -492,40 +380,25 @@ impl<'a> Entry<'a> {
             Command::CloseFeed { user } => self.close_feed(user),
             Command::Access(command) => self.decide_access(command),
             Command::CheckIn { booking } => self.check_in(booking),
-            Command::JoinWaitlist {
-                for_user,
-                wanted,
-                placements,
-                hold,
-                answers,
-            } => self.join_waitlist(for_user, wanted, placements, hold, answers.0),
+            Command::JoinWaitlist { for_user, wanted, placements, hold, answers } => {
+                self.join_waitlist(for_user, wanted, placements, hold, answers.0)
+            }
             Command::LeaveWaitlist { wait } => self.leave_waitlist(wait),
             Command::ConfirmHold { wait } => self.confirm_hold(wait),
             Command::ResolveWaitlist { space, waits } => self.resolve_waitlist(space, waits),
             Command::CheckInAtDesk { desk, code } => self.check_in_at_desk(desk, code),
-            Command::BookAtDesk {
-                desk,
-                code,
-                placement,
-                answers,
-                ..
-            } => self.book_at_desk(desk, code, &placement, answers.0),
+            Command::BookAtDesk { desk, code, placement, answers, .. } => {
+                self.book_at_desk(desk, code, &placement, answers.0)
+            }
             Command::CreateGroup { seats, answers } => self.create_group(&seats, answers.0),
             Command::CancelGroup { group } => self.cancel_group(group),
-            Command::CreateSeries {
-                for_user,
-                desk,
-                rule,
-                occurrences,
-                answers,
-                details,
-            } => self.create_series(for_user, desk, rule, &occurrences, answers.0, details.0),
+            Command::CreateSeries { for_user, desk, rule, occurrences, answers, details } => {
+                self.create_series(for_user, desk, rule, &occurrences, answers.0, details.0)
+            }
             Command::Meeting { command, .. } => self.decide_meeting(command),
-            Command::CancelSeries {
-                series,
-                from,
-                until,
-            } => self.cancel_series(series, from, until.0),
+            Command::CancelSeries { series, from, until } => {
+                self.cancel_series(series, from, until.0)
+            }
             Command::ChangeSeries { change, .. } => self.change_series(&change),
             Command::Mail(command) => self.decide_mail(command),
             Command::Membership { command, .. } => self.decide_membership(command),
@@ -537,12 +410,9 @@ impl<'a> Entry<'a> {
             Command::Rotate { command, .. } => self.rotate(command),
             Command::Sso { command, .. } => self.decide_sso(command),
             Command::ChangeConfig { change, .. } => self.change_config(&change),
-            Command::RestoreBooking {
-                booking,
-                placement,
-                placed_from,
-                ..
-            } => self.restore_booking(booking, &placement, placed_from),
+            Command::RestoreBooking { booking, placement, placed_from, .. } => {
+                self.restore_booking(booking, &placement, placed_from)
+            }
             Command::Recount { step, .. } => self.take_recount_step(&step),
             Command::UndoCheckIn { booking, .. } => self.undo_check_in(booking),
             Command::UndoBooking { booking, .. } => self.undo_booking(booking),
@@ -569,16 +439,10 @@ fn check_version(expected: Option<u32>, current: u32) -> Result<(), Refusal> {
 
 /// Refuses a secret whose hash is already stored. Secrets are random, so none is issued twice.
 fn check_unknown(is_known: bool) -> Result<(), Refusal> {
-    if is_known {
-        Err(Refusal::BadCommand)
-    } else {
-        Ok(())
-    }
+    if is_known { Err(Refusal::BadCommand) } else { Ok(()) }
 }
 
 /// The refusal for a limit that is reached.
 pub(crate) fn full(max: usize) -> Refusal {
-    Refusal::Full {
-        max: u32::try_from(max).expect("limits are small"),
-    }
+    Refusal::Full { max: u32::try_from(max).expect("limits are small") }
 }

@@ -34,9 +34,7 @@ pub struct Preview {
 /// Decides a command as the entry after `index`, and discards the result. A command that would be refused does nothing.
 #[must_use]
 pub fn preview(view: View<'_>, index: u64, actor: Actor, command: Command) -> Preview {
-    on_scratch(view, index, actor, |entry, before| {
-        entry.preview(before, command)
-    })
+    on_scratch(view, index, actor, |entry, before| entry.preview(before, command))
 }
 
 /// Reads the state that a command would leave; `None` if it would be refused.
@@ -47,9 +45,7 @@ pub fn read_after<T>(
     command: Command,
     read: impl FnOnce(&dyn Store) -> T,
 ) -> Option<T> {
-    on_scratch(view, index, actor, |entry, _| {
-        entry.decide(command).ok().map(|_| read(entry.store))
-    })
+    on_scratch(view, index, actor, |entry, _| entry.decide(command).ok().map(|_| read(entry.store)))
 }
 
 /// How many entries' worth of settling a preview of new terms does. That covers about a thousand members.
@@ -94,23 +90,15 @@ fn on_scratch<T>(
     actor: Actor,
     work: impl FnOnce(&mut Entry<'_>, &dyn Store) -> T,
 ) -> T {
-    let stamp = Stamp {
-        index: index + 1,
-        now: view.now,
-        format: view.format,
-    };
+    let stamp = Stamp { index: index + 1, now: view.now, format: view.format };
     let mut before = ScratchStore::over(view.store);
     let mut entry = Entry::new(&mut before, stamp, keys::HEAD.get_or_default(view.store));
     // With more timers due than one entry fires, the result is as good as this state allows.
     entry.fire_due().ok();
     let (head, next_ordinal, next_event) = (entry.head, entry.next_ordinal, entry.next_event);
     let mut after = ScratchStore::over(&before);
-    let mut entry = Entry {
-        actor,
-        next_ordinal,
-        next_event,
-        ..Entry::new(&mut after, stamp, head)
-    };
+    let mut entry =
+        Entry { actor, next_ordinal, next_event, ..Entry::new(&mut after, stamp, head) };
     work(&mut entry, &before)
 }
 
@@ -126,10 +114,7 @@ impl Entry<'_> {
                     let question = Question::new(self.actor, Some(wait.user), desk.id);
                     dry_run::uses(self.view(), &question, &[*wait.placements.of(desk.zone)]).ok()
                 });
-                return Preview {
-                    makes_booking: false,
-                    uses: uses.unwrap_or_default(),
-                };
+                return Preview { makes_booking: false, uses: uses.unwrap_or_default() };
             }
             _ => return Preview::default(),
         };
@@ -149,17 +134,10 @@ impl Entry<'_> {
         let mut months = BTreeSet::new();
         for booking in bookings.iter().filter(|it| !it.is_anonymous()) {
             let (user, sees_all) = (booking.user, authority.covers_booking(booking));
-            let is_managed = || {
-                keys::USER
-                    .get(self.store, user)
-                    .is_some_and(|it| it.team() == team)
-            };
+            let is_managed =
+                || keys::USER.get(self.store, user).is_some_and(|it| it.team() == team);
             if sees_all || team.is_some() && is_managed() {
-                months.extend(
-                    Booked::from(booking)
-                        .months()
-                        .map(|it| (user, it, sees_all)),
-                );
+                months.extend(Booked::from(booking).months().map(|it| (user, it, sees_all)));
             }
         }
         let mut uses = Vec::new();

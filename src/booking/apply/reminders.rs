@@ -27,10 +27,8 @@ const MAX_RESET: usize = 500;
 impl Entry<'_> {
     /// Sets the reminder of a booking, if there is time left and the user wants one.
     pub(super) fn schedule_reminder(&mut self, booking: &Booking) {
-        let minutes = keys::PREFERENCES
-            .get(self.store, booking.user)
-            .unwrap_or_default()
-            .reminder_minutes;
+        let minutes =
+            keys::PREFERENCES.get(self.store, booking.user).unwrap_or_default().reminder_minutes;
         if let Some(timer) = reminder(booking, minutes)
             && timer.due > self.now()
         {
@@ -39,10 +37,8 @@ impl Entry<'_> {
     }
 
     pub(super) fn cancel_reminder(&mut self, booking: &Booking) {
-        let minutes = keys::PREFERENCES
-            .get(self.store, booking.user)
-            .unwrap_or_default()
-            .reminder_minutes;
+        let minutes =
+            keys::PREFERENCES.get(self.store, booking.user).unwrap_or_default().reminder_minutes;
         if let Some(timer) = reminder(booking, minutes) {
             self.disarm(timer);
         }
@@ -71,34 +67,22 @@ impl Entry<'_> {
     pub(super) fn remind(&mut self, timer: Timer) {
         let booking = keys::BOOKING.get(self.store, BookingId::from_number(timer.id));
         let booking = booking.expect("a timer names a booking that exists");
-        let minutes = keys::PREFERENCES
-            .get(self.store, booking.user)
-            .unwrap_or_default()
-            .reminder_minutes;
+        let minutes =
+            keys::PREFERENCES.get(self.store, booking.user).unwrap_or_default().reminder_minutes;
         let is_meant = reminder(&booking, minutes) == Some(timer);
         let is_theirs = booking.cancelled_at.is_none()
             && booking.released_at.is_none()
             && booking.checked_in_at.is_none()
             && booking.hold.is_none()
             && !booking.is_pending();
-        let done = Timer {
-            due: booking.interval.starts(),
-            kind: TimerKind::Reminded,
-            id: timer.id,
-        };
+        let done =
+            Timer { due: booking.interval.starts(), kind: TimerKind::Reminded, id: timer.id };
         if !is_meant || !is_theirs || keys::timer::is_set(self.store, done) {
             return;
         }
         self.arm(done);
         let (id, desk, interval) = (booking.id, booking.desk, booking.interval);
-        self.record(
-            booking.space,
-            EventKind::ReminderDue {
-                booking: id,
-                desk,
-                interval,
-            },
-        );
+        self.record(booking.space, EventKind::ReminderDue { booking: id, desk, interval });
     }
 }
 

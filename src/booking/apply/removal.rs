@@ -74,19 +74,10 @@ impl Entry<'_> {
             self.check_no_bookings_ahead(&scope)?;
         }
         // Progress holds only while the target stays archived.
-        let progress = record
-            .archived()
-            .map(|_| removal.progress)
-            .unwrap_or_default();
+        let progress = record.archived().map(|_| removal.progress).unwrap_or_default();
         if record.archived().is_none_or(|archived| archived.with_hall) {
             let at = self.now();
-            self.set_archived(
-                record,
-                Some(Archived {
-                    at,
-                    with_hall: false,
-                }),
-            );
+            self.set_archived(record, Some(Archived { at, with_hall: false }));
             self.record(scope.space, EventKind::Archived(target));
         }
         let active = self.head.totals.bookings;
@@ -108,17 +99,12 @@ impl Entry<'_> {
             return RemovalState::Unfinished(progress);
         }
         if let Some(day) = self.cancel_ahead(removal, scope, progress.day) {
-            return RemovalState::Unfinished(Progress {
-                day: Some(day),
-                ..progress
-            });
+            return RemovalState::Unfinished(Progress { day: Some(day), ..progress });
         }
         if self.was_ever_booked(scope) {
             return RemovalState::Archived;
         }
-        let record = self
-            .record_of(removal.target)
-            .expect("it was just archived");
+        let record = self.record_of(removal.target).expect("it was just archived");
         let state = self.delete(record, progress);
         if state == RemovalState::Deleted {
             self.record(scope.space, EventKind::Deleted(removal.target));
@@ -162,26 +148,17 @@ impl Entry<'_> {
 
     fn record_of(&self, target: Target) -> Result<Record, Refusal> {
         let (record, kind) = match target {
-            Target::Space(id) => (
-                keys::SPACE
-                    .get(self.store, id)
-                    .map(Box::new)
-                    .map(Record::Space),
-                Kind::Space,
-            ),
-            Target::Hall(id) => (
-                crate::query::hall(self.store, id).map(Record::Hall),
-                Kind::Hall,
-            ),
+            Target::Space(id) => {
+                (keys::SPACE.get(self.store, id).map(Box::new).map(Record::Space), Kind::Space)
+            }
+            Target::Hall(id) => (crate::query::hall(self.store, id).map(Record::Hall), Kind::Hall),
             Target::Desk(id) => (keys::DESK.get(self.store, id).map(Record::Desk), Kind::Desk),
         };
         record.ok_or(Refusal::NotFound(kind))
     }
 
     pub(super) fn hall_of_desk(&self, desk: &Desk) -> Hall {
-        keys::HALL
-            .get(self.store, (desk.space, desk.hall))
-            .expect("a desk's hall exists")
+        keys::HALL.get(self.store, (desk.space, desk.hall)).expect("a desk's hall exists")
     }
 
     fn scope(&self, record: &Record) -> Scope {
@@ -192,10 +169,7 @@ impl Entry<'_> {
             )),
             Record::Desk(desk) => Some(BTreeSet::from([desk.id])),
         };
-        Scope {
-            space: record.space(),
-            desks,
-        }
+        Scope { space: record.space(), desks }
     }
 
     fn set_archived(&mut self, record: Record, archived: Option<Archived>) {
@@ -215,10 +189,7 @@ impl Entry<'_> {
                 let follows_hall = |desk: &Desk| desk.archived.0.is_none_or(|it| it.with_hall);
                 let desks: Vec<Desk> = self.desks(&hall).filter(follows_hall).collect();
                 for desk in desks {
-                    let with_hall = archived.map(|it| Archived {
-                        with_hall: true,
-                        ..it
-                    });
+                    let with_hall = archived.map(|it| Archived { with_hall: true, ..it });
                     self.mark_desk(desk, with_hall);
                 }
                 hall.archived = Added(archived);
@@ -229,14 +200,11 @@ impl Entry<'_> {
                 let hall = self.hall_of_desk(&desk);
                 if archived.is_none() {
                     // An archived desk does not keep its hall from shrinking or from losing a zone.
-                    desk.zone
-                        .take_if(|id| hall.zones.iter().all(|zone| zone.id != *id));
+                    desk.zone.take_if(|id| hall.zones.iter().all(|zone| zone.id != *id));
                     desk.at.x = desk.at.x.min(hall.plan.width);
                     desk.at.y = desk.at.y.min(hall.plan.height);
                     if let Ok(from_now_on) = Interval::new(self.now(), Instant::MAX) {
-                        self.promotion
-                            .freed
-                            .push((desk.space, desk.id, from_now_on));
+                        self.promotion.freed.push((desk.space, desk.id, from_now_on));
                     }
                 }
                 self.record(desk.space, EventKind::DeskChanged { desk: desk.id });
@@ -263,10 +231,7 @@ impl Entry<'_> {
         if bookings.is_empty() && rest.is_none() {
             return Ok(());
         }
-        Err(Refusal::BookingsAhead {
-            bookings: Vec::from_iter(bookings),
-            more: rest.is_some(),
-        })
+        Err(Refusal::BookingsAhead { bookings: Vec::from_iter(bookings), more: rest.is_some() })
     }
 
     /// Cancels bookings that have not started. Returns the day to resume from, if there may be more.
@@ -283,11 +248,7 @@ impl Entry<'_> {
             self.find_bookings(scope, from, MAX_BULK_CANCEL_BOOKINGS, has_not_started);
         let mut ids: Vec<_> = found.iter().map(|found| found.booking).collect();
         let is_removed = |it: &Booking| {
-            it.space == scope.space
-                && scope
-                    .desks
-                    .as_ref()
-                    .is_none_or(|all| all.contains(&it.desk))
+            it.space == scope.space && scope.desks.as_ref().is_none_or(|all| all.contains(&it.desk))
         };
         ids.retain(|id| self.clear_away(*id, is_removed));
         if let Some(notice) = removal.notice.as_ref().filter(|_| !ids.is_empty()) {
@@ -315,11 +276,7 @@ impl Entry<'_> {
             let Some(desk) = step.desk else { continue };
             let sheet = keys::desk_sheet::get(self.store, scope.space, day, desk);
             for taken in sheet.lines().filter(|taken| is_wanted(taken.interval)) {
-                let booking = InTheWay {
-                    interval: taken.interval,
-                    desk,
-                    booking: taken.booking,
-                };
+                let booking = InTheWay { interval: taken.interval, desk, booking: taken.booking };
                 // A booking across midnight is on two sheets.
                 if found.len() == limit && !found.contains(&booking) {
                     return (found, Some(day));
@@ -340,10 +297,7 @@ impl Entry<'_> {
         });
         for (id, _) in list.iter().take(MAX_ENDED_WAITS) {
             let wait = keys::WAIT.get(self.store, *id);
-            self.end(
-                &wait.expect("a list names entries that exist"),
-                EndOfWait::NoPlace,
-            );
+            self.end(&wait.expect("a list names entries that exist"), EndOfWait::NoPlace);
         }
         list.len() <= MAX_ENDED_WAITS
     }
@@ -352,12 +306,10 @@ impl Entry<'_> {
     fn was_ever_booked(&self, scope: &Scope) -> bool {
         let Scope { space, desks } = scope;
         let was_left = match desks {
-            None => !keys::FORMER_DESK
-                .newest_of(self.store, *space, None, 1)
-                .is_empty(),
-            Some(desks) => desks
-                .iter()
-                .any(|desk| keys::FORMER_DESK.contains(self.store, (*space, *desk))),
+            None => !keys::FORMER_DESK.newest_of(self.store, *space, None, 1).is_empty(),
+            Some(desks) => {
+                desks.iter().any(|desk| keys::FORMER_DESK.contains(self.store, (*space, *desk)))
+            }
         };
         let mut steps = keys::desk_scan::months(self.store, *space, desks.as_ref()).enumerate();
         was_left || steps.any(|(seeks, step)| step.desk.is_some() || seeks >= MAX_SEEKS)

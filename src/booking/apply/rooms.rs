@@ -22,9 +22,7 @@ impl Entry<'_> {
         change: RoomChange,
     ) -> Result<Outcome, Refusal> {
         self.require_admin()?;
-        let desk = keys::DESK
-            .get(self.store, id)
-            .filter(|it| it.kind() == DeskKind::Room);
+        let desk = keys::DESK.get(self.store, id).filter(|it| it.kind() == DeskKind::Room);
         let mut desk = desk.ok_or(Refusal::NotFound(Kind::Desk))?;
         if desk.is_archived() {
             return Err(Refusal::Archived(Kind::Desk));
@@ -37,9 +35,7 @@ impl Entry<'_> {
             desk.version += 1;
             keys::DESK.save(self.store, &desk);
             self.record(desk.space, EventKind::DeskChanged { desk: id });
-            let space = keys::SPACE
-                .get(self.store, desk.space)
-                .expect("a desk's space exists");
+            let space = keys::SPACE.get(self.store, desk.space).expect("a desk's space exists");
             self.prepare_for_requests(keys::zone_rules::limits_of_desk(self.store, &space, &desk));
         }
         Ok(Outcome::Desks(vec![id]))

@@ -57,16 +57,13 @@ impl Entry<'_> {
         };
         if new.default_plan != old.default_plan {
             let month = self.month();
-            new.former_default_plan.0 = self
-                .postponed()
-                .map(|_| (month, old.default_plan_in(month)));
+            new.former_default_plan.0 =
+                self.postponed().map(|_| (month, old.default_plan_in(month)));
         }
         if new != old {
             new.version += 1;
             keys::SETTINGS.put(self.store, &new);
-            self.note(Identity::SettingsChanged {
-                version: new.version,
-            });
+            self.note(Identity::SettingsChanged { version: new.version });
         }
         if new.default_plan != old.default_plan {
             self.default_plan_changed(old.default_plan.0, new.former_default_plan.0);

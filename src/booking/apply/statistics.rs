@@ -45,9 +45,7 @@ impl Entry<'_> {
     /// Notes that the bookings of a space with a new time zone must be counted again, if it has any.
     pub(super) fn begin_recount(&mut self, space: &Space) {
         if format::recounts_after_time_zone_change(self.stamp.format)
-            && keys::desk_scan::months(self.store, space.id, None)
-                .next()
-                .is_some()
+            && keys::desk_scan::months(self.store, space.id, None).next().is_some()
         {
             let progress = Progress {
                 space: space.id,

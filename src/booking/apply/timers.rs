@@ -54,11 +54,7 @@ impl Entry<'_> {
         self.actor = principal;
         let next = keys::timer::first(self.store).map(|timer| timer.due);
         self.head.next_due = next;
-        if next.is_none_or(is_later) {
-            Ok(())
-        } else {
-            Err(Refusal::CatchingUp)
-        }
+        if next.is_none_or(is_later) { Ok(()) } else { Err(Refusal::CatchingUp) }
     }
 
     fn fire(&mut self, timer: Timer) {

@@ -86,16 +86,12 @@ impl Entry<'_> {
         if old.is_guest() {
             host_booked_for(self.view(), self.actor, Some(old.user), old.desk)?;
             // A guest who has been erased cannot be expected.
-            info.guest
-                .as_ref()
-                .ok_or(Refusal::NotFound(Kind::Booking))?;
+            info.guest.as_ref().ok_or(Refusal::NotFound(Kind::Booking))?;
         } else {
             user_booked_for(self.store, self.actor, Some(old.user), old.desk)?;
         }
         let admission = Admission::by(self.view(), self.authority()?, old.user);
-        let admitted = admission
-            .for_guest(old.is_guest())
-            .admit(old.desk, placement)?;
+        let admitted = admission.for_guest(old.is_guest()).admit(old.desk, placement)?;
         check_room_for(self.view(), old.desk, &old)?;
         let mut booking = Booking {
             cancelled_at: None,

@@ -50,13 +50,8 @@ impl Entry<'_> {
         let one = desks.first().ok_or(Refusal::NotFound(Kind::Desk))?;
         // All the desks are in one space, which determines the users that the caller may act for.
         let user = user_booked_for(self.store, self.actor, for_user, one.id)?;
-        let Search {
-            free,
-            may_wait,
-            passed_over,
-            refusal,
-            ..
-        } = self.search(user, &placements, &desks, &mut LayoutCache::default());
+        let Search { free, may_wait, passed_over, refusal, .. } =
+            self.search(user, &placements, &desks, &mut LayoutCache::default());
         if let Some(desk) = free {
             return Err(Refusal::SlotFree { desk });
         }
@@ -164,13 +159,7 @@ impl Entry<'_> {
     /// Removes an entry from its waitlist, and frees any desk held for it.
     fn leave(&mut self, wait: &Wait) {
         self.forget_wait(wait);
-        self.record(
-            wait.space,
-            EventKind::WaitLeft {
-                wait: wait.id,
-                user: wait.user,
-            },
-        );
+        self.record(wait.space, EventKind::WaitLeft { wait: wait.id, user: wait.user });
         self.give_back(wait);
     }
 
@@ -198,18 +187,12 @@ impl Entry<'_> {
         self.forget_wait(wait);
         self.record(
             wait.space,
-            EventKind::HoldConfirmed {
-                wait: wait.id,
-                booking,
-                user: wait.user,
-            },
+            EventKind::HoldConfirmed { wait: wait.id, booking, user: wait.user },
         );
     }
 
     fn held_booking(&self, id: BookingId) -> Booking {
-        keys::BOOKING
-            .get(self.store, id)
-            .expect("what is held is a booking that exists")
+        keys::BOOKING.get(self.store, id).expect("what is held is a booking that exists")
     }
 
     /// Takes a user, who can book no more, off all lists.
@@ -241,20 +224,14 @@ impl Entry<'_> {
     pub(super) fn expire_hold(&mut self, timer: Timer) {
         let wait = keys::WAIT.get(self.store, WaitId::from_number(timer.id));
         let wait = wait.expect("a timer names an entry that exists");
-        let held = wait
-            .held
-            .expect("a timer names an entry that something is held for");
+        let held = wait.held.expect("a timer names an entry that something is held for");
         if self.was_down_at(timer.due) {
             return self.extend_hold_after_outage(wait, held.booking);
         }
         self.forget_wait(&wait);
         self.record(
             wait.space,
-            EventKind::HoldExpired {
-                wait: wait.id,
-                booking: held.booking,
-                user: wait.user,
-            },
+            EventKind::HoldExpired { wait: wait.id, booking: held.booking, user: wait.user },
         );
         self.give_back(&wait);
     }
@@ -268,10 +245,7 @@ impl Entry<'_> {
             return;
         }
         let until = self.hold_until(held.interval);
-        held.hold = Some(Hold {
-            wait: wait.id,
-            until,
-        });
+        held.hold = Some(Hold { wait: wait.id, until });
         self.commit(&mut held);
         self.hold_for(wait, Held { booking, until });
     }
@@ -293,14 +267,7 @@ impl Entry<'_> {
 
     pub(super) fn end(&mut self, wait: &Wait, why: EndOfWait) {
         self.forget_wait(wait);
-        self.record(
-            wait.space,
-            EventKind::WaitEnded {
-                wait: wait.id,
-                user: wait.user,
-                why,
-            },
-        );
+        self.record(wait.space, EventKind::WaitEnded { wait: wait.id, user: wait.user, why });
         self.give_back(wait);
     }
 
@@ -327,8 +294,7 @@ impl Entry<'_> {
     /// Whether any waitlist entry wants a desk of this zone.
     pub(super) fn is_waited_for(&self, space: SpaceId, zone: ZoneId) -> bool {
         let list = keys::wait_of_space::after(self.store, space, None, MAX_WAITS_PER_SPACE);
-        list.iter()
-            .any(|(_, listed)| listed.wanted.zone == Some(zone))
+        list.iter().any(|(_, listed)| listed.wanted.zone == Some(zone))
     }
 
     /// Marks a space's waitlist for re-resolving after its schedule has changed.
@@ -345,10 +311,7 @@ impl Entry<'_> {
         match (wanted.desk, wanted.zone) {
             (Some(desk), _) => {
                 let desk = keys::DESK.get(self.store, desk);
-                is_open(
-                    desk.expect("removing a desk ends its waitlist entries")
-                        .zone,
-                )
+                is_open(desk.expect("removing a desk ends its waitlist entries").zone)
             }
             (None, Some(zone)) => self.hall_of(wanted).is_ok() && is_open(Some(zone)),
             (None, None) => placements.all().any(|placement| placement.grid.is_ok()),
@@ -364,9 +327,7 @@ impl Entry<'_> {
         if self.actor != Actor::System {
             return Err(Refusal::Forbidden);
         }
-        let present = keys::SPACE
-            .get(self.store, space)
-            .ok_or(Refusal::NotFound(Kind::Space))?;
+        let present = keys::SPACE.get(self.store, space).ok_or(Refusal::NotFound(Kind::Space))?;
         let current = present.schedule_revision;
         if rows.len() > MAX_RESOLVED {
             return Err(Refusal::BadCommand);
@@ -382,9 +343,7 @@ impl Entry<'_> {
             }
         }
         for (id, placements) in rows {
-            let wait = keys::WAIT
-                .get(self.store, id)
-                .filter(|wait| wait.space == space);
+            let wait = keys::WAIT.get(self.store, id).filter(|wait| wait.space == space);
             let Some(mut wait) = wait else { continue };
             let has_place = |placements: &ZonePlacements| {
                 // A held booking stays valid like any other, regardless of the current schedule.
@@ -417,9 +376,5 @@ fn ends(wait: &Wait) -> Timer {
 }
 
 pub(super) fn expires(wait: WaitId, held: Held) -> Timer {
-    Timer {
-        due: held.until,
-        kind: TimerKind::HoldExpires,
-        id: wait.number(),
-    }
+    Timer { due: held.until, kind: TimerKind::HoldExpires, id: wait.number() }
 }

@@ -133,11 +133,7 @@ impl Entry<'_> {
     }
 
     fn desks_of_hall(&self, layout: &mut LayoutCache, space: SpaceId, hall: HallId) -> Rc<[Desk]> {
-        let read = |id| {
-            keys::DESK
-                .get(self.store, id)
-                .expect("the index of desks names them")
-        };
+        let read = |id| keys::DESK.get(self.store, id).expect("the index of desks names them");
         let all = || keys::DESK_OF_SPACE.all_of(self.store, (space, hall));
         let desks = layout.halls.entry(hall);
         Rc::clone(desks.or_insert_with(|| all().into_iter().map(read).collect()))
@@ -183,13 +179,8 @@ impl Entry<'_> {
         let store = reads.reader(self.store);
         let admission = self.admission_of_wait(&store, user, false);
         let mut zones: BTreeMap<_, Option<Refusal>> = BTreeMap::new();
-        let mut search = Search {
-            free: None,
-            may_wait: false,
-            passed_over: false,
-            refusal: None,
-            checks: 0,
-        };
+        let mut search =
+            Search { free: None, may_wait: false, passed_over: false, refusal: None, checks: 0 };
         let mut but_for_the_user = Vec::new();
         for desk in desks {
             let context = self.context(layout, desk);
@@ -235,11 +226,7 @@ impl Entry<'_> {
         by_staff: bool,
     ) -> Admission<'a> {
         let (now, format) = (self.now(), self.stamp.format);
-        Admission::new(
-            View { store, now, format },
-            Origin::Waitlist { by_staff },
-            user,
-        )
+        Admission::new(View { store, now, format }, Origin::Waitlist { by_staff }, user)
     }
 
     /// Offers the desks that this log entry has freed to the waitlists.
@@ -298,11 +285,9 @@ impl Entry<'_> {
         let mut layout = LayoutCache::default();
         self.promotion.resumed = Some(timer);
         match keys::pending_work::take(self.store, timer.id) {
-            Some(PendingWork::Freed {
-                space,
-                freed,
-                after,
-            }) => self.give(space, freed, after, &mut layout),
+            Some(PendingWork::Freed { space, freed, after }) => {
+                self.give(space, freed, after, &mut layout)
+            }
             Some(PendingWork::Retry(wait)) => self.retry(wait, &mut layout),
             Some(PendingWork::PlanChanged { plan, after }) => {
                 let has_plan = |entry: &Self, wait: &Wait| entry.plan_for(wait) == Some(plan);
@@ -356,9 +341,7 @@ impl Entry<'_> {
     /// Retries a user's entries at the end of this log entry.
     pub(super) fn retry_waits_of(&mut self, user: UserId) {
         let waits = keys::WAIT_OF_USER.all_entries_of(self.store, user);
-        self.promotion
-            .resolved
-            .extend(waits.into_iter().map(|(wait, _)| wait));
+        self.promotion.resolved.extend(waits.into_iter().map(|(wait, _)| wait));
     }
 
     /// Retries the entries of a team's members, or all entries, before the next command is decided.
@@ -380,9 +363,7 @@ impl Entry<'_> {
     /// Whether a user's bookings in other spaces can keep an entry from a desk.
     fn has_terms(&self, user: UserId, wait: &Wait) -> bool {
         self.plan_for(wait).is_some()
-            || keys::USER
-                .get(self.store, user)
-                .is_some_and(|it| it.team().is_some())
+            || keys::USER.get(self.store, user).is_some_and(|it| it.team().is_some())
     }
 
     pub(super) fn defer(&mut self, pending: &PendingWork) {
@@ -420,11 +401,7 @@ impl Entry<'_> {
             for (desk, _, context) in desks.iter().filter(wants).filter(|_| !listed.held) {
                 if self.promotion.is_exhausted() {
                     let after = last;
-                    self.defer(&PendingWork::Freed {
-                        space,
-                        freed,
-                        after,
-                    });
+                    self.defer(&PendingWork::Freed { space, freed, after });
                     return;
                 }
                 let before = reads.keys();
@@ -445,9 +422,7 @@ impl Entry<'_> {
     }
 
     fn listed_wait(&self, id: WaitId) -> Wait {
-        keys::WAIT
-            .get(self.store, id)
-            .expect("a list names entries that exist")
+        keys::WAIT.get(self.store, id).expect("a list names entries that exist")
     }
 
     /// The freed desks, with their intervals widened by the buffer: entries within that reach may now fit.
@@ -468,10 +443,7 @@ impl Entry<'_> {
 
     /// Tries all matching desks for an entry.
     fn retry(&mut self, id: WaitId, layout: &mut LayoutCache) {
-        let Some(wait) = keys::WAIT
-            .get(self.store, id)
-            .filter(|wait| wait.held.is_none())
-        else {
+        let Some(wait) = keys::WAIT.get(self.store, id).filter(|wait| wait.held.is_none()) else {
             return;
         };
         if self.promotion.is_exhausted() {
@@ -501,10 +473,7 @@ impl Entry<'_> {
     }
 
     fn note_whether_passed_over(&mut self, wait: &Wait, passed_over: bool) {
-        if keys::WAIT_OF_USER
-            .get(self.store, (wait.user, wait.id))
-            .unwrap_or(false)
-            != passed_over
+        if keys::WAIT_OF_USER.get(self.store, (wait.user, wait.id)).unwrap_or(false) != passed_over
         {
             keys::WAIT_OF_USER.put(self.store, (wait.user, wait.id), &passed_over);
         }
@@ -544,10 +513,7 @@ impl Entry<'_> {
         let is_hold = wait.hold && !admitted.needs_approval;
         let until = self.hold_until(admitted.placement.interval);
         let draft = Draft {
-            hold: is_hold.then_some(Hold {
-                wait: wait.id,
-                until,
-            }),
+            hold: is_hold.then_some(Hold { wait: wait.id, until }),
             ..Draft::answering(keys::WAIT_ANSWERS.get(self.store, wait.id))
         };
         let booking = self.create(&admitted, draft);
@@ -557,11 +523,7 @@ impl Entry<'_> {
             self.hold_for(wait.clone(), Held { booking, until });
         } else {
             self.forget_wait(wait);
-            let promoted = EventKind::Promoted {
-                wait: wait.id,
-                booking,
-                user,
-            };
+            let promoted = EventKind::Promoted { wait: wait.id, booking, user };
             self.record(desk.space, promoted);
         }
         Offer::Done
@@ -580,14 +542,6 @@ impl Entry<'_> {
         let Held { booking, until } = held;
         let (space, user) = (wait.space, wait.user);
         let wait = wait.id;
-        self.record(
-            space,
-            EventKind::HeldFor {
-                wait,
-                booking,
-                user,
-                until,
-            },
-        );
+        self.record(space, EventKind::HeldFor { wait, booking, user, until });
     }
 }

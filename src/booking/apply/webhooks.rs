@@ -24,13 +24,7 @@ impl Entry<'_> {
         self.require_admin()?;
         match command {
             WebhookCommand::Create { space, url, kinds } => self.create_webhook(space, url, kinds),
-            WebhookCommand::Change {
-                webhook,
-                url,
-                kinds,
-                enabled,
-                expected_version,
-            } => {
+            WebhookCommand::Change { webhook, url, kinds, enabled, expected_version } => {
                 let mut hook = self.existing_webhook(webhook)?;
                 check_version(expected_version, hook.version)?;
                 let has_new_url = url.as_ref().is_some_and(|url| *url != hook.url);
@@ -63,10 +57,7 @@ impl Entry<'_> {
                 self.record_webhook(webhook, WebhookAction::Removed);
                 Ok(Outcome::Done)
             }
-            WebhookCommand::RotateSecret {
-                webhook,
-                overlap_ms,
-            } => {
+            WebhookCommand::RotateSecret { webhook, overlap_ms } => {
                 let mut hook = self.existing_webhook(webhook)?;
                 if overlap_ms > MAX_OVERLAP_MS {
                     return Err(Refusal::Invalid(Invalid::SecretOverlap));
@@ -144,10 +135,7 @@ impl Entry<'_> {
     fn ensure_webhook_key(&mut self) -> Result<(), Refusal> {
         if keys::WEBHOOK_KEY.get(self.store).is_none() {
             // The proposer has made sure that a signing key exists. A wrapped one comes with a webhook key.
-            let newest = keys::SIGNING_KEY
-                .newest(self.store, None, 1)
-                .pop()
-                .map(|key| key.secret);
+            let newest = keys::SIGNING_KEY.newest(self.store, None, 1).pop().map(|key| key.secret);
             let Some(Wrappable::Clear(secret)) = newest else {
                 return Err(Refusal::BadCommand);
             };
@@ -223,8 +211,7 @@ impl Entry<'_> {
             return Ok(Outcome::Cursor(hook.cursor));
         }
         hook.cursor = progress.to;
-        hook.again
-            .retain(|message| !progress.again.contains(message));
+        hook.again.retain(|message| !progress.again.contains(message));
         hook.delivered += u64::from(progress.delivered);
         if progress.delivered > 0 {
             hook.delivered_at = Some(self.now());
@@ -264,9 +251,7 @@ impl Entry<'_> {
     }
 
     fn existing_webhook(&self, id: WebhookId) -> Result<Webhook, Refusal> {
-        keys::WEBHOOK
-            .get(self.store, id)
-            .ok_or(Refusal::NotFound(Kind::Webhook))
+        keys::WEBHOOK.get(self.store, id).ok_or(Refusal::NotFound(Kind::Webhook))
     }
 
     /// Stores an administrator's change of a webhook.

@@ -37,11 +37,7 @@ pub(crate) enum Seated {
 
 impl Seated {
     pub(crate) fn of(user: Option<UserId>, is_guest: bool) -> Self {
-        if is_guest {
-            Self::GuestOf(user)
-        } else {
-            Self::User(user)
-        }
+        if is_guest { Self::GuestOf(user) } else { Self::User(user) }
     }
 }
 
@@ -80,10 +76,7 @@ impl<'a> Admission<'a> {
 
     /// As [`Self::new`], for the origin that a caller's role gives.
     pub(crate) fn by(view: View<'a>, authority: Authority, user: UserId) -> Self {
-        Admission {
-            source: Source::Caller(authority),
-            ..Self::new(view, Origin::Member, user)
-        }
+        Admission { source: Source::Caller(authority), ..Self::new(view, Origin::Member, user) }
     }
 
     /// For a caller's new booking. Checks rule 1.
@@ -103,10 +96,7 @@ impl<'a> Admission<'a> {
                 let account = account_to_seat(view.store, actor, user, desk)?;
                 let own = (actor == Actor::Member(account.id)).then(|| Authority::of(&account));
                 let admission = Self::by(view, own.map_or_else(authority, Ok)?, account.id);
-                Ok(Admission {
-                    account: Some(account),
-                    ..admission
-                })
+                Ok(Admission { account: Some(account), ..admission })
             }
         }
     }
@@ -122,18 +112,12 @@ impl<'a> Admission<'a> {
         may_move_to(view, actor, &booking, desk, interval)?;
         let authority = authorization::authority(view.store, actor)?;
         let admission = Self::by(view, authority, booking.user).for_guest(booking.is_guest());
-        Ok(Admission {
-            moving: Some(booking),
-            ..admission
-        })
+        Ok(Admission { moving: Some(booking), ..admission })
     }
 
     /// For a caller who is known to have the right to this origin.
     pub(crate) fn with_origin(self, origin: Origin) -> Self {
-        Admission {
-            source: Source::Known(origin),
-            ..self
-        }
+        Admission { source: Source::Known(origin), ..self }
     }
 
     /// With `is_guest`, the user is a host.
@@ -189,11 +173,7 @@ impl<'a> Admission<'a> {
             at_any_time: !self.origin_in(booking.space).policy().has_member_limits,
         };
         Candidate {
-            user: if self.is_guest {
-                UserId::NOBODY
-            } else {
-                self.user
-            },
+            user: if self.is_guest { UserId::NOBODY } else { self.user },
             host: self.is_guest.then_some(self.user),
             policy: self.origin_in(desk.space).policy(),
             placement,
@@ -210,9 +190,7 @@ impl<'a> Admission<'a> {
         if !self.is_guest || old.is_some_and(|old| only_shrinks(old, desk, placement.interval)) {
             return Ok(());
         }
-        let desk = keys::DESK
-            .get(store, desk)
-            .ok_or(Refusal::NotFound(Kind::Desk))?;
+        let desk = keys::DESK.get(store, desk).ok_or(Refusal::NotFound(Kind::Desk))?;
         let hosting = Hosting {
             host: self.user,
             moving: old.map(|old| old.id),

@@ -108,11 +108,7 @@ impl Booking {
     /// Returns the user to whom the per-person rules apply: [`UserId::NOBODY`] for a guest.
     #[must_use]
     pub fn occupant(&self) -> UserId {
-        if self.is_guest() {
-            UserId::NOBODY
-        } else {
-            self.user
-        }
+        if self.is_guest() { UserId::NOBODY } else { self.user }
     }
 
     /// Whether it has its desk, or has had it until its end: it was neither cancelled nor released.

@@ -26,10 +26,7 @@ impl DeskCode {
         let mut hasher = blake3::Hasher::new_keyed(secret.expose());
         hasher.update(&desk.number().to_be_bytes());
         let hash = hasher.finalize();
-        let (code, _) = hash
-            .as_bytes()
-            .split_first_chunk()
-            .expect("a hash has 32 bytes");
+        let (code, _) = hash.as_bytes().split_first_chunk().expect("a hash has 32 bytes");
         DeskCode(*code)
     }
 }
@@ -73,9 +70,7 @@ impl FromStr for DeskCode {
             number = number << 5 | digit.ok_or(DeskCodeError)? as u128;
         }
         let bytes = number.to_be_bytes();
-        let (_, code) = bytes
-            .split_last_chunk()
-            .expect("a number of 128 bits has 16 bytes");
+        let (_, code) = bytes.split_last_chunk().expect("a number of 128 bits has 16 bytes");
         Ok(DeskCode(*code))
     }
 }

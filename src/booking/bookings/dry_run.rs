@@ -51,13 +51,7 @@ impl Question {
     /// About a new booking of a user's own.
     #[must_use]
     pub fn new(actor: Actor, for_user: Option<UserId>, desk: DeskId) -> Self {
-        Self {
-            actor,
-            for_user,
-            desk,
-            moving: None,
-            for_guest: false,
-        }
+        Self { actor, for_user, desk, moving: None, for_guest: false }
     }
 
     fn admission<'a>(&self, view: View<'a>, interval: Interval) -> Result<Admission<'a>, Refusal> {
@@ -81,12 +75,7 @@ pub struct DeskFilter<'a> {
 
 impl<'a> DeskFilter<'a> {
     fn new(view: View<'a>, admission: Admission<'a>, waived: &'static [Rule]) -> Self {
-        DeskFilter {
-            store: view.store,
-            admission,
-            waived,
-            contexts: BTreeMap::new(),
-        }
+        DeskFilter { store: view.store, admission, waived, contexts: BTreeMap::new() }
     }
 
     /// For a user without other bookings: skips the rules about the person.
@@ -108,11 +97,7 @@ impl<'a> DeskFilter<'a> {
             let sheet = keys::user_sheet::get(view.store, user, DeskKind::Desk, day);
             sheet.overlapping(interval).next().is_some()
         });
-        let waived = if has_desk {
-            Rule::OF_OTHER_BOOKINGS
-        } else {
-            &[]
-        };
+        let waived = if has_desk { Rule::OF_OTHER_BOOKINGS } else { &[] };
         Self::new(view, Admission::new(view, Origin::Member, user), waived)
     }
 
@@ -182,10 +167,7 @@ pub fn check(
     let applies = |rule: &&Rule| booking.is_some() || !Rule::OF_MOVES.contains(rule);
     Ok(rules
         .filter(applies)
-        .map(|rule| Finding {
-            rule: *rule,
-            verdict: case.judge(*rule),
-        })
+        .map(|rule| Finding { rule: *rule, verdict: case.judge(*rule) })
         .collect())
 }
 
@@ -202,30 +184,17 @@ pub fn uses(
     for placement in placements {
         let admission = question.admission(view, placement.interval)?;
         let case = admission.case(question.desk, placement)?;
-        added.extend(
-            case.while_waiting()
-                .unwrap_or_else(|| case.as_booked().collect()),
-        );
-        payer = case
-            .payer()
-            .map(|user| (user, admission.moving().map(Booked::from)));
+        added.extend(case.while_waiting().unwrap_or_else(|| case.as_booked().collect()));
+        payer = case.payer().map(|user| (user, admission.moving().map(Booked::from)));
     }
     let Some((user, replaced)) = payer else {
         return Ok(Vec::new());
     };
-    let mut uses = Proposal {
-        user,
-        replaced,
-        added: &added,
-        now: view.now,
-        format: view.format,
-    }
-    .uses(store);
+    let mut uses =
+        Proposal { user, replaced, added: &added, now: view.now, format: view.format }.uses(store);
     // A team's manager does not see a member's own passes.
-    let (authority, desk) = (
-        authority(store, question.actor)?,
-        keys::DESK.get(store, question.desk),
-    );
+    let (authority, desk) =
+        (authority(store, question.actor)?, keys::DESK.get(store, question.desk));
     if !authority.covers(user) && !desk.is_some_and(|desk| authority.manages(desk.space)) {
         uses.retain(|it| !matches!(it.after.source, Source::Pass(_)));
     }

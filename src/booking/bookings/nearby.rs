@@ -44,11 +44,8 @@ pub fn clusters(places: &[Point], size: usize, most: usize) -> Vec<Cluster> {
 
 /// A place with those nearest to it.
 fn star(places: &[Point], centre: usize, size: usize) -> Cluster {
-    let mut nearest: Vec<(u64, usize)> = places
-        .iter()
-        .map(|place| squared(places[centre], *place))
-        .zip(0..)
-        .collect();
+    let mut nearest: Vec<(u64, usize)> =
+        places.iter().map(|place| squared(places[centre], *place)).zip(0..).collect();
     // The centre comes first even if other desks have the same position.
     nearest[centre].0 = 0;
     nearest.swap(0, centre);
@@ -57,10 +54,7 @@ fn star(places: &[Point], centre: usize, size: usize) -> Cluster {
     }
     let mut members: Vec<usize> = nearest[..size].iter().map(|(_, number)| *number).collect();
     members.sort_unstable();
-    Cluster {
-        spread: spread(places, &members),
-        members,
-    }
+    Cluster { spread: spread(places, &members), members }
 }
 
 fn spread(places: &[Point], members: &[usize]) -> u64 {
@@ -88,15 +82,7 @@ mod tests {
 
     #[test]
     fn compact_sets_come_first_and_are_disjoint() {
-        let row = places(&[
-            (0, 0),
-            (10, 0),
-            (20, 0),
-            (500, 0),
-            (505, 0),
-            (510, 0),
-            (900, 0),
-        ]);
+        let row = places(&[(0, 0), (10, 0), (20, 0), (500, 0), (505, 0), (510, 0), (900, 0)]);
         let found = clusters(&row, 3, 3);
         let members: Vec<&[usize]> = found.iter().map(|it| it.members.as_slice()).collect();
         assert_eq!(members[..2], [[3, 4, 5], [0, 1, 2]]);

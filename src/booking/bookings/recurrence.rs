@@ -39,10 +39,8 @@ impl MonthDay {
     /// Whether a date has this place in its month, whatever its weekday.
     #[must_use]
     pub fn is(self, date: LocalDate) -> bool {
-        let is_within_last = |days| {
-            date.plus_days(days)
-                .is_none_or(|it| it.month() != date.month())
-        };
+        let is_within_last =
+            |days| date.plus_days(days).is_none_or(|it| it.month() != date.month());
         match self {
             Self::Date(Self::LAST) => is_within_last(1),
             Self::Weekday(Self::LAST) => is_within_last(7),
@@ -98,11 +96,7 @@ impl TryFrom<u8> for Weekdays {
     type Error = NoWeekday;
 
     fn try_from(set: u8) -> Result<Weekdays, NoWeekday> {
-        if set == 0 || set > Weekdays::ALL.0 {
-            Err(NoWeekday)
-        } else {
-            Ok(Weekdays(set))
-        }
+        if set == 0 || set > Weekdays::ALL.0 { Err(NoWeekday) } else { Ok(Weekdays(set)) }
     }
 }
 
@@ -145,11 +139,7 @@ impl fmt::Display for Recurrence {
             Frequency::Daily if self.weekdays == Weekdays::ALL => {}
             Frequency::Daily | Frequency::Weekly => write!(f, ";BYDAY={names}")?,
         }
-        if let Some(name) = self
-            .week_start
-            .0
-            .and_then(|it| DAY_NAMES.get(usize::from(it)))
-        {
+        if let Some(name) = self.week_start.0.and_then(|it| DAY_NAMES.get(usize::from(it))) {
             write!(f, ";WKST={name}")?;
         }
         if f.alternate() {
@@ -175,18 +165,12 @@ mod tests {
             week_start: Added(None),
         };
         for (rule, text) in [
-            (
-                rule(Frequency::Daily, 1, &[0, 1, 2, 3, 4, 5, 6]),
-                "FREQ=DAILY;UNTIL=20260331",
-            ),
+            (rule(Frequency::Daily, 1, &[0, 1, 2, 3, 4, 5, 6]), "FREQ=DAILY;UNTIL=20260331"),
             (
                 rule(Frequency::Daily, 3, &[4, 0]),
                 "FREQ=DAILY;INTERVAL=3;BYDAY=MO,FR;UNTIL=20260331",
             ),
-            (
-                rule(Frequency::Weekly, 1, &[3]),
-                "FREQ=WEEKLY;BYDAY=TH;UNTIL=20260331",
-            ),
+            (rule(Frequency::Weekly, 1, &[3]), "FREQ=WEEKLY;BYDAY=TH;UNTIL=20260331"),
         ] {
             assert_eq!(rule.to_string(), text);
         }

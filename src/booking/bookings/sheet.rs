@@ -40,10 +40,7 @@ pub struct Sheet<L> {
 
 impl<L> Default for Sheet<L> {
     fn default() -> Self {
-        Sheet {
-            bytes: vec![VERSION],
-            lines: PhantomData,
-        }
+        Sheet { bytes: vec![VERSION], lines: PhantomData }
     }
 }
 
@@ -58,10 +55,7 @@ impl<L: Line> Sheet<L> {
         match *bytes.as_slice() {
             [] => Err(DecodeError::Empty),
             [VERSION, ref lines @ ..] => match lines.len() % Self::LINE_BYTES {
-                0 => Ok(Sheet {
-                    bytes,
-                    lines: PhantomData,
-                }),
+                0 => Ok(Sheet { bytes, lines: PhantomData }),
                 rest => Err(DecodeError::LeftOver(rest)),
             },
             [version, ..] => Err(DecodeError::UnknownVersion(version)),
@@ -93,8 +87,7 @@ impl<L: Line> Sheet<L> {
         let at = Self::offset(self.ended_by(interval.starts()));
         self.bytes.reserve_exact(Self::LINE_BYTES);
         for instant in [interval.starts(), interval.ends()] {
-            self.bytes
-                .extend(&instant.as_ms().to_be_bytes()[8 - INSTANT_BYTES..]);
+            self.bytes.extend(&instant.as_ms().to_be_bytes()[8 - INSTANT_BYTES..]);
         }
         for number in line.numbers() {
             self.bytes.extend(number.to_be_bytes());
@@ -109,8 +102,7 @@ impl<L: Line> Sheet<L> {
         let place = self.ended_by(line.interval().starts());
         let is_there = place < self.len() && self.line(place) == line;
         if is_there {
-            self.bytes
-                .drain(Self::offset(place)..Self::offset(place + 1));
+            self.bytes.drain(Self::offset(place)..Self::offset(place + 1));
         }
         is_there
     }

@@ -78,14 +78,9 @@ impl Wanted {
     pub fn takes(&self, desk: &Desk) -> bool {
         desk.hall == self.hall
             && !desk.is_archived()
-            && self
-                .desk
-                .map_or(self.kind() == desk.kind(), |only| only == desk.id)
+            && self.desk.map_or(self.kind() == desk.kind(), |only| only == desk.id)
             && self.zone.is_none_or(|only| Some(only) == desk.zone)
-            && self
-                .features
-                .iter()
-                .all(|wanted| desk.features.contains(wanted))
+            && self.features.iter().all(|wanted| desk.features.contains(wanted))
     }
 
     /// Whether both are for the same desk, zone or hall. Features are ignored, or a user could join once per feature.
@@ -162,11 +157,8 @@ impl ZonePlacements {
     pub fn check(&self) -> Result<(), Refusal> {
         let first = &self.space;
         let agree = self.all().all(|placement| {
-            (
-                placement.space,
-                placement.schedule_revision,
-                placement.interval,
-            ) == (first.space, first.schedule_revision, first.interval)
+            (placement.space, placement.schedule_revision, placement.interval)
+                == (first.space, first.schedule_revision, first.interval)
         });
         let in_order = self.zones.windows(2).all(|pair| pair[0].0 < pair[1].0);
         if agree && in_order && self.zones.len() <= MAX_ZONES {

@@ -32,10 +32,7 @@ impl ImageId {
     #[must_use]
     pub fn of(owner: ImageOwner, bytes: &[u8]) -> Self {
         let mut hasher = blake3::Hasher::new_derive_key("mesto 2026 id of an image");
-        let hash = hasher
-            .update(&codec::encode(&owner))
-            .update(bytes)
-            .finalize();
+        let hash = hasher.update(&codec::encode(&owner)).update(bytes).finalize();
         Self(*hash.as_bytes().first_chunk().expect("a hash has 32 bytes"))
     }
 }

@@ -39,12 +39,7 @@ pub struct BrandingChange<Logo> {
 
 impl<Logo> Default for BrandingChange<Logo> {
     fn default() -> Self {
-        Self {
-            name: None,
-            accent: None,
-            logo: None,
-            expected_version: None,
-        }
+        Self { name: None, accent: None, logo: None, expected_version: None }
     }
 }
 

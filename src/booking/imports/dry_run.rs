@@ -49,17 +49,10 @@ impl DryRun {
                     );
                 }
             }
-            Batch::Bookings {
-                space,
-                schedule_revision,
-                rows,
-            } => {
+            Batch::Bookings { space, schedule_revision, rows } => {
                 let mut scratch = ScratchStore::resume(store, std::mem::take(&mut self.sheets));
-                let importer = Importer {
-                    actor,
-                    space: *space,
-                    schedule_revision: *schedule_revision,
-                };
+                let importer =
+                    Importer { actor, space: *space, schedule_revision: *schedule_revision };
                 for row in rows {
                     let store = &scratch;
                     let change = importer.judge(View { store, now, format }, row);
@@ -84,13 +77,8 @@ impl DryRun {
         if admitted.is_guest {
             return;
         }
-        let stay = Stay {
-            is_reserved: false,
-            interval,
-            booking,
-            space: desk.space,
-            zone: desk.zone,
-        };
+        let stay =
+            Stay { is_reserved: false, interval, booking, space: desk.space, zone: desk.zone };
         keys::user_sheet::insert(scratch, admitted.user, desk.kind(), stay);
     }
 }

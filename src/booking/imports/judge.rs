@@ -40,14 +40,8 @@ pub(crate) fn batch(store: &dyn Store, actor: Actor, batch: &Batch) -> Result<()
     require_admin(store, actor)?;
     match batch {
         Batch::Members { rows, .. } if rows.len() <= MAX_MEMBER_ROWS => Ok(()),
-        Batch::Bookings {
-            space,
-            schedule_revision,
-            rows,
-        } if rows.len() <= MAX_BOOKING_ROWS => {
-            let space = keys::SPACE
-                .get(store, *space)
-                .ok_or(Refusal::NotFound(Kind::Space))?;
+        Batch::Bookings { space, schedule_revision, rows } if rows.len() <= MAX_BOOKING_ROWS => {
+            let space = keys::SPACE.get(store, *space).ok_or(Refusal::NotFound(Kind::Space))?;
             let current = space.schedule_revision;
             if current == *schedule_revision {
                 Ok(())
@@ -65,32 +59,21 @@ pub(crate) fn member(
     row: &MemberRow,
 ) -> Result<MemberVerdict, Refusal> {
     let store = view.store;
-    let user = keys::USER_BY_EMAIL
-        .get(store, &row.email)
-        .and_then(|id| keys::USER.get(store, id));
+    let user = keys::USER_BY_EMAIL.get(store, &row.email).and_then(|id| keys::USER.get(store, id));
     let old_role = user.as_ref().map_or(Role::Member, |user| user.role);
     let role = row.role.filter(|role| *role != old_role);
     if let Some(role) = role {
         check_role(store, role)?;
     }
     if let Some(plan) = row.plan {
-        keys::MEMBERSHIP_PLAN
-            .get(store, plan)
-            .ok_or(Refusal::NotFound(Kind::MembershipPlan))?;
+        keys::MEMBERSHIP_PLAN.get(store, plan).ok_or(Refusal::NotFound(Kind::MembershipPlan))?;
     }
-    let team = row
-        .team
-        .0
-        .as_ref()
-        .map(|name| keys::TEAM_BY_NAME.get(store, name));
+    let team = row.team.0.as_ref().map(|name| keys::TEAM_BY_NAME.get(store, name));
     if team == Some(None) && keys::TEAM_COUNT.get_or_default(store) >= MAX_TEAMS {
         return Err(crate::apply::full(MAX_TEAMS));
     }
     let Some(user) = user else {
-        return Ok(MemberVerdict {
-            change: Change::Create(()),
-            is_uninvited: true,
-        });
+        return Ok(MemberVerdict { change: Change::Create(()), is_uninvited: true });
     };
     // An importer who lost their role could neither finish the import nor undo that.
     if role.is_some() && actor == Actor::Member(user.id) {
@@ -112,11 +95,7 @@ pub(crate) fn member(
     }
     Ok(MemberVerdict {
         is_uninvited: needs_invitation(store, &user) && !keys::INVITED.contains(store, user.id),
-        change: if differs {
-            Change::Update(user)
-        } else {
-            Change::Nothing
-        },
+        change: if differs { Change::Update(user) } else { Change::Nothing },
     })
 }
 
@@ -154,21 +133,14 @@ impl Importer {
         let is_out_of_service = |desk: Desk| !desk.active && !desk.is_archived();
         let is_past = row.booking.interval.ends() <= view.now
             && format::imports_history_of_inactive_desks(view.format)
-            && keys::DESK
-                .get(store, row.booking.desk)
-                .is_some_and(is_out_of_service);
-        let origin = if is_past {
-            Origin::PastImport
-        } else {
-            Origin::Import
-        };
+            && keys::DESK.get(store, row.booking.desk).is_some_and(is_out_of_service);
+        let origin = if is_past { Origin::PastImport } else { Origin::Import };
         match self.admit(view, origin, &row.booking, row.is_guest()) {
             Ok(admitted) => Ok(Change::Create(admitted)),
             // With their reasons, the refusals of a batch would not fit into a stored reply.
-            Err(Refusal::DeskBlocked { blocked, .. }) => Err(Refusal::DeskBlocked {
-                blocked,
-                reason: None,
-            }),
+            Err(Refusal::DeskBlocked { blocked, .. }) => {
+                Err(Refusal::DeskBlocked { blocked, reason: None })
+            }
             Err(refusal) => Err(refusal),
         }
     }
@@ -239,9 +211,7 @@ fn check_proven(view: View<'_>, user: &User) -> Result<(), Refusal> {
 fn stored(store: &dyn Store, space: SpaceId, row: &ImportRow) -> Option<Booking> {
     let sheet = keys::desk_sheet::get(store, space, row.interval.starts().day(), row.desk);
     let taken = sheet.lines().find(|taken| taken.interval == row.interval)?;
-    keys::BOOKING
-        .get(store, taken.booking)
-        .filter(|booking| booking.user == row.user)
+    keys::BOOKING.get(store, taken.booking).filter(|booking| booking.user == row.user)
 }
 
 /// Whether a stored booking is for the row's guest. Fields that the row omits or that have been erased are not compared.

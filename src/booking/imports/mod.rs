@@ -47,10 +47,7 @@ pub enum Batch {
 
 impl From<Batch> for Command {
     fn from(batch: Batch) -> Command {
-        Command::Import {
-            since: Since,
-            batch,
-        }
+        Command::Import { since: Since, batch }
     }
 }
 

@@ -61,9 +61,5 @@ pub fn attempt(store: &dyn Store) -> Option<Attempt> {
 pub fn certificate(store: &dyn Store) -> Option<Certificate> {
     let (directory, key) = super::get(store, &CERTIFICATE)?;
     let chain = chain_keys().map_while(|key| super::get(store, &key));
-    Some(Certificate {
-        directory,
-        key,
-        chain: chain.collect(),
-    })
+    Some(Certificate { directory, key, chain: chain.collect() })
 }

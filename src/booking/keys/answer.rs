@@ -46,12 +46,7 @@ impl Answer {
     /// The reply to a repeated key: this one if the request is the same, else a refusal.
     pub(crate) fn replay(self, fingerprint: Fingerprint, stamp: Stamp) -> Reply {
         if self.fingerprint == fingerprint {
-            Reply {
-                index: self.index,
-                replayed: true,
-                result: self.result,
-                draw: self.draw,
-            }
+            Reply { index: self.index, replayed: true, result: self.result, draw: self.draw }
         } else {
             Reply {
                 index: stamp.index,

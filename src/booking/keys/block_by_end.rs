@@ -17,10 +17,7 @@ fn key(space: SpaceId, ends: Instant, block: BlockId) -> super::Key {
 }
 
 pub(crate) fn put(store: &mut dyn StoreMut, block: &Block) {
-    store.put(
-        &key(block.space, block.interval.ends(), block.id),
-        Vec::new(),
-    );
+    store.put(&key(block.space, block.interval.ends(), block.id), Vec::new());
 }
 
 pub(crate) fn delete(store: &mut dyn StoreMut, block: &Block) {

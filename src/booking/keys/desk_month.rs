@@ -14,10 +14,7 @@ pub(super) const KIND: u8 = 0x51;
 
 fn key((space, month, desk): (SpaceId, Month, DeskId)) -> super::Key {
     let numbers = [space.number(), desk.number()].map(u64::to_be_bytes);
-    super::key(
-        KIND,
-        &[&numbers[0], &month.number().to_be_bytes(), &numbers[1]],
-    )
+    super::key(KIND, &[&numbers[0], &month.number().to_be_bytes(), &numbers[1]])
 }
 
 /// Updates a desk's counts for a month.
@@ -38,21 +35,10 @@ pub(crate) fn change(
 
 /// Returns the counts of each desk of a space for a month, ordered by desk.
 pub(crate) fn of_month(store: &dyn Store, space: SpaceId, month: Month) -> Vec<(DeskId, Counts)> {
-    let prefix = super::key(
-        KIND,
-        &[&space.number().to_be_bytes(), &month.number().to_be_bytes()],
-    );
-    let pairs = store.scan(
-        &prefix,
-        &super::after(&prefix),
-        Order::Ascending,
-        usize::MAX,
-    );
+    let prefix = super::key(KIND, &[&space.number().to_be_bytes(), &month.number().to_be_bytes()]);
+    let pairs = store.scan(&prefix, &super::after(&prefix), Order::Ascending, usize::MAX);
     let row = |key: &[u8], value: &[u8]| {
-        (
-            DeskId::from_number(super::number_at(key, 13)),
-            super::read(key, value),
-        )
+        (DeskId::from_number(super::number_at(key, 13)), super::read(key, value))
     };
     pairs.iter().map(|(key, value)| row(key, value)).collect()
 }

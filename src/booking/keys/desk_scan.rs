@@ -54,10 +54,7 @@ fn scan<'a>(
     let end = super::after(&prefix);
     let first_wanted = move |from: u64| match desks {
         None => Some(from),
-        Some(desks) => desks
-            .range(DeskId::from_number(from)..)
-            .next()
-            .map(|desk| desk.number()),
+        Some(desks) => desks.range(DeskId::from_number(from)..).next().map(|desk| desk.number()),
     };
     let mut next = first_wanted(0).map(|desk| (from, desk));
     std::iter::from_fn(move || {
@@ -71,9 +68,6 @@ fn scan<'a>(
             None => period.checked_add(1).zip(first_wanted(0)),
         };
         let is_wanted = first_wanted(desk) == Some(desk);
-        Some(Step {
-            period,
-            desk: is_wanted.then(|| DeskId::from_number(desk)),
-        })
+        Some(Step { period, desk: is_wanted.then(|| DeskId::from_number(desk)) })
     })
 }

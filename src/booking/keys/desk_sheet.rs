@@ -53,10 +53,7 @@ impl Line for Taken {
 
 fn key(space: SpaceId, day: UtcDay, desk: DeskId) -> super::Key {
     let numbers = [space.number(), desk.number()].map(u64::to_be_bytes);
-    super::key(
-        KIND,
-        &[&numbers[0], &day.number().to_be_bytes(), &numbers[1]],
-    )
+    super::key(KIND, &[&numbers[0], &day.number().to_be_bytes(), &numbers[1]])
 }
 
 /// The length of the key prefix that all sheets of a day share.
@@ -75,9 +72,7 @@ pub(crate) fn get(store: &dyn Store, space: SpaceId, day: UtcDay, desk: DeskId) 
 /// The sheets of all desks of a space that are taken at some time of the day, in order of desk.
 pub(crate) fn of_day(store: &dyn Store, space: SpaceId, day: UtcDay) -> Vec<(DeskId, Vec<Taken>)> {
     let sheets = of_desks(store, space, day, &ALL_DESKS);
-    sheets
-        .map(|(desk, sheet)| (desk, sheet.lines().collect()))
-        .collect()
+    sheets.map(|(desk, sheet)| (desk, sheet.lines().collect())).collect()
 }
 
 /// Every id that a desk can have.
@@ -165,10 +160,7 @@ mod tests {
     fn booking_conflicts_extend_over_its_buffer() {
         let at = |minute| Instant::from_ms(minute * MINUTE_MS);
         let hour_from = |minute| Interval::new(at(minute), at(minute + 60)).expect("in order");
-        let taken = Taken {
-            interval: hour_from(0),
-            booking: BookingId::from_number(1),
-        };
+        let taken = Taken { interval: hour_from(0), booking: BookingId::from_number(1) };
         assert!(taken.hinders(hour_from(74), 15));
         assert!(!taken.hinders(hour_from(75), 15));
     }

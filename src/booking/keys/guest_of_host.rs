@@ -46,11 +46,7 @@ pub(crate) fn ending_after(
     let pairs = store.scan(&key(host, moment, u64::MAX), &end, Order::Ascending, limit);
     let stay = |key: &[u8], value: &[u8]| {
         let (interval, space) = super::read(key, value);
-        GuestStay {
-            booking: BookingId::from_number(super::number_at(key, 17)),
-            interval,
-            space,
-        }
+        GuestStay { booking: BookingId::from_number(super::number_at(key, 17)), interval, space }
     };
     pairs.iter().map(|(key, value)| stay(key, value)).collect()
 }

@@ -29,12 +29,7 @@ pub(crate) fn delete(store: &mut dyn StoreMut, user: UserId, issuer: &str) {
 
 pub(crate) fn all(store: &dyn Store, user: UserId) -> Vec<LinkedIdentity> {
     let prefix = super::key(KIND, &[&user.number().to_be_bytes()]);
-    let pairs = store.scan(
-        &prefix,
-        &super::after(&prefix),
-        Order::Ascending,
-        MAX_IDENTITIES,
-    );
+    let pairs = store.scan(&prefix, &super::after(&prefix), Order::Ascending, MAX_IDENTITIES);
     let identities = pairs.iter().map(|(key, value)| super::read(key, value));
     identities.collect()
 }

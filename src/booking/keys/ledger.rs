@@ -21,13 +21,7 @@ pub(crate) fn put(store: &mut dyn StoreMut, record: &Record) {
 
 /// At most `limit` records, in order, from the one at this index and ordinal on.
 pub(crate) fn from(store: &dyn Store, at: (u64, u16), limit: usize) -> Vec<Record> {
-    scan(
-        store,
-        &key(at),
-        &super::after(&[KIND]),
-        Order::Ascending,
-        limit,
-    )
+    scan(store, &key(at), &super::after(&[KIND]), Order::Ascending, limit)
 }
 
 /// At most `limit` records, the newest first, of those before this index and ordinal.
@@ -63,8 +57,5 @@ pub(crate) fn read_unverified(key: &[u8], value: &[u8]) -> ((u64, u16), Option<R
 
 fn scan(store: &dyn Store, from: &[u8], to: &[u8], order: Order, limit: usize) -> Vec<Record> {
     let pairs = store.scan(from, to, order, limit);
-    pairs
-        .iter()
-        .map(|(key, value)| super::read(key, value))
-        .collect()
+    pairs.iter().map(|(key, value)| super::read(key, value)).collect()
 }

@@ -179,18 +179,15 @@ pub(super) fn read<T: DeserializeOwned>(key: &[u8], bytes: &[u8]) -> T {
 pub(super) fn readable<T>(key: &[u8], read: Result<T, codec::DecodeError>) -> T {
     match read {
         Ok(value) => value,
-        Err(error) => panic!(
-            "the state holds an unreadable value of kind {:#04x}: {error}",
-            key[0]
-        ),
+        Err(error) => {
+            panic!("the state holds an unreadable value of kind {:#04x}: {error}", key[0])
+        }
     }
 }
 
 /// Returns the sheet under a key, or an empty sheet if there is none.
 fn get_sheet<L: Line>(store: &dyn Store, key: &[u8]) -> Sheet<L> {
-    store
-        .get(key)
-        .map_or_else(Sheet::default, |bytes| read_sheet(key, bytes))
+    store.get(key).map_or_else(Sheet::default, |bytes| read_sheet(key, bytes))
 }
 
 /// The sheet in these stored bytes.
@@ -250,9 +247,8 @@ mod tests {
 
     #[test]
     fn keys_that_affect_availability_are_marked() {
-        let layout: Vec<u8> = (0..=u8::MAX)
-            .filter(|kind| mark(&[*kind; 21]) == Some(LAYOUT_MARK))
-            .collect();
+        let layout: Vec<u8> =
+            (0..=u8::MAX).filter(|kind| mark(&[*kind; 21]) == Some(LAYOUT_MARK)).collect();
         assert_eq!(layout, [0x10, 0x11, 0x12, 0x13, 0x14, 0x15, 0x16, 0x25]);
         let (space, day) = (SpaceId::from_number(1), UtcDay::from_number(2));
         let prefix = desk_sheet::day_prefix(space, day);
@@ -273,14 +269,10 @@ mod tests {
     #[test]
     fn no_two_kinds_share_a_byte() {
         let sources = [include_str!("mod.rs"), include_str!("tables.rs")];
-        let listed = sources[0]
-            .lines()
-            .filter(|line| line.starts_with("//! | `0x"));
+        let listed = sources[0].lines().filter(|line| line.starts_with("//! | `0x"));
         let lines = listed.chain(sources[1].lines());
-        let mut bytes: Vec<&str> = lines
-            .flat_map(|line| line.split("0x").skip(1))
-            .map(|rest| &rest[..2])
-            .collect();
+        let mut bytes: Vec<&str> =
+            lines.flat_map(|line| line.split("0x").skip(1)).map(|rest| &rest[..2]).collect();
         assert!(bytes.len() > 60);
         bytes.sort_unstable();
         assert_eq!(bytes.windows(2).find(|pair| pair[0] == pair[1]), None);

@@ -37,10 +37,7 @@ pub(crate) enum PendingWork {
         after: Option<WaitId>,
     },
     /// As [`Self::PlanChanged`], for the members of a team, or for everybody. From format 8.
-    RetryWaits {
-        team: Option<TeamId>,
-        after: Option<WaitId>,
-    },
+    RetryWaits { team: Option<TeamId>, after: Option<WaitId> },
     /// Allowances have changed, so their users are charged anew. From format 8.
     Resettle {
         whose: Affected,
@@ -125,8 +122,5 @@ pub(crate) fn delete_recount(store: &mut dyn StoreMut, space: SpaceId) {
 pub fn recounts(store: &dyn Store, limit: usize) -> Vec<Progress> {
     let end = super::after(&[KIND, RECOUNT]);
     let pairs = store.scan(&[KIND, RECOUNT], &end, Order::Ascending, limit);
-    pairs
-        .iter()
-        .map(|(key, value)| super::read(key, value))
-        .collect()
+    pairs.iter().map(|(key, value)| super::read(key, value)).collect()
 }

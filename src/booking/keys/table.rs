@@ -76,17 +76,11 @@ fn last_part<N: Number>(key: &[u8]) -> N {
 }
 
 fn values<V: DeserializeOwned>(pairs: &[Pair]) -> Vec<V> {
-    pairs
-        .iter()
-        .map(|(key, value)| super::read(key, value))
-        .collect()
+    pairs.iter().map(|(key, value)| super::read(key, value)).collect()
 }
 
 fn entries<N: Number, V: DeserializeOwned>(pairs: &[Pair]) -> Vec<(N, V)> {
-    pairs
-        .iter()
-        .map(|(key, value)| (last_part(key), super::read(key, value)))
-        .collect()
+    pairs.iter().map(|(key, value)| (last_part(key), super::read(key, value))).collect()
 }
 
 /// Values by key.
@@ -97,10 +91,7 @@ pub(crate) struct Table<K, V> {
 
 impl<K: Part, V: Serialize + DeserializeOwned> Table<K, V> {
     pub(super) const fn new(kind: u8) -> Self {
-        Self {
-            kind,
-            types: PhantomData,
-        }
+        Self { kind, types: PhantomData }
     }
 
     #[inline]
@@ -322,10 +313,7 @@ pub(crate) struct Index<K> {
 
 impl<K: Part> Index<K> {
     pub(super) const fn new(kind: u8) -> Self {
-        Self {
-            kind,
-            types: PhantomData,
-        }
+        Self { kind, types: PhantomData }
     }
 
     pub(crate) fn contains(&self, store: &dyn Store, key: impl Borrow<K>) -> bool {
@@ -392,10 +380,7 @@ pub(crate) struct Single<V> {
 
 impl<V: Serialize + DeserializeOwned> Single<V> {
     pub(super) const fn new(kind: u8) -> Self {
-        Self {
-            kind,
-            types: PhantomData,
-        }
+        Self { kind, types: PhantomData }
     }
 
     pub(crate) fn get(&self, store: &dyn Store) -> Option<V> {

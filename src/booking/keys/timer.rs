@@ -73,11 +73,7 @@ pub(crate) struct Timer {
 fn key(timer: Timer) -> super::Key {
     super::key(
         KIND,
-        &[
-            &timer.due.as_ms().to_be_bytes(),
-            &[timer.kind as u8],
-            &timer.id.to_be_bytes(),
-        ],
+        &[&timer.due.as_ms().to_be_bytes(), &[timer.kind as u8], &timer.id.to_be_bytes()],
     )
 }
 
@@ -102,12 +98,7 @@ pub(crate) fn first(store: &dyn Store) -> Option<Timer> {
 
 /// Every timer, in order of due time.
 pub(crate) fn all(store: &dyn Store) -> Vec<Timer> {
-    let pairs = store.scan(
-        &[KIND],
-        &super::after(&[KIND]),
-        Order::Ascending,
-        usize::MAX,
-    );
+    let pairs = store.scan(&[KIND], &super::after(&[KIND]), Order::Ascending, usize::MAX);
     pairs.iter().map(|(key, _)| read(key)).collect()
 }
 

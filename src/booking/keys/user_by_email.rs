@@ -18,14 +18,7 @@ pub(crate) fn starting_with(
     if after.is_some() {
         from.push(0);
     }
-    let pairs = store.scan(
-        from.as_slice().max(&range),
-        &super::after(&range),
-        Order::Ascending,
-        limit,
-    );
-    pairs
-        .iter()
-        .map(|(key, value)| super::read(key, value))
-        .collect()
+    let pairs =
+        store.scan(from.as_slice().max(&range), &super::after(&range), Order::Ascending, limit);
+    pairs.iter().map(|(key, value)| super::read(key, value)).collect()
 }

@@ -65,10 +65,7 @@ impl Line for Stay {
 }
 
 fn key(user: UserId, kind: DeskKind, day: UtcDay) -> super::Key {
-    super::key(
-        first_byte(kind),
-        &[&user.number().to_be_bytes(), &day.number().to_be_bytes()],
-    )
+    super::key(first_byte(kind), &[&user.number().to_be_bytes(), &day.number().to_be_bytes()])
 }
 
 /// The sheet of a day, in order of start.
@@ -99,12 +96,8 @@ pub(crate) fn of_kind_from_day(
     max_days: usize,
 ) -> Vec<Stay> {
     let prefix = super::key(first_byte(kind), &[&user.number().to_be_bytes()]);
-    let pairs = store.scan(
-        &key(user, kind, first),
-        &super::after(&prefix),
-        Order::Ascending,
-        max_days,
-    );
+    let pairs =
+        store.scan(&key(user, kind, first), &super::after(&prefix), Order::Ascending, max_days);
     let mut stays: Vec<Stay> = Vec::new();
     for (key, value) in pairs {
         for stay in super::read_sheet(&key, value).lines() {
@@ -146,11 +139,8 @@ pub(crate) fn by_start(
         let starts_here =
             |stay: &Stay| key(user, kind, stay.interval.starts().day())[..] == own[..];
         let sheet = super::read_sheet(&own, value);
-        let mut stays = Vec::from_iter(
-            sheet
-                .lines()
-                .filter(|it: &Stay| !it.is_reserved && starts_here(it)),
-        );
+        let mut stays =
+            Vec::from_iter(sheet.lines().filter(|it: &Stay| !it.is_reserved && starts_here(it)));
         if order == Order::Descending {
             stays.reverse();
         }

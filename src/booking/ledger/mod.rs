@@ -114,12 +114,7 @@ pub struct Head {
 
 impl Default for Head {
     fn default() -> Head {
-        Head {
-            totals: Totals::default(),
-            records: 0,
-            chain: ChainHash::START,
-            next_due: None,
-        }
+        Head { totals: Totals::default(), records: 0, chain: ChainHash::START, next_due: None }
     }
 }
 
@@ -434,10 +429,7 @@ impl EventKind {
 
     /// Everything that a record can be called.
     pub fn names() -> impl Iterator<Item = &'static str> {
-        let held = Identity::NAMES
-            .iter()
-            .chain(WebhookAction::NAMES)
-            .chain(Exception::NAMES);
+        let held = Identity::NAMES.iter().chain(WebhookAction::NAMES).chain(Exception::NAMES);
         Self::NAMES.iter().chain(held).copied()
     }
 

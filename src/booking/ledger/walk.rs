@@ -53,11 +53,7 @@ impl Default for Walked {
 
 impl Walked {
     /// Before the first record.
-    pub const START: Walked = Walked {
-        records: 0,
-        place: (0, 0),
-        chain: ChainHash::START,
-    };
+    pub const START: Walked = Walked { records: 0, place: (0, 0), chain: ChainHash::START };
 
     /// Goes on over the next record.
     ///
@@ -74,11 +70,7 @@ impl Walked {
         if !is_next || chain != record.chain {
             return Err(Break::Record(index, ordinal));
         }
-        *self = Walked {
-            records: self.records + 1,
-            place: (index, ordinal),
-            chain,
-        };
+        *self = Walked { records: self.records + 1, place: (index, ordinal), chain };
         Ok(())
     }
 
@@ -88,16 +80,9 @@ impl Walked {
     /// It is not where the head says.
     pub fn ends_at(&self, head: &Head) -> Result<(), Break> {
         if self.records != head.records {
-            return Err(Break::Records {
-                found: self.records,
-                known: head.records,
-            });
+            return Err(Break::Records { found: self.records, known: head.records });
         }
-        if self.chain == head.chain {
-            Ok(())
-        } else {
-            Err(Break::Head)
-        }
+        if self.chain == head.chain { Ok(()) } else { Err(Break::Head) }
     }
 }
 
@@ -124,9 +109,8 @@ impl StateWalk {
             return;
         }
         let (place, record) = keys::ledger::read_unverified(key, value);
-        let step = record.map_or(Err(Break::Misplaced(place.0, place.1)), |record| {
-            self.walked.step(&record)
-        });
+        let step = record
+            .map_or(Err(Break::Misplaced(place.0, place.1)), |record| self.walked.step(&record));
         self.broken = step.err();
     }
 

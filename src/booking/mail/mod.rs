@@ -45,11 +45,7 @@ pub const NO_REPLY: u16 = 0;
 /// oldest.
 #[must_use]
 pub const fn max_failed_emails(format: u32) -> u16 {
-    if format::has_large_outbox(format) {
-        4_096
-    } else {
-        256
-    }
+    if format::has_large_outbox(format) { 4_096 } else { 256 }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -256,15 +252,9 @@ pub enum MailCommand {
     /// Gives a failed email up for good. Operator and admins.
     DropEmail { email: EmailId },
     /// Sets a user's notification preferences. The user or an admin.
-    SetPreferences {
-        user: UserId,
-        preferences: Preferences,
-    },
+    SetPreferences { user: UserId, preferences: Preferences },
     /// Reports that no email can be sent, or with `None` that emails are sent again. System only.
-    ReportOutage {
-        reason: Option<OutageReason>,
-        since: Since<7>,
-    },
+    ReportOutage { reason: Option<OutageReason>, since: Since<7> },
 }
 
 impl From<MailCommand> for Command {

@@ -56,11 +56,7 @@ impl Thread {
             EventKind::AttendeeEmailDue { number, .. } => Addressee::Attendee(number),
             _ => Addressee::User,
         };
-        Some(Self {
-            subject,
-            addressee,
-            topic,
-        })
+        Some(Self { subject, addressee, topic })
     }
 }
 
@@ -120,12 +116,8 @@ pub fn notification_of_any_age(
         Addressee::HostOf(_) => return None,
         Addressee::User if is_of_series => {
             let dates = query::dates_of(store, Meeting::of(&booking));
-            is_still_true(
-                topic,
-                booking.is_active(),
-                dates.iter().any(Booking::is_active),
-            )
-            .then_some(booking.user)?
+            is_still_true(topic, booking.is_active(), dates.iter().any(Booking::is_active))
+                .then_some(booking.user)?
         }
         Addressee::User => {
             let has_series_email = booking.recurring_event().is_some()
@@ -138,29 +130,20 @@ pub fn notification_of_any_age(
         Addressee::Guest => {
             let guest = keys::booking_info::get(store, &booking).guest?;
             let is_wanted = |it: &Email| booking.has_no_host() || !query::has_opted_out(store, it);
-            return Some(to(
-                booking.user,
-                guest.person.email.filter(is_wanted)?,
-                false,
-            ));
+            return Some(to(booking.user, guest.person.email.filter(is_wanted)?, false));
         }
         Addressee::Attendee(number) => match attendee_to_tell(store, &booking, number, topic)? {
-            Attendee {
-                user: Some(user), ..
-            } => user,
+            Attendee { user: Some(user), .. } => user,
             outsider => {
-                let address = outsider
-                    .person
-                    .email
-                    .filter(|it| !query::has_opted_out(store, it))?;
+                let address =
+                    outsider.person.email.filter(|it| !query::has_opted_out(store, it))?;
                 return Some(to(booking.user, address, false));
             }
         },
     };
     // A suspended member keeps their bookings, and must be notified of changes to them.
-    let account = keys::USER
-        .get(store, user)
-        .filter(|it| it.is_active() || topic != Topic::Reminder)?;
+    let account =
+        keys::USER.get(store, user).filter(|it| it.is_active() || topic != Topic::Reminder)?;
     // The preferences are about a member's own bookings.
     let address = if addressee == Addressee::User {
         address_for(store, account, topic)
@@ -173,19 +156,13 @@ pub fn notification_of_any_age(
 /// Whether an email about a meeting is still true, given whether its first date is on, and whether any is. A later change
 /// that makes it untrue has its own.
 fn is_still_true(topic: Topic, is_on: bool, is_any_on: bool) -> bool {
-    if topic == Topic::Cancelled {
-        !is_on
-    } else {
-        is_any_on
-    }
+    if topic == Topic::Cancelled { !is_on } else { is_any_on }
 }
 
 /// The address of an account that wants emails of this topic.
 fn address_for(store: &dyn Store, account: User, topic: Topic) -> Option<Email> {
     let preferences = keys::PREFERENCES.get(store, account.id).unwrap_or_default();
-    account
-        .email
-        .filter(|_| !preferences.silent.contains(&topic))
+    account.email.filter(|_| !preferences.silent.contains(&topic))
 }
 
 /// An attendee, unless a later change has made this email untrue. That change has its own.
@@ -195,24 +172,17 @@ fn attendee_to_tell(
     number: u16,
     topic: Topic,
 ) -> Option<Attendee> {
-    let attendee = keys::ATTENDEE
-        .get(store, (booking.id, number))
-        .filter(|it| it.person.email.is_some())?;
+    let attendee =
+        keys::ATTENDEE.get(store, (booking.id, number)).filter(|it| it.person.email.is_some())?;
     // An account that is listed under its old and its new address stays invited while either is.
     let is_same = |it: &Attendee| it.user.is_some() && it.user == attendee.user && it.is_invited();
     if !attendee.is_invited() && keys::ATTENDEE.all_of(store, booking.id).iter().any(is_same) {
         return None;
     }
     let is_on = attendee.is_invited() && booking.is_active();
-    let dates = query::dates_with(
-        store,
-        Meeting::of(booking),
-        number,
-        attendee.person.email.as_ref()?,
-    );
-    let is_any_on = dates
-        .iter()
-        .any(|it| it.attendee.is_invited() && it.booking.is_active());
+    let dates =
+        query::dates_with(store, Meeting::of(booking), number, attendee.person.email.as_ref()?);
+    let is_any_on = dates.iter().any(|it| it.attendee.is_invited() && it.booking.is_active());
     is_still_true(topic, is_on, is_any_on).then_some(attendee)
 }
 
@@ -222,9 +192,7 @@ pub fn invitee(store: &dyn Store, event: &Event) -> Option<User> {
     let EventKind::Identity(Identity::Invited { user }) = event.kind else {
         return None;
     };
-    keys::USER
-        .get(store, user)
-        .filter(|user| crate::imports::needs_invitation(store, user))
+    keys::USER.get(store, user).filter(|user| crate::imports::needs_invitation(store, user))
 }
 
 /// Whether the booking's user is told. Each booking of a series from before format 9 has an email of its own, because
@@ -275,10 +243,8 @@ fn is_covered_by_adjacent(
     adjacent.is_some_and(|other| {
         let tells = matches!(
             (topic, other.topic),
-            (
-                Topic::Booked,
-                Topic::Promoted | Topic::Held | Topic::Changed
-            ) | (Topic::Cancelled, Topic::HoldExpired)
+            (Topic::Booked, Topic::Promoted | Topic::Held | Topic::Changed)
+                | (Topic::Cancelled, Topic::HoldExpired)
         );
         other.subject == Subject::Booking(booking) && other.addressee == Addressee::User && tells
     })

@@ -154,25 +154,11 @@ pub(crate) fn charged_while_waiting(new: Booked, approved: Booked) -> (Option<Bo
     if allowance(new) != allowance(approved) {
         return (Some(new), true);
     }
-    let added_ms = new
-        .interval
-        .length_ms()
-        .saturating_sub(approved.interval.length_ms());
+    let added_ms = new.interval.length_ms().saturating_sub(approved.interval.length_ms());
     if added_ms > 0 && new.local.date == approved.local.date {
         return (Some(new), false);
     }
-    let added = Interval::new(
-        new.interval.starts(),
-        new.interval.starts().plus_ms(added_ms),
-    )
-    .ok();
+    let added = Interval::new(new.interval.starts(), new.interval.starts().plus_ms(added_ms)).ok();
     let waived_minutes = new.waived_minutes.saturating_sub(approved.waived_minutes);
-    (
-        added.map(|interval| Booked {
-            interval,
-            waived_minutes,
-            ..new
-        }),
-        true,
-    )
+    (added.map(|interval| Booked { interval, waived_minutes, ..new }), true)
 }

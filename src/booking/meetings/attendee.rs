@@ -41,8 +41,7 @@ impl Person {
     #[must_use]
     pub fn label(&self) -> &str {
         let name = self.name.as_ref().map(DisplayName::as_str);
-        name.or(self.email.as_ref().map(Email::as_str))
-            .unwrap_or_default()
+        name.or(self.email.as_ref().map(Email::as_str)).unwrap_or_default()
     }
 }
 

@@ -24,11 +24,7 @@ pub const EARLY_ENTRY_MS: u64 = 30 * MINUTE_MS;
 /// A display books or adds this much at most, unless it is a single slot.
 #[must_use]
 pub fn max_booked_at_display_ms(format: u32) -> u64 {
-    if format::lets_makers_undo(format) {
-        2 * HOUR_MS
-    } else {
-        HOUR_MS
-    }
+    if format::lets_makers_undo(format) { 2 * HOUR_MS } else { HOUR_MS }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -74,9 +70,14 @@ pub struct Pairing {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum DeviceAction {
     /// At a display, as are the next three.
-    CheckIn { booking: BookingId },
+    CheckIn {
+        booking: BookingId,
+    },
     /// Books a room from the running slot on, for a guest who has the display's name.
-    BookNow { desk: DeskId, placement: Placement },
+    BookNow {
+        desk: DeskId,
+        placement: Placement,
+    },
     Extend {
         booking: BookingId,
         placement: Placement,
@@ -88,9 +89,14 @@ pub enum DeviceAction {
         ends_at: Instant,
     },
     /// At a door: checks in what [`entry`](crate::query::entry) finds for this address.
-    Enter { email: Email },
+    Enter {
+        email: Email,
+    },
     /// At a display: [undoes](crate::bookings::undo) a booking that it has just made.
-    Undo { since: Since<9>, booking: BookingId },
+    Undo {
+        since: Since<9>,
+        booking: BookingId,
+    },
 }
 
 impl Device {

@@ -23,9 +23,7 @@ pub enum Meeting {
 impl Meeting {
     #[must_use]
     pub fn of(booking: &Booking) -> Self {
-        booking
-            .recurring_event()
-            .map_or(Self::Booking(booking.id), Self::Series)
+        booking.recurring_event().map_or(Self::Booking(booking.id), Self::Series)
     }
 }
 
@@ -39,16 +37,10 @@ pub struct InvitationToken {
 
 impl InvitationToken {
     pub(crate) fn new(secret: &KeySecret, meeting: Meeting, number: u16, address: &Email) -> Self {
-        let mut token = Self {
-            meeting,
-            number,
-            mac: [0; MAC_BYTES],
-        };
+        let mut token = Self { meeting, number, mac: [0; MAC_BYTES] };
         let key = blake3::derive_key("mesto 2026 token of an invitation", secret.expose());
         let mut hasher = blake3::Hasher::new_keyed(&key);
-        hasher
-            .update(&token.to_bytes())
-            .update(address.as_str().as_bytes());
+        hasher.update(&token.to_bytes()).update(address.as_str().as_bytes());
         hasher.finalize_xof().fill(&mut token.mac);
         token
     }
@@ -65,13 +57,7 @@ impl InvitationToken {
             Meeting::Booking(id) => (0, id.number()),
             Meeting::Series(id) => (1, id.number()),
         };
-        [
-            &self.mac[..],
-            &[kind],
-            &id.to_be_bytes(),
-            &self.number.to_be_bytes(),
-        ]
-        .concat()
+        [&self.mac[..], &[kind], &id.to_be_bytes(), &self.number.to_be_bytes()].concat()
     }
 
     #[must_use]
@@ -85,11 +71,7 @@ impl InvitationToken {
             _ => return None,
         };
         let number = u16::from_be_bytes(number.try_into().ok()?);
-        Some(Self {
-            meeting,
-            number,
-            mac: *mac,
-        })
+        Some(Self { meeting, number, mac: *mac })
     }
 }
 
@@ -111,8 +93,5 @@ pub enum LinkAction {
 
 /// The key under which an address is remembered without being stored.
 pub(crate) fn digest(address: &Email) -> [u8; 32] {
-    blake3::derive_key(
-        "mesto 2026 digest of an outside address",
-        address.mailbox().as_bytes(),
-    )
+    blake3::derive_key("mesto 2026 digest of an outside address", address.mailbox().as_bytes())
 }

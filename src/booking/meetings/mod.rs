@@ -167,9 +167,6 @@ pub struct DetailsChange {
 
 impl From<MeetingCommand> for Command {
     fn from(command: MeetingCommand) -> Command {
-        Command::Meeting {
-            since: Since,
-            command,
-        }
+        Command::Meeting { since: Since, command }
     }
 }

@@ -81,12 +81,7 @@ pub fn validate(allowances: &[Allowance]) -> Result<(), Invalid> {
     if allowances.iter().any(|it| it.amount > Some(MAX_AMOUNT)) {
         return Err(Invalid::AllowanceAmount);
     }
-    let count = |kind| {
-        allowances
-            .iter()
-            .filter(|it| it.kinds.includes(kind))
-            .count()
-    };
+    let count = |kind| allowances.iter().filter(|it| it.kinds.includes(kind)).count();
     let has_unknown_kind = |it: &Allowance| it.kinds.0 >> DeskKind::ALL.len() != 0;
     if DeskKind::ALL.into_iter().any(|kind| count(kind) > 1)
         || allowances.iter().any(has_unknown_kind)

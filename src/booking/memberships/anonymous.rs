@@ -40,9 +40,7 @@ impl Sums {
         now: Instant,
         format: u32,
     ) -> Sums {
-        let mut sums = keys::ANONYMOUS_SUMS
-            .get(store, (month, user))
-            .unwrap_or_default();
+        let mut sums = keys::ANONYMOUS_SUMS.get(store, (month, user)).unwrap_or_default();
         let days = keys::CHARGED_DAY.all_of(store, (month, user));
         let parts = parts(bookings(store, user, month, format), month, format);
         let used = Used::of(&parts, now);
@@ -50,11 +48,8 @@ impl Sums {
             for of_guests in [false, true] {
                 let is_meant =
                     |it: &&Part| (it.booking.kind, it.booking.is_guest) == (kind, of_guests);
-                let booked_ms: u64 = parts
-                    .iter()
-                    .filter(is_meant)
-                    .map(|it| it.interval.length_ms())
-                    .sum();
+                let booked_ms: u64 =
+                    parts.iter().filter(is_meant).map(|it| it.interval.length_ms()).sum();
                 let charged = days.iter().filter(|it| (it.person > 0) == of_guests);
                 let charged: u64 = charged.map(|it| u64::from(it.minutes(kind))).sum();
                 // A no-show counts only against an allowance.
@@ -84,9 +79,7 @@ pub(crate) fn hides_paid_dates(
 ) -> bool {
     let sums = keys::ANONYMOUS_SUMS.get(store, (month, user));
     sums.is_some_and(|it| {
-        it.charges
-            .keys()
-            .any(|(key, _)| key.unit == Unit::Days && key.kinds.includes(kind))
+        it.charges.keys().any(|(key, _)| key.unit == Unit::Days && key.kinds.includes(kind))
     })
 }
 
@@ -128,10 +121,7 @@ pub(super) fn unfreeze(
     let (key, bookings) = ((month, user), bookings(store, user, month, format));
     let mut days = keys::CHARGED_DAY.all_of(store, key);
     days.retain(|day| {
-        !bookings
-            .iter()
-            .flat_map(|it| it.days_in(month))
-            .any(|(date, _)| date == day.date)
+        !bookings.iter().flat_map(|it| it.days_in(month)).any(|(date, _)| date == day.date)
     });
     let mut sums = keys::ANONYMOUS_SUMS.get(store, key).unwrap_or_default();
     sums.add_charges(&days);

@@ -65,9 +65,7 @@ pub fn charged_days(store: &dyn Store, user: UserId, month: Month) -> Vec<Day> {
 /// The sum of a member's charges in a month.
 #[must_use]
 pub fn charges(store: &dyn Store, user: UserId, month: Month) -> Quantities {
-    let mut sums = keys::ANONYMOUS_SUMS
-        .get(store, (month, user))
-        .unwrap_or_default();
+    let mut sums = keys::ANONYMOUS_SUMS.get(store, (month, user)).unwrap_or_default();
     sums.add_charges(&charged_days(store, user, month));
     sums.charges
 }
@@ -78,20 +76,12 @@ pub fn has_overage(store: &dyn Store, booking: &Booking) -> bool {
     let booked = Booked::from(booking);
     let is_over = |day: &Day| {
         (day.person > 0) == booked.is_guest
-            && booked
-                .local
-                .days(booked.interval)
-                .any(|(date, _)| date == day.date)
-            && day
-                .charges
-                .iter()
-                .any(|it| it.kind == booked.kind && it.cover != Cover::Included)
+            && booked.local.days(booked.interval).any(|(date, _)| date == day.date)
+            && day.charges.iter().any(|it| it.kind == booked.kind && it.cover != Cover::Included)
     };
     booking.is_active()
         && !booking.is_waived()
-        && booked
-            .months()
-            .any(|month| charged_days(store, booking.user, month).iter().any(is_over))
+        && booked.months().any(|month| charged_days(store, booking.user, month).iter().any(is_over))
 }
 
 /// A team's allowances in a month.
@@ -102,9 +92,7 @@ pub fn of_team(
     allowances: &[Allowance],
     month: Month,
 ) -> Vec<Balance> {
-    let sum = keys::TEAM_MONTH
-        .get(store, (month, team))
-        .unwrap_or_default();
+    let sum = keys::TEAM_MONTH.get(store, (month, team)).unwrap_or_default();
     let balance = |it| Balance::of(Source::Team(team), it, &sum);
     allowances.iter().map(balance).collect()
 }
@@ -157,10 +145,7 @@ pub fn minutes_that_fit(
             && it.expires_on.is_none_or(|last| date <= last)
     };
     let day = keys::CHARGED_DAY.get(store, ((month, user), (date, 0)));
-    let mut charged = day
-        .iter()
-        .flat_map(|day| &day.charges)
-        .map(|it| it.allowance);
+    let mut charged = day.iter().flat_map(|day| &day.charges).map(|it| it.allowance);
     let is_paid = charged.any(|it| it.unit == Unit::Days && it.kinds.includes(kind));
     (!is_paid && !of_member(store, user, month).iter().any(permits)).then_some(left.minutes)
 }
@@ -185,12 +170,7 @@ impl Proposal<'_> {
             bookings.extend(self.added);
         };
         let mut settled: Vec<(Month, Settlement)> = Vec::new();
-        for month in self
-            .replaced
-            .iter()
-            .chain(self.added)
-            .flat_map(Booked::months)
-        {
+        for month in self.replaced.iter().chain(self.added).flat_map(Booked::months) {
             if settled.iter().all(|(done, _)| *done != month) {
                 let (index, now, format) = (u64::MAX, self.now, self.format);
                 let occasion = Occasion {
@@ -217,12 +197,7 @@ impl Proposal<'_> {
             for (allowance, cover, difference) in settlement.changes() {
                 let after = balances.iter().find(|it| it.key() == allowance);
                 if let (Some(after), Ok(quantity)) = (after.copied(), u32::try_from(difference)) {
-                    uses.push(Use {
-                        month,
-                        after,
-                        cover,
-                        quantity,
-                    });
+                    uses.push(Use { month, after, cover, quantity });
                 }
             }
         }
@@ -247,9 +222,7 @@ impl Terms {
             Source::Plan => &self.plan_allowances,
             _ => &self.team_allowances,
         };
-        let found = own
-            .iter()
-            .find(|it| AllowanceKey::of(key.source, it) == key);
+        let found = own.iter().find(|it| AllowanceKey::of(key.source, it) == key);
         found.and_then(|it| it.amount).unwrap_or(0)
     }
 }

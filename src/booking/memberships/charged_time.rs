@@ -37,11 +37,7 @@ impl Part {
 impl Booked {
     fn unwaived(&self) -> Option<Interval> {
         let waived_ms = u64::from(self.waived_minutes) * MINUTE_MS;
-        Interval::new(
-            self.interval.starts().plus_ms(waived_ms),
-            self.interval.ends(),
-        )
-        .ok()
+        Interval::new(self.interval.starts().plus_ms(waived_ms), self.interval.ends()).ok()
     }
 
     /// Whether it takes the place of this no-show, so that their common time is charged once.
@@ -79,11 +75,7 @@ pub fn parts(mut bookings: Vec<Booked>, month: Month, format: u32) -> Vec<Part> 
         }
         for (date, of_date) in booking.days_in(month) {
             let within = charged.iter().filter_map(|it| it.intersection(of_date));
-            parts.extend(within.map(|interval| Part {
-                booking: *booking,
-                date,
-                interval,
-            }));
+            parts.extend(within.map(|interval| Part { booking: *booking, date, interval }));
         }
     }
     parts

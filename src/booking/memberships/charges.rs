@@ -51,11 +51,7 @@ pub struct AllowanceKey {
 impl AllowanceKey {
     #[must_use]
     pub const fn of(source: Source, allowance: &Allowance) -> AllowanceKey {
-        AllowanceKey {
-            source,
-            kinds: allowance.kinds,
-            unit: allowance.unit,
-        }
+        AllowanceKey { source, kinds: allowance.kinds, unit: allowance.unit }
     }
 }
 
@@ -289,12 +285,7 @@ impl Budget {
         let Some(first) = first.filter(|it| !matches!(it.key.source, Source::Pass(_))) else {
             return;
         };
-        let charge = |allowance, cover, minutes| Charge {
-            allowance,
-            cover,
-            kind,
-            minutes,
-        };
+        let charge = |allowance, cover, minutes| Charge { allowance, cover, kind, minutes };
         let is_paid = |it: &&Charge| it.allowance.unit == Unit::Days && it.cover == Cover::Included;
         let mut paid = charges.iter().filter(is_paid).map(|it| it.allowance);
         if let Some(paid) = paid.find(|it| it.kinds.includes(kind)) {

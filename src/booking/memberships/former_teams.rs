@@ -38,19 +38,13 @@ pub(super) fn release(
     days: &mut [Wanted],
 ) {
     for (team, key) in allowances(days, present) {
-        let ended = keys::FORMER_MEMBER
-            .get(store, (team, user))
-            .and_then(|it| it.ended);
+        let ended = keys::FORMER_MEMBER.get(store, (team, user)).and_then(|it| it.ended);
         let brief =
             ended.filter(|(it, left_at)| left_at.ms_since(it.joined_at) <= UNDO_TERMS_WITHIN_MS);
         let joined = brief.and_then(|(it, _)| it.joined_index.0).unwrap_or(0);
-        let left = keys::LEFT_TEAMS
-            .get(store, (month, user))
-            .unwrap_or_default();
+        let left = keys::LEFT_TEAMS.get(store, (month, user)).unwrap_or_default();
         for wanted in days.iter_mut().filter(|it| !it.is_restored) {
-            let was_member = left
-                .iter()
-                .any(|(it, at)| *it == team && wanted.begins <= *at);
+            let was_member = left.iter().any(|(it, at)| *it == team && wanted.begins <= *at);
             if wanted.begins > now || index_of(wanted.last.number()) < joined && !was_member {
                 wanted.day.charges.retain(|it| it.allowance != key);
             }
@@ -91,10 +85,7 @@ pub(super) fn charge_late(
         // The plan and the passes are as they are now, and the team takes the present one's place between them.
         let mut then = settlement::budget(store, month, &terms, &[], &Quantities::new());
         then.0.retain(|it| it.key.source != Source::Plan);
-        let others = budget
-            .0
-            .iter()
-            .filter(|it| !matches!(it.key.source, Source::Team(_)));
+        let others = budget.0.iter().filter(|it| !matches!(it.key.source, Source::Team(_)));
         then.0.extend(others.cloned());
         then.0.sort_by_key(|it| match it.key.source {
             Source::Plan => 0,
@@ -102,13 +93,7 @@ pub(super) fn charge_late(
             Source::Pass(_) => 2,
         });
         let before = wanted.day.charges.clone();
-        settlement::charge_all(
-            &mut then,
-            std::slice::from_mut(wanted),
-            &terms,
-            cause,
-            stamp,
-        );
+        settlement::charge_all(&mut then, std::slice::from_mut(wanted), &terms, cause, stamp);
         let after = std::mem::replace(&mut wanted.day.charges, before);
         budget.replace(&mut wanted.day, after);
         has_any = true;
@@ -126,26 +111,15 @@ pub(super) fn cover(
 ) {
     for (team, key) in allowances(days, present) {
         let granted = team_grant(store, team, month).map_or_else(Vec::new, |it| it.allowances);
-        let Some(allowance) = granted
-            .iter()
-            .find(|it| AllowanceKey::of(key.source, it) == key)
+        let Some(allowance) = granted.iter().find(|it| AllowanceKey::of(key.source, it) == key)
         else {
             continue;
         };
         let included = |sum: &Quantities| sum.get(&(key, Cover::Included)).copied().unwrap_or(0);
-        let all = keys::TEAM_MONTH
-            .get(store, (month, team))
-            .unwrap_or_default();
+        let all = keys::TEAM_MONTH.get(store, (month, team)).unwrap_or_default();
         let of_others = included(&all).saturating_sub(included(own));
-        let mut left = allowance
-            .quantity()
-            .unwrap_or(u32::MAX)
-            .saturating_sub(of_others);
-        let beyond = if allowance.overage {
-            Cover::Overage
-        } else {
-            Cover::Excess
-        };
+        let mut left = allowance.quantity().unwrap_or(u32::MAX).saturating_sub(of_others);
+        let beyond = if allowance.overage { Cover::Overage } else { Cover::Excess };
         for wanted in days.iter_mut() {
             cover_day(&mut wanted.day, key, &mut left, beyond);
         }
@@ -159,11 +133,7 @@ fn cover_day(day: &mut Day, allowance: AllowanceKey, left: &mut u32, beyond: Cov
     *left -= u32::from(pays_day);
     day.charges.clear();
     for kind in DeskKind::ALL {
-        let all: u16 = own
-            .iter()
-            .filter(|it| it.kind == kind)
-            .map(|it| it.minutes)
-            .sum();
+        let all: u16 = own.iter().filter(|it| it.kind == kind).map(|it| it.minutes).sum();
         let included = match allowance.unit {
             Unit::Days if pays_day => all,
             Unit::Days => 0,
@@ -174,14 +144,8 @@ fn cover_day(day: &mut Day, allowance: AllowanceKey, left: &mut u32, beyond: Cov
             }
         };
         let covers = [(Cover::Included, included), (beyond, all - included)];
-        let charges = covers.map(|(cover, minutes)| Charge {
-            allowance,
-            cover,
-            kind,
-            minutes,
-        });
-        day.charges
-            .extend(charges.into_iter().filter(|it| it.minutes > 0));
+        let charges = covers.map(|(cover, minutes)| Charge { allowance, cover, kind, minutes });
+        day.charges.extend(charges.into_iter().filter(|it| it.minutes > 0));
     }
     day.charges.extend(others);
 }

@@ -64,15 +64,9 @@ pub enum MembershipCommand {
     /// Invites an address to the caller's team. A team's manager.
     InviteToTeam { since: Since<8>, email: Email },
     /// Joins a team. The user with the invited address.
-    AcceptTeamInvitation {
-        since: Since<8>,
-        invitation: TeamInvitationId,
-    },
+    AcceptTeamInvitation { since: Since<8>, invitation: TeamInvitationId },
     /// Declines or withdraws an invitation. The user with the invited address, or the team's manager.
-    DeleteTeamInvitation {
-        since: Since<8>,
-        invitation: TeamInvitationId,
-    },
+    DeleteTeamInvitation { since: Since<8>, invitation: TeamInvitationId },
     /// Removes a member who is not a manager from the caller's team. A team's manager.
     RemoveFromTeam { since: Since<8>, user: UserId },
     /// Operator, admins, and the front desk where it sees members.
@@ -85,9 +79,5 @@ pub enum MembershipCommand {
     },
     /// Takes what is left of a pass away. The bookings that it covers stay covered. If it is unused and has not expired, its
     /// sale is taken back too. As [`Self::GivePass`].
-    RemovePass {
-        since: Since<8>,
-        user: UserId,
-        pass: PassId,
-    },
+    RemovePass { since: Since<8>, user: UserId, pass: PassId },
 }

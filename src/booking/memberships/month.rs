@@ -106,11 +106,7 @@ fn others_ending_after(
     let after = Some((moment, BookingId::from_number(u64::MAX)));
     let no_shows = keys::CHARGED_NO_SHOW.list_of(store, user, after, MAX_LISTED);
     let approved = keys::APPROVED_GUEST_TIME.list_of(store, user, after, MAX_LISTED);
-    guests
-        .into_iter()
-        .map(|it| (it.booking, it.interval))
-        .chain(approved)
-        .chain(no_shows)
+    guests.into_iter().map(|it| (it.booking, it.interval)).chain(approved).chain(no_shows)
 }
 
 /// The months from `first` on in which a user may have bookings.
@@ -120,15 +116,9 @@ pub(crate) fn booked_from(store: &dyn Store, user: UserId, first: Month) -> Vec<
     };
     let stays = all_stays(store, user, starts.day(), MAX_LISTED);
     let others = others_ending_after(store, user, starts).map(|(_, interval)| interval);
-    let near = stays
-        .iter()
-        .map(|it| it.interval)
-        .chain(others)
-        .map(|it| it.widened(DAY_MS));
-    let mut months = Vec::from_iter(
-        near.flat_map(|it| [it.starts(), it.ends()])
-            .map(Month::in_utc_at),
-    );
+    let near = stays.iter().map(|it| it.interval).chain(others).map(|it| it.widened(DAY_MS));
+    let mut months =
+        Vec::from_iter(near.flat_map(|it| [it.starts(), it.ends()]).map(Month::in_utc_at));
     months.retain(|month| *month >= first);
     months.sort_unstable();
     months.dedup();
@@ -161,10 +151,7 @@ pub fn part_in(month: Month, interval: Interval, local: LocalStart) -> Option<In
     let first = dates.next()?.days_since_epoch();
     let next = dates.last()?.days_since_epoch() + 1;
     let at = |day: u32| {
-        local.midnight(
-            interval.starts(),
-            day.saturating_sub(local.date.days_since_epoch()),
-        )
+        local.midnight(interval.starts(), day.saturating_sub(local.date.days_since_epoch()))
     };
     let part = Interval::new(at(first), at(next)).ok()?;
     part.intersection(interval)
@@ -185,21 +172,11 @@ pub(crate) fn booked_ms(store: &dyn Store, user: UserId, month: Month) -> u64 {
     };
     let mut stays = all_stays(store, user, first, sheets);
     stays.retain(|stay| stay.interval.overlaps(around));
-    let waiting = BTreeSet::from_iter(
-        stays
-            .iter()
-            .filter(|it| it.is_reserved)
-            .map(|it| it.booking),
-    );
-    let charged = waiting
-        .iter()
-        .filter_map(|id| keys::BOOKING.get(store, id))
-        .flat_map(Booking::as_charged);
+    let waiting =
+        BTreeSet::from_iter(stays.iter().filter(|it| it.is_reserved).map(|it| it.booking));
+    let charged =
+        waiting.iter().filter_map(|id| keys::BOOKING.get(store, id)).flat_map(Booking::as_charged);
     let of_waiting = charged.filter_map(|it| part_in(month, it.interval, it.local));
     let others = stays.iter().filter(|it| !waiting.contains(&it.booking));
-    others
-        .filter_map(part)
-        .chain(of_waiting)
-        .map(Interval::length_ms)
-        .sum()
+    others.filter_map(part).chain(of_waiting).map(Interval::length_ms).sum()
 }

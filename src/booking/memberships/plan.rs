@@ -91,12 +91,7 @@ impl PlanChange {
             zones: self.zones.unwrap_or(plan.zones),
             kinds: self.kinds.unwrap_or(plan.kinds),
             hours_per_month: self.hours_per_month.unwrap_or(plan.hours_per_month),
-            allowances: Added(
-                self.allowances
-                    .0
-                    .or(plan.allowances.0)
-                    .filter(|it| !it.is_empty()),
-            ),
+            allowances: Added(self.allowances.0.or(plan.allowances.0).filter(|it| !it.is_empty())),
             charges_guests: self
                 .charges_guests
                 .0

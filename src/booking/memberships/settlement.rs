@@ -66,10 +66,7 @@ pub(crate) struct Settlement {
 impl Settlement {
     /// The allowances that are charged more or less than before, with the difference.
     pub(crate) fn changes(&self) -> impl Iterator<Item = (AllowanceKey, Cover, i64)> {
-        let gone = self
-            .before
-            .keys()
-            .filter(|key| !self.after.contains_key(key));
+        let gone = self.before.keys().filter(|key| !self.after.contains_key(key));
         let changes = self.after.keys().chain(gone).map(|key| {
             let of = |sum: &Quantities| sum.get(key).map_or(0, |it| i64::from(*it));
             (key.0, key.1, of(&self.after) - of(&self.before))
@@ -96,11 +93,7 @@ pub(crate) fn terms_by_history(store: &dyn Store, user: UserId, month: Month) ->
 pub(crate) fn settle(
     store: &mut dyn StoreMut,
     (user, month): (UserId, Month),
-    Occasion {
-        stamp,
-        mut cause,
-        saved,
-    }: Occasion<'_>,
+    Occasion { stamp, mut cause, saved }: Occasion<'_>,
     edit: &dyn Fn(&mut Vec<Booked>),
 ) -> Settlement {
     let is_by_date = format::charges_by_date(stamp.format);
@@ -128,9 +121,7 @@ pub(crate) fn settle(
     let old = keys::CHARGED_DAY.all_of(store, (month, user));
     let mut days = days_of(store, (user, month), &terms, &old, stamp, edit);
     let before = quantities(&old);
-    let sums = is_by_date
-        .then(|| keys::ANONYMOUS_SUMS.get(store, (month, user)))
-        .flatten();
+    let sums = is_by_date.then(|| keys::ANONYMOUS_SUMS.get(store, (month, user))).flatten();
     let has_sums = sums.is_some();
     let mut own = sums.unwrap_or_default();
     own.add_charges(&old);
@@ -140,11 +131,7 @@ pub(crate) fn settle(
         if is_by_date && cause == Cause::NewTerms {
             former_teams::release(store, (user, month), terms.team, stamp.now, &mut days);
         }
-        let occasion = Occasion {
-            stamp,
-            cause,
-            saved,
-        };
+        let occasion = Occasion { stamp, cause, saved };
         let is_late = former_teams::charge_late(
             store,
             month,
@@ -206,10 +193,8 @@ pub(crate) fn days_to_save(
     month: Month,
     stamp: Stamp,
 ) -> Vec<SavedDay> {
-    let (terms, stored) = (
-        terms(store, user, month),
-        keys::CHARGED_DAY.all_of(store, (month, user)),
-    );
+    let (terms, stored) =
+        (terms(store, user, month), keys::CHARGED_DAY.all_of(store, (month, user)));
     let days = days_of(store, (user, month), &terms, &stored, stamp, &|_| {});
     let removed_pass = |charge: &Charge| match charge.allowance.source {
         Source::Pass(id) => keys::PASS.get(store, (user, id)).is_none().then_some(id),
@@ -248,9 +233,7 @@ pub(crate) fn budget(
     };
     add(Source::Plan, &terms.plan_allowances, own);
     if let Some(team) = terms.team {
-        let sum = keys::TEAM_MONTH
-            .get(store, (month, team))
-            .unwrap_or_default();
+        let sum = keys::TEAM_MONTH.get(store, (month, team)).unwrap_or_default();
         add(Source::Team(team), &terms.team_allowances, &sum);
     }
     let mut passes = Vec::from_iter(passes);
@@ -271,32 +254,21 @@ pub(super) fn charge_all(
     cause: Cause,
     stamp: Stamp,
 ) {
-    let standing = |it: &Wanted| Standing {
-        team: terms.team,
-        is_over: it.is_over,
-    };
+    let standing = |it: &Wanted| Standing { team: terms.team, is_over: it.is_over };
     let charge = |budget: &mut Budget, it: &mut Wanted| {
         let standing = standing(it);
         budget.charge(&mut it.day, it.minutes, standing);
     };
     let is_undone_in_part = days.iter().any(|it| it.is_restored);
     let (mut shrunk, mut grown) = (Vec::new(), Vec::new());
-    for (at, wanted) in days
-        .iter_mut()
-        .enumerate()
-        .filter(|(_, it)| !it.is_restored)
-    {
+    for (at, wanted) in days.iter_mut().enumerate().filter(|(_, it)| !it.is_restored) {
         let (standing, Wanted { day, minutes, .. }) = (standing(wanted), wanted);
         let (mut shrinks, mut grows) = (false, false);
         let has_new_pass = budget.has_pass_after(day.booked_index);
         let on_passes = DeskKind::ALL.map(|kind| day.minutes_on_passes(kind));
         for kind in DeskKind::ALL {
             let (old, new) = (day.minutes(kind), minutes[kind as usize]);
-            let added = if terms.limits(kind) {
-                new.saturating_sub(old)
-            } else {
-                0
-            };
+            let added = if terms.limits(kind) { new.saturating_sub(old) } else { 0 };
             if let (Cause::Booked(index), 1..) = (cause, added) {
                 // A new pass pays for the added time, and not for the day's earlier overage.
                 if has_new_pass && !grows {
@@ -336,22 +308,14 @@ pub(super) fn charge_all(
     for at in order {
         charge(budget, &mut days[at]);
     }
-    let has_freed = left(budget)
-        .iter()
-        .zip(before)
-        .any(|(now, before)| *now > before);
+    let has_freed = left(budget).iter().zip(before).any(|(now, before)| *now > before);
     if has_freed
         || !shrunk.is_empty()
         || is_undone_in_part
         || matches!(cause, Cause::NewTerms | Cause::Refund)
     {
         // Days with a pass come last, so that the plan covers overage before it frees a pass. The second round uses what the first freed.
-        days.sort_by_key(|it| {
-            (
-                it.day.spends_a_pass(),
-                cause == Cause::NewTerms && !it.is_over,
-            )
-        });
+        days.sort_by_key(|it| (it.day.spends_a_pass(), cause == Cause::NewTerms && !it.is_over));
         for at in (0..days.len()).chain(0..days.len()) {
             charge(budget, &mut days[at]);
         }
@@ -371,9 +335,7 @@ fn update_sums(
     for (allowance, cover, difference) in settlement.changes() {
         match allowance.source {
             Source::Team(team) => {
-                let mut sum = keys::TEAM_MONTH
-                    .get(store, (month, team))
-                    .unwrap_or_default();
+                let mut sum = keys::TEAM_MONTH.get(store, (month, team)).unwrap_or_default();
                 let quantity = sum.entry((allowance, cover)).or_default();
                 *quantity = plus(*quantity, difference);
                 sum.retain(|_, quantity| *quantity > 0);

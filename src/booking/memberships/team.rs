@@ -118,9 +118,7 @@ impl User {
 /// Whether a desk's zone is kept for teams that this user is not in. A member's own desk is theirs in any zone.
 #[must_use]
 pub fn is_kept_from(store: &dyn Store, user: UserId, desk: &Desk) -> bool {
-    let kept = desk
-        .zone
-        .filter(|zone| keys::TEAMS_OF_ZONE.get(store, *zone).is_some());
+    let kept = desk.zone.filter(|zone| keys::TEAMS_OF_ZONE.get(store, *zone).is_some());
     kept.is_some_and(|zone| {
         let team = || keys::TEAM.get(store, keys::USER.get(store, user)?.team()?);
         desk.owner() != Some(user) && !team().is_some_and(|team| team.zones.contains(&zone))

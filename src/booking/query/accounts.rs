@@ -29,11 +29,7 @@ pub fn user_by_email(store: &dyn Store, email: &Email) -> Option<User> {
 /// Accounts, oldest first; `after` is the last one of the page before.
 #[must_use]
 pub fn users(store: &dyn Store, after: Option<UserId>, limit: usize) -> Page<User, UserId> {
-    page(
-        limit,
-        |limit| keys::USER.list(store, after, limit),
-        |user| user.id,
-    )
+    page(limit, |limit| keys::USER.list(store, after, limit), |user| user.id)
 }
 
 /// Returns a user's password credential, or `None` if the account is erased or has no password.
@@ -46,11 +42,7 @@ pub fn credential(store: &dyn Store, user: UserId) -> Option<Credential> {
 /// before.
 #[must_use]
 pub fn invites(store: &dyn Store, after: Option<InviteId>, limit: usize) -> Page<Invite, InviteId> {
-    page(
-        limit,
-        |limit| keys::INVITE.list(store, after, limit),
-        |invite| invite.id,
-    )
+    page(limit, |limit| keys::INVITE.list(store, after, limit), |invite| invite.id)
 }
 
 /// The invitations that a user made, was sent by their address, or used.
@@ -76,10 +68,7 @@ pub fn api_token(store: &dyn Store, id: ApiTokenId) -> Option<ApiToken> {
 #[must_use]
 pub fn api_tokens_of_user(store: &dyn Store, user: UserId) -> Vec<ApiToken> {
     let tokens = keys::API_TOKEN_OF_USER.all_of(store, user);
-    tokens
-        .into_iter()
-        .filter_map(|id| api_token(store, id))
-        .collect()
+    tokens.into_iter().filter_map(|id| api_token(store, id)).collect()
 }
 
 /// A user's second factor, also one that was not confirmed yet.
@@ -94,9 +83,7 @@ pub fn one_time_tokens_of_user(store: &dyn Store, user: UserId) -> Vec<OneTimeTo
     let hashes = Purpose::ALL
         .into_iter()
         .filter_map(|purpose| keys::ONE_TIME_TOKEN_OF_USER.get(store, (user, purpose)));
-    hashes
-        .filter_map(|hash| keys::ONE_TIME_TOKEN.get(store, hash))
-        .collect()
+    hashes.filter_map(|hash| keys::ONE_TIME_TOKEN.get(store, hash)).collect()
 }
 
 /// The address that a user has asked for, and not confirmed yet.
@@ -138,10 +125,7 @@ pub fn copied_invitations(
         Some(Copier::Operator) => maker == Actor::Operator,
         None => false,
     };
-    let hashes = keys::COPIED_INVITATION
-        .get(store, user)
-        .unwrap_or_default()
-        .into_iter();
+    let hashes = keys::COPIED_INVITATION.get(store, user).unwrap_or_default().into_iter();
     hashes
         .filter_map(|hash| Some((hash, one_time_token(store, hash)?)))
         .filter(|(_, token)| is_makers(token) && is_backed_by_its_maker(store, token))
@@ -175,10 +159,7 @@ pub fn session_by_token(store: &dyn Store, hash: TokenHash) -> Option<Session> {
 #[must_use]
 pub fn sessions_of_user(store: &dyn Store, user: UserId) -> Vec<Session> {
     let sessions = keys::SESSION_OF_USER.all_of(store, user);
-    sessions
-        .into_iter()
-        .filter_map(|id| session(store, id))
-        .collect()
+    sessions.into_iter().filter_map(|id| session(store, id)).collect()
 }
 
 /// The keys that access tokens are verified with, oldest first; the last one signs.

@@ -34,16 +34,9 @@ impl AuditFilter {
         let event = &record.event;
         self.space.is_none_or(|space| event.space == Some(space))
             && self.actor.is_none_or(|actor| event.actor == actor)
-            && self
-                .kind
-                .as_deref()
-                .is_none_or(|kind| event.kind.name() == kind)
-            && self
-                .account
-                .is_none_or(|account| account_of(store, &event.kind) == Some(account))
-            && self
-                .booking
-                .is_none_or(|booking| event.kind.booking() == Some(booking))
+            && self.kind.as_deref().is_none_or(|kind| event.kind.name() == kind)
+            && self.account.is_none_or(|account| account_of(store, &event.kind) == Some(account))
+            && self.booking.is_none_or(|booking| event.kind.booking() == Some(booking))
     }
 }
 
@@ -65,9 +58,7 @@ pub fn audit(
     limit: usize,
 ) -> Page<Record, Place> {
     let limit = limit.clamp(1, MAX_PAGE_ITEMS);
-    let after_all = filter
-        .to
-        .map_or((u64::MAX, u16::MAX), |to| (to.saturating_add(1), 0));
+    let after_all = filter.to.map_or((u64::MAX, u16::MAX), |to| (to.saturating_add(1), 0));
     let mut cursor = before.map_or(after_all, |before| before.min(after_all));
     let mut items: Vec<Record> = Vec::new();
     for _ in 0..MAX_EXAMINED / CHUNK {
@@ -79,10 +70,7 @@ pub fn audit(
                 return Page { items, next: None };
             }
             if items.len() == limit {
-                return Page {
-                    items,
-                    next: Some(cursor),
-                };
+                return Page { items, next: Some(cursor) };
             }
             cursor = place;
             if filter.takes(store, &record) {
@@ -93,10 +81,7 @@ pub fn audit(
             return Page { items, next: None };
         }
     }
-    Page {
-        items,
-        next: Some(cursor),
-    }
+    Page { items, next: Some(cursor) }
 }
 
 /// Continues a walk, recomputing the chain over at most `limit` records. Returns the new position and whether it is the end,

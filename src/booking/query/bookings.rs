@@ -51,9 +51,7 @@ pub fn group(store: &dyn Store, id: GroupId) -> Option<(Group, Vec<Booking>)> {
 pub fn group_interval(store: &dyn Store, group: &Group) -> Option<Interval> {
     let first = group.bookings().next()?;
     super::events_of_entry(store, index_of(first.number())).find_map(|event| match event.kind {
-        EventKind::Booked {
-            booking, interval, ..
-        } if booking == first => Some(interval),
+        EventKind::Booked { booking, interval, .. } if booking == first => Some(interval),
         _ => None,
     })
 }
@@ -75,11 +73,7 @@ pub fn booking_on_sheet(
     let booking = booking(store, taken.booking)?;
     match booking.as_approved() {
         Some(approved) if (booking.desk, booking.interval) != (desk, taken.interval) => {
-            Some(Booking {
-                interval: taken.interval,
-                approval: booking.approval,
-                ..approved
-            })
+            Some(Booking { interval: taken.interval, approval: booking.approval, ..approved })
         }
         _ => Some(booking),
     }
@@ -126,9 +120,7 @@ pub fn bookings_of_user(
                 items.push(booking);
                 if items.len() == limit {
                     return finish(items, |id| {
-                        !keys::BOOKING_OF_USER
-                            .newest_of(store, user, Some(id), 1)
-                            .is_empty()
+                        !keys::BOOKING_OF_USER.newest_of(store, user, Some(id), 1).is_empty()
                     });
                 }
             }
@@ -137,10 +129,7 @@ pub fn bookings_of_user(
             return Page { items, next: None };
         }
     }
-    Page {
-        items,
-        next: cursor,
-    }
+    Page { items, next: cursor }
 }
 
 /// Active bookings are few among many: the user's sheets from today on and the list of their guests name exactly those.
@@ -171,8 +160,5 @@ fn finish(
     more_after: impl FnOnce(BookingId) -> bool,
 ) -> Page<Booking, BookingId> {
     let last = items.last().map(|booking| booking.id);
-    Page {
-        next: last.filter(|id| more_after(*id)),
-        items,
-    }
+    Page { next: last.filter(|id| more_after(*id)), items }
 }

@@ -112,11 +112,7 @@ pub fn booking_details(
         has_more: _,
     } = keys::booking_info::get(store, &booking);
     let has_account = matches!(reader, Reader::Account(_) | Reader::Proposer { .. });
-    let mut attendees = if has_account {
-        super::attendees(store, &booking)
-    } else {
-        Vec::new()
-    };
+    let mut attendees = if has_account { super::attendees(store, &booking) } else { Vec::new() };
     let bulk_notice =
         (booking.cancelled_at).and_then(|_| keys::notice::get(store, booking.index, booking.id));
     let has_text = booking.info.0.is_some() || bulk_notice.is_some();
@@ -127,11 +123,7 @@ pub fn booking_details(
     let sees_reason =
         is(Holder) || is_requester || is(Guest) && booking.approval.0 == Some(Approval::Declined);
     let is_display = matches!(reader, Reader::Display { .. });
-    let approved_desk = booking
-        .approved_as
-        .0
-        .as_ref()
-        .and_then(|it| super::desk(store, it.desk));
+    let approved_desk = booking.approved_as.0.as_ref().and_then(|it| super::desk(store, it.desk));
     let sees_answers = is(Holder) || is(Guest) && request_token.0.is_some();
     attendees.retain(|it| is(Holder) && it.state != Attendance::Removed);
     let is_staff = || match reader {
@@ -140,10 +132,7 @@ pub fn booking_details(
         }
         _ => false,
     };
-    for picked in attendees
-        .iter_mut()
-        .filter(|it| it.person.is_picked.0.is_some() && !is_staff())
-    {
+    for picked in attendees.iter_mut().filter(|it| it.person.is_picked.0.is_some() && !is_staff()) {
         picked.person.email = None;
     }
     Some(BookingDetails {
@@ -201,9 +190,7 @@ fn of_account(
         return Audience::Holder;
     }
     let invited = attendees.iter().filter(|it| it.is_invited());
-    let own = invited
-        .filter_map(|it| it.user)
-        .find(|it| actor == Actor::Member(*it));
+    let own = invited.filter_map(|it| it.user).find(|it| actor == Actor::Member(*it));
     // The invitation was meant for the owner of the address.
     match own.and_then(|it| super::user(store, it)) {
         Some(user) if !is_stranger(store, &user) => Audience::Attendee,

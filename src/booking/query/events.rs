@@ -32,11 +32,7 @@ pub fn changes_of(store: &dyn Store, space: SpaceId, after_index: u64, limit: us
         let last = records.len() < limit;
         for Record { event, .. } in records {
             if looked >= limit && event.index != upto {
-                return Changes {
-                    events,
-                    upto,
-                    more: true,
-                };
+                return Changes { events, upto, more: true };
             }
             looked += 1;
             upto = event.index;
@@ -46,11 +42,7 @@ pub fn changes_of(store: &dyn Store, space: SpaceId, after_index: u64, limit: us
             }
         }
         if last {
-            return Changes {
-                events,
-                upto,
-                more: false,
-            };
+            return Changes { events, upto, more: false };
         }
     }
 }

@@ -43,11 +43,7 @@ pub fn history(
     let user = filter.user.unwrap_or(UserId::NOBODY);
     let (mut items, mut last, mut examined) = (Vec::new(), past, 0);
     loop {
-        let chunk = if is_history_indexed(store) {
-            CHUNK.max(limit + 1)
-        } else {
-            usize::MAX
-        };
+        let chunk = if is_history_indexed(store) { CHUNK.max(limit + 1) } else { usize::MAX };
         let places = rest.places(store, user, filter.status, chunk);
         let is_last = places.len() < chunk;
         for place in places {
@@ -74,21 +70,15 @@ struct Rest {
 
 impl Rest {
     fn of(filter: &BookingFilter, order: Order, now: Instant) -> Self {
-        let (mut from, mut to) = (
-            filter.from.unwrap_or(Instant::EPOCH),
-            filter.to.unwrap_or(Instant::MAX),
-        );
+        let (mut from, mut to) =
+            (filter.from.unwrap_or(Instant::EPOCH), filter.to.unwrap_or(Instant::MAX));
         match filter.status {
             Some(BookingStatus::Active) => from = from.max(now),
             Some(BookingStatus::Past) => to = to.min(now.plus_ms(1)),
             Some(BookingStatus::Cancelled) | None => {}
         }
         let none = BookingId::from_number(0);
-        Self {
-            low: (from.minus_ms(MAX_BOOKING_MS), none),
-            high: (to, none),
-            order,
-        }
+        Self { low: (from.minus_ms(MAX_BOOKING_MS), none), high: (to, none), order }
     }
 
     fn pass(&mut self, place: StartCursor) {

@@ -65,10 +65,7 @@ fn numbered(store: &dyn Store, meeting: Meeting, number: u16) -> Vec<InvitedDate
         let attendee = keys::ATTENDEE.get(store, (booking.id, number))?;
         Some(InvitedDate { booking, attendee })
     };
-    dates_of(store, meeting)
-        .into_iter()
-        .filter_map(listed)
-        .collect()
+    dates_of(store, meeting).into_iter().filter_map(listed).collect()
 }
 
 /// The dates that list the holder of a link, in any state. A forged link has none, and so has a suspended member's.
@@ -80,11 +77,7 @@ pub fn invitation(store: &dyn Store, token: InvitationToken) -> Vec<InvitedDate>
     let mut dates = numbered(store, token.meeting, token.number);
     dates.retain(|InvitedDate { attendee, .. }| {
         let account = attendee.user.and_then(|it| super::user(store, it));
-        attendee
-            .person
-            .email
-            .as_ref()
-            .is_some_and(|it| token.is_for(&secret, it))
+        attendee.person.email.as_ref().is_some_and(|it| token.is_for(&secret, it))
             && account.is_none_or(|it| it.is_active())
     });
     dates
@@ -107,16 +100,8 @@ pub fn invitation_token(
     booking: &Booking,
     attendee: &Attendee,
 ) -> Option<InvitationToken> {
-    let (secret, address) = (
-        keys::CHECK_IN_SECRET.get(store)?,
-        attendee.person.email.as_ref()?,
-    );
-    Some(InvitationToken::new(
-        &secret,
-        Meeting::of(booking),
-        attendee.number,
-        address,
-    ))
+    let (secret, address) = (keys::CHECK_IN_SECRET.get(store)?, attendee.person.email.as_ref()?);
+    Some(InvitationToken::new(&secret, Meeting::of(booking), attendee.number, address))
 }
 
 /// Whether a member has accepted their invitation to a booking.

@@ -43,12 +43,8 @@ impl BookingFilter {
         self.space.is_none_or(|space| booking.space == space)
             && self.hall.is_none_or(|hall| booking.hall == hall)
             && self.desk.is_none_or(|desk| booking.desk == desk)
-            && self
-                .user
-                .is_none_or(|user| booking.user == user && !booking.is_anonymous())
-            && self
-                .status
-                .is_none_or(|status| booking.status(now) == status)
+            && self.user.is_none_or(|user| booking.user == user && !booking.is_anonymous())
+            && self.status.is_none_or(|status| booking.status(now) == status)
             && self
                 .approval
                 .is_none_or(|it| booking.approval.0.and_then(Approval::name) == it.name())
@@ -70,11 +66,8 @@ pub fn bookings_newest(
     let mut items: Vec<Booking> = Vec::new();
     let mut cursor = before;
     for _ in 0..MAX_EXAMINED / CHUNK {
-        let read = |ids: Vec<BookingId>| {
-            ids.into_iter()
-                .filter_map(|id| booking(store, id))
-                .collect()
-        };
+        let read =
+            |ids: Vec<BookingId>| ids.into_iter().filter_map(|id| booking(store, id)).collect();
         let chunk = match filter.user {
             _ if filter.approval.is_some_and(Approval::is_pending) => {
                 read(keys::PENDING.newest_of(store, (), cursor, CHUNK))
@@ -85,10 +78,7 @@ pub fn bookings_newest(
         let is_last = chunk.len() < CHUNK;
         for booking in chunk {
             if items.len() == limit {
-                return Page {
-                    items,
-                    next: cursor,
-                };
+                return Page { items, next: cursor };
             }
             cursor = Some(booking.id);
             if filter.takes(&booking, now) {
@@ -99,10 +89,7 @@ pub fn bookings_newest(
             return Page { items, next: None };
         }
     }
-    Page {
-        items,
-        next: cursor,
-    }
+    Page { items, next: cursor }
 }
 
 /// A place in the bookings of a space in order of start: that of a booking, or before all that start then.
@@ -120,17 +107,11 @@ pub fn bookings_by_start(
     now: Instant,
 ) -> Page<Booking, StartCursor> {
     let limit = limit.clamp(1, MAX_PAGE_ITEMS);
-    let filter = &BookingFilter {
-        space: Some(space),
-        from: Some(filter.from.unwrap_or(now)),
-        ..*filter
-    };
+    let filter =
+        &BookingFilter { space: Some(space), from: Some(filter.from.unwrap_or(now)), ..*filter };
     let first = after.map_or(filter.from.unwrap_or(now), |(starts, _)| starts);
     let Ok(span) = Interval::new(first, filter.to.unwrap_or(Instant::MAX)) else {
-        return Page {
-            items: Vec::new(),
-            next: None,
-        };
+        return Page { items: Vec::new(), next: None };
     };
     let (mut items, mut examined, mut sheets_examined) = (Vec::new(), 0, 0);
     let mut cursor = after;
@@ -154,10 +135,7 @@ pub fn bookings_by_start(
         row.dedup();
         for place in row {
             if items.len() == limit || examined == MAX_EXAMINED {
-                return Page {
-                    items,
-                    next: cursor,
-                };
+                return Page { items, next: cursor };
             }
             examined += 1;
             cursor = Some(place);
@@ -178,11 +156,7 @@ fn sheets(
     day: crate::instant::UtcDay,
 ) -> Vec<Vec<Taken>> {
     match filter.desk {
-        Some(desk) => vec![
-            keys::desk_sheet::get(store, space, day, desk)
-                .lines()
-                .collect(),
-        ],
+        Some(desk) => vec![keys::desk_sheet::get(store, space, day, desk).lines().collect()],
         None => {
             let sheets = keys::desk_sheet::of_day(store, space, day).into_iter();
             sheets.map(|(_, sheet)| sheet).collect()
@@ -251,10 +225,7 @@ pub fn users_filtered(
         let is_last = chunk.len() < CHUNK;
         for user in chunk {
             if items.len() == limit {
-                return Page {
-                    items,
-                    next: cursor,
-                };
+                return Page { items, next: cursor };
             }
             cursor = match (&filter.email, &user.email) {
                 (Some(_), Some(email)) => Some(UserCursor::Email(email.clone())),
@@ -268,8 +239,5 @@ pub fn users_filtered(
             return Page { items, next: None };
         }
     }
-    Page {
-        items,
-        next: cursor,
-    }
+    Page { items, next: cursor }
 }

@@ -25,11 +25,7 @@ pub fn failed_emails(
     after: Option<EmailId>,
     limit: usize,
 ) -> Page<FailedEmail, EmailId> {
-    page(
-        limit,
-        |limit| keys::FAILED_EMAIL.list(store, after, limit),
-        |email| email.email,
-    )
+    page(limit, |limit| keys::FAILED_EMAIL.list(store, after, limit), |email| email.email)
 }
 
 #[must_use]

@@ -54,9 +54,7 @@ pub(crate) fn invited(store: &dyn Store, booking: &Booking) -> Vec<Attendee> {
 
 #[must_use]
 pub fn is_invited(store: &dyn Store, booking: &Booking, user: UserId) -> bool {
-    invited(store, booking)
-        .iter()
-        .any(|it| it.user == Some(user))
+    invited(store, booking).iter().any(|it| it.user == Some(user))
 }
 
 #[must_use]
@@ -92,9 +90,7 @@ pub fn visitor(store: &dyn Store, id: VisitorId) -> Option<Visitor> {
 /// The visitors who are expected within some days, in order of time.
 #[must_use]
 pub fn visitors_within(store: &dyn Store, space: SpaceId, within: Interval) -> Vec<Visitor> {
-    let ids = within
-        .days()
-        .flat_map(|day| keys::VISITOR_OF_DAY.all_of(store, (space, day)));
+    let ids = within.days().flat_map(|day| keys::VISITOR_OF_DAY.all_of(store, (space, day)));
     let mut visitors = visitors(store, ids);
     visitors.retain(|it| within.contains(it.expected_at));
     visitors
@@ -120,8 +116,7 @@ pub fn booking_of_request(store: &dyn Store, token: TokenHash) -> Option<Booking
 
 #[must_use]
 pub fn is_kept_for_teams(store: &dyn Store, desk: &Desk) -> bool {
-    desk.zone
-        .is_some_and(|zone| keys::TEAMS_OF_ZONE.get(store, zone).is_some())
+    desk.zone.is_some_and(|zone| keys::TEAMS_OF_ZONE.get(store, zone).is_some())
 }
 
 /// Whether the public may ask for a desk.
@@ -145,9 +140,7 @@ pub(crate) fn admit_request(
 ) -> Result<Admitted, Refusal> {
     check_coherent(placement)?;
     let store = view.store;
-    let room = keys::DESK
-        .get(store, desk)
-        .filter(|it| is_open_to_requests(store, it));
+    let room = keys::DESK.get(store, desk).filter(|it| is_open_to_requests(store, it));
     let space = room.ok_or(Refusal::NotFound(Kind::Desk))?.space;
     let admission = Admission::new(view, Origin::Public, UserId::NOBODY).for_guest(true);
     let admitted = admission.admit(desk, placement)?;
@@ -196,9 +189,8 @@ pub fn devices(store: &dyn Store) -> Vec<Device> {
 #[must_use]
 pub fn device_by_token(store: &dyn Store, token: TokenHash) -> Option<Device> {
     let device = device(store, keys::DEVICE_BY_SECRET.get(store, token)?)?;
-    let has_space = keys::SPACE
-        .get(store, device.settings.space)
-        .is_some_and(|it| !it.is_archived());
+    let has_space =
+        keys::SPACE.get(store, device.settings.space).is_some_and(|it| !it.is_archived());
     (device.token == token && has_space && device.is_active(store)).then_some(device)
 }
 
@@ -232,11 +224,7 @@ fn check_rules_of_extension(
     placement: &Placement,
 ) -> Result<Question, Refusal> {
     let question = Question {
-        actor: if booking.is_anonymous() {
-            Actor::System
-        } else {
-            Actor::Member(booking.user)
-        },
+        actor: if booking.is_anonymous() { Actor::System } else { Actor::Member(booking.user) },
         for_user: None,
         desk: booking.desk,
         moving: Some(booking.id),
@@ -277,9 +265,7 @@ impl EntryRights {
     /// The meetings at which coming in is an arrival. An invitation must not tell its organiser when a member comes to their own desk.
     pub fn arrivals(&self) -> impl Iterator<Item = &(Booking, Attendee)> {
         let is_visit = self.bookings.is_empty() && self.assigned.is_empty();
-        self.attended
-            .iter()
-            .filter(move |(_, it)| is_visit && it.arrived_at.is_none())
+        self.attended.iter().filter(move |(_, it)| is_visit && it.arrived_at.is_none())
     }
 }
 
@@ -295,18 +281,11 @@ pub fn entry(store: &dyn Store, now: Instant, door: &Device, email: &Email) -> E
         return rights;
     }
     // An address that is not proven may not be the account's.
-    let user = user
-        .filter(|it: &User| !is_stranger(store, it))
-        .map(|it| it.id);
+    let user = user.filter(|it: &User| !is_stranger(store, it)).map(|it| it.id);
     let own = user.map_or_else(Vec::new, |user| super::stays(store, user, soon));
-    let others = super::occupied(store, space, soon)
-        .into_values()
-        .flatten()
-        .map(|it| it.booking);
+    let others = super::occupied(store, space, soon).into_values().flatten().map(|it| it.booking);
     let ids = std::collections::BTreeSet::from_iter(
-        own.iter()
-            .map(|it| it.booking)
-            .chain(others.take(MAX_READ_AT_DOOR)),
+        own.iter().map(|it| it.booking).chain(others.take(MAX_READ_AT_DOOR)),
     );
     // A suspended host cannot receive anybody.
     let may_receive =
@@ -314,18 +293,10 @@ pub fn entry(store: &dyn Store, now: Instant, door: &Device, email: &Email) -> E
     let counts = |it: &Booking| {
         it.space == space && door.covers(it.desk) && !it.is_pending() && it.interval.overlaps(soon)
     };
-    for booking in ids
-        .into_iter()
-        .filter_map(|id| super::booking(store, id))
-        .filter(counts)
-    {
+    for booking in ids.into_iter().filter_map(|id| super::booking(store, id)).filter(counts) {
         let is_theirs = |it: &Attendee| {
             it.is_invited()
-                && it
-                    .user
-                    .map_or(it.person.email.as_ref() == Some(email), |own| {
-                        Some(own) == user
-                    })
+                && it.user.map_or(it.person.email.as_ref() == Some(email), |own| Some(own) == user)
         };
         let guest = keys::booking_info::get(store, &booking).guest;
         if Some(booking.occupant()) == user
@@ -340,9 +311,7 @@ pub fn entry(store: &dyn Store, now: Instant, door: &Device, email: &Email) -> E
         }
     }
     let assigned = user.map_or_else(Vec::new, |user| keys::DESK_OF_OWNER.all_of(store, user));
-    let assigned = assigned
-        .into_iter()
-        .filter_map(|id| keys::DESK.get(store, id));
+    let assigned = assigned.into_iter().filter_map(|id| keys::DESK.get(store, id));
     rights
         .assigned
         .extend(assigned.filter(|it| it.space == space && door.covers(it.id) && !it.is_archived()));

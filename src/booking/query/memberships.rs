@@ -55,12 +55,7 @@ pub fn plan_in_month(
     format: u32,
 ) -> Option<MembershipPlan> {
     let own = keys::USER.get(store, user)?.plan_in(month);
-    plan_in_force(
-        store,
-        own.or_else(|| default_plan(store, month))?,
-        month,
-        format,
-    )
+    plan_in_force(store, own.or_else(|| default_plan(store, month))?, month, format)
 }
 
 #[must_use]
@@ -96,12 +91,8 @@ pub fn invitations_of_team(store: &dyn Store, team: TeamId) -> Vec<TeamInvitatio
 /// The invitations of all teams to an address, oldest first.
 #[must_use]
 pub fn team_invitations_to(store: &dyn Store, email: &Email) -> Vec<TeamInvitation> {
-    let ids = keys::TEAM_INVITATIONS_TO
-        .get(store, email)
-        .unwrap_or_default();
-    ids.into_iter()
-        .filter_map(|id| team_invitation(store, id))
-        .collect()
+    let ids = keys::TEAM_INVITATIONS_TO.get(store, email).unwrap_or_default();
+    ids.into_iter().filter_map(|id| team_invitation(store, id)).collect()
 }
 
 #[must_use]

@@ -186,10 +186,7 @@ fn page<T, C>(
     let mut items = list(limit + 1);
     let more = items.len() > limit;
     items.truncate(limit);
-    Page {
-        next: items.last().filter(|_| more).map(cursor),
-        items,
-    }
+    Page { next: items.last().filter(|_| more).map(cursor), items }
 }
 
 /// At most `limit` bookings, oldest first, those newer than `after`.

@@ -32,10 +32,7 @@ pub fn people(
     let (mut items, mut examined) = (Vec::new(), 0);
     for (desk, row) in occupied.iter().filter(|(desk, _)| is_wanted(**desk)) {
         if examined >= MAX_EXAMINED {
-            return Page {
-                items,
-                next: Some(*desk),
-            };
+            return Page { items, next: Some(*desk) };
         }
         examined += row.len();
         items.extend(row.iter().filter_map(|taken| presence(store, *desk, taken)));
@@ -49,9 +46,5 @@ fn presence(store: &dyn Store, desk: DeskId, taken: &Taken) -> Option<Presence> 
         .filter(|it| it.hold.is_none() && !it.is_pending())?;
     let user = keys::USER.get(store, booking.occupant())?;
     let is_shown = user.is_active() && user.privacy().show_on_plan;
-    Some(Presence {
-        name: user.display_name.filter(|_| is_shown)?,
-        desk,
-        interval: taken.interval,
-    })
+    Some(Presence { name: user.display_name.filter(|_| is_shown)?, desk, interval: taken.interval })
 }

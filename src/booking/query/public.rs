@@ -21,20 +21,13 @@ pub struct PublicStore<'a> {
 impl<'a> PublicStore<'a> {
     #[must_use]
     pub fn over(under: &'a dyn Store) -> Self {
-        PublicStore {
-            under,
-            user: None,
-            last: Cell::new(None),
-        }
+        PublicStore { under, user: None, last: Cell::new(None) }
     }
 
     /// Keeps the records of this user's own bookings, because the user's sheets name them. Their places stay hidden.
     #[must_use]
     pub fn for_user(self, user: UserId) -> Self {
-        PublicStore {
-            user: Some(user),
-            ..self
-        }
+        PublicStore { user: Some(user), ..self }
     }
 
     fn hides(&self, key: &[u8], value: &[u8]) -> bool {
@@ -49,9 +42,7 @@ impl<'a> PublicStore<'a> {
         {
             return is_private;
         }
-        let is_private = keys::SPACE
-            .get(self.under, space)
-            .is_some_and(|it| it.is_private());
+        let is_private = keys::SPACE.get(self.under, space).is_some_and(|it| it.is_private());
         self.last.set(Some((space, is_private)));
         is_private
     }
@@ -68,10 +59,7 @@ impl Store for PublicStore<'_> {
         while shown.len() < limit {
             let wanted = limit - shown.len();
             let mut pairs = self.under.scan(&from, &to, order, wanted);
-            let last = pairs
-                .last()
-                .filter(|_| pairs.len() == wanted)
-                .map(|(key, _)| key.clone());
+            let last = pairs.last().filter(|_| pairs.len() == wanted).map(|(key, _)| key.clone());
             pairs.retain(|(key, value)| !self.hides(key, value));
             shown.append(&mut pairs);
             match (last, order) {

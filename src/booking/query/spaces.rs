@@ -63,11 +63,7 @@ pub fn space_id(store: &dyn Store, name: &str) -> Option<SpaceId> {
 /// Spaces, oldest first; `after` is the last one of the page before.
 #[must_use]
 pub fn spaces(store: &dyn Store, after: Option<SpaceId>, limit: usize) -> Page<Space, SpaceId> {
-    page(
-        limit,
-        |limit| keys::SPACE.list(store, after, limit),
-        |space| space.id,
-    )
+    page(limit, |limit| keys::SPACE.list(store, after, limit), |space| space.id)
 }
 
 /// As [`spaces`], without the archived ones.
@@ -166,10 +162,7 @@ pub fn occupied_among(
     let mut occupied: BTreeMap<DeskId, Vec<Taken>> = BTreeMap::new();
     for day in span.days() {
         for (desk, sheet) in keys::desk_sheet::of_desks(store, space, day, desks) {
-            occupied
-                .entry(desk)
-                .or_default()
-                .extend(sheet.overlapping(span));
+            occupied.entry(desk).or_default().extend(sheet.overlapping(span));
         }
     }
     occupied.retain(|_, row| {
@@ -190,9 +183,7 @@ pub fn free_desks_changed_at(
 ) -> Option<u64> {
     let days = around.into_iter().flat_map(Interval::days);
     let sheets = days.map(|day| store.changed_at(&keys::desk_sheet::day_prefix(space, day)));
-    sheets.fold(layouts_changed_at(store), |latest, changed| {
-        Some(latest?.max(changed?))
-    })
+    sheets.fold(layouts_changed_at(store), |latest, changed| Some(latest?.max(changed?)))
 }
 
 /// The log index at which something of any space last changed but its bookings, or a later one; `None` where nobody keeps
@@ -238,11 +229,7 @@ pub fn blocks(
     after: Option<BlockId>,
     limit: usize,
 ) -> Page<Block, BlockId> {
-    page(
-        limit,
-        |limit| keys::BLOCK.list_of(store, space, after, limit),
-        |block| block.id,
-    )
+    page(limit, |limit| keys::BLOCK.list_of(store, space, after, limit), |block| block.id)
 }
 
 /// The blocks of a space that have not ended, those that end first first; `after` is the last one of the page before.
@@ -256,9 +243,7 @@ pub fn blocks_by_end(
 ) -> Page<Block, BlockCursor> {
     let after = after.unwrap_or((now, BlockId::from_number(u64::MAX)));
     let block = |id| {
-        keys::BLOCK
-            .get(store, (space, id))
-            .expect("the order of ends names blocks that are there")
+        keys::BLOCK.get(store, (space, id)).expect("the order of ends names blocks that are there")
     };
     page(
         limit,
@@ -289,27 +274,19 @@ pub fn alternatives<'a>(
     surroundings: Surroundings<'a>,
     interval: Interval,
 ) -> impl Iterator<Item = &'a Desk> + use<'a> {
-    let Surroundings {
-        space,
-        zone_rules,
-        desks,
-    } = surroundings;
+    let Surroundings { space, zone_rules, desks } = surroundings;
     let own = move |desk: &Desk| desk.zone.and_then(|zone| zone_rules.get(&zone));
     let hours = |desk: &Desk| {
         let own = own(desk).filter(|own| own.has_hours());
         own.map(|own| (&own.opening_hours, &own.closures))
     };
     let buffer_minutes = move |desk: &Desk| {
-        own(desk)
-            .and_then(|own| own.buffer_minutes)
-            .unwrap_or(space.details.rules.buffer_minutes)
+        own(desk).and_then(|own| own.buffer_minutes).unwrap_or(space.details.rules.buffer_minutes)
     };
     let is_free = move |other: &&Desk| {
         let blocks = keys::block_sheet::get(store, other.space, other.id);
         let around = interval.widened(u64::from(buffer_minutes(other)) * MINUTE_MS);
-        blocks
-            .iter()
-            .all(|blocked| !blocked.interval.overlaps(interval))
+        blocks.iter().all(|blocked| !blocked.interval.overlaps(interval))
             && desk_occupied(store, other, around).is_empty()
     };
     let mut near = Vec::from_iter(desks);
@@ -323,14 +300,8 @@ pub fn alternatives<'a>(
 #[must_use]
 pub fn questions_at(store: &dyn Store, desk: &Desk) -> Vec<Question> {
     let own = zone_rules(store, desk).and_then(|it| it.own_questions().cloned());
-    let of_space = || {
-        Some(
-            keys::space::get_shared(store, desk.space)?
-                .details
-                .questions()
-                .to_vec(),
-        )
-    };
+    let of_space =
+        || Some(keys::space::get_shared(store, desk.space)?.details.questions().to_vec());
     own.or_else(of_space).unwrap_or_default()
 }
 

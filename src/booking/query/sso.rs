@@ -40,9 +40,9 @@ impl SsoAccount {
     pub fn guarded_by_second_factor(&self) -> Option<&User> {
         match self {
             Self::Linked(user) => Some(user),
-            Self::SameAddress {
-                user, is_unproven, ..
-            } => (!is_unproven || user.role != Role::Member).then_some(user),
+            Self::SameAddress { user, is_unproven, .. } => {
+                (!is_unproven || user.role != Role::Member).then_some(user)
+            }
             Self::New { .. } => None,
         }
     }
@@ -119,10 +119,7 @@ pub fn sso_account(
         });
     }
     let mut invites = keys::INVITE.list(store, None, MAX_INVITES).into_iter();
-    let held = assertion
-        .invite
-        .0
-        .and_then(|hash| super::invite_by_token(store, hash));
+    let held = assertion.invite.0.and_then(|hash| super::invite_by_token(store, hash));
     let invite = (held.filter(|invite| invite.admits(&email, now)))
         .or_else(|| invites.rfind(|invite| invite.email.is_some() && invite.admits(&email, now)));
     if invite.is_none() && !settings.create_accounts {

@@ -31,9 +31,7 @@ pub(crate) fn session_limit(store: &dyn Store, session: &Session) -> Option<Inst
 pub fn have_tokens_lapsed(store: &dyn Store, now: Instant, user: UserId) -> bool {
     let linked = last_sign_ins(store, user);
     linked.iter().any(|(settings, _)| settings.tokens_lapse())
-        && linked
-            .iter()
-            .all(|(settings, at)| settings.sign_in_ends_at(*at) <= now)
+        && linked.iter().all(|(settings, at)| settings.sign_in_ends_at(*at) <= now)
 }
 
 /// The providers to which a user is linked, each with the last sign-in that is known.
@@ -44,13 +42,8 @@ fn last_sign_ins(store: &dyn Store, user: UserId) -> Vec<(ProviderSettings, Inst
     }
     let providers = keys::PROVIDER.all(store).into_iter();
     let linked = providers.filter_map(|provider| {
-        let identity = identities
-            .iter()
-            .find(|it| it.issuer == provider.settings.issuer)?;
-        Some((
-            provider.settings,
-            identity.signed_in_at.0.unwrap_or(identity.linked_at),
-        ))
+        let identity = identities.iter().find(|it| it.issuer == provider.settings.issuer)?;
+        Some((provider.settings, identity.signed_in_at.0.unwrap_or(identity.linked_at)))
     });
     linked.collect()
 }

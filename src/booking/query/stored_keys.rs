@@ -35,25 +35,16 @@ pub fn stored_keys(
         Some(KeyPlace::SecondFactor(user)) => Some(user),
         _ => None,
     };
-    let single = [
-        KeyPlace::WebhookKey,
-        KeyPlace::AcmeAccount,
-        KeyPlace::AcmeCertificate,
-    ];
+    let single = [KeyPlace::WebhookKey, KeyPlace::AcmeAccount, KeyPlace::AcmeCertificate];
     let single = single.map(|place| Some((place, stored_key(store, place)?)));
-    let clients = keys::PROVIDER
-        .all(store)
-        .into_iter()
-        .filter_map(|provider| {
-            let place = KeyPlace::ClientSecret(provider.id);
-            Some((place, stored_key(store, place)?))
-        });
+    let clients = keys::PROVIDER.all(store).into_iter().filter_map(|provider| {
+        let place = KeyPlace::ClientSecret(provider.id);
+        Some((place, stored_key(store, place)?))
+    });
     let config = ConfigSecret::ALL.map(|secret| KeyPlace::ConfigSecret(Since, secret));
     let config = config.map(|place| Some((place, stored_key(store, place)?)));
     let signing = keys::SIGNING_KEY.all(store).into_iter();
-    let factors = keys::SECOND_FACTOR
-        .entries(store, last_user, limit)
-        .into_iter();
+    let factors = keys::SECOND_FACTOR.entries(store, last_user, limit).into_iter();
     let all = single
         .into_iter()
         .flatten()
@@ -61,7 +52,5 @@ pub fn stored_keys(
         .chain(factors.map(|(user, it)| (KeyPlace::SecondFactor(user), it.secret.untyped())))
         .chain(clients)
         .chain(config.into_iter().flatten());
-    all.filter(|(place, _)| Some(*place) > after)
-        .take(limit)
-        .collect()
+    all.filter(|(place, _)| Some(*place) > after).take(limit).collect()
 }

@@ -23,8 +23,7 @@ pub struct Waiting {
 #[must_use]
 pub fn waits_of_user(store: &dyn Store, user: UserId) -> Vec<Waiting> {
     let ids = keys::WAIT_OF_USER.all_entries_of(store, user).into_iter();
-    ids.filter_map(|(id, _)| waiting(store, keys::WAIT.get(store, id)?))
-        .collect()
+    ids.filter_map(|(id, _)| waiting(store, keys::WAIT.get(store, id)?)).collect()
 }
 
 #[must_use]
@@ -43,11 +42,7 @@ pub fn waiting(store: &dyn Store, wait: Wait) -> Option<Waiting> {
     };
     let before = keys::wait_of_space::before(store, wait.space, wait.id).into_iter();
     let position = before.filter(|(_, listed)| competes(listed)).count() + 1;
-    Some(Waiting {
-        position,
-        time_zone: space.details.time_zone,
-        wait,
-    })
+    Some(Waiting { position, time_zone: space.details.time_zone, wait })
 }
 
 /// The most spaces whose lists are looked at to place them again, at a time.

@@ -21,11 +21,7 @@ pub fn webhooks_page(
     after: Option<WebhookId>,
     limit: usize,
 ) -> Page<Webhook, WebhookId> {
-    page(
-        limit,
-        |limit| keys::WEBHOOK.list(store, after, limit),
-        |webhook| webhook.id,
-    )
+    page(limit, |limit| keys::WEBHOOK.list(store, after, limit), |webhook| webhook.id)
 }
 
 #[must_use]

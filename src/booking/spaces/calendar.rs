@@ -98,11 +98,7 @@ impl LocalDate {
         let day_of_year = of_century - (365 * year + year / 4 - year / 100);
         let of_march = (5 * day_of_year + 2) / 153;
         let day = day_of_year - (153 * of_march + 2) / 5 + 1;
-        let month = if of_march < 10 {
-            of_march + 3
-        } else {
-            of_march - 9
-        };
+        let month = if of_march < 10 { of_march + 3 } else { of_march - 9 };
         let year = century * 400 + year + u32::from(month < 3);
         let narrow = |part: u32| u8::try_from(part).ok();
         LocalDate::new(u16::try_from(year).ok()?, narrow(month)?, narrow(day)?).ok()
@@ -158,11 +154,7 @@ impl LocalStart {
 
     #[must_use]
     pub const fn new(date: LocalDate, minute: u16) -> LocalStart {
-        LocalStart {
-            date,
-            minute,
-            clock_change: Added(None),
-        }
+        LocalStart { date, minute, clock_change: Added(None) }
     }
 
     /// The instant of the `number`th midnight after this start, or the start itself for 0.
@@ -176,10 +168,7 @@ impl LocalStart {
 
     /// Splits an interval with this start at the local midnights.
     pub fn days(self, interval: Interval) -> impl Iterator<Item = (LocalDate, Interval)> {
-        let midnight = move |number| {
-            self.midnight(interval.starts(), number)
-                .min(interval.ends())
-        };
+        let midnight = move |number| self.midnight(interval.starts(), number).min(interval.ends());
         let days =
             (0..u32::from(Self::MAX_DAYS)).take_while(move |day| midnight(*day) < interval.ends());
         days.filter_map(move |day| {
@@ -195,11 +184,7 @@ impl TryFrom<StoredStart> for LocalStart {
     fn try_from((date, minute, clock_change): StoredStart) -> Result<LocalStart, DateError> {
         let is_within_a_day = |it: ClockChange| it.minutes.unsigned_abs() <= DAY_MINUTES;
         (minute < DAY_MINUTES && clock_change.0.is_none_or(is_within_a_day))
-            .then_some(LocalStart {
-                date,
-                minute,
-                clock_change,
-            })
+            .then_some(LocalStart { date, minute, clock_change })
             .ok_or(DateError)
     }
 }
@@ -289,10 +274,7 @@ impl Opening {
     /// `[opens, closes)` in minutes after local midnight.
     pub fn new(opens_minute: u16, closes_minute: u16) -> Result<Opening, OpeningError> {
         if opens_minute < closes_minute && closes_minute <= DAY_MINUTES {
-            Ok(Opening {
-                opens_minute,
-                closes_minute,
-            })
+            Ok(Opening { opens_minute, closes_minute })
         } else {
             Err(OpeningError::Empty)
         }
@@ -337,10 +319,7 @@ impl OpeningHours {
             if day.len() > MAX_OPENINGS_PER_DAY {
                 return Err(OpeningError::TooMany);
             }
-            if day
-                .windows(2)
-                .any(|pair| pair[0].closes_minute > pair[1].opens_minute)
-            {
+            if day.windows(2).any(|pair| pair[0].closes_minute > pair[1].opens_minute) {
                 return Err(OpeningError::Overlap);
             }
         }

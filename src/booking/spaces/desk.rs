@@ -97,12 +97,7 @@ impl Desk {
         old: Option<&Desk>,
     ) -> Desk {
         // No `..`, so that a new field must be stored too.
-        let DeskSpec {
-            kind,
-            capacity,
-            size,
-            room,
-        } = draft.spec;
+        let DeskSpec { kind, capacity, size, room } = draft.spec;
         let kind = kind.0.or(old.map(Desk::kind)).unwrap_or_default();
         Desk {
             id,
@@ -155,10 +150,7 @@ impl Desk {
     /// Its description, photo and own rules, if it is a room that has any. They rest while it is of another kind.
     #[must_use]
     pub fn room(&self) -> Option<&Room> {
-        self.room
-            .0
-            .as_deref()
-            .filter(|_| self.kind() == DeskKind::Room)
+        self.room.0.as_deref().filter(|_| self.kind() == DeskKind::Room)
     }
 
     /// Whether it needs approval by a rule of its own, which forbids booking the running slot.
@@ -228,27 +220,18 @@ impl DeskSpec {
     /// Drops the fields that would not change the desk `old`, or a new one. Naming the defaults therefore needs no new format.
     pub fn retain_changes(&mut self, old: Option<&Desk>) {
         // No `..`, so that a new field must be compared too.
-        let DeskSpec {
-            kind,
-            capacity,
-            size,
-            room,
-        } = self;
+        let DeskSpec { kind, capacity, size, room } = self;
         drop_if_equal(kind, &old.map(Desk::kind).unwrap_or_default());
         drop_if_equal(capacity, &old.and_then(|old| old.capacity.0));
         drop_if_equal(size, &old.and_then(|old| old.size.0));
-        room.0
-            .take_if(|it| room_after(old, Some(it)) == room_after(old, None));
+        room.0.take_if(|it| room_after(old, Some(it)) == room_after(old, None));
     }
 }
 
 fn room_after(old: Option<&Desk>, change: Option<&RoomChange>) -> Option<Box<Room>> {
     let old = old.and_then(|it| it.room.0.clone());
     let Some(change) = change else { return old };
-    let new = old.unwrap_or_default().changed(RoomChange {
-        photo: None,
-        ..change.clone()
-    });
+    let new = old.unwrap_or_default().changed(RoomChange { photo: None, ..change.clone() });
     (new != Room::default()).then(|| Box::new(new))
 }
 

@@ -257,22 +257,11 @@ impl HallDraft {
     pub fn validate(&self) -> Result<(), Invalid> {
         let plan = &self.plan;
         let sides = 1..=MAX_PLAN_SIDE;
-        check(
-            sides.contains(&plan.width) && sides.contains(&plan.height),
-            Invalid::PlanSize,
-        )?;
+        check(sides.contains(&plan.width) && sides.contains(&plan.height), Invalid::PlanSize)?;
         check(plan.walls.len() <= MAX_WALLS, Invalid::Walls)?;
-        check(
-            plan.walls
-                .iter()
-                .all(|w| plan.holds(w.from) && plan.holds(w.to)),
-            Invalid::Walls,
-        )?;
+        check(plan.walls.iter().all(|w| plan.holds(w.from) && plan.holds(w.to)), Invalid::Walls)?;
         check(plan.labels.len() <= MAX_PLAN_LABELS, Invalid::PlanLabels)?;
-        check(
-            plan.labels.iter().all(|label| plan.holds(label.at)),
-            Invalid::PlanLabels,
-        )?;
+        check(plan.labels.iter().all(|label| plan.holds(label.at)), Invalid::PlanLabels)?;
         check(self.zones.len() <= MAX_ZONES, Invalid::Zones)?;
         let names: BTreeSet<_> = self.zones.iter().map(|zone| &zone.name).collect();
         check(names.len() == self.zones.len(), Invalid::Zones)?;

@@ -30,9 +30,7 @@ impl Room {
     #[must_use]
     pub fn changed(&self, change: RoomChange) -> Self {
         Self {
-            description: change
-                .description
-                .unwrap_or_else(|| self.description.clone()),
+            description: change.description.unwrap_or_else(|| self.description.clone()),
             photo: change.photo.unwrap_or(self.photo),
             approval: change.approval.unwrap_or(self.approval),
             public_requests: change.public_requests.unwrap_or(self.public_requests),

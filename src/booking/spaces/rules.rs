@@ -123,25 +123,13 @@ impl Rules {
         let (longest, shortest) = (self.longest_slots, self.shortest_slots);
         let apart = longest.is_none_or(|longest| shortest.is_none_or(|least| least <= longest));
         [
-            (
-                self.minimum_notice_minutes <= MAX_NOTICE_MINUTES,
-                Invalid::MinimumNotice,
-            ),
+            (self.minimum_notice_minutes <= MAX_NOTICE_MINUTES, Invalid::MinimumNotice),
             (self.days_ahead <= MAX_DAYS_AHEAD, Invalid::DaysAhead),
             (longest != Some(0), Invalid::LongestSlots),
-            (
-                self.guests_per_member.0 <= Some(MAX_GUESTS_PER_MEMBER),
-                Invalid::GuestsPerMember,
-            ),
+            (self.guests_per_member.0 <= Some(MAX_GUESTS_PER_MEMBER), Invalid::GuestsPerMember),
             (shortest != Some(0) && apart, Invalid::ShortestSlots),
-            (
-                self.buffer_minutes <= MAX_BUFFER_MINUTES,
-                Invalid::BufferMinutes,
-            ),
-            (
-                self.cancel_notice_minutes <= MAX_NOTICE_MINUTES,
-                Invalid::CancelNotice,
-            ),
+            (self.buffer_minutes <= MAX_BUFFER_MINUTES, Invalid::BufferMinutes),
+            (self.cancel_notice_minutes <= MAX_NOTICE_MINUTES, Invalid::CancelNotice),
             (
                 self.check_in.is_none_or(|check_in| {
                     check_in.opens_minutes_before <= MAX_CHECK_IN_MINUTES
@@ -201,9 +189,7 @@ impl ZoneRules {
     #[must_use]
     pub fn limits(&self, space: Rules) -> Rules {
         let switch = |own: Added<8, Option<bool>>, usual| {
-            own.0
-                .flatten()
-                .map_or(usual, |is_on| Added(is_on.then_some(())))
+            own.0.flatten().map_or(usual, |is_on| Added(is_on.then_some(())))
         };
         Rules {
             minimum_notice_minutes: self
@@ -290,9 +276,7 @@ pub fn check_closures(closures: &[Closure]) -> Result<(), Invalid> {
     if closures.len() > MAX_CLOSURES || !in_order {
         return Err(Invalid::Closures);
     }
-    let reasons = closures
-        .iter()
-        .filter_map(|closure| closure.reason.as_ref());
+    let reasons = closures.iter().filter_map(|closure| closure.reason.as_ref());
     if reasons.map(|reason| reason.as_str().len()).sum::<usize>() > MAX_REASONS_BYTES {
         return Err(Invalid::ClosureReasons);
     }

@@ -62,29 +62,16 @@ pub fn first_to_close(store: &dyn Store) -> Option<Month> {
     let from = ClosedMonths::get(store).first_open();
     let of_accounts = keys::USER.list(store, None, 1).pop().map(|it| {
         // A pass may have been given where the month had not begun.
-        it.first_month().min(Month::in_utc_at(
-            it.created_at.minus_ms(crate::instant::DAY_MS),
-        ))
+        it.first_month().min(Month::in_utc_at(it.created_at.minus_ms(crate::instant::DAY_MS)))
     });
-    let of_teams = keys::TEAM_PERIOD
-        .all(store)
-        .into_iter()
-        .flatten()
-        .map(|it| it.first);
+    let of_teams = keys::TEAM_PERIOD.all(store).into_iter().flatten().map(|it| it.first);
     // A booking can reach into the month after its own.
     let before = from.previous().unwrap_or(from);
     let spaces = keys::SPACE.all(store).into_iter();
     let of_bookings =
         spaces.filter_map(|it| keys::desk_scan::first_month_from(store, it.id, before));
-    let of_corrections = keys::CHANGED_MONTH
-        .list(store, None, 1)
-        .pop()
-        .map(|(_, month)| month);
-    let first = of_teams
-        .chain(of_accounts)
-        .chain(of_bookings)
-        .chain(of_corrections)
-        .min()?;
+    let of_corrections = keys::CHANGED_MONTH.list(store, None, 1).pop().map(|(_, month)| month);
+    let first = of_teams.chain(of_accounts).chain(of_bookings).chain(of_corrections).min()?;
     Some(first.max(from))
 }
 
@@ -92,48 +79,25 @@ pub fn first_to_close(store: &dyn Store) -> Option<Month> {
 #[must_use]
 pub fn next_payer(store: &dyn Store, month: Month, after: Option<Payer>) -> Option<Payer> {
     let team = |after: Option<TeamId>| {
-        keys::TEAM_PERIOD
-            .entries(store, after, 1)
-            .pop()
-            .map(|(id, _)| Payer::Team(id))
+        keys::TEAM_PERIOD.entries(store, after, 1).pop().map(|(id, _)| Payer::Team(id))
     };
     let member = |after: Option<UserId>| {
-        keys::USER
-            .entries(store, after, 1)
-            .pop()
-            .map(|(id, _)| Payer::Member(id))
+        keys::USER.entries(store, after, 1).pop().map(|(id, _)| Payer::Member(id))
     };
     let customer = |after: Option<CustomerId>| {
         let past = after.map(|it| (it, BookingId::from_number(u64::MAX)));
-        let booked = keys::BOOKING_OF_CUSTOMER
-            .list_of(store, month, past, 1)
-            .pop();
-        let past = after.map_or(
-            Payer::Member(UserId::from_number(u64::MAX)),
-            Payer::Customer,
-        );
-        let changed = keys::CHANGED_MONTH
-            .list(store, Some((past, Month::LAST)), 1)
-            .pop();
-        let closed = keys::CLOSED_PAYER
-            .list_of(store, month, Some(past), 1)
-            .pop();
-        [
-            booked.map(Payer::Customer),
-            changed.map(|it| it.0),
-            closed.map(|it| it.payer),
-        ]
-        .into_iter()
-        .flatten()
-        .min()
+        let booked = keys::BOOKING_OF_CUSTOMER.list_of(store, month, past, 1).pop();
+        let past = after.map_or(Payer::Member(UserId::from_number(u64::MAX)), Payer::Customer);
+        let changed = keys::CHANGED_MONTH.list(store, Some((past, Month::LAST)), 1).pop();
+        let closed = keys::CLOSED_PAYER.list_of(store, month, Some(past), 1).pop();
+        [booked.map(Payer::Customer), changed.map(|it| it.0), closed.map(|it| it.payer)]
+            .into_iter()
+            .flatten()
+            .min()
     };
     match after {
-        None => team(None)
-            .or_else(|| member(None))
-            .or_else(|| customer(None)),
-        Some(Payer::Team(id)) => team(Some(id))
-            .or_else(|| member(None))
-            .or_else(|| customer(None)),
+        None => team(None).or_else(|| member(None)).or_else(|| customer(None)),
+        Some(Payer::Team(id)) => team(Some(id)).or_else(|| member(None)).or_else(|| customer(None)),
         Some(Payer::Member(id)) => member(Some(id)).or_else(|| customer(None)),
         Some(Payer::Customer(id)) => customer(Some(id)),
     }
@@ -187,12 +151,8 @@ fn lines_now(view: View<'_>, payer: Payer, month: Month) -> Option<PayerMonth> {
 
 /// The difference between a closed month's lines now and all that was invoiced for it. What is sold by the month cannot change.
 fn corrections(view: View<'_>, payer: Payer, month: Month) -> Vec<Line> {
-    let now = lines_now(view, payer, month)
-        .into_iter()
-        .flat_map(|it| it.lines);
-    let stored = keys::CLOSED_LINE
-        .all_of(view.store, (month, payer))
-        .into_iter();
+    let now = lines_now(view, payer, month).into_iter().flat_map(|it| it.lines);
+    let stored = keys::CLOSED_LINE.all_of(view.store, (month, payer)).into_iter();
     let stored = stored.filter(|it| it.corrects.is_none());
     let invoiced = stored.chain(keys::CORRECTION.all_of(view.store, (month, payer)));
     let mut sums = BTreeMap::new();
@@ -202,25 +162,14 @@ fn corrections(view: View<'_>, payer: Payer, month: Month) -> Vec<Line> {
         }
         let (used, overage) = (line.used * sign, line.overage * sign);
         let key = (line.item, line.kinds, line.unit);
-        let sum = sums.entry(key).or_insert(Line {
-            used: 0,
-            overage: 0,
-            corrects: Some(month),
-            ..line
-        });
+        let sum =
+            sums.entry(key).or_insert(Line { used: 0, overage: 0, corrects: Some(month), ..line });
         (sum.used, sum.overage) = (sum.used + used, sum.overage + overage);
     }
-    let changed = sums
-        .into_values()
-        .filter(|it| (it.used, it.overage) != (0, 0));
+    let changed = sums.into_values().filter(|it| (it.used, it.overage) != (0, 0));
     let with_amount = |line: Line| {
-        let of_pass = line
-            .included
-            .filter(|_| matches!(line.item, Item::PassGiven(_)));
-        Line {
-            included: of_pass.map(|it| it.abs() * line.used),
-            ..line
-        }
+        let of_pass = line.included.filter(|_| matches!(line.item, Item::PassGiven(_)));
+        Line { included: of_pass.map(|it| it.abs() * line.used), ..line }
     };
     changed.map(with_amount).collect()
 }
@@ -228,12 +177,7 @@ fn corrections(view: View<'_>, payer: Payer, month: Month) -> Vec<Line> {
 /// Deletes the stored lines of this month and later ones, for a cluster whose time is set back. Their corrections are due again.
 pub(crate) fn reopen_from(store: &mut dyn StoreMut, first: Month) {
     let old = ClosedMonths::get(store);
-    let Some(last) = old
-        .closing
-        .map(|it| it.until)
-        .max(old.last)
-        .filter(|it| *it >= first)
-    else {
+    let Some(last) = old.closing.map(|it| it.until).max(old.last).filter(|it| *it >= first) else {
         return;
     };
     let first = first.min(old.first_open());
@@ -245,10 +189,8 @@ pub(crate) fn reopen_from(store: &mut dyn StoreMut, first: Month) {
         for PayerMonth { payer, .. } in keys::CLOSED_PAYER.all_of(store, month) {
             for (number, line) in keys::CLOSED_LINE.all_entries_of(store, (month, payer)) {
                 if let Some(corrected) = line.corrects {
-                    keys::CORRECTION.delete(
-                        store,
-                        ((corrected, payer), correction_number(month, number)),
-                    );
+                    keys::CORRECTION
+                        .delete(store, ((corrected, payer), correction_number(month, number)));
                     keys::CHANGED_MONTH.put(store, (payer, corrected), &(payer, corrected));
                 }
             }
@@ -261,13 +203,7 @@ pub(crate) fn reopen_from(store: &mut dyn StoreMut, first: Month) {
         keys::CLOSED_AT.delete(store, ((), month));
     }
     let last = first.previous().filter(|it| old.has(*it));
-    keys::CLOSED_MONTHS.put(
-        store,
-        &ClosedMonths {
-            last,
-            closing: None,
-        },
-    );
+    keys::CLOSED_MONTHS.put(store, &ClosedMonths { last, closing: None });
 }
 
 /// The number of a correction among those of the month that it corrects, from its month and its number there.
@@ -278,8 +214,5 @@ pub(crate) fn correction_number(month: Month, line: u64) -> u64 {
 /// The time of the bookings that became anonymous before format 9, which is no member's.
 #[must_use]
 pub fn used_anonymously(store: &dyn Store, month: Month) -> Used {
-    keys::ANONYMOUS_SUMS
-        .get(store, (month, UserId::NOBODY))
-        .unwrap_or_default()
-        .used
+    keys::ANONYMOUS_SUMS.get(store, (month, UserId::NOBODY)).unwrap_or_default().used
 }

@@ -33,10 +33,8 @@ pub(crate) fn key_of(person: &Guest) -> [u8; 32] {
 
 pub(crate) fn lines_now(view: View<'_>, id: CustomerId, month: Month) -> Option<PayerMonth> {
     let ids = keys::BOOKING_OF_CUSTOMER.last_parts_of(view.store, month, id);
-    let bookings = Vec::from_iter(
-        ids.into_iter()
-            .filter_map(|it| keys::BOOKING.get(view.store, it)),
-    );
+    let bookings =
+        Vec::from_iter(ids.into_iter().filter_map(|it| keys::BOOKING.get(view.store, it)));
     lines_of(view, id, month, &bookings)
 }
 
@@ -56,9 +54,5 @@ pub fn lines_of(
     let (used, sold) = (time(true), time(false));
     let line = |kind| Line::of_minutes(Item::OutsideGuest, kind, sold.booked_minutes(kind, true));
     let lines = Vec::from_iter(DeskKind::ALL.into_iter().filter_map(line));
-    (!used.is_empty()).then(|| PayerMonth {
-        used,
-        lines,
-        ..PayerMonth::empty(Payer::Customer(id))
-    })
+    (!used.is_empty()).then(|| PayerMonth { used, lines, ..PayerMonth::empty(Payer::Customer(id)) })
 }

@@ -43,10 +43,7 @@ pub struct Contact {
 
 impl From<&User> for Contact {
     fn from(user: &User) -> Contact {
-        Contact {
-            name: user.display_name.clone(),
-            email: user.email.clone(),
-        }
+        Contact { name: user.display_name.clone(), email: user.email.clone() }
     }
 }
 
@@ -64,20 +61,12 @@ pub struct PayerMonth {
 
 impl PayerMonth {
     pub(crate) fn empty(payer: Payer) -> PayerMonth {
-        PayerMonth {
-            payer,
-            plan: None,
-            team: None,
-            used: Used::default(),
-            lines: Vec::new(),
-        }
+        PayerMonth { payer, plan: None, team: None, used: Used::default(), lines: Vec::new() }
     }
 
     /// The lines to invoice.
     pub fn invoiced(&self) -> impl Iterator<Item = &Line> {
-        self.lines
-            .iter()
-            .filter(|it| !matches!(it.item, Item::TeamShare(_)))
+        self.lines.iter().filter(|it| !matches!(it.item, Item::TeamShare(_)))
     }
 }
 
@@ -157,12 +146,7 @@ impl Line {
     /// `None` without any.
     pub(crate) fn of_minutes(item: Item, kind: DeskKind, minutes: u64) -> Option<Line> {
         let used = i64::try_from(minutes).ok().filter(|it| *it > 0)?;
-        Some(Line::new(
-            item,
-            Kinds::from_iter([kind]),
-            Some(Unit::Hours),
-            used,
-        ))
+        Some(Line::new(item, Kinds::from_iter([kind]), Some(Unit::Hours), used))
     }
 
     /// A member's part of each allowance of a team, from the member's charges.
@@ -186,18 +170,11 @@ impl Line {
         keys.dedup();
         let line = |key: AllowanceKey| {
             let of = |cover| i64::from(charges.get(&(key, cover)).copied().unwrap_or(0));
-            let own = allowances
-                .iter()
-                .find(|it| AllowanceKey::of(owner, it) == key);
+            let own = allowances.iter().find(|it| AllowanceKey::of(owner, it) == key);
             Line {
                 included: own.and_then(Allowance::quantity).map(i64::from),
                 overage: of(Cover::Overage) + of(Cover::Excess),
-                ..Line::new(
-                    item(key.source),
-                    key.kinds,
-                    Some(key.unit),
-                    of(Cover::Included),
-                )
+                ..Line::new(item(key.source), key.kinds, Some(key.unit), of(Cover::Included))
             }
         };
         keys.into_iter().map(line).collect()

@@ -59,12 +59,7 @@ pub fn lines_now(
     }
     let given = keys::PASS_OF_MONTH.all_of(store, (month, user.id));
     let former = unrecorded.iter().filter(|it| Month::of(it.date) == month);
-    lines.extend(
-        former
-            .cloned()
-            .chain(given.into_iter().filter_map(sold))
-            .map(|it| it.line()),
-    );
+    lines.extend(former.cloned().chain(given.into_iter().filter_map(sold)).map(|it| it.line()));
     lines.extend(assigned_desks(store, user, month));
     for (item, whose) in [(Item::Unlimited, 0), (Item::Guests, 1)] {
         let line =
@@ -73,12 +68,8 @@ pub fn lines_now(
     }
     (is_member || !lines.is_empty()).then(|| PayerMonth {
         payer: Payer::Member(user.id),
-        plan: terms
-            .plan
-            .and_then(|id| Some(plan_grant(store, id, month)?.name)),
-        team: terms
-            .team
-            .and_then(|id| Some((id, team_grant(store, id, month)?.name))),
+        plan: terms.plan.and_then(|id| Some(plan_grant(store, id, month)?.name)),
+        team: terms.team.and_then(|id| Some((id, team_grant(store, id, month)?.name))),
         used: sums.used,
         lines,
     })
@@ -100,9 +91,7 @@ fn plans(
     month: Month,
     present: Option<MembershipPlanId>,
 ) -> Vec<Line> {
-    let dates = keys::PLAN_DATES
-        .get(store, (month, user.id))
-        .unwrap_or_default();
+    let dates = keys::PLAN_DATES.get(store, (month, user.id)).unwrap_or_default();
     let line = |plan, months, from, until| Line {
         from,
         until,
@@ -119,17 +108,11 @@ fn plans(
         }
         from = Some(change.date);
     }
-    let next = user
-        .next_plan
-        .0
-        .filter(|it| it.plan != user.plan.0)
-        .map(|it| it.from);
+    let next = user.next_plan.0.filter(|it| it.plan != user.plan.0).map(|it| it.from);
     if next == Some(month) {
         from = month.dates().next();
     }
-    let until = dates
-        .until
-        .or(month.dates().last().filter(|_| next == Some(month.next())));
+    let until = dates.until.or(month.dates().last().filter(|_| next == Some(month.next())));
     lines.extend(present.map(|plan| line(plan, 1, from, until)));
     lines
 }

@@ -66,10 +66,7 @@ pub enum StatementCommand {
 
 impl From<StatementCommand> for Command {
     fn from(command: StatementCommand) -> Command {
-        Command::Statement {
-            since: Since,
-            command,
-        }
+        Command::Statement { since: Since, command }
     }
 }
 

@@ -22,31 +22,19 @@ pub(crate) fn is_named(store: &dyn Store, id: CustomerId) -> bool {
 #[must_use]
 pub fn contact(view: View<'_>, month: Month, of: &PayerMonth) -> Contact {
     let corrected = of.lines.iter().filter_map(|it| it.corrects);
-    let mut kept = std::iter::once(month)
-        .chain(corrected)
-        .filter(|it| are_kept(view, *it));
+    let mut kept = std::iter::once(month).chain(corrected).filter(|it| are_kept(view, *it));
     let found = match of.payer {
         Payer::Team(_) => None,
         Payer::Member(id) => {
-            let stored = |month| {
-                keys::INVOICE_NAME
-                    .get(view.store, (id, month))
-                    .map(|(_, it)| it)
-            };
-            match keys::USER
-                .get(view.store, id)
-                .filter(|it| it.status != UserStatus::Erased)
-            {
+            let stored = |month| keys::INVOICE_NAME.get(view.store, (id, month)).map(|(_, it)| it);
+            match keys::USER.get(view.store, id).filter(|it| it.status != UserStatus::Erased) {
                 Some(user) => stored(month).or_else(|| Some(Contact::from(&user))),
                 None => kept.find_map(stored),
             }
         }
         Payer::Customer(id) => (keys::CUSTOMER.get(view.store, id))
             .filter(|_| is_named(view.store, id) || kept.next().is_some())
-            .map(|it| Contact {
-                name: Some(it.person.name),
-                email: it.person.email,
-            }),
+            .map(|it| Contact { name: Some(it.person.name), email: it.person.email }),
     };
     found.unwrap_or_default()
 }

@@ -26,12 +26,8 @@ pub struct SoldPass {
 impl SoldPass {
     pub(crate) fn line(&self) -> Line {
         let allowance = self.pass.allowance;
-        let mut line = Line::new(
-            Item::PassGiven(self.pass.id),
-            allowance.kinds,
-            Some(allowance.unit),
-            1,
-        );
+        let mut line =
+            Line::new(Item::PassGiven(self.pass.id), allowance.kinds, Some(allowance.unit), 1);
         (line.included, line.from) = (allowance.quantity().map(i64::from), Some(self.date));
         self.describe(&mut line);
         line
@@ -54,11 +50,7 @@ pub(crate) struct Period {
 
 impl Period {
     pub(crate) fn starting(date: LocalDate) -> Period {
-        Period {
-            first: Month::of(date),
-            from: Some(date),
-            until: None,
-        }
+        Period { first: Month::of(date), from: Some(date), until: None }
     }
 
     /// Its line for a month that it touches.
@@ -87,10 +79,7 @@ pub(crate) struct AssignedDesk {
 
 /// An archived desk stays assigned, but is not invoiced.
 pub(crate) fn is_archived(store: &dyn Store, desk: &Desk) -> bool {
-    desk.is_archived()
-        || keys::SPACE
-            .get(store, desk.space)
-            .is_none_or(|it| it.is_archived())
+    desk.is_archived() || keys::SPACE.get(store, desk.space).is_none_or(|it| it.is_archived())
 }
 
 /// The changes of a member's own plan within a month.
@@ -118,9 +107,7 @@ pub fn is_complete(store: &dyn Store) -> bool {
 /// The user after whom the recording of former sales goes on; `None` once it is done.
 #[must_use]
 pub fn next_step(store: &dyn Store) -> Option<UserId> {
-    keys::SALES_PROGRESS
-        .get(store)
-        .unwrap_or(Some(UserId::NOBODY))
+    keys::SALES_PROGRESS.get(store).unwrap_or(Some(UserId::NOBODY))
 }
 
 /// A user's passes whose sale is not recorded yet.

@@ -26,9 +26,7 @@ pub fn lines_now(store: &dyn Store, team: TeamId, month: Month) -> Option<PayerM
 #[must_use]
 pub fn allowances(store: &dyn Store, team: TeamId, month: Month) -> Option<PayerMonth> {
     let grant = team_grant(store, team, month)?;
-    let charges = keys::TEAM_MONTH
-        .get(store, (month, team))
-        .unwrap_or_default();
+    let charges = keys::TEAM_MONTH.get(store, (month, team)).unwrap_or_default();
     Some(PayerMonth {
         lines: Line::of_allowances(&charges, Source::Team(team), &grant.allowances, |_| {
             Item::TeamAllowance

@@ -22,9 +22,7 @@ impl Used {
     /// The figures of one payer's parts in one month, without no-shows.
     #[must_use]
     pub fn of(parts: &[Part], now: Instant) -> Used {
-        let held = parts
-            .iter()
-            .filter(|it| it.booking.released_index.is_none());
+        let held = parts.iter().filter(|it| it.booking.released_index.is_none());
         Used::with_no_shows(held, now)
     }
 
@@ -33,12 +31,7 @@ impl Used {
     pub fn with_no_shows<'a>(parts: impl IntoIterator<Item = &'a Part>, now: Instant) -> Used {
         let now = now.minus_ms(now.as_ms() % MINUTE_MS);
         let (mut used, mut dates) = (Used::default(), [0_u32; DeskKind::ALL.len()]);
-        for Part {
-            booking,
-            date,
-            interval,
-        } in parts
-        {
+        for Part { booking, date, interval } in parts {
             let (kind, whose) = (booking.kind as usize, usize::from(booking.is_guest));
             let past_ms = now.ms_since(interval.starts()).min(interval.length_ms());
             used.0[kind].past_ms[whose] += past_ms;

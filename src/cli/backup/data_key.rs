@@ -40,9 +40,8 @@ impl App for Inspecting {
     }
 
     fn finish_restore(&self, transaction: &mut Transaction) {
-        let values = BookingApp.read(transaction, |store| {
-            query::stored_keys(store, None, usize::MAX)
-        });
+        let values =
+            BookingApp.read(transaction, |store| query::stored_keys(store, None, usize::MAX));
         *self.0.lock() = values.iter().filter_map(|(_, it)| it.data_key()).collect();
     }
 }
@@ -65,10 +64,7 @@ impl KeyReport {
             let ids = keys.iter().map(|key| DataKeys::id_of(key.expose()));
             Ok((file, ids.collect()))
         };
-        Self {
-            own: read(),
-            missing: BTreeSet::new(),
-        }
+        Self { own: read(), missing: BTreeSet::new() }
     }
 
     /// Prints a line for each key.

@@ -39,21 +39,13 @@ impl Destination {
         match fs::metadata(path) {
             Ok(found) if is_same(&found, &stdout) => Self::stream(name, stdout),
             Ok(found) if !found.is_file() || is_descriptor(path) => {
-                let file = OpenOptions::new()
-                    .write(true)
-                    .append(found.is_file())
-                    .open(path);
+                let file = OpenOptions::new().write(true).append(found.is_file()).open(path);
                 let file = file.with_context(|| format!("cannot open {name}"))?;
                 Self::stream(name, file)
             }
             _ => {
                 let partial = Partial::beside(path)?;
-                Ok(Self {
-                    name,
-                    bytes: 0,
-                    file: partial.create()?,
-                    kind: Kind::File(partial),
-                })
+                Ok(Self { name, bytes: 0, file: partial.create()?, kind: Kind::File(partial) })
             }
         }
     }
@@ -63,12 +55,7 @@ impl Destination {
             !file.is_terminal(),
             "{name} is a terminal, and a backup is binary and holds secrets: redirect it, or name a file"
         );
-        Ok(Self {
-            name,
-            bytes: 0,
-            file,
-            kind: Kind::Stream(Box::default()),
-        })
+        Ok(Self { name, bytes: 0, file, kind: Kind::Stream(Box::default()) })
     }
 
     pub(super) fn is_stream(&self) -> bool {
@@ -152,9 +139,8 @@ struct Partial {
 
 impl Partial {
     fn beside(target: &Path) -> anyhow::Result<Self> {
-        let name = target
-            .file_name()
-            .with_context(|| format!("{} names no file", target.display()))?;
+        let name =
+            target.file_name().with_context(|| format!("{} names no file", target.display()))?;
         let directory = directory_of(target);
         ensure!(
             directory.is_dir(),
@@ -173,9 +159,7 @@ impl Partial {
         self.remove();
         let mut options = OpenOptions::new();
         options.write(true).create_new(true).mode(0o600);
-        options
-            .open(&self.path)
-            .with_context(|| format!("cannot create {}", self.path.display()))
+        options.open(&self.path).with_context(|| format!("cannot create {}", self.path.display()))
     }
 
     fn keep(self) -> anyhow::Result<()> {

@@ -104,9 +104,7 @@ impl History {
             entries.map(|entry| entry.map(<[u8]>::to_vec)).collect()
         };
         // Either writer may have written the first base, so the search begins before it.
-        let mut catalog = self
-            .archive
-            .catalog(&self.bases[first.saturating_sub(1)..])?;
+        let mut catalog = self.archive.catalog(&self.bases[first.saturating_sub(1)..])?;
         if catalog.first_fork(&fetch).is_none() {
             catalog.bases = self.bases[first..].to_vec();
             return Ok((vec![catalog], None));
@@ -238,10 +236,7 @@ mod tests {
     #[test]
     fn of_one_clusters_folders_only_that_of_the_recorded_addresses_is_chosen() {
         let span = |moved_at, last, times_ms| Span {
-            name: Some(FolderName {
-                cluster: "same",
-                moved_at,
-            }),
+            name: Some(FolderName { cluster: "same", moved_at }),
             indexes: (INDEX_LEAP, INDEX_LEAP + last + 1),
             written_to: INDEX_LEAP + last,
             times_ms,

@@ -50,24 +50,14 @@ pub(super) struct BackupArgs {
 
 pub(super) async fn run(args: &BackupArgs) -> anyhow::Result<ExitCode> {
     let client = args.cluster.client()?;
-    let path = if args.local {
-        format!("{PATH}?consistency=local")
-    } else {
-        PATH.to_owned()
-    };
+    let path = if args.local { format!("{PATH}?consistency=local") } else { PATH.to_owned() };
     // Before a node builds a snapshot for it.
     let mut destination = Destination::open(&args.file)?;
     let node = fetch(&client, &path, &mut destination).await?;
-    let print = if destination.is_stream() {
-        print_error
-    } else {
-        say
-    };
+    let print = if destination.is_stream() { print_error } else { say };
     let (name, bytes) = (destination.name.clone(), destination.bytes);
     let (info, entries) = destination.finish()?;
-    print(&format!(
-        "{name}: {entries} entries, {bytes} bytes, from {node}"
-    ));
+    print(&format!("{name}: {entries} entries, {bytes} bytes, from {node}"));
     print_summary(&info, print);
     print("it holds password hashes and the keys that sign access tokens: store it securely");
     print(
@@ -99,17 +89,11 @@ pub(super) fn show_time(time_ms: u64) -> String {
 }
 
 fn print_summary(info: &BackupInfo, say: fn(&str)) {
-    say(&format!(
-        "cluster   {}",
-        info.cluster.as_deref().unwrap_or("(unknown)")
-    ));
+    say(&format!("cluster   {}", info.cluster.as_deref().unwrap_or("(unknown)")));
     say(&format!("index     {}", info.index));
     say(&format!("as of     {}", show_time(info.now_ms)));
     say(&format!("digest    {}", info.digest));
-    say(&format!(
-        "written by mesto {}, format {}",
-        info.version, info.format
-    ));
+    say(&format!("written by mesto {}, format {}", info.version, info.format));
 }
 
 /// Fetches the backup from whichever node gives it, and tells which did. Only a node's failure is retried; a failure of the
@@ -128,9 +112,7 @@ async fn fetch<'a>(
                 Ok(()) => return Ok(node),
                 Err(failure) => {
                     let broken = format!("the transfer broke off: {failure}");
-                    destination
-                        .restart()
-                        .with_context(|| format!("{node}: {broken}"))?;
+                    destination.restart().with_context(|| format!("{node}: {broken}"))?;
                     NodeFailure::NoAnswer(broken)
                 }
             },

@@ -54,10 +54,7 @@ impl Source {
             Self::of_archive(&location, until, branch, &identities)?
         } else {
             let source = Self::of_file(from, &identities)?;
-            ensure!(
-                branch.is_none(),
-                "{location} is a single backup: leave out --branch"
-            );
+            ensure!(branch.is_none(), "{location} is a single backup: leave out --branch");
             ensure!(
                 until.is_none(),
                 "{location} is a single backup, of index {} and {}: --until needs the archive of a continuous backup",
@@ -73,9 +70,7 @@ impl Source {
     pub(super) fn of_file(path: &Path, identities: &Identities) -> anyhow::Result<Self> {
         let name = path.display().to_string();
         let copy = copy_pipe(path).with_context(|| format!("cannot read {name}"))?;
-        let copy_path = copy
-            .as_ref()
-            .map(|it| format!("/proc/self/fd/{}", it.as_raw_fd()));
+        let copy_path = copy.as_ref().map(|it| format!("/proc/self/fd/{}", it.as_raw_fd()));
         let path = copy_path.as_ref().map_or(path, Path::new);
         let base = if path.is_file() && is_encrypted(path) {
             let file = File::open(path)?;
@@ -147,9 +142,7 @@ impl Source {
         }
         say(&format!("archive      {location}"));
         if let Some(until @ Until::Time(_)) = until.filter(|_| !has_passed) {
-            say(&format!(
-                "note         it has no write after {until}: all of it is restored"
-            ));
+            say(&format!("note         it has no write after {until}: all of it is restored"));
         }
         Ok(source)
     }
@@ -162,9 +155,8 @@ impl Source {
     ) -> anyhow::Result<Self> {
         let name = archive.location.join(&base.object.name);
         let bar = progress::bytes("fetching the base", base.object.bytes);
-        let plain = archive.read(&base.object, identities, move |stored| {
-            Box::new(bar.wrap_read(stored))
-        });
+        let plain =
+            archive.read(&base.object, identities, move |stored| Box::new(bar.wrap_read(stored)));
         let file = plain.and_then(|mut plain| spool(&mut plain));
         let file = file.with_context(|| format!("cannot read {name}"))?;
         let damaged =
@@ -207,10 +199,7 @@ impl Source {
             });
             let (segment, bytes) = checked.with_context(|| {
                 let name = archive.location.join(&listed.object.name);
-                format!(
-                    "cannot read {name} (--until {} restores what comes before it)",
-                    self.last
-                )
+                format!("cannot read {name} (--until {} restores what comes before it)", self.last)
             })?;
             file.write_all(&bytes.len().to_ne_bytes())
                 .and_then(|()| file.write_all(&bytes))
@@ -325,10 +314,7 @@ fn read_spooled(file: &mut dyn Read) -> io::Result<LogSegment> {
 
 pub(super) fn no_room() -> String {
     let folder = std::env::temp_dir();
-    format!(
-        "cannot write to {}; TMPDIR names another place for temporary files",
-        folder.display()
-    )
+    format!("cannot write to {}; TMPDIR names another place for temporary files", folder.display())
 }
 
 /// A copy of standard input for `-`, or of the pipe at `path`, because a backup is read twice. `None` for anything else.

@@ -43,10 +43,7 @@ pub(in crate::cli) fn file(file: &Path, identity: Option<&Path>) -> anyhow::Resu
 
 /// Whether a directory has the archive of a continuous backup.
 pub(in crate::cli) fn is_archive(directory: &Path) -> bool {
-    let found = Archive::find(
-        &Location::Directory(directory.to_owned()),
-        &S3Options::default(),
-    );
+    let found = Archive::find(&Location::Directory(directory.to_owned()), &S3Options::default());
     !DataDir::exists(directory) && found.is_ok_and(|found| !found.is_empty())
 }
 
@@ -60,11 +57,7 @@ pub(in crate::cli) async fn archive(
     let (mut count, mut failed, mut keys) = (0, 0, KeyReport::new());
     let mut catalogs = Vec::new();
     for history in History::find(location)? {
-        let first = if is_latest_only {
-            history.bases.len() - 1
-        } else {
-            0
-        };
+        let first = if is_latest_only { history.bases.len() - 1 } else { 0 };
         let (branches, fork) = history.branches(first, &identities)?;
         for (mut catalog, number) in branches.into_iter().zip(1..) {
             if is_latest_only {
@@ -133,11 +126,7 @@ async fn try_chain(
     );
     let replay = catalog.replay(base, last);
     if let Some(gap) = replay.gap {
-        bail!(
-            "there is a gap: entries {} to {} are missing",
-            gap.start(),
-            gap.end()
-        );
+        bail!("there is a gap: entries {} to {} are missing", gap.start(), gap.end());
     }
     source.add_segments(archive, &replay.segments, identities, None)?;
     source.last = last;
@@ -154,24 +143,13 @@ async fn try_restore(source: Source) -> anyhow::Result<(Restored, BTreeSet<DataK
     let data = DataDir::begin(&scratch.path().join("data"), &DataDirOptions::default())?;
     let target = RestoreTarget {
         id: 1,
-        address: Address {
-            peer: String::new(),
-            http: String::new(),
-        },
+        address: Address { peer: String::new(), http: String::new() },
         storage_id: StorageId(data.storage_id()),
         engine: data.engine(),
         snapshots: data.snapshots(),
     };
-    let (source, app) = (
-        source.into_restore_source()?,
-        Arc::new(Inspecting::default()),
-    );
-    let restoring = mesto_raft::restore(
-        source,
-        vec![target],
-        Arc::clone(&app) as _,
-        Blocking::Threads,
-        None,
-    );
+    let (source, app) = (source.into_restore_source()?, Arc::new(Inspecting::default()));
+    let restoring =
+        mesto_raft::restore(source, vec![target], Arc::clone(&app) as _, Blocking::Threads, None);
     Ok((restoring.await?, app.needed()))
 }

@@ -15,12 +15,7 @@ use crate::config::{Address, Config, ConfigError, OPERATOR_TOKEN_VARIABLE, Secre
 #[derive(Clone, Debug, Args)]
 pub struct ClusterArgs {
     /// The configuration that names the nodes and the operator token
-    #[arg(
-        long,
-        value_name = "FILE",
-        env = "MESTO_CONFIG",
-        default_value = "cluster.toml"
-    )]
+    #[arg(long, value_name = "FILE", env = "MESTO_CONFIG", default_value = "cluster.toml")]
     pub config: PathBuf,
     /// Ask this node instead of those in the configuration; may be given several times
     ///

@@ -68,9 +68,7 @@ impl<'a> Failover<'a> {
     /// The node to try now.
     pub(crate) fn node(&self) -> Result<&'a Address, ClientError> {
         let nodes = &self.client.nodes;
-        nodes
-            .get((self.first + self.attempts) % nodes.len().max(1))
-            .ok_or_else(|| self.error(None))
+        nodes.get((self.first + self.attempts) % nodes.len().max(1)).ok_or_else(|| self.error(None))
     }
 
     /// Makes the client's next request begin with the node that served this one.
@@ -110,21 +108,11 @@ impl<'a> Failover<'a> {
     fn error(&self, no_majority: Option<String>) -> ClientError {
         let mut failures: Vec<_> = self.failures.iter().collect();
         failures.sort_by_key(|(_, failure)| matches!(failure, NodeFailure::NoAnswer(_)));
-        let lines = failures
-            .iter()
-            .map(|(node, failure)| format!("\n  {node}: {failure}"));
+        let lines = failures.iter().map(|(node, failure)| format!("\n  {node}: {failure}"));
         let (request, nodes) = (self.request.clone(), lines.collect());
         match no_majority {
-            Some(cause) => ClientError::NoMajority {
-                request,
-                cause,
-                nodes,
-            },
-            None => ClientError::NoAnswer {
-                request,
-                nodes,
-                timeout: self.client.timeout,
-            },
+            Some(cause) => ClientError::NoMajority { request, cause, nodes },
+            None => ClientError::NoAnswer { request, nodes, timeout: self.client.timeout },
         }
     }
 }
@@ -169,9 +157,7 @@ impl Client {
     async fn is_another_alive(&self, node: &Address) -> bool {
         let others = self.nodes.iter().filter(|other| *other != node);
         let probes = join_all(others.map(|other| self.probe(other, "/livez"))).await;
-        probes
-            .iter()
-            .any(|probe| matches!(probe, Probe::Answered(_)))
+        probes.iter().any(|probe| matches!(probe, Probe::Answered(_)))
     }
 
     async fn probe(&self, node: &Address, path: &str) -> Probe {
@@ -222,14 +208,8 @@ fn minority<'a>(views: impl Iterator<Item = &'a Value>) -> Option<String> {
         return None;
     }
     let voters = up + down.len();
-    let down: Vec<String> = down
-        .iter()
-        .map(|node| format!("node {}", node["id"]))
-        .collect();
-    Some(format!(
-        "node {node} reaches {up} of {voters} voters, but not {}",
-        down.join(" or ")
-    ))
+    let down: Vec<String> = down.iter().map(|node| format!("node {}", node["id"])).collect();
+    Some(format!("node {node} reaches {up} of {voters} voters, but not {}", down.join(" or ")))
 }
 
 #[cfg(test)]

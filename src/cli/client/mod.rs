@@ -311,10 +311,7 @@ impl Client {
             }
             bytes.extend_from_slice(&chunk);
         }
-        Ok(Answer {
-            status,
-            body: serde_json::from_slice(&bytes).unwrap_or(Value::Null),
-        })
+        Ok(Answer { status, body: serde_json::from_slice(&bytes).unwrap_or(Value::Null) })
     }
 }
 

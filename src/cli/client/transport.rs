@@ -41,11 +41,7 @@ impl FromStr for Server {
                     return Err("write only the scheme, the host and the port".to_owned());
                 }
                 let has_port = rest.contains(':') && !rest.ends_with(']');
-                let port = if has_port {
-                    String::new()
-                } else {
-                    format!(":{port}")
-                };
+                let port = if has_port { String::new() } else { format!(":{port}") };
                 (Some(is_https), format!("{rest}{port}"))
             }
         };
@@ -94,9 +90,7 @@ impl TlsArgs {
         let config = config.filter(|_| follows_config);
         let mut trust = config.map(trust_of).unwrap_or_default();
         // The members that a server names by IP address have its certificate.
-        let hosts = servers
-            .iter()
-            .map(|server| server.address.host().to_owned());
+        let hosts = servers.iter().map(|server| server.address.host().to_owned());
         trust.names.extend(hosts.chain(self.tls_name.clone()));
         if let Some(file) = &self.ca_file {
             trust.authorities = read_chain("--ca-file", file)?;
@@ -108,10 +102,7 @@ impl TlsArgs {
 /// Returns the trust settings that a configuration implies for its nodes' certificate. A machine that is not a node may lack
 /// the files.
 pub(super) fn trust_of(config: &Config) -> Trust {
-    let mut trust = Trust {
-        names: config.tls.names(),
-        ..Trust::default()
-    };
+    let mut trust = Trust { names: config.tls.names(), ..Trust::default() };
     let site = config.mail.public_url.as_deref().map(url::Url::parse);
     let host = site.and_then(|site| site.ok()?.domain().map(str::to_owned));
     trust.names.extend(host);
@@ -170,7 +161,5 @@ pub(super) fn explain(mut cause: &(dyn std::error::Error + 'static)) -> Option<S
             "give its authority with --ca-file; with ACME, check that the operator token is the node's"
         }
     };
-    Some(format!(
-        "its certificate is not trusted ({problem}); {remedy}"
-    ))
+    Some(format!("its certificate is not trusted ({problem}); {remedy}"))
 }

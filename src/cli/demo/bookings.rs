@@ -11,14 +11,8 @@ use super::{
 
 const DAYS_BACK: i32 = 365;
 const DAYS_AHEAD: i32 = 14;
-const MEETINGS: [&str; 6] = [
-    "Stand-up",
-    "Client call",
-    "Interview",
-    "Workshop",
-    "Design review",
-    "Planning",
-];
+const MEETINGS: [&str; 6] =
+    ["Stand-up", "Client call", "Interview", "Workshop", "Design review", "Planning"];
 
 /// From one full hour to another, in local time.
 pub(super) type Hours = (i8, i8);
@@ -66,13 +60,7 @@ fn occupancy(date: Date, days: i32) -> usize {
 /// The import file of the example member, who has `desk` to himself.
 pub(super) fn of_example_member(today: Date, desk: &str) -> String {
     let own = |place, days: i32, hours, title| {
-        row(
-            MEMBER.0,
-            place,
-            today.saturating_add(days.days()),
-            hours,
-            title,
-        )
+        row(MEMBER.0, place, today.saturating_add(days.days()), hours, title)
     };
     let desks = OWN_DESK_DAYS.map(|days| own(desk, days, OWN_DESK_HOURS, ""));
     let meetings =
@@ -99,9 +87,7 @@ pub(super) fn of_members(today: Date, members: &[Member], desks: &[&str]) -> Str
             let hours = (from, (from + random.random_range(4..=8)).min(20));
             file += &row(&member.email, desk, date, hours, "");
         }
-        let times = ROOMS
-            .iter()
-            .flat_map(|(room, _)| MEETING_STARTS.map(|from| (*room, from)));
+        let times = ROOMS.iter().flat_map(|(room, _)| MEETING_STARTS.map(|from| (*room, from)));
         for ((room, from), host) in times.zip(&people) {
             let is_taken = (room, from) == (DISPLAY_ROOM, OWN_MEETING_HOURS.0)
                 && OWN_MEETING_DAYS.contains(&days);
@@ -143,10 +129,7 @@ mod tests {
             host.plan == TEAM_PLAN && own.any(|row| row.contains("2027-03-01"))
         };
         for team in TEAMS {
-            assert!(
-                members.iter().any(|it| it.team == team && meets(it)),
-                "{team}"
-            );
+            assert!(members.iter().any(|it| it.team == team && meets(it)), "{team}");
         }
     }
 }

@@ -17,22 +17,14 @@ pub const SPACE: &str = "foundry";
 pub(super) const NAME: &str = "Foundry Coworking";
 
 /// Each floor with the letter of its desks and the number of its desks in a row.
-const FLOORS: [(&str, &str, u32); 3] = [
-    ("Ground floor", "G", 12),
-    ("First floor", "F", 12),
-    ("Second floor", "S", 14),
-];
+const FLOORS: [(&str, &str, u32); 3] =
+    [("Ground floor", "G", 12), ("First floor", "F", 12), ("Second floor", "S", 14)];
 /// The room that needs approval, and that the public can ask for.
 pub(super) const BOARDROOM: &str = "Anvil";
 pub(super) const DISPLAY_ROOM: &str = "Bellows";
 /// Each room with its capacity.
-pub(super) const ROOMS: [(&str, u32); 5] = [
-    (BOARDROOM, 12),
-    (DISPLAY_ROOM, 8),
-    ("Crucible", 6),
-    ("Ember", 4),
-    ("Forge", 4),
-];
+pub(super) const ROOMS: [(&str, u32); 5] =
+    [(BOARDROOM, 12), (DISPLAY_ROOM, 8), ("Crucible", 6), ("Ember", 4), ("Forge", 4)];
 /// Cities around the world, of which one always has morning.
 const TIME_ZONES: [&str; 12] = [
     "Europe/Berlin",
@@ -59,36 +51,22 @@ pub async fn fill(
     scale: usize,
 ) -> anyhow::Result<Vec<String>> {
     let path = format!("/api/v1/admin/spaces/{SPACE}");
-    if client
-        .send(Method::GET, &format!("{path}/export"), None)
-        .await?
-        .is_success()
-    {
+    if client.send(Method::GET, &format!("{path}/export"), None).await?.is_success() {
         return Ok(vec![format!("the space {SPACE} exists")]);
     }
-    let now = late_morning(Timestamp::from_millisecond(
-        SystemClock.now_ms().try_into()?,
-    )?)?;
-    let space = client
-        .expect(Method::PUT, &path, Some(&space(&now, scale)))
-        .await?;
+    let now = late_morning(Timestamp::from_millisecond(SystemClock.now_ms().try_into()?)?)?;
+    let space = client.expect(Method::PUT, &path, Some(&space(&now, scale))).await?;
     memberships::create_plans_and_teams(client).await?;
     let settings = json!({ "front_desk_sees_members": true });
-    client
-        .expect(Method::PATCH, "/api/v1/admin/settings", Some(&settings))
-        .await?;
+    client.expect(Method::PATCH, "/api/v1/admin/settings", Some(&settings)).await?;
     let halls = space["halls"].as_array().into_iter().flatten();
     let places = halls.flat_map(|hall| hall["desks"].as_array()).flatten();
     let (rooms, desks): (Vec<&Value>, Vec<&Value>) = places.partition(|it| it["kind"] == "room");
     let room_id = |label: &str| {
         let room = rooms.iter().find(|it| it["label"] == label);
-        room.and_then(|it| it["id"].as_str())
-            .context("a room of the example is missing")
+        room.and_then(|it| it["id"].as_str()).context("a room of the example is missing")
     };
-    let boardroom = Boardroom {
-        id: room_id(BOARDROOM)?,
-        now: &now,
-    };
+    let boardroom = Boardroom { id: room_id(BOARDROOM)?, now: &now };
 
     let members = members::members(300 * scale);
     let of_members = act_as_members(client, &members[..SHOWN], &boardroom).await?;
@@ -181,9 +159,7 @@ async fn book(
 async fn add_displays(client: &Client, room_id: &str) -> Result<(), ClientError> {
     for (name, rooms) in [(DISPLAY_ROOM, vec![room_id]), ("Lobby", Vec::new())] {
         let display = json!({ "name": name, "kind": "display", "space": SPACE, "desks": rooms, "show_titles": true });
-        client
-            .expect(Method::POST, "/api/v1/admin/devices", Some(&display))
-            .await?;
+        client.expect(Method::POST, "/api/v1/admin/devices", Some(&display)).await?;
     }
     Ok(())
 }
@@ -203,10 +179,8 @@ fn late_morning(now: Timestamp) -> anyhow::Result<ZonedDateTime> {
 
 fn space(now: &ZonedDateTime, scale: usize) -> Value {
     let days = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
-    let hours: serde_json::Map<_, _> = days
-        .into_iter()
-        .map(|day| (day.to_owned(), json!([["07:00", "21:00"]])))
-        .collect();
+    let hours: serde_json::Map<_, _> =
+        days.into_iter().map(|day| (day.to_owned(), json!([["07:00", "21:00"]]))).collect();
     let floors = (0..scale).flat_map(|wing| FLOORS.map(|it| floor(it, wing)));
     json!({
         "slug": SPACE, "name": NAME, "time_zone": now.time_zone().iana_name(), "slot_minutes": 60, "opening_hours": hours, "closures": [],
@@ -243,10 +217,7 @@ fn floor((name, letter, in_row): (&str, &str, u32), wing: usize) -> Value {
             ));
         }
     }
-    let (width, height) = (
-        110 + 150 * in_row,
-        130 + 370 * u32::try_from(zones.len()).unwrap_or(0),
-    );
+    let (width, height) = (110 + 150 * in_row, 130 + 370 * u32::try_from(zones.len()).unwrap_or(0));
     json!({
         "name": name,
         "plan": { "width": width, "height": height, "walls": outline(width, height), "labels": [label(width / 2, height - 30, "Entrance")] },
@@ -257,11 +228,7 @@ fn floor((name, letter, in_row): (&str, &str, u32), wing: usize) -> Value {
 
 fn meeting_rooms() -> Value {
     let room = |((name, people), number): ((&str, u32), u32)| {
-        let zone = if name == BOARDROOM {
-            "Boardroom"
-        } else {
-            "Small rooms"
-        };
+        let zone = if name == BOARDROOM { "Boardroom" } else { "Small rooms" };
         json!({
             "label": name, "x": 200 + 340 * number, "y": 230, "zone": zone, "kind": "room", "capacity": people,
             "size": { "width": 310, "height": 380 }, "features": ["whiteboard"],
@@ -303,9 +270,7 @@ pub(super) async fn sign_in(
             Some(&json!({ "email": email, "password": password })),
         )
         .await?;
-    Ok(session.body["access_token"]
-        .as_str()
-        .map(|token| anonymous.with_token(token)))
+    Ok(session.body["access_token"].as_str().map(|token| anonymous.with_token(token)))
 }
 
 pub(super) async fn sign_out(own: &Client) -> Result<(), ClientError> {
@@ -318,11 +283,7 @@ async fn register(client: &Client, member: &Member) -> Result<Option<Client>, Cl
     let password = new_key();
     let account =
         json!({ "email": member.email, "password": password, "display_name": member.name });
-    client
-        .clone()
-        .without_token()
-        .send(Method::POST, "/api/v1/users", Some(&account))
-        .await?;
+    client.clone().without_token().send(Method::POST, "/api/v1/users", Some(&account)).await?;
     sign_in(client, (&member.email, &password)).await
 }
 
@@ -343,10 +304,8 @@ async fn check_in(client: &Client, now: &ZonedDateTime) -> Result<(), ClientErro
         .enumerate()
         .filter(|(number, _)| number % 12 != 5)
     {
-        let path = format!(
-            "/api/v1/bookings/{}/arrival",
-            booking["id"].as_str().unwrap_or_default()
-        );
+        let path =
+            format!("/api/v1/bookings/{}/arrival", booking["id"].as_str().unwrap_or_default());
         admin.send(Method::POST, &path, None).await?;
     }
     sign_out(&admin).await

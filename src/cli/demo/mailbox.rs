@@ -32,9 +32,7 @@ impl Mailbox {
     pub(super) fn emails(&self) -> BTreeSet<PathBuf> {
         let entries = self.folders.iter().flat_map(fs::read_dir).flatten();
         let paths = entries.flatten().map(|entry| entry.path());
-        paths
-            .filter(|path| path.extension().is_some_and(|it| it == "eml"))
-            .collect()
+        paths.filter(|path| path.extension().is_some_and(|it| it == "eml")).collect()
     }
 
     /// Waits for an email to `address` that is not among the `earlier` ones, and returns the token that confirms its request.

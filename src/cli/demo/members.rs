@@ -34,22 +34,14 @@ pub(super) struct Member {
 
 /// `count` members with different addresses. The lengths of the lists have no common factor, so a name repeats only after thousands.
 pub(super) fn members(count: usize) -> Vec<Member> {
-    let names = FIRST
-        .split_whitespace()
-        .cycle()
-        .zip(LAST.split_whitespace().cycle());
+    let names = FIRST.split_whitespace().cycle().zip(LAST.split_whitespace().cycle());
     let distinct = FIRST.split_whitespace().count() * LAST.split_whitespace().count();
     let member = |(number, (first, last)): (usize, (&str, &str))| {
         let local =
             mesto_service::text::suggest_slug(&format!("{first} {}", last.replace('\'', "")));
-        let suffix = if number < distinct {
-            String::new()
-        } else {
-            (number / distinct).to_string()
-        };
-        let team = TEAMS
-            .get(number / 50)
-            .filter(|_| (20..28).contains(&(number % 50)));
+        let suffix =
+            if number < distinct { String::new() } else { (number / distinct).to_string() };
+        let team = TEAMS.get(number / 50).filter(|_| (20..28).contains(&(number % 50)));
         Member {
             name: format!("{first} {last}"),
             email: format!("{}{suffix}{DOMAIN}", local.replace('-', ".")),
@@ -76,11 +68,7 @@ pub(super) fn managers(members: &[Member]) -> impl Iterator<Item = &Member> {
 }
 
 pub(super) fn csv(members: &[Member]) -> String {
-    let row = |it: &Member| {
-        format!(
-            "{},{},{},{},{}\n",
-            it.email, it.name, it.plan, it.phone, it.team
-        )
-    };
+    let row =
+        |it: &Member| format!("{},{},{},{},{}\n", it.email, it.name, it.plan, it.phone, it.team);
     "email,name,plan,phone,team\n".to_owned() + &members.iter().map(row).collect::<String>()
 }

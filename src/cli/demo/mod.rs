@@ -75,9 +75,7 @@ pub async fn fill(client: &Client) -> Result<Vec<String>, ClientError> {
         lines.push(create_account(client, account, name).await?);
         if account == ADMIN {
             let role = json!({ "role": "admin" });
-            client
-                .expect(Method::PUT, &role_path(ADMIN.0), Some(&role))
-                .await?;
+            client.expect(Method::PUT, &role_path(ADMIN.0), Some(&role)).await?;
             lines.push(format!("{} has the role admin", ADMIN.0));
         }
     }
@@ -103,9 +101,7 @@ async fn add_memberships(client: &Client, space: &Value) -> Result<Vec<String>, 
     let halls = space["halls"].as_array().into_iter().flatten();
     let mut desks = halls.flat_map(|hall| hall["desks"].as_array()).flatten();
     let desk = desks.find(|desk| desk["label"] == ASSIGNED_DESK);
-    let id = desk
-        .and_then(|desk| desk["id"].as_str())
-        .unwrap_or_default();
+    let id = desk.and_then(|desk| desk["id"].as_str()).unwrap_or_default();
     let path = format!("/api/v1/admin/desks/{id}");
     let body = json!({ "assigned_to": ADMIN.0 });
     client.expect(Method::PATCH, &path, Some(&body)).await?;
@@ -117,9 +113,7 @@ async fn add_memberships(client: &Client, space: &Value) -> Result<Vec<String>, 
     // Only she can agree to be shown. Her password may have been changed since an earlier run.
     if let Some(admin) = large::sign_in(client, ADMIN).await? {
         let body = json!({ "show_on_plan": true });
-        admin
-            .expect(Method::PATCH, "/api/v1/me", Some(&body))
-            .await?;
+        admin.expect(Method::PATCH, "/api/v1/me", Some(&body)).await?;
         large::sign_out(&admin).await?;
         lines.push(format!("{} is shown on the plan when she books", ADMIN.0));
     }
@@ -129,13 +123,8 @@ async fn add_memberships(client: &Client, space: &Value) -> Result<Vec<String>, 
 /// Returns a description of the action, and the space if this call created all of it.
 async fn create_space(client: &Client) -> Result<(String, Option<Value>), ClientError> {
     // Unlike the public route, this one also finds an archived space.
-    let there = client
-        .send(
-            Method::GET,
-            &format!("/api/v1/admin/spaces/{SPACE}/export"),
-            None,
-        )
-        .await?;
+    let there =
+        client.send(Method::GET, &format!("/api/v1/admin/spaces/{SPACE}/export"), None).await?;
     if there.is_success() {
         return Ok((format!("the space {SPACE} exists"), None));
     }
@@ -166,14 +155,8 @@ async fn create_account(
 ) -> Result<String, ClientError> {
     let (email, password) = account;
     let body = json!({ "email": email, "password": password, "display_name": name });
-    client
-        .clone()
-        .without_token()
-        .expect(Method::POST, "/api/v1/users", Some(&body))
-        .await?;
-    Ok(format!(
-        "the account {email} is created; its password is {password}"
-    ))
+    client.clone().without_token().expect(Method::POST, "/api/v1/users", Some(&body)).await?;
+    Ok(format!("the account {email} is created; its password is {password}"))
 }
 
 /// The example space, as `PUT /admin/spaces/{slug}` takes it: 44 desks, three meeting rooms and a car park.
@@ -215,61 +198,13 @@ fn opening_hours() -> Value {
 
 /// 28 desks: a row along the windows, a quiet block, and two islands for teams.
 fn main_hall() -> Value {
-    let mut desks = row(
-        "A",
-        1,
-        8,
-        (130, 120),
-        180,
-        "Window seats",
-        &["window", "monitor"],
-    );
+    let mut desks = row("A", 1, 8, (130, 120), 180, "Window seats", &["window", "monitor"]);
     desks.extend(row("A", 9, 6, (130, 420), 0, "Quiet corner", &["monitor"]));
-    desks.extend(row(
-        "A",
-        15,
-        6,
-        (130, 530),
-        180,
-        "Quiet corner",
-        &["monitor", "standing"],
-    ));
-    desks.extend(row(
-        "A",
-        21,
-        2,
-        (1_130, 420),
-        0,
-        "Team tables",
-        &["monitor", "whiteboard"],
-    ));
-    desks.extend(row(
-        "A",
-        23,
-        2,
-        (1_130, 530),
-        180,
-        "Team tables",
-        &["monitor", "whiteboard"],
-    ));
-    desks.extend(row(
-        "A",
-        25,
-        2,
-        (1_130, 700),
-        0,
-        "Team tables",
-        &["whiteboard"],
-    ));
-    desks.extend(row(
-        "A",
-        27,
-        2,
-        (1_130, 810),
-        180,
-        "Team tables",
-        &["whiteboard", "standing"],
-    ));
+    desks.extend(row("A", 15, 6, (130, 530), 180, "Quiet corner", &["monitor", "standing"]));
+    desks.extend(row("A", 21, 2, (1_130, 420), 0, "Team tables", &["monitor", "whiteboard"]));
+    desks.extend(row("A", 23, 2, (1_130, 530), 180, "Team tables", &["monitor", "whiteboard"]));
+    desks.extend(row("A", 25, 2, (1_130, 700), 0, "Team tables", &["whiteboard"]));
+    desks.extend(row("A", 27, 2, (1_130, 810), 180, "Team tables", &["whiteboard", "standing"]));
     json!({
         "name": "Main hall",
         "plan": {
@@ -296,15 +231,7 @@ fn garden_hall() -> Value {
     let mut desks = row("B", 1, 4, (140, 120), 180, "Courtyard windows", &["window"]);
     desks.extend(row("B", 5, 4, (140, 380), 0, "Long table", &["monitor"]));
     desks.extend(row("B", 9, 4, (140, 490), 180, "Long table", &["monitor"]));
-    desks.extend(row(
-        "B",
-        13,
-        4,
-        (140, 720),
-        0,
-        "Silent room",
-        &["standing", "lamp"],
-    ));
+    desks.extend(row("B", 13, 4, (140, 720), 0, "Silent room", &["standing", "lamp"]));
     json!({
         "name": "Garden hall",
         "plan": {
@@ -428,22 +355,13 @@ mod tests {
     }
 
     fn point(object: &Value, x: &str, y: &str) -> (u64, u64) {
-        (
-            object[x].as_u64().expect("a number"),
-            object[y].as_u64().expect("a number"),
-        )
+        (object[x].as_u64().expect("a number"), object[y].as_u64().expect("a number"))
     }
 
     #[test]
     fn all_desks_rooms_and_parking_spaces_have_different_labels() {
         let halls = halls();
-        assert_eq!(
-            halls
-                .iter()
-                .map(|hall| desks(hall).len())
-                .collect::<Vec<_>>(),
-            [28, 16, 3, 4]
-        );
+        assert_eq!(halls.iter().map(|hall| desks(hall).len()).collect::<Vec<_>>(), [28, 16, 3, 4]);
         let labels: BTreeSet<&str> = halls
             .iter()
             .flat_map(desks)
@@ -479,10 +397,8 @@ mod tests {
     #[test]
     fn no_two_desks_overlap() {
         for hall in halls() {
-            let places: Vec<(u64, u64)> = desks(&hall)
-                .iter()
-                .map(|desk| point(desk, "x", "y"))
-                .collect();
+            let places: Vec<(u64, u64)> =
+                desks(&hall).iter().map(|desk| point(desk, "x", "y")).collect();
             for (at, one) in places.iter().enumerate() {
                 for other in &places[at + 1..] {
                     assert!(
@@ -503,10 +419,8 @@ mod tests {
                 .iter()
                 .map(|zone| zone["name"].as_str().expect("a name"))
                 .collect();
-            let used: BTreeSet<&str> = desks(&hall)
-                .iter()
-                .map(|desk| desk["zone"].as_str().expect("a zone"))
-                .collect();
+            let used: BTreeSet<&str> =
+                desks(&hall).iter().map(|desk| desk["zone"].as_str().expect("a zone")).collect();
             assert_eq!(zones, used);
         }
     }

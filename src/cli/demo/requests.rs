@@ -20,30 +20,16 @@ pub(super) struct Request {
 }
 
 const fn request(days_ahead: i32, hours: Hours, purpose: &'static str) -> Request {
-    Request {
-        days_ahead,
-        hours,
-        purpose,
-    }
+    Request { days_ahead, hours, purpose }
 }
 
 pub(super) const OF_EXAMPLE_MEMBER: Request = request(5, LUNCH, "Pitch to a new client");
-pub(super) const OF_OTHER_MEMBERS: [Request; 2] = [
-    request(2, LUNCH, "Lunchtime talk on pricing"),
-    request(8, EVENING, "Board meeting"),
-];
+pub(super) const OF_OTHER_MEMBERS: [Request; 2] =
+    [request(2, LUNCH, "Lunchtime talk on pricing"), request(8, EVENING, "Board meeting")];
 /// Each with a name, and an address in a domain that is reserved for examples.
 const OF_THE_PUBLIC: [(&str, &str, Request); 2] = [
-    (
-        "Nora Lindqvist",
-        "nora@bookclub.example",
-        request(3, EVENING, "Book club"),
-    ),
-    (
-        "Omar Siddiqui",
-        "omar@meetup.example",
-        request(12, EVENING, "Photography meetup"),
-    ),
+    ("Nora Lindqvist", "nora@bookclub.example", request(3, EVENING, "Book club")),
+    ("Omar Siddiqui", "omar@meetup.example", request(12, EVENING, "Photography meetup")),
 ];
 
 /// The rules of the zone whose room is requested.
@@ -62,9 +48,7 @@ impl Boardroom<'_> {
     fn body(&self, request: &Request) -> anyhow::Result<Value> {
         let date = self.now.date().saturating_add(request.days_ahead.days());
         let at = |hour| {
-            let time = date
-                .at(hour, 0, 0, 0)
-                .to_zoned_datetime(self.now.time_zone().clone());
+            let time = date.at(hour, 0, 0, 0).to_zoned_datetime(self.now.time_zone().clone());
             time.map(|it| it.timestamp().to_string())
         };
         Ok(json!({

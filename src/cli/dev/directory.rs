@@ -56,11 +56,7 @@ impl Directory {
         if is_new {
             create_secret_file(&config.data_key_file())?;
         }
-        Ok(Self {
-            path: path.clone(),
-            config,
-            _lock: lock,
-        })
+        Ok(Self { path: path.clone(), config, _lock: lock })
     }
 
     pub(super) fn config_file(&self) -> PathBuf {
@@ -113,9 +109,7 @@ fn write_config(args: &DevArgs) -> anyhow::Result<()> {
             .with_context(|| format!("cannot listen on 127.0.0.1:{port}; choose another --port"))?;
     }
     let above = first.saturating_add(PEER_PORT_OFFSET)..u16::MAX;
-    let mut peer_ports = above
-        .chain((1_024..first).rev())
-        .filter(|port| probe(*port).is_ok());
+    let mut peer_ports = above.chain((1_024..first).rev()).filter(|port| probe(*port).is_ok());
     let mut text = format!(
         "{MARKER}, which needs this line. You may add settings.\n\n\
          [security]\nsecret_file = \"cluster.secret\"\noperator_token_file = \"operator.token\"\n"

@@ -66,10 +66,7 @@ pub(super) async fn run(args: &DevArgs) -> anyhow::Result<ExitCode> {
     }
     drop(nodes);
     ended?;
-    say(&format!(
-        "The cluster has stopped; its data stays in {}.",
-        directory.path.display()
-    ));
+    say(&format!("The cluster has stopped; its data stays in {}.", directory.path.display()));
     Ok(ExitCode::SUCCESS)
 }
 
@@ -94,9 +91,7 @@ async fn prepare(client: &Client, config: &Config, large: bool) -> anyhow::Resul
     bootstrap(client, START_TIMEOUT, true).await?;
     cluster::await_probe(client, "/readyz", START_TIMEOUT).await?;
     // The directory may be from an older build.
-    client
-        .expect(Method::POST, upgrade::PATH, Some(&json!({})))
-        .await?;
+    client.expect(Method::POST, upgrade::PATH, Some(&json!({}))).await?;
     if demo::other_data(client).await?.is_none() {
         demo::fill(client).await?;
         if large {
@@ -120,12 +115,7 @@ fn greet(directory: &Directory, nodes: &mut Nodes<'_>, has_example: bool) -> any
     for node in all {
         let pid = nodes.pid(node.id).context("a node is not running")?;
         let log = directory.log_file(node.id);
-        say(&format!(
-            "  node {}   http://{}   pid {pid}   {}",
-            node.id,
-            node.http,
-            log.display()
-        ));
+        say(&format!("  node {}   http://{}   pid {pid}   {}", node.id, node.http, log.display()));
     }
     say("");
     say(&format!("The API is described at http://{first}/api/docs."));

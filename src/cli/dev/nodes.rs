@@ -52,12 +52,10 @@ impl<'a> Nodes<'a> {
     }
 
     fn running(&mut self) -> impl Iterator<Item = (u64, &mut Child)> {
-        self.states
-            .iter_mut()
-            .filter_map(|(id, state)| match state {
-                State::Running(child) => Some((*id, child)),
-                State::RestartsAt(_) | State::Failed => None,
-            })
+        self.states.iter_mut().filter_map(|(id, state)| match state {
+            State::Running(child) => Some((*id, child)),
+            State::RestartsAt(_) | State::Failed => None,
+        })
     }
 
     pub(super) fn pid(&mut self, id: u64) -> Option<u32> {
@@ -132,9 +130,7 @@ fn advance(binary: &Path, directory: &Directory, id: u64, state: &mut State) -> 
             }
             Some(status) => {
                 let delay_s = RESTART_DELAY.as_secs();
-                say(&format!(
-                    "node {id} has exited ({status}); it starts again in {delay_s} s"
-                ));
+                say(&format!("node {id} has exited ({status}); it starts again in {delay_s} s"));
                 *state = State::RestartsAt(Instant::now() + RESTART_DELAY);
             }
         },

@@ -50,19 +50,9 @@ struct Problem {
 
 impl Nodes {
     pub(super) fn new(transport: &Transport, addresses: &[Address]) -> anyhow::Result<Self> {
-        let http = transport
-            .client_builder()
-            .connect_timeout(CONNECT_TIMEOUT)
-            .build()?;
-        let addresses = addresses
-            .iter()
-            .map(|address| transport.url(address, ""))
-            .collect();
-        Ok(Self {
-            http,
-            addresses,
-            next: AtomicUsize::new(0),
-        })
+        let http = transport.client_builder().connect_timeout(CONNECT_TIMEOUT).build()?;
+        let addresses = addresses.iter().map(|address| transport.url(address, "")).collect();
+        Ok(Self { http, addresses, next: AtomicUsize::new(0) })
     }
 
     /// Sends to the next node that takes a connection; if that cannot serve, once more to the next such node after it.
@@ -103,19 +93,13 @@ impl Nodes {
 
     async fn try_once(&self, call: &Call, address: &str) -> reqwest::Result<(u16, Bytes)> {
         let url = format!("{address}{}", call.path);
-        let method = if call.kind == Kind::Availability {
-            Method::GET
-        } else {
-            Method::POST
-        };
+        let method = if call.kind == Kind::Availability { Method::GET } else { Method::POST };
         let mut request = self.http.request(method, url).bearer_auth(&call.token);
         if let Some(key) = &call.key {
             request = request.header("Idempotency-Key", key);
         }
         if let Some(body) = &call.body {
-            request = request
-                .header("Content-Type", "application/json")
-                .body(body.clone());
+            request = request.header("Content-Type", "application/json").body(body.clone());
         }
         let response = request.send().await?;
         let status = response.status().as_u16();
@@ -129,18 +113,10 @@ fn judge(kind: Kind, answer: Result<(u16, Bytes), String>, retried: bool) -> Rep
     let (status, body) = match answer {
         Ok(answer) => answer,
         Err(name) => {
-            return Reply {
-                outcome: Outcome::Failed(name),
-                retried,
-                body: Bytes::new(),
-            };
+            return Reply { outcome: Outcome::Failed(name), retried, body: Bytes::new() };
         }
     };
-    let code = || {
-        serde_json::from_slice::<Problem>(&body)
-            .unwrap_or_default()
-            .code
-    };
+    let code = || serde_json::from_slice::<Problem>(&body).unwrap_or_default().code;
     let outcome = match (kind, status) {
         (Kind::Availability | Kind::Cancel, 200) | (Kind::Book, 201) => Outcome::Done,
         (Kind::Book, 409) => match code().as_str() {
@@ -150,11 +126,7 @@ fn judge(kind: Kind, answer: Result<(u16, Bytes), String>, retried: bool) -> Rep
         (_, 429 | 503) => Outcome::Failed(format!("{status} {}", code())),
         _ => Outcome::Unexpected(format!("{status} {}", code())),
     };
-    Reply {
-        outcome,
-        retried,
-        body,
-    }
+    Reply { outcome, retried, body }
 }
 
 #[cfg(test)]
@@ -189,9 +161,7 @@ mod tests {
             let reply = nodes.send(&call).await;
             assert_eq!((reply.outcome, reply.retried), (Outcome::Done, retried));
         }
-        let reply = Nodes::new(&Transport::default(), &[down])?
-            .send(&call)
-            .await;
+        let reply = Nodes::new(&Transport::default(), &[down])?.send(&call).await;
         assert_eq!(reply.outcome, Outcome::Failed("no connection".to_owned()));
         Ok(())
     }
@@ -202,10 +172,7 @@ mod tests {
         assert_eq!(outcome(Kind::Book, 201, ""), Outcome::Done);
         assert_eq!(outcome(Kind::Cancel, 200, ""), Outcome::Done);
         assert_eq!(outcome(Kind::Book, 409, "slot_taken"), Outcome::Conflict);
-        assert_eq!(
-            outcome(Kind::Book, 409, "user_already_booked"),
-            Outcome::Conflict
-        );
+        assert_eq!(outcome(Kind::Book, 409, "user_already_booked"), Outcome::Conflict);
         assert_eq!(
             outcome(Kind::Book, 503, "no_leader"),
             Outcome::Failed("503 no_leader".to_owned())
@@ -224,10 +191,7 @@ mod tests {
             (Kind::Availability, 401, "unauthorized"),
         ] {
             let judged = outcome(kind, status, code);
-            assert!(
-                matches!(judged, Outcome::Unexpected(_)),
-                "{kind:?} {status}: {judged:?}"
-            );
+            assert!(matches!(judged, Outcome::Unexpected(_)), "{kind:?} {status}: {judged:?}");
         }
     }
 

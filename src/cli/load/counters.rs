@@ -42,9 +42,8 @@ impl Counters {
     /// Adds the flush and sync counters from a text in the Prometheus exposition format.
     fn add(&mut self, text: &str) {
         for line in text.lines().filter(|line| !line.starts_with('#')) {
-            let Some((series, Ok(value))) = line
-                .rsplit_once(' ')
-                .map(|(series, value)| (series, value.parse::<f64>()))
+            let Some((series, Ok(value))) =
+                line.rsplit_once(' ').map(|(series, value)| (series, value.parse::<f64>()))
             else {
                 continue;
             };
@@ -75,10 +74,7 @@ impl Counters {
     }
 
     pub(super) fn per_second(&self, seconds: f64) -> BTreeMap<&str, f64> {
-        self.flushes
-            .iter()
-            .map(|(name, growth)| (name.as_str(), round(growth / seconds)))
-            .collect()
+        self.flushes.iter().map(|(name, growth)| (name.as_str(), round(growth / seconds))).collect()
     }
 
     /// The median time of a sync of a log, in milliseconds: within the bucket that holds it, as if the times in there were
@@ -96,9 +92,7 @@ impl Counters {
             if count >= half && count > below {
                 let inside = (half - below) / (count - below);
                 let seconds: f64 = from + (bound - from) * inside;
-                return seconds
-                    .is_finite()
-                    .then(|| (seconds * 1_000_000.0).round() / 1_000.0);
+                return seconds.is_finite().then(|| (seconds * 1_000_000.0).round() / 1_000.0);
             }
             (from, below) = (bound, count);
         }
@@ -110,9 +104,7 @@ impl Counters {
             .flushes
             .iter()
             .map(|(name, growth)| format!("all nodes together: {name} {:.0}/s", growth / seconds));
-        let syncs = self
-            .sync_ms()
-            .map(|ms| format!("log sync took {ms} ms (p50)"));
+        let syncs = self.sync_ms().map(|ms| format!("log sync took {ms} ms (p50)"));
         flushes.chain(syncs).collect()
     }
 }
@@ -151,9 +143,7 @@ mod tests {
     fn the_median_sync_lies_within_its_bucket() {
         let node = |counts: [u32; 4]| {
             let bounds = ["0.0001", "0.0002", "1.0", "+Inf"].iter().zip(counts);
-            bounds
-                .map(|(bound, count)| format!("{SYNCS}{bound}\"}} {count}\n"))
-                .collect::<String>()
+            bounds.map(|(bound, count)| format!("{SYNCS}{bound}\"}} {count}\n")).collect::<String>()
         };
         let before = read(&[&node([5, 5, 5, 5])]);
         let after = read(&[&node([6, 10, 11, 11]), &node([0, 4, 4, 4])]);

@@ -41,13 +41,7 @@ pub(super) async fn run(args: &LoadArgs, fixture: Fixture) -> anyhow::Result<Sum
     let before = before.await?;
     view.stop();
     refresher.abort();
-    Ok(Summary::of_load(
-        args,
-        &work,
-        sent,
-        elapsed,
-        &after.since(&before),
-    ))
+    Ok(Summary::of_load(args, &work, sent, elapsed, &after.since(&before)))
 }
 
 fn check(args: &LoadArgs) -> anyhow::Result<()> {
@@ -58,10 +52,7 @@ fn check(args: &LoadArgs) -> anyhow::Result<()> {
         );
     }
     let clients = u64::from(args.clients.unwrap_or(0));
-    ensure!(
-        clients <= args.users,
-        "{clients} clients need as many users; raise --users"
-    );
+    ensure!(clients <= args.users, "{clients} clients need as many users; raise --users");
     Ok(())
 }
 
@@ -86,21 +77,11 @@ async fn open_loop(
     // A thread of its own: the runtime's timers are a millisecond coarse, which would be added to
     // every latency.
     let dispatcher = tokio::task::spawn_blocking(move || {
-        dispatch(
-            &args_there,
-            &work_there,
-            &inflight,
-            &permits_there,
-            &runtime,
-        )
+        dispatch(&args_there, &work_there, &inflight, &permits_there, &runtime)
     });
     let sent = dispatcher.await.context("the dispatcher failed")?;
     let drained = tokio::time::timeout(DRAIN, permits.acquire_many(args.max_inflight)).await;
-    ensure!(
-        drained.is_ok(),
-        "some requests were not answered within {} s",
-        DRAIN.as_secs()
-    );
+    ensure!(drained.is_ok(), "some requests were not answered within {} s", DRAIN.as_secs());
     Ok(sent)
 }
 
@@ -157,11 +138,8 @@ async fn closed_loop(
                     break;
                 }
                 // Each client is a separate user, and the number makes every request unique.
-                let plan = work.plan(
-                    &mut random,
-                    client as usize,
-                    (u64::from(client) << 40) | number,
-                );
+                let plan =
+                    work.plan(&mut random, client as usize, (u64::from(client) << 40) | number);
                 inflight.fetch_add(1, Ordering::Relaxed);
                 work.execute(plan, now).await;
                 inflight.fetch_sub(1, Ordering::Relaxed);

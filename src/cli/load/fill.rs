@@ -69,17 +69,8 @@ pub(super) async fn run(
         view.abort();
     }
     let counters = Counters::read(operator).await.since(&before);
-    let (imported, refused) = (
-        imported.load(Ordering::Relaxed),
-        refused.load(Ordering::Relaxed),
-    );
-    Ok(Summary::of_fill(
-        imported,
-        refused,
-        elapsed,
-        &tally.kind(Kind::Book),
-        &counters,
-    ))
+    let (imported, refused) = (imported.load(Ordering::Relaxed), refused.load(Ordering::Relaxed));
+    Ok(Summary::of_fill(imported, refused, elapsed, &tally.kind(Kind::Book), &counters))
 }
 
 /// Returns the user, desk and slot of the booking with this number.
@@ -134,10 +125,7 @@ fn progress(imported: Arc<AtomicU64>, bookings: u64) -> tokio::task::JoinHandle<
         loop {
             tokio::time::sleep(VIEW_EVERY).await;
             let now = imported.load(Ordering::Relaxed);
-            show(
-                &format!("{now} of {bookings} bookings, {}/s", now - last),
-                in_place,
-            );
+            show(&format!("{now} of {bookings} bookings, {}/s", now - last), in_place);
             last = now;
         }
     })

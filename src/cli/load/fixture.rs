@@ -73,8 +73,7 @@ impl User {
 
     /// Gets new tokens after `refused` was revoked, unless another request has got them already.
     pub(super) async fn refresh_after(&self, client: &Client, refused: &str) -> anyhow::Result<()> {
-        self.refresh_if(client, |tokens| tokens.access == refused)
-            .await
+        self.refresh_if(client, |tokens| tokens.access == refused).await
     }
 
     async fn refresh_if(
@@ -152,38 +151,26 @@ async fn users(args: &LoadArgs, operator: &Client, first_slot: i64) -> anyhow::R
                 operator.expect(Method::PUT, &path, Some(&body)).await?;
                 sign_in().await
             };
-            prepared
-                .await
-                .with_context(|| format!("the user {email} could not be prepared"))
+            prepared.await.with_context(|| format!("the user {email} could not be prepared"))
         }
     });
-    futures_util::stream::iter(each)
-        .buffered(REGISTER_AT_ONCE)
-        .try_collect()
-        .await
+    futures_util::stream::iter(each).buffered(REGISTER_AT_ONCE).try_collect().await
 }
 
 /// Derives the password of a load test user. It cannot be computed without the operator token.
 fn password_of(operator_token: &str, email: &str) -> String {
-    let key = blake3::derive_key(
-        "mesto 2026 password of a user under load",
-        operator_token.as_bytes(),
-    );
+    let key =
+        blake3::derive_key("mesto 2026 password of a user under load", operator_token.as_bytes());
     blake3::keyed_hash(&key, email.as_bytes()).to_hex()[..32].to_owned()
 }
 
 fn is_unauthorized(error: &anyhow::Error) -> bool {
-    matches!(
-        error.downcast_ref(),
-        Some(ClientError::Refused { status: 401, .. })
-    )
+    matches!(error.downcast_ref(), Some(ClientError::Refused { status: 401, .. }))
 }
 
 async fn register(client: &Client, email: &str, password: &str) -> anyhow::Result<()> {
     let account = json!({ "email": email, "password": password });
-    let answer = client
-        .send(Method::POST, "/api/v1/users", Some(&account))
-        .await?;
+    let answer = client.send(Method::POST, "/api/v1/users", Some(&account)).await?;
     if !answer.is_success() && answer.code() != "email_taken" {
         anyhow::bail!("registering was answered {}", answer.problem());
     }
@@ -198,14 +185,9 @@ async fn sign_in(
     start: i64,
 ) -> anyhow::Result<User> {
     let account = json!({ "email": email, "password": password });
-    let session = client
-        .expect(Method::POST, "/api/v1/sessions", Some(&account))
-        .await?;
+    let session = client.expect(Method::POST, "/api/v1/sessions", Some(&account)).await?;
     let tokens = Tokens::of(&session)?;
-    let id = session["user"]["id"]
-        .as_str()
-        .context("the session names no user")?
-        .to_owned();
+    let id = session["user"]["id"].as_str().context("the session names no user")?.to_owned();
     let mine = client.clone().with_token(&tokens.access);
     // Keeps emails to made-up addresses from delaying those to real members.
     mine.expect(
@@ -214,9 +196,7 @@ async fn sign_in(
         Some(&json!({ "booked": false, "changed": false, "cancelled": false, "no_show": false })),
     )
     .await?;
-    let newest = mine
-        .expect(Method::GET, "/api/v1/bookings?status=active&limit=1", None)
-        .await?;
+    let newest = mine.expect(Method::GET, "/api/v1/bookings?status=active&limit=1", None).await?;
     let next_slot = slot_after(&newest["items"][0], first_slot).unwrap_or(start);
     Ok(User {
         id,
@@ -243,9 +223,7 @@ impl Fixture {
 
 /// An instant as the API writes it.
 pub(super) fn rfc3339(seconds: i64) -> String {
-    jiff::Timestamp::from_second(seconds)
-        .map(|instant| instant.to_string())
-        .unwrap_or_default()
+    jiff::Timestamp::from_second(seconds).map(|instant| instant.to_string()).unwrap_or_default()
 }
 
 #[cfg(test)]
@@ -258,11 +236,7 @@ mod tests {
         let booking = |slot: i64| json!({ "starts_at": rfc3339((first + slot) * SLOT_S) });
         assert_eq!(slot_after(&booking(10), first), Some(11));
         assert_eq!(slot_after(&booking(-5), first), None, "it lies behind");
-        assert_eq!(
-            slot_after(&booking(SLOTS), first),
-            None,
-            "it lies beyond the window"
-        );
+        assert_eq!(slot_after(&booking(SLOTS), first), None, "it lies beyond the window");
         assert_eq!(slot_after(&Value::Null, first), None);
     }
 

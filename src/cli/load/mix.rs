@@ -70,13 +70,8 @@ impl FromStr for Mix {
     fn from_str(text: &str) -> anyhow::Result<Self> {
         let mut weights = [0; Kind::ALL.len()];
         for part in text.split(',') {
-            let (name, weight) = part
-                .split_once('=')
-                .context("write kind=weight,kind=weight")?;
-            let Some(kind) = Kind::ALL
-                .into_iter()
-                .find(|kind| kind.name() == name.trim())
-            else {
+            let (name, weight) = part.split_once('=').context("write kind=weight,kind=weight")?;
+            let Some(kind) = Kind::ALL.into_iter().find(|kind| kind.name() == name.trim()) else {
                 bail!("`{name}` is not one of availability, book, cancel");
             };
             let weight: u32 = weight
@@ -120,16 +115,9 @@ mod tests {
 
     #[test]
     fn invalid_mix_is_refused() {
-        for text in [
-            "",
-            "book",
-            "book=",
-            "book=x",
-            "sleep=1",
-            "book=0",
-            "cancel=5",
-            "book=99999999",
-        ] {
+        for text in
+            ["", "book", "book=", "book=x", "sleep=1", "book=0", "cancel=5", "book=99999999"]
+        {
             assert!(text.parse::<Mix>().is_err(), "{text} was taken");
         }
     }

@@ -74,11 +74,7 @@ pub(crate) struct LoadArgs {
     #[arg(long, value_name = "MILLISECONDS", default_value_t = 0, value_parser = clap::value_parser!(u32).range(0..=60_000))]
     think_ms: u32,
     /// The request mix: weights of availability, book and cancel
-    #[arg(
-        long,
-        value_name = "MIX",
-        default_value = "availability=80,book=15,cancel=5"
-    )]
+    #[arg(long, value_name = "MIX", default_value = "availability=80,book=15,cancel=5")]
     mix: Mix,
     /// The pattern of desks to book
     #[arg(long, value_enum, default_value_t = Pattern::Spread)]
@@ -127,10 +123,7 @@ pub(crate) enum Pattern {
 pub(crate) fn run(args: &LoadArgs) -> anyhow::Result<ExitCode> {
     let nodes = args.cluster.addresses()?;
     ensure!(!nodes.is_empty(), "there is no node to send to");
-    if let Some(remote) = nodes
-        .iter()
-        .find(|node| !node.is_loopback() && !args.allow_remote)
-    {
+    if let Some(remote) = nodes.iter().find(|node| !node.is_loopback() && !args.allow_remote) {
         anyhow::bail!("{remote} is another machine; pass --allow-remote if it is yours to load");
     }
     let runtime = tokio::runtime::Builder::new_multi_thread()
@@ -149,19 +142,11 @@ async fn drive(args: &LoadArgs) -> anyhow::Result<ExitCode> {
         Some(bookings) => fill::run(args, &operator, &fixture, bookings).await?,
         None => engine::run(args, fixture).await?,
     };
-    let lines = if args.json {
-        vec![summary.to_json().to_string()]
-    } else {
-        summary.to_lines()
-    };
+    let lines = if args.json { vec![summary.to_json().to_string()] } else { summary.to_lines() };
     for line in lines {
         crate::cli::say(&line);
     }
-    Ok(if summary.is_good() {
-        ExitCode::SUCCESS
-    } else {
-        ExitCode::FAILURE
-    })
+    Ok(if summary.is_good() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
 impl LoadArgs {

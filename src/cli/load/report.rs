@@ -11,14 +11,8 @@ use super::schedule::count;
 use super::tally::KindTally;
 use super::work::Work;
 
-const QUANTILES: [(&str, f64); 6] = [
-    ("p50", 0.5),
-    ("p90", 0.9),
-    ("p99", 0.99),
-    ("p99_9", 0.999),
-    ("p99_99", 0.9999),
-    ("max", 1.0),
-];
+const QUANTILES: [(&str, f64); 6] =
+    [("p50", 0.5), ("p90", 0.9), ("p99", 0.99), ("p99_9", 0.999), ("p99_99", 0.9999), ("max", 1.0)];
 /// How many examples of a broken promise are shown.
 const MAX_EXAMPLES: usize = 5;
 
@@ -51,18 +45,9 @@ impl Summary {
         elapsed: Duration,
         counters: &Counters,
     ) -> Self {
-        let kinds: Vec<(Kind, KindTally)> = Kind::ALL
-            .into_iter()
-            .map(|kind| (kind, work.tally.kind(kind)))
-            .collect();
-        Self::of_counts(
-            &way(args),
-            sent,
-            elapsed,
-            &kinds,
-            &work.tally.doubles(),
-            counters,
-        )
+        let kinds: Vec<(Kind, KindTally)> =
+            Kind::ALL.into_iter().map(|kind| (kind, work.tally.kind(kind))).collect();
+        Self::of_counts(&way(args), sent, elapsed, &kinds, &work.tally.doubles(), counters)
     }
 
     fn of_counts(
@@ -74,19 +59,13 @@ impl Summary {
         counters: &Counters,
     ) -> Self {
         let seconds = elapsed.as_secs_f64().max(f64::EPSILON);
-        let unexpected: u64 = kinds
-            .iter()
-            .flat_map(|(_, tally)| tally.unexpected.values())
-            .sum();
+        let unexpected: u64 = kinds.iter().flat_map(|(_, tally)| tally.unexpected.values()).sum();
         let per_kind: serde_json::Map<String, Value> = kinds
             .iter()
             .filter(|(_, tally)| tally.total() > 0)
             .map(|(kind, tally)| (kind.name().to_owned(), kind_json(tally, seconds)))
             .collect();
-        let served: u64 = kinds
-            .iter()
-            .map(|(_, tally)| tally.done + tally.conflicts)
-            .sum();
+        let served: u64 = kinds.iter().map(|(_, tally)| tally.done + tally.conflicts).sum();
         let is_good = unexpected == 0 && doubles.is_empty() && served > 0;
         let json = json!({
             "mode": way,
@@ -101,14 +80,8 @@ impl Summary {
             "log_sync_ms": counters.sync_ms(),
             "good": is_good,
         });
-        let lines = lines(
-            way, sent, served, seconds, kinds, doubles, counters, is_good,
-        );
-        Self {
-            json,
-            lines,
-            is_good,
-        }
+        let lines = lines(way, sent, served, seconds, kinds, doubles, counters, is_good);
+        Self { json, lines, is_good }
     }
 
     /// Sums up an import.
@@ -145,11 +118,7 @@ impl Summary {
             "log_sync_ms": counters.sync_ms(),
             "good": is_good,
         });
-        Self {
-            json,
-            lines,
-            is_good,
-        }
+        Self { json, lines, is_good }
     }
 }
 
@@ -177,10 +146,7 @@ fn kind_json(tally: &KindTally, seconds: f64) -> Value {
     })
 }
 
-#[expect(
-    clippy::too_many_arguments,
-    reason = "the parts of one report, each used once"
-)]
+#[expect(clippy::too_many_arguments, reason = "the parts of one report, each used once")]
 fn lines(
     way: &str,
     sent: u64,
@@ -234,10 +200,7 @@ fn lines(
             lines.push(format!("failed: {}, {times} times: {name}", kind.name()));
         }
         for (name, times) in &tally.unexpected {
-            lines.push(format!(
-                "UNEXPECTED: {} was answered {name} {times} times",
-                kind.name()
-            ));
+            lines.push(format!("UNEXPECTED: {} was answered {name} {times} times", kind.name()));
         }
     }
     for double in doubles.iter().take(MAX_EXAMPLES) {
@@ -295,24 +258,14 @@ mod tests {
     #[test]
     fn conflicts_and_failures_are_counted_but_are_not_wrong() {
         let failed = Outcome::Failed("503 no_leader".to_owned());
-        let summary = summary(
-            &[Outcome::Done, Outcome::Done, Outcome::Conflict, failed],
-            &[],
-        );
+        let summary = summary(&[Outcome::Done, Outcome::Done, Outcome::Conflict, failed], &[]);
         assert!(summary.is_good());
         assert!(summary.to_lines()[0].contains("4 sent, 3 served"));
         let book = &summary.to_json()["kinds"]["book"];
-        assert_eq!(
-            (book["done"].as_u64(), book["conflicts"].as_u64()),
-            (Some(2), Some(1))
-        );
+        assert_eq!((book["done"].as_u64(), book["conflicts"].as_u64()), (Some(2), Some(1)));
         assert_eq!(book["done_per_second"], 1.0);
         assert_eq!(book["failed"]["503 no_leader"], 1);
-        assert!(
-            book["latency_ms"]["p50"]
-                .as_f64()
-                .is_some_and(|ms| (2.9..3.1).contains(&ms))
-        );
+        assert!(book["latency_ms"]["p50"].as_f64().is_some_and(|ms| (2.9..3.1).contains(&ms)));
         assert!(summary.to_lines().join("\n").contains("503 no_leader"));
     }
 
@@ -320,9 +273,6 @@ mod tests {
     fn unexpected_response_double_booking_or_silence_fails_the_run() {
         assert!(!summary(&[Outcome::Unexpected("500 internal".to_owned())], &[]).is_good());
         assert!(!summary(&[Outcome::Done], &["desk 1 at 3600".to_owned()]).is_good());
-        assert!(
-            !summary(&[], &[]).is_good(),
-            "a run without answers proves nothing"
-        );
+        assert!(!summary(&[], &[]).is_good(), "a run without answers proves nothing");
     }
 }

@@ -76,43 +76,27 @@ mod tests {
 
     #[test]
     fn poisson_arrivals_keep_the_rate_and_their_order() {
-        let due: Vec<Duration> = Schedule::new(1_000, Arrivals::Poisson, 7)
-            .take(100_000)
-            .collect();
+        let due: Vec<Duration> = Schedule::new(1_000, Arrivals::Poisson, 7).take(100_000).collect();
         assert!(due.is_sorted());
         let last = due.last().expect("100,000 arrivals").as_secs_f64();
-        assert!(
-            (98.0..102.0).contains(&last),
-            "100,000 arrivals at 1,000/s took {last} s"
-        );
+        assert!((98.0..102.0).contains(&last), "100,000 arrivals at 1,000/s took {last} s");
         // The hallmark of a Poisson process: the counts of seconds vary as much as their mean.
         let mut counts = [0_u64; 90];
         for moment in &due {
-            if let Some(count) = usize::try_from(moment.as_secs())
-                .ok()
-                .and_then(|second| counts.get_mut(second))
+            if let Some(count) =
+                usize::try_from(moment.as_secs()).ok().and_then(|second| counts.get_mut(second))
             {
                 *count += 1;
             }
         }
-        let variance = counts
-            .iter()
-            .map(|seen| (count(*seen) - 1_000.0).powi(2))
-            .sum::<f64>()
-            / 90.0;
-        assert!(
-            (500.0..2_000.0).contains(&variance),
-            "the variance is {variance}"
-        );
+        let variance =
+            counts.iter().map(|seen| (count(*seen) - 1_000.0).powi(2)).sum::<f64>() / 90.0;
+        assert!((500.0..2_000.0).contains(&variance), "the variance is {variance}");
     }
 
     #[test]
     fn the_same_seed_gives_the_same_schedule() {
-        let take = |seed| {
-            Schedule::new(50, Arrivals::Poisson, seed)
-                .take(50)
-                .collect::<Vec<_>>()
-        };
+        let take = |seed| Schedule::new(50, Arrivals::Poisson, seed).take(50).collect::<Vec<_>>();
         assert_eq!(take(3), take(3));
         assert_ne!(take(3), take(4));
     }

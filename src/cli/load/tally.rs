@@ -88,9 +88,7 @@ impl Tally {
     /// Notes that a booking was acknowledged. A desk that is held already has been given twice.
     pub(super) fn acknowledge(&self, desk: usize, starts_at_s: i64) {
         if !self.held.lock().insert((desk, starts_at_s)) {
-            self.doubles
-                .lock()
-                .push(format!("desk {desk} at {starts_at_s}"));
+            self.doubles.lock().push(format!("desk {desk} at {starts_at_s}"));
         }
     }
 
@@ -116,14 +114,9 @@ impl Tally {
         let mut failures_so_far = 0;
         for kind in &self.kinds {
             let mut kind = kind.lock();
-            all.add(&kind.recent)
-                .expect("histograms of equal bounds can be added");
+            all.add(&kind.recent).expect("histograms of equal bounds can be added");
             kind.recent.reset();
-            failures_so_far += kind
-                .failed
-                .values()
-                .chain(kind.unexpected.values())
-                .sum::<u64>();
+            failures_so_far += kind.failed.values().chain(kind.unexpected.values()).sum::<u64>();
         }
         Recent {
             answers: all.len(),
@@ -177,9 +170,7 @@ impl KindTally {
 
 fn note(names: &mut BTreeMap<String, u64>, name: String) {
     let known = names.len() < MAX_ERROR_KINDS || names.contains_key(&name);
-    *names
-        .entry(if known { name } else { "others".to_owned() })
-        .or_default() += 1;
+    *names.entry(if known { name } else { "others".to_owned() }).or_default() += 1;
 }
 
 fn new_histogram() -> Histogram<u64> {
@@ -195,13 +186,7 @@ mod tests {
     use super::*;
 
     fn sample(kind: Kind, ms: u64, outcome: Outcome) -> Sample {
-        Sample {
-            kind,
-            latency: Duration::from_millis(ms),
-            outcome,
-            retried: false,
-            warmup: false,
-        }
+        Sample { kind, latency: Duration::from_millis(ms), outcome, retried: false, warmup: false }
     }
 
     #[test]
@@ -213,10 +198,7 @@ mod tests {
         let book = tally.kind(Kind::Book);
         for (quantile, ms) in [(0.5, 500.0), (0.99, 990.0), (1.0, 1_000.0)] {
             let measured = book.quantile_ms(quantile);
-            assert!(
-                (measured - ms).abs() <= ms * 0.002,
-                "{quantile}: {measured}"
-            );
+            assert!((measured - ms).abs() <= ms * 0.002, "{quantile}: {measured}");
         }
         assert_eq!((book.done, book.total()), (1_000, 1_000));
         assert_eq!(tally.kind(Kind::Cancel).total(), 0);
@@ -225,11 +207,7 @@ mod tests {
     #[test]
     fn a_stall_longer_than_the_histogram_still_counts() {
         let tally = Tally::new();
-        tally.record(sample(
-            Kind::Book,
-            10_000_000,
-            Outcome::Failed("no_leader".to_owned()),
-        ));
+        tally.record(sample(Kind::Book, 10_000_000, Outcome::Failed("no_leader".to_owned())));
         assert_eq!(tally.kind(Kind::Book).total(), 1);
         assert!(tally.kind(Kind::Book).quantile_ms(1.0) >= 119_000.0);
     }
@@ -251,10 +229,7 @@ mod tests {
     #[test]
     fn warm_up_counts_only_incorrect_responses() {
         let tally = Tally::new();
-        let warm = |outcome| Sample {
-            warmup: true,
-            ..sample(Kind::Book, 5, outcome)
-        };
+        let warm = |outcome| Sample { warmup: true, ..sample(Kind::Book, 5, outcome) };
         tally.record(warm(Outcome::Done));
         tally.record(warm(Outcome::Failed("503 no_leader".to_owned())));
         assert_eq!(tally.kind(Kind::Book).total(), 0);
@@ -267,21 +242,11 @@ mod tests {
     fn recent_statistics_reset_when_taken() {
         let tally = Tally::new();
         tally.record(sample(Kind::Availability, 4, Outcome::Done));
-        tally.record(sample(
-            Kind::Book,
-            8,
-            Outcome::Failed("no_leader".to_owned()),
-        ));
+        tally.record(sample(Kind::Book, 8, Outcome::Failed("no_leader".to_owned())));
         let recent = tally.take_recent();
         assert_eq!((recent.answers, recent.failures_so_far), (2, 1));
         assert!((7.9..8.1).contains(&recent.max_ms), "{recent:?}");
-        assert_eq!(
-            tally.take_recent(),
-            Recent {
-                failures_so_far: 1,
-                ..Recent::default()
-            }
-        );
+        assert_eq!(tally.take_recent(), Recent { failures_so_far: 1, ..Recent::default() });
     }
 
     #[test]

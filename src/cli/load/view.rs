@@ -25,10 +25,7 @@ impl View {
     pub(super) fn start(args: &LoadArgs, work: Arc<Work>, inflight: Arc<AtomicU64>) -> Self {
         let in_place = std::io::stderr().is_terminal();
         if args.quiet {
-            return Self {
-                task: None,
-                in_place: false,
-            };
+            return Self { task: None, in_place: false };
         }
         let warmup = args.warmup();
         let task = tokio::spawn(async move {
@@ -42,10 +39,7 @@ impl View {
                 show(&line(elapsed, elapsed < warmup, &recent, now), in_place);
             }
         });
-        Self {
-            task: Some(task),
-            in_place,
-        }
+        Self { task: Some(task), in_place }
     }
 
     pub(super) fn stop(self) {
@@ -61,11 +55,7 @@ impl View {
 /// Shows a line of progress, over the last one where the terminal allows it.
 pub(super) fn show(line: &str, in_place: bool) {
     let mut out = std::io::stderr().lock();
-    let written = if in_place {
-        write!(out, "\r\x1b[2K{line}")
-    } else {
-        writeln!(out, "{line}")
-    };
+    let written = if in_place { write!(out, "\r\x1b[2K{line}") } else { writeln!(out, "{line}") };
     // A view that nobody can see is no reason to stop.
     drop(written.and_then(|()| out.flush()));
 }
@@ -90,22 +80,12 @@ mod tests {
 
     #[test]
     fn summary_line_has_every_figure() {
-        let recent = Recent {
-            answers: 998,
-            p50_ms: 1.5,
-            p99_ms: 12.25,
-            max_ms: 30.0,
-            failures_so_far: 2,
-        };
+        let recent =
+            Recent { answers: 998, p50_ms: 1.5, p99_ms: 12.25, max_ms: 30.0, failures_so_far: 2 };
         let line = line(Duration::from_secs(7), true, &recent, 4);
-        for part in [
-            "7 s",
-            "998 answers/s",
-            "12.25 ms",
-            "under way     4",
-            "failures 2",
-            "warming up",
-        ] {
+        for part in
+            ["7 s", "998 answers/s", "12.25 ms", "under way     4", "failures 2", "warming up"]
+        {
             assert!(line.contains(part), "{part} is missing in {line}");
         }
     }

@@ -101,12 +101,7 @@ impl Work {
                 self.desk_for(random, user)
             }
         };
-        Plan {
-            kind,
-            user,
-            target,
-            key: format!("load-{:x}-{number}", self.run),
-        }
+        Plan { kind, user, target, key: format!("load-{:x}-{number}", self.run) }
     }
 
     fn desk_for(&self, random: &mut StdRng, user: usize) -> Target {
@@ -116,17 +111,13 @@ impl Work {
                 desk: random.random_range(0..desks),
                 slot: self.fixture.users[user].take_slot(),
             },
-            Pattern::Distinct => Target::Desk {
-                desk: user % desks,
-                slot: self.fixture.users[user].take_slot(),
-            },
+            Pattern::Distinct => {
+                Target::Desk { desk: user % desks, slot: self.fixture.users[user].take_slot() }
+            }
             Pattern::Hot => {
                 let seconds = i64::try_from(self.started.elapsed().as_secs()).unwrap_or(0);
                 let slot = (self.hot_start + seconds).rem_euclid(SLOTS);
-                Target::Desk {
-                    desk: random.random_range(0..desks.min(HOT_DESKS)),
-                    slot,
-                }
+                Target::Desk { desk: random.random_range(0..desks.min(HOT_DESKS)), slot }
             }
         }
     }
@@ -150,8 +141,7 @@ impl Work {
         if let (Target::Desk { desk, slot }, Outcome::Done) = (&plan.target, &outcome) {
             match serde_json::from_slice::<Booked>(&reply.body) {
                 Ok(booked) => {
-                    self.tally
-                        .acknowledge(*desk, self.fixture.starts_at_s(*slot));
+                    self.tally.acknowledge(*desk, self.fixture.starts_at_s(*slot));
                     // Bookings only need to be remembered if the mix cancels some.
                     if self.mix.has(Kind::Cancel) {
                         self.fixture.users[plan.user]
@@ -192,13 +182,7 @@ impl Work {
             Target::Held { id, .. } => (format!("/api/v1/bookings/{id}/cancel"), None),
         };
         let key = (plan.kind != Kind::Availability).then(|| plan.key.clone());
-        Call {
-            kind: plan.kind,
-            path,
-            token,
-            body,
-            key,
-        }
+        Call { kind: plan.kind, path, token, body, key }
     }
 
     /// Returns the path that queries four hours of one hall on one day, as a floor plan does.

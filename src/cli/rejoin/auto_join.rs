@@ -88,9 +88,7 @@ pub(in crate::cli) async fn join(
     let attempts = async {
         let mut logged = String::new();
         while let Err(error) = attempt(config_path, config, node).await {
-            let refusal = error
-                .downcast_ref::<JoinError>()
-                .filter(|error| error.is_refusal);
+            let refusal = error.downcast_ref::<JoinError>().filter(|error| error.is_refusal);
             let cause = explain(config, node, refusal);
             let error = format!("{error:#}");
             if error != logged {
@@ -99,11 +97,7 @@ pub(in crate::cli) async fn join(
             }
             publish.send_replace(cause);
 
-            let pause = if refusal.is_some() {
-                REFUSAL_PAUSE
-            } else {
-                RETRY_PAUSE
-            };
+            let pause = if refusal.is_some() { REFUSAL_PAUSE } else { RETRY_PAUSE };
             tokio::time::sleep(pause).await;
         }
     };
@@ -177,9 +171,7 @@ async fn attempt(config_path: &Path, config: &Config, node: &NodeSettings) -> an
 
     // A member that an operator has removed stays out.
     let member_of = remembered.filter(|own| *own == cluster || has_removed_store(&folder));
-    let rejoined = machine
-        .rejoin(None, serving, Cause::AutoJoin { member_of }, PATIENCE)
-        .await?;
+    let rejoined = machine.rejoin(None, serving, Cause::AutoJoin { member_of }, PATIENCE).await?;
     tracing::info!(node = rejoined.node, "this node has joined its cluster");
     Ok(())
 }

@@ -136,11 +136,8 @@ impl Directory {
 
     /// The first number that no folder of old data has.
     pub(super) fn next_number(&self) -> u32 {
-        let is_free = |number: &u32| {
-            !places(&self.path, *number)
-                .iter()
-                .any(|place| place.exists())
-        };
+        let is_free =
+            |number: &u32| !places(&self.path, *number).iter().any(|place| place.exists());
         (1..u32::MAX).find(is_free).unwrap_or(u32::MAX)
     }
 
@@ -187,13 +184,8 @@ fn node_entries(folder: &Path) -> anyhow::Result<Vec<PathBuf>> {
         let entry = entry.with_context(unreadable)?;
         let name = entry.file_name();
         let name = name.to_string_lossy();
-        let whole = name
-            .strip_suffix(".partial")
-            .or(name.strip_suffix(".aside"));
-        if NODE_ENTRIES
-            .iter()
-            .any(|it| *it == name || Some(*it) == whole)
-        {
+        let whole = name.strip_suffix(".partial").or(name.strip_suffix(".aside"));
+        if NODE_ENTRIES.iter().any(|it| *it == name || Some(*it) == whole) {
             entries.push(entry.path());
         }
     }
@@ -232,12 +224,8 @@ mod tests {
 
     fn admit_store(directory: &Directory) -> StorageId {
         let store = directory.create_store().expect("a store");
-        let replacement = Replacement {
-            former_ids: vec![1],
-            id: 4,
-            repaired_at_ms: None,
-            replaced_at_ms: None,
-        };
+        let replacement =
+            Replacement { former_ids: vec![1], id: 4, repaired_at_ms: None, replaced_at_ms: None };
         replacement.write(&store.path).expect("our own folder");
         store.id
     }

@@ -48,12 +48,7 @@ pub(super) struct RejoinArgs {
     #[arg(value_name = "TOKEN")]
     token: Option<String>,
     /// The configuration
-    #[arg(
-        long,
-        value_name = "FILE",
-        env = "MESTO_CONFIG",
-        default_value = "cluster.toml"
-    )]
+    #[arg(long, value_name = "FILE", env = "MESTO_CONFIG", default_value = "cluster.toml")]
     config: PathBuf,
     /// The id of this node in the configuration; needed only if it names several
     #[arg(long, value_name = "N", env = "MESTO_NODE")]
@@ -116,9 +111,7 @@ pub(super) async fn run(args: &RejoinArgs) -> anyhow::Result<ExitCode> {
     };
     let remembered = node.read_member_list(&config).map(|list| list.cluster);
     let (cluster, serving) = find_cluster(&addresses, remembered, patience).await?;
-    let rejoined = machine
-        .rejoin(token, serving, Cause::Operator, patience)
-        .await?;
+    let rejoined = machine.rejoin(token, serving, Cause::Operator, patience).await?;
 
     if let Some(path) = &rejoined.old_data {
         let advice = match read_own_member_list(path) {
@@ -133,11 +126,7 @@ pub(super) async fn run(args: &RejoinArgs) -> anyhow::Result<ExitCode> {
         true => "it is a read-only member",
         false => "it votes once it has caught up",
     };
-    let unless = if config.cluster.auto_join {
-        ", unless it runs and waits"
-    } else {
-        ""
-    };
+    let unless = if config.cluster.auto_join { ", unless it runs and waits" } else { "" };
     say(&format!(
         "this machine is node {} now: start it with `mesto serve` as before{unless}; {then}",
         rejoined.node
@@ -168,9 +157,7 @@ pub(super) fn finish_interrupted(config: &Config, wanted: Option<u64>) -> anyhow
 
 /// Whether an attempt failed for a reason other than an unresponsive cluster.
 fn is_final(error: &anyhow::Error) -> bool {
-    error
-        .downcast_ref::<JoinError>()
-        .is_none_or(|error| error.is_refusal)
+    error.downcast_ref::<JoinError>().is_none_or(|error| error.is_refusal)
 }
 
 /// The peer addresses of the other members, as far as a node's machine knows them.
@@ -247,12 +234,7 @@ impl<'a> Machine<'a> {
                 node.id
             )
         })?;
-        Ok(Self {
-            config_path,
-            config,
-            node,
-            directory,
-        })
+        Ok(Self { config_path, config, node, directory })
     }
 
     async fn open_when_free(

@@ -68,9 +68,7 @@ pub(in crate::cli) async fn repair(
         let (mut has_warned, mut refusals) = (false, 0);
         loop {
             if let Some(serving) = serving_clusters(&addresses).await.remove(&list.cluster) {
-                let repair = Cause::SelfRepair {
-                    cluster: list.cluster,
-                };
+                let repair = Cause::SelfRepair { cluster: list.cluster };
                 match machine.rejoin(None, serving, repair, PATIENCE).await {
                     Err(error) if refusals < MAX_REFUSALS => {
                         refusals += u32::from(super::is_final(&error));
@@ -130,11 +128,7 @@ fn is_damaged(folder: &Path, failure: &str) -> bool {
 fn check_limits(machine: &Machine<'_>, folder: &Path) -> anyhow::Result<()> {
     if let Some(repaired_at_ms) = Replacement::read(folder).and_then(|it| it.repaired_at_ms) {
         let ago_ms = SystemClock.now_ms().saturating_sub(repaired_at_ms);
-        ensure!(
-            ago_ms >= REPAIR_INTERVAL_MS,
-            "it has done so {} ago",
-            describe_ms(ago_ms)
-        );
+        ensure!(ago_ms >= REPAIR_INTERVAL_MS, "it has done so {} ago", describe_ms(ago_ms));
     }
     ensure!(
         machine.directory.next_number() <= MAX_OLD_FOLDERS,

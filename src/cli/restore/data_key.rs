@@ -28,12 +28,7 @@ impl Restoring {
             keys.add(key.expose());
         }
         let (lost, settings) = Default::default();
-        Ok(Self {
-            file,
-            keys,
-            lost,
-            settings,
-        })
+        Ok(Self { file, keys, lost, settings })
     }
 
     /// The new cluster activates the last key in the file. The keys there were retired, perhaps after a leak, so it gets a new one.
@@ -47,11 +42,7 @@ impl Restoring {
     /// Describes the missing key and the data lost with it; `None` if the restore lost nothing.
     pub(super) fn loss(&self) -> Option<String> {
         let lost = self.lost.lock().clone()?;
-        let place = if self.file.exists() {
-            "is not in"
-        } else {
-            "would be in the missing file"
-        };
+        let place = if self.file.exists() { "is not in" } else { "would be in the missing file" };
         let mut text = format!(
             "the state needs data key {}, which {place} {}. Without it, every booking, account, password, session and desk code stays, \
              and these are lost:\n  \

@@ -70,12 +70,7 @@ pub(super) struct RecoverArgs {
 #[derive(Debug, Args)]
 struct TargetArgs {
     /// The configuration of the new cluster
-    #[arg(
-        long,
-        value_name = "FILE",
-        env = "MESTO_CONFIG",
-        default_value = "cluster.toml"
-    )]
+    #[arg(long, value_name = "FILE", env = "MESTO_CONFIG", default_value = "cluster.toml")]
     config: PathBuf,
     /// Set the new cluster's time back to this machine's clock, after a wrong clock has moved it into the future
     ///
@@ -90,12 +85,8 @@ struct TargetArgs {
 
 pub(super) async fn restore(args: &RestoreArgs) -> anyhow::Result<ExitCode> {
     let config = Config::load(&args.target.config)?;
-    let source = backup::Source::fetch(
-        &args.file,
-        args.until,
-        args.branch,
-        args.identity.as_deref(),
-    )?;
+    let source =
+        backup::Source::fetch(&args.file, args.until, args.branch, args.identity.as_deref())?;
     let digest = source.digest();
     let ids = if args.node.is_empty() {
         config.nodes.iter().map(|node| node.id).collect()
@@ -106,14 +97,9 @@ pub(super) async fn restore(args: &RestoreArgs) -> anyhow::Result<ExitCode> {
     let app = Arc::new(Restoring::new(&config)?);
     let mut targets = Targets::begin(&config, &ids)?;
     let origin = source.into_restore_source()?;
-    let restored = targets
-        .restore(&config, origin, &app, &args.target, args.copy)
-        .await?;
+    let restored = targets.restore(&config, origin, &app, &args.target, args.copy).await?;
     if let Some(digest) = digest.filter(|digest| *digest != restored.digest) {
-        bail!(
-            "the restored state has the digest {}, but the backup {digest}",
-            restored.digest
-        );
+        bail!("the restored state has the digest {}, but the backup {digest}", restored.digest);
     }
     targets.finish()?;
     let settings = app.settings.lock().describe(&config, restored.is_copy);
@@ -126,11 +112,7 @@ pub(super) async fn restore(args: &RestoreArgs) -> anyhow::Result<ExitCode> {
 pub(super) async fn recover(args: &RecoverArgs) -> anyhow::Result<ExitCode> {
     let config = Config::load(&args.target.config)?;
     let survivor = &args.directory;
-    ensure!(
-        DataDir::exists(survivor),
-        "{} is not a node's data directory",
-        survivor.display()
-    );
+    ensure!(DataDir::exists(survivor), "{} is not a node's data directory", survivor.display());
     owner::check_store(survivor)?;
     let target = config.data_dir(settings(&config, args.node)?);
     DataDir::check_empty(&target).context(
@@ -221,19 +203,13 @@ impl Targets {
     ) -> anyhow::Result<Restored> {
         let home = |(settings, _, data): &(NodeSettings, PathBuf, DataDir)| RestoreTarget {
             id: settings.id,
-            address: Address {
-                peer: settings.peer.to_string(),
-                http: settings.http.to_string(),
-            },
+            address: Address { peer: settings.peer.to_string(), http: settings.http.to_string() },
             storage_id: StorageId(data.storage_id()),
             engine: data.engine(),
             snapshots: data.snapshots(),
         };
         let homes = self.nodes.iter().map(home).collect();
-        let lists = self
-            .nodes
-            .iter()
-            .map(|(settings, ..)| settings.read_member_list(config));
+        let lists = self.nodes.iter().map(|(settings, ..)| settings.read_member_list(config));
         let options = RestoreOptions {
             now_ms: SystemClock.now_ms(),
             reset_time: args.reset_time,
@@ -275,24 +251,18 @@ impl Targets {
 
     fn finish(&self) -> anyhow::Result<()> {
         for (_, path, data) in &self.nodes {
-            data.finish()
-                .with_context(|| format!("cannot complete {}", path.display()))?;
+            data.finish().with_context(|| format!("cannot complete {}", path.display()))?;
         }
         Ok(())
     }
 }
 
 fn settings(config: &Config, id: u64) -> anyhow::Result<&NodeSettings> {
-    config
-        .node(id)
-        .with_context(|| format!("the configuration names no node {id}"))
+    config.node(id).with_context(|| format!("the configuration names no node {id}"))
 }
 
 fn options(config: &Config) -> DataDirOptions {
-    DataDirOptions {
-        cache_bytes: config.storage.page_cache_bytes(),
-        ..DataDirOptions::default()
-    }
+    DataDirOptions { cache_bytes: config.storage.page_cache_bytes(), ..DataDirOptions::default() }
 }
 
 fn print_summary(restored: &Restored, targets: &Targets, settings: &[String]) {
@@ -301,10 +271,7 @@ fn print_summary(restored: &Restored, targets: &Targets, settings: &[String]) {
         "state        everything up to index {} of the old cluster, digest {}",
         restored.old_index, restored.digest
     ));
-    say(&format!(
-        "as of        {}",
-        backup::show_time(restored.old_time_ms)
-    ));
+    say(&format!("as of        {}", backup::show_time(restored.old_time_ms)));
     say(&format!(
         "index        continues after {}, so that no index is used twice",
         restored.index
@@ -328,10 +295,7 @@ fn print_summary(restored: &Restored, targets: &Targets, settings: &[String]) {
 async fn warn_of_serving_nodes(restored: &Restored) {
     let addresses = &restored.inherited_addresses;
     let asked = addresses.iter().map(|it| mesto_raft::serving_cluster(it));
-    for (address, cluster) in addresses
-        .iter()
-        .zip(futures_util::future::join_all(asked).await)
-    {
+    for (address, cluster) in addresses.iter().zip(futures_util::future::join_all(asked).await) {
         if let Some(cluster) = cluster {
             say(&format!(
                 "warning: cluster {cluster} serves at {address}, an address of the old cluster. The restored node will not serve \
@@ -366,29 +330,18 @@ fn shown(path: &Path) -> String {
 fn print_recovery_report(info: &SurvivingDiskInfo) {
     let (term, last) = info.last;
     let unknown = || "(unknown)".to_owned();
-    say(&format!(
-        "node         {}",
-        info.node.map_or_else(unknown, |id| id.to_string())
-    ));
-    say(&format!(
-        "cluster      {}",
-        info.cluster.clone().unwrap_or_else(unknown)
-    ));
+    say(&format!("node         {}", info.node.map_or_else(unknown, |id| id.to_string())));
+    say(&format!("cluster      {}", info.cluster.clone().unwrap_or_else(unknown)));
     say(&format!("last entry   {last}, of term {term}"));
     say(&format!("newest term  {}", info.term));
-    say(&format!(
-        "certain      up to index {}: committed, and whole",
-        info.applied
-    ));
+    say(&format!("certain      up to index {}: committed, and whole", info.applied));
     if last > info.applied {
         say(&format!(
             "kept         {} to {last}: acknowledged or not, which this node alone does not know",
             info.applied + 1
         ));
     }
-    say(&format!(
-        "lost         whatever the others acknowledged beyond {last}"
-    ));
+    say(&format!("lost         whatever the others acknowledged beyond {last}"));
     for (id, address, votes) in &info.members {
         let role = if *votes { "voter" } else { "learner" };
         say(&format!("member {id:<6}{role}, {}", address.http));

@@ -15,10 +15,7 @@ impl RestoredSettings {
         let values = query::cluster_config(store).values.into_iter();
         let values =
             values.filter_map(|(key, it)| Some((key, serde_json::from_str(&it.json).ok()?)));
-        Self {
-            values: values.collect(),
-            webhooks: query::webhooks(store).len(),
-        }
+        Self { values: values.collect(), webhooks: query::webhooks(store).len() }
     }
 
     /// Lines for the summary of a restore with the file `config`.
@@ -30,27 +27,10 @@ impl RestoredSettings {
         }
         let file = config.file_values();
         let source = |key| {
-            if file.contains_key(key) {
-                "from the file"
-            } else {
-                "restored"
-            }
+            if file.contains_key(key) { "from the file" } else { "restored" }
         };
-        let values = self
-            .values
-            .clone()
-            .into_iter()
-            .chain(file.clone())
-            .collect();
-        let (
-            Config {
-                mail,
-                backup,
-                webhooks,
-                ..
-            },
-            _,
-        ) = config.with_values(&values);
+        let values = self.values.clone().into_iter().chain(file.clone()).collect();
+        let (Config { mail, backup, webhooks, .. }, _) = config.with_values(&values);
         let mail = match mail.transport {
             MailTransport::Smtp => {
                 format!(
@@ -63,11 +43,9 @@ impl RestoredSettings {
             _ => "OFF: nobody gets an email until you set up a mail server".to_owned(),
         };
         let backup = match backup.to {
-            Some(to) => format!(
-                "ships to a new folder in {} ({})",
-                to.display(),
-                source("backup.to")
-            ),
+            Some(to) => {
+                format!("ships to a new folder in {} ({})", to.display(), source("backup.to"))
+            }
             None => "OFF: turn it on with `mesto config set backup.to=…`".to_owned(),
         };
         let webhooks = match self.webhooks {

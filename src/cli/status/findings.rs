@@ -21,11 +21,7 @@ impl Status {
                 json!({"findings": best.diagnosis["findings"], "failures_tolerated": null, "backup": null})
             }
             Some(best) => best.diagnosis.clone(),
-            None if self
-                .nodes
-                .iter()
-                .any(|node| node.up && node.waiting.is_none()) =>
-            {
+            None if self.nodes.iter().any(|node| node.up && node.waiting.is_none()) => {
                 return None;
             }
             None => json!({"failures_tolerated": null, "backup": null}),
@@ -88,9 +84,7 @@ impl Status {
             nodes.any(|node| !node.up || node.problems("kind").any(|kind| finding["kind"] == kind))
         };
         let findings = self.findings().into_iter();
-        findings
-            .filter(move |it| !is_shown(it))
-            .map(|it| describe_finding(&it))
+        findings.filter(move |it| !is_shown(it)).map(|it| describe_finding(&it))
     }
 }
 

@@ -104,12 +104,7 @@ struct Digests(BTreeMap<u64, BTreeMap<String, BTreeSet<u64>>>);
 impl Digests {
     fn note(&mut self, node: u64, view: &Value) {
         if let (Some(index), Some(digest)) = (view["applied"].as_u64(), view["digest"].as_str()) {
-            let nodes = self
-                .0
-                .entry(index)
-                .or_default()
-                .entry(digest.to_owned())
-                .or_default();
+            let nodes = self.0.entry(index).or_default().entry(digest.to_owned()).or_default();
             nodes.insert(node);
         }
     }
@@ -121,12 +116,7 @@ impl Digests {
         let met = |digests: &BTreeMap<String, BTreeSet<u64>>| {
             digests.values().map(BTreeSet::len).max().unwrap_or(0)
         };
-        match self
-            .0
-            .iter()
-            .map(|(index, digests)| (met(digests), *index))
-            .max()
-        {
+        match self.0.iter().map(|(index, digests)| (met(digests), *index)).max() {
             Some((nodes, index)) if nodes > 1 => Agreement::Equal { index, nodes },
             _ => Agreement::NotCompared,
         }
@@ -144,22 +134,15 @@ pub(super) async fn of_cluster(args: &ClusterArgs) -> anyhow::Result<Status> {
     let known = config.known_nodes().into_iter();
     let mut asked: Vec<_> = known.map(|(id, http)| (Some(id), http)).collect();
     let mut status = gather(&client, asked.clone()).await;
-    let unlisted = status
-        .nodes
-        .iter()
-        .filter(|it| it.note.is_some() && it.member != Some(false));
-    let unlisted: Vec<_> = unlisted
-        .filter_map(|it| Some((Some(it.id), it.http.parse().ok()?)))
-        .collect();
+    let unlisted = status.nodes.iter().filter(|it| it.note.is_some() && it.member != Some(false));
+    let unlisted: Vec<_> =
+        unlisted.filter_map(|it| Some((Some(it.id), it.http.parse().ok()?))).collect();
     if !unlisted.is_empty() {
         asked.extend(unlisted);
         status = gather(&client, asked).await;
     }
     status.forget_former_members(|http| {
-        config
-            .nodes
-            .iter()
-            .any(|node| node.http.to_string() == http)
+        config.nodes.iter().any(|node| node.http.to_string() == http)
     });
     status.name = Some(config.cluster.name);
     Ok(status)
@@ -178,17 +161,12 @@ pub(super) async fn gather(client: &Client, asked: Vec<(Option<u64>, Address)>) 
     }
     unreported::identify(&mut nodes);
 
-    let diagnoses = nodes
-        .iter()
-        .zip(&asked)
-        .map(|(node, (_, address))| async move {
-            let call = client.try_once(address, Method::GET, DOCTOR_PATH, None, "");
-            let call = node
-                .has_reported()
-                .then(|| tokio::time::timeout(ASK_TIMEOUT, call));
-            let answer = call?.await.ok()?.ok()?;
-            Some(answer.body).filter(|body| body["findings"].is_array())
-        });
+    let diagnoses = nodes.iter().zip(&asked).map(|(node, (_, address))| async move {
+        let call = client.try_once(address, Method::GET, DOCTOR_PATH, None, "");
+        let call = node.has_reported().then(|| tokio::time::timeout(ASK_TIMEOUT, call));
+        let answer = call?.await.ok()?.ok()?;
+        Some(answer.body).filter(|body| body["findings"].is_array())
+    });
     let diagnoses = futures_util::future::join_all(diagnoses).await;
     for (node, diagnosis) in nodes.iter_mut().zip(diagnoses) {
         node.diagnosis = diagnosis.unwrap_or_default();
@@ -217,9 +195,7 @@ pub(super) async fn gather(client: &Client, asked: Vec<(Option<u64>, Address)>) 
     }
     nodes.extend(unlisted_members);
 
-    let asks = nodes
-        .iter()
-        .map(|node| unreported::ask_why_waiting(client, node));
+    let asks = nodes.iter().map(|node| unreported::ask_why_waiting(client, node));
     let waits = futures_util::future::join_all(asks).await;
     for (node, waiting) in nodes.iter_mut().zip(waits) {
         node.waiting = waiting;
@@ -229,10 +205,7 @@ pub(super) async fn gather(client: &Client, asked: Vec<(Option<u64>, Address)>) 
     // The others pass on the problems of a member that was not asked.
     for finding in status.findings() {
         let kind = finding["kind"].as_str().unwrap_or_default();
-        let mut unlisted = status
-            .nodes
-            .iter_mut()
-            .filter(|it| it.note.is_some() && it.up);
+        let mut unlisted = status.nodes.iter_mut().filter(|it| it.note.is_some() && it.up);
         if let Some(node) =
             unlisted.find(|it| finding["node"] == it.id && !HARMLESS_KINDS.contains(&kind))
         {
@@ -322,15 +295,12 @@ async fn ask(client: &Client, id: Option<u64>, address: &Address) -> NodeStatus 
 /// A node that can serve knows who leads with a quorum. Without one, the newest term knows best, because a deposed leader may not have
 /// noticed yet.
 fn best_informed(nodes: &[NodeStatus]) -> Option<&NodeStatus> {
-    nodes
-        .iter()
-        .filter(|node| node.has_reported())
-        .max_by_key(|node| {
-            let led = node.view["leader"].is_u64();
-            let leads = node.state == "leader";
-            let ready = node.ready == Some(true);
-            (ready, node.view["term"].as_u64(), led, leads)
-        })
+    nodes.iter().filter(|node| node.has_reported()).max_by_key(|node| {
+        let led = node.view["leader"].is_u64();
+        let leads = node.state == "leader";
+        let ready = node.ready == Some(true);
+        (ready, node.view["term"].as_u64(), led, leads)
+    })
 }
 
 fn assemble(mut nodes: Vec<NodeStatus>, digests: &Digests) -> Status {
@@ -354,32 +324,20 @@ fn assemble(mut nodes: Vec<NodeStatus>, digests: &Digests) -> Status {
         node.judge(cluster.as_deref(), &members, commit);
     }
     nodes.sort_by_key(|node| node.id);
-    Status {
-        name: None,
-        cluster,
-        leader,
-        claimed,
-        term,
-        nodes,
-        digests: digests.agreement(),
-    }
+    Status { name: None, cluster, leader, claimed, term, nodes, digests: digests.agreement() }
 }
 
 /// The nodes of the cluster as one of them knows them. Empty where it knows none.
 fn members_of(node: &NodeStatus) -> BTreeMap<u64, Value> {
     let members = node.view["nodes"].as_array().into_iter().flatten();
-    members
-        .filter_map(|member| Some((member["id"].as_u64()?, member.clone())))
-        .collect()
+    members.filter_map(|member| Some((member["id"].as_u64()?, member.clone()))).collect()
 }
 
 /// Members that were not asked, and are known only from other nodes' views.
 fn unlisted_members(nodes: &[NodeStatus]) -> Vec<NodeStatus> {
     let known: BTreeSet<u64> = nodes.iter().map(|node| node.id).collect();
     let mut unlisted_members = BTreeMap::new();
-    for member in nodes
-        .iter()
-        .flat_map(|node| node.view["nodes"].as_array().into_iter().flatten())
+    for member in nodes.iter().flat_map(|node| node.view["nodes"].as_array().into_iter().flatten())
     {
         if let Some(id) = member["id"].as_u64().filter(|id| !known.contains(id)) {
             unlisted_members.entry(id).or_insert_with(|| NodeStatus {
@@ -406,8 +364,7 @@ fn unlisted_members(nodes: &[NodeStatus]) -> Vec<NodeStatus> {
 impl Status {
     /// Leaves out the nodes that are neither members nor configured: only an outdated list of members has named them.
     fn forget_former_members(&mut self, is_configured: impl Fn(&str) -> bool) {
-        self.nodes
-            .retain(|node| node.member != Some(false) || is_configured(&node.http));
+        self.nodes.retain(|node| node.member != Some(false) || is_configured(&node.http));
     }
 
     /// Whether a leader with a quorum is known, every node is a member that is up, can serve and is
@@ -423,14 +380,10 @@ impl Status {
             .nodes
             .iter()
             .filter(|node| node.view["cluster"].as_str() == self.cluster.as_deref());
-        let format = ours
-            .filter_map(|node| Some(Build::of(&node.view)?.format))
-            .max()?;
+        let format = ours.filter_map(|node| Some(Build::of(&node.view)?.format)).max()?;
         let members = self.nodes.iter().filter(|node| node.member != Some(false));
         let highest = members.map(|node| Some(node.build.as_ref()?.formats[1]));
-        self.cluster
-            .is_some()
-            .then(|| (format, Upgrade::of(format, highest)))
+        self.cluster.is_some().then(|| (format, Upgrade::of(format, highest)))
     }
 
     fn headline(&self) -> String {
@@ -452,9 +405,7 @@ impl Status {
             (None, None) if reported => ", no leader".to_owned(),
             (None, None) => String::new(),
         };
-        let term = self
-            .term
-            .map_or_else(String::new, |term| format!(", term {term}"));
+        let term = self.term.map_or_else(String::new, |term| format!(", term {term}"));
         format!("cluster {name} ({cluster}){leader}{term}")
     }
 
@@ -498,10 +449,7 @@ impl Status {
             lines.extend(messages.map(|message| format!("node {}: {message}", node.id)));
         }
         lines.extend(self.other_findings());
-        lines.extend(
-            self.format()
-                .map(|(format, upgrade)| upgrade::describe(format, upgrade)),
-        );
+        lines.extend(self.format().map(|(format, upgrade)| upgrade::describe(format, upgrade)));
         lines.push(match &self.digests {
             Agreement::Equal { index, nodes } => format!("{nodes} nodes have the same state at index {index}"),
             Agreement::Differ { index } => {
@@ -509,11 +457,7 @@ impl Status {
             }
             Agreement::NotCompared => "no two nodes reported the same index, so their states were not compared".to_owned(),
         });
-        let verdict = if self.is_healthy() {
-            "healthy"
-        } else {
-            "NOT HEALTHY"
-        };
+        let verdict = if self.is_healthy() { "healthy" } else { "NOT HEALTHY" };
         lines.push(verdict.to_owned());
         lines
     }
@@ -557,14 +501,11 @@ impl NodeStatus {
         }
         self.entry = members.get(&self.id).cloned().unwrap_or_default();
         let applied = self.view["applied"].as_u64();
-        self.lag = commit
-            .zip(applied)
-            .map(|(commit, applied)| commit.saturating_sub(applied));
+        self.lag = commit.zip(applied).map(|(commit, applied)| commit.saturating_sub(applied));
         let own = self.view["cluster"].as_str();
         match (own, cluster) {
             (Some(own), Some(cluster)) if own != cluster => {
-                self.troubles
-                    .push(format!("belongs to another cluster, {own}"));
+                self.troubles.push(format!("belongs to another cluster, {own}"));
             }
             (None, Some(_)) if self.has_reported() && self.member == Some(true) => {
                 let trouble = "is a member, but has no data: run `mesto rejoin` on its machine";
@@ -638,24 +579,15 @@ impl NodeStatus {
 
     fn to_row(&self) -> Vec<String> {
         let number = |name: &str| {
-            self.view[name]
-                .as_u64()
-                .map_or_else(|| "-".to_owned(), |value| value.to_string())
+            self.view[name].as_u64().map_or_else(|| "-".to_owned(), |value| value.to_string())
         };
-        let lag = self
-            .lag
-            .map_or_else(|| "-".to_owned(), |lag| lag.to_string());
+        let lag = self.lag.map_or_else(|| "-".to_owned(), |lag| lag.to_string());
         let ready = match self.ready {
             Some(true) => "yes",
             Some(false) => "no",
             None => "-",
         };
-        let digest: String = self.view["digest"]
-            .as_str()
-            .unwrap_or("-")
-            .chars()
-            .take(12)
-            .collect();
+        let digest: String = self.view["digest"].as_str().unwrap_or("-").chars().take(12).collect();
         let state = match &*self.state {
             "learner" if self.entry["read_only"] == true => "read-only",
             state => state,
@@ -668,10 +600,7 @@ impl NodeStatus {
             number("snapshot"),
             lag,
             digest,
-            self.build
-                .as_ref()
-                .map_or("-", |build| &build.version)
-                .to_owned(),
+            self.build.as_ref().map_or("-", |build| &build.version).to_owned(),
         ]);
         row.push(self.remarks());
         row

@@ -11,11 +11,7 @@ fn node(id: u64, view: Value) -> NodeStatus {
         ready: Some(!view.is_null()),
         member: None,
         lag: None,
-        troubles: if view.is_null() {
-            vec!["connection refused".to_owned()]
-        } else {
-            Vec::new()
-        },
+        troubles: if view.is_null() { vec!["connection refused".to_owned()] } else { Vec::new() },
         note: None,
         build: None,
         entry: Value::Null,
@@ -62,19 +58,13 @@ fn complete_cluster_is_healthy_and_has_the_documented_fields() {
     ]);
     assert!(status.is_healthy());
     let json = status.to_json();
-    assert_eq!(
-        (json["leader"].as_u64(), json["term"].as_u64()),
-        (Some(2), Some(5))
-    );
+    assert_eq!((json["leader"].as_u64(), json["term"].as_u64()), (Some(2), Some(5)));
     assert_eq!(json["nodes"][0]["id"], 1);
     assert_eq!(json["nodes"][0]["http"], "127.0.0.1:8101");
     assert_eq!(json["nodes"][0]["state"], "follower");
     assert_eq!(json["nodes"][0]["up"], true);
     assert_eq!(json["nodes"][0]["applied"], 812);
-    assert_eq!(
-        json["digests"],
-        json!({ "verdict": "equal", "index": 812, "nodes": 2 })
-    );
+    assert_eq!(json["digests"], json!({ "verdict": "equal", "index": 812, "nodes": 2 }));
 }
 
 #[test]
@@ -85,12 +75,7 @@ fn different_digests_at_one_index_are_reported() {
     ]);
     assert!(!status.is_healthy());
     assert_eq!(status.digests, Agreement::Differ { index: 812 });
-    assert!(
-        status
-            .to_lines()
-            .join("\n")
-            .contains("THE STATES DIFFER at index 812")
-    );
+    assert!(status.to_lines().join("\n").contains("THE STATES DIFFER at index 812"));
 }
 
 #[test]
@@ -199,10 +184,7 @@ fn responding_node_that_cannot_serve_is_unhealthy() {
         },
         "is a member, but has no data",
     );
-    third_is_out(
-        |node| node.view["cluster"] = json!("c-2"),
-        "another cluster, c-2",
-    );
+    third_is_out(|node| node.view["cluster"] = json!("c-2"), "another cluster, c-2");
 }
 
 #[test]
@@ -255,38 +237,23 @@ fn versions_are_shown_and_so_is_an_upgrade() {
         status((1..=3).map(node).collect())
     };
     let mixed = cluster(2, 6).to_json();
-    assert_eq!(
-        (&mixed["format"], &mixed["upgrade"]),
-        (&json!(6), &json!("rolling"))
-    );
+    assert_eq!((&mixed["format"], &mixed["upgrade"]), (&json!(6), &json!("rolling")));
     assert_eq!(mixed["nodes"][1]["formats"], json!([6, 7]));
     assert_eq!(mixed["nodes"][2]["formats"], json!([6, 6]));
     assert_eq!(mixed["nodes"][2]["version"], "0.1.0");
     let waiting = cluster(3, 6);
     assert!(waiting.is_healthy());
-    assert!(
-        waiting
-            .to_lines()
-            .join("\n")
-            .contains("an upgrade is waiting")
-    );
+    assert!(waiting.to_lines().join("\n").contains("an upgrade is waiting"));
     assert_eq!(cluster(3, 7).to_json()["upgrade"], Value::Null);
 }
 
 #[test]
 fn a_problem_that_a_node_reports_is_shown_with_its_cause() {
     let problems = json!([{ "kind": "clock_skew", "message": "the clock is ahead" }]);
-    third_is_out(
-        |node| node.view["problems"] = problems.clone(),
-        "clock_skew",
-    );
+    third_is_out(|node| node.view["problems"] = problems.clone(), "clock_skew");
     let mut alone = view(1, "leader", 5, Some(1), 812, "aa");
     alone.view["problems"] = problems;
-    assert!(
-        status(vec![alone])
-            .to_lines()
-            .contains(&"node 1: the clock is ahead".to_owned())
-    );
+    assert!(status(vec![alone]).to_lines().contains(&"node 1: the clock is ahead".to_owned()));
 }
 
 #[test]

@@ -15,9 +15,7 @@ pub(super) fn identify(nodes: &mut [NodeStatus]) {
         if node.has_reported() {
             return Some(node.id);
         }
-        let found = members
-            .iter()
-            .find(|(_, member)| member["http"] == *node.http);
+        let found = members.iter().find(|(_, member)| member["http"] == *node.http);
         found.map(|(id, _)| *id)
     };
 
@@ -41,11 +39,7 @@ pub(super) async fn ask_why_waiting(client: &Client, node: &NodeStatus) -> Optio
     let client = client.clone().without_token();
     let address = node.http.parse().ok()?;
     let call = client.try_once(&address, Method::GET, READY_PATH, None, "");
-    let body = tokio::time::timeout(ASK_TIMEOUT, call)
-        .await
-        .ok()?
-        .ok()?
-        .body;
+    let body = tokio::time::timeout(ASK_TIMEOUT, call).await.ok()?.ok()?.body;
 
     let kind = body["problems"][0].as_str()?;
     let detail = format!("at {}, {}", node.http, body["detail"].as_str()?);

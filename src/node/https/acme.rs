@@ -22,9 +22,7 @@ use crate::tls::{Certificate, Fields};
 /// How often a node polls its state.
 const POLL: Duration = Duration::from_millis(250);
 /// The wait after each failure in a row. Let's Encrypt allows five failed validations of a name in an hour.
-const BACKOFF_S: [u64; 10] = [
-    5, 30, 120, 600, 1_800, 3_600, 10_800, 21_600, 43_200, 86_400,
-];
+const BACKOFF_S: [u64; 10] = [5, 30, 120, 600, 1_800, 3_600, 10_800, 21_600, 43_200, 86_400];
 /// The longest `Retry-After` that is obeyed. Let's Encrypt counts its rate limits over a week.
 const MAX_WAIT_S: u64 = 7 * 86_400;
 const ORDER_TIMEOUT: Duration = Duration::from_secs(300);
@@ -121,10 +119,7 @@ impl Acme {
             return Ok(());
         };
         let retry_at = Instant::from_ms(0);
-        let attempt = Attempt {
-            retry_at,
-            ..attempt
-        };
+        let attempt = Attempt { retry_at, ..attempt };
         self.put(AcmeRecord::Attempt(attempt)).await
     }
 
@@ -154,21 +149,14 @@ impl Acme {
             Instant::from_ms(self.service.now_ms() + wait_ms)
         };
         let attempt = |retry_at, error| {
-            AcmeRecord::Attempt(Attempt {
-                settings: self.settings,
-                count,
-                retry_at,
-                error,
-            })
+            AcmeRecord::Attempt(Attempt { settings: self.settings, count, retry_at, error })
         };
         self.put(attempt(retry_at(), error)).await?;
         let domains = self.https.settings.acme_domains.join(", ");
         tracing::info!(domains, attempt = count, "ordering a certificate by ACME");
 
         // Only the first attempt names the old certificate: an authority refuses that for one which an earlier order has named.
-        let replaced = renewal
-            .as_ref()
-            .filter(|it| count == 1 && it.renew_at.is_some());
+        let replaced = renewal.as_ref().filter(|it| count == 1 && it.renew_at.is_some());
         let order = self.order(&http, replaced.map(|it| it.certificate.clone()));
         // The ACME client panics on some malformed directories.
         let ordering = AssertUnwindSafe(Box::pin(order)).catch_unwind();
@@ -210,8 +198,7 @@ impl Acme {
         let now = Instant::from_ms(self.service.now_ms());
         // A time far beyond the longest wait was set by a wrong clock.
         let latest = now.plus_ms((MAX_WAIT_S + 3_600) * 1_000);
-        self.attempt()
-            .is_some_and(|attempt| (now..latest).contains(&attempt.retry_at))
+        self.attempt().is_some_and(|attempt| (now..latest).contains(&attempt.retry_at))
     }
 
     /// Whether the stored certificate fits the settings, and needs no renewal yet.

@@ -37,18 +37,12 @@ impl AcmeHttp {
             .https_only(true)
             .user_agent(concat!("mesto/", env!("CARGO_PKG_VERSION")))
             .timeout(REQUEST_TIMEOUT);
-        Ok(Self {
-            client: builder.build()?,
-            retry_after: Arc::default(),
-        })
+        Ok(Self { client: builder.build()?, retry_after: Arc::default() })
     }
 
     /// A client that has seen no `Retry-After` yet.
     pub(super) fn for_one_exchange(&self) -> Self {
-        Self {
-            client: self.client.clone(),
-            retry_after: Arc::default(),
-        }
+        Self { client: self.client.clone(), retry_after: Arc::default() }
     }
 
     pub(super) fn retry_after(&self) -> Option<Duration> {

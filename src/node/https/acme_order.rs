@@ -15,9 +15,7 @@ use super::acme::{Acme, parse};
 use super::acme_http::AcmeHttp;
 use crate::tls::Fields;
 
-const POLLING: RetryPolicy = RetryPolicy::new()
-    .backoff(1.5)
-    .timeout(Duration::from_secs(120));
+const POLLING: RetryPolicy = RetryPolicy::new().backoff(1.5).timeout(Duration::from_secs(120));
 
 impl Acme {
     /// `replaces` tells the authority that this is a renewal, which it may exempt from its rate limits.

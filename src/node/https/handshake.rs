@@ -37,11 +37,7 @@ impl Acceptor {
         let subject = &mut params.distinguished_name;
         subject.push(rcgen::DnType::CommonName, "Mesto has no certificate yet");
         let placeholder = self_signed(&params, &KeyPair::generate()?)?;
-        Ok(Self {
-            https,
-            service,
-            placeholder,
-        })
+        Ok(Self { https, service, placeholder })
     }
 
     async fn handshake(&self, stream: TcpStream) -> anyhow::Result<Option<Box<dyn Stream>>> {
@@ -67,10 +63,7 @@ impl Acceptor {
 
     /// The certificate that proves control of `domain`.
     async fn challenge(&self, domain: String) -> anyhow::Result<Arc<ServerConfig>> {
-        anyhow::ensure!(
-            self.https.settings.uses_acme(),
-            "a challenge came, but ACME is off"
-        );
+        anyhow::ensure!(self.https.settings.uses_acme(), "a challenge came, but ACME is off");
         let service = self.service.as_ref().context("no node runs")?;
         let read = |view: &ReadView<'_>| query::acme_challenges(view.store);
         // The authority may be quicker than replication.

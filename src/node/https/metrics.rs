@@ -19,9 +19,10 @@ impl fmt::Debug for CertificateMetrics {
 
 impl Collector for CertificateMetrics {
     fn encode(&self, mut encoder: DescriptorEncoder<'_>) -> fmt::Result {
-        let (start, end) = self.0.fields().map_or((0, 0), |fields| {
-            (fields.not_before.as_second(), fields.not_after.as_second())
-        });
+        let (start, end) = self
+            .0
+            .fields()
+            .map_or((0, 0), |fields| (fields.not_before.as_second(), fields.not_after.as_second()));
         for (name, help, value) in [
             (
                 "mesto_tls_certificate_start_timestamp_seconds",

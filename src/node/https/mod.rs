@@ -127,18 +127,13 @@ impl Https {
         if served.as_ref().is_some_and(is_same) {
             return false;
         }
-        let Fields {
-            names, not_after, ..
-        } = &certificate.fields;
+        let Fields { names, not_after, .. } = &certificate.fields;
         if *not_after < now() {
             tracing::warn!(names = names.join(", "), %not_after, "the certificate has expired");
         } else {
             tracing::info!(names = names.join(", "), %not_after, "using a certificate for HTTPS");
         }
-        *served = Some(Served {
-            certificate,
-            config,
-        });
+        *served = Some(Served { certificate, config });
         true
     }
 

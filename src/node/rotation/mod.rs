@@ -42,8 +42,7 @@ pub(super) enum Step {
 /// Has every member do these steps.
 pub(super) async fn run(node: &Node, steps: &[Step]) -> Result<(), ControlError> {
     let encode = |step| serde_json::to_vec(step).expect("a step is plain data");
-    node.run_on_members(steps.iter().map(encode).collect())
-        .await
+    node.run_on_members(steps.iter().map(encode).collect()).await
 }
 
 /// Replaces a secret with `new` on every member.
@@ -70,10 +69,7 @@ pub(super) struct Secrets {
 
 fn cluster_keys(secret: &RotatingSecret) -> (ClusterKey, Vec<ClusterKey>) {
     let key = |secret: &Secret| ClusterKey::from_secret(secret.expose().as_bytes());
-    (
-        key(&secret.in_use),
-        secret.accepted.iter().map(key).collect(),
-    )
+    (key(&secret.in_use), secret.accepted.iter().map(key).collect())
 }
 
 impl Secrets {
@@ -112,8 +108,7 @@ impl Secrets {
     /// Lets this node take part in rotations.
     pub(super) fn serve(self: &Arc<Self>, node: &Node, service: &Arc<Service>) {
         service.set_operator_tokens(self.operator.lock().all());
-        self.users
-            .get_or_init(|| (node.clone(), Arc::downgrade(service)));
+        self.users.get_or_init(|| (node.clone(), Arc::downgrade(service)));
         // The node holds the handler, so the handler must not hold the node.
         let secrets = Arc::downgrade(self);
         node.handle_steps(move |step| {

@@ -19,10 +19,7 @@ pub(in crate::node) struct UnfinishedRotations {
 
 impl UnfinishedRotations {
     pub(in crate::node) fn new(secrets: &Arc<Secrets>) -> Self {
-        Self {
-            secrets: Arc::downgrade(secrets),
-            checked: Mutex::default(),
-        }
+        Self { secrets: Arc::downgrade(secrets), checked: Mutex::default() }
     }
 
     pub(in crate::node) fn problem(&self, replica: &dyn Replica) -> Option<NodeProblem> {
@@ -34,12 +31,9 @@ impl UnfinishedRotations {
             ("operator-token", has_old_token),
             ("data-key", self.has_old_data_key(replica)),
         ];
-        let verbs = verbs
-            .into_iter()
-            .filter(|(_, is_unfinished)| *is_unfinished);
-        let commands: Vec<_> = verbs
-            .map(|(verb, _)| format!("`mesto cluster rotate {verb}`"))
-            .collect();
+        let verbs = verbs.into_iter().filter(|(_, is_unfinished)| *is_unfinished);
+        let commands: Vec<_> =
+            verbs.map(|(verb, _)| format!("`mesto cluster rotate {verb}`")).collect();
         (!commands.is_empty()).then(|| NodeProblem {
             kind: "unfinished_rotation",
             blocking: false,
@@ -56,9 +50,7 @@ impl UnfinishedRotations {
             let Some(active) = query::data_key(store).map(|active| active.id) else {
                 return;
             };
-            let after = checked
-                .filter(|(id, _)| *id == active)
-                .map(|(_, place)| place);
+            let after = checked.filter(|(id, _)| *id == active).map(|(_, place)| place);
             for (place, value) in query::stored_keys(store, after, MAX_REWRAPPED) {
                 has_old = value.data_key() != Some(active);
                 if has_old {

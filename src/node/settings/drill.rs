@@ -104,11 +104,7 @@ pub(in crate::node) struct Drill {
 impl Drill {
     pub(in crate::node) fn new(node: Node, notes: Arc<NotesFile>) -> Arc<Self> {
         let has_looked = AtomicBool::new(false);
-        Arc::new(Self {
-            node,
-            notes,
-            has_looked,
-        })
+        Arc::new(Self { node, notes, has_looked })
     }
 
     /// The id of the old cluster, while it serves.
@@ -121,10 +117,7 @@ impl Drill {
     pub(in crate::node) fn gives_way(&self) -> bool {
         let problem = self.node.problem(Severity::Refusing);
         problem.is_some_and(|problem| {
-            matches!(
-                problem.kind,
-                ProblemKind::OtherCluster | ProblemKind::Cloned
-            )
+            matches!(problem.kind, ProblemKind::OtherCluster | ProblemKind::Cloned)
         })
     }
 
@@ -160,10 +153,7 @@ impl Drill {
             if let Some(ancestor) = self.node.ancestor().filter(|it| !it.is_copy && !is_gone) {
                 self.notes.lock().ancestor.was_reachable |= self.node.has_heard_ancestor();
                 if self.node.ancestor_serves() && !self.gives_way() {
-                    self.notes
-                        .lock()
-                        .ancestor
-                        .note_serving(SystemClock.now_ms());
+                    self.notes.lock().ancestor.note_serving(SystemClock.now_ms());
                 }
                 let has_restored = current.oldest_index.is_some_and(|it| it <= ancestor.index);
                 let backup = current.config.backup.for_shipper().ok().flatten();
@@ -190,10 +180,7 @@ impl Drill {
             }
             let current = settings.current();
             let is_paused = !current.paused.is_empty();
-            match (
-                std::mem::replace(&mut was_paused, is_paused),
-                current.why_paused(),
-            ) {
+            match (std::mem::replace(&mut was_paused, is_paused), current.why_paused()) {
                 (false, Some((_, why))) => tracing::warn!("{why}"),
                 (true, None) => tracing::info!("the restored settings are in effect"),
                 _ => {}
@@ -210,12 +197,7 @@ mod tests {
     const NOW_MS: u64 = 2_000_000;
 
     fn ancestor() -> Ancestor {
-        Ancestor {
-            cluster: String::new(),
-            index: 50,
-            restored_at_ms: 1_000_000,
-            is_copy: false,
-        }
+        Ancestor { cluster: String::new(), index: 50, restored_at_ms: 1_000_000, is_copy: false }
     }
 
     #[test]

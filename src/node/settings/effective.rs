@@ -20,11 +20,7 @@ use crate::config::{
 };
 
 /// The keys that say which machines are called for sending mail.
-const SERVER_KEYS: [&str; 3] = [
-    "mail.smtp_host",
-    "mail.smtp_port",
-    "mail.smtp_oauth_token_url",
-];
+const SERVER_KEYS: [&str; 3] = ["mail.smtp_host", "mail.smtp_port", "mail.smtp_oauth_token_url"];
 /// Nodes may rightly differ in this key.
 const OWN_NAME_KEY: &str = "mail.smtp_helo_name";
 
@@ -137,10 +133,7 @@ impl Effective {
         let paused = layers.paused_tables(&config, pause);
         let from: Option<Sender> = config.mail.from.parse().ok();
         let origin = Origin {
-            sender: from
-                .as_ref()
-                .map(|it| it.email.to_string())
-                .unwrap_or_default(),
+            sender: from.as_ref().map(|it| it.email.to_string()).unwrap_or_default(),
             public_url: config.public_url(&local.http),
         };
         let mistake = problems.iter().find(|it| it.key.starts_with("mail."));
@@ -177,12 +170,8 @@ impl Effective {
             ),
         };
         let tables = self.paused.join(", ");
-        (!tables.is_empty()).then(|| {
-            (
-                kind.to_owned(),
-                format!("{cause}, so these are off: {tables}"),
-            )
-        })
+        (!tables.is_empty())
+            .then(|| (kind.to_owned(), format!("{cause}, so these are off: {tables}")))
     }
 
     /// Whether the cluster's own settings name a mail server, whatever this node's file says.
@@ -199,16 +188,11 @@ impl Effective {
     }
 
     pub(super) fn backup_mistake(&self) -> Option<&Problem> {
-        self.problems
-            .iter()
-            .find(|it| it.key.starts_with("backup."))
+        self.problems.iter().find(|it| it.key.starts_with("backup."))
     }
 
     pub(in crate::node) fn delivers_webhooks(&self) -> bool {
-        let is_sound = !self
-            .problems
-            .iter()
-            .any(|it| it.key.starts_with("webhooks."));
+        let is_sound = !self.problems.iter().any(|it| it.key.starts_with("webhooks."));
         self.config.webhooks.enabled && is_sound && !self.paused.contains(&"webhooks")
     }
 }
@@ -260,10 +244,9 @@ impl Layers<'_> {
         let key = secret.key();
         let missing = |detail: String| error(key, "secret_missing", detail);
         match self.secret_source(secret) {
-            Source::Environment => Ok(self.local.environment[key]
-                .as_str()
-                .unwrap_or_default()
-                .to_owned()),
+            Source::Environment => {
+                Ok(self.local.environment[key].as_str().unwrap_or_default().to_owned())
+            }
             Source::Cluster => self.stored.secrets[&secret].clone().ok_or_else(|| {
                 missing("cannot be read, because this node lacks the data key".to_owned())
             }),
@@ -279,10 +262,7 @@ impl Layers<'_> {
             Pause::Copy => return vec!["mail", "backup", "webhooks"],
             Pause::Restored { index } => index,
         };
-        let is_restored = |key| {
-            self.of_cluster(key)
-                .is_some_and(|it| it.index <= restored_index)
-        };
+        let is_restored = |key| self.of_cluster(key).is_some_and(|it| it.index <= restored_index);
         let mail = config.mail.transport == MailTransport::Smtp && is_restored("mail.transport");
         let backup = is_restored("backup.to");
         // Webhooks are on by default. A cluster whose settings are all in files runs as those say.
@@ -293,11 +273,7 @@ impl Layers<'_> {
                 _ => is_restored("webhooks.enabled"),
             };
         let tables = [("mail", mail), ("backup", backup), ("webhooks", webhooks)];
-        tables
-            .into_iter()
-            .filter(|it| it.1)
-            .map(|it| it.0)
-            .collect()
+        tables.into_iter().filter(|it| it.1).map(|it| it.0).collect()
     }
 
     fn route(&self, config: &Config, from: Sender) -> Result<Route, FieldError> {

@@ -106,9 +106,7 @@ impl LiveSettings {
         let pause = self.drill.as_deref().map_or(Pause::None, Drill::pause);
         // A node whose state cannot be read is about to end, and keeps its settings until then.
         if let Some((known, paused, effective)) = &*cached
-            && stored
-                .as_ref()
-                .is_none_or(|stored| (stored, pause) == (known, *paused))
+            && stored.as_ref().is_none_or(|stored| (stored, pause) == (known, *paused))
         {
             return Arc::clone(effective);
         }
@@ -135,11 +133,7 @@ impl LiveSettings {
 }
 
 fn describe(error: &FieldError) -> String {
-    format!(
-        "{}: {}",
-        error.pointer.trim_start_matches('/'),
-        error.detail
-    )
+    format!("{}: {}", error.pointer.trim_start_matches('/'), error.detail)
 }
 
 async fn try_mail(new: &Effective, tries_server: bool) -> Option<FieldError> {
@@ -165,9 +159,7 @@ async fn try_archive(
             return Ok(());
         };
         // While that cluster is idle, a later restore could not tell this one from its successor.
-        let end = ancestor
-            .map(|id| archive::end_of(&settings, &id))
-            .transpose()?;
+        let end = ancestor.map(|id| archive::end_of(&settings, &id)).transpose()?;
         anyhow::ensure!(
             end.flatten().is_none(),
             "the cluster that this one was restored from still serves, and its archive is there: stop it first, or name another place"
@@ -189,10 +181,7 @@ impl Configurator for LiveSettings {
         let (mail, to) = (&current.config.mail, current.config.backup.to.as_deref());
         // The environment may have variables for other programs, and a secret that is not in effect must not be stored.
         let is_used = |key: &str| {
-            let is_own = current
-                .settings
-                .iter()
-                .any(|it| it.key == key && it.source.is_local());
+            let is_own = current.settings.iter().any(|it| it.key == key && it.source.is_local());
             let has_use = match key.split_once('.') {
                 Some(("backup", _)) => to.is_some_and(Location::is_url),
                 _ => mail.smtp_user.is_some(),
@@ -237,15 +226,13 @@ impl Configurator for LiveSettings {
             let in_table =
                 |table: &'static str| changed.iter().filter(move |key| key.starts_with(table));
             let is_changed = |key: &str| {
-                let table = ["mail.", "backup.", "webhooks."]
-                    .into_iter()
-                    .find(|it| key.starts_with(it));
+                let table =
+                    ["mail.", "backup.", "webhooks."].into_iter().find(|it| key.starts_with(it));
                 table.is_some_and(|table| in_table(table).next().is_some())
             };
             let problems = new.problems.iter().filter(|it| is_changed(&it.key));
-            let mut errors: Vec<_> = problems
-                .map(|it| error(&it.key, "malformed", &it.message))
-                .collect();
+            let mut errors: Vec<_> =
+                problems.map(|it| error(&it.key, "malformed", &it.message)).collect();
             if errors.is_empty() {
                 let tries = |table| in_table(table).any(|key| !UNTRIED_KEYS.contains(&&**key));
                 let (mail, archive) = tokio::join!(
@@ -258,11 +245,7 @@ impl Configurator for LiveSettings {
                 );
                 errors.extend(mail.filter(|_| tries("mail.")).into_iter().chain(archive));
             }
-            if errors.is_empty() {
-                Ok(())
-            } else {
-                Err(errors)
-            }
+            if errors.is_empty() { Ok(()) } else { Err(errors) }
         }
         .boxed()
     }
@@ -280,10 +263,7 @@ impl Configurator for LiveSettings {
             let (current, node) = (self.current(), self.replica.cluster().node);
             let why = match &current.route {
                 Route::Server(server) => {
-                    return server
-                        .send_reporting(email)
-                        .await
-                        .map_err(|why| why.to_string());
+                    return server.send_reporting(email).await.map_err(|why| why.to_string());
                 }
                 Route::Files { bookings, .. } if bookings.send(email).await.is_ok() => {
                     "mail.transport is \"file\", so the email was only written to a file".to_owned()
@@ -317,9 +297,7 @@ impl Configurator for LiveSettings {
             Route::Files { .. } => report.mail = MailRoute::File,
             Route::Broken(why) => {
                 report.mail = MailRoute::Incomplete;
-                report
-                    .problems
-                    .push((MAIL_OUTAGE.to_owned(), describe(why)));
+                report.problems.push((MAIL_OUTAGE.to_owned(), describe(why)));
             }
             Route::Off | Route::Paused => {}
         }

@@ -38,13 +38,7 @@ pub(super) fn form(ctx: &PageContext, typed: &str, problem: Option<&Problem>) ->
 pub(crate) async fn request(ctx: PageContext, form: Form) -> PageResult {
     let (caller, locale, typed) = (ctx.member()?.caller, &ctx.locale, form.text("email"));
     let sent = async {
-        let (email, keyed) = (
-            NewEmail {
-                email: typed.clone(),
-            }
-            .parse()?,
-            form.write(),
-        );
+        let (email, keyed) = (NewEmail { email: typed.clone() }.parse()?, form.write());
         let own = ctx.service().verification_of(&caller);
         if own.is_some_and(|(own, _)| own == email) {
             return Err(mesto_service::Failure::field(
@@ -53,9 +47,7 @@ pub(crate) async fn request(ctx: PageContext, form: Form) -> PageResult {
                 "this is the account's address",
             ));
         }
-        write(|| ctx.service().request_email_change(&caller, &keyed, &email))
-            .await
-            .0?;
+        write(|| ctx.service().request_email_change(&caller, &keyed, &email)).await.0?;
         Ok(email)
     };
     let failure: mesto_service::Failure = match sent.await {

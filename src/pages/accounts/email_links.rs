@@ -54,10 +54,7 @@ impl PasswordLink {
         for purpose in [Purpose::PasswordReset, Purpose::Invitation] {
             if let Some(user) = ctx.service().link_owner(token, purpose).await? {
                 let is_invitation = purpose == Purpose::Invitation;
-                return Ok(Some(Self {
-                    user,
-                    is_invitation,
-                }));
+                return Ok(Some(Self { user, is_invitation }));
             }
         }
         Ok(None)
@@ -96,10 +93,7 @@ pub(crate) async fn password(
     if let Some(token) = form.optional("token") {
         let link = PasswordLink::of(&ctx, &token).await?;
         let invitee = link.as_ref().filter(|it| it.is_invitation);
-        let body = PasswordResetBody {
-            token: token.clone(),
-            password: form.text("password"),
-        };
+        let body = PasswordResetBody { token: token.clone(), password: form.text("password") };
         let set = match body.parse() {
             Ok((token, password)) => {
                 let call = || {
@@ -109,15 +103,9 @@ pub(crate) async fn password(
                 };
                 let set = write(call).await.0;
                 if let (Ok(_), Some(email)) = (&set, invitee.and_then(|it| it.user.email.clone())) {
-                    let wanted = SignInRequest {
-                        email,
-                        password,
-                        code: None,
-                        label,
-                    };
+                    let wanted = SignInRequest { email, password, code: None, label };
                     let call = || {
-                        ctx.service()
-                            .sign_in(&ctx.context, key.as_ref(), address, wanted.clone())
+                        ctx.service().sign_in(&ctx.context, key.as_ref(), address, wanted.clone())
                     };
                     // If this fails, the password is set all the same, and the page below leads to the sign-in.
                     if let Ok(session) = write(call).await.0 {
@@ -137,9 +125,7 @@ pub(crate) async fn password(
         return result_page(&ctx, set, "password-reset-done", again);
     }
     let email = form.text("email");
-    let body = ForgottenBody {
-        email: email.clone(),
-    };
+    let body = ForgottenBody { email: email.clone() };
     let sent = match body.parse() {
         Ok(email) => {
             let call = || {
@@ -159,15 +145,10 @@ pub(crate) async fn address_form(ctx: PageContext, RawQuery(query): RawQuery) ->
     let token = token_of(query.as_deref()).unwrap_or_default();
     let service = ctx.service();
     let lead = if let Some((user, email)) = service.requested_change(&token).await? {
-        let with = [
-            ("name", user.name().to_owned().into()),
-            ("email", email.to_string().into()),
-        ];
+        let with = [("name", user.name().to_owned().into()), ("email", email.to_string().into())];
         Some(ctx.locale.t_with("email-change-confirm", &with))
     } else {
-        let user = service
-            .link_owner(&token, Purpose::EmailVerification)
-            .await?;
+        let user = service.link_owner(&token, Purpose::EmailVerification).await?;
         user.and_then(|it| it.email).map(String::from)
     };
     let main = match lead {
@@ -207,9 +188,7 @@ fn dead_verification(ctx: &PageContext, is_verified: bool) -> Markup {
 
 /// Tells a member that their address is not verified, and offers a new link.
 pub(crate) fn verification_notice(ctx: &PageContext) -> Markup {
-    let state = ctx
-        .caller()
-        .and_then(|it| ctx.service().verification_of(it));
+    let state = ctx.caller().and_then(|it| ctx.service().verification_of(it));
     html! { @if let Some((email, is_sent)) = state {
         form.card.stack #verify-to-see method="post" action="/profile/verify-email" {
             (ctx.hidden_fields())
@@ -233,9 +212,7 @@ pub(crate) async fn address(
     if let Some((user, email)) = change.filter(|_| verified.is_ok())
         && ctx.caller().is_some_and(|caller| caller.user == user.id)
     {
-        let text = ctx
-            .locale
-            .t_with("email-change-done", &[("email", email.to_string().into())]);
+        let text = ctx.locale.t_with("email-change-done", &[("email", email.to_string().into())]);
         return Ok(crate::shared::notice::Notice::new(text).at(&ctx, "/profile", ""));
     }
     let is_verified = verified.is_err() && is_verified(&ctx).await;

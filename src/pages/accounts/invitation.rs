@@ -26,10 +26,9 @@ pub(super) async fn obstacle(
         }
     };
     let (title, main) = match (found, &ctx.visitor) {
-        (None, _) => (
-            "problem-invite-invalid",
-            html! { p.lead { (locale.t("invitation-dead")) } (sign_in) },
-        ),
+        (None, _) => {
+            ("problem-invite-invalid", html! { p.lead { (locale.t("invitation-dead")) } (sign_in) })
+        }
         (Some((invite, true)), _) => (
             "problem-email-taken",
             html! {
@@ -54,7 +53,5 @@ pub(super) async fn obstacle(
         (Some(_), _) => return Ok(None),
     };
     let main = html! { section.narrow #invitation { h1 { (locale.t(title)) } (main) } };
-    Ok(Some(
-        Page::new(locale.t(title), NavItem::SignIn, main).show(ctx),
-    ))
+    Ok(Some(Page::new(locale.t(title), NavItem::SignIn, main).show(ctx)))
 }

@@ -10,11 +10,8 @@ use crate::{
 
 pub(crate) fn card(ctx: &PageContext, user: &User) -> Markup {
     let (locale, privacy) = (&ctx.locale, user.privacy());
-    let shown_hint = if user.display_name.is_some() {
-        "privacy-shown-hint"
-    } else {
-        "privacy-shown-needs-name"
-    };
+    let shown_hint =
+        if user.display_name.is_some() { "privacy-shown-hint" } else { "privacy-shown-needs-name" };
     html! {
         section.card #privacy {
             h2 { (locale.t("privacy")) }
@@ -44,10 +41,7 @@ pub(crate) async fn save(ctx: PageContext, form: Form) -> PageResult {
         bookable_by_others: Some(form.optional("bookable_by_others").is_some()),
     };
     let keyed = form.write();
-    let call = || {
-        ctx.service()
-            .change_profile(&caller, &keyed, change.clone(), None)
-    };
+    let call = || ctx.service().change_profile(&caller, &keyed, change.clone(), None);
     match write(call).await.0 {
         Ok(_) => Ok(redirect("/profile?done=name", Vec::new())),
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),

@@ -41,9 +41,7 @@ struct Sent<'a> {
 }
 
 pub(crate) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
-    let done = query
-        .as_deref()
-        .and_then(|query| query.strip_prefix("done="));
+    let done = query.as_deref().and_then(|query| query.strip_prefix("done="));
     let done = done.filter(|done| matches!(*done, "name" | "password" | "calendar"));
     page(&ctx, Sent::default(), done).await
 }
@@ -233,10 +231,7 @@ pub(crate) async fn rename(ctx: PageContext, form: Form) -> PageResult {
         Err(failure) => {
             let problem = Problem::from(failure);
             let typed = form.text("display_name");
-            let sent = Sent {
-                name: Some((&problem, &typed)),
-                ..Sent::default()
-            };
+            let sent = Sent { name: Some((&problem, &typed)), ..Sent::default() };
             return page(&ctx, sent, None).await;
         }
     };
@@ -283,10 +278,7 @@ pub(crate) async fn change_password(ctx: PageContext, form: Form) -> PageResult 
             if !about_it {
                 return Err(problem.into());
             }
-            let sent = Sent {
-                password: Some(&problem),
-                ..Sent::default()
-            };
+            let sent = Sent { password: Some(&problem), ..Sent::default() };
             page(&ctx, sent, None).await
         }
     }
@@ -301,10 +293,7 @@ pub(crate) async fn open_calendar(ctx: PageContext, form: Form) -> PageResult {
         Ok(indexed) => {
             let path = FeedBody::show(&indexed.value).path;
             let address = format!("{}{path}", ctx.origin());
-            let sent = Sent {
-                calendar: Some(&address),
-                ..Sent::default()
-            };
+            let sent = Sent { calendar: Some(&address), ..Sent::default() };
             page(&ctx, sent, None).await
         }
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
@@ -351,10 +340,7 @@ pub(crate) async fn erase(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     if form.optional("sure").is_none() {
         let problem = Problem::from(Failure::field("/sure", "missing_field", "it is needed"));
-        let sent = Sent {
-            erase: Some(&problem),
-            ..Sent::default()
-        };
+        let sent = Sent { erase: Some(&problem), ..Sent::default() };
         return page(&ctx, sent, None).await;
     }
     let keyed = form.write();
@@ -363,10 +349,7 @@ pub(crate) async fn erase(ctx: PageContext, form: Form) -> PageResult {
         Ok(_) => Ok(redirect("/?done=erased", ctx.sign_out_cookies())),
         Err(Failure::Refused(refused)) if refused.refusal == Refusal::SignInTooOld => {
             let problem = Problem::from(Failure::Refused(refused));
-            let sent = Sent {
-                erase: Some(&problem),
-                ..Sent::default()
-            };
+            let sent = Sent { erase: Some(&problem), ..Sent::default() };
             page(&ctx, sent, None).await
         }
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),

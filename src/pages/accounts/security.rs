@@ -145,9 +145,7 @@ fn tokens_card(ctx: &PageContext, tokens: &[ApiToken], result: &FormResult<'_>) 
         label: locale.t("token-name"),
         kind: "text",
         complete: "off",
-        value: result
-            .refused
-            .map_or_else(String::new, |form| form.text("name")),
+        value: result.refused.map_or_else(String::new, |form| form.text("name")),
         hint: None,
         required: true,
     };
@@ -200,10 +198,7 @@ pub(crate) async fn set_up(ctx: PageContext, form: Form) -> PageResult {
     let call = || service.set_up_second_factor(&caller, &keyed);
     match write(call).await.0 {
         Ok(indexed) => {
-            let result = FormResult {
-                factor: Some(&indexed.value),
-                ..FormResult::default()
-            };
+            let result = FormResult { factor: Some(&indexed.value), ..FormResult::default() };
             page(&ctx, result).await
         }
         Err(failure) => factor_failed(&ctx, &form, failure, None).await,
@@ -219,10 +214,7 @@ pub(crate) async fn confirm(ctx: PageContext, form: Form) -> PageResult {
     let call = || service.confirm_second_factor(&caller, &keyed, code);
     match write(call).await.0 {
         Ok(indexed) => {
-            let result = FormResult {
-                recovery: Some(&indexed.value),
-                ..FormResult::default()
-            };
+            let result = FormResult { recovery: Some(&indexed.value), ..FormResult::default() };
             page(&ctx, result).await
         }
         Err(failure) => {
@@ -256,11 +248,7 @@ async fn factor_failed(
     if problem.code().retryable() && problem.code() != Code::TooManyAttempts {
         return Err(PageError::of_form(failure, ctx, form));
     }
-    let result = FormResult {
-        factor_problem: Some(&problem),
-        factor,
-        ..FormResult::default()
-    };
+    let result = FormResult { factor_problem: Some(&problem), factor, ..FormResult::default() };
     page(ctx, result).await
 }
 
@@ -272,11 +260,8 @@ pub(crate) async fn make_token(ctx: PageContext, form: Form) -> PageResult {
         let mut known = SCOPES.iter().filter(|(own, _)| own == name);
         known.next().map(|(_, scope)| *scope)
     });
-    let wanted = NewTokenBody {
-        name: form.text("name"),
-        scopes: scopes.collect(),
-        expires_in_days: None,
-    };
+    let wanted =
+        NewTokenBody { name: form.text("name"), scopes: scopes.collect(), expires_in_days: None };
     let made = match wanted.parse() {
         Ok(wanted) => {
             let keyed = form.write();
@@ -288,10 +273,7 @@ pub(crate) async fn make_token(ctx: PageContext, form: Form) -> PageResult {
     };
     match made {
         Ok(indexed) => {
-            let result = FormResult {
-                token: Some(&indexed.value.1),
-                ..FormResult::default()
-            };
+            let result = FormResult { token: Some(&indexed.value.1), ..FormResult::default() };
             page(&ctx, result).await
         }
         Err(failure) => {

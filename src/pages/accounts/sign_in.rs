@@ -40,10 +40,7 @@ pub(super) fn next_of(query: Option<&str>) -> String {
     let pairs = form_urlencoded::parse(query.unwrap_or("").as_bytes());
     let mut next = pairs.filter(|(name, _)| name == "next");
     let next = next.next().map(|(_, value)| value.into_owned());
-    next.as_deref()
-        .and_then(links::own)
-        .unwrap_or("/")
-        .to_owned()
+    next.as_deref().and_then(links::own).unwrap_or("/").to_owned()
 }
 
 /// The page to sign in.
@@ -105,9 +102,7 @@ async fn sign_in_page(
         }
     };
     let status = problem.map_or(StatusCode::OK, |problem| problem.code().status());
-    Ok(Page::new(locale.t("sign-in"), NavItem::SignIn, main)
-        .status(status)
-        .show(ctx))
+    Ok(Page::new(locale.t("sign-in"), NavItem::SignIn, main).status(status).show(ctx))
 }
 
 pub(crate) async fn sign_in(
@@ -269,17 +264,12 @@ async fn register_page(
         }
     };
     let status = problem.map_or(StatusCode::OK, |problem| problem.code().status());
-    Ok(Page::new(locale.t("register"), NavItem::SignIn, main)
-        .status(status)
-        .show(ctx))
+    Ok(Page::new(locale.t("register"), NavItem::SignIn, main).status(status).show(ctx))
 }
 
 /// Whether the failure may be due to a missing invitation.
 fn wants_invitation(code: Code) -> bool {
-    matches!(
-        code,
-        Code::InvitationNeeded | Code::InviteInvalid | Code::EmailDomainRefused
-    )
+    matches!(code, Code::InvitationNeeded | Code::InviteInvalid | Code::EmailDomainRefused)
 }
 
 /// Makes an account, and signs it in.
@@ -296,12 +286,7 @@ pub(crate) async fn register(
     match registered(&ctx, address, &form).await {
         Ok((user, email, password)) => {
             let context: &Context = &ctx.context;
-            let wanted = SignInRequest {
-                email,
-                password,
-                code: None,
-                label,
-            };
+            let wanted = SignInRequest { email, password, code: None, label };
             let key = form.write().key;
             let service = ctx.service();
             let call = || service.sign_in(context, key.as_ref(), address, wanted.clone());
@@ -314,12 +299,7 @@ pub(crate) async fn register(
         Err(failure) => {
             let problem = Problem::from(failure);
             if is_about_the_form(problem.code()) {
-                let typed = (
-                    &*email,
-                    &*name,
-                    &*invite,
-                    form.optional("show_on_plan").is_some(),
-                );
+                let typed = (&*email, &*name, &*invite, form.optional("show_on_plan").is_some());
                 register_page(&ctx, next, typed, Some(&problem)).await
             } else {
                 Err(problem.into())
@@ -342,10 +322,7 @@ async fn registered(
     let account = account.parse()?;
     let (email, password) = (account.email.clone(), account.password.clone());
     let key = form.write().key;
-    let call = || {
-        ctx.service()
-            .register(&ctx.context, key.as_ref(), address, account.clone())
-    };
+    let call = || ctx.service().register(&ctx.context, key.as_ref(), address, account.clone());
     Ok((write(call).await.0?.value.id, email, password))
 }
 
@@ -359,8 +336,5 @@ pub(crate) async fn sign_out(ctx: PageContext, form: Form) -> PageResult {
         }
     }
     let next = form.text("next");
-    Ok(redirect(
-        links::own(&next).unwrap_or("/"),
-        ctx.sign_out_cookies(),
-    ))
+    Ok(redirect(links::own(&next).unwrap_or("/"), ctx.sign_out_cookies()))
 }

@@ -42,11 +42,7 @@ const COOKIE: &str = "mesto_sign_in";
 
 /// How people can sign in, by this node's state: the page must open without a leader too.
 pub(super) async fn methods(ctx: &PageContext) -> Result<SignInMethods, Failure> {
-    Ok(ctx
-        .service()
-        .sign_in_methods(Consistency::LOCAL)
-        .await?
-        .value)
+    Ok(ctx.service().sign_in_methods(Consistency::LOCAL).await?.value)
 }
 
 /// A button for each provider.
@@ -86,8 +82,7 @@ pub(super) fn without_passwords(
 }
 
 fn number(text: &str) -> Result<u8, Failure> {
-    text.parse()
-        .map_err(|_| Failure::NotFound("identity provider"))
+    text.parse().map_err(|_| Failure::NotFound("identity provider"))
 }
 
 /// Sends the browser to the provider.
@@ -143,23 +138,13 @@ pub(crate) async fn callback(
         issuer: parameter("iss"),
     };
     let (service, user) = (ctx.service(), ctx.caller().map(|caller| caller.user));
-    if let Err(stopped) = service
-        .verify_callback(number, &mut started, &callback, address, user)
-        .await
+    if let Err(stopped) =
+        service.verify_callback(number, &mut started, &callback, address, user).await
     {
         return stopped_page(&ctx, &started.next, stopped);
     }
     let refresh_token = SecretToken::random(service.entropy());
-    finish(
-        &ctx,
-        &started,
-        &Attempt {
-            label,
-            code: None,
-            refresh_token,
-        },
-    )
-    .await
+    finish(&ctx, &started, &Attempt { label, code: None, refresh_token }).await
 }
 
 /// Takes the code of the second factor.
@@ -172,29 +157,13 @@ pub(crate) async fn code(
     let Some(started) = started(&ctx, &headers).await? else {
         return stopped_page(&ctx, "/", Stopped::Expired);
     };
-    let (code, refresh_token) = (
-        form.optional("code"),
-        SecretToken::random(ctx.service().entropy()),
-    );
-    finish(
-        &ctx,
-        &started,
-        &Attempt {
-            label,
-            code,
-            refresh_token,
-        },
-    )
-    .await
+    let (code, refresh_token) =
+        (form.optional("code"), SecretToken::random(ctx.service().entropy()));
+    finish(&ctx, &started, &Attempt { label, code, refresh_token }).await
 }
 
 async fn finish(ctx: &PageContext, started: &Started, attempt: &Attempt) -> PageResult {
-    let call = || {
-        Box::pin(
-            ctx.service()
-                .finish_provider_sign_in(&ctx.context, started, attempt),
-        )
-    };
+    let call = || Box::pin(ctx.service().finish_provider_sign_in(&ctx.context, started, attempt));
     match write(call).await.0 {
         Ok(Ok(session)) => {
             super::sign_in::close_replaced_session(ctx, &session).await;
@@ -204,9 +173,7 @@ async fn finish(ctx: &PageContext, started: &Started, attempt: &Attempt) -> Page
         }
         Ok(Err(Stopped::CodeNeeded)) => {
             let mut response = code_page(ctx, &started.next, None);
-            response
-                .headers_mut()
-                .append(header::SET_COOKIE, cookie(ctx, started).await?);
+            response.headers_mut().append(header::SET_COOKIE, cookie(ctx, started).await?);
             Ok(response)
         }
         Ok(Err(stopped)) => stopped_page(ctx, &started.next, stopped),
@@ -303,7 +270,5 @@ fn stopped_page(ctx: &PageContext, next: &str, stopped: Stopped) -> PageResult {
             p.fine { (locale.t("request-id")) " " code { (ctx.context.request_id) } }
         }
     };
-    Ok(Page::new(locale.t("sso-failed"), NavItem::SignIn, main)
-        .status(status)
-        .show(ctx))
+    Ok(Page::new(locale.t("sso-failed"), NavItem::SignIn, main).status(status).show(ctx))
 }

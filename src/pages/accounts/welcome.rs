@@ -7,19 +7,11 @@ use mesto_service::{Failure, Write, accounts::sessions::SignedIn};
 use crate::shared::{calls::write, context::PageContext, form::Form};
 
 pub(super) fn greeting(ctx: &PageContext, name: Option<&str>) -> String {
-    let brand = (
-        "brand",
-        ctx.service()
-            .local_branding()
-            .display_name()
-            .to_owned()
-            .into(),
-    );
+    let brand = ("brand", ctx.service().local_branding().display_name().to_owned().into());
     match name {
-        Some(name) => ctx.locale.t_with(
-            "welcome-by-name",
-            &[brand, ("name", name.to_owned().into())],
-        ),
+        Some(name) => {
+            ctx.locale.t_with("welcome-by-name", &[brand, ("name", name.to_owned().into())])
+        }
         None => ctx.locale.t_with("welcome", &[brand]),
     }
 }
@@ -43,17 +35,10 @@ pub(super) async fn store_choices(ctx: &PageContext, session: &SignedIn, form: &
         let caller = service.authenticate(session.access_token.reveal()).await?;
         let unkeyed = Write::unkeyed(&ctx.context);
         if form.optional("show_on_plan").is_some() {
-            let change = ProfileChange {
-                show_on_plan: Some(true),
-                ..ProfileChange::default()
-            };
-            write(|| service.change_profile(&caller, &unkeyed, change.clone(), None))
-                .await
-                .0?;
+            let change = ProfileChange { show_on_plan: Some(true), ..ProfileChange::default() };
+            write(|| service.change_profile(&caller, &unkeyed, change.clone(), None)).await.0?;
         }
-        write(|| service.adopt_language(&caller, &unkeyed, ctx.locale.language.into()))
-            .await
-            .0
+        write(|| service.adopt_language(&caller, &unkeyed, ctx.locale.language.into())).await.0
     };
     let stored: Result<(), Failure> = stored.await;
     if let Err(failure) = stored {

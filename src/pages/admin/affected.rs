@@ -49,11 +49,7 @@ pub(super) fn lines(ctx: &PageContext, affected: &Affected) -> Vec<String> {
 pub(super) fn line(ctx: &PageContext, listed: &Listed) -> String {
     let details = &listed.shown.details;
     let when = ctx.interval(details.booking.interval, &details.time_zone);
-    format!(
-        "{} · {} · {when}",
-        occupant_name(ctx, listed),
-        details.desk_label
-    )
+    format!("{} · {} · {when}", occupant_name(ctx, listed), details.desk_label)
 }
 
 pub(super) fn list(lines: &[String]) -> Markup {

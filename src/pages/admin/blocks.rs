@@ -66,11 +66,8 @@ async fn listed(
     let after = after.map(|Cursor(place)| place);
     let blocks =
         read(|consistency| service.blocks_to_end(staff, consistency, space, after, PAGE)).await?;
-    let (locale, whole, shown) = (
-        &ctx.locale,
-        &whole.indexed.value.sorted_by_name(),
-        &blocks.indexed.value.items,
-    );
+    let (locale, whole, shown) =
+        (&ctx.locale, &whole.indexed.value.sorted_by_name(), &blocks.indexed.value.items);
     let details = &whole.space.details;
     let title = locale.t("blocks");
     let problem = sent.map(|(_, problem)| problem);

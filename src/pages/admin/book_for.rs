@@ -47,21 +47,12 @@ pub(crate) fn booked(
     booked: ShownBooking,
     back: Option<&str>,
 ) -> Result<Response<Body>, Failure> {
-    let (details, staff_ctx) = (
-        &booked.details,
-        StaffContext {
-            ctx: ctx.clone(),
-            caller,
-            staff: Staff::User(caller),
-        },
-    );
+    let (details, staff_ctx) =
+        (&booked.details, StaffContext { ctx: ctx.clone(), caller, staff: Staff::User(caller) });
     let date = dates::local_date(details.booking.interval.starts(), &details.time_zone);
     let today = links::with_query(
         today::PATH,
-        [
-            ("space", details.booking.space.to_string()),
-            ("date", date.to_string()),
-        ],
+        [("space", details.booking.space.to_string()), ("date", date.to_string())],
     );
     Ok(undo::notice(&staff_ctx, Action::Book, booked)?.at(ctx, back.unwrap_or(&today), ""))
 }

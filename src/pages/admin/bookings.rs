@@ -121,11 +121,7 @@ impl ListParams {
     /// The filters that an export follows.
     fn of_export(&self) -> [(&'static str, String); 3] {
         let date = |date: Option<LocalDate>| date.map(|date| date.to_string()).unwrap_or_default();
-        [
-            ("space", self.space.clone()),
-            ("from", date(self.from)),
-            ("to", date(self.to)),
-        ]
+        [("space", self.space.clone()), ("from", date(self.from)), ("to", date(self.to))]
     }
 
     fn link(&self, after: String) -> String {
@@ -284,9 +280,7 @@ pub(super) fn who(ctx: &PageContext, listed: &Listed) -> Markup {
 /// The name of the person who has the desk.
 pub(super) fn occupant_name(ctx: &PageContext, listed: &Listed) -> String {
     let own = listed.user.as_ref().map(|user| people::name(ctx, user));
-    guest_name(ctx, &listed.shown.details)
-        .or(own)
-        .unwrap_or_else(|| "–".to_owned())
+    guest_name(ctx, &listed.shown.details).or(own).unwrap_or_else(|| "–".to_owned())
 }
 
 /// The next bookings in a space, or in one of its halls or at one desk.
@@ -309,24 +303,18 @@ pub(super) async fn ahead(
         approval: None,
     };
     let (service, staff) = (admin_ctx.ctx.service(), admin_ctx.admin.into());
-    Ok(
-        read(|consistency| service.list_bookings(&staff, consistency, &wanted))
-            .await?
-            .indexed
-            .value
-            .0,
-    )
+    Ok(read(|consistency| service.list_bookings(&staff, consistency, &wanted))
+        .await?
+        .indexed
+        .value
+        .0)
 }
 
 /// "Kate Kim, A-12, Tomorrow, 09:00–17:00".
 pub(super) fn in_words(ctx: &PageContext, listed: &Listed) -> String {
     let details = &listed.shown.details;
     let when = ctx.interval(details.booking.interval, &details.time_zone);
-    format!(
-        "{}, {}, {when}",
-        occupant_name(ctx, listed),
-        details.desk_label
-    )
+    format!("{}, {}, {when}", occupant_name(ctx, listed), details.desk_label)
 }
 
 fn row(ctx: &PageContext, listed: &Listed, now: Instant, spaces: Option<&[Space]>) -> Markup {

@@ -76,10 +76,7 @@ async fn bulk_cancel_page(
     let today = dates::local_date(now, &details.time_zone);
     let tomorrow = dates::plus_days(today, 1).unwrap_or(today);
     let path = format!("/admin/spaces/{}/clear", details.slug);
-    let halls = whole
-        .halls
-        .iter()
-        .map(|(hall, _)| (hall.id.to_string(), hall.name.to_string()));
+    let halls = whole.halls.iter().map(|(hall, _)| (hall.id.to_string(), hall.name.to_string()));
     let halls = std::iter::once((String::new(), locale.t("hall-any"))).chain(halls);
     let hall = sent.map(|form| form.text("hall")).unwrap_or_default();
     let main = html! {
@@ -143,32 +140,22 @@ pub(crate) async fn submit(
     let StaffContext { ctx, staff, .. } = &staff_ctx;
     let service = ctx.service();
     let page = async {
-        let whole = service
-            .managed_space(staff, Consistency::Linearizable, &space)
-            .await?;
+        let whole = service.managed_space(staff, Consistency::Linearizable, &space).await?;
         let wanted = request_of(&form, &space, &whole.value.space.details.time_zone).parse()?;
         if form.optional("preview").is_some() {
             let lines = preview(&staff_ctx, &wanted).await?;
             return Ok(
-                bulk_cancel_page(&staff_ctx, &space, None, Outcome::Preview(&form, &lines)).await,
+                bulk_cancel_page(&staff_ctx, &space, None, Outcome::Preview(&form, &lines)).await
             );
         }
         if form.optional("sure").is_none() {
             return Err(Failure::field("/sure", "missing_field", "it is needed"));
         }
         let keyed = form.write();
-        let cancelled = write(|| service.bulk_cancel(staff, &keyed, wanted.clone()))
-            .await
-            .0?
-            .value;
+        let cancelled = write(|| service.bulk_cancel(staff, &keyed, wanted.clone())).await.0?.value;
         let left = preview(&staff_ctx, &wanted).await.unwrap_or_default();
-        Ok(bulk_cancel_page(
-            &staff_ctx,
-            &space,
-            None,
-            Outcome::Cancelled(&form, &cancelled, &left),
-        )
-        .await)
+        Ok(bulk_cancel_page(&staff_ctx, &space, None, Outcome::Cancelled(&form, &cancelled, &left))
+            .await)
     };
     match page.await {
         Ok(page) => page,
@@ -182,9 +169,7 @@ pub(crate) async fn submit(
 fn request_of(form: &Form, space: &str, zone: &TimeZoneName) -> BulkCancelRequest {
     BulkCancelRequest {
         space: space.to_owned(),
-        starts_at: form
-            .optional("resume_at")
-            .unwrap_or_else(|| moment_of(form, "starts", zone)),
+        starts_at: form.optional("resume_at").unwrap_or_else(|| moment_of(form, "starts", zone)),
         ends_at: moment_of(form, "ends", zone),
         hall: form.optional("hall"),
         zone: None,

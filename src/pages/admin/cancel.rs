@@ -63,9 +63,7 @@ async fn question(
         name: "reason",
         label: locale.t("cancel-reason"),
         kind: "text",
-        value: sent
-            .map(|(form, _)| form.text("reason"))
-            .unwrap_or_default(),
+        value: sent.map(|(form, _)| form.text("reason")).unwrap_or_default(),
         hint: Some(locale.t("cancel-reason-hint")),
         required: false,
     };
@@ -93,12 +91,10 @@ async fn question(
         }
     };
     let status = problem.map(|problem| problem.code().status());
-    Ok(
-        page(ctx, Section::Bookings, locale.t("cancel-question"), &main)
-            .at_index(read.indexed.index, read.stale)
-            .status(status.unwrap_or_default())
-            .show(ctx),
-    )
+    Ok(page(ctx, Section::Bookings, locale.t("cancel-question"), &main)
+        .at_index(read.indexed.index, read.stale)
+        .status(status.unwrap_or_default())
+        .show(ctx))
 }
 
 pub(crate) async fn submit(
@@ -112,21 +108,16 @@ pub(crate) async fn submit(
         let reason = form.optional("reason");
         let reason = CancelRequest { reason }.parse()?;
         let (version, keyed) = (form.text("version").parse().ok(), form.write());
-        let call = || {
-            ctx.service()
-                .cancel(caller, &keyed, booking, version, reason.clone())
-        };
+        let call = || ctx.service().cancel(caller, &keyed, booking, version, reason.clone());
         write(call).await.0
     };
     let back = form.text("back");
     match cancelled.await {
-        Ok(cancelled) => Ok(
-            undo::notice(&staff_ctx, Action::Cancel, cancelled.value)?.at(
-                ctx,
-                return_page(&back),
-                "",
-            ),
-        ),
+        Ok(cancelled) => Ok(undo::notice(&staff_ctx, Action::Cancel, cancelled.value)?.at(
+            ctx,
+            return_page(&back),
+            "",
+        )),
         Err(failure) => {
             let problem = form_problem(failure, ctx, &form)?;
             question(&staff_ctx, &id, &back, Some((&form, &problem))).await
@@ -137,17 +128,9 @@ pub(crate) async fn submit(
 /// `back`, if it is a page that shows bookings.
 pub(super) fn return_page(back: &str) -> &str {
     let shows_bookings = |path: &&str| {
-        [
-            "/admin/bookings",
-            "/admin/today",
-            "/admin/users/",
-            "/admin/statement",
-            "/bookings/",
-        ]
-        .iter()
-        .any(|it| path.starts_with(it))
+        ["/admin/bookings", "/admin/today", "/admin/users/", "/admin/statement", "/bookings/"]
+            .iter()
+            .any(|it| path.starts_with(it))
     };
-    links::own(back)
-        .filter(shows_bookings)
-        .unwrap_or("/admin/bookings")
+    links::own(back).filter(shows_bookings).unwrap_or("/admin/bookings")
 }

@@ -68,10 +68,9 @@ impl Verdict {
         let count = |number: usize| u64::try_from(number).unwrap_or(u64::MAX);
         match *self {
             Self::NoLeader => ("verdict-no-leader", Vec::new()),
-            Self::NoMajority { up, needed } => (
-                "verdict-no-majority",
-                vec![("count", count(up)), ("max", count(needed))],
-            ),
+            Self::NoMajority { up, needed } => {
+                ("verdict-no-majority", vec![("count", count(up)), ("max", count(needed))])
+            }
             Self::Behind { node, lag } => ("verdict-behind", vec![("min", node), ("count", lag)]),
             Self::Diverged { one, other } => ("verdict-differ", vec![("min", one), ("max", other)]),
             Self::Upgrade(Upgrade::Rolling) => ("verdict-upgrade-rolling", Vec::new()),
@@ -100,10 +99,7 @@ fn judge(view: &ClusterView) -> Vec<Verdict> {
             && other.digest.is_some()
             && one.digest != other.digest
         {
-            verdicts.push(Verdict::Diverged {
-                one: one.id,
-                other: other.id,
-            });
+            verdicts.push(Verdict::Diverged { one: one.id, other: other.id });
         }
     }
     if up < needed {
@@ -116,10 +112,7 @@ fn judge(view: &ClusterView) -> Vec<Verdict> {
             verdicts.push(Verdict::Behind { node: node.id, lag });
         }
     }
-    let highest = view
-        .nodes
-        .iter()
-        .map(|node| node.formats.map(|[_, highest]| highest));
+    let highest = view.nodes.iter().map(|node| node.formats.map(|[_, highest]| highest));
     verdicts.extend(Upgrade::of(view.format, highest).map(Verdict::Upgrade));
     verdicts
 }
@@ -136,11 +129,9 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
         (charts(ctx))
         (actions(ctx, &view))
     };
-    Ok(
-        page(ctx, Section::Cluster, locale.t("admin-cluster"), &main)
-            .scripts(&["cluster.js"])
-            .show(ctx),
-    )
+    Ok(page(ctx, Section::Cluster, locale.t("admin-cluster"), &main)
+        .scripts(&["cluster.js"])
+        .show(ctx))
 }
 
 /// Problems first, then the fault tolerance and the backup, then advice. The script replaces each part only when it changes, so that
@@ -223,9 +214,7 @@ fn state(ctx: &PageContext, node: &NodeView) -> String {
         return ctx.locale.t("node-read-only");
     }
     let known = ["leader", "follower", "candidate", "learner", "stopped"];
-    let name = known
-        .into_iter()
-        .find(|name| node.up && *name == node.state);
+    let name = known.into_iter().find(|name| node.up && *name == node.state);
     ctx.locale.t(&format!("node-{}", name.unwrap_or("unknown")))
 }
 
@@ -362,22 +351,13 @@ mod tests {
         let three =
             |second: bool, third: bool| view(vec![node(1, true), node(2, second), node(3, third)]);
         assert_eq!(judge(&three(true, true)), []);
-        assert_eq!(
-            judge(&three(false, false))[0],
-            Verdict::NoMajority { up: 1, needed: 2 }
-        );
+        assert_eq!(judge(&three(false, false))[0], Verdict::NoMajority { up: 1, needed: 2 });
         let mut leaderless = three(true, true);
         leaderless.leader = None;
         assert_eq!(judge(&leaderless), [Verdict::NoLeader]);
         let mut behind = three(true, true);
         behind.nodes[1].lag = Some(5_000);
-        assert_eq!(
-            judge(&behind),
-            [Verdict::Behind {
-                node: 2,
-                lag: 5_000
-            }]
-        );
+        assert_eq!(judge(&behind), [Verdict::Behind { node: 2, lag: 5_000 }]);
         let mut torn = three(true, true);
         torn.nodes[2].digest = Some("other".to_owned());
         assert!(judge(&torn).contains(&Verdict::Diverged { one: 1, other: 3 }));

@@ -54,11 +54,7 @@ impl FromRequestParts<Arc<App>> for StaffContext {
     async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, PageError> {
         let ctx = PageContext::from_request_parts(parts, app).await?;
         let caller = ctx.staff()?.caller;
-        Ok(Self {
-            ctx,
-            caller,
-            staff: Staff::User(caller),
-        })
+        Ok(Self { ctx, caller, staff: Staff::User(caller) })
     }
 }
 
@@ -68,11 +64,7 @@ impl FromRequestParts<Arc<App>> for AdminContext {
     async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, PageError> {
         let ctx = PageContext::from_request_parts(parts, app).await?;
         let caller = ctx.admin()?.caller;
-        Ok(Self {
-            ctx,
-            caller,
-            admin: Admin::User(caller),
-        })
+        Ok(Self { ctx, caller, admin: Admin::User(caller) })
     }
 }
 
@@ -96,8 +88,5 @@ pub(crate) async fn keep_input(
         return Ok(next.run(request).await);
     };
     let sign_in = PageError::Redirect(ctx.sign_in());
-    Err(Form::from_request(request, &app)
-        .await
-        .err()
-        .unwrap_or(sign_in))
+    Err(Form::from_request(request, &app).await.err().unwrap_or(sign_in))
 }

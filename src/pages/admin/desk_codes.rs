@@ -28,10 +28,7 @@ pub(crate) async fn show(
     let mut pairs = form_urlencoded::parse(query.as_deref().unwrap_or("").as_bytes());
     let wanted = pairs.find(|(name, _)| name == "hall").map(|(_, id)| id);
     let is_wanted = |id: String| wanted.as_deref() == Some(id.as_str());
-    let named = whole
-        .halls
-        .iter()
-        .find(|(hall, _)| is_wanted(hall.id.to_string()));
+    let named = whole.halls.iter().find(|(hall, _)| is_wanted(hall.id.to_string()));
     // A space that is new has no hall yet, and so no codes.
     let hall = named.or(whole.halls.iter().min_by_key(|(hall, _)| hall.id));
     let desks = hall.map_or(&[][..], |(_, desks)| desks);
@@ -58,15 +55,11 @@ pub(crate) async fn show(
         @if sheet.is_empty() { (crate::shared::empty::no_desks(ctx, details.slug.as_str())) }
         ul.codes-sheet { @for (desk, picture) in &sheet { (card(ctx, desk, picture)) } }
     };
-    Ok(page(ctx, Section::Spaces, title, &main)
-        .at_index(read.indexed.index, read.stale)
-        .show(ctx))
+    Ok(page(ctx, Section::Spaces, title, &main).at_index(read.indexed.index, read.stale).show(ctx))
 }
 
 fn card(ctx: &PageContext, desk: &Desk, picture: &str) -> Markup {
-    let label = ctx
-        .locale
-        .t_with("codes-of", &[("desk", desk.label.to_string().into())]);
+    let label = ctx.locale.t_with("codes-of", &[("desk", desk.label.to_string().into())]);
     html! {
         li {
             div role="img" aria-label=(label) { (PreEscaped(picture)) }

@@ -90,16 +90,8 @@ const SCRIPT_MESSAGES: [&str; 37] = [
 ];
 
 /// The amenities that the editor suggests for a desk, in addition to those already used in its hall.
-const FEATURES: [&str; 8] = [
-    "monitor",
-    "standing",
-    "window",
-    "lamp",
-    "whiteboard",
-    "quiet",
-    "phone",
-    "dock",
-];
+const FEATURES: [&str; 8] =
+    ["monitor", "standing", "window", "lamp", "whiteboard", "quiet", "phone", "dock"];
 
 /// The editor of a hall.
 pub(crate) async fn show(
@@ -114,12 +106,7 @@ pub(crate) async fn show(
     let floor = &found.indexed.value;
     let body = HallBody::show(&floor.hall, &floor.desks, &floor.zone_rules);
     let archived = read(|consistency| service.archived_parts(admin, consistency, &space)).await?;
-    let archived = archived
-        .indexed
-        .value
-        .desks
-        .into_iter()
-        .filter(|it| it.hall == floor.hall.id);
+    let archived = archived.indexed.value.desks.into_iter().filter(|it| it.hall == floor.hall.id);
     let mut body = json!(body);
     body["archived_labels"] = archived.map(|it| it.label.to_string()).collect();
     let name = floor.hall.name.to_string();
@@ -137,11 +124,7 @@ pub(crate) async fn show(
         }
     };
     Ok(page(ctx, Section::Spaces, name, &main)
-        .scripts(if floor.hall.is_archived() {
-            &[]
-        } else {
-            &["editor.js"]
-        })
+        .scripts(if floor.hall.is_archived() { &[] } else { &["editor.js"] })
         .at_index(found.indexed.index, found.stale)
         .show(ctx))
 }
@@ -153,10 +136,7 @@ pub(crate) async fn blank(admin_ctx: AdminContext, Path(space): Path<String>) ->
     let whole = read(|consistency| service.exported_space(admin, consistency, &space)).await?;
     let locale = &ctx.locale;
     let halls = whole.indexed.value.halls.len();
-    let name = locale.t_with(
-        "hall-new-name",
-        &[("number", (halls + 1).to_string().into())],
-    );
+    let name = locale.t_with("hall-new-name", &[("number", (halls + 1).to_string().into())]);
     let empty = json!({
         "id": null, "name": name, "version": 0, "zones": [], "desks": [],
         "plan": {
@@ -185,14 +165,8 @@ pub(crate) async fn floor(
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let service = ctx.service();
-    let found = service
-        .floor(
-            admin,
-            mesto_service::Consistency::Linearizable,
-            &space,
-            &hall,
-        )
-        .await?;
+    let found =
+        service.floor(admin, mesto_service::Consistency::Linearizable, &space, &hall).await?;
     let floor = &found.value;
     Ok(Json(HallBody::show(&floor.hall, &floor.desks, &floor.zone_rules)).into_response())
 }
@@ -233,14 +207,8 @@ async fn put(
             is_confirmed: headers.contains_key("mesto-confirmed"),
             decimal_mark: ctx.locale.decimal_mark(),
         };
-        let put = service.put_floor(
-            &admin_ctx.admin,
-            &request.write,
-            channel,
-            place,
-            draft,
-            expected,
-        );
+        let put =
+            service.put_floor(&admin_ctx.admin, &request.write, channel, place, draft, expected);
         Ok::<_, Problem>(put.await)
     };
     match saved.await {
@@ -324,10 +292,7 @@ fn editor(
 ) -> Markup {
     let locale = &ctx.locale;
     let save = match floor {
-        Some(floor) => format!(
-            "{}/floor.json",
-            hall_path(space, &floor.hall.id.to_string())
-        ),
+        Some(floor) => format!("{}/floor.json", hall_path(space, &floor.hall.id.to_string())),
         None => format!("/admin/spaces/{}/floor.json", encoded(space)),
     };
     let messages: serde_json::Map<_, _> = SCRIPT_MESSAGES

@@ -40,11 +40,7 @@ impl FormField<'_> {
         // In a field of type `email`, browsers refuse or rewrite international and pasted addresses.
         let is_email = self.kind == "email";
         // Browsers ignore `off` there, and would fill in the administrator's own password.
-        let autocomplete = if self.kind == "password" {
-            "new-password"
-        } else {
-            "off"
-        };
+        let autocomplete = if self.kind == "password" { "new-password" } else { "off" };
         let invalid = wrong.is_some().then_some("true");
         html! {
             div.line {
@@ -315,16 +311,10 @@ pub(super) fn number<T: Copy + PartialOrd + FromStr + Into<u64>>(
     wrong: &mut Vec<FieldError>,
 ) -> Option<T> {
     let number = text::parse_number(&form.optional(name)?, range);
-    number
-        .map_err(|error| wrong.push(error.at(&format!("/{name}"))))
-        .ok()
+    number.map_err(|error| wrong.push(error.at(&format!("/{name}")))).ok()
 }
 
 /// Nothing, or all that is wrong.
 pub(super) fn require_valid(wrong: Vec<FieldError>) -> Result<(), Failure> {
-    if wrong.is_empty() {
-        Ok(())
-    } else {
-        Err(Failure::Fields(wrong))
-    }
+    if wrong.is_empty() { Ok(()) } else { Err(Failure::Fields(wrong)) }
 }

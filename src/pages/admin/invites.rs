@@ -169,9 +169,7 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
         let keyed = form.write();
         let service = ctx.service();
         if let Some(email) = &form.optional("email")
-            && read(|consistency| service.user(admin, consistency, email))
-                .await
-                .is_ok()
+            && read(|consistency| service.user(admin, consistency, email)).await.is_ok()
         {
             return Err(super::people::has_account());
         }
@@ -189,10 +187,7 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
         }
         Err(failure) => {
             let problem = form_problem(failure, ctx, &form)?;
-            let result = FormResult {
-                sent: Some((&form, &problem)),
-                ..FormResult::default()
-            };
+            let result = FormResult { sent: Some((&form, &problem)), ..FormResult::default() };
             listed(&admin_ctx, None, &result).await
         }
     }
@@ -225,9 +220,7 @@ pub(crate) async fn remove(
     form: Form,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let id: InviteId = invite
-        .parse()
-        .map_err(|_| Failure::NotFound("invitation"))?;
+    let id: InviteId = invite.parse().map_err(|_| Failure::NotFound("invitation"))?;
     let keyed = form.write();
     let service = ctx.service();
     let call = || service.delete_invite(admin, &keyed, id);

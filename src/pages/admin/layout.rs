@@ -84,8 +84,7 @@ const MENU: [(&str, &[MenuItem]); 4] = [
 
 /// Whether the visitor may search all members and open their pages.
 pub(super) fn sees_members(ctx: &PageContext) -> bool {
-    ctx.caller()
-        .is_some_and(|caller| ctx.service().shows_members_to(caller))
+    ctx.caller().is_some_and(|caller| ctx.service().shows_members_to(caller))
 }
 
 /// A page of a section, beside the menu.
@@ -101,9 +100,7 @@ pub(super) fn page(
 
 fn menu(ctx: &PageContext, current: Section) -> Markup {
     let (locale, sees_members) = (&ctx.locale, sees_members(ctx));
-    let is_admin = ctx
-        .caller()
-        .is_some_and(|caller| caller.role == Role::Admin);
+    let is_admin = ctx.caller().is_some_and(|caller| caller.role == Role::Admin);
     let is_open = |(section, ..): &&MenuItem| match section {
         Section::Today | Section::Requests | Section::Bookings => true,
         Section::Users => sees_members,

@@ -90,10 +90,7 @@ fn row(ctx: &PageContext, shown: &ShownEmail) -> Markup {
     let failed = &shown.failed;
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
     let about = shown.event.as_ref().and_then(|event| subject(&event.kind));
-    let topic = about.map_or_else(
-        || failed.email.to_string(),
-        |(topic, _)| locale.t(&word(topic)),
-    );
+    let topic = about.map_or_else(|| failed.email.to_string(), |(topic, _)| locale.t(&word(topic)));
     let reason = match failed.trouble {
         Trouble::Postponed { code: NO_REPLY } => locale.t("trouble-unsent"),
         Trouble::Refused { code: NO_REPLY } => locale.t("trouble-rate-limit"),

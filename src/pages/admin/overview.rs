@@ -49,9 +49,7 @@ pub(super) async fn show(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
     let slug = space.details.slug.as_str();
     let found = read(|consistency| service.today(caller, consistency, slug, None)).await?;
     let today = &found.indexed.value;
-    let days: Vec<_> = TREND
-        .filter_map(|days| dates::plus_days(today.date, days))
-        .collect();
+    let days: Vec<_> = TREND.filter_map(|days| dates::plus_days(today.date, days)).collect();
     let trend = service.booked_by_day(caller, space, days).await?;
     let main = html! {
         div.page-head {
@@ -70,46 +68,29 @@ pub(super) async fn show(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
 fn day_url(today: &Today, date: LocalDate) -> String {
     links::with_query(
         today::PATH,
-        [
-            ("space", today.space.details.slug.to_string()),
-            ("date", date.to_string()),
-        ],
+        [("space", today.space.details.slug.to_string()), ("date", date.to_string())],
     )
 }
 
 fn figures(ctx: &PageContext, today: &Today) -> Markup {
     let locale = &ctx.locale;
-    let holding = today
-        .bookings
-        .iter()
-        .map(|it| &it.shown.details.booking)
-        .filter(|it| it.is_active());
+    let holding =
+        today.bookings.iter().map(|it| &it.shown.details.booking).filter(|it| it.is_active());
     let booked: std::collections::BTreeSet<_> = holding.map(|booking| booking.desk).collect();
     let desks = today.halls.iter().flat_map(|(_, desks)| desks);
-    let desks: Vec<_> = desks
-        .filter(|it| it.desk.kind() == DeskKind::Desk && it.desk.active)
-        .collect();
-    let taken = desks
-        .iter()
-        .filter(|it| it.kept_for.is_some() || booked.contains(&it.desk.id))
-        .count();
+    let desks: Vec<_> =
+        desks.filter(|it| it.desk.kind() == DeskKind::Desk && it.desk.active).collect();
+    let taken =
+        desks.iter().filter(|it| it.kept_for.is_some() || booked.contains(&it.desk.id)).count();
     let share = (100 * taken).checked_div(desks.len()).unwrap_or(0);
-    let count = |group| {
-        Group::of_all(today)
-            .filter(|(own, _)| *own == group)
-            .count()
-    };
+    let count = |group| Group::of_all(today).filter(|(own, _)| *own == group).count();
     let counts = [
         ("today-arrived", count(Group::Of(Attendance::Arrived))),
         ("today-expected", count(Group::Of(Attendance::Expected))),
         ("today-late", count(Group::Late)),
         ("today-no-show", count(Group::Of(Attendance::NoShow))),
     ];
-    let with = [
-        ("share", share.into()),
-        ("taken", taken.into()),
-        ("all", desks.len().into()),
-    ];
+    let with = [("share", share.into()), ("taken", taken.into()), ("all", desks.len().into())];
     html! {
         dl.strip {
             div.wide { dt { (locale.t("overview-occupancy")) } dd #occupancy { (locale.t_with("overview-share", &with)) } }
@@ -120,12 +101,7 @@ fn figures(ctx: &PageContext, today: &Today) -> Markup {
 
 fn chart(ctx: &PageContext, today: &Today, trend: &[(LocalDate, usize)]) -> Markup {
     let locale = &ctx.locale;
-    let most = trend
-        .iter()
-        .map(|(_, count)| *count)
-        .max()
-        .unwrap_or(0)
-        .max(1);
+    let most = trend.iter().map(|(_, count)| *count).max().unwrap_or(0).max(1);
     html! {
         section.card {
             h2 { (locale.t("overview-trend")) }
@@ -149,10 +125,8 @@ async fn attention(ctx: &PageContext, admin: &Admin) -> Result<Markup, Failure> 
     let people =
         read(|consistency| service.directory(&staff, consistency, &everybody, Window::default()));
     let people = people.await?.indexed.value;
-    let mail_state = read(|consistency| service.mail_state(admin, consistency, None, 1))
-        .await?
-        .indexed
-        .value;
+    let mail_state =
+        read(|consistency| service.mail_state(admin, consistency, None, 1)).await?.indexed.value;
     let mut items: Vec<(String, &str)> = Vec::new();
     // Mail that is not set up has a banner of its own.
     for finding in service
@@ -163,30 +137,21 @@ async fn attention(ctx: &PageContext, admin: &Admin) -> Result<Markup, Failure> 
     {
         let id = format!("finding-{}", finding.kind.replace('_', "-"));
         let title = i18n::translate_if_known(locale.language, &id);
-        items.push((
-            title.unwrap_or_else(|| locale.t("finding-other")),
-            "/admin/cluster",
-        ));
+        items.push((title.unwrap_or_else(|| locale.t("finding-other")), "/admin/cluster"));
     }
     items.dedup();
     let requests = requests::pending(ctx, &staff).await?.len();
     if requests > 0 {
         items.insert(
             0,
-            (
-                locale.t_with("overview-requests", &[("count", requests.into())]),
-                requests::PATH,
-            ),
+            (locale.t_with("overview-requests", &[("count", requests.into())]), requests::PATH),
         );
     }
     let to_close = service.month_to_close(admin).await?;
     let to_close = to_close.map(|month| (month, format!("/admin/statement?month={month}")));
     if let Some((month, path)) = &to_close {
         items.push((
-            locale.t_with(
-                "statement-waits",
-                &[("month", month_name(locale, *month).into())],
-            ),
+            locale.t_with("statement-waits", &[("month", month_name(locale, *month).into())]),
             path,
         ));
     }
@@ -198,10 +163,7 @@ async fn attention(ctx: &PageContext, admin: &Admin) -> Result<Markup, Failure> 
     }
     if !people.plans.is_empty() && people.totals.without_plan > 0 {
         let count = [("count", people.totals.without_plan.into())];
-        items.push((
-            locale.t_with("overview-without-plan", &count),
-            "/admin/users?plan=none",
-        ));
+        items.push((locale.t_with("overview-without-plan", &count), "/admin/users?plan=none"));
     }
     Ok(html! {
         section.card #attention {

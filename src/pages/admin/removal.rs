@@ -84,11 +84,9 @@ async fn shown(admin_ctx: &AdminContext, names: &Names, sent: Option<Sent<'_>>) 
             desk.label.to_string(),
             format!("{home}/halls/{}/desks/{}", desk.hall, desk.id),
         ),
-        (Some(hall), None) => (
-            "remove-hall-title",
-            hall.name.to_string(),
-            format!("{home}/halls/{}", hall.id),
-        ),
+        (Some(hall), None) => {
+            ("remove-hall-title", hall.name.to_string(), format!("{home}/halls/{}", hall.id))
+        }
         (None, None) => ("remove-space-title", space.details.name.to_string(), home),
     };
     let title = locale.t_with(id, &[("name", name.into())]);
@@ -150,9 +148,7 @@ pub(crate) async fn remove(
     };
     let removed = async {
         let (target, options, keyed) = (names.target()?, request.parse()?, form.write());
-        write(|| ctx.service().remove(admin, &keyed, target, &options))
-            .await
-            .0
+        write(|| ctx.service().remove(admin, &keyed, target, &options)).await.0
     };
     let failure = match removed.await {
         Ok(removed) => {
@@ -173,12 +169,7 @@ pub(crate) async fn remove(
         _ => (Vec::new(), false),
     };
     let problem = form_problem(failure, ctx, &form)?;
-    let sent = Sent {
-        form: &form,
-        problem,
-        bookings,
-        more,
-    };
+    let sent = Sent { form: &form, problem, bookings, more };
     shown(&admin_ctx, &names, Some(sent)).await
 }
 
@@ -190,10 +181,7 @@ pub(crate) async fn restore(
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let (target, keyed) = (names.target()?, form.write());
     let to = format!("{}?done=restored", names.back());
-    write_and_redirect(ctx, &form, to, || {
-        ctx.service().restore(admin, &keyed, target)
-    })
-    .await
+    write_and_redirect(ctx, &form, to, || ctx.service().restore(admin, &keyed, target)).await
 }
 
 /// The banner of an archived space or hall, whose page is at `path`.
@@ -207,10 +195,8 @@ pub(super) fn banner(ctx: &PageContext, path: &str, name: &str) -> Markup {
 pub(super) fn section(ctx: &PageContext, whole: &WholeSpace, parts: &ArchivedParts) -> Markup {
     let locale = &ctx.locale;
     let home = format!("/admin/spaces/{}", whole.space.details.slug);
-    let halls = parts
-        .halls
-        .iter()
-        .map(|hall| (format!("{home}/halls/{}", hall.id), hall.name.to_string()));
+    let halls =
+        parts.halls.iter().map(|hall| (format!("{home}/halls/{}", hall.id), hall.name.to_string()));
     let desks = parts.desks.iter().map(|desk| {
         let hall = whole.halls.iter().find(|(hall, _)| hall.id == desk.hall);
         let hall = hall.map_or("", |(hall, _)| hall.name.as_str());

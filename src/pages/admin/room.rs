@@ -26,10 +26,8 @@ pub(crate) fn settings(
     sent: Option<(&Form, &Problem)>,
 ) -> Markup {
     let (locale, desk, rules) = (&ctx.locale, &room.desk, room.space.details.rules);
-    let (own, problem) = (
-        desk.room().cloned().unwrap_or_default(),
-        sent.map(|(_, problem)| problem),
-    );
+    let (own, problem) =
+        (desk.room().cloned().unwrap_or_default(), sent.map(|(_, problem)| problem));
     let stored = own.description.map(String::from).unwrap_or_default();
     // Each field has a hidden copy, so that only an edit changes anything.
     let switch = |name: &str, label: &str, is_on: bool| {
@@ -75,53 +73,32 @@ pub(super) async fn save(
     let (AdminContext { ctx, admin, .. }, form, id) =
         (&admin_ctx, &upload.form, rooms::room_id(&id)?);
     let saved = async {
-        let usual = ctx
-            .service()
-            .room(ctx.viewer(), Consistency::Linearizable, id)
-            .await?
-            .value
-            .inherited;
+        let usual =
+            ctx.service().room(ctx.viewer(), Consistency::Linearizable, id).await?.value.inherited;
         // A room keeps no rule of its own that says what its zone does.
         let rule = |name: &str, usual: bool| {
             let is_on = form.has(name);
             (is_on != form.has(&format!("was_{name}"))).then_some((is_on != usual).then_some(is_on))
         };
         let mut fields = Fields::new();
-        let is_edited = !form
-            .text("description")
-            .lines()
-            .eq(form.text("was_description").lines());
-        let description = is_edited.then(|| {
-            form.optional("description")
-                .and_then(|it| fields.text("/description", &it))
-        });
+        let is_edited = !form.text("description").lines().eq(form.text("was_description").lines());
+        let description = is_edited
+            .then(|| form.optional("description").and_then(|it| fields.text("/description", &it)));
         let change = fields.finish(Some(RoomChange {
             description,
             photo: form.has("remove_photo").then_some(None),
             approval: rule(APPROVAL, usual.approval.0.is_some()),
             public_requests: rule(PUBLIC_REQUESTS, usual.public_requests.0.is_some()),
         }))?;
-        let (keyed, photo) = (
-            form.write(),
-            upload.file("image").map(|it| it.bytes.clone()),
-        );
-        write(|| {
-            ctx.service()
-                .change_room(admin, &keyed, id, change.clone(), photo.clone())
-        })
-        .await
-        .0
+        let (keyed, photo) = (form.write(), upload.file("image").map(|it| it.bytes.clone()));
+        write(|| ctx.service().change_room(admin, &keyed, id, change.clone(), photo.clone()))
+            .await
+            .0
     };
     match saved.await {
         Ok(_) => Ok(Notice::new(ctx.locale.t("done-details")).at(ctx, &rooms::path(id), "")),
         Err(failure) => {
-            rooms::page(
-                ctx,
-                id,
-                "",
-                Some((form, &form_problem(failure, ctx, form)?)),
-            )
-            .await
+            rooms::page(ctx, id, "", Some((form, &form_problem(failure, ctx, form)?))).await
         }
     }
 }

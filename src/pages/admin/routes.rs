@@ -38,19 +38,13 @@ pub(crate) fn routes() -> Router<Arc<App>> {
         .post("/admin/requests", meetings::requests::approve_several)
         .post("/admin/bookings/{id}/approve", meetings::requests::approve)
         .post("/admin/bookings/{id}/decline", meetings::requests::decline)
-        .post(
-            "/admin/bookings/{id}/attendees/{number}/arrival",
-            today::visitors::check_in_attendee,
-        )
+        .post("/admin/bookings/{id}/attendees/{number}/arrival", today::visitors::check_in_attendee)
         .post("/admin/visitors/{id}/arrival", today::visitors::check_in)
         .post("/admin/desks/{desk}", super::room::save)
         .get("/admin/devices", meetings::devices::list)
         .post("/admin/devices", meetings::devices::create)
         .post("/admin/devices/{id}/pairing", meetings::devices::pair)
-        .post(
-            "/admin/devices/{id}/titles",
-            meetings::devices::switch_titles,
-        )
+        .post("/admin/devices/{id}/titles", meetings::devices::switch_titles)
         .post("/admin/devices/{id}/delete", meetings::devices::delete)
         // Spaces and their contents.
         .get("/admin/spaces", spaces::list)
@@ -59,70 +53,28 @@ pub(crate) fn routes() -> Router<Arc<App>> {
         .post("/admin/spaces/{space}", spaces::change)
         .get("/admin/spaces/{space}/new-hall", editor::blank)
         .get("/admin/spaces/{space}/halls/{hall}", editor::show)
-        .get(
-            "/admin/spaces/{space}/halls/{hall}/floor.json",
-            editor::floor,
-        )
-        .put(
-            "/admin/spaces/{space}/halls/{hall}/floor.json",
-            editor::save,
-        )
-        .get(
-            "/admin/spaces/{space}/halls/{hall}/image",
-            branding::hall_image::show,
-        )
-        .post(
-            "/admin/spaces/{space}/halls/{hall}/image",
-            branding::hall_image::change,
-        )
+        .get("/admin/spaces/{space}/halls/{hall}/floor.json", editor::floor)
+        .put("/admin/spaces/{space}/halls/{hall}/floor.json", editor::save)
+        .get("/admin/spaces/{space}/halls/{hall}/image", branding::hall_image::show)
+        .post("/admin/spaces/{space}/halls/{hall}/image", branding::hall_image::change)
         .put("/admin/spaces/{space}/floor.json", editor::create)
-        .post(
-            "/admin/spaces/{space}/halls/{hall}/desks/{desk}",
-            editor::switch,
-        )
-        .get(
-            "/admin/spaces/{space}/halls/{hall}/desks/{desk}/edit",
-            editor::forms::show_desk,
-        )
-        .post(
-            "/admin/spaces/{space}/halls/{hall}/desks/{desk}/edit",
-            editor::forms::save_desk,
-        )
-        .get(
-            "/admin/spaces/{space}/halls/{hall}/zones/{zone}",
-            spaces::zone::show,
-        )
-        .post(
-            "/admin/spaces/{space}/halls/{hall}/zones/{zone}",
-            spaces::zone::save,
-        )
+        .post("/admin/spaces/{space}/halls/{hall}/desks/{desk}", editor::switch)
+        .get("/admin/spaces/{space}/halls/{hall}/desks/{desk}/edit", editor::forms::show_desk)
+        .post("/admin/spaces/{space}/halls/{hall}/desks/{desk}/edit", editor::forms::save_desk)
+        .get("/admin/spaces/{space}/halls/{hall}/zones/{zone}", spaces::zone::show)
+        .post("/admin/spaces/{space}/halls/{hall}/zones/{zone}", spaces::zone::save)
         .get("/admin/spaces/{space}/blocks", blocks::list)
         .post("/admin/spaces/{space}/blocks", blocks::create)
-        .post(
-            "/admin/spaces/{space}/blocks/{block}/remove",
-            blocks::remove,
-        )
+        .post("/admin/spaces/{space}/blocks/{block}/remove", blocks::remove)
         .get("/admin/spaces/{space}/remove", removal::form)
         .post("/admin/spaces/{space}/remove", removal::remove)
         .post("/admin/spaces/{space}/restore", removal::restore)
         .get("/admin/spaces/{space}/halls/{hall}/remove", removal::form)
         .post("/admin/spaces/{space}/halls/{hall}/remove", removal::remove)
-        .post(
-            "/admin/spaces/{space}/halls/{hall}/restore",
-            removal::restore,
-        )
-        .get(
-            "/admin/spaces/{space}/halls/{hall}/desks/{desk}/remove",
-            removal::form,
-        )
-        .post(
-            "/admin/spaces/{space}/halls/{hall}/desks/{desk}/remove",
-            removal::remove,
-        )
-        .post(
-            "/admin/spaces/{space}/halls/{hall}/desks/{desk}/restore",
-            removal::restore,
-        )
+        .post("/admin/spaces/{space}/halls/{hall}/restore", removal::restore)
+        .get("/admin/spaces/{space}/halls/{hall}/desks/{desk}/remove", removal::form)
+        .post("/admin/spaces/{space}/halls/{hall}/desks/{desk}/remove", removal::remove)
+        .post("/admin/spaces/{space}/halls/{hall}/desks/{desk}/restore", removal::restore)
         .get("/admin/spaces/{space}/codes", desk_codes::show)
         .get("/admin/statistics", statistics::of_first_space)
         .get("/admin/spaces/{space}/statistics", statistics::show)
@@ -146,14 +98,8 @@ pub(crate) fn routes() -> Router<Arc<App>> {
         .get("/admin/users/{user}", people::member::show)
         .post("/admin/users/{user}", people::changes::change)
         .post("/admin/users/{user}/erase", people::changes::erase)
-        .post(
-            "/admin/users/{user}/second-factor",
-            people::changes::remove_factor,
-        )
-        .post(
-            "/admin/users/{user}/invitation",
-            people::changes::show_invitation,
-        )
+        .post("/admin/users/{user}/second-factor", people::changes::remove_factor)
+        .post("/admin/users/{user}/invitation", people::changes::show_invitation)
         .get("/admin/invites", invites::list)
         .post("/admin/invites", invites::create)
         .post("/admin/invites/{id}/remove", invites::remove)
@@ -163,37 +109,22 @@ pub(crate) fn routes() -> Router<Arc<App>> {
         .get("/admin/plans/{plan}", memberships::plans::show)
         .post("/admin/plans/{plan}", memberships::plans::change)
         .post("/admin/plans/{plan}/delete", memberships::plans::delete)
-        .get(
-            "/admin/spaces/{space}/assignments",
-            memberships::desks::list,
-        )
-        .post(
-            "/admin/spaces/{space}/assignments",
-            memberships::desks::assign,
-        )
+        .get("/admin/spaces/{space}/assignments", memberships::desks::list)
+        .post("/admin/spaces/{space}/assignments", memberships::desks::assign)
         .get("/admin/teams", memberships::teams::list)
         .post("/admin/teams", memberships::teams::create)
         .get("/admin/teams/{team}", memberships::teams::show)
         .post("/admin/teams/{team}", memberships::teams::change)
-        .post(
-            "/admin/teams/{team}/members",
-            memberships::teams::add_member,
-        )
+        .post("/admin/teams/{team}/members", memberships::teams::add_member)
         .post("/admin/teams/{team}/delete", memberships::teams::delete)
         .post("/admin/users/{user}/passes", people::membership::give_pass)
-        .post(
-            "/admin/users/{user}/passes/{pass}/delete",
-            people::membership::remove_pass,
-        )
+        .post("/admin/users/{user}/passes/{pass}/delete", people::membership::remove_pass)
         .get("/admin/statement", statements::month::show)
         .post("/admin/statement", statements::month::keep_names)
         .post("/admin/statements/{month}/close", statements::month::close)
         .get("/admin/bookings/{id}/waive", statements::waive::ask)
         .post("/admin/bookings/{id}/waive", statements::waive::submit)
-        .post(
-            "/admin/bookings/{id}/waive/delete",
-            statements::waive::remove,
-        )
+        .post("/admin/bookings/{id}/waive/delete", statements::waive::remove)
         .get("/admin/spaces/{space}/visit", statements::visit::form)
         .post("/admin/spaces/{space}/visit", statements::visit::record)
         .get("/admin/statement/{user}", statements::member::show)

@@ -53,10 +53,7 @@ async fn shown(
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let service = ctx.service();
-    let plans = read(|consistency| service.plans(admin, consistency))
-        .await?
-        .indexed
-        .value;
+    let plans = read(|consistency| service.plans(admin, consistency)).await?.indexed.value;
     let read = read(|consistency| service.settings(admin, consistency)).await?;
     let locale = &ctx.locale;
     let main = html! {
@@ -66,12 +63,10 @@ async fn shown(
         (settings_form(ctx, &read.indexed.value, &plans, sent))
     };
     let status = sent.map(|(_, problem)| problem.code().status());
-    Ok(
-        page(ctx, Section::Settings, locale.t("admin-settings"), &main)
-            .at_index(read.indexed.index, read.stale)
-            .status(status.unwrap_or_default())
-            .show(ctx),
-    )
+    Ok(page(ctx, Section::Settings, locale.t("admin-settings"), &main)
+        .at_index(read.indexed.index, read.stale)
+        .status(status.unwrap_or_default())
+        .show(ctx))
 }
 
 fn settings_form(
@@ -84,16 +79,10 @@ fn settings_form(
     let problem = sent.map(|(_, problem)| problem);
     let (body, language) = (SettingsBody::show(now), Language::from(now.language));
     let draft = Draft::new(ctx, sent);
-    let policy = POLICIES
-        .iter()
-        .find(|(_, policy)| *policy == body.registration.policy);
+    let policy = POLICIES.iter().find(|(_, policy)| *policy == body.registration.policy);
     let policy = policy.map_or("", |(name, _)| name);
     let verify = draft.ticked("verify_email", "yes", body.verify_email);
-    let refuse = draft.ticked(
-        "refuse_common_passwords",
-        "yes",
-        body.refuse_common_passwords,
-    );
+    let refuse = draft.ticked("refuse_common_passwords", "yes", body.refuse_common_passwords);
     let policies = POLICIES.iter().map(|(name, _)| {
         let word = locale.t(&format!("registration-{name}"));
         ((*name).to_owned(), word)
@@ -117,9 +106,7 @@ fn settings_form(
             name,
             label: locale.t(label),
             kind: "number",
-            hint: draft
-                .clash(name, &now, &now)
-                .or_else(|| Some(locale.t(hint))),
+            hint: draft.clash(name, &now, &now).or_else(|| Some(locale.t(hint))),
             value: draft.value(name, &now),
             required: false,
         };
@@ -162,9 +149,7 @@ pub(super) fn default_plans(
     ctx: &PageContext,
     plans: &[MembershipPlan],
 ) -> impl Iterator<Item = (String, String)> {
-    let plans = plans
-        .iter()
-        .map(|plan| (plan.id.to_string(), plan.name.to_string()));
+    let plans = plans.iter().map(|plan| (plan.id.to_string(), plan.name.to_string()));
     std::iter::once((String::new(), ctx.locale.t("default-plan-none"))).chain(plans)
 }
 
@@ -198,10 +183,7 @@ pub(super) fn patch_of(form: &Form) -> Result<SettingsPatch, Failure> {
         let domains = form.text("registration/domains");
         let domains = domains.split(|c: char| c.is_whitespace() || c == ',' || c == ';');
         let domains = domains.filter(|name| !name.is_empty() && *policy == PolicyBody::Domains);
-        RegistrationBody {
-            policy: *policy,
-            domains: domains.map(str::to_owned).collect(),
-        }
+        RegistrationBody { policy: *policy, domains: domains.map(str::to_owned).collect() }
     });
     // A form from before a setting has neither its box nor its first value, and must not turn it off.
     let switch = |name| {
@@ -222,10 +204,7 @@ pub(super) fn patch_of(form: &Form) -> Result<SettingsPatch, Failure> {
         invoice_names_days: names_days.and_then(|days| days.or(had_names_days.then_some(0))),
         guest_retention_days: guest_days.map(|days| days.unwrap_or(DEFAULT_GUEST_RETENTION_DAYS)),
         anonymize_after_days,
-        default_plan: form
-            .all("default_plan")
-            .first()
-            .map(|_| form.optional("default_plan")),
+        default_plan: form.all("default_plan").first().map(|_| form.optional("default_plan")),
         refuse_common_passwords: switch("refuse_common_passwords"),
         front_desk_sees_members: switch("front_desk_sees_members"),
         registration,

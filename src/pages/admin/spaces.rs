@@ -70,9 +70,8 @@ async fn listed(
     let service = ctx.service();
     let read = read(|consistency| service.counted_spaces(admin, consistency, after, PAGE)).await?;
     let locale = &ctx.locale;
-    let spaces = sorted_by_name(&read.indexed.value.items, |counts| {
-        counts.space.details.name.as_str()
-    });
+    let spaces =
+        sorted_by_name(&read.indexed.value.items, |counts| counts.space.details.name.as_str());
     let problem = sent.map(|(_, problem)| problem);
     let suggested = new::Suggested {
         name: "",
@@ -105,10 +104,7 @@ async fn listed(
 fn card(ctx: &PageContext, counts: &SpaceCounts) -> Markup {
     let locale = &ctx.locale;
     let details = &counts.space.details;
-    let with = [
-        ("halls", counts.halls.into()),
-        ("desks", counts.desks.into()),
-    ];
+    let with = [("halls", counts.halls.into()), ("desks", counts.desks.into())];
     html! {
         a.card.link href={ "/admin/spaces/" (details.slug) } {
             h2 { (details.name) }
@@ -126,10 +122,7 @@ fn card(ctx: &PageContext, counts: &SpaceCounts) -> Markup {
 /// Creates a space, and opens the editor for its first hall.
 pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
     match new::create(&admin_ctx, &form).await {
-        Ok(slug) => Ok(redirect(
-            &format!("/admin/spaces/{slug}/new-hall"),
-            Vec::new(),
-        )),
+        Ok(slug) => Ok(redirect(&format!("/admin/spaces/{slug}/new-hall"), Vec::new())),
         Err(failure) => {
             let problem = form_problem(failure, &admin_ctx.ctx, &form)?;
             listed(&admin_ctx, None, None, Some((&form, &problem))).await
@@ -205,11 +198,7 @@ async fn shown(
 fn outside_hours(ctx: &PageContext, slug: &Slug, left: &OutsideHours) -> Markup {
     let locale = &ctx.locale;
     let with = [("count", left.count().into())];
-    let id = if left.complete {
-        "stranded"
-    } else {
-        "stranded-so-far"
-    };
+    let id = if left.complete { "stranded" } else { "stranded-so-far" };
     let of_day = |date: &LocalDate| {
         let date = date.to_string();
         let pairs = [
@@ -282,11 +271,8 @@ fn settings(ctx: &PageContext, body: &SpaceBody, sent: Option<(&Form, &Problem)>
         VisibilityBody::Public => "public",
         VisibilityBody::Members => "members",
     };
-    let audiences = [
-        ("members", "space-members-only"),
-        ("public", "space-public"),
-    ]
-    .map(|(value, id)| (value.to_owned(), locale.t(id)));
+    let audiences = [("members", "space-members-only"), ("public", "space-public")]
+        .map(|(value, id)| (value.to_owned(), locale.t(id)));
     html! {
         h2 { (locale.t("space-settings")) }
         label.check { input type="checkbox" name="open" value="yes" checked[open]; span { (locale.t("space-takes-bookings")) } }
@@ -314,9 +300,8 @@ fn settings(ctx: &PageContext, body: &SpaceBody, sent: Option<(&Form, &Problem)>
 /// `08:00–20:00, 21:00–23:00`.
 fn show_hours(day: Option<&DayHours>) -> String {
     let periods = day.into_iter().flat_map(|day| &day.0);
-    let shown: Vec<String> = periods
-        .map(|Period([opens, closes])| format!("{opens}–{closes}"))
-        .collect();
+    let shown: Vec<String> =
+        periods.map(|Period([opens, closes])| format!("{opens}–{closes}")).collect();
     shown.join(", ")
 }
 
@@ -334,23 +319,15 @@ fn change_of(form: &Form) -> Result<SpaceChange, Failure> {
     let mut wrong: Vec<FieldError> = Vec::new();
     let hours = hours_of(form);
     let rules = rules::of_space(form, &mut wrong);
-    let slot_minutes = number(
-        form,
-        "slot_minutes",
-        MIN_SLOT_MINUTES..=MAX_SLOT_MINUTES,
-        &mut wrong,
-    );
+    let slot_minutes =
+        number(form, "slot_minutes", MIN_SLOT_MINUTES..=MAX_SLOT_MINUTES, &mut wrong);
     let closures = closures::read(form, &mut wrong);
     let visibility = match form.text("visibility").as_str() {
         "" => None,
         "public" => Some(VisibilityBody::Public),
         "members" => Some(VisibilityBody::Members),
         _ => {
-            wrong.push(FieldError::new(
-                "/visibility",
-                "unknown_value",
-                "it is public or members",
-            ));
+            wrong.push(FieldError::new("/visibility", "unknown_value", "it is public or members"));
             None
         }
     };
@@ -397,10 +374,7 @@ pub(crate) async fn change(
     match changed.await {
         Ok(space) => {
             let slug = encoded(space.value.space.details.slug.as_str());
-            Ok(redirect(
-                &format!("/admin/spaces/{slug}?done=saved"),
-                Vec::new(),
-            ))
+            Ok(redirect(&format!("/admin/spaces/{slug}?done=saved"), Vec::new()))
         }
         Err(failure) => {
             let problem = form_problem(closures::by_line(failure, &form), ctx, &form)?;

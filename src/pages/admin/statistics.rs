@@ -64,13 +64,7 @@ fn wanted(query: &str, this: Month) -> (AnalyticsQuery, Table, IgnoredParams) {
     if from != asked {
         ignored.note("month-from", &asked.to_string());
     }
-    let wanted = AnalyticsQuery {
-        from,
-        to,
-        hall: None,
-        zone: None,
-        kind,
-    };
+    let wanted = AnalyticsQuery { from, to, hall: None, zone: None, kind };
     (wanted, table, ignored)
 }
 
@@ -86,10 +80,7 @@ async fn this_month(admin_ctx: &AdminContext, space: &str) -> Result<Month, Fail
 
 /// The menu's entry: the statistics of the first space.
 pub(crate) async fn of_first_space(admin_ctx: AdminContext) -> PageResult {
-    let spaces = crate::shared::calls::all_spaces(&admin_ctx.ctx)
-        .await?
-        .indexed
-        .value;
+    let spaces = crate::shared::calls::all_spaces(&admin_ctx.ctx).await?.indexed.value;
     let first = spaces.iter().find(|space| !space.is_archived());
     let to = first.map_or("/admin/spaces".to_owned(), |it| {
         format!("/admin/spaces/{}/statistics", it.details.slug)
@@ -103,10 +94,8 @@ pub(crate) async fn show(
     RawQuery(query): RawQuery,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let (wanted, _, ignored) = wanted(
-        query.as_deref().unwrap_or(""),
-        this_month(&admin_ctx, &space).await?,
-    );
+    let (wanted, _, ignored) =
+        wanted(query.as_deref().unwrap_or(""), this_month(&admin_ctx, &space).await?);
     let service = ctx.service();
     let mut read =
         read(|consistency| service.analytics(admin, consistency, &space, &wanted)).await?;
@@ -154,10 +143,7 @@ fn percent(locale: &Locale, share: Option<u64>) -> String {
         |permille| {
             let (whole, tenths) = (permille / 10, permille % 10);
             let (whole, tenths) = (whole.to_string(), tenths.to_string());
-            locale.t_with(
-                "percent",
-                &[("whole", whole.into()), ("tenths", tenths.into())],
-            )
+            locale.t_with("percent", &[("whole", whole.into()), ("tenths", tenths.into())])
         },
     )
 }
@@ -183,12 +169,7 @@ fn share(locale: &Locale, name: String, part: u64, whole: u64) -> Bar {
     };
     // Time booked outside the current opening hours has no percentage, but still gets a bar.
     let value = part.saturating_mul(1_000_000).checked_div(whole);
-    Bar {
-        name,
-        under: None,
-        value: value.unwrap_or(0).max(part.min(1)),
-        formatted,
-    }
+    Bar { name, under: None, value: value.unwrap_or(0).max(part.min(1)), formatted }
 }
 
 fn totals(locale: &Locale, total: &Usage) -> Markup {
@@ -215,32 +196,18 @@ fn charts(locale: &Locale, analytics: &Analytics, path: &str) -> Markup {
     let total = &analytics.total;
     let weekdays = (0..7).map(|day| {
         let name = locale.t(&format!("weekday-{}-short", day + 1));
-        share(
-            name,
-            total.counts.by_weekday[day],
-            total.open.by_weekday[day],
-        )
+        share(name, total.counts.by_weekday[day], total.open.by_weekday[day])
     });
     let hours =
         (0..24).filter(|hour| total.open.by_hour[*hour] > 0 || total.counts.by_hour[*hour] > 0);
-    let hours = hours.map(|hour| {
-        share(
-            format!("{hour}"),
-            total.counts.by_hour[hour],
-            total.open.by_hour[hour],
-        )
+    let hours = hours
+        .map(|hour| share(format!("{hour}"), total.counts.by_hour[hour], total.open.by_hour[hour]));
+    let leads = total.counts.leads.iter().enumerate().map(|(number, count)| Bar {
+        name: lead(locale, number),
+        under: None,
+        value: u64::from(*count),
+        formatted: count.to_string(),
     });
-    let leads = total
-        .counts
-        .leads
-        .iter()
-        .enumerate()
-        .map(|(number, count)| Bar {
-            name: lead(locale, number),
-            under: None,
-            value: u64::from(*count),
-            formatted: count.to_string(),
-        });
     let zones = analytics.zones.iter().map(|zone| {
         let name = match &zone.zone {
             Some((_, name)) => format!("{}, {name}", zone.hall_name),
@@ -356,14 +323,10 @@ pub(crate) async fn file(
     RawQuery(query): RawQuery,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let (wanted, table, _) = wanted(
-        query.as_deref().unwrap_or(""),
-        this_month(&admin_ctx, &space).await?,
-    );
+    let (wanted, table, _) =
+        wanted(query.as_deref().unwrap_or(""), this_month(&admin_ctx, &space).await?);
     let service = ctx.service();
-    let mut indexed = service
-        .analytics(admin, Consistency::Linearizable, &space, &wanted)
-        .await?;
+    let mut indexed = service.analytics(admin, Consistency::Linearizable, &space, &wanted).await?;
     indexed.value.sort_by_name();
     let separator = ctx.locale.csv_separator();
     let slug = &indexed.value.space.details.slug;
@@ -371,10 +334,7 @@ pub(crate) async fn file(
     let mut response =
         csv(&indexed.value, table, Dialect::Spreadsheet { separator }).into_response();
     let headers = response.headers_mut();
-    headers.insert(
-        header::CONTENT_TYPE,
-        HeaderValue::from_static("text/csv; charset=utf-8"),
-    );
+    headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("text/csv; charset=utf-8"));
     if let Ok(value) = HeaderValue::try_from(format!("attachment; filename=\"{name}\"")) {
         headers.insert(header::CONTENT_DISPOSITION, value);
     }
@@ -404,11 +364,7 @@ mod tests {
         assert_eq!(asked("from=2026-02&to=2026-02"), both("2026-02", "2026-02"));
         assert_eq!(asked("from=2026-05&to=2026-02"), both("2026-02", "2026-02"));
         let (long, ..) = wanted("from=1999-01&to=2026-02", this);
-        assert_eq!(
-            long.to.number() - long.from.number(),
-            23,
-            "no more than the service takes"
-        );
+        assert_eq!(long.to.number() - long.from.number(), 23, "no more than the service takes");
     }
 
     #[test]

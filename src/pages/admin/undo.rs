@@ -46,10 +46,8 @@ pub(super) fn notice(
     action: Action,
     shown: ShownBooking,
 ) -> Result<Notice, Failure> {
-    let (id, path) = (
-        action.messages().0,
-        format!("/admin/bookings/{}/undo", shown.details.booking.id),
-    );
+    let (id, path) =
+        (action.messages().0, format!("/admin/bookings/{}/undo", shown.details.booking.id));
     Ok(message(staff_ctx, id, shown)?.undo(path, [("undo", id.to_owned())]))
 }
 
@@ -59,19 +57,13 @@ pub(super) fn message(
     shown: ShownBooking,
 ) -> Result<Notice, Failure> {
     let StaffContext { ctx, caller, .. } = staff_ctx;
-    let user = ctx
-        .service()
-        .user_of_booking(caller, &shown.details.booking)?;
+    let user = ctx.service().user_of_booking(caller, &shown.details.booking)?;
     let listed = Listed { shown, user };
     let details = &listed.shown.details;
     let with = [
         ("name", occupant_name(ctx, &listed).into()),
         ("desk", details.desk_label.to_string().into()),
-        (
-            "when",
-            ctx.interval(details.booking.interval, &details.time_zone)
-                .into(),
-        ),
+        ("when", ctx.interval(details.booking.interval, &details.time_zone).into()),
     ];
     Ok(Notice::new(ctx.locale.t_with(id, &with)))
 }
@@ -83,9 +75,7 @@ pub(super) async fn submit(
 ) -> PageResult {
     let StaffContext { ctx, caller, .. } = &staff_ctx;
     let (service, id, keyed) = (ctx.service(), booking_id(&id)?, form.write());
-    let action = Action::ALL
-        .into_iter()
-        .find(|it| it.messages().0 == form.text("undo"));
+    let action = Action::ALL.into_iter().find(|it| it.messages().0 == form.text("undo"));
     let action = action.ok_or(Failure::NotFound("page"))?;
     let undone = match action {
         Action::Book | Action::Seat => write(|| service.undo_booking(caller, &keyed, id)).await.0,
@@ -105,11 +95,9 @@ pub(super) async fn submit(
         }
     };
     let undone = undone.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
-    Ok(
-        message(&staff_ctx, action.messages().1, undone.value)?.back(
-            ctx,
-            "/admin/today",
-            &id.to_string(),
-        ),
-    )
+    Ok(message(&staff_ctx, action.messages().1, undone.value)?.back(
+        ctx,
+        "/admin/today",
+        &id.to_string(),
+    ))
 }

@@ -89,17 +89,11 @@ struct FormResult<'a> {
 
 impl<'a> FormResult<'a> {
     fn secret(secret: &'a str) -> Self {
-        Self {
-            secret: Some(secret),
-            sent: None,
-        }
+        Self { secret: Some(secret), sent: None }
     }
 
     fn wrong(form: &'a Form, problem: &'a Problem) -> Self {
-        Self {
-            secret: None,
-            sent: Some((form, problem)),
-        }
+        Self { secret: None, sent: Some((form, problem)) }
     }
 
     /// Returns the submitted form and its problem, if the form was posted to this path.
@@ -119,9 +113,7 @@ type Spaces = Vec<(SpaceId, String)>;
 async fn spaces(ctx: &PageContext) -> Result<Spaces, PageError> {
     let read = all_spaces(ctx).await?;
     let spaces = read.indexed.value.iter();
-    Ok(spaces
-        .map(|space| (space.id, space.details.name.to_string()))
-        .collect())
+    Ok(spaces.map(|space| (space.id, space.details.name.to_string())).collect())
 }
 
 /// The list, and the form of a new one.
@@ -170,10 +162,9 @@ async fn listed(
 
 fn row(ctx: &PageContext, hook: &Webhook, spaces: &Spaces) -> Markup {
     let locale = &ctx.locale;
-    let last = hook.delivered_at.map_or_else(
-        || locale.t("webhook-never"),
-        |at| format!("{} UTC", utc(ctx, at)),
-    );
+    let last = hook
+        .delivered_at
+        .map_or_else(|| locale.t("webhook-never"), |at| format!("{} UTC", utc(ctx, at)));
     html! {
         tr {
             th scope="row" { a.address href=(path(hook.id)) { (hook.url.as_str()) } }
@@ -234,9 +225,7 @@ fn fields(
         label: locale.t("webhook-url"),
         kind: "url",
         value: draft.value("url", now),
-        hint: draft
-            .clash("url", now, now)
-            .or_else(|| Some(locale.t("webhook-url-hint"))),
+        hint: draft.clash("url", now, now).or_else(|| Some(locale.t("webhook-url-hint"))),
         required: true,
     };
     let kinds = hook.and_then(|hook| hook.kinds);
@@ -245,9 +234,7 @@ fn fields(
     let all = [("all", "webhook-everything"), ("some", "webhook-some")]
         .map(|(value, word)| (value.to_owned(), locale.t(word)));
     let everywhere = (String::new(), locale.t("webhook-everywhere"));
-    let named = spaces
-        .iter()
-        .map(|(id, name)| (id.to_string(), name.clone()));
+    let named = spaces.iter().map(|(id, name)| (id.to_string(), name.clone()));
     html! {
         div.columns {
             (address.show(ctx, problem))
@@ -314,13 +301,7 @@ pub(crate) async fn show(
     Path(hook): Path<String>,
     RawQuery(query): RawQuery,
 ) -> PageResult {
-    shown(
-        &admin_ctx,
-        id_of(&hook)?,
-        query.as_deref(),
-        FormResult::default(),
-    )
-    .await
+    shown(&admin_ctx, id_of(&hook)?, query.as_deref(), FormResult::default()).await
 }
 
 async fn shown(
@@ -448,9 +429,7 @@ fn actions(ctx: &PageContext, hook: &Webhook, result: FormResult<'_>) -> Markup 
             }
         };
     let hours = WEBHOOK_OVERLAP_HOURS_DEFAULT.to_string();
-    let index = mesto_booking::ids::MessageId::from_number(hook.cursor)
-        .origin()
-        .0;
+    let index = mesto_booking::ids::MessageId::from_number(hook.cursor).origin().0;
     html! {
         div.actions {
             @if hook.state == State::Active {
@@ -555,12 +534,7 @@ pub(crate) async fn replay(
     let id = id_of(&hook)?;
     let replayed = async {
         let mut wrong = Vec::new();
-        let from_index = number(
-            &form,
-            "from_index",
-            mesto_api::extract::LOG_INDEXES,
-            &mut wrong,
-        );
+        let from_index = number(&form, "from_index", mesto_api::extract::LOG_INDEXES, &mut wrong);
         require_valid(wrong)?;
         let missing = || Failure::field("/from_index", "missing", "say from where on");
         let from_index = from_index.ok_or_else(missing)?;

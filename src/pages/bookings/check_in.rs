@@ -46,9 +46,7 @@ pub(crate) async fn at_desk(
 ) -> PageResult {
     let caller = ctx.member()?.caller;
     let service = ctx.service();
-    let place = service
-        .desk_with_space(ctx.viewer(), desk_id(&desk)?)
-        .await?;
+    let place = service.desk_with_space(ctx.viewer(), desk_id(&desk)?).await?;
     let (desk, space) = place.ok_or(Failure::NotFound("desk"))?;
     let now = Instant::from_ms(service.now_ms());
     let own = upcoming(&ctx, &caller).await?.indexed.value;
@@ -73,9 +71,7 @@ pub(crate) async fn at_desk(
                 .running
                 .and_then(|it| Interval::new(it.rest_from, booking.interval.ends()).ok());
             rest.is_some_and(|it| {
-                service
-                    .refusal_of_move(&caller, Some(booking.id), desk.id, it)
-                    .is_some()
+                service.refusal_of_move(&caller, Some(booking.id), desk.id, it).is_some()
             })
         }
         None => !is_attendee && ends.is_empty() && own.iter().all(|it| it.desk.id != desk.id),
@@ -140,19 +136,16 @@ pub(crate) async fn by_code(ctx: PageContext, Path(desk): Path<String>, form: Fo
     let service = ctx.service();
     let call = || service.check_in_at_desk(&caller, &keyed, form.channel(), desk, &scan);
     match write(call).await.0 {
-        Ok(indexed) if indexed.value.details.booking.user != caller.user => Ok(
-            crate::shared::notice::Notice::new(ctx.locale.t("attendance-arrived")).at(
+        Ok(indexed) if indexed.value.details.booking.user != caller.user => {
+            Ok(crate::shared::notice::Notice::new(ctx.locale.t("attendance-arrived")).at(
                 &ctx,
                 "/bookings",
                 "",
-            ),
-        ),
+            ))
+        }
         Ok(indexed) => {
             let booking = indexed.value.details.booking.id;
-            Ok(redirect(
-                &format!("/bookings/{booking}?done=here"),
-                Vec::new(),
-            ))
+            Ok(redirect(&format!("/bookings/{booking}?done=here"), Vec::new()))
         }
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }

@@ -59,31 +59,17 @@ pub(crate) async fn conflict_page(
     );
     // Another desk does not help against a limit of the member's own.
     let is_over_limit = problem.code() == Code::QuotaExceeded;
-    let fitting = match place
-        .as_ref()
-        .zip(time)
-        .filter(|_| is_over_limit && moving.is_none())
-    {
+    let fitting = match place.as_ref().zip(time).filter(|_| is_over_limit && moving.is_none()) {
         Some(((desk, space), time)) => {
             let which = WhichDay::On(dates::local_date(time.from, &space.details.time_zone));
             let local = mesto_service::Consistency::LOCAL;
-            let day = ctx.service().day(
-                ctx.caller(),
-                local,
-                space.details.slug.as_str(),
-                which,
-                None,
-            );
-            day.await
-                .ok()
-                .and_then(|day| what_fits(ctx, &day.value, desk, time))
+            let day =
+                ctx.service().day(ctx.caller(), local, space.details.slug.as_str(), which, None);
+            day.await.ok().and_then(|day| what_fits(ctx, &day.value, desk, time))
         }
         None => None,
     };
-    let offered = alternatives
-        .iter()
-        .map(|(desk, _)| desk.as_str())
-        .chain(free);
+    let offered = alternatives.iter().map(|(desk, _)| desk.as_str()).chain(free);
     let offered: Vec<DeskId> = offered.filter_map(|it| it.parse().ok()).collect();
     let main = html! {
         section.conflict {
@@ -152,9 +138,7 @@ async fn place_of(ctx: &PageContext, desk: &str) -> Option<(Desk, Space)> {
 
 /// The visitor's own booking that is in the way.
 pub(super) fn own_booking(problem: &Problem) -> Option<&str> {
-    problem
-        .member("booking")
-        .and_then(serde_json::Value::as_str)
+    problem.member("booking").and_then(serde_json::Value::as_str)
 }
 
 /// The way to the waitlist, where waiting may help.
@@ -194,10 +178,7 @@ pub(super) fn what_fits(
         ("starts_at", links::instant(part.starts())),
         ("ends_at", links::instant(part.ends())),
     ];
-    let text = ctx.locale.t_with(
-        "book-what-fits",
-        &[("when", ctx.locale.span(part, zone).into())],
-    );
+    let text = ctx.locale.t_with("book-what-fits", &[("when", ctx.locale.span(part, zone).into())]);
     Some(
         html! { a.button.main href=(links::with_query(&format!("/spaces/{slug}/book"), pairs)) { (text) } },
     )

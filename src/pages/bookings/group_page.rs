@@ -41,9 +41,7 @@ pub(crate) async fn group(
     let id = group_id(&id)?;
     let service = ctx.service();
     let read = read(|consistency| service.group(&caller, consistency, id)).await?;
-    let ShownGroup {
-        group, bookings, ..
-    } = read.indexed.value;
+    let ShownGroup { group, bookings, .. } = read.indexed.value;
     let placed = service.with_places(bookings).await?;
     let people = service.named_in_group(&caller, &group)?;
     let whose = |placed: &BookingWithPlace| {
@@ -56,19 +54,14 @@ pub(crate) async fn group(
     };
     let now = Instant::from_ms(service.now_ms());
     let locale = &ctx.locale;
-    let note = query
-        .as_deref()
-        .and_then(|query| query.strip_prefix("done="));
+    let note = query.as_deref().and_then(|query| query.strip_prefix("done="));
     let time = service.group_interval(&group)?;
     let has_left = |placed: &BookingWithPlace| {
         time.is_some_and(|it| !it.overlaps(placed.shown.details.booking.interval))
     };
     let seats = Vec::from_iter(placed.iter().filter(|it| !has_left(it)));
     let open = seats.iter().filter(|it| is_open(it, now));
-    let cancellable = open
-        .clone()
-        .filter(|it| !terms::is_past_deadline(&ctx, it))
-        .count();
+    let cancellable = open.clone().filter(|it| !terms::is_past_deadline(&ctx, it)).count();
     let open = open.count();
     // The URL may be revisited later, so show the note only if it is still true.
     let note = note.filter(|what| *what == "cancelled" || (*what == "booked" && open > 0));
@@ -139,10 +132,7 @@ pub(crate) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form)
     let service = ctx.service();
     let call = || service.cancel_group(&caller, &keyed, id);
     match write(call).await.0 {
-        Ok(_) => Ok(redirect(
-            &format!("/groups/{id}?done=cancelled"),
-            Vec::new(),
-        )),
+        Ok(_) => Ok(redirect(&format!("/groups/{id}?done=cancelled"), Vec::new())),
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
 }

@@ -74,10 +74,7 @@ pub(crate) async fn show(
     let lines: Vec<SeatLine> = desks
         .by_ref()
         .take(MAX_SEATS)
-        .map(|desk| SeatLine {
-            desk: line(desk),
-            ..SeatLine::default()
-        })
+        .map(|desk| SeatLine { desk: line(desk), ..SeatLine::default() })
         .collect();
     for desk in desks {
         when.params.ignored.note("desk", desk.label.as_str());
@@ -95,10 +92,8 @@ pub(crate) async fn show(
         features: when.params.features.clone(),
     };
     let wanted = request.parse()?;
-    let suggested = read(|consistency| {
-        ctx.service()
-            .suggest(&ctx.context, &caller, consistency, &wanted)
-    });
+    let suggested =
+        read(|consistency| ctx.service().suggest(&ctx.context, &caller, consistency, &wanted));
     let suggested = suggested.await?.indexed.value;
     let main = suggestions(&ctx, &when, seats, &suggested.suggestions);
     let page = Page::new(ctx.locale.t("together"), NavItem::Find, main);
@@ -115,14 +110,8 @@ fn parse_seats(query: &str, ignored: &mut IgnoredParams) -> (usize, BTreeSet<Des
     for (name, value) in form_urlencoded::parse(query.as_bytes()).take(256) {
         match &*name {
             "seats" => {
-                let wanted = value
-                    .trim()
-                    .parse()
-                    .ok()
-                    .filter(|it| (1..=MAX_SEATS).contains(it));
-                seats = ignored
-                    .known("together-seats", &value, wanted)
-                    .unwrap_or(seats);
+                let wanted = value.trim().parse().ok().filter(|it| (1..=MAX_SEATS).contains(it));
+                seats = ignored.known("together-seats", &value, wanted).unwrap_or(seats);
             }
             "desk" => picked.extend(value.split(' ').filter_map(|id| id.parse::<DeskId>().ok())),
             _ => {}
@@ -174,13 +163,7 @@ fn suggestions(
 /// The buttons that pick desks send this form, so the next page is for the date and time that its fields show.
 fn wanted_form(ctx: &PageContext, when: &SelectedTime, seats: usize) -> Markup {
     let (locale, day, params) = (&ctx.locale, &when.day, &when.params);
-    let view = View {
-        ctx,
-        day,
-        params,
-        chosen: Some(when.time),
-        moving: None,
-    };
+    let view = View { ctx, day, params, chosen: Some(when.time), moving: None };
     html! {
         form.filter #wanted method="get" action=(path(when)) {
             label.field { span { (locale.t("date")) }
@@ -230,14 +213,8 @@ fn seats_page(
     problem: Option<&Problem>,
 ) -> Response<Body> {
     let (locale, day) = (&ctx.locale, &when.day);
-    let ids: Vec<DeskId> = seats
-        .iter()
-        .filter_map(|seat| seat.desk.0.parse().ok())
-        .collect();
-    let first = day
-        .desks
-        .iter()
-        .find(|(desk, _)| ids.first() == Some(&desk.id));
+    let ids: Vec<DeskId> = seats.iter().filter_map(|seat| seat.desk.0.parse().ok()).collect();
+    let first = day.desks.iter().find(|(desk, _)| ids.first() == Some(&desk.id));
     let hall = first.and_then(|(desk, _)| day.halls.iter().find(|hall| hall.id == desk.hall));
     let count = [("count", seats.len().into())];
     let others = DayParams::at(when.time, &day.space.details.time_zone).link(&path(when));
@@ -313,10 +290,9 @@ pub(crate) async fn create(ctx: PageContext, form: Form) -> PageResult {
         Err(failure) => Err(failure),
     };
     match booked {
-        Ok(indexed) => Ok(redirect(
-            &format!("/groups/{}?done=booked", indexed.value.group.id),
-            Vec::new(),
-        )),
+        Ok(indexed) => {
+            Ok(redirect(&format!("/groups/{}?done=booked", indexed.value.group.id), Vec::new()))
+        }
         Err(failure) => conflicts_page(&ctx, &form, &request, failure).await,
     }
 }
@@ -330,13 +306,7 @@ async fn with_addresses(ctx: &PageContext, form: &Form) -> Result<NewGroup, Fail
         }
     }
     let (starts_at, ends_at) = (form.text("starts_at"), form.optional("ends_at"));
-    GroupRequest {
-        starts_at,
-        ends_at,
-        seats,
-        answers: form.answers(),
-    }
-    .parse()
+    GroupRequest { starts_at, ends_at, seats, answers: form.answers() }.parse()
 }
 
 fn seats_of(form: &Form) -> Vec<SeatRequest> {
@@ -390,17 +360,9 @@ async fn conflicts_page(
             wrong: part
                 .map(|part| errors::of_part(&ctx.locale, part))
                 .or_else(|| error.map(|error| errors::field(&ctx.locale, error))),
-            others: part
-                .map(|part| part.alternatives.clone())
-                .unwrap_or_default(),
+            others: part.map(|part| part.alternatives.clone()).unwrap_or_default(),
         }
     });
     let lines: Vec<SeatLine> = lines.collect();
-    Ok(seats_page(
-        ctx,
-        &when,
-        &lines,
-        &request.answers,
-        Some(&problem),
-    ))
+    Ok(seats_page(ctx, &when, &lines, &request.answers, Some(&problem)))
 }

@@ -85,23 +85,17 @@ impl ListParams {
         Listing {
             status,
             from: self.from.map(|it| midnight(it).minus_ms(14 * HOUR_MS)),
-            to: self
-                .to
-                .map(|it| midnight(it).plus_ms(DAY_MS + 12 * HOUR_MS)),
+            to: self.to.map(|it| midnight(it).plus_ms(DAY_MS + 12 * HOUR_MS)),
             order: Order::LatestStart(self.before),
             limit: PAGE,
         }
     }
 
     fn is_in_period(&self, placed: &BookingWithPlace) -> bool {
-        let (interval, zone) = (
-            placed.shown.details.booking.interval,
-            &placed.shown.details.time_zone,
-        );
+        let (interval, zone) =
+            (placed.shown.details.booking.interval, &placed.shown.details.time_zone);
         self.from <= Some(dates::local_date(interval.ends().minus_ms(1), zone))
-            && self
-                .to
-                .is_none_or(|to| dates::local_date(interval.starts(), zone) <= to)
+            && self.to.is_none_or(|to| dates::local_date(interval.starts(), zone) <= to)
     }
 
     fn link(&self, next: Next) -> String {
@@ -163,26 +157,14 @@ async fn collect(
 ) -> Result<Read<(Vec<BookingWithPlace>, Option<Next>)>, Failure> {
     let mut all = Vec::new();
     loop {
-        let look = |consistency| {
-            ctx.service()
-                .bookings_with_places(caller, consistency, listing)
-        };
+        let look = |consistency| ctx.service().bookings_with_places(caller, consistency, listing);
         let Read { indexed, stale } = read(look).await?;
-        let Indexed {
-            value: (placed, next),
-            index,
-        } = indexed;
+        let Indexed { value: (placed, next), index } = indexed;
         all.extend(placed.into_iter().filter(&is_wanted));
         match next.filter(|_| all.len() < enough) {
             Some(next) => listing.order = listing.order.continued(next),
             None => {
-                return Ok(Read {
-                    indexed: Indexed {
-                        value: (all, next),
-                        index,
-                    },
-                    stale,
-                });
+                return Ok(Read { indexed: Indexed { value: (all, next), index }, stale });
             }
         }
     }
@@ -198,16 +180,11 @@ pub(crate) async fn list(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
             Read { indexed, stale }
         }
         Some(status) => {
-            collect(&ctx, &caller, params.listing(status), PAGE, |it| {
-                params.is_in_period(it)
-            })
-            .await?
+            collect(&ctx, &caller, params.listing(status), PAGE, |it| params.is_in_period(it))
+                .await?
         }
     };
-    let Indexed {
-        value: (placed, next),
-        index,
-    } = indexed;
+    let Indexed { value: (placed, next), index } = indexed;
     let groups = super::group_page::for_others(&ctx, &caller).await?;
     let now = Instant::from_ms(ctx.service().now_ms());
     let locale = &ctx.locale;

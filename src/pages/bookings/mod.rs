@@ -77,10 +77,7 @@ pub(super) async fn show(
     let date = dates::local_date(booking.interval.starts(), zone);
     let nights = DayParams::at(booking.interval.into(), zone).end_day;
     let which = (WhichDay::On(date), nights);
-    let day = ctx
-        .service()
-        .days_of_booking(&caller, booking.space, which)
-        .await?;
+    let day = ctx.service().days_of_booking(&caller, booking.space, which).await?;
     let query = query.unwrap_or_default();
     let param = |name: &str| links::parameter(&query, name);
     let is_cancelled = placed.shown.status == BookingStatus::Cancelled;
@@ -93,10 +90,7 @@ pub(super) async fn show(
     let around = Around {
         can_undo: note.as_deref() == Some("cancelled")
             && ctx.service().may_restore(&caller, booking),
-        promoted: note
-            .as_ref()
-            .map(|_| promoted(&ctx, &caller, booking))
-            .unwrap_or_default(),
+        promoted: note.as_ref().map(|_| promoted(&ctx, &caller, booking)).unwrap_or_default(),
         note,
         waited: param("waited").is_some(),
         related_links: related_links(&ctx, &caller, placed).await,
@@ -119,10 +113,7 @@ async fn related_links(ctx: &PageContext, caller: &Caller, placed: &BookingWithP
     let booking = &placed.shown.details.booking;
     let local = mesto_service::Consistency::LOCAL;
     let group = match booking.group {
-        Some(group) => Some((
-            group,
-            ctx.service().group(caller, local, group).await.is_ok(),
-        )),
+        Some(group) => Some((group, ctx.service().group(caller, local, group).await.is_ok())),
         None => None,
     };
     html! {
@@ -169,11 +160,7 @@ fn booking_main(
     day: &Day,
     around: &Around,
 ) -> Markup {
-    let (note, waited, holder) = (
-        around.note.as_deref(),
-        around.waited,
-        around.holder.as_ref(),
-    );
+    let (note, waited, holder) = (around.note.as_deref(), around.waited, around.holder.as_ref());
     let (related_links, asked) = (&around.related_links, &around.asked);
     let locale = &ctx.locale;
     let is_anothers = is_anothers(ctx, placed);
@@ -299,10 +286,7 @@ fn cancel_form(ctx: &PageContext, id: BookingId, version: u32) -> Markup {
 
 /// Tells of the desks that the waitlist gave the visitor because this booking of theirs had changed.
 fn promoted(ctx: &PageContext, caller: &Caller, changed: &Booking) -> Markup {
-    let given = ctx
-        .service()
-        .promoted_with(caller, changed)
-        .unwrap_or_default();
+    let given = ctx.service().promoted_with(caller, changed).unwrap_or_default();
     html! { @for placed in given {
         @let (details, booking) = (&placed.shown.details, &placed.shown.details.booking);
         @let id = if booking.hold.is_some() { "done-held" } else { "done-promoted" };
@@ -315,9 +299,7 @@ fn promoted(ctx: &PageContext, caller: &Caller, changed: &Booking) -> Markup {
 /// As [`promoted`], after the last cancellation among these bookings.
 fn promoted_after(ctx: &PageContext, caller: &Caller, placed: &[BookingWithPlace]) -> Markup {
     let bookings = placed.iter().map(|it| &it.shown.details.booking);
-    let last = bookings
-        .filter(|it| it.cancelled_at.is_some())
-        .max_by_key(|it| it.index);
+    let last = bookings.filter(|it| it.cancelled_at.is_some()).max_by_key(|it| it.index);
     last.map(|it| promoted(ctx, caller, it)).unwrap_or_default()
 }
 
@@ -361,17 +343,11 @@ pub(super) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form)
 pub(super) async fn undo(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = booking_id(&id)?;
-    let first = ctx
-        .service()
-        .booking(&caller, Default::default(), id)
-        .await?;
+    let first = ctx.service().booking(&caller, Default::default(), id).await?;
     let details = first.value.details;
     let booking = &details.booking;
     let keyed = form.write();
-    let call = || {
-        ctx.service()
-            .restore_booking(&caller, &keyed, form.channel(), &details)
-    };
+    let call = || ctx.service().restore_booking(&caller, &keyed, form.channel(), &details);
     match write(call).await {
         (Ok(indexed), waited) => Ok(done(indexed.value.details.booking.id, "back", waited)),
         // An alternative would be booked for the viewer, not for the booking's user or guest.
@@ -386,14 +362,7 @@ pub(super) async fn undo(ctx: PageContext, Path(id): Path<String>, form: Form) -
             let ends = [booking.interval.starts(), booking.interval.ends()].map(links::instant);
             let [from, to] = ends;
             let form = form.to("/bookings");
-            conflict_page(
-                &ctx,
-                &form,
-                failure,
-                &(booking.desk.to_string(), from, to),
-                None,
-            )
-            .await
+            conflict_page(&ctx, &form, failure, &(booking.desk.to_string(), from, to), None).await
         }
     }
 }
@@ -410,9 +379,7 @@ pub(super) async fn find_new_place(ctx: PageContext, Path(id): Path<String>) -> 
         return Ok(redirect(&format!("/bookings/{id}/edit"), Vec::new()));
     }
     let mut time = TimeRange::from(booking.interval);
-    time.from = placed
-        .running
-        .map_or(time.from, |running| running.rest_from);
+    time.from = placed.running.map_or(time.from, |running| running.rest_from);
     let plan = another_desk(&placed.space, time, Some(booking.hall), Some(id));
     Ok(redirect(&plan, Vec::new()))
 }

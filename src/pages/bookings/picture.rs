@@ -36,11 +36,7 @@ pub(crate) fn picture(
         dim: !shown.contains(&one.id),
         selected: shown.contains(&one.id),
     });
-    let drawing = Drawing {
-        hall,
-        spots: spots.collect(),
-        label: ctx.locale.t("picture-label"),
-        live: false,
-    };
+    let drawing =
+        Drawing { hall, spots: spots.collect(), label: ctx.locale.t("picture-label"), live: false };
     html! { div.plan.picture { (draw(&drawing)) } }
 }

@@ -52,11 +52,7 @@ pub(super) fn check_in_ahead(ctx: &PageContext, placed: &BookingWithPlace, now: 
 /// The buttons of a running booking.
 pub(super) fn actions(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) -> Markup {
     let booking = &placed.shown.details.booking;
-    let leave = if is_anothers(ctx, placed) {
-        "end-at"
-    } else {
-        "leave-at"
-    };
+    let leave = if is_anothers(ctx, placed) { "end-at" } else { "leave-at" };
     html! {
         @if let Some(running) = placed.running {
             div.running-do {
@@ -119,11 +115,7 @@ fn with_time(
 pub(super) fn kept_start(placed: &BookingWithPlace, desk: DeskId, picked: Instant) -> Instant {
     let booking = &placed.shown.details.booking;
     let goes_on = placed.running.is_some_and(|it| it.rest_from == picked);
-    if goes_on && booking.desk == desk {
-        booking.interval.starts()
-    } else {
-        picked
-    }
+    if goes_on && booking.desk == desk { booking.interval.starts() } else { picked }
 }
 
 /// Ends a booking with its running slot.

@@ -16,11 +16,7 @@ use crate::{
 pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let (caller, id, keyed) = (ctx.member()?.caller, series_id(&id)?, form.write());
     let is_edited = |name: &str| {
-        !form
-            .text(name)
-            .trim()
-            .lines()
-            .eq(form.text(&format!("was_{name}")).trim().lines())
+        !form.text(name).trim().lines().eq(form.text(&format!("was_{name}")).trim().lines())
     };
     let weekdays = form.all("weekday").to_vec();
     let request = SeriesChangeRequest {
@@ -28,9 +24,7 @@ pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form)
         desk: form.optional("desk"),
         start_time: form.optional("start_time"),
         // A time input cannot say 24:00.
-        end_time: form
-            .optional("end_time")
-            .map(|it| it.replace("00:00", "24:00")),
+        end_time: form.optional("end_time").map(|it| it.replace("00:00", "24:00")),
         until: form.optional("until"),
         weekdays: Some(weekdays)
             .filter(|it| !it.is_empty() && it.join(" ") != form.text("was_weekdays")),
@@ -48,12 +42,7 @@ pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form)
             edit.attendees = Some(attendees::of_form(&ctx, &form, &former).await?);
             edit.former_attendees = Some(former);
         }
-        write(|| {
-            ctx.service()
-                .change_series(&caller, &keyed, form.channel(), id, &edit)
-        })
-        .await
-        .0
+        write(|| ctx.service().change_series(&caller, &keyed, form.channel(), id, &edit)).await.0
     };
     after(&ctx, id, &form, changed.await.map(|_| "changed")).await
 }

@@ -60,9 +60,7 @@ async fn page(
 ) -> PageResult {
     let (caller, service, locale) = (ctx.member()?.caller, ctx.service(), &ctx.locale);
     let found = read(|consistency| service.series(&caller, consistency, id)).await?;
-    let ShownSeries {
-        series, bookings, ..
-    } = found.indexed.value;
+    let ShownSeries { series, bookings, .. } = found.indexed.value;
     let placed = service.with_places(bookings).await?;
     let now = Instant::from_ms(service.now_ms());
     let open = Vec::from_iter(placed.iter().filter(|placed| is_open(placed, now)));
@@ -140,24 +138,13 @@ fn holiday_form(ctx: &PageContext, id: SeriesId, refused: Option<&Refused<'_>>) 
 /// Cancels the series' bookings that can still be cancelled, either all or those within a range.
 pub(crate) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let (caller, id, keyed) = (ctx.member()?.caller, series_id(&id)?, form.write());
-    let request = SeriesCancelRequest {
-        from: form.optional("from"),
-        until: form.optional("until"),
-    };
+    let request =
+        SeriesCancelRequest { from: form.optional("from"), until: form.optional("until") };
     let cancelled = async {
         let (from, until) = request.parse()?;
-        write(|| {
-            ctx.service()
-                .cancel_series(&caller, &keyed, id, from, until)
-        })
-        .await
-        .0
+        write(|| ctx.service().cancel_series(&caller, &keyed, id, from, until)).await.0
     };
-    let holiday = form
-        .text("from")
-        .parse()
-        .ok()
-        .zip(form.text("until").parse().ok());
+    let holiday = form.text("from").parse().ok().zip(form.text("until").parse().ok());
     let result = cancelled.await.and_then(|series| {
         let bookings = series.value.bookings.iter().map(|it| &it.details);
         let (from, until) = request.parse()?;
@@ -172,9 +159,9 @@ pub(crate) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form)
         let mut dates =
             bookings.map(|it| dates::local_date(it.booking.interval.starts(), &it.time_zone));
         match holiday {
-            Some((first, last)) if !dates.any(|it| it >= first && it <= last) => Err(
-                Failure::field("/until", "no_dates", "the series has no date then"),
-            ),
+            Some((first, last)) if !dates.any(|it| it >= first && it <= last) => {
+                Err(Failure::field("/until", "no_dates", "the series has no date then"))
+            }
             _ if has_rest => Ok("partly"),
             _ => Ok("cancelled"),
         }
@@ -203,25 +190,12 @@ pub(super) async fn after(
         Failure::Refused(_) if problem.code() == Code::OverCapacity => Vec::new(),
         failure => return Err(PageError::of_form(failure, ctx, form)),
     };
-    page(
-        ctx,
-        id,
-        None,
-        Some(&Refused {
-            form,
-            problem,
-            parts,
-        }),
-    )
-    .await
+    page(ctx, id, None, Some(&Refused { form, problem, parts })).await
 }
 
 /// When it repeats, in words.
 fn describe_rule(locale: &Locale, rule: &Recurrence) -> String {
-    let days = rule
-        .weekdays
-        .iter()
-        .map(|day| locale.t(&format!("weekday-{}-short", day + 1)));
+    let days = rule.weekdays.iter().map(|day| locale.t(&format!("weekday-{}-short", day + 1)));
     let days: Vec<String> = days.collect();
     let (every, day) = match rule.frequency {
         Frequency::Weekly => ("series-weekly", 0),

@@ -29,10 +29,7 @@ pub(super) fn title_input(
 pub(crate) fn guest_name(ctx: &PageContext, details: &BookingDetails) -> Option<String> {
     let name = details.guest.as_ref().map(|it| it.person.name.to_string());
     let erased = || ctx.locale.t("guest-erased");
-    details
-        .booking
-        .is_guest()
-        .then(|| name.unwrap_or_else(erased))
+    details.booking.is_guest().then(|| name.unwrap_or_else(erased))
 }
 
 /// The title and the guest, as rows of a description list.

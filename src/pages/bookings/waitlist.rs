@@ -203,9 +203,7 @@ pub(crate) async fn list(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
     let read = read(|consistency| service.waits_with_places(&caller, consistency)).await?;
     let waits = &read.indexed.value;
     let locale = &ctx.locale;
-    let note = query
-        .as_deref()
-        .and_then(|query| query.strip_prefix("done="));
+    let note = query.as_deref().and_then(|query| query.strip_prefix("done="));
     let note = note.filter(|what| matches!(*what, "joined" | "left"));
     let main = html! {
         @if let Some(note) = note {
@@ -262,12 +260,9 @@ fn place(ctx: &PageContext, placed: &WaitWithPlace) -> String {
     let zones = placed.hall.zones.iter();
     let mut own = zones.filter(|zone| Some(zone.id) == placed.waiting.wait.wanted.zone);
     let hall = placed.hall.name.as_str();
-    let place = own
-        .next()
-        .map_or(hall.to_owned(), |zone| format!("{}, {hall}", zone.name));
+    let place = own.next().map_or(hall.to_owned(), |zone| format!("{}, {hall}", zone.name));
     let kind = placed.waiting.wait.wanted.kind();
-    ctx.locale
-        .t_of("wait-any", kind, &[("place", place.into())])
+    ctx.locale.t_of("wait-any", kind, &[("place", place.into())])
 }
 
 /// Describes the held desk and the hold's expiry.
@@ -275,11 +270,7 @@ pub(crate) fn held_until(ctx: &PageContext, placed: &BookingWithPlace, until: In
     let locale = &ctx.locale;
     let time = locale.time(until, &placed.shown.details.time_zone);
     let desk = placed.desk.label.to_string();
-    let id = if is_anothers(ctx, placed) {
-        "wait-held-of-guest"
-    } else {
-        "wait-held"
-    };
+    let id = if is_anothers(ctx, placed) { "wait-held-of-guest" } else { "wait-held" };
     locale.t_with(id, &[("desk", desk.into()), ("time", time.into())])
 }
 
@@ -324,25 +315,19 @@ pub(crate) async fn confirm(ctx: PageContext, Path(id): Path<String>, form: Form
     match write(call).await.0 {
         Ok(indexed) => {
             let booking = indexed.value.details.booking.id;
-            Ok(redirect(
-                &format!("/bookings/{booking}?done=booked"),
-                Vec::new(),
-            ))
+            Ok(redirect(&format!("/bookings/{booking}?done=booked"), Vec::new()))
         }
         Err(failure) if matches!(failure.refusal(), Some(mesto_booking::Refusal::NotFound(_))) => {
-            Ok(
-                crate::shared::notice::Notice::new(ctx.locale.t("hold-over")).at(
-                    &ctx,
-                    "/waitlist",
-                    "",
-                ),
-            )
+            Ok(crate::shared::notice::Notice::new(ctx.locale.t("hold-over")).at(
+                &ctx,
+                "/waitlist",
+                "",
+            ))
         }
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
 }
 
 fn wait_id(text: &str) -> Result<WaitId, Failure> {
-    text.parse()
-        .map_err(|_| Failure::NotFound("waitlist entry"))
+    text.parse().map_err(|_| Failure::NotFound("waitlist entry"))
 }

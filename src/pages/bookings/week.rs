@@ -41,9 +41,7 @@ impl Week {
             let date = dates::plus_days(first.date, later.into());
             if let Some(date) = date.filter(|date| *date <= first.last) {
                 let (slug, which) = (first.space.details.slug.as_str(), WhichDay::On(date));
-                let day = ctx
-                    .service()
-                    .day(ctx.caller(), Consistency::LOCAL, slug, which, None);
+                let day = ctx.service().day(ctx.caller(), Consistency::LOCAL, slug, which, None);
                 days.extend(Some(day.await?.value).filter(are_desks_open));
             }
         }
@@ -51,10 +49,7 @@ impl Week {
     }
 
     fn of(days: &[Day], usual: Option<DeskId>, viewer: Option<UserId>) -> Option<Self> {
-        let all_day = DayParams {
-            all_day: true,
-            ..DayParams::default()
-        };
+        let all_day = DayParams { all_day: true, ..DayParams::default() };
         let hours = days.iter().filter_map(|day| {
             let time = TimeRange::of(&all_day, day)?;
             Some(DayParams::at(time, &day.space.details.time_zone))
@@ -84,11 +79,7 @@ impl Week {
         let best = counted.into_iter().filter(|(free, _)| *free == most);
         let (_, desk) =
             best.min_by_key(|(_, desk)| (desk.owner() != viewer, Some(desk.id) != usual))?;
-        Some(Self {
-            dates: days.iter().map(|day| day.date).collect(),
-            time,
-            desk: desk.id,
-        })
+        Some(Self { dates: days.iter().map(|day| day.date).collect(), time, desk: desk.id })
     }
 }
 
@@ -99,23 +90,15 @@ fn working_day(day: &Day, open: TimeRange, days: usize) -> TimeRange {
         slots.filter(|slot| slot.interval.starts() >= open.from && slot.interval.ends() <= open.to);
     let nine = slots.clone().find(|slot| slot.local_minute >= 9 * 60);
     let from = nine.map_or(open.from, |slot| slot.interval.starts());
-    let share_ms = day
-        .allowance_ms
-        .get(&DeskKind::Desk)
-        .map_or(u64::MAX, |left| left / days.max(1) as u64);
+    let share_ms =
+        day.allowance_ms.get(&DeskKind::Desk).map_or(u64::MAX, |left| left / days.max(1) as u64);
     let longest = day.space.details.rules.longest_slots;
     let ends = slots
         .map(|slot| slot.interval.ends())
         .filter(|at| *at > from)
         .take(longest.map_or(usize::MAX, usize::from));
-    let fitting = ends
-        .clone()
-        .filter(|at| at.ms_since(from) <= share_ms.min(8 * HOUR_MS))
-        .max();
-    TimeRange {
-        from,
-        to: fitting.or(ends.min()).unwrap_or(open.to),
-    }
+    let fitting = ends.clone().filter(|at| at.ms_since(from) <= share_ms.min(8 * HOUR_MS)).max();
+    TimeRange { from, to: fitting.or(ends.min()).unwrap_or(open.to) }
 }
 
 /// Rooms and parking spaces may be open on a day when the desks are not.

@@ -31,19 +31,12 @@ pub(super) fn label(
     let (class, link) = match &entry.what {
         What::Block(reason) => {
             parts.push(
-                reason
-                    .as_ref()
-                    .map_or_else(|| locale.t("state-blocked"), ToString::to_string),
+                reason.as_ref().map_or_else(|| locale.t("state-blocked"), ToString::to_string),
             );
             ("closed", None)
         }
         What::Booking(it) => {
-            parts.extend(
-                it.title
-                    .iter()
-                    .map(ToString::to_string)
-                    .chain(it.name.clone()),
-            );
+            parts.extend(it.title.iter().map(ToString::to_string).chain(it.name.clone()));
             if parts.is_empty() {
                 parts.push(locale.t(if it.is_mine {
                     "calendar-key-mine"
@@ -61,12 +54,7 @@ pub(super) fn label(
                 "taken"
             };
             let invitation = || it.is_mine.then(|| "/bookings#invitations".to_owned());
-            (
-                class,
-                it.open
-                    .map(|(id, _)| format!("/bookings/{id}"))
-                    .or_else(invitation),
-            )
+            (class, it.open.map(|(id, _)| format!("/bookings/{id}")).or_else(invitation))
         }
     };
     Label {
@@ -86,10 +74,8 @@ impl Label {
 
 /// The entries of each of the calendar's dates.
 fn by_date(calendar: &Calendar) -> Vec<Vec<&Entry>> {
-    let (zone, mut days) = (
-        &calendar.space.details.time_zone,
-        vec![Vec::new(); calendar.dates.len()],
-    );
+    let (zone, mut days) =
+        (&calendar.space.details.time_zone, vec![Vec::new(); calendar.dates.len()]);
     for entry in &calendar.entries {
         let [first, last] = [entry.interval.starts(), entry.interval.ends().minus_ms(1)]
             .map(|it| dates::local_date(it, zone));
@@ -97,9 +83,7 @@ fn by_date(calendar: &Calendar) -> Vec<Vec<&Entry>> {
             calendar.dates.partition_point(|it| *it < first),
             calendar.dates.partition_point(|it| *it <= last),
         );
-        days[from..to.max(from)]
-            .iter_mut()
-            .for_each(|it| it.push(entry));
+        days[from..to.max(from)].iter_mut().for_each(|it| it.push(entry));
     }
     days
 }
@@ -141,18 +125,12 @@ fn month(shown: &Shown<'_>, days: &[Vec<&Entry>]) -> Markup {
     let (ctx, locale, calendar) = (shown.ctx, &shown.ctx.locale, shown.calendar());
     let is_one = calendar.desks.len() == 1;
     let day = |number: usize, date: LocalDate| {
-        let bookings = Vec::from_iter(
-            days[number]
-                .iter()
-                .filter(|it| matches!(it.what, What::Booking(_))),
-        );
+        let bookings =
+            Vec::from_iter(days[number].iter().filter(|it| matches!(it.what, What::Booking(_))));
         let named = days[number]
             .iter()
             .filter(|it| is_one || matches!(&it.what, What::Booking(it) if it.is_mine));
-        let slots = calendar
-            .desks
-            .iter()
-            .flat_map(|it| &calendar.slots[&it.zone][number]);
+        let slots = calendar.desks.iter().flat_map(|it| &calendar.slots[&it.zone][number]);
         let open_ms: u64 = slots.clone().map(|it| it.interval.length_ms()).sum();
         let open = slots
             .clone()
@@ -191,10 +169,7 @@ pub(crate) fn coming_days(
     let week = |date: LocalDate| {
         links::with_query(
             &path,
-            [
-                ("view", View::Mine.name().to_owned()),
-                ("date", date.to_string()),
-            ],
+            [("view", View::Mine.name().to_owned()), ("date", date.to_string())],
         )
     };
     html! { nav.my-week aria-label=(locale.t("calendar-mine")) { @for (date, entries) in calendar.dates.iter().zip(&days) {

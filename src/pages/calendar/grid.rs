@@ -66,26 +66,15 @@ pub(super) fn data(shown: &Shown<'_>) -> Option<Value> {
     }));
     let (first, last, step) = hours(shown);
     if has_hours {
-        let desks = calendar
-            .desks
-            .iter()
-            .map(Some)
-            .chain(calendar.desks.is_empty().then_some(None));
+        let desks =
+            calendar.desks.iter().map(Some).chain(calendar.desks.is_empty().then_some(None));
         events.extend(desks.flat_map(|desk| backgrounds(shown, desk)));
     } else {
-        events.extend(
-            calendar
-                .desks
-                .iter()
-                .flat_map(|desk| closed_days(shown, desk)),
-        );
+        events.extend(calendar.desks.iter().flat_map(|desk| closed_days(shown, desk)));
     }
     let now = LocalTime::of(calendar.now, zone);
-    let soonest = calendar
-        .entries
-        .iter()
-        .map(|it| LocalTime::of(it.interval.starts(), zone).minute)
-        .min();
+    let soonest =
+        calendar.entries.iter().map(|it| LocalTime::of(it.interval.starts(), zone).minute).min();
     let now_minute =
         (calendar.dates.contains(&now.date) && now.minute < last && shown.view != View::Mine)
             .then_some(now.minute);
@@ -94,12 +83,8 @@ pub(super) fn data(shown: &Shown<'_>) -> Option<Value> {
         json!({"id": desk.id.to_string(), "title": desk.label.as_str(), "extendedProps": about})
     };
     let day_label = |date: &LocalDate| (date.to_string(), locale.short_date(*date));
-    let hour_label = |minute: u16| {
-        (
-            format!("{:02}:{:02}", minute / 60, minute % 60),
-            locale.minute(minute),
-        )
-    };
+    let hour_label =
+        |minute: u16| (format!("{:02}:{:02}", minute / 60, minute % 60), locale.minute(minute));
     Some(json!({
         "view": view, "date": calendar.date.to_string(), "today": calendar.today.to_string(), "events": events,
         "resources": Vec::from_iter(calendar.desks.iter().map(resource)),
@@ -113,22 +98,10 @@ pub(super) fn data(shown: &Shown<'_>) -> Option<Value> {
 /// The first and the last minute that the grid shows, in whole hours, and the step in minutes on which every slot begins.
 fn hours(shown: &Shown<'_>) -> (u16, u16, u16) {
     let (calendar, zone) = (shown.calendar(), &shown.calendar().space.details.time_zone);
-    let slots = calendar
-        .slots
-        .values()
-        .flatten()
-        .flatten()
-        .map(|it| it.interval);
+    let slots = calendar.slots.values().flatten().flatten().map(|it| it.interval);
     let minutes = |it: Interval| {
-        let (from, to) = (
-            LocalTime::of(it.starts(), zone),
-            LocalTime::of_end(it.ends(), zone),
-        );
-        if from.date == to.date {
-            (from.minute, to.minute)
-        } else {
-            (0, DAY_MINUTES)
-        }
+        let (from, to) = (LocalTime::of(it.starts(), zone), LocalTime::of_end(it.ends(), zone));
+        if from.date == to.date { (from.minute, to.minute) } else { (0, DAY_MINUTES) }
     };
     let booked = calendar
         .entries
@@ -143,10 +116,7 @@ fn hours(shown: &Shown<'_>) -> (u16, u16, u16) {
         .min()
         .zip(all.iter().map(|it| it.1).max())
         .unwrap_or(USUAL_MINUTES);
-    let step = all
-        .iter()
-        .take(slots.len())
-        .fold(60, |step, (from, to)| gcd(gcd(step, *from), *to));
+    let step = all.iter().take(slots.len()).fold(60, |step, (from, to)| gcd(gcd(step, *from), *to));
     (first / 60 * 60, last.div_ceil(60) * 60, step.max(5))
 }
 
@@ -161,18 +131,10 @@ fn backgrounds(shown: &Shown<'_>, desk: Option<&Desk>) -> Vec<Value> {
             })
     };
     let mut runs = Vec::<Interval>::new();
-    for slot in calendar.slots[&desk.and_then(|it| it.zone)]
-        .iter()
-        .flatten()
-        .filter(is_open)
-    {
+    for slot in calendar.slots[&desk.and_then(|it| it.zone)].iter().flatten().filter(is_open) {
         let before = runs.pop_if(|it| it.ends() == slot.interval.starts());
         runs.extend(
-            Interval::new(
-                before.unwrap_or(slot.interval).starts(),
-                slot.interval.ends(),
-            )
-            .ok(),
+            Interval::new(before.unwrap_or(slot.interval).starts(), slot.interval.ends()).ok(),
         );
     }
     let now = Interval::new(calendar.now, calendar.now.plus_ms(2 * MINUTE_MS)).ok();
@@ -180,11 +142,7 @@ fn backgrounds(shown: &Shown<'_>, desk: Option<&Desk>) -> Vec<Value> {
         let [start, end] = ends(interval, &calendar.space.details.time_zone);
         json!({"start": start, "end": end, "display": "background", "classNames": [class], "resourceId": desk.map(|it| it.id.to_string())})
     };
-    runs.into_iter()
-        .map(|it| (it, "open"))
-        .chain(now.map(|it| (it, "now")))
-        .map(event)
-        .collect()
+    runs.into_iter().map(|it| (it, "open")).chain(now.map(|it| (it, "now"))).map(event).collect()
 }
 
 /// The days of a week on which a desk has no slot.
@@ -192,7 +150,5 @@ fn closed_days(shown: &Shown<'_>, desk: &Desk) -> Vec<Value> {
     let calendar = shown.calendar();
     let days = calendar.dates.iter().zip(&calendar.slots[&desk.zone]);
     let event = |(date, _)| json!({"start": format!("{date}T00:00:00"), "end": format!("{date}T23:59:00"), "display": "background", "classNames": ["closed"], "resourceId": desk.id.to_string()});
-    days.filter(|(_, slots)| slots.is_empty() || !desk.active)
-        .map(event)
-        .collect()
+    days.filter(|(_, slots)| slots.is_empty() || !desk.active).map(event).collect()
 }

@@ -94,17 +94,9 @@ pub(super) async fn show(
     RawQuery(query): RawQuery,
 ) -> PageResult {
     let shown = Shown::read(&ctx, &space, &query.unwrap_or_default(), None).await?;
-    let title = format!(
-        "{} · {}",
-        ctx.locale.t("calendar"),
-        shown.calendar().space.details.name
-    );
-    let page = Page::new(title, NavItem::Calendar, shown.show())
-        .scripts(SCRIPTS)
-        .wide();
-    Ok(page
-        .at_index(shown.read.indexed.index, shown.read.stale)
-        .show(&ctx))
+    let title = format!("{} · {}", ctx.locale.t("calendar"), shown.calendar().space.details.name);
+    let page = Page::new(title, NavItem::Calendar, shown.show()).scripts(SCRIPTS).wide();
+    Ok(page.at_index(shown.read.indexed.index, shown.read.stale).show(&ctx))
 }
 
 /// The part of the page that changes, for its script.
@@ -139,11 +131,7 @@ impl<'a> Shown<'a> {
         let view = params
             .ignored
             .known("shapes", &value("view"), named)
-            .unwrap_or(if room.is_some() {
-                View::Week
-            } else {
-                View::Day
-            });
+            .unwrap_or(if room.is_some() { View::Week } else { View::Day });
         let desk = room.or_else(|| value("desk").parse().ok());
         let subject = if view == View::Mine {
             ctx.member()?;
@@ -173,15 +161,7 @@ impl<'a> Shown<'a> {
         })
         .await;
         let read = read.map_err(|failure| ctx.unless_unknown(failure))?;
-        Ok(Self {
-            ctx,
-            read,
-            view,
-            params,
-            desk,
-            is_embedded: room.is_some(),
-            request_link: None,
-        })
+        Ok(Self { ctx, read, view, params, desk, is_embedded: room.is_some(), request_link: None })
     }
 
     fn calendar(&self) -> &Calendar {
@@ -193,28 +173,19 @@ impl<'a> Shown<'a> {
     }
 
     fn path(&self) -> String {
-        self.desk.filter(|_| self.is_embedded).map_or_else(
-            || format!("{}/calendar", self.space_path()),
-            crate::rooms::path,
-        )
+        self.desk
+            .filter(|_| self.is_embedded)
+            .map_or_else(|| format!("{}/calendar", self.space_path()), crate::rooms::path)
     }
 
     fn link(&self, view: View, date: LocalDate) -> String {
-        let params = DayParams {
-            from: None,
-            to: None,
-            end_day: 0,
-            all_day: false,
-            ..self.params.on(date)
-        };
+        let params =
+            DayParams { from: None, to: None, end_day: 0, all_day: false, ..self.params.on(date) };
         let link = links::replacing(&params.link(&self.path()), "view", Some(view.name()));
         links::replacing(
             &link,
             "desk",
-            self.desk
-                .filter(|_| !self.is_embedded)
-                .map(|it| it.to_string())
-                .as_deref(),
+            self.desk.filter(|_| !self.is_embedded).map(|it| it.to_string()).as_deref(),
         )
     }
 
@@ -233,10 +204,7 @@ impl<'a> Shown<'a> {
         let pairs = [
             ("desk", desk.map(|it| it.to_string())),
             ("kind", kind),
-            (
-                "date",
-                date.map(|it| it.max(self.calendar().today).to_string()),
-            ),
+            ("date", date.map(|it| it.max(self.calendar().today).to_string())),
             ("moving", self.params.moving.map(|it| it.to_string())),
             (BACK, Some(self.here())),
         ];
@@ -253,10 +221,7 @@ impl<'a> Shown<'a> {
     pub(crate) fn show(&self) -> Markup {
         let (ctx, locale, calendar) = (self.ctx, &self.ctx.locale, self.calendar());
         let (details, grid) = (&calendar.space.details, grid::data(self));
-        let room = self
-            .desk
-            .filter(|_| self.is_embedded)
-            .map(|it| it.to_string());
+        let room = self.desk.filter(|_| self.is_embedded).map(|it| it.to_string());
         let query = links::replacing(&self.here(), "room", room.as_deref());
         html! {
             div.find.calendar.has-grid[grid.is_some()] data-space=(details.slug) data-index=(self.read.indexed.index)
@@ -290,19 +255,14 @@ impl<'a> Shown<'a> {
     /// The period before, this one, and the next.
     fn steps(&self) -> Markup {
         let (locale, calendar) = (&self.ctx.locale, self.calendar());
-        let (date, first, last) = (
-            calendar.date,
-            calendar.dates[0],
-            calendar.dates[calendar.dates.len() - 1],
-        );
+        let (date, first, last) =
+            (calendar.date, calendar.dates[0], calendar.dates[calendar.dates.len() - 1]);
         let day = i32::from(date.day());
         let (back, on, name) = match self.view {
             View::Day => (-1, 1, locale.near_date(date, calendar.today)),
-            View::Week | View::Mine => (
-                -7,
-                7,
-                format!("{} – {}", locale.short_date(first), locale.short_date(last)),
-            ),
+            View::Week | View::Mine => {
+                (-7, 7, format!("{} – {}", locale.short_date(first), locale.short_date(last)))
+            }
             View::Month => (-day, 32 - day, month_name(locale, Month::of(date))),
         };
         let step = |days, id, picture| {

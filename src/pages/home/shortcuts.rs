@@ -46,9 +46,7 @@ pub(super) fn show(
     };
     let again = last.and_then(|last| {
         let before = last.shown.details.booking.interval;
-        let mut times = dates
-            .iter()
-            .filter_map(|date| same_time(&schedule, before, *date));
+        let mut times = dates.iter().filter_map(|date| same_time(&schedule, before, *date));
         let time = times.find(|time| {
             time.starts() >= day.bookable
                 && !booked.iter().any(|own| own.overlaps(*time))
@@ -63,11 +61,7 @@ pub(super) fn show(
             ("ends_at", links::instant(time.ends())),
         ];
         let link = links::with_query(&format!("{path}/book"), pairs);
-        Some((
-            link,
-            &last.desk.label,
-            ctx.interval(time, &details.time_zone),
-        ))
+        Some((link, &last.desk.label, ctx.interval(time, &details.time_zone)))
     });
     html! {
         ul.shortcuts {

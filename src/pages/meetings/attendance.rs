@@ -43,14 +43,8 @@ pub(crate) async fn act(ctx: PageContext, form: Form) -> PageResult {
         }
         .parse()?,
     };
-    match write(|| ctx.service().use_invitation(&ctx.context, &token, action))
-        .await
-        .0
-    {
-        Ok(_) => Ok(redirect(
-            &links::with_query(PATH, [("token", token)]),
-            Vec::new(),
-        )),
+    match write(|| ctx.service().use_invitation(&ctx.context, &token, action)).await.0 {
+        Ok(_) => Ok(redirect(&links::with_query(PATH, [("token", token)]), Vec::new())),
         Err(failure @ Failure::Refused(_)) => page(&ctx, &token, Some(failure)).await,
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
@@ -60,17 +54,10 @@ async fn page(ctx: &PageContext, token: &str, refused: Option<Failure>) -> PageR
     // No form may name a page whose address has the token.
     ctx.set_return_page("/");
     let (locale, problem) = (&ctx.locale, refused.map(mesto_api::problem::Problem::from));
-    let mut status = problem
-        .as_ref()
-        .map(|it| it.code().status())
-        .unwrap_or_default();
+    let mut status = problem.as_ref().map(|it| it.code().status()).unwrap_or_default();
     let body = match ctx.service().invitation(token).await {
         Ok(shown) => {
-            let link = Link {
-                ctx,
-                token,
-                shown: &shown.value,
-            };
+            let link = Link { ctx, token, shown: &shown.value };
             html! {
                 @if let Some(problem) = problem.filter(|_| shown.value.ending.is_none()) { p.alert role="alert" { (errors::title(locale, &problem)) } }
                 (link.meeting())
@@ -116,12 +103,8 @@ impl Link<'_> {
             };
             return html! { h1 { (locale.t(id)) } };
         };
-        let all_have = |response| {
-            shown
-                .dates
-                .iter()
-                .all(|(it, _)| it.attendee.response() == Some(response))
-        };
+        let all_have =
+            |response| shown.dates.iter().all(|(it, _)| it.attendee.response() == Some(response));
         let (is_series, zone) = (shown.dates.len() > 1, &details.time_zone);
         let button = |response: Response, [one, all]: [&str; 2]| {
             html! { @if !all_have(response) {
@@ -153,12 +136,8 @@ impl Link<'_> {
     }
 
     fn check_in(&self) -> Markup {
-        let mut invited = self
-            .shown
-            .dates
-            .iter()
-            .map(|(it, _)| it)
-            .filter(|it| it.attendee.is_invited());
+        let mut invited =
+            self.shown.dates.iter().map(|(it, _)| it).filter(|it| it.attendee.is_invited());
         let due = invited
             .next()
             .filter(|it| !it.booking.is_pending() && it.check_in_opens_at() <= self.shown.now);

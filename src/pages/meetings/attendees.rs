@@ -35,11 +35,7 @@ pub(crate) async fn of_form(
     form: &Form,
     listed: &[Person],
 ) -> Result<Vec<Person>, Failure> {
-    let mut entries = requests(&format!(
-        "{}\n{}",
-        form.text("attendees"),
-        form.text("colleague")
-    ));
+    let mut entries = requests(&format!("{}\n{}", form.text("attendees"), form.text("colleague")));
     let mut picked = Vec::new();
     let mut names = Vec::from_iter(entries.iter().filter_map(|it| it.name.clone()));
     for (number, entry) in entries.iter_mut().enumerate().take(MAX_ATTENDEES) {
@@ -60,9 +56,7 @@ pub(crate) async fn of_form(
                 names.remove(own);
             }
             let numbered = (2..=MAX_ATTENDEES).map(|it| format!("{name} ({it})"));
-            let name = std::iter::once(name.clone())
-                .chain(numbered)
-                .find(|it| !names.contains(it));
+            let name = std::iter::once(name.clone()).chain(numbered).find(|it| !names.contains(it));
             names.extend(name.clone());
             (entry.name, entry.email) = (name, Some(address.to_string()));
             picked.push(address);
@@ -70,11 +64,7 @@ pub(crate) async fn of_form(
     }
     let mut people = Vec::<Person>::new();
     for mut person in parse_attendees(&entries)? {
-        person.is_picked.0 = person
-            .email
-            .as_ref()
-            .filter(|it| picked.contains(it))
-            .map(drop);
+        person.is_picked.0 = person.email.as_ref().filter(|it| picked.contains(it)).map(drop);
         if !people.iter().any(|it| it.is(&person)) {
             people.push(person);
         }
@@ -103,10 +93,7 @@ pub(crate) fn input(
 ) -> Markup {
     let (locale, entries) = (&ctx.locale, requests(&format!("{typed}\n{picking}")));
     let wrong = Vec::from_iter(
-        problem
-            .iter()
-            .flat_map(|it| it.errors())
-            .filter(|it| it.pointer.starts_with("/attendees")),
+        problem.iter().flat_map(|it| it.errors()).filter(|it| it.pointer.starts_with("/attendees")),
     );
     html! {
         div.picker data-adds-to="attendees" {
@@ -129,10 +116,7 @@ pub(crate) fn input(
 pub(crate) fn list(ctx: &PageContext, attendees: &[Attendee]) -> Markup {
     let note = |it: &Attendee| match it {
         _ if !it.is_invited() => Some("attendee-declined"),
-        Attendee {
-            arrived_at: Some(_),
-            ..
-        } => Some("today-arrived"),
+        Attendee { arrived_at: Some(_), .. } => Some("today-arrived"),
         _ if it.accepted.0.is_some() => Some("attendee-accepted"),
         _ if it.person.email.is_some() && (!it.emailed || it.missed_change) => {
             Some("attendee-not-emailed")
@@ -155,19 +139,13 @@ pub(crate) async fn invitations(ctx: &PageContext) -> Result<Markup, Failure> {
         .value;
     all.sort_by_key(|it| it.shown.details.booking.interval);
     let dates = |series| {
-        all.iter()
-            .filter(|it| it.shown.details.booking.recurring_event() == Some(series))
-            .count()
+        all.iter().filter(|it| it.shown.details.booking.recurring_event() == Some(series)).count()
     };
     let mut seen = std::collections::BTreeSet::new();
     // The next date stands for its series.
-    let next = all.iter().filter(|it| {
-        it.shown
-            .details
-            .booking
-            .recurring_event()
-            .is_none_or(|id| seen.insert(id))
-    });
+    let next = all
+        .iter()
+        .filter(|it| it.shown.details.booking.recurring_event().is_none_or(|id| seen.insert(id)));
     Ok(html! { @if !all.is_empty() { section #invitations {
         h2 { (locale.t("invitations")) }
         ul.meetings { @for invitation in next {
@@ -213,27 +191,18 @@ pub(crate) async fn decline(ctx: PageContext, Path(id): Path<String>, form: Form
 /// For one booking, or for the series that the form names.
 async fn respond(ctx: &PageContext, id: &str, form: &Form, response: Response) -> PageResult {
     let (caller, id, keyed) = (ctx.member()?.caller, booking_id(id)?, form.write());
-    let meeting = form
-        .text("series")
-        .parse()
-        .map_or(Meeting::Booking(id), Meeting::Series);
+    let meeting = form.text("series").parse().map_or(Meeting::Booking(id), Meeting::Series);
     let result = if (meeting, response) == (Meeting::Booking(id), Response::Declined) {
-        write(|| ctx.service().decline_attendance(&caller, &keyed, id))
-            .await
-            .0
+        write(|| ctx.service().decline_attendance(&caller, &keyed, id)).await.0
     } else {
-        write(|| ctx.service().respond(&caller, &keyed, meeting, response))
-            .await
-            .0
+        write(|| ctx.service().respond(&caller, &keyed, meeting, response)).await.0
     };
     result.map_err(|failure| PageError::of_form(failure, ctx, form))?;
-    Ok(
-        Notice::new(ctx.locale.t(&format!("invitation-{}", response.name()))).back(
-            ctx,
-            "/bookings",
-            "",
-        ),
-    )
+    Ok(Notice::new(ctx.locale.t(&format!("invitation-{}", response.name()))).back(
+        ctx,
+        "/bookings",
+        "",
+    ))
 }
 
 /// Whether the visitor is invited to a meeting in this room that runs, or is open for check-in.

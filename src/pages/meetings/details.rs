@@ -31,10 +31,9 @@ impl Asked {
     /// Nothing, if the desk cannot be read.
     pub(crate) async fn at(ctx: &PageContext, desk: DeskId) -> Self {
         let (service, viewer) = (ctx.service(), ctx.viewer());
-        let (Ok(Some((desk, _))), Ok(space)) = (
-            service.desk_with_space(viewer, desk).await,
-            service.rules_at(viewer, desk).await,
-        ) else {
+        let (Ok(Some((desk, _))), Ok(space)) =
+            (service.desk_with_space(viewer, desk).await, service.rules_at(viewer, desk).await)
+        else {
             return Self::default();
         };
         let is_staff = ctx.caller().is_some_and(|it| it.manages(space.id));
@@ -58,9 +57,7 @@ impl Asked {
     pub(crate) fn is_missing(&self, details: &BookingDetails) -> bool {
         let is_answered =
             |question: &Question| details.answers.iter().any(|it| question.is_answered_by(it));
-        self.questions
-            .iter()
-            .any(|it| it.is_required && !is_answered(it))
+        self.questions.iter().any(|it| it.is_required && !is_answered(it))
     }
 }
 
@@ -69,10 +66,7 @@ pub(crate) fn description_input(
     typed: &str,
     problem: Option<&Problem>,
 ) -> Markup {
-    let wrong = problem
-        .iter()
-        .flat_map(|it| it.errors())
-        .find(|it| it.pointer == "/description");
+    let wrong = problem.iter().flat_map(|it| it.errors()).find(|it| it.pointer == "/description");
     html! { @if ctx.service().has_invitations() { div {
         label.field { span { (ctx.locale.t("description-optional")) }
             textarea name="description" rows="2" aria-invalid=[wrong.map(|_| "true")] { (typed) }
@@ -88,33 +82,16 @@ pub(crate) fn description(ctx: &PageContext, details: &BookingDetails) -> Markup
 
 /// The approved place and answers of a booking that differs from them.
 pub(crate) fn approved(ctx: &PageContext, details: &BookingDetails) -> Markup {
-    let (locale, place) = (
-        &ctx.locale,
-        details
-            .approved_label
-            .as_ref()
-            .zip(details.booking.approved_as.0.as_ref()),
-    );
-    let answers = details
-        .approved_answers
-        .iter()
-        .flatten()
-        .filter(|it| !details.answers.contains(it));
+    let (locale, place) =
+        (&ctx.locale, details.approved_label.as_ref().zip(details.booking.approved_as.0.as_ref()));
+    let answers =
+        details.approved_answers.iter().flatten().filter(|it| !details.answers.contains(it));
     let is_new = |new: &&Answer| {
-        details
-            .approved_answers
-            .as_ref()
-            .is_some_and(|old| old.iter().all(|it| it.key != new.key))
+        details.approved_answers.as_ref().is_some_and(|old| old.iter().all(|it| it.key != new.key))
     };
     let answers = answers.map(|it| format!("{}: {}", it.label, questions::value(locale, it)));
     let answers = Vec::from_iter(
-        answers.chain(
-            details
-                .answers
-                .iter()
-                .filter(is_new)
-                .map(|it| format!("{}: –", it.label)),
-        ),
+        answers.chain(details.answers.iter().filter(is_new).map(|it| format!("{}: –", it.label))),
     );
     html! { @if place.is_some() || !answers.is_empty() {
         dt { (locale.t("approved-as")) }
@@ -158,10 +135,7 @@ pub(crate) async fn calendar_file(ctx: PageContext, Path(id): Path<String>) -> P
         .value;
     let headers = [
         (header::CONTENT_TYPE, "text/calendar; charset=utf-8"),
-        (
-            header::CONTENT_DISPOSITION,
-            "attachment; filename=\"booking.ics\"",
-        ),
+        (header::CONTENT_DISPOSITION, "attachment; filename=\"booking.ics\""),
         (header::CACHE_CONTROL, "no-store"),
     ];
     Ok((headers, calendar.render()).into_response())

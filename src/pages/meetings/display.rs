@@ -36,16 +36,11 @@ const LENGTHS_MAX: usize = 5;
 
 async fn device(ctx: &PageContext, headers: &HeaderMap) -> Result<Device, Failure> {
     ctx.set_return_page(PATH);
-    ctx.service()
-        .authenticate_device(ctx.sent_cookie(headers, COOKIE).unwrap_or_default())
-        .await
+    ctx.service().authenticate_device(ctx.sent_cookie(headers, COOKIE).unwrap_or_default()).await
 }
 
 pub(crate) async fn show(ctx: PageContext, headers: HeaderMap) -> PageResult {
-    let screen = match device(&ctx, &headers)
-        .await
-        .and_then(|it| ctx.service().screen(&it))
-    {
+    let screen = match device(&ctx, &headers).await.and_then(|it| ctx.service().screen(&it)) {
         Ok(screen) => Some(screen.value),
         Err(Failure::Unauthenticated) => return Ok(pairing(&ctx, None)),
         // The script keeps trying, which an error page would not.
@@ -63,20 +58,14 @@ pub(crate) async fn show(ctx: PageContext, headers: HeaderMap) -> PageResult {
         .show(&ctx);
     response.headers_mut().append(
         header::SET_COOKIE,
-        ctx.remember(
-            COOKIE,
-            ctx.sent_cookie(&headers, COOKIE).unwrap_or_default(),
-        ),
+        ctx.remember(COOKIE, ctx.sent_cookie(&headers, COOKIE).unwrap_or_default()),
     );
     Ok(response)
 }
 
 /// The part of the page that changes, for its script. `state` differs only when the screen does.
 pub(crate) async fn screen(ctx: PageContext, headers: HeaderMap) -> PageResult {
-    let body = match device(&ctx, &headers)
-        .await
-        .and_then(|it| ctx.service().screen(&it))
-    {
+    let body = match device(&ctx, &headers).await.and_then(|it| ctx.service().screen(&it)) {
         Ok(screen) => {
             let screen = screen.value;
             let state = format!("{:?} {}", screen.rooms, screen.now.as_ms() / 60_000);
@@ -86,15 +75,8 @@ pub(crate) async fn screen(ctx: PageContext, headers: HeaderMap) -> PageResult {
         Err(failure) => return Err(failure.into()),
     };
     // A tablet may never load its page again, so each request renews the cookie.
-    let cookie = ctx.remember(
-        COOKIE,
-        ctx.sent_cookie(&headers, COOKIE).unwrap_or_default(),
-    );
-    Ok((
-        [(header::CACHE_CONTROL, "no-store")],
-        [(header::SET_COOKIE, cookie)],
-        Json(body),
-    )
+    let cookie = ctx.remember(COOKIE, ctx.sent_cookie(&headers, COOKIE).unwrap_or_default());
+    Ok(([(header::CACHE_CONTROL, "no-store")], [(header::SET_COOKIE, cookie)], Json(body))
         .into_response())
 }
 
@@ -112,10 +94,7 @@ fn live(ctx: &PageContext, screen: &Screen) -> Markup {
 fn room(ctx: &PageContext, screen: &Screen, room: &RoomNow) -> Markup {
     let (locale, zone) = (&ctx.locale, &screen.time_zone);
     let with_time = |id, at| locale.t_with(id, &[("time", locale.time(at, zone).into())]);
-    let running = room
-        .meetings
-        .first()
-        .filter(|it| it.interval.contains(screen.now));
+    let running = room.meetings.first().filter(|it| it.interval.contains(screen.now));
     let later = &room.meetings[usize::from(running.is_some())..];
     let (class, state) = match room.state {
         RoomState::Taken { until } => ("taken", with_time("display-taken", until)),
@@ -139,11 +118,7 @@ fn room(ctx: &PageContext, screen: &Screen, room: &RoomNow) -> Markup {
                 it.title.as_ref().map_or("", |it| it.as_str())
             )
         });
-        format!(
-            "{}{}",
-            locale.t("today-check-in"),
-            whose.unwrap_or_default().trim_end()
-        )
+        format!("{}{}", locale.t("today-check-in"), whose.unwrap_or_default().trim_end())
     };
     html! {
         section class={ "card " (class) } {
@@ -176,11 +151,7 @@ fn room(ctx: &PageContext, screen: &Screen, room: &RoomNow) -> Markup {
 
 /// Of many lengths, the first and those that end on the half hour.
 fn offered(actions: &[Action], now: Instant) -> Vec<Action> {
-    let is_many = actions
-        .iter()
-        .filter(|it| matches!(it, Action::Book(..)))
-        .count()
-        > LENGTHS_MAX;
+    let is_many = actions.iter().filter(|it| matches!(it, Action::Book(..))).count() > LENGTHS_MAX;
     let is_round = |at: Instant| {
         at.as_ms().is_multiple_of(30 * MINUTE_MS) || at.ms_since(now) <= 15 * MINUTE_MS
     };
@@ -192,11 +163,8 @@ fn offered(actions: &[Action], now: Instant) -> Vec<Action> {
 }
 
 pub(crate) async fn press(ctx: PageContext, headers: HeaderMap, form: Form) -> PageResult {
-    let (id, at, keyed) = (
-        form.text("id"),
-        links::instant_in_query(&form.text("at")),
-        form.write(),
-    );
+    let (id, at, keyed) =
+        (form.text("id"), links::instant_in_query(&form.text("at")), form.write());
     let action = || match form.text("action").as_str() {
         "check-in" => Some(Action::CheckIn(id.parse().ok()?)),
         "book" => Some(Action::Book(id.parse().ok()?, at?)),
@@ -206,13 +174,9 @@ pub(crate) async fn press(ctx: PageContext, headers: HeaderMap, form: Form) -> P
         _ => None,
     };
     let pressed = async {
-        let (device, action) = (
-            device(&ctx, &headers).await?,
-            action().ok_or(Failure::NotFound("page"))?,
-        );
-        write(|| ctx.service().press(&device, &keyed, action))
-            .await
-            .0
+        let (device, action) =
+            (device(&ctx, &headers).await?, action().ok_or(Failure::NotFound("page"))?);
+        write(|| ctx.service().press(&device, &keyed, action)).await.0
     };
     match pressed.await {
         Ok(_) | Err(Failure::Unauthenticated) => Ok(redirect(PATH, Vec::new())),
@@ -260,12 +224,8 @@ pub(crate) async fn pair(
         Err(Failure::Refused(_)) => Ok(pairing(
             &ctx,
             Some(
-                &Failure::field(
-                    "/code",
-                    "unknown_code",
-                    "the code is wrong, used or expired",
-                )
-                .into(),
+                &Failure::field("/code", "unknown_code", "the code is wrong, used or expired")
+                    .into(),
             ),
         )),
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),

@@ -32,11 +32,7 @@ pub(crate) fn requests(typed: &str) -> Vec<AttendeeRequest> {
 fn row(line: &str) -> Option<Vec<&str>> {
     let is_row =
         line.contains('\t') || line.trim_end_matches(';').contains(';') && !line.contains("; ");
-    let cells = Vec::from_iter(
-        line.split(['\t', ';'])
-            .map(str::trim)
-            .filter(|it| !it.is_empty()),
-    );
+    let cells = Vec::from_iter(line.split(['\t', ';']).map(str::trim).filter(|it| !it.is_empty()));
     let addresses = line.matches('@').count();
     let is_header = addresses == 0 && cells.iter().any(|it| is_one_of(ADDRESS_HEADERS, it));
     (is_row && addresses == 1 && !line.contains('<') || is_header).then_some(cells)
@@ -45,31 +41,20 @@ fn row(line: &str) -> Option<Vec<&str>> {
 /// The cells before the address are the name, or else the first two after it. The rest, such as a phone number, is about the same person.
 fn person_in(cells: &[&str]) -> Option<AttendeeRequest> {
     let at = cells.iter().position(|it| it.contains('@'))?;
-    let mut person = people_in(cells[at])
-        .into_iter()
-        .find(|it| it.email.is_some())?;
+    let mut person = people_in(cells[at]).into_iter().find(|it| it.email.is_some())?;
     let (before, after) = (&cells[..at], &cells[at + 1..]);
     let is_word = |it: &&&str| it.contains(char::is_alphabetic);
     let mut words = Vec::from_iter(
-        if before.is_empty() { after } else { before }
-            .iter()
-            .filter(is_word)
-            .copied(),
+        if before.is_empty() { after } else { before }.iter().filter(is_word).copied(),
     );
-    words.truncate(if words.first().is_some_and(|it| it.contains(' ')) {
-        1
-    } else {
-        2
-    });
+    words.truncate(if words.first().is_some_and(|it| it.contains(' ')) { 1 } else { 2 });
     person.name = person.name.or_else(|| name(&words.join(" ")));
     Some(person)
 }
 
 /// A line without the name of the email's header that it was copied from.
 fn without_label(line: &str) -> &str {
-    let labelled = line
-        .split_once(':')
-        .filter(|(label, _)| is_one_of(LABELS, label));
+    let labelled = line.split_once(':').filter(|(label, _)| is_one_of(LABELS, label));
     labelled.map_or(line, |(_, rest)| rest)
 }
 
@@ -99,10 +84,7 @@ fn people_in(entry: &str) -> Vec<AttendeeRequest> {
             let (head, tail) = split_following_name(after, next, names_follow);
             (own_name, after) = (name(head), tail);
         }
-        people.push(AttendeeRequest {
-            email: Some(own.address.to_owned()),
-            name: own_name,
-        });
+        people.push(AttendeeRequest { email: Some(own.address.to_owned()), name: own_name });
         before = after;
     }
     people.extend(without_address(before));
@@ -110,10 +92,7 @@ fn people_in(entry: &str) -> Vec<AttendeeRequest> {
 }
 
 fn without_address(text: &str) -> Option<AttendeeRequest> {
-    Some(AttendeeRequest {
-        email: None,
-        name: Some(name(text)?),
-    })
+    Some(AttendeeRequest { email: None, name: Some(name(text)?) })
 }
 
 /// The addresses in an entry, and the text after the last. Programs repeat an address as its own name or link: that is one.
@@ -139,11 +118,7 @@ fn addresses(entry: &str) -> (Vec<Found<'_>>, &str) {
             Some(last) if is_bracketed && before.starts_with('"') && name(before).is_none() => {
                 (last.address, last.is_bracketed) = (address, true);
             }
-            _ => found.push(Found {
-                before,
-                address,
-                is_bracketed,
-            }),
+            _ => found.push(Found { before, address, is_bracketed }),
         }
         from = end;
     }
@@ -175,15 +150,9 @@ fn name(text: &str) -> Option<String> {
     let is_edge = |it: char| it.is_whitespace() || ",\"“”<>".contains(it);
     let text = text.trim_start_matches(|it| is_edge(it) || ")]".contains(it));
     let text = text.trim_end_matches(|it| is_edge(it) || "([".contains(it));
-    let text = text
-        .strip_prefix('\'')
-        .and_then(|it| it.strip_suffix('\''))
-        .unwrap_or(text);
+    let text = text.strip_prefix('\'').and_then(|it| it.strip_suffix('\'')).unwrap_or(text);
     let mut words = Vec::from_iter(text.split_whitespace());
-    if words
-        .first()
-        .is_some_and(|it| CONJUNCTIONS.split('|').any(|word| word == *it))
-    {
+    if words.first().is_some_and(|it| CONJUNCTIONS.split('|').any(|word| word == *it)) {
         words.remove(0);
     }
     (!words.is_empty()).then(|| words.join(" "))
@@ -197,15 +166,9 @@ mod tests {
     fn lists_are_read_as_people_type_and_programs_copy_them() {
         for (typed, expected) in [
             ("e@x.org a@x.org, b@x.org;", "|e@x.org |a@x.org |b@x.org"),
-            (
-                "\"Lee, Ann\" <c@x.org>;\r\n\nBo Li\td@x.org",
-                "Lee, Ann|c@x.org Bo Li|d@x.org",
-            ),
+            ("\"Lee, Ann\" <c@x.org>;\r\n\nBo Li\td@x.org", "Lee, Ann|c@x.org Bo Li|d@x.org"),
             ("Doe, Jo\nAnn; Bo", "Doe, Jo| Ann| Bo|"),
-            (
-                "a@x.org Una Roe\nb@x.org\tBo\tLi",
-                "Una Roe|a@x.org Bo Li|b@x.org",
-            ),
+            ("a@x.org Una Roe\nb@x.org\tBo\tLi", "Una Roe|a@x.org Bo Li|b@x.org"),
             ("a@x.org Una Roe, b@x.org Bo", "Una Roe|a@x.org Bo|b@x.org"),
             ("a@x.org Una, b@x.org", "Una|a@x.org |b@x.org"),
             ("a@x.org, Una b@x.org", "|a@x.org Una|b@x.org"),
@@ -216,15 +179,9 @@ mod tests {
             ("'a@x.org' <a@x.org>, 'Bo' <b@x.org>", "|a@x.org Bo|b@x.org"),
             ("Una (a@x.org) <A@x.org>", "Una|a@x.org"),
             ("\"una@home.org\" <a@x.org>", "|a@x.org"),
-            (
-                "Una <a@x.org<mailto:a@x.org>>, Bo [mailto:b@x.org]",
-                "Una|a@x.org Bo|b@x.org",
-            ),
+            ("Una <a@x.org<mailto:a@x.org>>, Bo [mailto:b@x.org]", "Una|a@x.org Bo|b@x.org"),
             ("Una (Acme) <o'roe@x.org>", "Una (Acme)|o'roe@x.org"),
-            (
-                "Name\tEmail\nAnn\ta@x.org\t+49 30 1234\tAcme",
-                "Ann|a@x.org",
-            ),
+            ("Name\tEmail\nAnn\ta@x.org\t+49 30 1234\tAcme", "Ann|a@x.org"),
             ("Ann;a@x.org\nBob;b@x.org", "Ann|a@x.org Bob|b@x.org"),
             ("Ann Lee; a@x.org", "Ann Lee| |a@x.org"),
             ("Ann Lee, Bob Ray, c@x.org", "Ann Lee| Bob Ray| |c@x.org"),
@@ -232,11 +189,7 @@ mod tests {
             ("Una @ Acme <a@x.org>", "Una @ Acme|a@x.org"),
         ] {
             let read = requests(typed).into_iter().map(|it| {
-                format!(
-                    "{}|{}",
-                    it.name.unwrap_or_default(),
-                    it.email.unwrap_or_default()
-                )
+                format!("{}|{}", it.name.unwrap_or_default(), it.email.unwrap_or_default())
             });
             assert_eq!(Vec::from_iter(read).join(" "), expected, "{typed}");
         }

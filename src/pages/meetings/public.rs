@@ -33,10 +33,7 @@ fn path(space: &str) -> String {
 
 /// The page on which the public asks for one room.
 pub(crate) fn link(space: &Space, room: DeskId) -> String {
-    links::with_query(
-        &path(space.details.slug.as_str()),
-        [("desk", room.to_string())],
-    )
+    links::with_query(&path(space.details.slug.as_str()), [("desk", room.to_string())])
 }
 
 /// A room's photo, description and day.
@@ -46,13 +43,8 @@ fn about(ctx: &PageContext, room: &PublicRoom, zone: &TimeZoneName) -> Markup {
         .first()
         .zip(room.slots.last())
         .and_then(|((first, _), (last, _))| Interval::new(first.starts(), last.ends()).ok());
-    let (taken, free) = (
-        room.slots
-            .iter()
-            .filter(|(_, is_free)| !is_free)
-            .map(|(it, _)| *it),
-        free_times(room),
-    );
+    let (taken, free) =
+        (room.slots.iter().filter(|(_, is_free)| !is_free).map(|(it, _)| *it), free_times(room));
     html! {
         p.fine { (crate::spaces::traits(ctx, &room.desk).join(", ")) }
         (crate::rooms::about(ctx, &room.desk))
@@ -67,10 +59,7 @@ fn free_times(room: &PublicRoom) -> Vec<Interval> {
     let mut times: Vec<Interval> = Vec::new();
     for (slot, _) in room.slots.iter().filter(|(_, is_free)| *is_free) {
         let before = times.pop_if(|it| it.ends() == slot.starts());
-        times.extend(Interval::new(
-            before.map_or(slot.starts(), Interval::starts),
-            slot.ends(),
-        ));
+        times.extend(Interval::new(before.map_or(slot.starts(), Interval::starts), slot.ends()));
     }
     times
 }
@@ -81,13 +70,7 @@ pub(crate) async fn show(
     RawQuery(query): RawQuery,
 ) -> PageResult {
     let query = query.unwrap_or_default();
-    page(
-        &ctx,
-        &space,
-        &|name| links::parameter(&query, name).unwrap_or_default(),
-        None,
-    )
-    .await
+    page(&ctx, &space, &|name| links::parameter(&query, name).unwrap_or_default(), None).await
 }
 
 /// `value` reads the query, or the form that was refused.
@@ -98,12 +81,8 @@ async fn page(
     sent: Option<(&Form, Option<&Problem>)>,
 ) -> PageResult {
     let dragged = ["local_start", "local_end"].map(|it| dates::clock_time(&value(it)));
-    let (locale, date) = (
-        &ctx.locale,
-        dragged[0]
-            .map(|(date, _)| date)
-            .or_else(|| date_bar::date_in(value)),
-    );
+    let (locale, date) =
+        (&ctx.locale, dragged[0].map(|(date, _)| date).or_else(|| date_bar::date_in(value)));
     let found = read(|consistency| ctx.service().public_rooms(consistency, space, date)).await?;
     let all = &found.indexed.value;
     let dragged =
@@ -111,16 +90,10 @@ async fn page(
     let link = |date: Option<_>, desk: String| {
         links::with_given(
             &path(space),
-            [
-                ("date", date.unwrap_or(all.date).to_string()),
-                ("desk", desk),
-            ],
+            [("date", date.unwrap_or(all.date).to_string()), ("desk", desk)],
         )
     };
-    let chosen = all
-        .rooms
-        .iter()
-        .find(|it| it.desk.id.to_string() == value("desk"));
+    let chosen = all.rooms.iter().find(|it| it.desk.id.to_string() == value("desk"));
     let title = locale.t_with("request-title", &[("space", all.name.to_string().into())]);
     let main = html! {
         h1 { (title) }
@@ -152,9 +125,7 @@ async fn page(
             } }
         }
     };
-    let status = sent
-        .and_then(|(_, problem)| Some(problem?.code().status()))
-        .unwrap_or_default();
+    let status = sent.and_then(|(_, problem)| Some(problem?.code().status())).unwrap_or_default();
     Ok(Page::new(title, NavItem::Elsewhere, main)
         .status(status)
         .at_index(found.indexed.index, found.stale)
@@ -169,28 +140,16 @@ fn request_form(
 ) -> Markup {
     let (locale, problem) = (&ctx.locale, sent.and_then(|(_, problem)| problem));
     let typed = |name: &str| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
-    let free = room
-        .slots
-        .iter()
-        .filter(|(_, is_free)| *is_free)
-        .map(|(slot, _)| *slot);
+    let free = room.slots.iter().filter(|(_, is_free)| *is_free).map(|(slot, _)| *slot);
     let time = |at| (links::instant(at), locale.time(at, &all.time_zone));
     // At first, an hour from the first free time.
     let from = from.or_else(|| free.clone().next().map(Interval::starts));
-    let run = free_times(room)
-        .into_iter()
-        .find(|it| from.is_some_and(|at| it.contains(at)));
+    let run = free_times(room).into_iter().find(|it| from.is_some_and(|at| it.contains(at)));
     let within_hour = |at: &Instant| {
-        run.zip(from)
-            .is_some_and(|(run, from)| *at <= run.ends().min(from.plus_ms(HOUR_MS)))
+        run.zip(from).is_some_and(|(run, from)| *at <= run.ends().min(from.plus_ms(HOUR_MS)))
     };
-    let ends = free
-        .clone()
-        .map(Interval::ends)
-        .filter(|it| Some(*it) > from);
-    let to = to
-        .or_else(|| ends.clone().filter(within_hour).max())
-        .or_else(|| ends.min());
+    let ends = free.clone().map(Interval::ends).filter(|it| Some(*it) > from);
+    let to = to.or_else(|| ends.clone().filter(within_hour).max()).or_else(|| ends.min());
     let chosen = |name, usual: Option<Instant>| match sent {
         Some((form, _)) => on_date(form, name, &all.time_zone),
         None => usual.map(links::instant).unwrap_or_default(),
@@ -207,9 +166,7 @@ fn request_form(
         }
         .show(ctx, problem)
     };
-    let given = sent
-        .map(|(form, _)| questions::given(form, &room.questions))
-        .unwrap_or_default();
+    let given = sent.map(|(form, _)| questions::given(form, &room.questions)).unwrap_or_default();
     html! {
         form.stack method="post" action=(path(space)) data-send {
             (ctx.hidden_fields())
@@ -250,12 +207,8 @@ pub(crate) async fn create(
     if date_bar::is_browsing(&|name| form.text(name)) {
         return page(&ctx, &space, &|name| form.text(name), Some((&form, None))).await;
     }
-    let PublicRooms {
-        rooms, time_zone, ..
-    } = service
-        .public_rooms(mesto_service::Consistency::LOCAL, &space, None)
-        .await?
-        .value;
+    let PublicRooms { rooms, time_zone, .. } =
+        service.public_rooms(mesto_service::Consistency::LOCAL, &space, None).await?.value;
     let room = rooms
         .iter()
         .find(|it| it.desk.id.to_string() == form.text("desk"))
@@ -269,24 +222,13 @@ pub(crate) async fn create(
         answers: questions::given(&form, &room.questions),
     };
     let requested = async {
-        let wanted = NewRequest {
-            language: Some(ctx.locale.language.into()),
-            ..request.parse()?
-        };
-        service
-            .request_room(&ctx.context, client, form.channel(), &space, &wanted)
-            .await
+        let wanted = NewRequest { language: Some(ctx.locale.language.into()), ..request.parse()? };
+        service.request_room(&ctx.context, client, form.channel(), &space, &wanted).await
     };
     match requested.await {
         Ok(_) => Ok(redirect("/requests/sent", Vec::new())),
         Err(failure @ (Failure::Fields(_) | Failure::Questions(_) | Failure::Refused(_))) => {
-            page(
-                &ctx,
-                &space,
-                &|name| form.text(name),
-                Some((&form, Some(&failure.into()))),
-            )
-            .await
+            page(&ctx, &space, &|name| form.text(name), Some((&form, Some(&failure.into())))).await
         }
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }
@@ -305,10 +247,8 @@ pub(crate) async fn sent(ctx: PageContext) -> PageResult {
 
 /// The page of an email's link.
 pub(crate) async fn state(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
-    let (locale, token) = (
-        &ctx.locale,
-        links::parameter(&query.unwrap_or_default(), "token").unwrap_or_default(),
-    );
+    let (locale, token) =
+        (&ctx.locale, links::parameter(&query.unwrap_or_default(), "token").unwrap_or_default());
     // No form may name a page whose address has the token.
     ctx.set_return_page("/");
     let button = |action: &str, id: &str| {
@@ -322,11 +262,7 @@ pub(crate) async fn state(ctx: PageContext, RawQuery(query): RawQuery) -> PageRe
     };
     let when = |interval, zone: &TimeZoneName| html! { dt { (locale.t("when")) } dd { strong { (locale.interval(interval, zone, None)) } " (" (locale.city(zone)) ")" } };
     let (title, main) = match ctx.service().request_state(&token).await? {
-        RequestState::Unconfirmed {
-            room,
-            interval,
-            time_zone,
-        } => (
+        RequestState::Unconfirmed { room, interval, time_zone } => (
             "request-confirm",
             html! {
                 h1 { (room.label) }
@@ -358,9 +294,7 @@ pub(crate) async fn state(ctx: PageContext, RawQuery(query): RawQuery) -> PageRe
     };
     let main =
         html! { section.narrow.ticket { p.eyebrow role="status" { (locale.t(title)) } (main) } };
-    Ok(Page::new(locale.t(title), NavItem::Elsewhere, main)
-        .once(true)
-        .show(&ctx))
+    Ok(Page::new(locale.t(title), NavItem::Elsewhere, main).once(true).show(&ctx))
 }
 
 /// The message for the status of a booking that has not started.
@@ -380,9 +314,7 @@ pub(crate) async fn confirm(ctx: PageContext, form: Form) -> PageResult {
     back_to_state(
         &ctx,
         &form,
-        write(|| ctx.service().confirm_request(&ctx.context, &token))
-            .await
-            .0,
+        write(|| ctx.service().confirm_request(&ctx.context, &token)).await.0,
     )
 }
 
@@ -391,9 +323,7 @@ pub(crate) async fn withdraw(ctx: PageContext, form: Form) -> PageResult {
     back_to_state(
         &ctx,
         &form,
-        write(|| ctx.service().withdraw_request(&ctx.context, &token))
-            .await
-            .0,
+        write(|| ctx.service().withdraw_request(&ctx.context, &token)).await.0,
     )
 }
 
@@ -402,9 +332,7 @@ pub(crate) async fn check_in(ctx: PageContext, form: Form) -> PageResult {
     back_to_state(
         &ctx,
         &form,
-        write(|| ctx.service().check_in_request(&ctx.context, &token))
-            .await
-            .0,
+        write(|| ctx.service().check_in_request(&ctx.context, &token)).await.0,
     )
 }
 

@@ -28,9 +28,8 @@ pub(crate) fn page(ctx: &PageContext, form: &Form, open: &OpenQuestions) -> Resp
     // Somebody who has not seen the questions has made no mistake.
     let was_asked = form.optional(ANSWERED).is_some() || !form.answers().is_empty();
     let wrong = was_asked.then_some(&problem);
-    let kept = form
-        .pairs()
-        .filter(|(name, _)| *name != ANSWERED && !name.starts_with(ANSWER_PREFIX));
+    let kept =
+        form.pairs().filter(|(name, _)| *name != ANSWERED && !name.starts_with(ANSWER_PREFIX));
     let title = ctx.locale.t("details-answer");
     let main = html! {
         section.narrow #questions {
@@ -48,9 +47,7 @@ pub(crate) fn page(ctx: &PageContext, form: &Form, open: &OpenQuestions) -> Resp
             }
         }
     };
-    Page::new(title, NavItem::Find, main)
-        .status(problem.code().status())
-        .show(ctx)
+    Page::new(title, NavItem::Find, main).status(problem.code().status()).show(ctx)
 }
 
 /// The answers of a form that changes a booking, if it has asked for any.
@@ -92,13 +89,8 @@ pub(crate) fn differ(
 
 /// The answers to these questions as their fields show them, each with its key.
 pub(crate) fn as_lines(locale: &Locale, questions: &[Question], answers: &GivenAnswers) -> String {
-    let line = |it: &Question| {
-        format!(
-            "{}={}\n",
-            it.key,
-            as_text(locale, answers.get(it.key.as_str()))
-        )
-    };
+    let line =
+        |it: &Question| format!("{}={}\n", it.key, as_text(locale, answers.get(it.key.as_str())));
     questions.iter().map(line).collect()
 }
 
@@ -137,16 +129,10 @@ fn input(
     let label = if question.is_required {
         question.label.to_string()
     } else {
-        ctx.locale.t_with(
-            "question-optional",
-            &[("label", question.label.to_string().into())],
-        )
+        ctx.locale.t_with("question-optional", &[("label", question.label.to_string().into())])
     };
-    let wrong = problem.and_then(|it| {
-        it.errors()
-            .iter()
-            .find(|error| error.pointer == format!("/{name}"))
-    });
+    let wrong =
+        problem.and_then(|it| it.errors().iter().find(|error| error.pointer == format!("/{name}")));
     let wrong =
         html! { @if let Some(error) = wrong { p.wrong { (errors::field(&ctx.locale, error)) } } };
     match question.kind {
@@ -163,16 +149,10 @@ fn input(
             }
             (wrong)
         },
-        QuestionKind::Text | QuestionKind::Number => Input {
-            name: &name,
-            label,
-            kind: "text",
-            complete: "off",
-            value,
-            hint: None,
-            required,
+        QuestionKind::Text | QuestionKind::Number => {
+            Input { name: &name, label, kind: "text", complete: "off", value, hint: None, required }
+                .show(ctx, problem)
         }
-        .show(ctx, problem),
     }
 }
 

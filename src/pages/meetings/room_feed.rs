@@ -32,10 +32,8 @@ pub(crate) fn link(ctx: &PageContext, desk: DeskId) -> Markup {
 /// Links to the rooms that the visitor has subscribed to.
 pub(crate) async fn list(ctx: &PageContext) -> Result<Markup, Failure> {
     let caller = ctx.caller().ok_or(Failure::Unauthenticated)?;
-    let rooms = read(|consistency| ctx.service().room_feeds(caller, consistency))
-        .await?
-        .indexed
-        .value;
+    let rooms =
+        read(|consistency| ctx.service().room_feeds(caller, consistency)).await?.indexed.value;
     Ok(html! { @if !rooms.is_empty() { section.card {
         h2 { (ctx.locale.t("room-feeds")) }
         ul { @for room in &rooms { li.user-text { a href=(path(room.id)) { (room.label) } } } }
@@ -49,15 +47,10 @@ pub(crate) async fn show(ctx: PageContext, Path(desk): Path<String>) -> PageResu
 /// `address` is that of a new link, which is shown once.
 async fn page(ctx: &PageContext, id: DeskId, address: Option<&str>) -> PageResult {
     let (caller, locale) = (ctx.member()?.caller, &ctx.locale);
-    let (desk, _) = ctx
-        .service()
-        .desk_with_space(ctx.viewer(), id)
-        .await?
-        .ok_or(Failure::NotFound("desk"))?;
-    let rooms = read(|consistency| ctx.service().room_feeds(&caller, consistency))
-        .await?
-        .indexed
-        .value;
+    let (desk, _) =
+        ctx.service().desk_with_space(ctx.viewer(), id).await?.ok_or(Failure::NotFound("desk"))?;
+    let rooms =
+        read(|consistency| ctx.service().room_feeds(&caller, consistency)).await?.indexed.value;
     let main = html! { section.narrow {
         p.eyebrow { (locale.t("calendar")) }
         h1.user-text { (desk.label) }
@@ -73,36 +66,20 @@ async fn page(ctx: &PageContext, id: DeskId, address: Option<&str>) -> PageResul
             }
         }
     } };
-    Ok(Page::new(locale.t("calendar"), NavItem::Bookings, main)
-        .once(address.is_some())
-        .show(ctx))
+    Ok(Page::new(locale.t("calendar"), NavItem::Bookings, main).once(address.is_some()).show(ctx))
 }
 
 pub(crate) async fn open(ctx: PageContext, Path(desk): Path<String>, form: Form) -> PageResult {
     let (caller, desk, keyed) = (ctx.member()?.caller, desk_id(&desk)?, form.write());
-    let opened = write(|| ctx.service().open_room_feed(&caller, &keyed, desk))
+    let opened = write(|| ctx.service().open_room_feed(&caller, &keyed, desk)).await.0;
+    let feed = opened.map_err(|failure| PageError::of_form(failure, &ctx, &form))?.value;
+    page(&ctx, desk, Some(&format!("{}{}", ctx.origin(), FeedBody::of_room(desk, &feed).path)))
         .await
-        .0;
-    let feed = opened
-        .map_err(|failure| PageError::of_form(failure, &ctx, &form))?
-        .value;
-    page(
-        &ctx,
-        desk,
-        Some(&format!(
-            "{}{}",
-            ctx.origin(),
-            FeedBody::of_room(desk, &feed).path
-        )),
-    )
-    .await
 }
 
 pub(crate) async fn close(ctx: PageContext, Path(desk): Path<String>, form: Form) -> PageResult {
     let (caller, desk, keyed) = (ctx.member()?.caller, desk_id(&desk)?, form.write());
-    let closed = write(|| ctx.service().close_room_feed(&caller, &keyed, desk))
-        .await
-        .0;
+    let closed = write(|| ctx.service().close_room_feed(&caller, &keyed, desk)).await.0;
     closed.map_err(|failure| PageError::of_form(failure, &ctx, &form))?;
     Ok(Notice::new(ctx.locale.t("room-feed-closed")).at(&ctx, &path(desk), ""))
 }

@@ -32,9 +32,7 @@ const OFFERED: usize = 3;
 const TRIED: usize = 20;
 
 fn rooms(day: &Day) -> impl Iterator<Item = &(Desk, Vec<Cell>)> {
-    day.desks
-        .iter()
-        .filter(|(desk, _)| desk.kind() == DeskKind::Room)
+    day.desks.iter().filter(|(desk, _)| desk.kind() == DeskKind::Room)
 }
 
 /// A room's slots that can be asked for, free or not.
@@ -42,20 +40,13 @@ fn slots<'a>(
     day: &'a Day,
     (desk, cells): &'a (Desk, Vec<Cell>),
 ) -> impl Iterator<Item = (Interval, Cell)> + 'a {
-    let all = day
-        .grids
-        .columns(desk.zone)
-        .iter()
-        .map(|at| (day.slots[*at].interval, cells[*at]));
+    let all = day.grids.columns(desk.zone).iter().map(|at| (day.slots[*at].interval, cells[*at]));
     all.filter(|(_, cell)| !matches!(cell, Cell::Over | Cell::Closed))
 }
 
 fn calendar(day: &Day) -> String {
     let pairs = [("date", day.date.to_string()), ("kind", "room".to_owned())];
-    links::with_query(
-        &format!("/spaces/{}/calendar", day.space.details.slug),
-        pairs,
-    )
+    links::with_query(&format!("/spaces/{}/calendar", day.space.details.slug), pairs)
 }
 
 fn sheet(day: &Day, room: &Desk, time: Interval) -> String {
@@ -74,14 +65,10 @@ pub(crate) fn offer(ctx: &PageContext, day: &Day) -> Markup {
     let mut free = Vec::from_iter(rooms(day).filter_map(|room| Some((&room.0, soonest(room)?))));
     free.sort_by_key(|(room, time)| (time.starts(), room.capacity.0));
     let can_book = |(room, time): &&(&Desk, Interval)| {
-        ctx.caller()
-            .and_then(|it| ctx.service().refusal_of(it, room.id, *time))
-            .is_none()
+        ctx.caller().and_then(|it| ctx.service().refusal_of(it, room.id, *time)).is_none()
     };
     let starts = BTreeSet::from_iter(
-        rooms(day)
-            .flat_map(|room| slots(day, room))
-            .map(|(slot, _)| slot.starts()),
+        rooms(day).flat_map(|room| slots(day, room)).map(|(slot, _)| slot.starts()),
     );
     let time = |at: &Instant| {
         (
@@ -99,10 +86,7 @@ pub(crate) fn offer(ctx: &PageContext, day: &Day) -> Markup {
         .into_iter()
         .chain(starts.range(day.now.plus_ms(1)..))
         .map(time);
-    let largest = rooms(day)
-        .filter_map(|(desk, _)| desk.capacity.0)
-        .max()
-        .unwrap_or(USUAL_PEOPLE);
+    let largest = rooms(day).filter_map(|(desk, _)| desk.capacity.0).max().unwrap_or(USUAL_PEOPLE);
     let sizes = (1..=largest)
         .filter(|it| *it <= 12 || it.is_multiple_of(5) || *it == largest)
         .map(|it| (it.to_string(), it.to_string()));
@@ -157,13 +141,11 @@ pub(crate) async fn find(
     let (caller, query) = (ctx.member()?.caller, query.unwrap_or_default());
     let value = |name| links::parameter(&query, name).unwrap_or_default();
     let which = value("date").parse().map_or(WhichDay::Next, WhichDay::On);
-    let day = read(|consistency| {
-        ctx.service()
-            .day(Some(&caller), consistency, &space, which, None)
-    })
-    .await?
-    .indexed
-    .value;
+    let day =
+        read(|consistency| ctx.service().day(Some(&caller), consistency, &space, which, None))
+            .await?
+            .indexed
+            .value;
     let people = value("people").parse().unwrap_or(USUAL_PEOPLE);
     let at = links::instant_in_query(&value("at"))
         .and_then(|at| date_bar::moved_to(day.date, &day.space.details.time_zone, at, at))
@@ -173,9 +155,7 @@ pub(crate) async fn find(
         rooms(&day).filter(|(desk, _)| desk.capacity.0.is_none_or(|it| it >= people));
     // A room that needs approval cannot be had at once, so "now" also means its next slot.
     let soon = |room| {
-        let next = slots(&day, room)
-            .map(|(slot, _)| slot.starts())
-            .find(|it| *it > at)?;
+        let next = slots(&day, room).map(|(slot, _)| slot.starts()).find(|it| *it > at)?;
         (at == day.now && next.ms_since(at) <= USUAL_MS).then(|| free_from(&day, room, next))?
     };
     let free = large_enough

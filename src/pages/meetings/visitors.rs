@@ -35,14 +35,12 @@ pub(crate) fn link(ctx: &PageContext, space: &Space) -> Markup {
 }
 
 async fn space_of(ctx: &PageContext, name: &str) -> Result<Space, Failure> {
-    Ok(
-        read(|consistency| ctx.service().space(ctx.viewer(), consistency, name))
-            .await?
-            .indexed
-            .value
-            .space
-            .clone(),
-    )
+    Ok(read(|consistency| ctx.service().space(ctx.viewer(), consistency, name))
+        .await?
+        .indexed
+        .value
+        .space
+        .clone())
 }
 
 pub(crate) async fn show(ctx: PageContext, Path(space): Path<String>) -> PageResult {
@@ -53,14 +51,11 @@ pub(crate) async fn show(ctx: PageContext, Path(space): Path<String>) -> PageRes
 async fn page(ctx: &PageContext, space: &Space, sent: Option<(&Form, &Problem)>) -> PageResult {
     let (caller, locale, zone) = (ctx.member()?.caller, &ctx.locale, &space.details.time_zone);
     let found = read(|consistency| {
-        ctx.service()
-            .visitors(&caller, consistency, space.details.slug.as_str(), None)
+        ctx.service().visitors(&caller, consistency, space.details.slug.as_str(), None)
     })
     .await?;
-    let (today, problem) = (
-        dates::local_date(Instant::from_ms(ctx.service().now_ms()), zone),
-        sent.map(|(_, it)| it),
-    );
+    let (today, problem) =
+        (dates::local_date(Instant::from_ms(ctx.service().now_ms()), zone), sent.map(|(_, it)| it));
     let typed = |name: &str| sent.map(|(form, _)| form.text(name));
     let input = |name, label, kind, usual: String| {
         let value = typed(name).unwrap_or(usual);
@@ -100,23 +95,17 @@ async fn page(ctx: &PageContext, space: &Space, sent: Option<(&Form, &Problem)>)
     } };
     let status = problem.map(|it| it.code().status()).unwrap_or_default();
     ctx.set_return_page(&path(space));
-    Ok(
-        Page::new(locale.t("visitor-expect"), NavItem::Bookings, main)
-            .status(status)
-            .at_index(found.indexed.index, found.stale)
-            .show(ctx),
-    )
+    Ok(Page::new(locale.t("visitor-expect"), NavItem::Bookings, main)
+        .status(status)
+        .at_index(found.indexed.index, found.stale)
+        .show(ctx))
 }
 
 pub(crate) async fn create(ctx: PageContext, Path(name): Path<String>, form: Form) -> PageResult {
     let (caller, keyed) = (ctx.member()?.caller, form.write());
     let space = space_of(&ctx, &name).await?;
     let expected = async {
-        let when = form
-            .text("date")
-            .parse()
-            .ok()
-            .zip(parse_minute(&form.text("expected_at")));
+        let when = form.text("date").parse().ok().zip(parse_minute(&form.text("expected_at")));
         let at = when.and_then(|(date, minute)| at_clock(&space.details.time_zone, date, minute));
         let request = VisitorRequest {
             name: form.text("name"),
@@ -126,12 +115,7 @@ pub(crate) async fn create(ctx: PageContext, Path(name): Path<String>, form: For
                 .filter(|it| !it.is_empty()),
         };
         let wanted = request.parse()?;
-        write(|| {
-            ctx.service()
-                .expect_visitor(&caller, &keyed, &name, &wanted)
-        })
-        .await
-        .0
+        write(|| ctx.service().expect_visitor(&caller, &keyed, &name, &wanted)).await.0
     };
     let problem = match expected.await {
         Ok(shown) => {
@@ -142,11 +126,9 @@ pub(crate) async fn create(ctx: PageContext, Path(name): Path<String>, form: For
                 "",
             ));
         }
-        Err(Failure::NotFound("user")) => Problem::from(Failure::field(
-            "/host",
-            "unknown_person",
-            "nobody has this address",
-        )),
+        Err(Failure::NotFound("user")) => {
+            Problem::from(Failure::field("/host", "unknown_person", "nobody has this address"))
+        }
         Err(failure @ (Failure::Fields(_) | Failure::Refused(_))) => Problem::from(failure),
         Err(failure) => return Err(PageError::of_form(failure, &ctx, &form)),
     };
@@ -154,14 +136,9 @@ pub(crate) async fn create(ctx: PageContext, Path(name): Path<String>, form: For
 }
 
 pub(crate) async fn remove(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
-    let (caller, id, keyed) = (
-        ctx.member()?.caller,
-        id.parse().map_err(|_| Failure::NotFound("visitor"))?,
-        form.write(),
-    );
-    let removed = write(|| ctx.service().remove_visitor(&caller, &keyed, id))
-        .await
-        .0;
+    let (caller, id, keyed) =
+        (ctx.member()?.caller, id.parse().map_err(|_| Failure::NotFound("visitor"))?, form.write());
+    let removed = write(|| ctx.service().remove_visitor(&caller, &keyed, id)).await.0;
     removed.map_err(|failure| PageError::of_form(failure, &ctx, &form))?;
     Ok(Notice::new(ctx.locale.t("visitor-removed")).back(&ctx, "/bookings", ""))
 }

@@ -26,28 +26,17 @@ pub(crate) fn quantity(locale: &Locale, unit: Unit, quantity: impl Into<u64>) ->
 /// An allowance's whole amount.
 pub(crate) fn amount(locale: &Locale, allowance: &Allowance) -> String {
     let all = allowance.quantity();
-    all.map_or_else(
-        || locale.t("allowance-no-limit"),
-        |all| quantity(locale, allowance.unit, all),
-    )
+    all.map_or_else(|| locale.t("allowance-no-limit"), |all| quantity(locale, allowance.unit, all))
 }
 
 pub(crate) fn kinds(locale: &Locale, kinds: Kinds) -> String {
     let names = Vec::from_iter(kinds.listed().map(|kind| kind_name(locale, kind)));
-    if names.is_empty() {
-        locale.t("allowance-everything")
-    } else {
-        names.join(" + ")
-    }
+    if names.is_empty() { locale.t("allowance-everything") } else { names.join(" + ") }
 }
 
 /// Such as "Desks: 10 days, then overage".
 pub(crate) fn describe(locale: &Locale, allowance: &Allowance) -> String {
-    let id = if allowance.overage {
-        "allowance-with-overage"
-    } else {
-        "allowance-without-overage"
-    };
+    let id = if allowance.overage { "allowance-with-overage" } else { "allowance-without-overage" };
     locale.t_with(
         id,
         &[
@@ -68,10 +57,8 @@ pub(crate) fn left(locale: &Locale, balance: &Balance) -> String {
                 ("total", amount(locale, &balance.allowance).into()),
             ],
         ),
-        None => locale.t_with(
-            "allowance-used",
-            &[("used", quantity(locale, unit, balance.used).into())],
-        ),
+        None => locale
+            .t_with("allowance-used", &[("used", quantity(locale, unit, balance.used).into())]),
     }
 }
 
@@ -121,12 +108,7 @@ pub(crate) fn uses(locale: &Locale, uses: &[Use]) -> Markup {
             id,
             &[
                 ("amount", quantity(locale, unit, used.quantity).into()),
-                (
-                    "source",
-                    locale
-                        .t(&format!("allowance-of-{}", used.after.source.name()))
-                        .into(),
-                ),
+                ("source", locale.t(&format!("allowance-of-{}", used.after.source.name())).into()),
                 ("month", month_name(locale, used.month).into()),
                 ("left", left.unwrap_or_default().into()),
             ],

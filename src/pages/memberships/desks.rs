@@ -93,11 +93,9 @@ fn release_row(ctx: &PageContext, own: &AssignedDesk, release: Interval) -> Mark
     let until = LocalTime::of_end(release.ends(), zone);
     let when = match (from.minute, until.minute) {
         (0, 1440) if from.date == until.date => locale.date(from.date),
-        (0, 1440) => format!(
-            "{} – {}",
-            locale.short_date(from.date),
-            locale.short_date(until.date)
-        ),
+        (0, 1440) => {
+            format!("{} – {}", locale.short_date(from.date), locale.short_date(until.date))
+        }
         _ => ctx.interval(release, zone),
     };
     html! {
@@ -131,10 +129,7 @@ pub(crate) async fn take_back(
 async fn change(ctx: &PageContext, desk: &str, form: &Form, action: ReleaseAction) -> PageResult {
     let caller = ctx.member()?.caller;
     let desk: DeskId = desk.parse().map_err(|_| Failure::NotFound("desk"))?;
-    let request = ReleaseRequest {
-        from: form.text("from"),
-        until: form.text("until"),
-    };
+    let request = ReleaseRequest { from: form.text("from"), until: form.text("until") };
     let changed = async {
         let (absence, keyed) = (request.parse()?, form.write());
         let service = ctx.service();
@@ -151,12 +146,7 @@ async fn change(ctx: &PageContext, desk: &str, form: &Form, action: ReleaseActio
         (Err(failure), _) => failure,
     };
     let problem = Problem::from(failure.clone());
-    let codes = [
-        Code::InvalidFields,
-        Code::SlotTaken,
-        Code::InThePast,
-        Code::Full,
-    ];
+    let codes = [Code::InvalidFields, Code::SlotTaken, Code::InThePast, Code::Full];
     if !codes.contains(&problem.code()) {
         return Err(PageError::of_form(failure, ctx, form));
     }
@@ -169,11 +159,6 @@ async fn change(ctx: &PageContext, desk: &str, form: &Form, action: ReleaseActio
         },
         _ => None,
     };
-    let refused = Refused {
-        desk,
-        form,
-        problem,
-        in_the_way,
-    };
+    let refused = Refused { desk, form, problem, in_the_way };
     super::page(ctx, None, None, Some(&refused)).await
 }

@@ -15,11 +15,7 @@ use super::{
 use crate::shared::{context::PageContext, locale::Locale};
 
 pub(crate) fn name_or_erased(locale: &Locale, name: &str) -> String {
-    if name.is_empty() {
-        locale.t("guest-erased")
-    } else {
-        name.to_owned()
-    }
+    if name.is_empty() { locale.t("guest-erased") } else { name.to_owned() }
 }
 
 /// The sentence of a form that deletes an account, if the statement keeps names.
@@ -38,23 +34,13 @@ fn amount(locale: &Locale, line: &Line, of: i64) -> String {
 }
 
 fn limit(locale: &Locale, line: &Line) -> String {
-    line.included.map_or_else(
-        || locale.t("allowance-no-limit"),
-        |it| amount(locale, line, it),
-    )
+    line.included.map_or_else(|| locale.t("allowance-no-limit"), |it| amount(locale, line, it))
 }
 
 /// The subject of a line, such as "Rooms (team)".
 fn subject(locale: &Locale, line: &Line) -> String {
-    let (kinds, note) = (
-        kinds(locale, line.kinds),
-        line.note.clone().unwrap_or_default(),
-    );
-    let named = |what: String| {
-        line.note
-            .iter()
-            .fold(what, |what, name| format!("{what}, {name}"))
-    };
+    let (kinds, note) = (kinds(locale, line.kinds), line.note.clone().unwrap_or_default());
+    let named = |what: String| line.note.iter().fold(what, |what, name| format!("{what}, {name}"));
     let of = |id| format!("{kinds} ({})", named(locale.t(id)));
     match line.item {
         Item::Team => locale.t("team"),
@@ -62,11 +48,8 @@ fn subject(locale: &Locale, line: &Line) -> String {
         Item::AssignedDesk(_) => format!("{}: {note}", locale.t("person-desk")),
         Item::PassGiven(_) => {
             let pass = named(format!("{kinds}: {}", limit(locale, line)));
-            let id = if line.used < 0 {
-                "statement-pass-taken-back"
-            } else {
-                "statement-pass-given"
-            };
+            let id =
+                if line.used < 0 { "statement-pass-taken-back" } else { "statement-pass-given" };
             locale.t_with(id, &[("pass", pass.into())])
         }
         Item::TeamAllowance | Item::PlanAllowance | Item::OutsideGuest => kinds,
@@ -83,11 +66,7 @@ fn dates(locale: &Locale, line: &Line) -> Markup {
     };
     let not_counted =
         (line.unit.is_none() && line.used == 0).then(|| locale.t("statement-former-plan"));
-    let all = [
-        date("statement-from", line.from),
-        date("pass-until", line.until),
-        not_counted,
-    ];
+    let all = [date("statement-from", line.from), date("pass-until", line.until), not_counted];
     let all = Vec::from_iter(all.into_iter().flatten());
     html! { @if !all.is_empty() { " " span.fine { (all.join(", ")) } } }
 }
@@ -116,10 +95,7 @@ pub(crate) fn corrections<'a>(
     payer: impl Fn(&Entry) -> Markup,
 ) -> Markup {
     let of_entry = |entry: &'a Entry| {
-        entry
-            .figures
-            .invoiced()
-            .filter_map(move |line| Some((entry, line.corrects?, line)))
+        entry.figures.invoiced().filter_map(move |line| Some((entry, line.corrects?, line)))
     };
     let all = Vec::from_iter(entries.flat_map(of_entry));
     let signed = |line: &Line, by: i64| match by {

@@ -64,10 +64,7 @@ async fn page(
     let desks = service.own_desks(&caller, local).await?.value;
     let statement = service.own_statement(&caller, local, month.unwrap_or(allowance.month));
     let statement = statement.await?.value;
-    let own = statement
-        .entries
-        .iter()
-        .find(|it| it.figures.payer == Payer::Member(caller.user));
+    let own = statement.entries.iter().find(|it| it.figures.payer == Payer::Member(caller.user));
     let main = html! {
         h1 { (locale.t("membership")) }
         @if let Some(done) = done { div.banner.done role="status" { strong { (locale.t(done)) } } }
@@ -157,30 +154,20 @@ fn hours_left(locale: &Locale, allowance: &MemberMonth) -> Option<String> {
 /// The sentence about a change of plan that is entered ahead.
 pub(crate) fn next_plan(locale: &Locale, membership: &MemberMonth) -> Option<String> {
     let (from, plan) = membership.next_plan.as_ref()?;
-    let plan = plan
-        .as_ref()
-        .map_or_else(|| locale.t("membership-no-plan"), ToString::to_string);
+    let plan = plan.as_ref().map_or_else(|| locale.t("membership-no-plan"), ToString::to_string);
     Some(locale.t_with(
         "next-plan-is",
-        &[
-            ("month", month_name(locale, *from).into()),
-            ("plan", plan.into()),
-        ],
+        &[("month", month_name(locale, *from).into()), ("plan", plan.into())],
     ))
 }
 
 /// The same for a change of team.
 pub(crate) fn next_team(locale: &Locale, membership: &MemberMonth) -> Option<String> {
     let (from, team) = membership.next_team.as_ref()?;
-    let team = team
-        .as_ref()
-        .map_or_else(|| locale.t("team-no-team"), ToString::to_string);
+    let team = team.as_ref().map_or_else(|| locale.t("team-no-team"), ToString::to_string);
     Some(locale.t_with(
         "next-plan-is",
-        &[
-            ("month", month_name(locale, *from).into()),
-            ("plan", team.into()),
-        ],
+        &[("month", month_name(locale, *from).into()), ("plan", team.into())],
     ))
 }
 
@@ -201,23 +188,12 @@ pub(crate) fn booked_kinds(locale: &Locale, used: &Used) -> String {
         let days = allowances::quantity(locale, Unit::Days, used.days(kind));
         let hours = allowances::quantity(locale, Unit::Hours, used.booked_minutes(kind, false));
         // Days say nothing of a room, which is booked by the hour.
-        let amount = if kind == DeskKind::Room {
-            hours
-        } else {
-            format!("{days}, {hours}")
-        };
+        let amount = if kind == DeskKind::Room { hours } else { format!("{days}, {hours}") };
         format!("{}: {amount}", kind_name(locale, kind))
     };
-    let mut parts = Vec::from_iter(
-        DeskKind::ALL
-            .into_iter()
-            .filter(|kind| used.days(*kind) > 0)
-            .map(part),
-    );
-    let guests: u64 = DeskKind::ALL
-        .iter()
-        .map(|kind| used.booked_minutes(*kind, true))
-        .sum();
+    let mut parts =
+        Vec::from_iter(DeskKind::ALL.into_iter().filter(|kind| used.days(*kind) > 0).map(part));
+    let guests: u64 = DeskKind::ALL.iter().map(|kind| used.booked_minutes(*kind, true)).sum();
     if guests > 0 {
         parts.push(format!(
             "{}: {}",
@@ -225,11 +201,7 @@ pub(crate) fn booked_kinds(locale: &Locale, used: &Used) -> String {
             allowances::quantity(locale, Unit::Hours, guests)
         ));
     }
-    if parts.is_empty() {
-        "–".to_owned()
-    } else {
-        parts.join(" · ")
-    }
+    if parts.is_empty() { "–".to_owned() } else { parts.join(" · ") }
 }
 
 /// Such as "Mar 2026".
@@ -296,41 +268,19 @@ pub(crate) async fn own_desk(ctx: &PageContext) -> Result<Option<String>, Failur
     let Some(caller) = ctx.caller() else {
         return Ok(None);
     };
-    let desks = ctx
-        .service()
-        .own_desks(caller, Consistency::LOCAL)
-        .await?
-        .value;
-    let Some(AssignedDesk {
-        desk,
-        space,
-        releases,
-    }) = desks.first()
-    else {
+    let desks = ctx.service().own_desks(caller, Consistency::LOCAL).await?.value;
+    let Some(AssignedDesk { desk, space, releases }) = desks.first() else {
         return Ok(None);
     };
     let slug = space.details.slug.as_str();
-    let day = ctx
-        .service()
-        .day(Some(caller), Consistency::LOCAL, slug, WhichDay::Next, None);
+    let day = ctx.service().day(Some(caller), Consistency::LOCAL, slug, WhichDay::Next, None);
     let Ok(day) = day.await.map(|it| it.value) else {
         return Ok(None);
     };
-    let cells = day
-        .desks
-        .iter()
-        .filter(|(it, _)| it.id == desk.id)
-        .flat_map(|(_, cells)| cells);
+    let cells = day.desks.iter().filter(|(it, _)| it.id == desk.id).flat_map(|(_, cells)| cells);
     let is_gone = !desk.active
-        || cells
-            .into_iter()
-            .any(|it| matches!(it, Cell::Taken | Cell::Blocked))
-        || day
-            .slots
-            .iter()
-            .any(|slot| releases.iter().any(|it| it.overlaps(slot.interval)));
-    Ok((!is_gone).then(|| {
-        ctx.locale
-            .t_with("own-desk-waits", &[("desk", desk.label.to_string().into())])
-    }))
+        || cells.into_iter().any(|it| matches!(it, Cell::Taken | Cell::Blocked))
+        || day.slots.iter().any(|slot| releases.iter().any(|it| it.overlaps(slot.interval)));
+    Ok((!is_gone)
+        .then(|| ctx.locale.t_with("own-desk-waits", &[("desk", desk.label.to_string().into())])))
 }

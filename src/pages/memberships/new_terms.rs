@@ -31,10 +31,7 @@ pub(crate) fn choice(ctx: &PageContext, sent: Option<&Form>) -> Markup {
 /// The field of an Undo, which asks nothing and names the month of the change.
 pub(crate) fn undo_field(ctx: &PageContext) -> (&'static str, String) {
     let month = ctx.service().month_of_terms();
-    (
-        TERMS_FROM,
-        month.map_or_else(|| THIS_MONTH.to_owned(), |it| it.to_string()),
-    )
+    (TERMS_FROM, month.map_or_else(|| THIS_MONTH.to_owned(), |it| it.to_string()))
 }
 
 fn past(locale: &Locale, past: &Past, other: &Past) -> Markup {

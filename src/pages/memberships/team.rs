@@ -46,10 +46,7 @@ async fn page(ctx: &PageContext, query: &str, sent: Option<(&Form, &Problem)>) -
     let (caller, service, locale) = (ctx.member()?.caller, ctx.service(), &ctx.locale);
     let month: Option<Month> = links::parameter(query, "month").and_then(|it| it.parse().ok());
     let found = read(|consistency| service.my_team(&caller, consistency, month)).await?;
-    let invitations = service
-        .my_team_invitations(&caller, Consistency::LOCAL)
-        .await?
-        .value;
+    let invitations = service.my_team_invitations(&caller, Consistency::LOCAL).await?.value;
     let mine = found.indexed.value.as_ref();
     let managed = match mine.filter(|it| it.is_manager) {
         Some(mine) => Some(managed(ctx, mine, query, sent).await?),
@@ -100,15 +97,10 @@ async fn managed(
     sent: Option<(&Form, &Problem)>,
 ) -> Result<Markup, PageError> {
     let (caller, locale) = (ctx.member()?.caller, &ctx.locale);
-    let bookings = ctx
-        .service()
-        .team_bookings(&caller, Consistency::LOCAL, Some(mine.month));
+    let bookings = ctx.service().team_bookings(&caller, Consistency::LOCAL, Some(mine.month));
     let bookings = bookings.await?.value;
-    let statement = ctx
-        .service()
-        .own_statement(&caller, Consistency::LOCAL, mine.month)
-        .await?
-        .value;
+    let statement =
+        ctx.service().own_statement(&caller, Consistency::LOCAL, mine.month).await?.value;
     let mut spaces = all_spaces(ctx).await?.indexed.value;
     spaces.retain(|it| !it.is_archived());
     let offset = links::parameter(query, "offset").and_then(|it| it.parse::<u32>().ok());
@@ -163,17 +155,10 @@ async fn managed(
 
 fn member_row(
     ctx: &PageContext,
-    TeamMember {
-        user,
-        has_left,
-        used,
-        charged,
-    }: &TeamMember,
+    TeamMember { user, has_left, used, charged }: &TeamMember,
 ) -> Markup {
-    let (locale, is_manager) = (
-        &ctx.locale,
-        !has_left && user.team.0.is_some_and(|it| it.is_manager),
-    );
+    let (locale, is_manager) =
+        (&ctx.locale, !has_left && user.team.0.is_some_and(|it| it.is_manager));
     html! {
         li id=(user.id) {
             span {
@@ -234,34 +219,20 @@ pub(crate) async fn invite(ctx: PageContext, form: Form) -> PageResult {
     let invited = async {
         let email: Email = text::parse(&form.text("email"))
             .map_err(|error| Failure::Fields(vec![error.at("/email")]))?;
-        write(|| ctx.service().invite_to_team(&caller, &keyed, email.clone()))
-            .await
-            .0?;
-        Ok(ctx
-            .locale
-            .t_with("team-invite-sent", &[("email", email.to_string().into())]))
+        write(|| ctx.service().invite_to_team(&caller, &keyed, email.clone())).await.0?;
+        Ok(ctx.locale.t_with("team-invite-sent", &[("email", email.to_string().into())]))
     };
     finish(&ctx, &form, invited.await).await
 }
 
 pub(crate) async fn accept(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
-    let (caller, keyed, id) = (
-        ctx.member()?.caller,
-        form.write_terms(),
-        invitation_id(&id)?,
-    );
-    let accepted = write(|| ctx.service().accept_team_invitation(&caller, &keyed, id))
-        .await
-        .0;
+    let (caller, keyed, id) = (ctx.member()?.caller, form.write_terms(), invitation_id(&id)?);
+    let accepted = write(|| ctx.service().accept_team_invitation(&caller, &keyed, id)).await.0;
     finish(
         &ctx,
         &form,
         accepted.map(|it| {
-            ctx.locale.t(if it.value.team().is_some() {
-                "team-joined"
-            } else {
-                "terms-scheduled"
-            })
+            ctx.locale.t(if it.value.team().is_some() { "team-joined" } else { "terms-scheduled" })
         }),
     )
     .await
@@ -273,15 +244,8 @@ pub(crate) async fn delete_invitation(
     form: Form,
 ) -> PageResult {
     let (caller, keyed, id) = (ctx.member()?.caller, form.write(), invitation_id(&id)?);
-    let deleted = write(|| ctx.service().delete_team_invitation(&caller, &keyed, id))
-        .await
-        .0;
-    finish(
-        &ctx,
-        &form,
-        deleted.map(|_| ctx.locale.t("team-invitation-gone")),
-    )
-    .await
+    let deleted = write(|| ctx.service().delete_team_invitation(&caller, &keyed, id)).await.0;
+    finish(&ctx, &form, deleted.map(|_| ctx.locale.t("team-invitation-gone"))).await
 }
 
 pub(crate) async fn remove_member(
@@ -295,19 +259,12 @@ pub(crate) async fn remove_member(
     if !is_postponed {
         keyed.terms_start = TermsStart::ThisMonth;
     }
-    let removed = write(|| ctx.service().remove_from_team(&caller, &keyed, &user))
-        .await
-        .0;
+    let removed = write(|| ctx.service().remove_from_team(&caller, &keyed, &user)).await.0;
     finish(
         &ctx,
         &form,
-        removed.map(|_| {
-            ctx.locale.t(if is_postponed {
-                "terms-scheduled"
-            } else {
-                "team-removed"
-            })
-        }),
+        removed
+            .map(|_| ctx.locale.t(if is_postponed { "terms-scheduled" } else { "team-removed" })),
     )
     .await
 }

@@ -26,15 +26,9 @@ where
         Err(Failure::Read(ReadError::NoLeader)) => {
             let local = Consistency::LOCAL;
             let indexed = look(local).await?;
-            Ok(Read {
-                indexed,
-                stale: true,
-            })
+            Ok(Read { indexed, stale: true })
         }
-        indexed => Ok(Read {
-            indexed: indexed?,
-            stale: false,
-        }),
+        indexed => Ok(Read { indexed: indexed?, stale: false }),
     }
 }
 
@@ -55,11 +49,7 @@ pub(crate) async fn all_spaces(ctx: &PageContext) -> Result<Read<Vec<Space>>, Fa
                         )
                         .await
                 }
-                _ => {
-                    service
-                        .spaces(ctx.viewer(), consistency, after, MAX_PAGE_ITEMS)
-                        .await
-                }
+                _ => service.spaces(ctx.viewer(), consistency, after, MAX_PAGE_ITEMS).await,
             }
         };
         let Read { indexed, stale } = read(look).await?;
@@ -93,10 +83,8 @@ where
         let outcome = call().await;
         let lost = matches!(
             outcome,
-            Err(
-                Failure::Propose(ProposeError::NoLeader | ProposeError::Unknown)
-                    | Failure::Read(ReadError::NoLeader)
-            )
+            Err(Failure::Propose(ProposeError::NoLeader | ProposeError::Unknown)
+                | Failure::Read(ReadError::NoLeader))
         ) || matches!(&outcome, Err(Failure::After(cause)) if matches!(**cause, Failure::Propose(_) | Failure::Read(_)));
         if !lost || began.elapsed() > WRITE_RETRY_TIMEOUT {
             return (outcome, began.elapsed() > SLOW_WRITE);

@@ -36,8 +36,7 @@ pub(crate) async fn compress(request: Request, next: Next) -> Response<Body> {
         return Response::from_parts(head, Body::from(whole));
     };
     head.headers.remove(header::CONTENT_LENGTH);
-    head.headers
-        .insert(header::CONTENT_ENCODING, HeaderValue::from_static("gzip"));
+    head.headers.insert(header::CONTENT_ENCODING, HeaderValue::from_static("gzip"));
     Response::from_parts(head, Body::from(compressed))
 }
 

@@ -124,11 +124,7 @@ impl PageContext {
         let today = dates::local_date(Instant::from_ms(self.service().now_ms()), zone);
         let formatted = self.locale.interval(interval, zone, Some(today));
         // If the read fails, times stay in the space's local time.
-        if self
-            .service()
-            .has_time_zones(self.is_stranger())
-            .unwrap_or(false)
-        {
+        if self.service().has_time_zones(self.is_stranger()).unwrap_or(false) {
             format!("{formatted} ({})", self.locale.city(zone))
         } else {
             formatted

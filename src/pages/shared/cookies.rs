@@ -59,11 +59,7 @@ pub(crate) fn is_secure(headers: &HeaderMap, setting: SecureCookies) -> bool {
 
 /// A `Set-Cookie` line. The value is ours, so it holds nothing that a cookie may not.
 pub(crate) fn set(name: &str, value: &str, max_age_s: u64, secure: bool) -> HeaderValue {
-    let (prefix, attribute) = if secure {
-        (PREFIX, "; Secure")
-    } else {
-        ("", "")
-    };
+    let (prefix, attribute) = if secure { (PREFIX, "; Secure") } else { ("", "") };
     let line = format!(
         "{prefix}{name}={value}; Path=/; Max-Age={max_age_s}; HttpOnly; SameSite=Lax{attribute}"
     );
@@ -106,11 +102,7 @@ mod tests {
             set("mesto", "x", 60, true),
             "__Host-mesto=x; Path=/; Max-Age=60; HttpOnly; SameSite=Lax; Secure"
         );
-        assert!(
-            forget("mesto", false)
-                .to_str()
-                .is_ok_and(|line| line.contains("Max-Age=0"))
-        );
+        assert!(forget("mesto", false).to_str().is_ok_and(|line| line.contains("Max-Age=0")));
     }
 
     #[test]

@@ -52,10 +52,7 @@ impl PageContext {
     /// The session that the CSRF token is bound to.
     fn csrf_session(&self) -> String {
         match self.caller() {
-            Some(Caller {
-                by: AuthMethod::Session(session),
-                ..
-            }) => session.to_string(),
+            Some(Caller { by: AuthMethod::Session(session), .. }) => session.to_string(),
             _ => ANONYMOUS.to_owned(),
         }
     }
@@ -95,15 +92,8 @@ pub(super) fn csrf_secret(
 /// The CSRF check for requests from our scripts. They send the token in a header, which no form can set, and no script of
 /// another origin may.
 pub(crate) fn check_script_request(ctx: &PageContext, headers: &HeaderMap) -> Result<(), Problem> {
-    let token = headers
-        .get("mesto-form")
-        .and_then(|value| value.to_str().ok())
-        .unwrap_or("");
-    if is_same_origin(headers) && ctx.is_valid_csrf_token(token) {
-        Ok(())
-    } else {
-        Err(refused())
-    }
+    let token = headers.get("mesto-form").and_then(|value| value.to_str().ok()).unwrap_or("");
+    if is_same_origin(headers) && ctx.is_valid_csrf_token(token) { Ok(()) } else { Err(refused()) }
 }
 
 pub(super) fn refused() -> Problem {
@@ -122,18 +112,16 @@ pub(super) fn is_same_origin(headers: &HeaderMap) -> bool {
     }
     match (text("origin"), text("host")) {
         (None, _) => true,
-        (Some(origin), Some(host)) => origin
-            .split_once("://")
-            .is_some_and(|(_, from)| from.eq_ignore_ascii_case(host)),
+        (Some(origin), Some(host)) => {
+            origin.split_once("://").is_some_and(|(_, from)| from.eq_ignore_ascii_case(host))
+        }
         (Some(_), None) => false,
     }
 }
 
 /// Whether the request says where it comes from, as every current browser's does.
 pub(super) fn names_origin(headers: &HeaderMap) -> bool {
-    headers
-        .get("sec-fetch-site")
-        .is_some_and(|it| it == "same-origin")
+    headers.get("sec-fetch-site").is_some_and(|it| it == "same-origin")
         || headers.contains_key("origin")
 }
 

@@ -84,13 +84,7 @@ impl Locale {
         if !self.american {
             // A floor plan has several times for each desk, and padding by `format!` is slow.
             let digit = |number: u16| char::from(b'0' + (number % 10) as u8);
-            let time = [
-                digit(hour / 10),
-                digit(hour),
-                ':',
-                digit(minute / 10),
-                digit(minute),
-            ];
+            let time = [digit(hour / 10), digit(hour), ':', digit(minute / 10), digit(minute)];
             return String::from_iter(time);
         }
         let (shown, half) = match hour % 24 {
@@ -274,10 +268,7 @@ mod tests {
     fn another_year_is_shown() {
         let day = date("2025-12-19");
         let formatted = |language, american, year| {
-            let locale = Locale {
-                this_year: Some(year),
-                ..locale(language, american)
-            };
+            let locale = Locale { this_year: Some(year), ..locale(language, american) };
             locale.short_date(day)
         };
         assert_eq!(formatted("en", false, 2025), "Fri, 19\u{a0}Dec");
@@ -295,10 +286,7 @@ mod tests {
             locale("en", false).span(span, &zone)
         };
         assert_eq!(span(from), "02:00\u{a0}(+02)–\u{2060}02:00\u{a0}(+01)");
-        assert_eq!(
-            span(from.plus_ms(60 * MINUTE_MS)),
-            "02:00\u{a0}(+01)–\u{2060}03:00\u{a0}(+01)"
-        );
+        assert_eq!(span(from.plus_ms(60 * MINUTE_MS)), "02:00\u{a0}(+01)–\u{2060}03:00\u{a0}(+01)");
     }
 
     #[test]
@@ -318,10 +306,7 @@ mod tests {
         // 2 March 2026, 15:00 and 21:00 UTC.
         let span = Interval::new(at(1_772_463_600_000), at(1_772_485_200_000)).expect("in order");
         assert_eq!(locale("ru", false).span(span, &zone), "18:00–\u{2060}24:00");
-        assert_eq!(
-            locale("en", true).span(span, &zone),
-            "6\u{a0}PM–\u{2060}midnight"
-        );
+        assert_eq!(locale("en", true).span(span, &zone), "6\u{a0}PM–\u{2060}midnight");
         assert_eq!(local_date(at(1_772_485_200_000), &zone), date("2026-03-03"));
     }
 
@@ -329,10 +314,7 @@ mod tests {
     fn twelve_hour_clock_has_no_hour_zero() {
         let american = locale("en", true);
         let shown = [0, 61, 720, 13 * 60 + 30].map(|minute| american.minute(minute));
-        assert_eq!(
-            shown,
-            ["12\u{a0}AM", "1:01\u{a0}AM", "12\u{a0}PM", "1:30\u{a0}PM"]
-        );
+        assert_eq!(shown, ["12\u{a0}AM", "1:01\u{a0}AM", "12\u{a0}PM", "1:30\u{a0}PM"]);
     }
 
     #[test]
@@ -352,10 +334,7 @@ mod tests {
     #[test]
     fn days_are_counted_over_months() {
         assert_eq!(plus_days(date("2026-02-28"), 1), Some(date("2026-03-01")));
-        assert_eq!(
-            days_between(date("2026-02-28"), date("2026-03-02")),
-            Some(2)
-        );
+        assert_eq!(days_between(date("2026-02-28"), date("2026-03-02")), Some(2));
         assert_eq!(plus_days(date("1970-01-01"), -1), None);
     }
 }

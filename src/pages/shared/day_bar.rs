@@ -18,11 +18,7 @@ pub(crate) fn show(
     now: Option<Instant>,
 ) -> Markup {
     let percent = |ms: u64| {
-        format!(
-            "{}.{}%",
-            ms * 100 / open.length_ms(),
-            ms * 1_000 / open.length_ms() % 10
-        )
+        format!("{}.{}%", ms * 100 / open.length_ms(), ms * 1_000 / open.length_ms() % 10)
     };
     let x = |at: Instant| percent(at.ms_since(open.starts()));
     let step_ms = open.length_ms().div_ceil(HOUR_MS * LABELS_MAX) * HOUR_MS;

@@ -69,25 +69,15 @@ impl PageError {
     pub(super) fn of_other_session(ctx: &PageContext, form: &Form) -> Self {
         // With a valid token and no session, the form would lead to the sign-in page and be lost.
         let can_send = ctx.caller().is_some() || form.is_public();
-        let token = if can_send {
-            ctx.csrf_token()
-        } else {
-            String::new()
-        };
+        let token = if can_send { ctx.csrf_token() } else { String::new() };
         Self::Problem(Box::new(super::csrf::refused()), RetryForm::of(form, token))
     }
 }
 
 impl RetryForm {
     fn of(form: &Form, token: String) -> Option<Box<Self>> {
-        let pairs = form
-            .repeatable()?
-            .map(|(name, value)| (name.to_owned(), value.to_owned()));
-        Some(Box::new(Self {
-            path: form.path().to_owned(),
-            pairs: pairs.collect(),
-            token,
-        }))
+        let pairs = form.repeatable()?.map(|(name, value)| (name.to_owned(), value.to_owned()));
+        Some(Box::new(Self { path: form.path().to_owned(), pairs: pairs.collect(), token }))
     }
 
     fn fields(&self) -> Markup {
@@ -214,10 +204,7 @@ pub(crate) fn sign_in_hint(ctx: &PageContext) -> Markup {
 /// The link that leads out of a problem, if one does.
 pub(crate) fn next_step(ctx: &PageContext, problem: &Problem) -> Markup {
     let (link, label) = match problem.code() {
-        Code::SignInTooOld => (
-            links::replacing(&ctx.sign_in(), "again", Some("1")),
-            "sign-in",
-        ),
+        Code::SignInTooOld => (links::replacing(&ctx.sign_in(), "again", Some("1")), "sign-in"),
         Code::EmailUnverified if !problem.is_anothers() => ("/profile".to_owned(), "email-verify"),
         _ => return html! {},
     };
@@ -284,21 +271,12 @@ fn message(locale: &Locale, problem: &Problem, ending: &str) -> String {
 #[must_use]
 pub fn explanation(locale: &Locale, problem: &Problem) -> String {
     if is_account_limit(problem) {
-        return locale.t_with(
-            "account-limit-why",
-            &[("wait", wait(locale, problem).into())],
-        );
+        return locale.t_with("account-limit-why", &[("wait", wait(locale, problem).into())]);
     }
-    if let Some(bytes) = problem
-        .member("max_file_bytes")
-        .and_then(serde_json::Value::as_u64)
-    {
+    if let Some(bytes) = problem.member("max_file_bytes").and_then(serde_json::Value::as_u64) {
         return locale.t_with("upload-too-large", &[("size", (bytes >> 20).into())]);
     }
-    if let Some(quota) = problem
-        .member("quota")
-        .filter(|it| it["kind"] == "allowance")
-    {
+    if let Some(quota) = problem.member("quota").filter(|it| it["kind"] == "allowance") {
         return allowance_refusal(locale, quota);
     }
     if problem.member("is_default").is_some() {
@@ -313,18 +291,11 @@ pub fn explanation(locale: &Locale, problem: &Problem) -> String {
         value.unwrap_or_default()
     };
     let quota = problem.member("quota");
-    let max = quota
-        .and_then(|quota| quota["max"].as_u64())
-        .unwrap_or_else(|| number("max"));
+    let max = quota.and_then(|quota| quota["max"].as_u64()).unwrap_or_else(|| number("max"));
     let kind = quota.and_then(|quota| quota["kind"].as_str()).unwrap_or("");
-    let reason = problem
-        .member("reason")
-        .and_then(serde_json::Value::as_str)
-        .unwrap_or("");
+    let reason = problem.member("reason").and_then(serde_json::Value::as_str).unwrap_or("");
     let others = problem.member("alternatives");
-    let others = others
-        .and_then(serde_json::Value::as_array)
-        .map_or(0, Vec::len);
+    let others = others.and_then(serde_json::Value::as_array).map_or(0, Vec::len);
     let minutes = number("buffer_minutes").max(number("cancel_notice_minutes"));
     locale.t_with(
         &id,
@@ -359,31 +330,17 @@ fn allowance_refusal(locale: &Locale, quota: &serde_json::Value) -> String {
     let text = |name: &str| quota[name].as_str().unwrap_or_default();
     let left = [(Unit::Days, "left_days"), (Unit::Hours, "left_minutes")].into_iter();
     let left = left.filter_map(|(unit, name)| {
-        quota[name]
-            .as_u64()
-            .filter(|it| *it > 0)
-            .map(|it| quantity(locale, unit, it))
+        quota[name].as_u64().filter(|it| *it > 0).map(|it| quantity(locale, unit, it))
     });
     let left = Vec::from_iter(left).join(" + ");
-    let id = if left.is_empty() {
-        "allowance-nothing-left"
-    } else {
-        "allowance-only-left"
-    };
+    let id = if left.is_empty() { "allowance-nothing-left" } else { "allowance-only-left" };
     locale.t_with(
         id,
         &[
-            (
-                "kinds",
-                kind_name(locale, text("desk_kind").parse().unwrap_or_default()).into(),
-            ),
+            ("kinds", kind_name(locale, text("desk_kind").parse().unwrap_or_default()).into()),
             (
                 "month",
-                text("month")
-                    .parse()
-                    .map(|it| month_name(locale, it))
-                    .unwrap_or_default()
-                    .into(),
+                text("month").parse().map(|it| month_name(locale, it)).unwrap_or_default().into(),
             ),
             ("left", left.into()),
         ],
@@ -412,10 +369,7 @@ pub fn of_part(locale: &Locale, part: &RefusedPart) -> String {
 #[must_use]
 pub fn field(locale: &Locale, error: &FieldError) -> String {
     let code = id_part(error.code);
-    let name = error
-        .pointer
-        .trim_start_matches('/')
-        .replace(['_', '/'], "-");
+    let name = error.pointer.trim_start_matches('/').replace(['_', '/'], "-");
     i18n::translate_if_known(locale.language, &format!("field-{name}-{code}"))
         .or_else(|| error.expected.map(|expected| wanted_form(locale, expected)))
         .or_else(|| i18n::translate_if_known(locale.language, &format!("field-{code}")))
@@ -434,10 +388,7 @@ fn wanted_form(locale: &Locale, expected: mesto_service::text::Expected) -> Stri
         Expected::TimeZone => locale.t("field-unknown-time-zone"),
         Expected::AtMost(max) => locale.t_with("field-expected-length", &[("max", max.into())]),
         Expected::Number(min, max) => {
-            let range = [
-                ("min", min.to_string().into()),
-                ("max", max.to_string().into()),
-            ];
+            let range = [("min", min.to_string().into()), ("max", max.to_string().into())];
             locale.t_with("field-expected-number", &range)
         }
     }

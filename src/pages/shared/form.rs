@@ -81,18 +81,13 @@ impl Form {
     /// The same form, to be sent elsewhere.
     #[must_use]
     pub fn to(&self, path: &str) -> Self {
-        Self {
-            path: path.to_owned(),
-            ..self.clone()
-        }
+        Self { path: path.to_owned(), ..self.clone() }
     }
 
     /// The values of a query, for a page that shows a form.
     pub(crate) fn of_query(ctx: &PageContext, query: &str) -> Self {
         let mut fields: BTreeMap<String, Vec<String>> = BTreeMap::new();
-        for (name, value) in form_urlencoded::parse(query.as_bytes())
-            .into_owned()
-            .take(FIELDS_MAX)
+        for (name, value) in form_urlencoded::parse(query.as_bytes()).into_owned().take(FIELDS_MAX)
         {
             fields.entry(name).or_default().push(value);
         }
@@ -116,10 +111,7 @@ impl Form {
     }
 
     pub(crate) fn add(&mut self, name: &str, value: impl Into<String>) {
-        self.fields
-            .entry(name.to_owned())
-            .or_default()
-            .push(value.into());
+        self.fields.entry(name.to_owned()).or_default().push(value.into());
     }
 
     pub(crate) fn remove(&mut self, name: &str) {
@@ -148,9 +140,7 @@ impl Form {
     /// Every field but the CSRF token, for a page that asks something and then sends the form again.
     pub fn pairs(&self) -> impl Iterator<Item = (&str, &str)> {
         let pairs = self.fields.iter().flat_map(|(name, values)| {
-            values
-                .iter()
-                .map(move |value| (name.as_str(), value.as_str()))
+            values.iter().map(move |value| (name.as_str(), value.as_str()))
         });
         pairs.chain([("key", self.key.as_str()), ("page", self.page.as_str())])
     }
@@ -204,21 +194,15 @@ impl Form {
         let terms_start = match self.first(TERMS_FROM) {
             Some(THIS_MONTH) => TermsStart::ThisMonth,
             Some(NEXT_MONTH) => TermsStart::NextMonth,
-            other => other
-                .and_then(|it| it.parse().ok())
-                .map_or(TermsStart::AskFirst, TermsStart::Undo),
+            other => {
+                other.and_then(|it| it.parse().ok()).map_or(TermsStart::AskFirst, TermsStart::Undo)
+            }
         };
-        Write {
-            terms_start,
-            ..self.write()
-        }
+        Write { terms_start, ..self.write() }
     }
 
     fn first(&self, name: &str) -> Option<&str> {
-        self.fields
-            .get(name)
-            .and_then(|values| values.first())
-            .map(String::as_str)
+        self.fields.get(name).and_then(|values| values.first()).map(String::as_str)
     }
 }
 
@@ -243,12 +227,7 @@ impl FromRequest<Arc<App>> for Form {
         let limits = app.service().limits();
         let request = Request::from_parts(parts, body);
         let body = read(request, limits, limits.body_bytes).await?;
-        Self::checked(
-            &ctx,
-            path,
-            form_urlencoded::parse(&body).into_owned(),
-            is_from_browser,
-        )
+        Self::checked(&ctx, path, form_urlencoded::parse(&body).into_owned(), is_from_browser)
     }
 }
 
@@ -325,10 +304,7 @@ mod tests {
     fn form(key: &str, pairs: &[(&str, &str)]) -> Form {
         let mut fields: BTreeMap<String, Vec<String>> = BTreeMap::new();
         for (name, value) in pairs {
-            fields
-                .entry((*name).to_owned())
-                .or_default()
-                .push((*value).to_owned());
+            fields.entry((*name).to_owned()).or_default().push((*value).to_owned());
         }
         Form {
             context: Context::new("none"),
@@ -345,14 +321,8 @@ mod tests {
         let key = |form: &Form| form.write().key;
         let one = form("k", &[("desk", "A"), ("starts_at", "10")]);
         assert_eq!(key(&one), key(&one.clone()));
-        assert_ne!(
-            key(&one),
-            key(&form("l", &[("desk", "A"), ("starts_at", "10")]))
-        );
-        assert_ne!(
-            key(&one),
-            key(&form("k", &[("desk", "B"), ("starts_at", "10")]))
-        );
+        assert_ne!(key(&one), key(&form("l", &[("desk", "A"), ("starts_at", "10")])));
+        assert_ne!(key(&one), key(&form("k", &[("desk", "B"), ("starts_at", "10")])));
         // The boundaries between values are unambiguous.
         assert_ne!(
             key(&form("k", &[("a", "1;1:b=1:2")])),

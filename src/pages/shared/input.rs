@@ -34,12 +34,7 @@ impl Input<'_> {
     ) -> Markup {
         let pointer = format!("/{}", self.name);
         let wrong = problem
-            .and_then(|problem| {
-                problem
-                    .errors()
-                    .iter()
-                    .find(|error| error.pointer == pointer)
-            })
+            .and_then(|problem| problem.errors().iter().find(|error| error.pointer == pointer))
             .map(|error| field(&ctx.locale, error));
         let is_password = self.kind == "password";
         // In a field of type `email`, browsers refuse or rewrite international and pasted addresses.
@@ -47,10 +42,7 @@ impl Input<'_> {
         // A browser cuts a pasted password without a word. A new one must be refused instead; an old one may have been cut.
         let is_cut = self.complete == "current-password";
         let [wrong_id, hint_id] = ["wrong", "hint"].map(|what| format!("{}-{what}", self.name));
-        let described = [
-            (wrong.is_some(), &wrong_id),
-            (self.hint.is_some(), &hint_id),
-        ];
+        let described = [(wrong.is_some(), &wrong_id), (self.hint.is_some(), &hint_id)];
         let described = described.into_iter().filter(|(is_there, _)| *is_there);
         let described: Vec<&str> = described.map(|(_, id)| id.as_str()).collect();
         html! {

@@ -128,10 +128,7 @@ impl Page {
 /// Makes the browser reload, with or without scripts. It uses a header, because a refresh in the page's body is an obstacle for
 /// slow readers; the header is only set on pages that have nothing to read yet.
 pub(crate) fn set_refresh_header(headers: &mut HeaderMap) {
-    headers.insert(
-        HeaderName::from_static("refresh"),
-        HeaderValue::from_static("3"),
-    );
+    headers.insert(HeaderName::from_static("refresh"), HeaderValue::from_static("3"));
 }
 
 /// HTML with a status, finished: nothing around it turns it into something else.
@@ -139,10 +136,7 @@ pub(crate) fn html_response(status: StatusCode, markup: &Markup) -> Response<Bod
     let mut response = Response::new(Body::from(markup.0.clone()));
     *response.status_mut() = status;
     let headers = response.headers_mut();
-    headers.insert(
-        header::CONTENT_TYPE,
-        HeaderValue::from_static("text/html; charset=utf-8"),
-    );
+    headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("text/html; charset=utf-8"));
     set_security_headers(headers);
     response.extensions_mut().insert(Rendered);
     response
@@ -162,9 +156,7 @@ pub fn redirect(to: &str, cookies: Vec<HeaderValue>) -> Response<Body> {
 /// The headers that keep a page from being misused.
 pub(crate) fn set_security_headers(headers: &mut HeaderMap) {
     let mut put = |name: &'static str, value: &'static str| {
-        headers
-            .entry(HeaderName::from_static(name))
-            .or_insert(HeaderValue::from_static(value));
+        headers.entry(HeaderName::from_static(name)).or_insert(HeaderValue::from_static(value));
     };
     put("content-security-policy", POLICY);
     put("permissions-policy", PERMISSIONS);

@@ -32,34 +32,23 @@ pub fn with_query<'a>(path: &str, pairs: impl IntoIterator<Item = (&'a str, Stri
 #[must_use]
 pub fn replacing(url: &str, name: &str, value: Option<&str>) -> String {
     let (path, query) = url.split_once('?').unwrap_or((url, ""));
-    let others: Vec<_> = form_urlencoded::parse(query.as_bytes())
-        .filter(|(own, _)| own != name)
-        .collect();
-    let others = others
-        .iter()
-        .map(|(name, value)| (&**name, value.to_string()));
-    with_query(
-        path,
-        others.chain(value.map(|value| (name, value.to_owned()))),
-    )
+    let others: Vec<_> =
+        form_urlencoded::parse(query.as_bytes()).filter(|(own, _)| own != name).collect();
+    let others = others.iter().map(|(name, value)| (&**name, value.to_string()));
+    with_query(path, others.chain(value.map(|value| (name, value.to_owned()))))
 }
 
 /// As [`with_query`], without the pairs that have no value.
 #[must_use]
 pub fn with_given<'a>(path: &str, pairs: impl IntoIterator<Item = (&'a str, String)>) -> String {
-    with_query(
-        path,
-        pairs.into_iter().filter(|(_, value)| !value.is_empty()),
-    )
+    with_query(path, pairs.into_iter().filter(|(_, value)| !value.is_empty()))
 }
 
 /// The first value of a parameter in a query.
 #[must_use]
 pub fn parameter(query: &str, name: &str) -> Option<String> {
     let mut pairs = form_urlencoded::parse(query.as_bytes());
-    pairs
-        .find(|(own, _)| own == name)
-        .map(|(_, value)| value.into_owned())
+    pairs.find(|(own, _)| own == name).map(|(_, value)| value.into_owned())
 }
 
 /// Formats an instant for URLs and forms.
@@ -81,9 +70,7 @@ pub fn own(path: &str) -> Option<&str> {
         && !path.starts_with("//")
         && !path.starts_with("/\\")
         && path.len() <= 1_024
-        && path
-            .bytes()
-            .all(|byte| byte.is_ascii_graphic() && byte != b'\\');
+        && path.bytes().all(|byte| byte.is_ascii_graphic() && byte != b'\\');
     good.then_some(path)
 }
 

@@ -60,11 +60,7 @@ impl Locale {
     /// The point or the comma. Spreadsheets separate columns with a semicolon exactly where it is the comma.
     #[must_use]
     pub fn decimal_mark(&self) -> char {
-        if self.t("csv-separator") == ";" {
-            ','
-        } else {
-            '.'
-        }
+        if self.t("csv-separator") == ";" { ',' } else { '.' }
     }
 
     /// The reader that a request speaks of.
@@ -78,9 +74,7 @@ impl Locale {
         let language = language.unwrap_or_default();
         let american = has_twelve_hours(language, &accepted);
         let theme = choice(THEME_COOKIE).and_then(Theme::parse);
-        let here = uri
-            .path_and_query()
-            .map_or("/", axum::http::uri::PathAndQuery::as_str);
+        let here = uri.path_and_query().map_or("/", axum::http::uri::PathAndQuery::as_str);
         Self {
             language,
             american,
@@ -118,23 +112,17 @@ fn closest(tag: &str) -> Option<Language> {
 
 /// Whether the reader's most wanted variant of the language is of a region with the 12-hour clock.
 fn has_twelve_hours(language: Language, accepted: &[String]) -> bool {
-    let wanted = accepted
-        .iter()
-        .find(|tag| primary(tag) == primary(language.tag()));
-    wanted
-        .and_then(|tag| tag.rsplit_once('-'))
-        .is_some_and(|(_, region)| {
-            let regions = translate(language, "twelve-hour-regions", &[]);
-            regions.split(' ').any(|it| it.eq_ignore_ascii_case(region))
-        })
+    let wanted = accepted.iter().find(|tag| primary(tag) == primary(language.tag()));
+    wanted.and_then(|tag| tag.rsplit_once('-')).is_some_and(|(_, region)| {
+        let regions = translate(language, "twelve-hour-regions", &[]);
+        regions.split(' ').any(|it| it.eq_ignore_ascii_case(region))
+    })
 }
 
 /// The tags of `Accept-Language`, the most wanted first; bounded, since anyone may send anything.
 fn accepted(headers: &HeaderMap) -> Vec<String> {
-    let text = headers
-        .get(header::ACCEPT_LANGUAGE)
-        .and_then(|value| value.to_str().ok())
-        .unwrap_or("");
+    let text =
+        headers.get(header::ACCEPT_LANGUAGE).and_then(|value| value.to_str().ok()).unwrap_or("");
     let mut tags: Vec<(u32, String)> = text
         .split(',')
         .take(16)
@@ -164,15 +152,9 @@ mod tests {
 
     fn locale(accept: &str, cookie: &str) -> Locale {
         let mut headers = HeaderMap::new();
-        headers.insert(
-            header::ACCEPT_LANGUAGE,
-            accept.parse().expect("a header value"),
-        );
+        headers.insert(header::ACCEPT_LANGUAGE, accept.parse().expect("a header value"));
         headers.insert(header::COOKIE, cookie.parse().expect("a header value"));
-        Locale::of(
-            &headers,
-            &Uri::from_static("/spaces/nevsky?date=2026-03-02"),
-        )
+        Locale::of(&headers, &Uri::from_static("/spaces/nevsky?date=2026-03-02"))
     }
 
     #[test]

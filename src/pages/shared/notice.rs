@@ -34,20 +34,12 @@ pub(crate) struct Notice {
 
 impl Notice {
     pub(crate) const fn new(text: String) -> Self {
-        Self {
-            text,
-            undo: None,
-            is_refusal: false,
-        }
+        Self { text, undo: None, is_refusal: false }
     }
 
     /// A message that says why nothing was done.
     pub(crate) const fn refusal(text: String) -> Self {
-        Self {
-            text,
-            undo: None,
-            is_refusal: true,
-        }
+        Self { text, undo: None, is_refusal: true }
     }
 
     /// Adds the Undo button, which posts these fields to `path`.
@@ -56,9 +48,7 @@ impl Notice {
         path: String,
         fields: impl IntoIterator<Item = (&'a str, String)>,
     ) -> Self {
-        let fields = fields
-            .into_iter()
-            .map(|(name, value)| (name.to_owned(), value));
+        let fields = fields.into_iter().map(|(name, value)| (name.to_owned(), value));
         self.undo = Some((path, fields.collect()));
         self
     }
@@ -93,11 +83,7 @@ impl Notice {
         let (id, user, text, undo, is_refusal): (String, String, String, Option<Undo>, bool) =
             serde_json::from_slice(&json.ok()?).ok()?;
         let undo = undo.filter(|(path, _)| links::own(path).is_some());
-        (id == wanted && user == reader(ctx)).then_some(Self {
-            text,
-            undo,
-            is_refusal,
-        })
+        (id == wanted && user == reader(ctx)).then_some(Self { text, undo, is_refusal })
     }
 
     pub(super) fn show(&self, ctx: &PageContext) -> Markup {
@@ -119,7 +105,5 @@ impl Notice {
 }
 
 fn reader(ctx: &PageContext) -> String {
-    ctx.caller()
-        .map(|caller| caller.user.to_string())
-        .unwrap_or_default()
+    ctx.caller().map(|caller| caller.user.to_string()).unwrap_or_default()
 }

@@ -53,10 +53,8 @@ pub(crate) fn input(
     error: Option<&str>,
 ) -> Markup {
     // A front desk that may not search members would find only the few who have agreed to be shown.
-    let by_name = ctx.staff().is_err()
-        || ctx
-            .caller()
-            .is_some_and(|it| ctx.service().shows_members_to(it));
+    let by_name =
+        ctx.staff().is_err() || ctx.caller().is_some_and(|it| ctx.service().shows_members_to(it));
     html! {
         input type="text" name=(name) value=(value) required[required] maxlength=(PersonSearch::MAX_CHARS)
             placeholder=(ctx.locale.t(if by_name { "picker-placeholder" } else { "email" })) autocomplete="off" autocapitalize="none" spellcheck="false"
@@ -67,11 +65,7 @@ pub(crate) fn input(
 /// A picker's value in a query. In an address, a space is a plus that was not escaped.
 pub(crate) fn in_query(value: &str) -> String {
     let value = value.trim();
-    if value.contains('@') {
-        mesto_api::extract::address_in_query(value)
-    } else {
-        value.to_owned()
-    }
+    if value.contains('@') { mesto_api::extract::address_in_query(value) } else { value.to_owned() }
 }
 
 async fn find(ctx: &PageContext, typed: &str) -> Result<Vec<Suggestion>, Failure> {
@@ -79,8 +73,7 @@ async fn find(ctx: &PageContext, typed: &str) -> Result<Vec<Suggestion>, Failure
     let typed: String = typed.chars().take(PersonSearch::MAX_CHARS).collect();
     let search = PersonSearch::new(&typed);
     let found = read(|consistency| {
-        ctx.service()
-            .suggest_people(caller, consistency, &search, SUGGESTIONS_MAX)
+        ctx.service().suggest_people(caller, consistency, &search, SUGGESTIONS_MAX)
     });
     Ok(found.await?.indexed.value)
 }
@@ -95,19 +88,12 @@ pub(crate) async fn suggestions(ctx: PageContext, RawQuery(query): RawQuery) -> 
         let namesakes = text::named(&person.name, people.iter().map(|it| (it.name.as_str(), ())));
         let email = person.email.as_ref().map(ToString::to_string);
         let by_name = || {
-            if namesakes.len() > 1 {
-                person.id.to_string()
-            } else {
-                person.name.clone()
-            }
+            if namesakes.len() > 1 { person.id.to_string() } else { person.name.clone() }
         };
         // The reader of pasted lists takes these for punctuation.
-        let plain = person.name.replace(
-            [
-                '"', '\'', '“', '”', '<', '>', '(', ')', '[', ']', ',', ';', ':', '@',
-            ],
-            "",
-        );
+        let plain = person
+            .name
+            .replace(['"', '\'', '“', '”', '<', '>', '(', ')', '[', ']', ',', ';', ':', '@'], "");
         let line = if namesakes.len() > 1 || plain != person.name {
             format!("{plain} ({})", person.id)
         } else {
@@ -164,11 +150,9 @@ pub(crate) async fn booked_for(
 ) -> Result<UserId, Failure> {
     let address = resolve(ctx, name, typed).await?;
     match ctx.service().booked_for(staff, space, &address).await {
-        Err(Failure::NotFound("user")) => Err(Failure::field(
-            &format!("/{name}"),
-            "unknown_user",
-            "nobody has this address",
-        )),
+        Err(Failure::NotFound("user")) => {
+            Err(Failure::field(&format!("/{name}"), "unknown_user", "nobody has this address"))
+        }
         user => user,
     }
 }
@@ -201,8 +185,5 @@ pub(crate) async fn member_named(
             }
         }
     };
-    Ok(ctx
-        .service()
-        .address_of_suggested(caller, id)?
-        .map(|address| (name, address)))
+    Ok(ctx.service().address_of_suggested(caller, id)?.map(|address| (name, address)))
 }

@@ -79,14 +79,9 @@ pub(crate) async fn middleware(
     let secure = cookies::is_secure(&parts.headers, secure_cookies);
     let mut set_cookies = Vec::new();
     let csrf_secret = csrf::csrf_secret(&app, &parts.headers, secure, &mut set_cookies);
-    let (visitor, refresh_token) = authenticate(
-        &app,
-        &context,
-        &parts.headers,
-        (&csrf_secret, secure),
-        &mut set_cookies,
-    )
-    .await;
+    let (visitor, refresh_token) =
+        authenticate(&app, &context, &parts.headers, (&csrf_secret, secure), &mut set_cookies)
+            .await;
     if let (Visitor::Member(member), Some(principal)) =
         (&visitor, parts.extensions.get::<Principal>())
     {
@@ -94,10 +89,8 @@ pub(crate) async fn middleware(
     }
     let host = mesto_api::host_of(&parts.headers).unwrap_or("");
     let now = Instant::from_ms(app.service().now_ms());
-    let locale = Locale {
-        this_year: Some(dates::year(now)),
-        ..Locale::of(&parts.headers, &parts.uri)
-    };
+    let locale =
+        Locale { this_year: Some(dates::year(now)), ..Locale::of(&parts.headers, &parts.uri) };
     let mut ctx = PageContext {
         host: host.to_owned(),
         locale,
@@ -118,11 +111,7 @@ pub(crate) async fn middleware(
     response.extensions_mut().insert(ctx);
     let headers = response.headers_mut();
     // The handler's cookies come last and take precedence, so that a user who has just signed in is not signed out.
-    let theirs: Vec<HeaderValue> = headers
-        .get_all(header::SET_COOKIE)
-        .iter()
-        .cloned()
-        .collect();
+    let theirs: Vec<HeaderValue> = headers.get_all(header::SET_COOKIE).iter().cloned().collect();
     headers.remove(header::SET_COOKIE);
     for line in set_cookies.into_iter().chain(theirs) {
         headers.append(header::SET_COOKIE, line);
@@ -195,10 +184,7 @@ async fn member(app: &App, caller: Caller) -> Visitor {
             let user = indexed.value;
             let name = user.display_name.map(String::from);
             let name = name.or_else(|| user.email.map(String::from));
-            Visitor::Member(Member {
-                caller,
-                name: name.unwrap_or_default(),
-            })
+            Visitor::Member(Member { caller, name: name.unwrap_or_default() })
         }
         Err(Failure::Unauthenticated) => Visitor::Anonymous,
         Err(failure) => Visitor::Unknown(failure),
@@ -208,10 +194,7 @@ async fn member(app: &App, caller: Caller) -> Visitor {
 fn session_cookies(app: &App, session: &SignedIn, secure: bool) -> Vec<HeaderValue> {
     // Both are kept as long as the session can be continued: an access token that has expired costs one look.
     let life_s = app.service().limits().refresh_token_s;
-    let (access, refresh) = (
-        session.access_token.reveal(),
-        session.refresh_token.reveal(),
-    );
+    let (access, refresh) = (session.access_token.reveal(), session.refresh_token.reveal());
     vec![
         cookies::set(ACCESS_COOKIE, access, life_s, secure),
         cookies::set(REFRESH_COOKIE, &refresh, life_s, secure),
@@ -219,8 +202,5 @@ fn session_cookies(app: &App, session: &SignedIn, secure: bool) -> Vec<HeaderVal
 }
 
 fn sign_out_cookies(secure: bool) -> Vec<HeaderValue> {
-    vec![
-        cookies::forget(ACCESS_COOKIE, secure),
-        cookies::forget(REFRESH_COOKIE, secure),
-    ]
+    vec![cookies::forget(ACCESS_COOKIE, secure), cookies::forget(REFRESH_COOKIE, secure)]
 }

@@ -16,16 +16,9 @@ pub(crate) struct Sorting<'a> {
 impl Sorting<'_> {
     pub(crate) fn heading(self, column: &str, label: &str) -> Markup {
         let is_current = column == self.column;
-        let order = is_current.then_some(if self.descending {
-            "descending"
-        } else {
-            "ascending"
-        });
-        let next = if is_current && !self.descending {
-            format!("-{column}")
-        } else {
-            column.to_owned()
-        };
+        let order = is_current.then_some(if self.descending { "descending" } else { "ascending" });
+        let next =
+            if is_current && !self.descending { format!("-{column}") } else { column.to_owned() };
         html! {
             th scope="col" aria-sort=[order] { a href=(links::replacing(self.url, "sort", Some(&next))) { (label) } }
         }
@@ -43,11 +36,8 @@ pub(crate) fn pager(
     let locale = &ctx.locale;
     let end = offset.saturating_add(size).min(total);
     let link = |offset: usize| links::replacing(url, "offset", Some(&offset.to_string()));
-    let range = [
-        ("first", (offset + 1).min(end).into()),
-        ("last", end.into()),
-        ("total", total.into()),
-    ];
+    let range =
+        [("first", (offset + 1).min(end).into()), ("last", end.into()), ("total", total.into())];
     html! {
         p.pager {
             span { (locale.t_with("table-range", &range)) }

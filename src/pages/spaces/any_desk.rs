@@ -30,15 +30,8 @@ pub(crate) fn button(ctx: &PageContext, space: &Space, query: Option<&str>) -> M
 
 pub(crate) async fn book(ctx: PageContext, Path(space): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
-    let page = form
-        .optional("query")
-        .unwrap_or_else(|| ctx.back().to_owned());
-    let found = find(
-        &ctx,
-        &space,
-        page.split_once('?').map_or("", |(_, query)| query),
-    )
-    .await?;
+    let page = form.optional("query").unwrap_or_else(|| ctx.back().to_owned());
+    let found = find(&ctx, &space, page.split_once('?').map_or("", |(_, query)| query)).await?;
     let view = found.view(&ctx);
     let desks = view.day.desks.iter().filter(|(desk, cells)| {
         desk.kind() == DeskKind::Desk
@@ -46,10 +39,7 @@ pub(crate) async fn book(ctx: PageContext, Path(space): Path<String>, form: Form
             && view.state(desk, cells) == DeskState::Free
     });
     // The member's own desk comes first, then the hall on the page. Chance keeps apart two who tap at the same moment.
-    let (hall, salt) = (
-        view.hall().map(|hall| hall.id),
-        random::<32>(ctx.service().entropy()),
-    );
+    let (hall, salt) = (view.hall().map(|hall| hall.id), random::<32>(ctx.service().entropy()));
     let chance = |number: u64| *blake3::keyed_hash(&salt, &number.to_be_bytes()).as_bytes();
     let is_too_long = |desk| {
         let time = view.chosen_for(desk);
@@ -67,12 +57,7 @@ pub(crate) async fn book(ctx: PageContext, Path(space): Path<String>, form: Form
     else {
         return Ok(Notice::new(ctx.locale.t("any-desk-none")).back(&ctx, &view.path(), ""));
     };
-    let wanted = NewBooking {
-        user: None,
-        desk,
-        starts_at: time.from,
-        ends_at: Some(time.to),
-    };
+    let wanted = NewBooking { user: None, desk, starts_at: time.from, ends_at: Some(time.to) };
     // Questions, a request and a booking that cannot be cancelled need the confirmation page.
     let asked = Asked::at(&ctx, desk).await;
     if asked.needs_approval
@@ -90,23 +75,11 @@ pub(crate) async fn book(ctx: PageContext, Path(space): Path<String>, form: Form
         ));
     }
     let keyed = form.write();
-    let answered = NewDetails {
-        answers: form.answers(),
-        ..NewDetails::default()
-    };
-    match write(|| {
-        ctx.service()
-            .book(&caller, &keyed, form.channel(), wanted, &answered)
-    })
-    .await
-    {
+    let answered = NewDetails { answers: form.answers(), ..NewDetails::default() };
+    match write(|| ctx.service().book(&caller, &keyed, form.channel(), wanted, &answered)).await {
         (Ok(booked), waited) => Ok(done(booked.value.details.booking.id, "booked", waited)),
         (Err(failure @ Failure::Refused(_)), _) => {
-            let wanted = (
-                desk.to_string(),
-                links::instant(time.from),
-                links::instant(time.to),
-            );
+            let wanted = (desk.to_string(), links::instant(time.from), links::instant(time.to));
             conflict_page(&ctx, &form.to("/bookings"), failure, &wanted, None).await
         }
         (Err(failure), _) => Err(PageError::of_form(failure, &ctx, &form)),

@@ -120,22 +120,15 @@ impl DayParams {
                 "feature" => {
                     let tag = mesto_service::text::parse_amenity(&value).ok();
                     let tag = tag.filter(|_| params.features.len() < FEATURES_MAX);
-                    params.features.extend(
-                        params
-                            .ignored
-                            .known("features", &value, tag)
-                            .map(String::from),
-                    );
+                    params
+                        .features
+                        .extend(params.ignored.known("features", &value, tag).map(String::from));
                 }
                 "kind" => {
-                    params.kind = params
-                        .ignored
-                        .known("desk-kind", &value, value.parse().ok());
+                    params.kind = params.ignored.known("desk-kind", &value, value.parse().ok());
                 }
                 "view" => {
-                    let known = ViewMode::ALL
-                        .into_iter()
-                        .find(|shape| shape.name() == value);
+                    let known = ViewMode::ALL.into_iter().find(|shape| shape.name() == value);
                     let known = params.ignored.known("shapes", &value, known);
                     params.names_shape = known.is_some();
                     params.shape = known.unwrap_or_default();
@@ -242,8 +235,7 @@ impl DayParams {
         }
         if !day.ends.iter().any(|end| end.day == self.end_day) {
             let date = dates::plus_days(day.date, self.end_day.into());
-            self.ignored
-                .note("end-day", &date.unwrap_or(day.date).to_string());
+            self.ignored.note("end-day", &date.unwrap_or(day.date).to_string());
             self.end_day = 0;
         }
         self.to = self.skipped_end(day).map(|it| it.minute).or(self.to);
@@ -259,14 +251,8 @@ impl DayParams {
     /// Returns the parameters that select a time range.
     #[must_use]
     pub(crate) fn at(time: TimeRange, zone: &TimeZoneName) -> Self {
-        let (from, to) = (
-            LocalTime::of(time.from, zone),
-            LocalTime::of_end(time.to, zone),
-        );
-        let days = to
-            .date
-            .days_since_epoch()
-            .saturating_sub(from.date.days_since_epoch());
+        let (from, to) = (LocalTime::of(time.from, zone), LocalTime::of_end(time.to, zone));
+        let days = to.date.days_since_epoch().saturating_sub(from.date.days_since_epoch());
         Self {
             date: Some(from.date),
             from: Some(from.minute),
@@ -279,10 +265,7 @@ impl DayParams {
     /// The same on another date.
     #[must_use]
     pub(crate) fn on(&self, date: LocalDate) -> Self {
-        Self {
-            date: Some(date),
-            ..self.clone()
-        }
+        Self { date: Some(date), ..self.clone() }
     }
 
     /// Its URL.
@@ -374,10 +357,7 @@ pub(crate) struct TimeRange {
 
 impl From<Interval> for TimeRange {
     fn from(interval: Interval) -> Self {
-        Self {
-            from: interval.starts(),
-            to: interval.ends(),
-        }
+        Self { from: interval.starts(), to: interval.ends() }
     }
 }
 
@@ -386,12 +366,9 @@ impl TimeRange {
     #[must_use]
     pub(crate) fn of(params: &DayParams, day: &Day) -> Option<Self> {
         let slots = day.first_slots();
-        let asked = slots
-            .iter()
-            .find(|slot| Some(slot.local_minute) == params.from);
-        let first = asked
-            .or_else(|| slots.iter().find(|slot| day.is_bookable(slot)))
-            .or(slots.first())?;
+        let asked = slots.iter().find(|slot| Some(slot.local_minute) == params.from);
+        let first =
+            asked.or_else(|| slots.iter().find(|slot| day.is_bookable(slot))).or(slots.first())?;
         if let Some(unchanged) = params.unchanged(day) {
             return Some(unchanged);
         }
@@ -413,10 +390,7 @@ impl TimeRange {
     #[must_use]
     pub(crate) fn beside(day: &Day, booked: &[Interval]) -> Option<Self> {
         let least = u64::from(day.space.details.rules.shortest_slots.unwrap_or(1));
-        let open = day
-            .first_slots()
-            .iter()
-            .filter(|slot| day.is_bookable(slot));
+        let open = day.first_slots().iter().filter(|slot| day.is_bookable(slot));
         let mut starts = open.map(|slot| slot.interval);
         starts.find_map(|first| {
             let from = first.starts();
@@ -431,11 +405,7 @@ impl TimeRange {
     /// This time from its first slot that has not started, if it has one.
     #[must_use]
     pub(crate) fn not_started(self, day: &Day) -> Self {
-        let starts = day
-            .grids
-            .offered()
-            .iter()
-            .map(|slot| slot.interval.starts());
+        let starts = day.grids.offered().iter().map(|slot| slot.interval.starts());
         let next = starts.filter(|at| *at > day.now && *at < self.to).min();
         let from = next.filter(|_| self.from <= day.now).unwrap_or(self.from);
         Self { from, ..self }
@@ -486,14 +456,11 @@ impl TimeRange {
     /// The first piece of this time for which a desk is free.
     #[must_use]
     pub(crate) fn free_part(&self, day: &Day, cells: &[Cell]) -> Option<Interval> {
-        let mut free = self
-            .within(day, cells)
-            .filter(|(_, cell)| *cell == Cell::Free)
-            .map(|(part, _)| part);
+        let mut free =
+            self.within(day, cells).filter(|(_, cell)| *cell == Cell::Free).map(|(part, _)| part);
         let first = free.next()?;
-        let to = free.fold(first.ends(), |to, next| {
-            if next.starts() == to { next.ends() } else { to }
-        });
+        let to =
+            free.fold(first.ends(), |to, next| if next.starts() == to { next.ends() } else { to });
         Interval::new(first.starts(), to).ok()
     }
 
@@ -517,10 +484,7 @@ impl TimeRange {
     /// The choices for the start, in local minutes: the slots that have not started, and the chosen one.
     #[must_use]
     pub(crate) fn starts(&self, day: &Day) -> BTreeSet<u16> {
-        let starts = day
-            .first_slots()
-            .iter()
-            .filter(|slot| day.is_bookable(slot));
+        let starts = day.first_slots().iter().filter(|slot| day.is_bookable(slot));
         let minutes = starts.map(|slot| slot.local_minute);
         minutes.chain(self.params(day).from).collect()
     }
@@ -529,9 +493,7 @@ impl TimeRange {
     #[must_use]
     pub(crate) fn ends(&self, day: &Day) -> BTreeSet<u16> {
         let ends = day.ends.iter().filter(|end| end.at > day.bookable);
-        ends.map(|end| end.minute)
-            .chain(self.params(day).to)
-            .collect()
+        ends.map(|end| end.minute).chain(self.params(day).to).collect()
     }
 
     /// The choices for the day of the end, as days after the start.
@@ -550,9 +512,8 @@ impl TimeRange {
     #[must_use]
     pub(crate) fn span(&self, locale: &Locale, day: &Day) -> String {
         let interval = Interval::new(self.from, self.to);
-        interval.map_or(String::new(), |interval| {
-            locale.span(interval, &day.space.details.time_zone)
-        })
+        interval
+            .map_or(String::new(), |interval| locale.span(interval, &day.space.details.time_zone))
     }
 
     /// From when to when, with the date.
@@ -573,12 +534,7 @@ fn offered_end(day: &Day, from: Instant) -> Instant {
     let wanted = SLOTS_OFFERED.clamp(least.min(most), most);
     let mut to = from;
     let mut taken = 0;
-    for slot in day
-        .grids
-        .offered()
-        .iter()
-        .filter(|slot| slot.interval.starts() >= from)
-    {
+    for slot in day.grids.offered().iter().filter(|slot| slot.interval.starts() >= from) {
         // The shortest booking is offered even if it does not fit: its refusal says why.
         let fits = taken < least
             || day
@@ -610,11 +566,7 @@ fn end_of_day(day: &Day, from: Instant) -> Instant {
 #[must_use]
 pub(crate) fn free_runs(day: &Day, cells: &[Cell]) -> Vec<Interval> {
     let mut runs: Vec<Interval> = Vec::new();
-    let free = day
-        .slots
-        .iter()
-        .zip(cells)
-        .filter(|(_, cell)| **cell == Cell::Free);
+    let free = day.slots.iter().zip(cells).filter(|(_, cell)| **cell == Cell::Free);
     for (slot, _) in free {
         match runs.last_mut() {
             Some(run) if run.ends() == slot.interval.starts() => {
@@ -636,18 +588,12 @@ mod tests {
     fn invalid_parameters_are_ignored_and_noted() {
         let params =
             DayParams::parse("date=2026-13-45&from=25:00&to=x&view=cube&moving=42&hall=&unknown=1");
-        let asked = DayParams {
-            ignored: IgnoredParams::default(),
-            ..params.clone()
-        };
+        let asked = DayParams { ignored: IgnoredParams::default(), ..params.clone() };
         assert_eq!(asked, DayParams::default());
         let mut expected = IgnoredParams::default();
-        for (label, value) in [
-            ("date", "2026-13-45"),
-            ("from", "25:00"),
-            ("to", "x"),
-            ("shapes", "cube"),
-        ] {
+        for (label, value) in
+            [("date", "2026-13-45"), ("from", "25:00"), ("to", "x"), ("shapes", "cube")]
+        {
             expected.note(label, value);
         }
         assert_eq!(params.ignored, expected);
@@ -657,10 +603,7 @@ mod tests {
     fn parameters_round_trip_through_the_url() {
         let query = "date=2026-03-03&from=10%3A00&to=24%3A00&end_day=2&hall=hal_1&zone=zon_1&feature=lamp&feature=monitor&view=table";
         let params = DayParams::parse(query);
-        assert_eq!(
-            params.link("/spaces/nevsky"),
-            format!("/spaces/nevsky?{query}")
-        );
+        assert_eq!(params.link("/spaces/nevsky"), format!("/spaces/nevsky?{query}"));
         assert_eq!(params.to, Some(24 * 60));
     }
 }

@@ -141,16 +141,8 @@ pub(super) fn label(desk: &Desk) -> Markup {
         std::mem::swap(&mut width, &mut height);
     }
     let capacity = desk.capacity.0.filter(|_| shape.kind == DeskKind::Room);
-    let height = if capacity.is_some() {
-        0.6 * height
-    } else {
-        height
-    };
-    let largest = if shape.kind == DeskKind::Desk {
-        1.0
-    } else {
-        1.8
-    };
+    let height = if capacity.is_some() { 0.6 * height } else { height };
+    let largest = if shape.kind == DeskKind::Desk { 1.0 } else { 1.8 };
     let area = (0.92 * width, 0.8 * height);
     let (lines, scale) = fitted(desk.label.as_str(), area, largest);
     let scaled = |scale: f64| (scale != 1.0).then(|| format!("scale({scale:.2})"));
@@ -223,10 +215,7 @@ mod tests {
     #[test]
     fn desks_shrink_until_they_do_not_touch() {
         let scale = |desks: &[Desk]| table_scale(desks.iter());
-        assert!(
-            (scale(&[desk(0, 0, 0)]) - 1.0).abs() < 1e-9,
-            "alone it is a real table"
-        );
+        assert!((scale(&[desk(0, 0, 0)]) - 1.0).abs() < 1e-9, "alone it is a real table");
         assert!((scale(&[desk(0, 0, 0), desk(150, 0, 0), desk(0, 110, 180)]) - 1.0).abs() < 1e-9);
         let close = scale(&[desk(0, 0, 0), desk(64, 0, 0)]);
         assert!((close - 0.5).abs() < 1e-9, "{close}");

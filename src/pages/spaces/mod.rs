@@ -76,17 +76,10 @@ pub(super) async fn choose_space_for(ctx: PageContext, rest: &str, place: NavIte
     let mut spaces = read.indexed.value;
     spaces.retain(|space| !space.is_archived());
     if let [only] = spaces.as_slice() {
-        return Ok(redirect(
-            &format!("/spaces/{}{rest}", only.details.slug),
-            Vec::new(),
-        ));
+        return Ok(redirect(&format!("/spaces/{}{rest}", only.details.slug), Vec::new()));
     }
     let locale = &ctx.locale;
-    let title = locale.t(if place == NavItem::Find {
-        "find-title"
-    } else {
-        "calendar"
-    });
+    let title = locale.t(if place == NavItem::Find { "find-title" } else { "calendar" });
     let main = html! {
         h1 { (title) }
         @if spaces.is_empty() {
@@ -118,13 +111,7 @@ async fn find(ctx: &PageContext, space: &str, query: &str) -> Result<Found, Page
     let which = params.date.map_or(WhichDay::Next, WhichDay::On);
     let mut read = read(|consistency| {
         let service = ctx.service();
-        service.days(
-            ctx.caller(),
-            consistency,
-            space,
-            (which, params.nights()),
-            params.moving,
-        )
+        service.days(ctx.caller(), consistency, space, (which, params.nights()), params.moving)
     })
     .await
     .map_err(|failure| ctx.unless_unknown(failure))?;
@@ -137,15 +124,9 @@ async fn find(ctx: &PageContext, space: &str, query: &str) -> Result<Found, Page
     if let (Some(caller), Some(hall), Some(chosen)) =
         (ctx.caller(), hall.map(|hall| hall.id), chosen)
     {
-        ctx.service()
-            .add_people(caller, &mut read.indexed.value, hall, chosen)
-            .await?;
+        ctx.service().add_people(caller, &mut read.indexed.value, hall, chosen).await?;
     }
-    Ok(Found {
-        read,
-        params,
-        moving,
-    })
+    Ok(Found { read, params, moving })
 }
 
 impl Found {
@@ -169,15 +150,9 @@ pub(super) async fn show(
     let found = find(&ctx, &space, query.as_deref().unwrap_or("")).await?;
     let (read, view) = (&found.read, found.view(&ctx));
     if view.params.shape == ViewMode::Timeline {
-        let params = DayParams {
-            kind: Some(view.kind()),
-            names_shape: false,
-            ..view.params.clone()
-        };
-        return Ok(redirect(
-            &params.link(&format!("{}/calendar", view.path())),
-            Vec::new(),
-        ));
+        let params =
+            DayParams { kind: Some(view.kind()), names_shape: false, ..view.params.clone() };
+        return Ok(redirect(&params.link(&format!("{}/calendar", view.path())), Vec::new()));
     }
     let title = format!(
         "{} · {}",
@@ -185,11 +160,7 @@ pub(super) async fn show(
         view.day.space.details.name
     );
     let page = Page::new(title, NavItem::Find, view.main(read.indexed.index));
-    Ok(page
-        .scripts(&["plan.js"])
-        .wide()
-        .at_index(read.indexed.index, read.stale)
-        .show(&ctx))
+    Ok(page.scripts(&["plan.js"]).wide().at_index(read.indexed.index, read.stale).show(&ctx))
 }
 
 /// Returns the current state of every desk, for the script that keeps the plan live.
@@ -230,10 +201,7 @@ async fn moving(
         return Ok(None);
     };
     let caller = &ctx.member()?.caller;
-    let read = read(|consistency| {
-        ctx.service()
-            .booking_with_place(caller, consistency, booking)
-    });
+    let read = read(|consistency| ctx.service().booking_with_place(caller, consistency, booking));
     match read.await {
         Ok(read) => Ok(Some(read.indexed.value)),
         Err(failure) => Err(failure.into()),
@@ -284,11 +252,7 @@ impl<'a> View<'a> {
     /// The desks of that hall with their cells.
     pub(super) fn desks(&self) -> impl Iterator<Item = (&'a Desk, &'a [Cell])> {
         let hall = self.hall().map(|hall| hall.id);
-        let desks = self
-            .day
-            .desks
-            .iter()
-            .filter(move |(desk, _)| Some(desk.hall) == hall);
+        let desks = self.day.desks.iter().filter(move |(desk, _)| Some(desk.hall) == hall);
         desks.map(|(desk, cells)| (desk, cells.as_slice()))
     }
 
@@ -363,9 +327,7 @@ impl<'a> View<'a> {
     pub(super) fn people_at(&self, desk: &Desk) -> Option<String> {
         let people = &self.day.people;
         let first = people.partition_point(|presence| presence.desk < desk.id);
-        let here = people[first..]
-            .iter()
-            .take_while(|presence| presence.desk == desk.id);
+        let here = people[first..].iter().take_while(|presence| presence.desk == desk.id);
         let mut names: Vec<&str> = here.map(|presence| presence.name.as_str()).collect();
         names.dedup();
         (!names.is_empty()).then(|| names.join(", "))
@@ -398,11 +360,7 @@ impl<'a> View<'a> {
         let state = self.state_label(state);
         let zone = self.zone_name(desk.zone).map(|name| format!(" · {name}"));
         let features = traits(self.ctx, desk).join(", ").replace(" · ", " ");
-        let features = if features.is_empty() {
-            features
-        } else {
-            format!(" · {features}")
-        };
+        let features = if features.is_empty() { features } else { format!(" · {features}") };
         format!(
             "{}: {state}{}{}{features}",
             desk.label,
@@ -449,10 +407,7 @@ impl<'a> View<'a> {
     pub(super) fn free_times(&self, cells: &[Cell]) -> String {
         let zone = &self.day.space.details.time_zone;
         let runs = choice::free_runs(self.day, cells);
-        let spans: Vec<String> = runs
-            .iter()
-            .map(|run| self.ctx.locale.span(*run, zone))
-            .collect();
+        let spans: Vec<String> = runs.iter().map(|run| self.ctx.locale.span(*run, zone)).collect();
         spans.join(", ")
     }
 
@@ -466,10 +421,9 @@ impl<'a> View<'a> {
         if free == 0 {
             return self.ctx.locale.t_of("desk-kind-none", self.kind(), &[]);
         }
-        self.ctx.locale.t_with(
-            "find-summary",
-            &[("free", free.into()), ("all", fitting.len().into())],
-        )
+        self.ctx
+            .locale
+            .t_with("find-summary", &[("free", free.into()), ("all", fitting.len().into())])
     }
 
     fn path(&self) -> String {
@@ -518,11 +472,7 @@ impl<'a> View<'a> {
         let booking = &moving.shown.details.booking;
         let zone = &moving.shown.details.time_zone;
         let when = locale.interval(booking.interval, zone, None);
-        let id = if self.moves_anothers() {
-            "moving-banner-of-guest"
-        } else {
-            "moving-banner"
-        };
+        let id = if self.moves_anothers() { "moving-banner-of-guest" } else { "moving-banner" };
         html! {
             div.banner.moving {
                 p { (locale.t_with(id, &[

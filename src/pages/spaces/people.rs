@@ -45,16 +45,10 @@ pub(crate) async fn show(
     let (locale, details) = (&ctx.locale, &people.space.details);
     let path = format!("/spaces/{}/people", details.slug);
     let date = people.date.to_string();
-    let plan = links::with_query(
-        &format!("/spaces/{}", details.slug),
-        [("date", date.clone())],
-    );
+    let plan = links::with_query(&format!("/spaces/{}", details.slug), [("date", date.clone())]);
     let more = people.page.next.map(|desk| {
-        let pairs = [
-            ("date", date.clone()),
-            ("name", name.clone()),
-            ("from_desk", desk.to_string()),
-        ];
+        let pairs =
+            [("date", date.clone()), ("name", name.clone()), ("from_desk", desk.to_string())];
         links::with_query(&path, pairs)
     });
     let main = html! {
@@ -77,11 +71,7 @@ pub(crate) async fn show(
 }
 
 fn row(ctx: &PageContext, space: &Space, colleague: &Colleague) -> Markup {
-    let Colleague {
-        presence,
-        desk,
-        hall,
-    } = colleague;
+    let Colleague { presence, desk, hall } = colleague;
     let (locale, interval) = (&ctx.locale, presence.interval);
     let pairs = [
         ("desk", desk.id.to_string()),
@@ -120,10 +110,7 @@ pub(crate) async fn near(
     });
     let free = others.filter_map(|(desk, cells)| Some((desk, time.free_part(&day, cells)?)));
     let best = free.min_by_key(|(desk, part)| {
-        (
-            std::cmp::Reverse(part.length_ms()),
-            distance_squared(desk, theirs),
-        )
+        (std::cmp::Reverse(part.length_ms()), distance_squared(desk, theirs))
     });
     let to = match best {
         None => another_desk(&day.space, time, Some(theirs.hall), None),
@@ -150,7 +137,5 @@ fn comparable(name: &str) -> String {
 
 fn parameter(query: &str, name: &str) -> Option<String> {
     let mut pairs = form_urlencoded::parse(query.as_bytes());
-    pairs
-        .find(|(own, _)| own == name)
-        .map(|(_, value)| value.into_owned())
+    pairs.find(|(own, _)| own == name).map(|(_, value)| value.into_owned())
 }

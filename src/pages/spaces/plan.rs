@@ -80,10 +80,7 @@ impl<'a> View<'a> {
         Drawing {
             hall,
             spots: spots.collect(),
-            label: self
-                .ctx
-                .locale
-                .t_with("plan-label", &[("hall", hall.name.to_string().into())]),
+            label: self.ctx.locale.t_with("plan-label", &[("hall", hall.name.to_string().into())]),
             live: true,
         }
     }
@@ -103,10 +100,7 @@ pub(super) fn show(view: &View<'_>) -> Markup {
         let columns = view.columns(zone).iter();
         let names = columns.map(|at| locale.minute(slots[*at].local_minute));
         let zone = zone.map(|zone| zone.to_string());
-        (
-            zone.unwrap_or_default(),
-            names.collect::<serde_json::Value>(),
-        )
+        (zone.unwrap_or_default(), names.collect::<serde_json::Value>())
     });
     let names = serde_json::Value::Object(names.collect());
     let drawing = view.drawing(hall);
@@ -131,13 +125,8 @@ pub(super) fn show(view: &View<'_>) -> Markup {
 
 /// How to read the plan.
 fn legend(view: &View<'_>) -> Markup {
-    let states = [
-        DeskState::Free,
-        DeskState::Partly,
-        DeskState::Mine,
-        DeskState::Taken,
-        DeskState::Blocked,
-    ];
+    let states =
+        [DeskState::Free, DeskState::Partly, DeskState::Mine, DeskState::Taken, DeskState::Blocked];
     html! {
         ul.legend {
             @for state in states {
@@ -200,10 +189,7 @@ impl Drawing<'_> {
 /// The width and height in pixels from which labels can be read.
 fn readable_size(drawing: &Drawing<'_>, scale: f64) -> (i32, i32) {
     let plan = &drawing.hall.plan;
-    #[expect(
-        clippy::cast_possible_truncation,
-        reason = "a plan's side is at most ten thousand"
-    )]
+    #[expect(clippy::cast_possible_truncation, reason = "a plan's side is at most ten thousand")]
     let pixels =
         |side: u16| (f64::from(i32::from(side) + 2 * MARGIN) * LEAST_SCALE / scale.max(0.3)) as i32;
     (pixels(plan.width), pixels(plan.height))
@@ -219,11 +205,8 @@ pub(crate) fn draw_names(drawing: &Drawing<'_>) -> Markup {
         let (left, top, right, bottom) = footprint(spot.desk, scale);
         let (width, height) = (right - left, bottom - top);
         // At the size at which the plan is readable, that is at least 11 pixels.
-        let size = (width / 4.6)
-            .min(height / 2.6)
-            .min(48.0)
-            .max(LABEL_UNITS * scale.max(0.3))
-            .ceil();
+        let size =
+            (width / 4.6).min(height / 2.6).min(48.0).max(LABEL_UNITS * scale.max(0.3)).ceil();
         let [x, y] = [f64::midpoint(left, right), f64::midpoint(top, bottom)].map(f64::round);
         html! {
             g class={ "box " (spot.state.name()) @if spot.dim { " dim" } } data-desk=(spot.desk.id) transform={ "translate(" (x) " " (y) ")" } font-size=(size) {
@@ -291,26 +274,18 @@ fn line(wall: &Wall) -> Markup {
 fn zones(drawing: &Drawing<'_>, scale: f64) -> Markup {
     let plan = &drawing.hall.plan;
     let (width, height) = (f64::from(plan.width), f64::from(plan.height));
-    let areas = drawing
-        .hall
-        .zones
-        .iter()
-        .enumerate()
-        .filter_map(|(number, zone)| {
-            let own = drawing
-                .spots
-                .iter()
-                .filter(|spot| spot.desk.zone == Some(zone.id));
-            let mut area: Option<(f64, f64, f64, f64)> = None;
-            for spot in own {
-                let (left, top, right, bottom) = footprint(spot.desk, scale);
-                area = Some(match area {
-                    None => (left, top, right, bottom),
-                    Some((l, t, r, b)) => (l.min(left), t.min(top), r.max(right), b.max(bottom)),
-                });
-            }
-            area.map(|area| (number, zone, area))
-        });
+    let areas = drawing.hall.zones.iter().enumerate().filter_map(|(number, zone)| {
+        let own = drawing.spots.iter().filter(|spot| spot.desk.zone == Some(zone.id));
+        let mut area: Option<(f64, f64, f64, f64)> = None;
+        for spot in own {
+            let (left, top, right, bottom) = footprint(spot.desk, scale);
+            area = Some(match area {
+                None => (left, top, right, bottom),
+                Some((l, t, r, b)) => (l.min(left), t.min(top), r.max(right), b.max(bottom)),
+            });
+        }
+        area.map(|area| (number, zone, area))
+    });
     html! {
         @for (number, zone, (left, top, right, bottom)) in areas {
             @let room = 14.0 * scale;

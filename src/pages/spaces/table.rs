@@ -9,10 +9,7 @@ use crate::{bookings::waitlist::wait_link, shared::links};
 
 pub(super) fn show(view: &View<'_>) -> Markup {
     let locale = &view.ctx.locale;
-    let caption = view
-        .chosen
-        .map(|chosen| chosen.dated(locale, view.day))
-        .unwrap_or_default();
+    let caption = view.chosen.map(|chosen| chosen.dated(locale, view.day)).unwrap_or_default();
     let wait = view.params.moving.is_none().then(|| locale.t("wait-join"));
     let mut desks: Vec<_> = view.desks().filter(|(desk, _)| view.fits(desk)).collect();
     desks.sort_by_cached_key(|(desk, cells)| match view.state(desk, cells) {

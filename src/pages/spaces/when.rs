@@ -40,10 +40,7 @@ pub(crate) async fn when(
         let at = DayParams::at(ends, zone);
         (params.date, params.end_day) = (at.date, at.end_day);
     }
-    let which = (
-        params.date.map_or(WhichDay::Next, WhichDay::On),
-        params.nights(),
-    );
+    let which = (params.date.map_or(WhichDay::Next, WhichDay::On), params.nights());
     let read =
         read(|consistency| service.days(ctx.caller(), consistency, space, which, None)).await?;
     let mut day = read.indexed.value;
@@ -52,13 +49,7 @@ pub(crate) async fn when(
         let plan = format!("/spaces/{}", day.space.details.slug);
         return Err(PageError::Redirect(params.link(&plan)));
     };
-    Ok(SelectedTime {
-        params,
-        day,
-        time,
-        index: read.indexed.index,
-        stale: read.stale,
-    })
+    Ok(SelectedTime { params, day, time, index: read.indexed.index, stale: read.stale })
 }
 
 /// The plan on which another desk is found for the same time; for the booking that is moved, if one is.

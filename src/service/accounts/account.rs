@@ -107,9 +107,7 @@ impl Service {
         account: NewAccount,
     ) -> Result<Indexed<User>, Failure> {
         let address = format!("address {address}");
-        self.failures_by_address
-            .check(&address, self.now_ms())
-            .map_err(too_many)?;
+        self.failures_by_address.check(&address, self.now_ms()).map_err(too_many)?;
         self.require_passwords().await?;
         let made = self.make_account(context, key, account).await;
         // Successful registrations are not counted, because a whole office may register at once.
@@ -127,12 +125,7 @@ impl Service {
         key: Option<&IdempotencyKey>,
         account: NewAccount,
     ) -> Result<Indexed<User>, Failure> {
-        let NewAccount {
-            email,
-            display_name,
-            password,
-            invite,
-        } = account;
+        let NewAccount { email, display_name, password, invite } = account;
         // A malformed token matches no invitation. It is proposed anyway, so that a retry gets the same reply as the first
         // attempt.
         let invite = invite.map(|text| {
@@ -145,9 +138,7 @@ impl Service {
         );
         self.check_new_password("/password", &password).await?;
         self.check_registration(dedup, &email, invite).await?;
-        let hash = self
-            .hash(key, &format!("register {email}"), password)
-            .await?;
+        let hash = self.hash(key, &format!("register {email}"), password).await?;
         let name = display_name.as_ref().map_or("", DisplayName::as_str);
         let fingerprint = Fingerprint::of(&[
             b"POST /users",
@@ -156,15 +147,8 @@ impl Service {
             hash.expose().as_bytes(),
             invite.as_ref().map_or(&[], |invite| &invite.expose()[..]),
         ]);
-        let command = Command::RegisterUser {
-            email,
-            display_name,
-            password_hash: hash,
-            invite,
-        };
-        let proposed = self
-            .propose_as(context, Actor::System, dedup, fingerprint, command)
-            .await?;
+        let command = Command::RegisterUser { email, display_name, password_hash: hash, invite };
+        let proposed = self.propose_as(context, Actor::System, dedup, fingerprint, command).await?;
         outcome!(proposed, User)
     }
 
@@ -204,9 +188,7 @@ impl Service {
         consistency: Consistency,
     ) -> Result<Indexed<User>, Failure> {
         let indexed = self
-            .read(Some(caller), consistency, |view| {
-                query::user(view.store, caller.user)
-            })
+            .read(Some(caller), consistency, |view| query::user(view.store, caller.user))
             .await?;
         indexed.found_or(Failure::Unauthenticated)
     }
@@ -225,27 +207,16 @@ impl Service {
     ) -> Result<Indexed<User>, Failure> {
         let user = caller.user;
         let command = match change {
-            ProfileChange {
-                display_name: None,
-                show_on_plan: None,
-                bookable_by_others: None,
-            } => return self.me(caller, Consistency::Linearizable).await,
+            ProfileChange { display_name: None, show_on_plan: None, bookable_by_others: None } => {
+                return self.me(caller, Consistency::Linearizable).await;
+            }
             // A new name alone needs no new format.
             ProfileChange {
                 display_name: Some(display_name),
                 show_on_plan: None,
                 bookable_by_others: None,
-            } => Command::UpdateUser {
-                user,
-                display_name,
-                expected_version,
-            },
-            change => Command::ChangeProfile {
-                since: Since,
-                user,
-                change,
-                expected_version,
-            },
+            } => Command::UpdateUser { user, display_name, expected_version },
+            change => Command::ChangeProfile { since: Since, user, change, expected_version },
         };
         let proposed = self.propose(caller.actor(), write, command).await?;
         outcome!(proposed, User)
@@ -267,9 +238,7 @@ impl Service {
         self.require_passwords().await?;
         let since = self.read_local(|view| query::lockout_ended(view.store, caller.user))?;
         let account = format!("password of {} since {}", caller.user, since.value);
-        self.failures_by_account
-            .check(&account, self.now_ms())
-            .map_err(too_many)?;
+        self.failures_by_account.check(&account, self.now_ms()).map_err(too_many)?;
         self.check_new_password("/new_password", &new).await?;
         let credential = self
             .read(Some(caller), Consistency::Linearizable, |view| {
@@ -281,9 +250,7 @@ impl Service {
                 let why = "this account has no password; set one with a password reset";
                 Failure::field("/current_password", "no_password", why)
             })?;
-        let hash = self
-            .hash(key, &format!("password {}", caller.user), new)
-            .await?;
+        let hash = self.hash(key, &format!("password {}", caller.user), new).await?;
         let fingerprint = Fingerprint::of(&[b"POST /me/password", hash.expose().as_bytes()]);
         let write = Write {
             terms_start: Default::default(),
@@ -297,9 +264,7 @@ impl Service {
         if !is_retry {
             let turn = self.passwords.turn().await?;
             // Guesses that waited together are counted one by one, as those at a sign-in.
-            self.failures_by_account
-                .check(&account, self.now_ms())
-                .map_err(too_many)?;
+            self.failures_by_account.check(&account, self.now_ms()).map_err(too_many)?;
             let stored = Some(credential.password_hash.expose().to_owned());
             let (matches, _turn) = self.passwords.verify(turn, current, stored).await;
             if !matches {
@@ -339,9 +304,7 @@ impl Service {
         let mut listing = Listing::newest(None, PAGE_ITEMS_MAX);
         // Page by page, so that a long history does not hold the state's lock; each page is a view of its own.
         let truncated = loop {
-            let (items, next) = self
-                .read_local(|view| page(view, caller.user, listing))?
-                .value;
+            let (items, next) = self.read_local(|view| page(view, caller.user, listing))?.value;
             bookings.extend(items);
             match next.filter(|_| bookings.len() < EXPORT_BOOKINGS_MAX) {
                 Some(next) => listing.order = listing.order.continued(next),
@@ -351,10 +314,7 @@ impl Service {
         };
         export.bookings = bookings;
         export.truncated = truncated;
-        Ok(Indexed {
-            value: export,
-            index,
-        })
+        Ok(Indexed { value: export, index })
     }
 
     /// Erases the caller's account: personal data, credential and sessions go, upcoming bookings are cancelled.
@@ -448,10 +408,7 @@ fn identity(view: &ReadView<'_>, user: User) -> Export {
         waits: query::waits_of_user(view.store, user.id),
         plan: query::plan_of_user(view.store, user.id),
         passes: query::passes(view.store, user.id),
-        team: user
-            .team()
-            .and_then(|id| query::team(view.store, id))
-            .map(|it| it.name),
+        team: user.team().and_then(|id| query::team(view.store, id)).map(|it| it.name),
         attending: query::attended_by(view.store, user.id, None, query::MAX_ATTENDED)
             .items
             .into_iter()

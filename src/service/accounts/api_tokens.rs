@@ -87,9 +87,7 @@ impl Service {
             };
             Ok(command.into())
         });
-        let WithSecret {
-            proposed, secret, ..
-        } = issued.await?;
+        let WithSecret { proposed, secret, .. } = issued.await?;
         let token = outcome!(proposed, ApiToken)?;
         let (id, secret) = (token.value.id, SecretToken::from_bytes(secret));
         let shown = Secret::new(Presented { id, secret }.reveal());
@@ -133,9 +131,7 @@ fn last_four(secret: &SecretToken) -> Result<LastFour, Failure> {
     let text = secret.reveal();
     let four = text.as_bytes().last_chunk::<4>().copied();
     four.and_then(|four| LastFour::try_from(four).ok())
-        .ok_or(Failure::Internal(
-            "a token does not end in characters of a token",
-        ))
+        .ok_or(Failure::Internal("a token does not end in characters of a token"))
 }
 
 #[cfg(test)]
@@ -144,10 +140,8 @@ mod tests {
 
     #[test]
     fn token_round_trips_and_other_text_is_refused() {
-        let presented = Presented {
-            id: ApiTokenId::assigned(77, 1),
-            secret: SecretToken::from_bytes([9; 32]),
-        };
+        let presented =
+            Presented { id: ApiTokenId::assigned(77, 1), secret: SecretToken::from_bytes([9; 32]) };
         let text = presented.reveal();
         assert_eq!(text.len(), 6 + 13 + 1 + 43);
         let back = Presented::parse(&text).expect("it reads back");

@@ -80,9 +80,7 @@ impl Service {
 impl ReadView<'_> {
     /// Whether the key that signed the caller's access token is revoked.
     pub(crate) fn is_revoked(&self, caller: &Caller) -> bool {
-        let key = caller
-            .signed_by
-            .and_then(|id| query::signing_key(self.store, id));
+        let key = caller.signed_by.and_then(|id| query::signing_key(self.store, id));
         key.is_some_and(|key| key.is_revoked())
     }
 
@@ -150,9 +148,7 @@ impl Service {
                 kid.parse().map_err(|_| Failure::Unauthenticated)?
             }
         };
-        let key = self
-            .recent(kid.number(), |view| query::signing_key(view.store, kid))
-            .await?;
+        let key = self.recent(kid.number(), |view| query::signing_key(view.store, kid)).await?;
         let secret = self.data_keys.open(&key.secret)?;
         let (known, now_ms) = (known.as_deref(), self.now_ms());
         let claims = self
@@ -211,10 +207,7 @@ impl Service {
         self.recent(presented.id.number(), |view| {
             let token = query::api_token(view.store, presented.id)?;
             let is_it = bool::from(token.hash.expose().ct_eq(&presented.secret.hash()));
-            let by = AuthMethod::Token {
-                id: token.id,
-                scopes: token.scopes,
-            };
+            let by = AuthMethod::Token { id: token.id, scopes: token.scopes };
             view.caller_for(by, None).filter(|_| is_it)
         })
         .await
@@ -229,9 +222,7 @@ impl Service {
         if let Some(found) = self.read_local(&reader)?.value {
             return Ok(found);
         }
-        self.replica
-            .wait_applied(index, self.read_deadline())
-            .await?;
+        self.replica.wait_applied(index, self.read_deadline()).await?;
         self.read_local(&reader)?
             .value
             .ok_or(Failure::Internal("what was just decided is not there"))
@@ -250,9 +241,7 @@ impl Service {
             None if index_of(id) <= indexed.index => Err(Failure::Unauthenticated),
             None => {
                 self.replica.read_barrier(self.read_deadline()).await?;
-                self.read_local(&reader)?
-                    .value
-                    .ok_or(Failure::Unauthenticated)
+                self.read_local(&reader)?.value.ok_or(Failure::Unauthenticated)
             }
         }
     }

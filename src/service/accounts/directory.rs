@@ -118,20 +118,14 @@ struct Matcher<'a> {
 impl<'a> Matcher<'a> {
     fn new(view: &ReadView<'_>, search: &'a UserSearch) -> Result<Self, Failure> {
         require_directory(view)?;
-        let plan = search
-            .plan
-            .as_deref()
-            .map(|name| match plan_named(view, name) {
-                None if name != "none" => Err(Failure::NotFound("membership plan")),
-                found => Ok(found.map(|plan| plan.id)),
-            });
-        let team = search
-            .team
-            .as_deref()
-            .map(|name| match team_named(view, name) {
-                None if name != "none" => Err(Failure::NotFound("team")),
-                found => Ok(found.map(|team| team.id)),
-            });
+        let plan = search.plan.as_deref().map(|name| match plan_named(view, name) {
+            None if name != "none" => Err(Failure::NotFound("membership plan")),
+            found => Ok(found.map(|plan| plan.id)),
+        });
+        let team = search.team.as_deref().map(|name| match team_named(view, name) {
+            None if name != "none" => Err(Failure::NotFound("team")),
+            found => Ok(found.map(|team| team.id)),
+        });
         Ok(Self {
             search,
             team: team.transpose()?,
@@ -167,17 +161,13 @@ impl<'a> Matcher<'a> {
 
 /// Whether the caller of a read may search all accounts and open them.
 pub(crate) fn sees_members(view: &ReadView<'_>) -> bool {
-    view.caller
-        .is_none_or(|caller| may_search(view, caller.role))
+    view.caller.is_none_or(|caller| may_search(view, caller.role))
 }
 
 fn may_search(view: &ReadView<'_>, role: Role) -> bool {
     match role {
         Role::Admin => true,
-        Role::FrontDesk(_) => query::settings(view.store)
-            .front_desk_sees_members
-            .0
-            .is_some(),
+        Role::FrontDesk(_) => query::settings(view.store).front_desk_sees_members.0.is_some(),
         Role::Member => false,
     }
 }
@@ -218,21 +208,14 @@ impl Service {
         limit: usize,
     ) -> Result<Indexed<Page<User, UserCursor>>, Failure> {
         let matcher = self.read(staff, consistency, |view| Matcher::new(view, search));
-        let Indexed {
-            value: matcher,
-            index,
-        } = matcher.await?.transpose()?;
+        let Indexed { value: matcher, index } = matcher.await?.transpose()?;
         let filter = UserFilter {
             email: matcher.prefix.as_ref().map(|it| it.stored.clone()),
             ..search.filter
         };
         let is_narrow =
             matcher.plan.is_some() || matcher.team.is_some() || !search.words.is_empty();
-        let (pages, step) = if is_narrow {
-            (PAGES_MAX, MAX_PAGE_ITEMS)
-        } else {
-            (1, limit)
-        };
+        let (pages, step) = if is_narrow { (PAGES_MAX, MAX_PAGE_ITEMS) } else { (1, limit) };
         let (mut items, mut next) = (Vec::<User>::new(), after.cloned());
         for _ in 0..pages {
             let read = |view: &ReadView<'_>| {
@@ -272,10 +255,7 @@ impl Service {
         let first = self.read(staff, consistency, |view| {
             Matcher::new(view, search).map(|it| (it, plans_by_name(view), teams_by_name(view)))
         });
-        let Indexed {
-            value: (matcher, plans, teams),
-            index,
-        } = first.await?.transpose()?;
+        let Indexed { value: (matcher, plans, teams), index } = first.await?.transpose()?;
         let (mut users, mut totals) = (Vec::new(), Totals::default());
         let complete = self.each_user(|_, user| {
             let is_erased = user.status == UserStatus::Erased;
@@ -291,25 +271,17 @@ impl Service {
             let plan = plans.iter().find(|plan| Some(plan.id) == user.plan.0);
             plan.map_or("", |plan| plan.name.as_str())
         };
-        keep_first(
-            &mut users,
-            window.offset.saturating_add(window.limit),
-            |one, other| {
-                let by_key = match window.sort {
-                    SortKey::Name => compare(one.name(), other.name()),
-                    SortKey::Email => address(one).cmp(address(other)),
-                    SortKey::Plan => compare(plan_name(one), plan_name(other))
-                        .then_with(|| compare(one.name(), other.name())),
-                    SortKey::Joined => Ordering::Equal,
-                };
-                let order = by_key.then(one.id.cmp(&other.id));
-                if window.descending {
-                    order.reverse()
-                } else {
-                    order
-                }
-            },
-        );
+        keep_first(&mut users, window.offset.saturating_add(window.limit), |one, other| {
+            let by_key = match window.sort {
+                SortKey::Name => compare(one.name(), other.name()),
+                SortKey::Email => address(one).cmp(address(other)),
+                SortKey::Plan => compare(plan_name(one), plan_name(other))
+                    .then_with(|| compare(one.name(), other.name())),
+                SortKey::Joined => Ordering::Equal,
+            };
+            let order = by_key.then(one.id.cmp(&other.id));
+            if window.descending { order.reverse() } else { order }
+        });
         let rows = self.read_local(|view| {
             let shown = users.into_iter().skip(window.offset);
             let row = |user: User| {
@@ -318,14 +290,7 @@ impl Service {
             };
             shown.map(row).collect()
         });
-        let value = Directory {
-            rows: rows?.value,
-            teams,
-            plans,
-            found,
-            totals,
-            complete,
-        };
+        let value = Directory { rows: rows?.value, teams, plans, found, totals, complete };
         Ok(Indexed { value, index })
     }
 
@@ -343,10 +308,7 @@ impl Service {
             let caller = view.caller.filter(|caller| !caller.is_stranger)?;
             Some(may_search(view, caller.role))
         });
-        let Indexed {
-            value: sees_all,
-            index,
-        } = rights.await?;
+        let Indexed { value: sees_all, index } = rights.await?;
         let mut users = Vec::new();
         if let Some(sees_all) = sees_all.filter(|_| !search.is_empty()) {
             let visit = |view: &ReadView<'_>, user: User| {

@@ -54,12 +54,7 @@ impl Service {
             && SecurityEvent::AddressChanged.effects().told == Told::FormerAddress
         {
             let id = format!("{}-{}-{}", now.id, now.version, self.cluster_name());
-            self.queue_email(
-                old,
-                Some(now.id),
-                EmailKind::AddressChanged,
-                (id, String::new()),
-            );
+            self.queue_email(old, Some(now.id), EmailKind::AddressChanged, (id, String::new()));
         }
     }
 }

@@ -79,9 +79,7 @@ impl Service {
         password: Password,
     ) -> Result<u64, Failure> {
         let address = format!("address {address}");
-        self.failures_by_address
-            .check(&address, self.now_ms())
-            .map_err(too_many)?;
+        self.failures_by_address.check(&address, self.now_ms()).map_err(too_many)?;
         self.require_passwords().await?;
         self.check_new_password("/password", &password).await?;
         let token = parsed(token);
@@ -92,17 +90,11 @@ impl Service {
             token.expose(),
             hash.expose().as_bytes(),
         ]);
-        let dedup = key.map_or_else(
-            || self.node_key(),
-            |key| DedupKey::for_anonymous(&scope, key.as_str()),
-        );
-        let command = AccessCommand::ResetPassword {
-            token,
-            password_hash: hash,
-        };
-        let proposed = self
-            .propose_as(context, Actor::System, dedup, fingerprint, command.into())
-            .await;
+        let dedup = key
+            .map_or_else(|| self.node_key(), |key| DedupKey::for_anonymous(&scope, key.as_str()));
+        let command = AccessCommand::ResetPassword { token, password_hash: hash };
+        let proposed =
+            self.propose_as(context, Actor::System, dedup, fingerprint, command.into()).await;
         self.count_invalid_token(&address, proposed.as_ref().err());
         Ok(proposed?.index)
     }
@@ -135,9 +127,7 @@ impl Service {
                 .filter(|it| it.email_verified_at.is_none() && !has_verification_link(view, user))
         });
         if let Ok(Some(account)) = account.await.map(|it| it.value)
-            && let Err(failure) = self
-                .send_verification(account, &Write::unkeyed(context))
-                .await
+            && let Err(failure) = self.send_verification(account, &Write::unkeyed(context)).await
         {
             tracing::debug!(%user, ?failure, "no verification email was sent");
         }
@@ -179,9 +169,7 @@ impl Service {
         token: &str,
     ) -> Result<u64, Failure> {
         let address = format!("address {address}");
-        self.failures_by_address
-            .check(&address, self.now_ms())
-            .map_err(too_many)?;
+        self.failures_by_address.check(&address, self.now_ms()).map_err(too_many)?;
         let token = parsed(token);
         let dedup = write.key.as_ref().map_or_else(
             || self.node_key(),
@@ -190,13 +178,7 @@ impl Service {
         let leaving = self.token_owner(token, Purpose::EmailChange).await?;
         let command = AccessCommand::VerifyEmail { token };
         let proposed = self
-            .propose_as(
-                &write.context,
-                Actor::System,
-                dedup,
-                write.fingerprint,
-                command.into(),
-            )
+            .propose_as(&write.context, Actor::System, dedup, write.fingerprint, command.into())
             .await;
         self.count_invalid_token(&address, proposed.as_ref().err());
         let index = proposed?.index;
@@ -255,14 +237,10 @@ impl Service {
         }
         let (now_ms, address) = (self.now_ms(), address.map(|address| address.to_string()));
         for key in keys {
-            self.emails_by_account
-                .check(key, now_ms)
-                .map_err(too_many)?;
+            self.emails_by_account.check(key, now_ms).map_err(too_many)?;
         }
         if let Some(address) = &address {
-            self.emails_by_address
-                .check(address, now_ms)
-                .map_err(too_many)?;
+            self.emails_by_address.check(address, now_ms).map_err(too_many)?;
             self.emails_by_address.failed(address, now_ms);
         }
         for key in keys {
@@ -288,12 +266,7 @@ impl Service {
         let present = self.read_local(|view| query::user(view.store, user))?.value;
         let has_left = present.is_some_and(|user| user.email.as_ref() != Some(to));
         if purpose != EmailKind::EmailVerification || !has_left {
-            self.queue_token(
-                to,
-                Some(user),
-                purpose,
-                &SecretToken::from_bytes(issued.secret),
-            );
+            self.queue_token(to, Some(user), purpose, &SecretToken::from_bytes(issued.secret));
         }
         Ok(index)
     }
@@ -369,8 +342,5 @@ pub(super) fn parsed(text: &str) -> TokenHash {
 }
 
 fn hex(hash: &TokenHash) -> String {
-    hash.expose()
-        .iter()
-        .map(|byte| format!("{byte:02x}"))
-        .collect()
+    hash.expose().iter().map(|byte| format!("{byte:02x}")).collect()
 }

@@ -54,17 +54,12 @@ impl Service {
     ) -> Result<Indexed<(Invite, Secret)>, Failure> {
         let recipient = wanted.email.clone().filter(|_| wanted.send_email);
         if recipient.is_some() && !self.mail_queue.has_room() {
-            return Err(if self.sends_email() {
-                Failure::Busy
-            } else {
-                Failure::MailOff
-            });
+            return Err(if self.sends_email() { Failure::Busy } else { Failure::MailOff });
         }
         let role = self.role(admin, &wanted.role).await;
         // An invitation only makes an account, so it would lose the role in silence.
-        let account = self.read_as_admin(admin, |view| {
-            query::user_by_email(view.store, wanted.email.as_ref()?)
-        });
+        let account = self
+            .read_as_admin(admin, |view| query::user_by_email(view.store, wanted.email.as_ref()?));
         let role = match (role, account.await?.value) {
             (Ok(role), Some(user)) if role != Role::Member && role != user.role => {
                 let why = "an account has this address already; change its role instead";
@@ -85,9 +80,7 @@ impl Service {
             };
             Ok(command.into())
         });
-        let WithSecret {
-            proposed, secret, ..
-        } = issued.await?;
+        let WithSecret { proposed, secret, .. } = issued.await?;
 
         let token = SecretToken::from_bytes(secret);
         if let Some(to) = &recipient {
@@ -102,13 +95,8 @@ impl Service {
     pub async fn open_invite(&self, token: &str) -> Result<Option<(Invite, bool)>, Failure> {
         let read = self.read(None, Consistency::Linearizable, |view| {
             let invite = query::invite_by_token(view.store, super::email_links::parsed(token))?;
-            let account = invite
-                .email
-                .as_ref()
-                .and_then(|it| query::user_by_email(view.store, it));
-            invite
-                .is_open(view.now)
-                .then_some((invite, account.is_some()))
+            let account = invite.email.as_ref().and_then(|it| query::user_by_email(view.store, it));
+            invite.is_open(view.now).then_some((invite, account.is_some()))
         });
         Ok(read.await?.value)
     }
@@ -135,10 +123,8 @@ impl Service {
         after: Option<InviteId>,
         limit: usize,
     ) -> Result<Indexed<Page<Invite, InviteId>>, Failure> {
-        self.read_as_admin_at(admin, consistency, |view| {
-            query::invites(view.store, after, limit)
-        })
-        .await
+        self.read_as_admin_at(admin, consistency, |view| query::invites(view.store, after, limit))
+            .await
     }
 
     /// The role that is meant, by the state of now.

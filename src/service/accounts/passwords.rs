@@ -101,17 +101,9 @@ pub struct PasswordCost {
 
 impl PasswordCost {
     /// The cost that the OWASP password storage cheat sheet recommends for Argon2id: 19 MiB, two passes, one lane.
-    pub const RECOMMENDED: Self = Self {
-        memory_kib: 19_456,
-        passes: 2,
-        lanes: 1,
-    };
+    pub const RECOMMENDED: Self = Self { memory_kib: 19_456, passes: 2, lanes: 1 };
     /// As little as the algorithm allows: for tests that are not about passwords.
-    pub const LEAST: Self = Self {
-        memory_kib: 8,
-        passes: 1,
-        lanes: 1,
-    };
+    pub const LEAST: Self = Self { memory_kib: 8, passes: 1, lanes: 1 };
 }
 
 /// No turn was available: the queue is full, or the wait timed out.
@@ -144,11 +136,7 @@ impl Passwords {
             .expect("the costs are constants of this module, and all within Argon2's bounds");
         let argon2 = Argon2::new(Algorithm::Argon2id, Version::V0x13, params);
         let cores = std::thread::available_parallelism().map_or(1, usize::from);
-        let turns = if limits.password_hashes == 0 {
-            cores
-        } else {
-            limits.password_hashes
-        };
+        let turns = if limits.password_hashes == 0 { cores } else { limits.password_hashes };
         // The dummy password is as random as the salt, so nobody can type it.
         let dummy_hash = hash(&argon2, &blake3::hash(&salt).as_bytes()[..], salt);
         Self {
@@ -224,9 +212,7 @@ impl Passwords {
         if !self.is_slow {
             return work();
         }
-        tokio::task::spawn_blocking(work)
-            .await
-            .expect("hashing a bounded password does not panic")
+        tokio::task::spawn_blocking(work).await.expect("hashing a bounded password does not panic")
     }
 
     /// How many requests wait for a turn.
@@ -237,9 +223,7 @@ impl Passwords {
 
 impl fmt::Debug for Passwords {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Passwords")
-            .field("waiting", &self.waiting())
-            .finish_non_exhaustive()
+        f.debug_struct("Passwords").field("waiting", &self.waiting()).finish_non_exhaustive()
     }
 }
 
@@ -284,21 +268,12 @@ mod tests {
 
     #[test]
     fn lengths_are_counted_in_characters() {
-        assert_eq!(
-            Password::chosen("семьбук".to_owned()).err(),
-            Some(PasswordShape::TooShort)
-        );
+        assert_eq!(Password::chosen("семьбук".to_owned()).err(), Some(PasswordShape::TooShort));
         assert!(Password::chosen("восемь88".to_owned()).is_ok());
         assert!(Password::chosen("я".repeat(128)).is_ok());
-        assert_eq!(
-            Password::chosen("я".repeat(129)).err(),
-            Some(PasswordShape::TooLong)
-        );
+        assert_eq!(Password::chosen("я".repeat(129)).err(), Some(PasswordShape::TooLong));
         assert!(Password::claimed(String::new()).is_ok());
-        assert_eq!(
-            Password::claimed("a".repeat(129)).err(),
-            Some(PasswordShape::TooLong)
-        );
+        assert_eq!(Password::claimed("a".repeat(129)).err(), Some(PasswordShape::TooLong));
     }
 
     #[test]
@@ -311,23 +286,11 @@ mod tests {
         let pool = pool(&Limits::default());
         let turn = pool.turn().await.expect("the pool is idle");
         let stored = pool.hash(turn, password("correct horse"), [7; 16]).await;
-        assert!(
-            stored.starts_with("$argon2id$v=19$m=8,t=1,p=1$"),
-            "{stored}"
-        );
+        assert!(stored.starts_with("$argon2id$v=19$m=8,t=1,p=1$"), "{stored}");
         let turn = pool.turn().await.expect("the pool is idle");
-        assert!(
-            pool.verify(turn, password("correct horse"), Some(stored.clone()))
-                .await
-                .0
-        );
+        assert!(pool.verify(turn, password("correct horse"), Some(stored.clone())).await.0);
         let turn = pool.turn().await.expect("the pool is idle");
-        assert!(
-            !pool
-                .verify(turn, password("correct horsf"), Some(stored))
-                .await
-                .0
-        );
+        assert!(!pool.verify(turn, password("correct horsf"), Some(stored)).await.0);
         let turn = pool.turn().await.expect("the pool is idle");
         assert!(!pool.verify(turn, password("correct horse"), None).await.0);
     }
@@ -349,11 +312,7 @@ mod tests {
         while pool.waiting() == 0 {
             tokio::task::yield_now().await;
         }
-        assert_eq!(
-            pool.turn().await.map(drop),
-            Err(Busy),
-            "the queue holds one, and one is in it"
-        );
+        assert_eq!(pool.turn().await.map(drop), Err(Busy), "the queue holds one, and one is in it");
         assert_eq!(
             waiter.await.expect("the task does not panic"),
             Err(Busy),

@@ -35,13 +35,9 @@ impl Service {
         let scope = old
             .hash()
             .iter()
-            .fold(String::from("refresh "), |text, byte| {
-                format!("{text}{byte:02x}")
-            });
-        let dedup = key.map_or_else(
-            || self.node_key(),
-            |key| DedupKey::for_anonymous(&scope, key.as_str()),
-        );
+            .fold(String::from("refresh "), |text, byte| format!("{text}{byte:02x}"));
+        let dedup = key
+            .map_or_else(|| self.node_key(), |key| DedupKey::for_anonymous(&scope, key.as_str()));
         let ttl_ms = self.limits.refresh_token_s.saturating_mul(1_000);
         let command = Command::RotateRefreshToken {
             old: old.refresh_hash(),
@@ -61,10 +57,7 @@ impl Service {
         let signing_key = self.newest_key(context).await?;
         let proposed = match first {
             Some(first) => first,
-            None => {
-                self.propose_as(context, Actor::System, dedup, fingerprint, command)
-                    .await?
-            }
+            None => self.propose_as(context, Actor::System, dedup, fingerprint, command).await?,
         };
         let (id, user) = outcome!(proposed, Session { id, user, .. } => (id, user))?.value;
         // The old token is worth nothing from here on.
@@ -73,10 +66,7 @@ impl Service {
             .await
             .map_err(Failure::after)?;
         let access_token = self.access_token(&signing_key, user.id, id)?;
-        Ok(Indexed {
-            value: self.signed_in(access_token, new, user),
-            index: proposed.index,
-        })
+        Ok(Indexed { value: self.signed_in(access_token, new, user), index: proposed.index })
     }
 
     /// Whether a refresh token is, or was, that of an open session.

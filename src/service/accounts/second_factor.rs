@@ -48,10 +48,7 @@ pub struct NewFactor {
 impl NewFactor {
     fn new(email: Option<&Email>, secret: &[u8]) -> Self {
         let secret = base32(secret);
-        Self {
-            uri: Secret::new(uri(email, &secret)),
-            secret: Secret::new(secret),
-        }
+        Self { uri: Secret::new(uri(email, &secret)), secret: Secret::new(secret) }
     }
 }
 
@@ -63,10 +60,8 @@ impl Service {
         caller: &Caller,
         consistency: Consistency,
     ) -> Result<Indexed<Option<SecondFactor>>, Failure> {
-        self.read(Some(caller), consistency, |view| {
-            query::second_factor(view.store, caller.user)
-        })
-        .await
+        self.read(Some(caller), consistency, |view| query::second_factor(view.store, caller.user))
+            .await
     }
 
     /// Sets a second factor up. It is asked for once it was confirmed; until then a new one takes its place.
@@ -91,9 +86,7 @@ impl Service {
             };
             Ok(command.into())
         });
-        let WithSecret {
-            proposed, secret, ..
-        } = issued.await?;
+        let WithSecret { proposed, secret, .. } = issued.await?;
         outcome!(proposed, SecondFactor { .. } => NewFactor::new(email.as_ref(), &secret))
     }
 
@@ -114,14 +107,10 @@ impl Service {
         caller: &Caller,
     ) -> Result<Option<NewFactor>, Failure> {
         let email = self.email_for_key(caller).await?;
-        let factor = self
-            .second_factor(caller, Consistency::Linearizable)
-            .await?;
+        let factor = self.second_factor(caller, Consistency::Linearizable).await?;
         let open = factor.value.filter(|factor| factor.confirmed_at.is_none());
         let secret = open.map(|factor| self.data_keys.open(&factor.secret));
-        Ok(secret
-            .transpose()?
-            .map(|secret| NewFactor::new(email.as_ref(), secret.expose())))
+        Ok(secret.transpose()?.map(|secret| NewFactor::new(email.as_ref(), secret.expose())))
     }
 
     /// Turns a second factor on and returns the recovery codes. They are returned again only to a retry with the same key.
@@ -136,9 +125,7 @@ impl Service {
         code: &str,
     ) -> Result<Indexed<Vec<Secret>>, Failure> {
         let account = format!("code of {}", caller.user);
-        self.failures_by_account
-            .check(&account, self.now_ms())
-            .map_err(too_many)?;
+        self.failures_by_account.check(&account, self.now_ms()).map_err(too_many)?;
         let actor = caller.actor();
         let indexed = self.read(Some(caller), Consistency::Linearizable, |view| {
             let factor = query::second_factor(view.store, caller.user);
@@ -152,9 +139,7 @@ impl Service {
             let command = AccessCommand::ConfirmSecondFactor {
                 user: caller.user,
                 proof: proof?,
-                recovery: recovery_codes(drawn)
-                    .map(|code| recovery_hash(&code))
-                    .collect(),
+                recovery: recovery_codes(drawn).map(|code| recovery_hash(&code)).collect(),
             };
             Ok(command.into())
         });
@@ -162,15 +147,10 @@ impl Service {
         if is_wrong_code(issued.as_ref().err()) {
             self.failures_by_account.failed(&account, self.now_ms());
         }
-        let WithSecret {
-            proposed, secret, ..
-        } = issued?;
+        let WithSecret { proposed, secret, .. } = issued?;
         self.failures_by_account.succeeded(&account);
         let shown = recovery_codes(&secret).map(|code| Secret::new(grouped(&code)));
-        Ok(Indexed {
-            value: shown.collect(),
-            index: proposed.index,
-        })
+        Ok(Indexed { value: shown.collect(), index: proposed.index })
     }
 
     /// Turns the caller's second factor off.
@@ -261,10 +241,7 @@ fn code_of_app(
     // Two steps may share a code: the first that was not used is meant.
     let fresh = matching.iter().find(|step| **step > factor.last_step);
     let step = *fresh.or(matching.first())?;
-    Some(FactorProof::Code {
-        made: factor.made,
-        step,
-    })
+    Some(FactorProof::Code { made: factor.made, step })
 }
 
 /// The six digits of a time step (RFC 4226, section 5.3).
@@ -296,10 +273,8 @@ fn recovery_hash(plain: &str) -> TokenHash {
 
 /// In groups of four, as people read it.
 fn grouped(code: &str) -> String {
-    let groups: Vec<&str> = (0..code.len())
-        .step_by(4)
-        .map(|at| &code[at..(at + 4).min(code.len())])
-        .collect();
+    let groups: Vec<&str> =
+        (0..code.len()).step_by(4).map(|at| &code[at..(at + 4).min(code.len())]).collect();
     groups.join("-")
 }
 
@@ -310,9 +285,7 @@ fn base32(bytes: &[u8]) -> String {
     assert!(rest.is_empty(), "secrets have whole groups of five bytes");
     let mut text = String::with_capacity(groups.len() * 8);
     for group in groups {
-        let number = group
-            .iter()
-            .fold(0_u64, |number, byte| number << 8 | u64::from(*byte));
+        let number = group.iter().fold(0_u64, |number, byte| number << 8 | u64::from(*byte));
         for place in (0..8).rev() {
             let digit = usize::try_from(number >> (place * 5) & 31).expect("five bits fit");
             text.push(char::from(ALPHABET[digit]));
@@ -359,10 +332,7 @@ mod tests {
     #[test]
     fn base_32_matches_rfc_4648() {
         assert_eq!(base32(b"fooba"), "MZXW6YTB");
-        assert_eq!(
-            base32(b"12345678901234567890"),
-            "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ"
-        );
+        assert_eq!(base32(b"12345678901234567890"), "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ");
     }
 
     const SECRET: TotpSecret = TotpSecret::new(*b"12345678901234567890");
@@ -402,21 +372,10 @@ mod tests {
     #[test]
     fn a_recovery_code_is_read_as_people_type_it() {
         let factor = factor();
-        for good in [
-            "ABCD-EFGH-ABCD-EFGH",
-            "abcdefghabcdefgh",
-            " abcd efgh abcd-efgh",
-        ] {
-            assert!(
-                matches!(prove(&factor, good, 0), Some(FactorProof::Recovery(_))),
-                "{good}"
-            );
+        for good in ["ABCD-EFGH-ABCD-EFGH", "abcdefghabcdefgh", " abcd efgh abcd-efgh"] {
+            assert!(matches!(prove(&factor, good, 0), Some(FactorProof::Recovery(_))), "{good}");
         }
-        for bad in [
-            "ABCD-EFGH-ABCD-EFG",
-            "ABCD-EFGH-ABCD-EFGA",
-            "ÄBCD-EFGH-ABCD-EFGH",
-        ] {
+        for bad in ["ABCD-EFGH-ABCD-EFG", "ABCD-EFGH-ABCD-EFGA", "ÄBCD-EFGH-ABCD-EFGH"] {
             assert_eq!(prove(&factor, bad, 0), None, "{bad}");
         }
         assert_eq!(grouped("ABCDEFGHABCDEFGH"), "ABCD-EFGH-ABCD-EFGH");

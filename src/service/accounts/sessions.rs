@@ -60,9 +60,7 @@ impl Service {
     /// Closes the caller's session.
     #[crate::boxed]
     pub async fn sign_out(&self, caller: &Caller, write: &Write) -> Result<u64, Failure> {
-        let command = Command::CloseSession {
-            session: caller.session()?,
-        };
+        let command = Command::CloseSession { session: caller.session()? };
         Ok(self.propose(caller.actor(), write, command).await?.index)
     }
 
@@ -136,12 +134,7 @@ impl Service {
         refresh_token: SecretToken,
         user: User,
     ) -> SignedIn {
-        SignedIn {
-            access_token,
-            expires_in_s: self.limits.access_token_s,
-            refresh_token,
-            user,
-        }
+        SignedIn { access_token, expires_in_s: self.limits.access_token_s, refresh_token, user }
     }
 }
 

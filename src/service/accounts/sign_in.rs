@@ -103,17 +103,10 @@ impl Service {
         wanted: SignInRequest,
     ) -> Result<Indexed<SignedIn>, Failure> {
         let request = wanted.secret_request(self, context, key);
-        let SignInRequest {
-            email,
-            password,
-            code,
-            label,
-        } = wanted;
+        let SignInRequest { email, password, code, label } = wanted;
         self.require_passwords().await?;
-        let found = self
-            .read(None, Consistency::Linearizable, |view| known(view, &email))
-            .await?
-            .value;
+        let found =
+            self.read(None, Consistency::Linearizable, |view| known(view, &email)).await?.value;
         let keys = RateLimitKeys::new(&email, address, found.as_ref());
         self.check_rate_limits(&keys)?;
         // One account gets only a few places in the hashing queue.
@@ -122,16 +115,12 @@ impl Service {
         let turn = self.passwords.turn().await?;
         // Guesses that waited together are counted one by one, now that this one has its turn.
         self.check_rate_limits(&keys)?;
-        let stored = found
-            .as_ref()
-            .map(|known| known.credential.password_hash.expose().to_owned());
+        let stored = found.as_ref().map(|known| known.credential.password_hash.expose().to_owned());
         let (matches, turn) = self.passwords.verify(turn, password, stored).await;
         let failed = || {
             self.failures_by_account.failed(&keys.here, self.now_ms());
-            self.failures_by_account_anywhere
-                .failed(&keys.account, self.now_ms());
-            self.failures_by_address
-                .failed(&keys.address, self.now_ms());
+            self.failures_by_account_anywhere.failed(&keys.account, self.now_ms());
+            self.failures_by_address.failed(&keys.address, self.now_ms());
         };
         let Some(known) = found.filter(|known| matches && known.user.is_active()) else {
             failed();
@@ -140,14 +129,10 @@ impl Service {
         drop(turn);
         let code = code.as_deref();
         // A password reset ends the lockout, and must not bring more guesses at the code.
-        let guesses = known
-            .factor
-            .as_ref()
-            .map(|it| format!("code {} of {}", it.made, known.user.id));
+        let guesses =
+            known.factor.as_ref().map(|it| format!("code {} of {}", it.made, known.user.id));
         if let Some(guesses) = &guesses {
-            self.failures_by_account
-                .check(guesses, self.now_ms())
-                .map_err(too_many)?;
+            self.failures_by_account.check(guesses, self.now_ms()).map_err(too_many)?;
         }
         let opened = self.open_session(&known, label, code, request).await;
         match &opened {
@@ -157,9 +142,7 @@ impl Service {
                 .for_each(|it| self.failures_by_account.succeeded(it)),
             Err(Failure::BadCode) => {
                 failed();
-                guesses
-                    .iter()
-                    .for_each(|it| self.failures_by_account.failed(it, self.now_ms()));
+                guesses.iter().for_each(|it| self.failures_by_account.failed(it, self.now_ms()));
             }
             Err(_) => {}
         }
@@ -180,25 +163,13 @@ impl Service {
         if opened.again && request.key.is_some() && !self.is_unchanged(&opened).await? {
             // The session has been refreshed or closed, so this is a new sign-in. The key that this node generates now is
             // unused, so a third attempt is never needed.
-            let fresh = SecretRequest {
-                dedup: self.node_key(),
-                key: None,
-                ..request
-            };
+            let fresh = SecretRequest { dedup: self.node_key(), key: None, ..request };
             opened = self.try_to_open(known, label, code, fresh).await?;
         }
-        let Opened {
-            session,
-            token,
-            index,
-            ..
-        } = opened;
+        let Opened { session, token, index, .. } = opened;
         let user = known.user.clone();
         let access_token = self.access_token(&signing_key, user.id, session)?;
-        Ok(Indexed {
-            value: self.signed_in(access_token, token, user),
-            index,
-        })
+        Ok(Indexed { value: self.signed_in(access_token, token, user), index })
     }
 
     async fn try_to_open(
@@ -254,9 +225,7 @@ impl Service {
             (&self.failures_by_account_anywhere, &keys.account),
             (&self.failures_by_address, &keys.address),
         ];
-        let mut checked = counted
-            .into_iter()
-            .map(|(table, key)| table.check(key, now_ms));
+        let mut checked = counted.into_iter().map(|(table, key)| table.check(key, now_ms));
         checked.try_for_each(|outcome| outcome.map_err(too_many))
     }
 }
@@ -306,8 +275,5 @@ fn known(view: &ReadView<'_>, email: &Email) -> Option<StoredAccount> {
 }
 
 fn is_overtaken(refusal: &Refusal) -> bool {
-    matches!(
-        refusal,
-        Refusal::VersionMismatch { .. } | Refusal::Forbidden | Refusal::NotFound(_)
-    )
+    matches!(refusal, Refusal::VersionMismatch { .. } | Refusal::Forbidden | Refusal::NotFound(_))
 }

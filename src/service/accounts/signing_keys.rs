@@ -28,9 +28,7 @@ impl Service {
     /// For how many seconds after a rotation the old key still verifies tokens.
     #[must_use]
     pub fn retired_key_valid_s(&self) -> u64 {
-        self.limits
-            .access_token_s
-            .saturating_add(RETIRED_KEY_MARGIN_S)
+        self.limits.access_token_s.saturating_add(RETIRED_KEY_MARGIN_S)
     }
 
     /// Returns the current signing key. Call it before opening or refreshing a session, because it can be slow or fail.
@@ -56,12 +54,8 @@ impl Service {
         session: SessionId,
     ) -> Result<Secret, Failure> {
         let now_s = self.now_ms() / 1_000;
-        let claims = Claims::new(
-            user.to_string(),
-            session.to_string(),
-            now_s,
-            self.limits.access_token_s,
-        );
+        let claims =
+            Claims::new(user.to_string(), session.to_string(), now_s, self.limits.access_token_s);
         tokens::sign(&claims, &key.id.to_string(), key.secret.expose())
             .map(Secret::new)
             .map_err(|_| Failure::Internal("the signing key is of no use").after())
@@ -78,14 +72,9 @@ impl Service {
         }
         let command = match data_key.filter(|_| self.replica.format() >= since::DATA_KEY) {
             Some(key) => self.activation(key, true)?,
-            None => Command::InstallSigningKey {
-                secret: self.new_key(),
-                replaces: None,
-            },
+            None => Command::InstallSigningKey { secret: self.new_key(), replaces: None },
         };
-        let proposed = self
-            .propose(Actor::System, &Write::unkeyed(context), command)
-            .await?;
+        let proposed = self.propose(Actor::System, &Write::unkeyed(context), command).await?;
         let id = outcome!(proposed, SigningKey)?.value;
         self.find(proposed.index, |view| query::signing_key(view.store, id))
             .await

@@ -103,11 +103,7 @@ pub fn key_id(token: &str) -> Result<String, TokenError> {
 /// The claims of a token, if its signature is right and its time is not over.
 pub fn verify(token: &str, secret: &[u8], now_s: u64) -> Result<Claims, TokenError> {
     let claims = signed(token, secret)?;
-    if now_s >= claims.exp {
-        Err(TokenError::Expired)
-    } else {
-        Ok(claims)
-    }
+    if now_s >= claims.exp { Err(TokenError::Expired) } else { Ok(claims) }
 }
 
 /// The claims of a token, if its signature is right.
@@ -161,11 +157,7 @@ impl TokenCache {
             return Ok(known.claims.clone());
         }
         let claims = verify(token, secret, now_s)?;
-        let known = VerifiedToken {
-            key,
-            secret: Box::from(secret),
-            claims: claims.clone(),
-        };
+        let known = VerifiedToken { key, secret: Box::from(secret), claims: claims.clone() };
         self.0.insert(Box::from(token), Arc::new(known));
         Ok(claims)
     }
@@ -245,9 +237,7 @@ fn install_provider() {
     static ONCE: Once = Once::new();
     // Another provider can only have been installed by this process itself, and nothing else in it does so.
     ONCE.call_once(|| {
-        PROVIDER
-            .install_default()
-            .expect("no other provider is installed in this process");
+        PROVIDER.install_default().expect("no other provider is installed in this process");
     });
 }
 
@@ -255,9 +245,7 @@ struct HmacSha256(Hmac<Sha256>);
 
 impl HmacSha256 {
     fn new(secret: &[u8]) -> Result<Self, jsonwebtoken::errors::Error> {
-        Hmac::new_from_slice(secret)
-            .map(Self)
-            .map_err(|_| new_error(ErrorKind::InvalidKeyFormat))
+        Hmac::new_from_slice(secret).map(Self).map_err(|_| new_error(ErrorKind::InvalidKeyFormat))
     }
 }
 
@@ -273,8 +261,7 @@ impl signature::Verifier<Vec<u8>> for HmacSha256 {
     fn verify(&self, message: &[u8], signature: &Vec<u8>) -> Result<(), signature::Error> {
         let mut mac = self.0.clone();
         mac.update(message);
-        mac.verify_slice(signature)
-            .map_err(signature::Error::from_source)
+        mac.verify_slice(signature).map_err(signature::Error::from_source)
     }
 }
 
@@ -341,17 +328,9 @@ mod tests {
         assert_eq!(verify(&token, &[8; 32], 1_000), Err(TokenError::Invalid));
         for position in (0..token.len()).step_by(7) {
             let mut altered = token.clone().into_bytes();
-            altered[position] = if altered[position] == b'A' {
-                b'B'
-            } else {
-                b'A'
-            };
+            altered[position] = if altered[position] == b'A' { b'B' } else { b'A' };
             let altered = String::from_utf8(altered).expect("still ASCII");
-            assert_eq!(
-                verify(&altered, SECRET, 1_000),
-                Err(TokenError::Invalid),
-                "at {position}"
-            );
+            assert_eq!(verify(&altered, SECRET, 1_000), Err(TokenError::Invalid), "at {position}");
         }
     }
 
@@ -367,27 +346,11 @@ mod tests {
             "{}.e30.AAAA",
             BASE64_URL_SAFE_NO_PAD.encode(r#"{"alg":"HS512","kid":"key_1"}"#)
         );
-        let keyless = format!(
-            "{}.e30.AAAA",
-            BASE64_URL_SAFE_NO_PAD.encode(r#"{"alg":"HS256"}"#)
-        );
-        for bad in [
-            "",
-            ".",
-            "..",
-            "a.b.c",
-            "🦀.🦀.🦀",
-            &none,
-            &hs512,
-            &keyless,
-            &"x".repeat(5_000),
-        ] {
+        let keyless = format!("{}.e30.AAAA", BASE64_URL_SAFE_NO_PAD.encode(r#"{"alg":"HS256"}"#));
+        for bad in ["", ".", "..", "a.b.c", "🦀.🦀.🦀", &none, &hs512, &keyless, &"x".repeat(5_000)]
+        {
             assert_eq!(key_id(bad), Err(TokenError::Invalid), "{bad}");
-            assert_eq!(
-                verify(bad, SECRET, 1_000),
-                Err(TokenError::Invalid),
-                "{bad}"
-            );
+            assert_eq!(verify(bad, SECRET, 1_000), Err(TokenError::Invalid), "{bad}");
         }
     }
 
@@ -397,13 +360,9 @@ mod tests {
         let text = token.reveal();
         assert_eq!(SecretToken::parse(&text), Some(token.clone()));
         assert!(!format!("{token:?}").contains(&text));
-        for bad in [
-            "",
-            "short",
-            &format!("{text}A"),
-            &text.replace(&text[..1], "*"),
-            &"я".repeat(43),
-        ] {
+        for bad in
+            ["", "short", &format!("{text}A"), &text.replace(&text[..1], "*"), &"я".repeat(43)]
+        {
             assert_eq!(SecretToken::parse(bad), None, "{bad}");
         }
     }

@@ -85,14 +85,7 @@ impl Service {
         name: &str,
         change: UserChange,
     ) -> Result<Indexed<User>, Failure> {
-        let UserChange {
-            role,
-            disabled,
-            plan,
-            mut details,
-            membership,
-            expected_version,
-        } = change;
+        let UserChange { role, disabled, plan, mut details, membership, expected_version } = change;
         let found = self.read_as_admin(admin, |view| {
             let user = user_named(view, name).ok_or(Failure::NotFound("user"))?;
             let gives = matches!(membership.team, Some(Some(_)))
@@ -110,10 +103,9 @@ impl Service {
             Some(requested) => self.role(admin, requested).await.map(Some),
         };
         let plan = match &plan {
-            Some(Some(name)) => self
-                .plan_for_user(admin, "/plan", name)
-                .await
-                .map(|id| Some(Some(id))),
+            Some(Some(name)) => {
+                self.plan_for_user(admin, "/plan", name).await.map(|id| Some(Some(id)))
+            }
             Some(None) => Ok(Some(None)),
             None => Ok(None),
         };
@@ -129,16 +121,13 @@ impl Service {
             })
         });
         // The address may have got another holder, or none, since the first attempt.
-        let proposed = self
-            .propose_or_replay(admin.actor(), write, command)
-            .await?;
+        let proposed = self.propose_or_replay(admin.actor(), write, command).await?;
         if let Some(old) = &old {
             self.tell_old_address(old);
         }
         let changed = outcome!(proposed, User)?;
         if old.is_some_and(|old| old.email != changed.value.email) {
-            self.send_needed_verification(&write.context, changed.value.id)
-                .await;
+            self.send_needed_verification(&write.context, changed.value.id).await;
         }
         Ok(changed)
     }
@@ -160,9 +149,7 @@ impl Service {
             _ => Ok(user.value.id),
         });
         let command = user.clone().map(|user| Command::DeleteUser { user });
-        let proposed = self
-            .propose_or_replay(admin.actor(), write, command)
-            .await?;
+        let proposed = self.propose_or_replay(admin.actor(), write, command).await?;
         match user {
             Ok(user) => self.finish_erasure(&write.context, user, proposed).await,
             // A retry by address: the address is gone, and the id can finish what is left.
@@ -221,9 +208,7 @@ impl Service {
             _ => Err(Failure::NotFound("user")),
         };
         let command = self.role(admin, role).await.and_then(command);
-        let proposed = self
-            .propose_or_replay(admin.actor(), write, command)
-            .await?;
+        let proposed = self.propose_or_replay(admin.actor(), write, command).await?;
         outcome!(proposed, User)
     }
 }

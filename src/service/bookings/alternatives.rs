@@ -38,11 +38,8 @@ impl Service {
         let desk = query::desk(store, desk)?;
         let whole = self.whole_space(view, desk.space)?;
         let (_, desks) = whole.halls.iter().find(|(hall, _)| hall.id == desk.hall)?;
-        let surroundings = Surroundings {
-            space: &whole.space,
-            zone_rules: &whole.zone_rules,
-            desks,
-        };
+        let surroundings =
+            Surroundings { space: &whole.space, zone_rules: &whole.zone_rules, desks };
         let mut desk_filter = match question {
             Some(question) => DeskFilter::for_question(view.judged(), &question, interval).ok()?,
             None => DeskFilter::for_anybody(view.judged()),
@@ -63,9 +60,9 @@ impl Service {
             Vec::from_iter(found.map(|desk| (desk.id.to_string(), desk.label.to_string())))
         };
         Some(match desk.capacity.0.filter(|_| attendees == 0) {
-            Some(capacity) => Some(find(capacity.into()))
-                .filter(|it| !it.is_empty())
-                .unwrap_or_else(|| find(1)),
+            Some(capacity) => {
+                Some(find(capacity.into())).filter(|it| !it.is_empty()).unwrap_or_else(|| find(1))
+            }
             None => find(attendees + 1),
         })
     }

@@ -79,13 +79,7 @@ impl Move {
     /// The change that leaves a booking where it is.
     #[must_use]
     pub fn none(booking: BookingId, expected_version: Option<u32>) -> Self {
-        Self {
-            booking,
-            desk: None,
-            starts_at: None,
-            ends_at: None,
-            expected_version,
-        }
+        Self { booking, desk: None, starts_at: None, ends_at: None, expected_version }
     }
 }
 
@@ -119,10 +113,7 @@ impl Requested {
     ) -> Self {
         Self {
             user: user.unwrap_or(caller.user),
-            question: Question {
-                for_guest,
-                ..Question::new(caller.actor(), user, desk)
-            },
+            question: Question { for_guest, ..Question::new(caller.actor(), user, desk) },
             attendees: 0,
         }
     }
@@ -137,11 +128,7 @@ impl Service {
         write: &Write,
         channel: Channel,
         wanted: NewBooking,
-        NewDetails {
-            info,
-            answers,
-            exception,
-        }: &NewDetails,
+        NewDetails { info, answers, exception }: &NewDetails,
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let prepare = |view: &ReadView<'_>| {
             let (for_user, desk, mut stored) = (wanted.user, wanted.desk, Ok(Added(None)));
@@ -155,44 +142,23 @@ impl Service {
                 let slot_end = || schedule.slot_end(wanted.starts_at);
                 (wanted.starts_at, wanted.ends_at.unwrap_or_else(slot_end))
             })?;
-            let info = NewInfo {
-                answers: stored?,
-                ..info.clone()
-            };
+            let info = NewInfo { answers: stored?, ..info.clone() };
             let command = if let Some(exception) = *exception {
                 let (is_visit, info) = (
                     exception == StaffException::Visit,
                     Some(info).filter(|it| *it != NewInfo::default()),
                 );
-                StatementCommand::Book {
-                    is_visit,
-                    for_user,
-                    desk,
-                    placement,
-                    info,
-                }
-                .into()
+                StatementCommand::Book { is_visit, for_user, desk, placement, info }.into()
             } else if info == NewInfo::default() {
-                Command::CreateBooking {
-                    for_user,
-                    desk,
-                    placement,
-                }
+                Command::CreateBooking { for_user, desk, placement }
             } else {
-                Command::CreateBookingWithInfo {
-                    since: Since,
-                    for_user,
-                    desk,
-                    placement,
-                    info,
-                }
+                Command::CreateBookingWithInfo { since: Since, for_user, desk, placement, info }
             };
             Ok((command, placement.interval))
         };
         let mut requested = Requested::new(caller, wanted.user, wanted.desk, info.guest.is_some());
         requested.attendees = info.attendees.0.as_ref().map_or(0, Vec::len);
-        self.placed(caller, write, channel, requested, prepare)
-            .await
+        self.placed(caller, write, channel, requested, prepare).await
     }
 
     /// Moves a booking, changes its details, or both in one step.
@@ -205,12 +171,7 @@ impl Service {
         wanted: Move,
         edit: &DetailsEdit,
     ) -> Result<Indexed<ShownBooking>, Failure> {
-        let change = Change {
-            caller,
-            channel,
-            wanted,
-            edit,
-        };
+        let change = Change { caller, channel, wanted, edit };
         if (None, None, None) == (wanted.desk, wanted.starts_at, wanted.ends_at)
             && *edit != DetailsEdit::default()
         {
@@ -218,14 +179,12 @@ impl Service {
                 own(view, wanted.booking)?;
                 change.command(view, None)?.ok_or_else(unexpected)
             });
-            let proposed = self
-                .propose_or_replay(caller.actor(), write, command.await?.value)
-                .await?;
+            let proposed =
+                self.propose_or_replay(caller.actor(), write, command.await?.value).await?;
             return self.show(caller.actor(), proposed).await;
         }
-        let found = self.read_own(caller, Consistency::Linearizable, |view| {
-            own(view, wanted.booking)
-        });
+        let found =
+            self.read_own(caller, Consistency::Linearizable, |view| own(view, wanted.booking));
         let booking = match found.await?.value {
             Ok(booking) => booking,
             Err(failure) => return self.first_booking(caller, write, failure).await,
@@ -236,35 +195,27 @@ impl Service {
         requested.attendees = edit.attendees.as_ref().map_or(0, Vec::len);
         let prepare = |view: &ReadView<'_>| {
             let (placement, version) = place_moved(view, &wanted)?;
-            let to = MoveTo {
-                desk: wanted.desk,
-                placement,
-                placed_from: version,
-            };
-            if let Some(desk) = wanted
-                .desk
-                .filter(|_| edit.answers.is_none() && !caller.is_stranger)
+            let to = MoveTo { desk: wanted.desk, placement, placed_from: version };
+            if let Some(desk) =
+                wanted.desk.filter(|_| edit.answers.is_none() && !caller.is_stranger)
             {
                 let asking = change.asking(view, &booking, placement.space);
                 asking.check_move(view, &view.details(&booking, caller.actor()), desk)?;
             }
-            let command = change
-                .command(view, Some(to))?
-                .unwrap_or(Command::MoveBooking {
-                    booking: wanted.booking,
-                    desk: wanted.desk,
-                    placement,
-                    expected_version: wanted.expected_version,
-                    placed_from: Some(version),
-                });
+            let command = change.command(view, Some(to))?.unwrap_or(Command::MoveBooking {
+                booking: wanted.booking,
+                desk: wanted.desk,
+                placement,
+                expected_version: wanted.expected_version,
+                placed_from: Some(version),
+            });
             // A running booking would have another desk from the running slot on.
             let rest = Running::of(view, &booking)
                 .filter(|_| placement.interval.contains(view.now))
                 .and_then(|it| Interval::new(it.rest_from, placement.interval.ends()).ok());
             Ok((command, rest.unwrap_or(placement.interval)))
         };
-        self.placed(caller, write, channel, requested, prepare)
-            .await
+        self.placed(caller, write, channel, requested, prepare).await
     }
 
     /// Cancels a booking; cancelling it twice changes nothing.
@@ -281,16 +232,10 @@ impl Service {
         reason: Option<Notice>,
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let command = match reason {
-            None => Command::CancelBooking {
-                booking,
-                expected_version,
-            },
-            Some(reason) => Command::CancelBookingWithReason {
-                since: Since,
-                booking,
-                expected_version,
-                reason,
-            },
+            None => Command::CancelBooking { booking, expected_version },
+            Some(reason) => {
+                Command::CancelBookingWithReason { since: Since, booking, expected_version, reason }
+            }
         };
         self.propose_and_show(caller.actor(), write, command).await
     }
@@ -366,9 +311,7 @@ impl Service {
             return refused;
         }
         // The second of two concurrent requests conflicts with a booking that this node may not have applied yet.
-        let reached = self
-            .replica
-            .wait_applied(refused.index, self.read_deadline());
+        let reached = self.replica.wait_applied(refused.index, self.read_deadline());
         if reached.await.is_err() {
             return refused;
         }
@@ -403,8 +346,7 @@ impl Service {
         failure: Failure,
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let actor = caller.actor();
-        self.show(actor, self.replay_or(actor, write, failure).await?)
-            .await
+        self.show(actor, self.replay_or(actor, write, failure).await?).await
     }
 }
 
@@ -446,8 +388,7 @@ pub(crate) fn own_conflict(
         let booking = query::booking(view.store, id);
         booking.is_some_and(|booking| booking.desk == desk)
     };
-    same.find(|stay| is_there(stay.booking))
-        .map(|stay| stay.booking)
+    same.find(|stay| is_there(stay.booking)).map(|stay| stay.booking)
 }
 
 /// The booking, if the viewer may know of it.
@@ -471,11 +412,7 @@ struct Change<'a> {
 impl Change<'_> {
     fn asking(&self, view: &ReadView<'_>, booking: &Booking, space: SpaceId) -> Asking {
         let asking = Asking::of(self.channel, self.caller, Some(booking.user), space);
-        if booking.is_guest() {
-            asking.only_on_pages(view.format)
-        } else {
-            asking
-        }
+        if booking.is_guest() { asking.only_on_pages(view.format) } else { asking }
     }
 
     /// The command that changes the booking's details, and may move it; `None` if no detail changes.
@@ -494,10 +431,7 @@ impl Change<'_> {
         let old = query::booking(view.store, booking).ok_or(Failure::NotFound("booking"))?;
         let space = space_at(view, wanted.desk.unwrap_or(old.desk))?;
         let (questions, asking) = (space.details.questions(), self.asking(view, &old, space.id));
-        let answers = edit
-            .answers
-            .as_ref()
-            .map(|given| resolve(questions, given, asking));
+        let answers = edit.answers.as_ref().map(|given| resolve(questions, given, asking));
         let mut answers = answers.transpose()?;
         // An unchanged answer keeps the label that its question had.
         for stored in view.details(&old, self.caller.actor()).answers {
@@ -514,12 +448,7 @@ impl Change<'_> {
             attendees: edit.attendees.clone(),
             description: Added(edit.description.clone()),
         };
-        let command = MeetingCommand::ChangeDetails {
-            booking,
-            change,
-            expected_version,
-            to,
-        };
+        let command = MeetingCommand::ChangeDetails { booking, change, expected_version, to };
         Ok(Some(command.into()))
     }
 }
@@ -529,8 +458,6 @@ impl Change<'_> {
 fn place_moved(view: &ReadView<'_>, wanted: &Move) -> Result<(Placement, u32), Failure> {
     let now = query::booking(view.store, wanted.booking).ok_or(Failure::NotFound("booking"))?;
     let desk = wanted.desk.unwrap_or(now.desk);
-    let placement = place_on(view, desk, |schedule| {
-        moved_span(view, &now, schedule, wanted)
-    })?;
+    let placement = place_on(view, desk, |schedule| moved_span(view, &now, schedule, wanted))?;
     Ok((for_move(view, &now, desk, placement)?, now.version))
 }

@@ -142,9 +142,7 @@ impl Service {
         caller: &Caller,
         booking: &Booking,
     ) -> Result<Option<User>, Failure> {
-        let user = self
-            .read_local(|view| query::user(view.store, booking.user))?
-            .value;
+        let user = self.read_local(|view| query::user(view.store, booking.user))?.value;
         Ok(user.filter(|_| caller.manages(booking.space)))
     }
 
@@ -161,9 +159,7 @@ impl Service {
     ) -> Result<Indexed<BulkCancelled>, Failure> {
         let (proposed, time_zone) = match self.space_of(staff, &wanted.space).await {
             Ok(space) if wanted.block => {
-                let cancelled = self
-                    .cancel_and_block(staff, write, space.id, &wanted)
-                    .await?;
+                let cancelled = self.cancel_and_block(staff, write, space.id, &wanted).await?;
                 return Ok(cancelled.map(|cancelled| BulkCancelled {
                     cancelled,
                     resume_at: None,

@@ -32,15 +32,11 @@ impl Service {
         details: &NewDetails,
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let desk = WaitTarget::Desk(wanted.desk);
-        match self
-            .user_to_book_for(caller, Consistency::Linearizable, address, desk)
-            .await
-        {
+        match self.user_to_book_for(caller, Consistency::Linearizable, address, desk).await {
             Ok(user) => wanted.user = Some(user),
             Err(failure) => return self.first_booking(caller, write, failure).await,
         }
-        self.book(caller, write, Channel::Api, wanted, details)
-            .await
+        self.book(caller, write, Channel::Api, wanted, details).await
     }
 
     /// Books a series for the user with this address.
@@ -53,10 +49,7 @@ impl Service {
         mut wanted: NewSeries,
     ) -> Result<Indexed<ShownSeries>, Failure> {
         let desk = WaitTarget::Desk(wanted.desk);
-        match self
-            .user_to_book_for(caller, Consistency::Linearizable, address, desk)
-            .await
-        {
+        match self.user_to_book_for(caller, Consistency::Linearizable, address, desk).await {
             Ok(user) => wanted.user = Some(user),
             Err(failure) => {
                 let first = self.replay_or(caller.actor(), write, failure).await?;
@@ -76,9 +69,7 @@ impl Service {
         space: Option<&str>,
         mut wanted: NewWait,
     ) -> Result<Indexed<Waiting>, Failure> {
-        match self
-            .user_to_book_for(caller, Consistency::Linearizable, address, wanted.wanted)
-            .await
+        match self.user_to_book_for(caller, Consistency::Linearizable, address, wanted.wanted).await
         {
             Ok(user) => wanted.user = Some(user),
             Err(failure) => {
@@ -86,8 +77,7 @@ impl Service {
                 return self.show_waiting(first).await;
             }
         }
-        self.join_waitlist(caller, write, Channel::Api, space, &wanted)
-            .await
+        self.join_waitlist(caller, write, Channel::Api, space, &wanted).await
     }
 
     /// A dry run of a new booking for the user with this address.
@@ -101,10 +91,7 @@ impl Service {
         mut wanted: DryRunQuery,
     ) -> Result<Indexed<DryRunResult>, Failure> {
         let desk = WaitTarget::Desk(wanted.desk.ok_or(Failure::NotFound("desk"))?);
-        wanted.user = Some(
-            self.user_to_book_for(caller, consistency, address, desk)
-                .await?,
-        );
+        wanted.user = Some(self.user_to_book_for(caller, consistency, address, desk).await?);
         self.check(context, caller, consistency, &wanted).await
     }
 

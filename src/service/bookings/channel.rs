@@ -20,13 +20,7 @@ pub enum Channel {
 
 impl Channel {
     pub(super) fn needs_warning(self) -> bool {
-        matches!(
-            self,
-            Self::Form {
-                is_confirmed: false,
-                ..
-            }
-        )
+        matches!(self, Self::Form { is_confirmed: false, .. })
     }
 }
 
@@ -47,8 +41,7 @@ impl Service {
             self.check_consent(caller, channel, &prepared.0)?;
             Ok(prepared)
         };
-        self.propose_by_schedule(caller.actor(), write, checked)
-            .await
+        self.propose_by_schedule(caller.actor(), write, checked).await
     }
 
     /// A command that would be refused gets no warning: its refusal says more.

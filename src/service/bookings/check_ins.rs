@@ -80,9 +80,7 @@ impl Service {
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let (code, ends_at) = (scan.code, scan.ends_at);
         let place = |view: &ReadView<'_>| place_walk_in(view, caller, desk, ends_at);
-        let placed = self
-            .read(Some(caller), Consistency::Linearizable, &place)
-            .await?;
+        let placed = self.read(Some(caller), Consistency::Linearizable, &place).await?;
         let placed = match placed.value {
             Ok(placed) => placed,
             Err(failure) => return self.first_booking(caller, write, failure).await,
@@ -90,13 +88,8 @@ impl Service {
         if let Some(first) = placed {
             let prepare = |view: &ReadView<'_>| {
                 let placement = place(view)?.unwrap_or(first);
-                let command = |answers| Command::BookAtDesk {
-                    since: Since,
-                    desk,
-                    code,
-                    placement,
-                    answers,
-                };
+                let command =
+                    |answers| Command::BookAtDesk { since: Since, desk, code, placement, answers };
                 let asking =
                     Asking::of(channel, caller, None, placement.space).only_on_pages(view.format);
                 let answers =
@@ -110,9 +103,7 @@ impl Service {
                 Ok((command(answers), placement.interval))
             };
             let requested = Requested::new(caller, None, desk, false);
-            return self
-                .placed(caller, write, channel, requested, prepare)
-                .await;
+            return self.placed(caller, write, channel, requested, prepare).await;
         }
         let command = Command::CheckInAtDesk { desk, code };
         self.propose_and_show(caller.actor(), write, command).await
@@ -127,10 +118,8 @@ impl Service {
     ) -> Result<Vec<Instant>, Failure> {
         let ends = self.read(Some(caller), Consistency::LOCAL, |view| {
             let first = place_walk_in(view, caller, desk, None).ok()??;
-            let (question, space) = (
-                Question::new(caller.actor(), None, desk),
-                space_at(view, desk).ok()?,
-            );
+            let (question, space) =
+                (Question::new(caller.actor(), None, desk), space_at(view, desk).ok()?);
             let filter = DeskFilter::for_question(view.judged(), &question, first.interval);
             let (mut filter, known) = (filter.ok()?, query::desk(view.store, desk)?);
             let slots = Schedule::of(&space).ok()?.slots(first.local.date);
@@ -185,11 +174,7 @@ fn place_walk_in(
         (slot.starts(), ends_at.unwrap_or_else(shortest))
     };
     if ends_at.is_some_and(|at| at <= view.now) {
-        return Err(Failure::field(
-            "/ends_at",
-            "out_of_range",
-            "that time has passed",
-        ));
+        return Err(Failure::field("/ends_at", "out_of_range", "that time has passed"));
     }
     place_on(view, desk, span).map(Some)
 }

@@ -54,15 +54,8 @@ impl Service {
                 spares_started: Added(Some(())),
             };
             let name = mesto_booking::codec::encode(&(&part.desks, part.interval));
-            let key = if is_first {
-                whole_key
-            } else {
-                whole_key.for_step(&[&name])
-            };
-            match self
-                .propose_as(&write.context, actor, key, write.fingerprint, command)
-                .await
-            {
+            let key = if is_first { whole_key } else { whole_key.for_step(&[&name]) };
+            match self.propose_as(&write.context, actor, key, write.fingerprint, command).await {
                 Ok(proposed) => {
                     let before = done.map_or(0, |it| it.value);
                     done = Some(
@@ -93,23 +86,13 @@ fn first_parts(
 ) -> Result<Vec<Part>, Failure> {
     let (interval, halls) = (wanted.interval, query::halls(store, space));
     if interval.length_ms() > MAX_BULK_CANCEL_DAYS * DAY_MS {
-        return Err(Failure::refused(
-            Refusal::Invalid(Invalid::BulkCancelLength),
-            0,
-        ));
+        return Err(Failure::refused(Refusal::Invalid(Invalid::BulkCancelLength), 0));
     }
     let all = query::desks_of_space(store, space);
-    if !wanted
-        .desks
-        .iter()
-        .all(|id| all.iter().any(|it| it.id == *id))
-    {
+    if !wanted.desks.iter().all(|id| all.iter().any(|it| it.id == *id)) {
         return Err(Failure::NotFound("desk"));
     }
-    if wanted
-        .hall
-        .is_some_and(|id| halls.iter().all(|it| it.id != id))
-    {
+    if wanted.hall.is_some_and(|id| halls.iter().all(|it| it.id != id)) {
         return Err(Failure::NotFound("hall"));
     }
     let mut zones = halls.iter().flat_map(|hall| &hall.zones);
@@ -127,9 +110,7 @@ fn first_parts(
         let mut blocks = query::desk_blocked(store, desk);
         blocks.retain(|it| it.interval.ends() > now);
         blocks.len() >= MAX_BLOCKS_PER_DESK
-            && blocks
-                .iter()
-                .all(|it| it.interval.ends() != interval.ends())
+            && blocks.iter().all(|it| it.interval.ends() != interval.ends())
     };
     if selected.clone().any(is_full) {
         let max = u32::try_from(MAX_BLOCKS_PER_DESK).expect("it is small");
@@ -138,19 +119,13 @@ fn first_parts(
     let desks = Vec::from_iter(selected.map(|desk| desk.id));
     let most = MAX_BLOCKED_DESK_DAYS / (interval.length_ms().div_ceil(DAY_MS) + 1);
     let most = usize::try_from(most).map_or(MAX_DESKS_PER_BLOCK, |it| it.min(MAX_DESKS_PER_BLOCK));
-    Ok(Vec::from_iter(desks.chunks(most).map(|desks| Part {
-        desks: desks.to_vec(),
-        interval,
-    })))
+    Ok(Vec::from_iter(desks.chunks(most).map(|desks| Part { desks: desks.to_vec(), interval })))
 }
 
 impl Part {
     /// Smaller parts, for a block that was refused because of these bookings.
     fn split(&self, in_the_way: &[InTheWay]) -> Vec<Self> {
-        let part = |desks: &[DeskId], interval| Self {
-            desks: desks.to_vec(),
-            interval,
-        };
+        let part = |desks: &[DeskId], interval| Self { desks: desks.to_vec(), interval };
         if self.desks.len() > 1 {
             let halves = self.desks.chunks(self.desks.len().div_ceil(2));
             return halves.map(|desks| part(desks, self.interval)).collect();
@@ -160,10 +135,6 @@ impl Part {
             Interval::new(self.interval.starts(), middle),
             Interval::new(middle, self.interval.ends()),
         ];
-        halves
-            .into_iter()
-            .flatten()
-            .map(|interval| part(&self.desks, interval))
-            .collect()
+        halves.into_iter().flatten().map(|interval| part(&self.desks, interval)).collect()
     }
 }

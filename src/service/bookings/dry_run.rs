@@ -71,9 +71,7 @@ impl Service {
             None
         };
 
-        let indexed = self.read(Some(caller), consistency, |view| {
-            judge(view, caller.user, wanted)
-        });
+        let indexed = self.read(Some(caller), consistency, |view| judge(view, caller.user, wanted));
         let Indexed { value, index } = indexed.await?;
         let user = wanted.user.unwrap_or(caller.user);
         let value = value.map_err(|failure| forbidden_first(failure, caller, user))?;
@@ -102,21 +100,12 @@ impl Service {
             desk: Some(desk),
             spans: vec![(time.starts(), Some(time.ends()))],
         };
-        match self
-            .read_local(|view| judge(view, caller.user, &wanted))
-            .ok()?
-            .value
-        {
+        match self.read_local(|view| judge(view, caller.user, &wanted)).ok()?.value {
             Ok(mut checked) => {
-                checked
-                    .intervals
-                    .pop()?
-                    .1
-                    .into_iter()
-                    .find_map(|it| match it.verdict {
-                        Verdict::Broken(refusal) => Some(refusal),
-                        Verdict::Satisfied | Verdict::Open => None,
-                    })
+                checked.intervals.pop()?.1.into_iter().find_map(|it| match it.verdict {
+                    Verdict::Broken(refusal) => Some(refusal),
+                    Verdict::Satisfied | Verdict::Open => None,
+                })
             }
             Err(failure) => failure.refusal().cloned(),
         }
@@ -154,10 +143,7 @@ fn judge(
                 (to.desk, to.starts_at, to.ends_at) = (Some(desk), Some(*starts_at), *ends_at);
                 moved_span(view, booking, &schedule, &to)
             }
-            None => (
-                *starts_at,
-                ends_at.unwrap_or_else(|| schedule.slot_end(*starts_at)),
-            ),
+            None => (*starts_at, ends_at.unwrap_or_else(|| schedule.slot_end(*starts_at))),
         };
         let placed = interval(starts_at, ends_at, "/ends_at")
             .and_then(|interval| place_in(view.format, &schedule, interval));

@@ -82,9 +82,7 @@ impl Service {
             let token_hash = FeedToken(*drawn).hash();
             Ok(Command::OpenFeed { token_hash })
         });
-        let WithSecret {
-            proposed, secret, ..
-        } = issued.await?;
+        let WithSecret { proposed, secret, .. } = issued.await?;
         let token = FeedToken(secret);
         outcome!(proposed, Feed(feed) => OpenFeed { token, created_at: feed.created_at })
     }
@@ -130,27 +128,19 @@ impl Service {
             let known = own.or_else(|failure| attended(view, booking).ok_or(failure))?;
             let event = event_for(view, &known, caller.actor());
             // The emails have the whole series, and a file with one date would add that date again.
-            let events = match known
-                .recurring_event()
-                .and_then(|id| query::series(view.store, id))
+            let events = match known.recurring_event().and_then(|id| query::series(view.store, id))
             {
                 Some((series, dates)) => {
                     let is_known = |it: &&Booking| {
                         super::booking::own(view, it.id).is_ok() || attended(view, it.id).is_some()
                     };
                     let dates = dates.iter().filter(|it| it.is_active()).filter(is_known);
-                    let dates = dates
-                        .map(|it| event_for(view, it, caller.actor()))
-                        .collect();
+                    let dates = dates.map(|it| event_for(view, it, caller.actor())).collect();
                     super::series_event::recurring_event(view, &series, dates, event)
                 }
                 None => vec![event],
             };
-            Ok(Calendar {
-                name: "Mesto".to_owned(),
-                method: Some(Method::Publish),
-                events,
-            })
+            Ok(Calendar { name: "Mesto".to_owned(), method: Some(Method::Publish), events })
         });
         indexed.await?.transpose()
     }
@@ -191,37 +181,21 @@ pub(super) fn window(now: Instant) -> Interval {
 
 fn feed_of(view: &ReadView<'_>, user: &User) -> Calendar {
     let bookings = query::bookings_within(view.store, user.id, window(view.now), FEED_ITEMS_MAX);
-    let mut events: Vec<Event> = bookings
-        .iter()
-        .map(|booking| event_for(view, booking, Actor::Member(user.id)))
-        .collect();
+    let mut events: Vec<Event> =
+        bookings.iter().map(|booking| event_for(view, booking, Actor::Member(user.id))).collect();
     if !is_stranger(view.store, user) {
         let attended = query::attended_by(view.store, user.id, None, FEED_ITEMS_MAX).items;
-        let attended = attended
-            .iter()
-            .filter(|it| it.interval.overlaps(window(view.now)));
+        let attended = attended.iter().filter(|it| it.interval.overlaps(window(view.now)));
         events.extend(attended.map(|it| event_for(view, it, Actor::Member(user.id))));
     }
     events.truncate(FEED_ITEMS_MAX);
-    Calendar {
-        name: "Mesto".to_owned(),
-        method: None,
-        events,
-    }
+    Calendar { name: "Mesto".to_owned(), method: None, events }
 }
 
 /// A booking as an event of an account's calendar.
 fn event_for(view: &ReadView<'_>, booking: &Booking, actor: Actor) -> Event {
-    let BookingDetails {
-        title,
-        guest,
-        description,
-        ..
-    } = view.details(booking, actor);
-    let texts = [
-        title.map(String::from),
-        guest.map(|it| it.person.name.into()),
-    ];
+    let BookingDetails { title, guest, description, .. } = view.details(booking, actor);
+    let texts = [title.map(String::from), guest.map(|it| it.person.name.into())];
     event_of(view, booking, texts.into_iter().flatten()).described(description.map(String::from))
 }
 
@@ -302,33 +276,28 @@ fn feed_of_desk(view: &ReadView<'_>, admin: &Admin, desk: &Desk) -> Calendar {
         })
         .collect();
     let blocks = query::blocks_of_desk(view.store, desk);
-    let blocks = blocks
-        .into_iter()
-        .filter(|block| block.interval.overlaps(window));
-    events.extend(blocks.map(|block| Event {
-        uid: uid(format_args!("{}.{}", block.id, desk.id), block.created_at),
-        sequence: 0,
-        changed_at: block.created_at,
-        created_at: block.created_at,
-        interval: block.interval,
-        summary: block.reason.map_or_else(
-            || "Blocked".to_owned(),
-            |reason| format!("Blocked: {reason}"),
-        ),
-        location: String::new(),
-        description: block.id.to_string(),
-        status: Status::Confirmed,
-        is_busy: desk.kind() == DeskKind::Room,
-        parties: None,
-        recurring: None,
-    }));
+    let blocks = blocks.into_iter().filter(|block| block.interval.overlaps(window));
+    events.extend(
+        blocks.map(|block| Event {
+            uid: uid(format_args!("{}.{}", block.id, desk.id), block.created_at),
+            sequence: 0,
+            changed_at: block.created_at,
+            created_at: block.created_at,
+            interval: block.interval,
+            summary: block
+                .reason
+                .map_or_else(|| "Blocked".to_owned(), |reason| format!("Blocked: {reason}")),
+            location: String::new(),
+            description: block.id.to_string(),
+            status: Status::Confirmed,
+            is_busy: desk.kind() == DeskKind::Room,
+            parties: None,
+            recurring: None,
+        }),
+    );
     events.sort_by(|a, b| (a.interval, &a.uid).cmp(&(b.interval, &b.uid)));
     keep_what_is_near(&mut events, view.now);
-    Calendar {
-        name: format!("Mesto {}", desk.label),
-        method: None,
-        events,
-    }
+    Calendar { name: format!("Mesto {}", desk.label), method: None, events }
 }
 
 /// Returns the booking's occupant and title.
@@ -379,11 +348,9 @@ mod tests {
             recurring: None,
         };
         // How many there are, how many of them are over, and the first that is left.
-        for (all, over, first) in [
-            (10, 5, 0),
-            (FEED_ITEMS_MAX + 10, FEED_ITEMS_MAX, 10),
-            (FEED_ITEMS_MAX + 10, 3, 3),
-        ] {
+        for (all, over, first) in
+            [(10, 5, 0), (FEED_ITEMS_MAX + 10, FEED_ITEMS_MAX, 10), (FEED_ITEMS_MAX + 10, 3, 3)]
+        {
             let mut events: Vec<Event> = (0..all).map(event).collect();
             keep_what_is_near(&mut events, hour(over));
             assert_eq!(events[0].uid, first.to_string());

@@ -86,13 +86,8 @@ impl Service {
         };
         let parts = conflicts.iter().enumerate();
         let parts = parts.filter_map(|(number, Conflict { part, refusal })| {
-            let RequestedPart {
-                desk,
-                when,
-                for_user,
-                is_anothers,
-                moving,
-            } = wanted.get(usize::from(*part))?.clone();
+            let RequestedPart { desk, when, for_user, is_anothers, moving } =
+                wanted.get(usize::from(*part))?.clone();
             let interval = when.as_ref().map(|(interval, _)| *interval);
             let helps = match refusal {
                 // One person twice is in the way of themselves at any desk.
@@ -103,13 +98,8 @@ impl Service {
             };
             let helps = helps && number < CONFLICTS_WITH_ALTERNATIVES_MAX;
             let alternatives = interval.filter(|_| helps);
-            let question = Question {
-                actor: caller.actor(),
-                for_user,
-                desk,
-                moving,
-                for_guest: false,
-            };
+            let question =
+                Question { actor: caller.actor(), for_user, desk, moving, for_guest: false };
             let question = (!is_anothers).then_some(question);
             Some(RefusedPart {
                 name,
@@ -154,10 +144,7 @@ impl Service {
         let asked_for: BTreeSet<DeskId> = wanted.iter().map(|wanted| wanted.desk).collect();
         let indexed = self
             .read_local(|view| self.alternatives(view, desk, interval, question, 0, &asked_for));
-        indexed
-            .ok()
-            .and_then(|indexed| indexed.value)
-            .unwrap_or_default()
+        indexed.ok().and_then(|indexed| indexed.value).unwrap_or_default()
     }
 }
 

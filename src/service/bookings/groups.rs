@@ -77,9 +77,7 @@ impl OrganisedGroup {
             it.is_active() && it.space == group.space && it.interval.overlaps(interval)
         });
         let space = query::space(view.store, group.space)?.details;
-        let desks = seats
-            .iter()
-            .filter_map(|it| query::desk(view.store, it.desk));
+        let desks = seats.iter().filter_map(|it| query::desk(view.store, it.desk));
         (!seats.is_empty()).then(|| Self {
             desks: desks.map(|it| it.label.to_string()).collect(),
             has_own_seat: seats.iter().any(|it| it.user == group.organiser),
@@ -109,9 +107,7 @@ impl Service {
         let blank: Vec<RequestedPart> = wanted.seats.iter().map(seat_wanted).collect();
         let build =
             |view: &ReadView<'_>, newest| prepare_group(view, caller, channel, wanted, newest);
-        let proposed = self
-            .propose_parts(caller, write, channel, build, "seat", &blank)
-            .await;
+        let proposed = self.propose_parts(caller, write, channel, build, "seat", &blank).await;
         let proposed = proposed.map_err(|failure| forbidden_first(failure, caller, caller.user))?;
         self.show_group(caller, proposed).await
     }
@@ -160,9 +156,7 @@ impl Service {
 
     /// The time for which a group was booked, from this node's state.
     pub fn group_interval(&self, group: &Group) -> Result<Option<Interval>, Failure> {
-        Ok(self
-            .read_local(|view| query::group_interval(view.store, group))?
-            .value)
+        Ok(self.read_local(|view| query::group_interval(view.store, group))?.value)
     }
 
     /// The upcoming groups that the caller has booked and has no seat in, soonest first.
@@ -170,9 +164,7 @@ impl Service {
     pub async fn groups_for_others(&self, caller: &Caller) -> Result<Vec<OrganisedGroup>, Failure> {
         let found = self.read_own(caller, Consistency::LOCAL, |view| {
             let ids = query::groups_of_organiser(view.store, caller.user, view.now);
-            let groups = ids
-                .into_iter()
-                .filter_map(|id| OrganisedGroup::of(view, id));
+            let groups = ids.into_iter().filter_map(|id| OrganisedGroup::of(view, id));
             groups.filter(|it| !it.has_own_seat).collect()
         });
         Ok(found.await?.value)
@@ -217,17 +209,12 @@ impl Service {
             outcome!(proposed, Group { group, bookings } => (group, bookings))?;
         let (group, bookings) = value;
         let actor = caller.actor();
-        let mut bookings = self
-            .show_all(&bookings, Reader::Proposer { actor, index }, index)
-            .await?;
+        let mut bookings =
+            self.show_all(&bookings, Reader::Proposer { actor, index }, index).await?;
         let first = bookings.first().ok_or_else(unexpected)?;
         let time_zone = first.details.time_zone.clone();
         bookings.retain(|shown| may_see(caller, group.organiser, &shown.details.booking));
-        let value = ShownGroup {
-            group,
-            time_zone,
-            bookings,
-        };
+        let value = ShownGroup { group, time_zone, bookings };
         Ok(Indexed { value, index })
     }
 }
@@ -272,11 +259,7 @@ fn prepare_group(
     let own_address = query::user(view.store, caller.user).and_then(|user| user.email);
     let (mut seats, mut parts) = (Vec::new(), Vec::new());
     for seat in &wanted.seats {
-        seats.push(Seat {
-            desk: seat.desk,
-            guest: seat.email.clone(),
-            placement: place(seat)?,
-        });
+        seats.push(Seat { desk: seat.desk, guest: seat.email.clone(), placement: place(seat)? });
         parts.push(RequestedPart {
             when: Some((interval, space.details.time_zone.clone())),
             is_anothers: seat.email.is_some() && seat.email != own_address,
@@ -284,11 +267,7 @@ fn prepare_group(
             ..seat_wanted(seat)
         });
     }
-    let desks = Vec::from_iter(
-        seats
-            .iter()
-            .filter_map(|it| query::desk(view.store, it.desk)),
-    );
+    let desks = Vec::from_iter(seats.iter().filter_map(|it| query::desk(view.store, it.desk)));
     let asking = Asking::of(channel, caller, None, space.id).only_on_pages(view.format);
     let answers = asking.shared(view, &desks, &wanted.answers)?;
     let command = Command::CreateGroup { seats, answers };
@@ -299,8 +278,5 @@ fn prepare_group(
 /// The placement of a desk that is not there. Should it be there by the time of the decision, no schedule has this revision,
 /// so that it is placed again.
 fn nowhere(first: Placement) -> Placement {
-    Placement {
-        schedule_revision: 0,
-        ..first
-    }
+    Placement { schedule_revision: 0, ..first }
 }

@@ -29,13 +29,7 @@ impl Listing {
     /// The first page of those with a status, or of all, newest first.
     #[must_use]
     pub const fn newest(status: Option<BookingStatus>, limit: usize) -> Self {
-        Self {
-            status,
-            from: None,
-            to: None,
-            order: Order::Newest(None),
-            limit,
-        }
+        Self { status, from: None, to: None, order: Order::Newest(None), limit }
     }
 
     pub(crate) fn filter(self) -> BookingFilter {
@@ -57,8 +51,7 @@ impl Service {
         consistency: Consistency,
         listing: Listing,
     ) -> Result<Indexed<(Vec<ShownBooking>, Option<Next>)>, Failure> {
-        self.read_own(caller, consistency, |view| page(view, caller.user, listing))
-            .await
+        self.read_own(caller, consistency, |view| page(view, caller.user, listing)).await
     }
 }
 
@@ -69,10 +62,7 @@ pub(crate) fn page(
     listing: Listing,
 ) -> (Vec<ShownBooking>, Option<Next>) {
     let Listing { status, limit, .. } = listing;
-    let filter = BookingFilter {
-        user: Some(user),
-        ..listing.filter()
-    };
+    let filter = BookingFilter { user: Some(user), ..listing.filter() };
     let (items, next) = match listing.order {
         Order::Newest(before) => {
             let Page { items, next } = if (listing.from, listing.to) == (None, None) {

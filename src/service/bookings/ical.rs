@@ -186,39 +186,19 @@ impl Text {
                 .map(|it| it.replace(|c: char| c == '"' || c == '^' || c.is_control(), "'"));
             let name = name.map(|it| format!(";CN=\"{it}\"")).unwrap_or_default();
             self.line(&format!("ORGANIZER{name}"), &mailto(&parties.organizer));
-            let reply = if parties.has_accepted {
-                "ACCEPTED"
-            } else {
-                "NEEDS-ACTION"
-            };
-            self.line(
-                &format!("ATTENDEE;PARTSTAT={reply};RSVP=FALSE"),
-                &mailto(&parties.attendee),
-            );
+            let reply = if parties.has_accepted { "ACCEPTED" } else { "NEEDS-ACTION" };
+            self.line(&format!("ATTENDEE;PARTSTAT={reply};RSVP=FALSE"), &mailto(&parties.attendee));
         }
         self.line("END", "VEVENT");
     }
 
     fn times(&mut self, event: &Event) {
-        if let Some(Recurring::Rule {
-            zone,
-            first,
-            rule,
-            until,
-            skipped,
-            added,
-        }) = &event.recurring
+        if let Some(Recurring::Rule { zone, first, rule, until, skipped, added }) = &event.recurring
         {
             self.local("DTSTART", zone, *first);
-            self.local(
-                "DTEND",
-                zone,
-                zone.to_datetime(timestamp(event.interval.ends())),
-            );
+            self.local("DTEND", zone, zone.to_datetime(timestamp(event.interval.ends())));
             self.line("RRULE", &format!("{rule};UNTIL={}", utc(*until)));
-            skipped
-                .iter()
-                .for_each(|at| self.local("EXDATE", zone, *at));
+            skipped.iter().for_each(|at| self.local("EXDATE", zone, *at));
             added.iter().for_each(|at| self.local("RDATE", zone, *at));
             return;
         }
@@ -230,19 +210,13 @@ impl Text {
     }
 
     fn local(&mut self, name: &str, zone: &TimeZone, at: DateTime) {
-        self.line(
-            &format!("{name};TZID={}", zone.iana_name().unwrap_or("UTC")),
-            &wall_clock(at),
-        );
+        self.line(&format!("{name};TZID={}", zone.iana_name().unwrap_or("UTC")), &wall_clock(at));
     }
 
     /// The offsets of a zone, for the longest time that a series around `start` can last.
     fn time_zone(&mut self, zone: &TimeZone, start: Instant) {
         let [from, until] = [start.minus_ms(YEAR_MS), start.plus_ms(2 * YEAR_MS)].map(timestamp);
-        let changes = zone
-            .following(from)
-            .map(|it| it.timestamp())
-            .take_while(|it| *it < until);
+        let changes = zone.following(from).map(|it| it.timestamp()).take_while(|it| *it < until);
         let offset = |it: Offset| {
             let minutes = it.seconds().abs() / 60;
             format!(
@@ -257,11 +231,7 @@ impl Text {
         let mut before = zone.to_offset(from);
         for at in std::iter::once(from).chain(changes) {
             let info = zone.to_offset_info(at);
-            let kind = if info.dst().is_dst() {
-                "DAYLIGHT"
-            } else {
-                "STANDARD"
-            };
+            let kind = if info.dst().is_dst() { "DAYLIGHT" } else { "STANDARD" };
             self.line("BEGIN", kind);
             self.line("DTSTART", &wall_clock(before.to_datetime(at)));
             self.line("TZOFFSETFROM", &offset(before));
@@ -365,11 +335,8 @@ mod tests {
     }
 
     fn render(summary: &str) -> String {
-        let calendar = Calendar {
-            name: "Mesto".to_owned(),
-            method: None,
-            events: vec![event(summary)],
-        };
+        let calendar =
+            Calendar { name: "Mesto".to_owned(), method: None, events: vec![event(summary)] };
         calendar.render()
     }
 

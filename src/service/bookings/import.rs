@@ -73,10 +73,8 @@ fn import_rows(view: &ReadView<'_>, space: &str, lines: &[ImportLine]) -> Result
     let space = query::space_by_id_or_slug(view.store, space).ok_or(Failure::NotFound("space"))?;
     let zones = query::zone_rules_of_space(view.store, space.id);
     // The space's settings for desks without zone rules, and for each zone that has rules.
-    let mut variants: BTreeMap<Option<ZoneId>, Space> = zones
-        .iter()
-        .map(|(zone, own)| (Some(*zone), space.clone().for_zone(Some(own))))
-        .collect();
+    let mut variants: BTreeMap<Option<ZoneId>, Space> =
+        zones.iter().map(|(zone, own)| (Some(*zone), space.clone().for_zone(Some(own)))).collect();
     variants.insert(None, space.clone());
     let schedules = variants
         .iter()
@@ -104,9 +102,8 @@ fn import_rows(view: &ReadView<'_>, space: &str, lines: &[ImportLine]) -> Result
         let span = grid
             .entry((zone, line.starts_at, line.ends_at))
             .or_insert_with(|| on_grid(&schedules[&zone], line.starts_at, line.ends_at));
-        let (interval, slots, local) = span
-            .clone()
-            .map_err(|failure| in_list(failure, "/bookings", number))?;
+        let (interval, slots, local) =
+            span.clone().map_err(|failure| in_list(failure, "/bookings", number))?;
         rows.push(ImportRow {
             user,
             desk: line.desk,
@@ -145,18 +142,13 @@ pub(crate) fn on_grid(
     let (code, why) = match placement.grid {
         Ok(grid) => return Ok((placement.interval, grid.slots, placement.local)),
         Err(GridRefusal::OffGrid) => ("off_grid", "it is not made of whole slots"),
-        Err(GridRefusal::OutsideOpeningHours) => (
-            "outside_opening_hours",
-            "the space is not open for all of that time",
-        ),
+        Err(GridRefusal::OutsideOpeningHours) => {
+            ("outside_opening_hours", "the space is not open for all of that time")
+        }
         Err(GridRefusal::Closed) => ("closed", "the space is closed on a date of that time"),
     };
     let starts_well = place(first_end)?.grid.is_ok();
-    let pointer = if starts_well {
-        "/ends_at"
-    } else {
-        "/starts_at"
-    };
+    let pointer = if starts_well { "/ends_at" } else { "/starts_at" };
     Err(Failure::field(pointer, code, why))
 }
 

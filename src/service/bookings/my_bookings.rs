@@ -74,10 +74,8 @@ impl Service {
         let indexed = self.read_own(caller, consistency, |view| {
             let (shown, next) = page(view, caller.user, listing);
             let mut places = Places::default();
-            let placed: Option<Vec<BookingWithPlace>> = shown
-                .into_iter()
-                .map(|shown| places.place(view, shown))
-                .collect();
+            let placed: Option<Vec<BookingWithPlace>> =
+                shown.into_iter().map(|shown| places.place(view, shown)).collect();
             placed.map(|placed| (placed, next))
         });
         indexed.await?.found_or(MISSING)
@@ -96,10 +94,7 @@ impl Service {
     ) -> Result<Indexed<BookingWithPlace>, Failure> {
         let indexed = self.booking(caller, consistency, booking).await?;
         let placed = self.read_local(|view| Places::default().place(view, indexed.value))?;
-        Ok(Indexed {
-            value: placed.value.ok_or(MISSING)?,
-            index: indexed.index,
-        })
+        Ok(Indexed { value: placed.value.ok_or(MISSING)?, index: indexed.index })
     }
 
     /// Returns a booking's user from this node's state, if the caller manages the bookings of its space.
@@ -146,8 +141,7 @@ impl Service {
             });
             let mut places = Places::default();
             let kept = given.filter(Booking::is_active);
-            kept.filter_map(|it| places.place(view, view.show(&it, caller.actor())))
-                .collect()
+            kept.filter_map(|it| places.place(view, view.show(&it, caller.actor()))).collect()
         });
         Ok(found?.value)
     }
@@ -174,14 +168,9 @@ impl Service {
         let allows = |view: &ReadView<'_>| {
             let whole = self.whole_space(view, space)?;
             let zones = whole.zone_rules.values().map(|own| own.guests_per_member.0);
-            zones
-                .chain([whole.space.details.rules.guests_per_member.0])
-                .max()?
+            zones.chain([whole.space.details.rules.guests_per_member.0]).max()?
         };
-        caller.manages(space)
-            || self
-                .read_local(allows)
-                .is_ok_and(|most| most.value > Some(0))
+        caller.manages(space) || self.read_local(allows).is_ok_and(|most| most.value > Some(0))
     }
 
     /// A desk and its space, as this node knows them, if the viewer may see them.
@@ -220,12 +209,8 @@ impl Places {
     fn place(&mut self, view: &ReadView<'_>, shown: ShownBooking) -> Option<BookingWithPlace> {
         let booking = &shown.details.booking;
         let desk = query::desk(view.store, booking.desk)?;
-        let space = known(&mut self.spaces, booking.space, |id| {
-            query::space(view.store, id)
-        })?;
-        let hall = known(&mut self.halls, booking.hall, |id| {
-            query::hall(view.store, id)
-        })?;
+        let space = known(&mut self.spaces, booking.space, |id| query::space(view.store, id))?;
+        let hall = known(&mut self.halls, booking.hall, |id| query::hall(view.store, id))?;
         let approved = booking.as_approved();
         let certain = approved.as_ref().unwrap_or(booking);
         let notice_ms = u64::from(cancel_notice_minutes(view.store, certain)) * MINUTE_MS;
@@ -242,26 +227,14 @@ impl Places {
 
     fn place_wait(&mut self, view: &ReadView<'_>, waiting: Waiting) -> Option<WaitWithPlace> {
         let wait = &waiting.wait;
-        let space = known(&mut self.spaces, wait.space, |id| {
-            query::space(view.store, id)
-        })?;
-        let hall = known(&mut self.halls, wait.wanted.hall, |id| {
-            query::hall(view.store, id)
-        })?;
+        let space = known(&mut self.spaces, wait.space, |id| query::space(view.store, id))?;
+        let hall = known(&mut self.halls, wait.wanted.hall, |id| query::hall(view.store, id))?;
         let desk = wait.wanted.desk;
         let desk = desk.and_then(|desk| query::desk(view.store, desk));
-        let held = wait
-            .held
-            .and_then(|held| query::booking(view.store, held.booking));
+        let held = wait.held.and_then(|held| query::booking(view.store, held.booking));
         let held = held
             .and_then(|booking| self.place(view, view.show(&booking, Actor::Member(wait.user))));
-        Some(WaitWithPlace {
-            space,
-            hall,
-            desk,
-            held,
-            waiting,
-        })
+        Some(WaitWithPlace { space, hall, desk, held, waiting })
     }
 }
 

@@ -64,34 +64,26 @@ impl Service {
 
 fn scan(view: &ReadView<'_>, space: &Space) -> OutsideHours {
     let own = query::zone_rules_of_space(view.store, space.id);
-    let zones: BTreeMap<ZoneId, Space> = own
-        .iter()
-        .map(|(zone, rules)| (*zone, space.clone().for_zone(Some(rules))))
-        .collect();
+    let zones: BTreeMap<ZoneId, Space> =
+        own.iter().map(|(zone, rules)| (*zone, space.clone().for_zone(Some(rules)))).collect();
     // Without such zones nobody needs to know in which a desk is.
     let desks = (!zones.is_empty()).then(|| query::desks_of_space(view.store, space.id));
     let desks = desks.into_iter().flatten();
-    let zone_of: BTreeMap<DeskId, ZoneId> = desks
-        .filter_map(|desk| Some((desk.id, desk.zone?)))
-        .collect();
+    let zone_of: BTreeMap<DeskId, ZoneId> =
+        desks.filter_map(|desk| Some((desk.id, desk.zone?))).collect();
     let mut found = OutsideHours::default();
     let Ok(common) = Schedule::of(space) else {
         return found;
     };
-    let zones: BTreeMap<ZoneId, Schedule<'_>> = zones
-        .iter()
-        .filter_map(|(zone, space)| Some((*zone, Schedule::of(space).ok()?)))
-        .collect();
+    let zones: BTreeMap<ZoneId, Schedule<'_>> =
+        zones.iter().filter_map(|(zone, space)| Some((*zone, Schedule::of(space).ok()?))).collect();
     let mut scanned = 0;
     for day in days_from(view.now) {
         for (desk, row) in query::occupied(view.store, space.id, day) {
             let schedule = zone_of.get(&desk).and_then(|zone| zones.get(zone));
             let schedule = schedule.unwrap_or(&common);
             // One that began before this day was looked at with the day before, or has started.
-            for taken in row
-                .iter()
-                .filter(|taken| taken.interval.starts() >= day.starts())
-            {
+            for taken in row.iter().filter(|taken| taken.interval.starts() >= day.starts()) {
                 scanned += 1;
                 if schedule.is_open_throughout(taken.interval) {
                     continue;

@@ -58,9 +58,7 @@ pub(crate) fn for_move(
         if at_old_desk.is_some_and(|old| old.grid.is_err())
             && Schedule::of(&new)?.is_open_throughout(booking.interval)
         {
-            placement.grid = Ok(Grid {
-                slots: booking.slots,
-            });
+            placement.grid = Ok(Grid { slots: booking.slots });
         }
     }
     Ok(placement)

@@ -82,11 +82,7 @@ impl From<Recurrence> for Pattern {
             interval: rule.interval,
             weekdays: Some(rule.weekdays).filter(|_| !is_by_date),
             ends: Ends::On(rule.until),
-            week_start: rule
-                .week_start
-                .0
-                .and_then(|it| it.try_into().ok())
-                .unwrap_or(Weekday::Mon),
+            week_start: rule.week_start.0.and_then(|it| it.try_into().ok()).unwrap_or(Weekday::Mon),
         }
     }
 }
@@ -105,13 +101,7 @@ impl Pattern {
         if !(1..=MAX_INTERVAL).contains(&interval) {
             return Err(RuleError::Interval);
         }
-        Ok(Pattern {
-            frequency,
-            interval,
-            weekdays,
-            ends,
-            week_start: Weekday::Mon,
-        })
+        Ok(Pattern { frequency, interval, weekdays, ends, week_start: Weekday::Mon })
     }
 
     #[must_use]
@@ -141,10 +131,7 @@ impl Pattern {
 
     /// The frequency, with the day of the month that the first date gives it. A fifth weekday is taken to mean the last.
     fn frequency_from(self, first: LocalDate) -> Frequency {
-        let (date, nth) = (
-            first.day().cast_signed(),
-            first.day().div_ceil(7).cast_signed(),
-        );
+        let (date, nth) = (first.day().cast_signed(), first.day().div_ceil(7).cast_signed());
         let day = match self.frequency {
             Frequency::Monthly(_, MonthDay::Date(AS_FIRST_DATE)) => MonthDay::Date(date),
             Frequency::Monthly(_, MonthDay::Weekday(AS_FIRST_DATE)) => {
@@ -246,10 +233,7 @@ impl FromStr for Pattern {
             _ => (frequency(&rule)?, weekdays(&rule)?),
         };
         let week_start = rule.get_week_start();
-        Ok(Pattern {
-            week_start,
-            ..Pattern::new(frequency, interval, weekdays, ends)?
-        })
+        Ok(Pattern { week_start, ..Pattern::new(frequency, interval, weekdays, ends)? })
     }
 }
 
@@ -273,11 +257,7 @@ fn says_more(rule: &RRule<Unvalidated>) -> bool {
 }
 
 fn frequency(rule: &RRule<Unvalidated>) -> Result<Frequency, RuleError> {
-    match (
-        rule.get_freq(),
-        rule.get_by_month_day(),
-        rule.get_by_set_pos(),
-    ) {
+    match (rule.get_freq(), rule.get_by_month_day(), rule.get_by_set_pos()) {
         (rrule::Frequency::Daily, [], []) => Ok(Frequency::Daily),
         (rrule::Frequency::Weekly, [], []) => Ok(Frequency::Weekly),
         _ => Err(RuleError::Unsupported),
@@ -291,18 +271,15 @@ fn monthly(rule: &RRule<Unvalidated>) -> Result<(Frequency, Option<Weekdays>), R
         }
         _ => Err(RuleError::Unsupported),
     };
-    let (day, weekdays) = match (
-        rule.get_by_month_day(),
-        rule.get_by_weekday(),
-        rule.get_by_set_pos(),
-    ) {
-        ([], [], []) => (MonthDay::Date(AS_FIRST_DATE), None),
-        ([day @ (MonthDay::LAST | 1..=31)], [], []) => (MonthDay::Date(*day), None),
-        ([], [NWeekday::Nth(nth, day)], []) => weekday((*nth).into(), day)?,
-        // Outlook's form.
-        ([], [NWeekday::Every(day)], [nth]) => weekday(*nth, day)?,
-        _ => return Err(RuleError::Unsupported),
-    };
+    let (day, weekdays) =
+        match (rule.get_by_month_day(), rule.get_by_weekday(), rule.get_by_set_pos()) {
+            ([], [], []) => (MonthDay::Date(AS_FIRST_DATE), None),
+            ([day @ (MonthDay::LAST | 1..=31)], [], []) => (MonthDay::Date(*day), None),
+            ([], [NWeekday::Nth(nth, day)], []) => weekday((*nth).into(), day)?,
+            // Outlook's form.
+            ([], [NWeekday::Every(day)], [nth]) => weekday(*nth, day)?,
+            _ => return Err(RuleError::Unsupported),
+        };
     Ok((Frequency::Monthly(Since, day), weekdays))
 }
 
@@ -356,11 +333,7 @@ mod tests {
     fn a_rule_falls_on_its_dates() {
         // 2 March 2026 is a Monday.
         for (rule, first, expected) in [
-            (
-                "FREQ=DAILY;COUNT=3",
-                "2026-02-27",
-                ["2026-02-27", "2026-02-28", "2026-03-01"],
-            ),
+            ("FREQ=DAILY;COUNT=3", "2026-02-27", ["2026-02-27", "2026-02-28", "2026-03-01"]),
             (
                 "FREQ=DAILY;INTERVAL=10;COUNT=3",
                 "2026-02-27",
@@ -371,21 +344,13 @@ mod tests {
                 "2026-02-27",
                 ["2026-02-27", "2026-03-02", "2026-03-03"],
             ),
-            (
-                "FREQ=WEEKLY;COUNT=3",
-                "2026-03-05",
-                ["2026-03-05", "2026-03-12", "2026-03-19"],
-            ),
+            ("FREQ=WEEKLY;COUNT=3", "2026-03-05", ["2026-03-05", "2026-03-12", "2026-03-19"]),
             (
                 "FREQ=WEEKLY;BYDAY=FR,MO;COUNT=3",
                 "2026-03-05",
                 ["2026-03-06", "2026-03-09", "2026-03-13"],
             ),
-            (
-                "FREQ=MONTHLY;COUNT=3",
-                "2026-01-31",
-                ["2026-01-31", "2026-03-31", "2026-05-31"],
-            ),
+            ("FREQ=MONTHLY;COUNT=3", "2026-01-31", ["2026-01-31", "2026-03-31", "2026-05-31"]),
             (
                 "FREQ=MONTHLY;BYMONTHDAY=-1;COUNT=3",
                 "2026-01-05",
@@ -421,21 +386,13 @@ mod tests {
     fn a_rule_ends_by_a_count_a_date_or_a_moment() {
         let ends = |text: &str| text.parse::<Pattern>().map(Pattern::ends);
         assert_eq!(ends("FREQ=DAILY;COUNT=12"), Ok(Ends::Count(12)));
-        assert_eq!(
-            ends("UNTIL=20260331;FREQ=DAILY"),
-            Ok(Ends::On(date("2026-03-31")))
-        );
+        assert_eq!(ends("UNTIL=20260331;FREQ=DAILY"), Ok(Ends::On(date("2026-03-31"))));
         assert_eq!(
             ends("FREQ=DAILY;UNTIL=19700102T010203Z"),
-            Ok(Ends::At(Instant::from_ms(
-                (24 * 3_600 + 3_600 + 120 + 3) * 1_000
-            )))
+            Ok(Ends::At(Instant::from_ms((24 * 3_600 + 3_600 + 120 + 3) * 1_000)))
         );
         assert_eq!(ends("FREQ=DAILY"), Err(RuleError::Endless));
-        assert_eq!(
-            ends("FREQ=DAILY;COUNT=1;UNTIL=20260331"),
-            Err(RuleError::Endless)
-        );
+        assert_eq!(ends("FREQ=DAILY;COUNT=1;UNTIL=20260331"), Err(RuleError::Endless));
     }
 
     #[test]
@@ -479,14 +436,8 @@ mod tests {
         let (first, last) = (date("2026-03-05"), date("2026-03-31"));
         for (rule, stored) in [
             ("FREQ=DAILY;COUNT=2", "FREQ=DAILY;UNTIL=20260331"),
-            (
-                "FREQ=MONTHLY;COUNT=2",
-                "FREQ=MONTHLY;BYMONTHDAY=5;UNTIL=20260331",
-            ),
-            (
-                "FREQ=MONTHLY;BYDAY=-1FR;COUNT=2",
-                "FREQ=MONTHLY;BYDAY=-1FR;UNTIL=20260331",
-            ),
+            ("FREQ=MONTHLY;COUNT=2", "FREQ=MONTHLY;BYMONTHDAY=5;UNTIL=20260331"),
+            ("FREQ=MONTHLY;BYDAY=-1FR;COUNT=2", "FREQ=MONTHLY;BYDAY=-1FR;UNTIL=20260331"),
             ("FREQ=WEEKLY;COUNT=2", "FREQ=WEEKLY;BYDAY=TH;UNTIL=20260331"),
             (
                 "BYDAY=SU,MO,SU;FREQ=WEEKLY;COUNT=9;INTERVAL=2",

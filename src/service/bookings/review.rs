@@ -58,9 +58,7 @@ impl Service {
             return Ok(());
         }
         let affected = self.read_local(|view| affected(view, admin, space, command.clone()))?;
-        affected
-            .value
-            .map_or(Ok(()), |it| Err(Failure::Affects(it.into())))
+        affected.value.map_or(Ok(()), |it| Err(Failure::Affects(it.into())))
     }
 }
 
@@ -104,15 +102,9 @@ fn next_step(store: &dyn Store, now: Instant, from: Progress) -> Option<Step> {
     let own = query::zone_rules_of_space(store, space.id).into_iter();
     let zones = Vec::from_iter(own.map(|(zone, it)| (zone, space.clone().for_zone(Some(&it)))));
     let common = Schedule::of(&space).ok()?;
-    let zones = zones
-        .iter()
-        .map(|(zone, it)| Some((*zone, Schedule::of(it).ok()?)));
+    let zones = zones.iter().map(|(zone, it)| Some((*zone, Schedule::of(it).ok()?)));
     let zones: BTreeMap<_, _> = zones.collect::<Option<_>>()?;
-    let mut step = Step {
-        from,
-        reached: from.done,
-        findings: Vec::new(),
-    };
+    let mut step = Step { from, reached: from.done, findings: Vec::new() };
     for _ in 0..STEP_BOOKINGS / MAX_PAGE_ITEMS {
         let all = BookingFilter::default();
         let page =
@@ -157,9 +149,5 @@ fn is_closed(schedule: &Schedule<'_>, booking: &Booking, now: Instant) -> bool {
     let may_be_absent = booking.checked_in_at.is_none()
         && (booking.check_in.is_some() || booking.unavailable.0.is_some());
     let rest = Interval::new(now.max(booking.interval.starts()), booking.interval.ends());
-    !schedule.is_open_throughout(
-        rest.ok()
-            .filter(|_| !may_be_absent)
-            .unwrap_or(booking.interval),
-    )
+    !schedule.is_open_throughout(rest.ok().filter(|_| !may_be_absent).unwrap_or(booking.interval))
 }

@@ -15,12 +15,7 @@ use crate::{
 };
 
 fn command(desk: DeskId, token: Option<TokenHash>) -> Command {
-    MeetingCommand::SetRoomFeed {
-        since: Since,
-        desk,
-        token,
-    }
-    .into()
+    MeetingCommand::SetRoomFeed { since: Since, desk, token }.into()
 }
 
 impl Service {
@@ -37,9 +32,7 @@ impl Service {
         let issued = self.propose_with_secret(request, "room feed", |drawn| {
             Ok(command(desk, Some(FeedToken(*drawn).hash())))
         });
-        let WithSecret {
-            proposed, secret, ..
-        } = issued.await?;
+        let WithSecret { proposed, secret, .. } = issued.await?;
         let token = FeedToken(secret);
         outcome!(proposed, Feed(feed) => OpenFeed { token, created_at: feed.created_at })
     }
@@ -51,10 +44,7 @@ impl Service {
         write: &Write,
         desk: DeskId,
     ) -> Result<u64, Failure> {
-        Ok(self
-            .propose(caller.actor(), write, command(desk, None))
-            .await?
-            .index)
+        Ok(self.propose(caller.actor(), write, command(desk, None)).await?.index)
     }
 
     /// The rooms whose feeds the caller has.
@@ -66,9 +56,7 @@ impl Service {
     ) -> Result<Indexed<Vec<Desk>>, Failure> {
         self.read_own(caller, consistency, |view| {
             let feeds = query::room_feeds(view.store, caller.user).into_iter();
-            feeds
-                .filter_map(|it| query::desk(view.store, it.desk))
-                .collect()
+            feeds.filter_map(|it| query::desk(view.store, it.desk)).collect()
         })
         .await
     }
@@ -96,12 +84,8 @@ impl Service {
 
 fn busy_times(view: &ReadView<'_>, feed: &RoomFeed, room: &Desk) -> Calendar {
     let window = window(view.now);
-    let booked = query::desk_occupied(view.store, room, window)
-        .into_iter()
-        .map(|it| it.interval);
-    let blocked = query::blocks_of_desk(view.store, room)
-        .into_iter()
-        .map(|it| it.interval);
+    let booked = query::desk_occupied(view.store, room, window).into_iter().map(|it| it.interval);
+    let blocked = query::blocks_of_desk(view.store, room).into_iter().map(|it| it.interval);
     let mut times = Vec::from_iter(booked.chain(blocked).filter(|it| it.overlaps(window)));
     times.sort_unstable();
     times.dedup();
@@ -127,9 +111,5 @@ fn busy_times(view: &ReadView<'_>, feed: &RoomFeed, room: &Desk) -> Calendar {
     };
     let mut events = times.into_iter().map(event).collect();
     keep_what_is_near(&mut events, view.now);
-    Calendar {
-        name: format!("Mesto {}", room.label),
-        method: None,
-        events,
-    }
+    Calendar { name: format!("Mesto {}", room.label), method: None, events }
 }

@@ -57,10 +57,7 @@ impl Running {
                     mesto_booking::query::may_extend(view.judged(), booking, &placement)
                 })
         };
-        Some(Self {
-            later_end: running.later_end.filter(is_allowed),
-            ..running
-        })
+        Some(Self { later_end: running.later_end.filter(is_allowed), ..running })
     }
 }
 
@@ -114,9 +111,7 @@ pub(super) fn moved_span(
     schedule: &Schedule<'_>,
     to: &Move,
 ) -> (Instant, Instant) {
-    let Move {
-        starts_at, ends_at, ..
-    } = *to;
+    let Move { starts_at, ends_at, .. } = *to;
     let old = booking.interval;
     let starts = starts_at.unwrap_or(old.starts());
     if can_change(view, booking) && starts <= view.now {

@@ -74,13 +74,8 @@ impl ShownSeries {
     /// The booking that stands for the series: the next one, or else the last.
     #[must_use]
     pub fn next(&self) -> Option<&ShownBooking> {
-        let active = self
-            .bookings
-            .iter()
-            .filter(|it| it.status == BookingStatus::Active);
-        active
-            .min_by_key(|it| it.details.booking.interval)
-            .or(self.bookings.last())
+        let active = self.bookings.iter().filter(|it| it.status == BookingStatus::Active);
+        active.min_by_key(|it| it.details.booking.interval).or(self.bookings.last())
     }
 }
 
@@ -108,9 +103,8 @@ impl Service {
         };
         let blank = vec![one; MAX_OCCURRENCES];
         let build = |view: &ReadView<'_>, _| prepare_series(view, caller, channel, wanted);
-        let proposed = self
-            .propose_parts(caller, write, channel, build, "occurrence", &blank)
-            .await;
+        let proposed =
+            self.propose_parts(caller, write, channel, build, "occurrence", &blank).await;
         let user = wanted.user.unwrap_or(caller.user);
         let proposed = proposed.map_err(|failure| forbidden_first(failure, caller, user))?;
         self.show_series(caller, proposed).await
@@ -130,11 +124,7 @@ impl Service {
         let indexed = self.read_own(caller, consistency, |view| {
             let (series, bookings, time_zone) = own_series(view, series).ok()?;
             let bookings = Vec::from_iter(bookings.iter().map(|it| view.show(it, caller.actor())));
-            Some(ShownSeries {
-                series,
-                time_zone,
-                bookings,
-            })
+            Some(ShownSeries { series, time_zone, bookings })
         });
         indexed.await?.found_or(Failure::NotFound("series"))
     }
@@ -145,8 +135,7 @@ impl Service {
         proposed: Proposed,
     ) -> Result<Indexed<ShownSeries>, Failure> {
         let is_visible = |series: &Series, booking: &Booking| may_see(caller, series.user, booking);
-        self.show_series_to(caller.actor(), proposed, is_visible)
-            .await
+        self.show_series_to(caller.actor(), proposed, is_visible).await
     }
 
     pub(crate) async fn show_series_to(
@@ -158,19 +147,14 @@ impl Service {
         let Indexed { value, index } =
             outcome!(proposed, Series { series, bookings } => (series, bookings))?;
         let (series, bookings) = value;
-        let mut bookings = self
-            .show_all(&bookings, Reader::Proposer { actor, index }, index)
-            .await?;
+        let mut bookings =
+            self.show_all(&bookings, Reader::Proposer { actor, index }, index).await?;
         let first = bookings.first().ok_or_else(unexpected)?;
         let time_zone = first.details.time_zone.clone();
         // A team's manager can make a series, but not read it later.
         let is_new = index_of(series.id.number()) == index;
         bookings.retain(|shown| is_new || is_visible(&series, &shown.details.booking));
-        let value = ShownSeries {
-            series,
-            time_zone,
-            bookings,
-        };
+        let value = ShownSeries { series, time_zone, bookings };
         Ok(Indexed { value, index })
     }
 }
@@ -252,9 +236,7 @@ fn times(
     }
     let dates = wanted.pattern.dates(first);
     if last.is_none() && dates.len() < count {
-        return Err(out_of_range(format!(
-            "that many take more than {MAX_SPAN_DAYS} days"
-        )));
+        return Err(out_of_range(format!("that many take more than {MAX_SPAN_DAYS} days")));
     }
     let is_before_the_end = |starts_at: &Instant| match wanted.pattern.ends() {
         Ends::At(moment) => *starts_at <= moment,

@@ -142,10 +142,7 @@ impl Service {
 
         let read = self.read_own(caller, Consistency::Linearizable, |view| {
             let (.., zone) = own_series(view, series)?;
-            let (from, until) = (
-                from.map(|it| it.first(&zone)),
-                until.map(|it| it.last(&zone)),
-            );
+            let (from, until) = (from.map(|it| it.first(&zone)), until.map(|it| it.last(&zone)));
             if until.is_some() && until < from {
                 return Err(Failure::field(
                     "/until",
@@ -153,15 +150,9 @@ impl Service {
                     "it must not be before `from`",
                 ));
             }
-            Ok(Command::CancelSeries {
-                series,
-                from,
-                until: Added(until),
-            })
+            Ok(Command::CancelSeries { series, from, until: Added(until) })
         });
-        let proposed = self
-            .propose_or_replay(caller.actor(), write, read.await?.value)
-            .await?;
+        let proposed = self.propose_or_replay(caller.actor(), write, read.await?.value).await?;
         self.show_series(caller, proposed).await
     }
 }
@@ -173,9 +164,7 @@ pub(super) fn own_series(
 ) -> Result<(Series, Vec<Booking>, TimeZoneName), Failure> {
     let find = || {
         let (series, mut bookings) = query::series(view.store, id)?;
-        let caller = view
-            .caller
-            .filter(|it| it.user == series.user || it.manages(series.space))?;
+        let caller = view.caller.filter(|it| it.user == series.user || it.manages(series.space))?;
         bookings.retain(|booking| may_see(&caller, series.user, booking));
         let zone = query::space(view.store, series.space)?.details.time_zone;
         Some((series, bookings, zone))
@@ -192,17 +181,10 @@ fn prepare(
 ) -> Result<(Command, Vec<RequestedPart>), Failure> {
     let (series, all, zone) = own_series(view, id)?;
     let from = edit.from.map_or(Instant::EPOCH, |it| it.first(&zone));
-    let reached = Vec::from_iter(
-        all.iter()
-            .filter(|it| SeriesChange::reaches(it, from, view.now))
-            .cloned(),
-    );
+    let reached =
+        Vec::from_iter(all.iter().filter(|it| SeriesChange::reaches(it, from, view.now)).cloned());
     let only_extends = *edit
-        == SeriesEdit {
-            from: edit.from,
-            until: edit.until,
-            ..SeriesEdit::default()
-        }
+        == SeriesEdit { from: edit.from, until: edit.until, ..SeriesEdit::default() }
         && edit.until.is_some();
     let former = Vec::from_iter(all.iter().filter(|it| it.is_active() && only_extends));
     let changes_dates = edit.weekdays.is_some() || edit.until.is_some();
@@ -216,26 +198,15 @@ fn prepare(
                 "the series has no upcoming booking from then on",
             )
         })?;
-    if edit
-        .until
-        .is_some_and(|it| Bound::On(it).last(&zone) < from)
-    {
-        return Err(Failure::field(
-            "/until",
-            "out_of_range",
-            "it must not be before `from`",
-        ));
+    if edit.until.is_some_and(|it| Bound::On(it).last(&zone) < from) {
+        return Err(Failure::field("/until", "out_of_range", "it must not be before `from`"));
     }
     let start_on = |date| {
         at_clock(&zone, date, edit.start_minute.unwrap_or(usual.local.minute))
             .filter(|it| *it > view.now)
     };
-    let plan = Present {
-        series: &series,
-        all: &all,
-        reached: &reached,
-    }
-    .plan(edit, from, start_on)?;
+    let plan =
+        Present { series: &series, all: &all, reached: &reached }.plan(edit, from, start_on)?;
     let part =
         |booking: &Booking, (placement, zone): &(Placement, TimeZoneName), moving| RequestedPart {
             desk: edit.desk.unwrap_or(booking.desk),
@@ -247,18 +218,12 @@ fn prepare(
     let (mut moves, mut parts, mut answers, mut has_changed) =
         (Vec::new(), Vec::new(), Vec::new(), false);
     for booking in &reached {
-        let date = plan
-            .as_ref()
-            .and_then(|it| it.moved.get(&booking.id).copied());
+        let date = plan.as_ref().and_then(|it| it.moved.get(&booking.id).copied());
         let to = destination(view, booking, edit, date)?;
         let placement = for_move(view, booking, edit.desk.unwrap_or(booking.desk), to.0)?;
         moves.push((
             booking.id,
-            MoveTo {
-                desk: edit.desk,
-                placement,
-                placed_from: booking.version,
-            },
+            MoveTo { desk: edit.desk, placement, placed_from: booking.version },
         ));
         parts.push(part(booking, &to, Some(booking.id)));
         if edit.answers.is_some() || edit.desk.is_some() {
@@ -271,10 +236,8 @@ fn prepare(
     let mut dates = None;
     if let Some(plan) = plan {
         let staying = Vec::from_iter(reached.iter().filter(|it| !plan.dropped.contains(&it.id)));
-        let (template, mut added) = (
-            most_usual(view, &series, &staying).unwrap_or(usual),
-            Vec::new(),
-        );
+        let (template, mut added) =
+            (most_usual(view, &series, &staying).unwrap_or(usual), Vec::new());
         for date in plan.added {
             let to = destination(view, template, edit, Some(date))?;
             parts.push(part(template, &to, None));
@@ -302,13 +265,7 @@ fn prepare(
         dates: Added(dates),
         former_attendees: Added(edit.former_attendees.clone()),
     };
-    Ok((
-        Command::ChangeSeries {
-            since: Since,
-            change,
-        },
-        parts,
-    ))
+    Ok((Command::ChangeSeries { since: Since, change }, parts))
 }
 
 /// The booking that added dates continue: of those since the last change of the series, the last with the most common place,
@@ -321,32 +278,15 @@ fn most_usual<'a>(
     let is_recent = |it: &&Booking| Some(it.interval.starts()) >= series.changed_from.0;
     let has_recent = bookings.iter().any(is_recent);
     let shape = |it: &'a Booking| {
-        let BookingDetails {
-            title, attendees, ..
-        } = view.details(it, Actor::Member(it.user));
+        let BookingDetails { title, attendees, .. } = view.details(it, Actor::Member(it.user));
         let invited = attendees.iter().filter(|it| it.is_invited());
         let invited = Vec::from_iter(invited.map(|it| it.number));
-        (
-            it,
-            (
-                it.desk,
-                it.local.minute,
-                it.interval.length_ms(),
-                title,
-                invited,
-            ),
-        )
+        (it, (it.desk, it.local.minute, it.interval.length_ms(), title, invited))
     };
     let all = Vec::from_iter(
-        bookings
-            .iter()
-            .copied()
-            .filter(|it| !has_recent || is_recent(it))
-            .map(shape),
+        bookings.iter().copied().filter(|it| !has_recent || is_recent(it)).map(shape),
     );
-    let usual = all
-        .iter()
-        .max_by_key(|(_, one)| all.iter().filter(|(_, it)| it == one).count());
+    let usual = all.iter().max_by_key(|(_, one)| all.iter().filter(|(_, it)| it == one).count());
     usual.map(|(it, _)| *it)
 }
 
@@ -366,10 +306,8 @@ fn answers_of(
     if let Some(given) = edit.answers.as_ref().filter(|_| edit.replaces_answers) {
         return resolve(questions, given, asking);
     }
-    let (given, asking) = (
-        edit.answers.clone().unwrap_or_default(),
-        asking.only_on_pages(view.format),
-    );
+    let (given, asking) =
+        (edit.answers.clone().unwrap_or_default(), asking.only_on_pages(view.format));
     let mut answers = resolve(&new_questions(view, old, desk)?, &given, asking)?;
     let is_kept = |answer: &&Answer| {
         answers.is_empty() || questions.iter().any(|it| it.is_answered_by(answer))
@@ -418,10 +356,6 @@ fn destination(
         (Some(_), None) => schedule.moved_end(old, starts_at),
         (None, None) => old.ends(),
     };
-    let placement = place_in(
-        view.format,
-        &schedule,
-        interval(starts_at, ends_at, "/end_time")?,
-    )?;
+    let placement = place_in(view.format, &schedule, interval(starts_at, ends_at, "/end_time")?)?;
     Ok((placement, zone.clone()))
 }

@@ -64,11 +64,7 @@ impl Present<'_> {
                 "a monthly series keeps its day of the month",
             ));
         }
-        if rule.until < first
-            || first
-                .plus_days(MAX_SPAN_DAYS)
-                .is_some_and(|it| rule.until > it)
-        {
+        if rule.until < first || first.plus_days(MAX_SPAN_DAYS).is_some_and(|it| rule.until > it) {
             return refuse(
                 "/until",
                 format!("a series ends within {MAX_SPAN_DAYS} days after it begins"),
@@ -88,17 +84,11 @@ impl Present<'_> {
         };
         let week = |date| days(date) / 7;
         let booked = BTreeSet::from_iter(
-            self.all
-                .iter()
-                .filter(|it| it.is_active())
-                .map(|it| it.local.date),
+            self.all.iter().filter(|it| it.is_active()).map(|it| it.local.date),
         );
         let is_reached = |date| start_on(date) >= Some(from);
         let mut missing = Vec::from_iter(
-            before
-                .iter()
-                .copied()
-                .filter(|it| is_reached(*it) && !booked.contains(it)),
+            before.iter().copied().filter(|it| is_reached(*it) && !booked.contains(it)),
         );
         let weeks_off = BTreeSet::from_iter(
             missing
@@ -124,9 +114,8 @@ impl Present<'_> {
             let is_wanted = (first..=rule.until).contains(&date)
                 && is_reached(date)
                 && (date > old.until || !weeks_off.contains(&week(date)));
-            if let Some(at) = going
-                .iter()
-                .position(|it| may_move && week(it.local.date) == week(date))
+            if let Some(at) =
+                going.iter().position(|it| may_move && week(it.local.date) == week(date))
             {
                 moved.insert(going.remove(at).id, date);
             } else if let Some(at) = missing.iter().position(|it| week(*it) == week(date)) {
@@ -146,10 +135,7 @@ impl Present<'_> {
             );
         }
         if edit.weekdays.is_some() && going.len() == self.reached.len() && added.is_empty() {
-            return refuse(
-                "/weekdays",
-                "there is no such date until the end".to_owned(),
-            );
+            return refuse("/weekdays", "there is no such date until the end".to_owned());
         }
         rule.until = moved.values().fold(rule.until, |last, it| last.max(*it));
         Ok(Some(DatePlan {

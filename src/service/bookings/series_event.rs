@@ -29,28 +29,14 @@ pub(crate) fn recurring_event(
     dates: Vec<Event>,
     fallback: Event,
 ) -> Vec<Event> {
-    let all = Vec::from_iter(
-        series
-            .bookings()
-            .filter_map(|id| query::booking(view.store, id)),
-    );
+    let all = Vec::from_iter(series.bookings().filter_map(|id| query::booking(view.store, id)));
     // Every change of a date raises its version, and no date leaves its series.
-    let sequence = all
-        .iter()
-        .fold(0, |sum: u32, it| sum.saturating_add(it.version));
-    let changed_at = dates
-        .iter()
-        .map(|it| it.changed_at)
-        .fold(fallback.changed_at, Instant::max);
+    let sequence = all.iter().fold(0, |sum: u32, it| sum.saturating_add(it.version));
+    let changed_at = dates.iter().map(|it| it.changed_at).fold(fallback.changed_at, Instant::max);
     let zone = query::space(view.store, series.space)
         .and_then(|it| TimeZone::get(it.details.time_zone.as_str()).ok());
     let parts = zone.and_then(|zone| parts(series, &zone, dates, view.now));
-    let mut parts = parts.unwrap_or_else(|| {
-        vec![Event {
-            status: Status::Cancelled,
-            ..fallback
-        }]
-    });
+    let mut parts = parts.unwrap_or_else(|| vec![Event { status: Status::Cancelled, ..fallback }]);
     for part in &mut parts {
         (part.uid, part.created_at) = (uid(series.id, series.created_at), series.created_at);
         (part.sequence, part.changed_at) = (sequence, changed_at);
@@ -59,31 +45,17 @@ pub(crate) fn recurring_event(
 }
 
 fn civil(date: LocalDate) -> Option<Date> {
-    Date::new(
-        date.year().cast_signed(),
-        date.month().cast_signed(),
-        date.day().cast_signed(),
-    )
-    .ok()
+    Date::new(date.year().cast_signed(), date.month().cast_signed(), date.day().cast_signed()).ok()
 }
 
 fn instant(zone: &TimeZone, at: DateTime) -> Option<Instant> {
-    Some(Instant::from_ms(
-        zone.to_timestamp(at)
-            .ok()?
-            .as_millisecond()
-            .try_into()
-            .ok()?,
-    ))
+    Some(Instant::from_ms(zone.to_timestamp(at).ok()?.as_millisecond().try_into().ok()?))
 }
 
 /// Whether two events differ in nothing but their date.
 fn are_alike(zone: &TimeZone, a: &Event, b: &Event) -> bool {
     let time = |it: &Event| {
-        (
-            zone.to_datetime(timestamp(it.interval.starts())).time(),
-            it.interval.length_ms(),
-        )
+        (zone.to_datetime(timestamp(it.interval.starts())).time(), it.interval.length_ms())
     };
     time(a) == time(b)
         && (&a.summary, &a.location, &a.description) == (&b.summary, &b.location, &b.description)
@@ -104,22 +76,12 @@ fn parts(
 ) -> Option<Vec<Event>> {
     dates.sort_by_key(|it| it.interval);
     let local = |it: &Event| zone.to_datetime(timestamp(it.interval.starts()));
-    let upcoming = dates
-        .iter()
-        .position(|it| it.interval.ends() > now)
-        .unwrap_or(0);
-    let alike = |one: &&Event| {
-        dates[upcoming..]
-            .iter()
-            .filter(|it| are_alike(zone, one, it))
-            .count()
-    };
+    let upcoming = dates.iter().position(|it| it.interval.ends() > now).unwrap_or(0);
+    let alike =
+        |one: &&Event| dates[upcoming..].iter().filter(|it| are_alike(zone, one, it)).count();
     let usual = dates[upcoming..].iter().rev().max_by_key(alike)?.clone();
     let time: Time = local(&usual).time();
-    let by_rule = Pattern::from(series.rule)
-        .dates(series.first.0?)
-        .into_iter()
-        .filter_map(civil);
+    let by_rule = Pattern::from(series.rule).dates(series.first.0?).into_iter().filter_map(civil);
     let mut occurrences: BTreeMap<Date, Option<Event>> = by_rule.map(|date| (date, None)).collect();
     let (mut moved, mut added) = (Vec::new(), Vec::new());
     for event in dates {
@@ -129,25 +91,16 @@ fn parts(
         }
     }
     for event in moved {
-        let (date, free) = (
-            local(&event).date(),
-            occurrences.iter_mut().filter(|(_, it)| it.is_none()),
-        );
+        let (date, free) =
+            (local(&event).date(), occurrences.iter_mut().filter(|(_, it)| it.is_none()));
         match free.min_by_key(|(it, _)| date.duration_since(**it).abs()) {
             Some((_, free)) => *free = Some(event),
             None => added.push((local(&event), event)),
         }
     }
-    let used = || {
-        occurrences
-            .iter()
-            .filter(|(_, it)| it.is_some())
-            .map(|(date, _)| *date)
-    };
+    let used = || occurrences.iter().filter(|(_, it)| it.is_some()).map(|(date, _)| *date);
     let (first, last) = (used().next()?, used().next_back()?);
-    let skipped = occurrences
-        .range(first..=last)
-        .filter(|(_, it)| it.is_none());
+    let skipped = occurrences.range(first..=last).filter(|(_, it)| it.is_none());
     let starts = instant(zone, first.to_datetime(time))?;
     let rule = Event {
         interval: Interval::new(starts, starts.plus_ms(usual.interval.length_ms())).ok()?,
@@ -161,16 +114,13 @@ fn parts(
         }),
         ..usual
     };
-    let booked = occurrences
-        .into_iter()
-        .filter_map(|(date, it)| Some((date.to_datetime(time), it?)));
+    let booked =
+        occurrences.into_iter().filter_map(|(date, it)| Some((date.to_datetime(time), it?)));
     let differs = |(at, it): &(DateTime, Event)| {
         local(it) != *at || !are_alike(zone, it, &rule) || is_at_clock_change(zone, it.interval)
     };
     let exceptions = booked.filter(differs).chain(added);
-    let exceptions = exceptions.map(|(at, it)| Event {
-        recurring: Some(Recurring::Exception(zone.clone(), at)),
-        ..it
-    });
+    let exceptions = exceptions
+        .map(|(at, it)| Event { recurring: Some(Recurring::Exception(zone.clone(), at)), ..it });
     Some(std::iter::once(rule.clone()).chain(exceptions).collect())
 }

@@ -26,10 +26,7 @@ impl ReadView<'_> {
     }
 
     pub(crate) fn show(&self, booking: &Booking, reader: impl Into<Reader>) -> ShownBooking {
-        ShownBooking {
-            status: booking.status(self.now),
-            details: self.details(booking, reader),
-        }
+        ShownBooking { status: booking.status(self.now), details: self.details(booking, reader) }
     }
 }
 
@@ -40,8 +37,7 @@ impl Service {
         write: &Write,
         command: Command,
     ) -> Result<Indexed<ShownBooking>, Failure> {
-        self.show(actor, self.propose(actor, write, command).await?)
-            .await
+        self.show(actor, self.propose(actor, write, command).await?).await
     }
 
     /// The booking that `actor`'s command came to.
@@ -51,8 +47,7 @@ impl Service {
         proposed: Proposed,
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let index = proposed.index;
-        self.show_to(Reader::Proposer { actor, index }, proposed)
-            .await
+        self.show_to(Reader::Proposer { actor, index }, proposed).await
     }
 
     pub(crate) async fn show_to(

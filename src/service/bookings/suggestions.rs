@@ -72,9 +72,7 @@ impl Service {
     ) -> Result<Indexed<Suggested>, Failure> {
         let _turn = self.turns.take(context, caller.user, Work::Large).await?;
 
-        let indexed = self.read(Some(caller), consistency, |view| {
-            free(view, caller.user, wanted)
-        });
+        let indexed = self.read(Some(caller), consistency, |view| free(view, caller.user, wanted));
         let Indexed { value, index } = indexed.await?;
         // Nearby desks are computed after the read, so that the computation blocks nothing else.
         let value = value?.suggest(wanted.seats);
@@ -134,12 +132,7 @@ fn free(view: &ReadView<'_>, user: UserId, wanted: &SuggestionQuery) -> Result<F
         let in_zone = desk.zone.and_then(|zone| in_zones.get(&zone));
         desk_filter.passes(desk, in_zone.unwrap_or(&as_space))
     });
-    Ok(Free {
-        space,
-        interval,
-        halls,
-        desks,
-    })
+    Ok(Free { space, interval, halls, desks })
 }
 
 fn placed(
@@ -158,20 +151,12 @@ fn in_hall<'a>(
     free: &[Desk],
     seats: usize,
 ) -> impl Iterator<Item = Suggestion> + use<'a> {
-    let desks: Vec<Desk> = free
-        .iter()
-        .filter(|desk| desk.hall == hall.id)
-        .cloned()
-        .collect();
+    let desks: Vec<Desk> = free.iter().filter(|desk| desk.hall == hall.id).cloned().collect();
     let places: Vec<_> = desks.iter().map(|desk| desk.at).collect();
     let found = clusters(&places, seats, SUGGESTIONS_MAX);
     found.into_iter().map(move |cluster| Suggestion {
         hall: hall.name.clone(),
-        desks: cluster
-            .members
-            .iter()
-            .map(|member| desks[*member].clone())
-            .collect(),
+        desks: cluster.members.iter().map(|member| desks[*member].clone()).collect(),
         spread: cluster.spread,
     })
 }

@@ -24,9 +24,7 @@ impl Service {
         let found = self.read_local(|view| {
             let whole = self.whole_space(view, space)?;
             let mut zones = Vec::from_iter(
-                desks
-                    .iter()
-                    .filter_map(|id| Some(query::desk(view.store, *id)?.zone)),
+                desks.iter().filter_map(|id| Some(query::desk(view.store, *id)?.zone)),
             );
             if desks.is_empty() {
                 zones.extend(whole.zone_rules.keys().copied().map(Some).chain([None]));
@@ -38,9 +36,7 @@ impl Service {
                 let own = zone.and_then(|zone| whole.zone_rules.get(&zone));
                 let rules = own.map_or(usual, |own| own.limits(usual));
                 let notice_ms = u64::from(rules.cancel_notice_minutes) * MINUTE_MS;
-                let within_ms = rules
-                    .check_in
-                    .map(|it| it.window(day).ends().ms_since(starts));
+                let within_ms = rules.check_in.map(|it| it.window(day).ends().ms_since(starts));
                 terms.cancel_notice_ms = terms.cancel_notice_ms.max(notice_ms);
                 terms.check_in_within_ms =
                     terms.check_in_within_ms.into_iter().chain(within_ms).min();

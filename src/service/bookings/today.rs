@@ -128,12 +128,7 @@ impl Service {
             let id = query::space_id(view.store, space);
             let id = id.filter(|id| view.caller.is_some_and(|caller| caller.manages(*id)));
             let whole = id.and_then(|id| self.whole_space(view, id));
-            today(
-                view,
-                caller,
-                &*whole.ok_or(Failure::NotFound("space"))?,
-                date,
-            )
+            today(view, caller, &*whole.ok_or(Failure::NotFound("space"))?, date)
         });
         indexed.await?.transpose()
     }
@@ -152,14 +147,10 @@ impl Service {
             return Err(Failure::Forbidden);
         }
         let (schedule, mut counts) = (Schedule::of(space)?, Vec::new());
-        let days: Vec<_> = dates
-            .into_iter()
-            .filter_map(|date| Some((date, schedule.day(date)?)))
-            .collect();
+        let days: Vec<_> =
+            dates.into_iter().filter_map(|date| Some((date, schedule.day(date)?))).collect();
         for (date, day) in days {
-            let taken = self
-                .read_local(|view| query::occupied(view.store, space.id, day))?
-                .value;
+            let taken = self.read_local(|view| query::occupied(view.store, space.id, day))?.value;
             counts.push((date, taken.values().filter(|row| !row.is_empty()).count()));
             tokio::task::yield_now().await;
         }
@@ -196,11 +187,7 @@ fn today(
     bookings.sort_by_key(|listed| listed.shown.details.booking.interval.starts());
     let zones = zones(whole, date)?;
     let slots = zones.values().flat_map(|(_, slots)| slots);
-    let open = slots
-        .clone()
-        .map(|it| it.starts())
-        .min()
-        .zip(slots.map(|it| it.ends()).max());
+    let open = slots.clone().map(|it| it.starts()).min().zip(slots.map(|it| it.ends()).max());
     Ok(Today {
         space: space.clone(),
         date,
@@ -226,9 +213,7 @@ fn no_shows(view: &ReadView<'_>, space: SpaceId, day: Interval) -> (BTreeSet<Boo
         let of_day: Vec<_> = events.take_while(|it| it.at >= day.starts()).collect();
         for event in &of_day {
             before = (event.index, event.ordinal);
-            if let EventKind::NoShow {
-                booking, interval, ..
-            } = event.kind
+            if let EventKind::NoShow { booking, interval, .. } = event.kind
                 && interval.overlaps(day)
                 && event.space == Some(space)
             {
@@ -252,10 +237,7 @@ fn zones(whole: &WholeSpace, date: LocalDate) -> Result<Zones, Failure> {
             let own = desk.zone.and_then(|zone| whole.zone_rules.get(&zone));
             let space = whole.space.clone().for_zone(own);
             let slots = Schedule::of(&space)?.slots(date);
-            entry.insert((
-                space.details.rules,
-                slots.iter().map(|slot| slot.interval).collect(),
-            ));
+            entry.insert((space.details.rules, slots.iter().map(|slot| slot.interval).collect()));
         }
     }
     Ok(zones)
@@ -281,9 +263,7 @@ fn halls(
         {
             let is_free = is_in_use
                 && free.last().is_none_or(|last| last.ends() == slot.starts())
-                && occupancy
-                    .obstacle(*slot, rules.buffer_minutes, None)
-                    .is_none();
+                && occupancy.obstacle(*slot, rules.buffer_minutes, None).is_none();
             if !is_free {
                 break;
             }
@@ -296,10 +276,7 @@ fn halls(
         let at = if is_today { view.now } else { opens };
         let is_kept = Interval::new(at, at.plus_ms(1))
             .is_ok_and(|at| desk.is_reserved_from(at.starts(), None, at));
-        let owner = desk
-            .owner()
-            .filter(|_| is_kept)
-            .and_then(|id| query::user(view.store, id));
+        let owner = desk.owner().filter(|_| is_kept).and_then(|id| query::user(view.store, id));
         TodayDesk {
             desk: desk.clone(),
             kept_for: owner.map(|user| user.name().to_owned()),

@@ -26,10 +26,7 @@ impl Service {
         write: &Write,
         booking: BookingId,
     ) -> Result<Indexed<ShownBooking>, Failure> {
-        let command = Command::UndoCheckIn {
-            since: Since,
-            booking,
-        };
+        let command = Command::UndoCheckIn { since: Since, booking };
         self.propose_and_show(caller.actor(), write, command).await
     }
 
@@ -41,10 +38,7 @@ impl Service {
         write: &Write,
         booking: BookingId,
     ) -> Result<Indexed<ShownBooking>, Failure> {
-        let command = Command::UndoBooking {
-            since: Since,
-            booking,
-        };
+        let command = Command::UndoBooking { since: Since, booking };
         self.propose_and_show(caller.actor(), write, command).await
     }
 
@@ -59,10 +53,7 @@ impl Service {
         write: &Write,
         booking: BookingId,
     ) -> Result<Indexed<ShownBooking>, Failure> {
-        let command = Command::UndoCreation {
-            since: Since,
-            booking,
-        };
+        let command = Command::UndoCreation { since: Since, booking };
         self.propose_and_show(caller.actor(), write, command).await
     }
 
@@ -121,8 +112,7 @@ impl Service {
         if booking.is_guest() && cancelled.guest.is_none() {
             return Err(Failure::NotFound("guest"));
         }
-        self.read_local(|view| check_may_restore(view, caller, booking))?
-            .value?;
+        self.read_local(|view| check_may_restore(view, caller, booking))?.value?;
         let for_user = (booking.user != caller.user).then_some(booking.user);
         if !format::restores_bookings(self.replica.format()) {
             let wanted = NewBooking {
@@ -138,10 +128,7 @@ impl Service {
                 attendees: Default::default(),
                 description: Default::default(),
             };
-            let details = NewDetails {
-                info,
-                ..NewDetails::default()
-            };
+            let details = NewDetails { info, ..NewDetails::default() };
             return self.book(caller, write, channel, wanted, &details).await;
         }
         let mut requested = Requested::new(caller, for_user, booking.desk, booking.is_guest());
@@ -151,8 +138,7 @@ impl Service {
             let stored = stored.ok_or(Failure::NotFound("booking"))?;
             Ok((restoring(view, caller, &stored)?, stored.interval))
         };
-        self.placed(caller, write, channel, requested, prepare)
-            .await
+        self.placed(caller, write, channel, requested, prepare).await
     }
 }
 

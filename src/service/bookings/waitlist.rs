@@ -129,9 +129,7 @@ impl Service {
     ) -> Result<Indexed<Waiting>, Failure> {
         let Indexed { value: wait, index } = outcome!(proposed, Waiting)?;
         let reached = self.replica.wait_applied(index, self.read_deadline());
-        reached
-            .await
-            .map_err(|error| Failure::from(error).after())?;
+        reached.await.map_err(|error| Failure::from(error).after())?;
         let indexed = self.read_local(|view| query::waiting(view.store, wait));
         let value = indexed.map_err(Failure::after)?.value;
         let value =
@@ -177,10 +175,8 @@ impl Service {
         caller: &Caller,
         consistency: Consistency,
     ) -> Result<Indexed<Vec<Waiting>>, Failure> {
-        self.read_own(caller, consistency, |view| {
-            query::waits_of_user(view.store, caller.user)
-        })
-        .await
+        self.read_own(caller, consistency, |view| query::waits_of_user(view.store, caller.user))
+            .await
     }
 
     /// Returns a waitlist entry if the caller may end it: the caller's own, or any in a space whose bookings the caller
@@ -216,10 +212,7 @@ impl Service {
             let index = match replaced.await {
                 Ok(proposed) => proposed.index,
                 Err(failure) => {
-                    tracing::debug!(
-                        ?failure,
-                        "re-resolving a waitlist failed; it will be retried"
-                    );
+                    tracing::debug!(?failure, "re-resolving a waitlist failed; it will be retried");
                     return;
                 }
             };
@@ -313,9 +306,7 @@ fn command(
     let own = own.filter(|own| desk.is_some() || own.own_slot_minutes().is_some());
     let shown = space.clone().for_zone(own.as_ref());
     let schedule = Schedule::of(&shown)?;
-    let ends_at = new
-        .ends_at
-        .unwrap_or_else(|| schedule.slot_end(new.starts_at));
+    let ends_at = new.ends_at.unwrap_or_else(|| schedule.slot_end(new.starts_at));
     let interval = interval(new.starts_at, ends_at, "/ends_at")?;
     let wanted = Wanted {
         hall,
@@ -324,11 +315,7 @@ fn command(
         features: new.features.iter().map(spelling).collect(),
         kind: kind.stored(),
     };
-    let answers = asking.shared(
-        view,
-        desks.iter().filter(|it| wanted.takes(it)),
-        &new.answers,
-    )?;
+    let answers = asking.shared(view, desks.iter().filter(|it| wanted.takes(it)), &new.answers)?;
     Ok(Command::JoinWaitlist {
         for_user: new.user,
         answers,
@@ -352,9 +339,7 @@ fn find(
         }
         WaitTarget::Zone(id) => {
             let halls = query::halls(view.store, space);
-            let hall = halls
-                .iter()
-                .find(|hall| hall.zones.iter().any(|zone| zone.id == id));
+            let hall = halls.iter().find(|hall| hall.zones.iter().any(|zone| zone.id == id));
             Ok((hall.ok_or(Failure::NotFound("zone"))?.id, Some(id), None))
         }
         WaitTarget::Hall(id) => {
@@ -377,13 +362,9 @@ fn place(
     let hall = query::hall(view.store, hall).ok_or(Failure::NotFound("hall"))?;
     let mut rules = query::zone_rules_of_space(view.store, space.id);
     rules.retain(|zone, _| hall.zones.iter().any(|known| known.id == *zone));
-    let zones = rules
-        .iter()
-        .map(|(zone, own)| Ok((*zone, on(&space.clone().for_zone(Some(own)))?)));
-    Ok(ZonePlacements {
-        space: on(space)?,
-        zones: zones.collect::<Result<_, Failure>>()?,
-    })
+    let zones =
+        rules.iter().map(|(zone, own)| Ok((*zone, on(&space.clone().for_zone(Some(own)))?)));
+    Ok(ZonePlacements { space: on(space)?, zones: zones.collect::<Result<_, Failure>>()? })
 }
 
 #[cfg(test)]
@@ -392,10 +373,7 @@ mod tests {
 
     #[test]
     fn only_permanent_failures_drop_an_entry() {
-        assert_eq!(
-            settled(Err(crate::bookings::placement::beyond_the_calendar())),
-            Some(None)
-        );
+        assert_eq!(settled(Err(crate::bookings::placement::beyond_the_calendar())), Some(None));
         for passing in [
             Failure::Internal("the space's time zone is not known to this node"),
             Failure::NotFound("hall"),

@@ -82,11 +82,7 @@ fn is_complete_jpeg(file: &[u8]) -> bool {
 /// The WebP decoder ignores allocation limits. It allocates the length that a chunk claims, and the size that a lossy frame claims
 /// whatever the size of the canvas.
 fn check_webp(file: &[u8]) -> Result<(), ImageError> {
-    let number = |bytes: &[u8]| {
-        bytes
-            .iter()
-            .rfold(0, |sum, byte| sum << 8 | usize::from(*byte))
-    };
+    let number = |bytes: &[u8]| bytes.iter().rfold(0, |sum, byte| sum << 8 | usize::from(*byte));
     let mut rest = file.get(12..).unwrap_or_default();
     while let Some((header, after)) = rest.split_first_chunk::<8>() {
         let (name, length) = (&header[..4], number(&header[4..]));

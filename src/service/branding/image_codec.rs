@@ -34,14 +34,10 @@ const JPEG_QUALITY: u8 = 85;
 pub(super) fn convert(owner: ImageOwner, file: &[u8]) -> Result<Image, ImageError> {
     let (mut bounds, max_bytes) = match owner {
         ImageOwner::Logo => (LOGO_PIXELS, LOGO_BYTES),
-        ImageOwner::Room(..) => (
-            (ROOM_PHOTO_SIDE_PIXELS, ROOM_PHOTO_SIDE_PIXELS),
-            ROOM_PHOTO_BYTES,
-        ),
-        ImageOwner::Hall(_) => (
-            (HALL_IMAGE_SIDE_PIXELS, HALL_IMAGE_SIDE_PIXELS),
-            MAX_IMAGE_BYTES,
-        ),
+        ImageOwner::Room(..) => {
+            ((ROOM_PHOTO_SIDE_PIXELS, ROOM_PHOTO_SIDE_PIXELS), ROOM_PHOTO_BYTES)
+        }
+        ImageOwner::Hall(_) => ((HALL_IMAGE_SIDE_PIXELS, HALL_IMAGE_SIDE_PIXELS), MAX_IMAGE_BYTES),
     };
     let source = check(file)?;
     let (pixels, orientation) = decode(file, source)?;
@@ -95,10 +91,8 @@ fn decode(
     let mut decoder = reader.into_decoder()?;
     // So far only the header has been read.
     let (width, height) = decoder.dimensions();
-    let (pixels, max_pixels) = (
-        u64::from(width) * u64::from(height),
-        IMAGE_MEGAPIXELS_MAX * 1_000_000,
-    );
+    let (pixels, max_pixels) =
+        (u64::from(width) * u64::from(height), IMAGE_MEGAPIXELS_MAX * 1_000_000);
     if pixels > max_pixels || decoder.total_bytes() > 4 * max_pixels {
         return Err(ImageError::TooLarge);
     }
@@ -203,9 +197,7 @@ mod tests {
 
     /// A white line on invisible black.
     fn drawing(width: u32, height: u32) -> RgbaImage {
-        RgbaImage::from_fn(width, height, |_, y| {
-            Rgba([if y == 5 { 255 } else { 0 }; 4])
-        })
+        RgbaImage::from_fn(width, height, |_, y| Rgba([if y == 5 { 255 } else { 0 }; 4]))
     }
 
     fn webp() -> Vec<u8> {
@@ -247,11 +239,7 @@ mod tests {
             let pixels = pixels(&image.expect("it is taken")).into_rgba8();
             assert_eq!(pixels.dimensions(), (2_400, height));
             let visible: Vec<_> = pixels.pixels().filter(|pixel| pixel[3] > 16).collect();
-            assert!(
-                (2_400..=4_800).contains(&visible.len()),
-                "{}",
-                visible.len()
-            );
+            assert!((2_400..=4_800).contains(&visible.len()), "{}", visible.len());
             assert!(visible.iter().all(|pixel| pixel[0] > 240), "a dark fringe");
         }
     }
@@ -279,10 +267,7 @@ mod tests {
         let mut huge_webp = webp();
         huge_webp[21..25].copy_from_slice(&(9_999_u32 | 9_999 << 14).to_le_bytes());
         let small_canvas = b"RIFF\x30\0\0\0WEBPVP8X\x0a\0\0\0\0\0\0\0\x01\0\0\x01\0\0";
-        let huge_frame = [
-            small_canvas,
-            &b"VP8 \x0a\0\0\0\0\0\0\x9d\x01\x2a\xff\x3f\xff\x3f"[..],
-        ];
+        let huge_frame = [small_canvas, &b"VP8 \x0a\0\0\0\0\0\0\x9d\x01\x2a\xff\x3f\xff\x3f"[..]];
         let long_chunk = [small_canvas, &b"EXIF\xf0\xff\xff\xff"[..]];
         for (file, error) in [
             (&b""[..], ImageError::Unsupported),

@@ -95,16 +95,9 @@ impl Service {
         let (mut hall, _) = found.await?.value?;
         let image = self.convert_image(ImageOwner::Hall(hall.id), file).await?;
         hall.image.0 = Some(image.info.id);
-        let command = Command::SetHallImage {
-            since: Since,
-            hall: hall.id,
-            image: hall.image.0,
-        };
+        let command = Command::SetHallImage { since: Since, hall: hall.id, image: hall.image.0 };
         let proposed = self.propose_with_image(admin, write, Some(&image), command);
-        Ok(Indexed {
-            index: proposed.await?.index,
-            value: (hall, image.info),
-        })
+        Ok(Indexed { index: proposed.await?.index, value: (hall, image.info) })
     }
 
     /// Removes the picture of a hall, if it has one. Returns the log index.
@@ -116,11 +109,8 @@ impl Service {
         place: (&str, &str),
     ) -> Result<u64, Failure> {
         let found = self.read_as_admin(admin, |view| find_hall(view, place));
-        let command = Command::SetHallImage {
-            since: Since,
-            hall: found.await?.value?.0.id,
-            image: None,
-        };
+        let command =
+            Command::SetHallImage { since: Since, hall: found.await?.value?.0.id, image: None };
         Ok(self.propose(admin.actor(), write, command).await?.index)
     }
 

@@ -30,8 +30,7 @@ impl Service {
         admin: &Admin,
         consistency: Consistency,
     ) -> Result<Indexed<Branding>, Failure> {
-        self.read_as_admin_at(admin, consistency, |view| query::branding(view.store))
-            .await
+        self.read_as_admin_at(admin, consistency, |view| query::branding(view.store)).await
     }
 
     /// The logo, which is public: the sign-in page shows it.
@@ -68,7 +67,6 @@ impl Service {
             },
         };
         let proposed = self.propose_with_image(admin, write, logo.as_ref(), command);
-        self.after(&proposed.await?, |view| Some(query::branding(view.store)))
-            .await
+        self.after(&proposed.await?, |view| Some(query::branding(view.store))).await
     }
 }

@@ -60,29 +60,19 @@ impl Palette {
         let behind = [theme.worst_background, tint];
         let link = adjusted(wanted, theme.opposite, &behind);
         // A colour that must change anyway looks better as the link's than as a middle tone.
-        let stands_out = behind
-            .iter()
-            .all(|it| contrast(wanted, *it) >= CONTROL_CONTRAST);
+        let stands_out = behind.iter().all(|it| contrast(wanted, *it) >= CONTROL_CONTRAST);
         let accent = if stands_out { wanted } else { link };
         // Black reaches the contrast wherever white does not.
         let takes_white = contrast(accent, WHITE) >= TEXT_CONTRAST;
-        Self {
-            accent,
-            on_accent: if takes_white { WHITE } else { BLACK },
-            link,
-            tint,
-        }
+        Self { accent, on_accent: if takes_white { WHITE } else { BLACK }, link, tint }
     }
 }
 
 /// The first colour on the way from `color` to `towards` that has the contrast of text with all `others`.
 fn adjusted(color: Color, towards: Color, others: &[Color]) -> Color {
     let mut steps = (0..100).map(|percent| mix(color, towards, percent));
-    let found = steps.find(|step| {
-        others
-            .iter()
-            .all(|other| contrast(*step, *other) >= TEXT_CONTRAST)
-    });
+    let found =
+        steps.find(|step| others.iter().all(|other| contrast(*step, *other) >= TEXT_CONTRAST));
     found.unwrap_or(towards)
 }
 

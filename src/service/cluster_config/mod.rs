@@ -154,10 +154,7 @@ impl Service {
     /// A `Message-ID` for an email that is not about a ledger event.
     pub(crate) fn new_message_id(&self, origin: &Origin) -> String {
         let domain = origin.sender.rsplit('@').next().unwrap_or_default();
-        format!(
-            "{:032x}@{domain}",
-            u128::from_be_bytes(random(self.entropy()))
-        )
+        format!("{:032x}@{domain}", u128::from_be_bytes(random(self.entropy())))
     }
 
     /// Whether emails reach their recipients: some member has a mail server. It needs no majority.
@@ -183,9 +180,7 @@ impl Service {
         let (mut settings, reports) = (self.configurator()?.settings(), self.node_reports());
         settings.retain(|it| *admin == Admin::Operator || it.key.starts_with(ADMIN_TABLE));
         for setting in &mut settings {
-            let overriding = reports
-                .iter()
-                .filter(|(_, it)| it.overrides.contains(&setting.key));
+            let overriding = reports.iter().filter(|(_, it)| it.overrides.contains(&setting.key));
             setting.overridden_on = overriding.map(|(node, _)| *node).collect();
         }
         let value = ConfigView {
@@ -213,9 +208,7 @@ impl Service {
         write: &Write,
         mut changes: Changes,
     ) -> Result<Indexed<ConfigView>, Failure> {
-        let view = self
-            .cluster_config(admin, Consistency::Linearizable)
-            .await?;
+        let view = self.cluster_config(admin, Consistency::Linearizable).await?;
         self.require_format(since::CLUSTER_CONFIG).await?;
         if *admin != Admin::Operator {
             if !changes.keys().all(|key| key.starts_with(ADMIN_TABLE)) {
@@ -237,9 +230,7 @@ impl Service {
             Err(failure) => self.replay_or(admin.actor(), &write, failure).await?.index,
         };
         let shown = async {
-            self.replica
-                .wait_applied(index, self.read_deadline())
-                .await?;
+            self.replica.wait_applied(index, self.read_deadline()).await?;
             self.cluster_config(admin, Consistency::LOCAL).await
         };
         shown.await.map_err(Failure::after)
@@ -252,9 +243,7 @@ impl Service {
         write: &Write,
     ) -> Result<Indexed<ConfigView>, Failure> {
         let operator = &Admin::Operator;
-        let view = self
-            .cluster_config(operator, Consistency::Linearizable)
-            .await?;
+        let view = self.cluster_config(operator, Consistency::Linearizable).await?;
         let mut changes = self.configurator()?.local_values();
         changes.retain(|key, _| view.value.has_data_key || ConfigSecret::of_key(key).is_none());
         self.change_cluster_config(operator, write, changes).await
@@ -276,9 +265,7 @@ impl Service {
             Admin::User(_) => Consistency::Linearizable,
         };
         let language = self.read_as_admin_at(admin, consistency, |view| {
-            let own = admin
-                .caller()
-                .map(|it| query::preferences(view.store, it.user));
+            let own = admin.caller().map(|it| query::preferences(view.store, it.user));
             let own = own.and_then(|preferences| preferences.language);
             own.unwrap_or_else(|| query::settings(view.store).language)
         });
@@ -307,11 +294,7 @@ impl Service {
             };
             errors.extend(parsed.err());
         }
-        if errors.is_empty() {
-            Ok(change)
-        } else {
-            Err(Failure::Fields(errors))
-        }
+        if errors.is_empty() { Ok(change) } else { Err(Failure::Fields(errors)) }
     }
 
     async fn check_change(&self, admin: &Admin, mut change: Change) -> Result<Change, Failure> {
@@ -345,8 +328,7 @@ impl Service {
             for (secret, text) in &change.secrets {
                 let wrap = |text: &String| {
                     let key = active.ok_or_else(|| Failure::Fields(vec![no_data_key(*secret)]))?;
-                    self.data_keys
-                        .wrap(key, &stored::bytes(text), self.entropy())
+                    self.data_keys.wrap(key, &stored::bytes(text), self.entropy())
                 };
                 secrets.insert(*secret, text.as_ref().map(wrap).transpose()?);
             }
@@ -372,12 +354,10 @@ struct Change {
 
 /// A fingerprint is stored, and a fast hash of a password could be guessed, so it has only the names of secrets.
 fn fingerprint(changes: &Changes) -> Fingerprint {
-    let shown = changes
-        .iter()
-        .map(|(key, value)| match ConfigSecret::of_key(key) {
-            Some(_) => format!("{key:?}={};", value.is_null()),
-            None => format!("{key:?}={value};"),
-        });
+    let shown = changes.iter().map(|(key, value)| match ConfigSecret::of_key(key) {
+        Some(_) => format!("{key:?}={};", value.is_null()),
+        None => format!("{key:?}={value};"),
+    });
     Fingerprint::of(&[b"config", shown.collect::<String>().as_bytes()])
 }
 

@@ -29,10 +29,7 @@ impl StoredConfig {
             let text = clear.and_then(|clear| String::from_utf8(clear.expose().to_vec()).ok());
             Some((secret, text))
         });
-        Self {
-            config: query::cluster_config(store),
-            secrets: secrets.collect(),
-        }
+        Self { config: query::cluster_config(store), secrets: secrets.collect() }
     }
 
     /// The configuration as the state machine will have it after this change.
@@ -44,11 +41,9 @@ impl StoredConfig {
     ) -> Self {
         let (config, removed) = self.config.changed(values, by_admin, u64::MAX);
         self.config = config;
-        self.secrets
-            .retain(|secret, _| !removed.contains(secret) && !secrets.contains_key(secret));
+        self.secrets.retain(|secret, _| !removed.contains(secret) && !secrets.contains_key(secret));
         let set = secrets.iter().filter(|(_, text)| text.is_some());
-        self.secrets
-            .extend(set.map(|(secret, text)| (*secret, text.clone())));
+        self.secrets.extend(set.map(|(secret, text)| (*secret, text.clone())));
         self
     }
 }

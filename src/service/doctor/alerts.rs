@@ -78,11 +78,7 @@ impl Alerts {
     #[must_use]
     pub fn new(counters: BTreeMap<String, u32>) -> Self {
         let (seen, absent) = Default::default();
-        Self {
-            counters,
-            seen,
-            absent,
-        }
+        Self { counters, seen, absent }
     }
 
     #[must_use]
@@ -116,9 +112,7 @@ impl Alerts {
         let is_repair = |finding: &Finding| finding.kind == REPAIRED;
         let problems = || {
             let is_untold = |it: &Finding| is_repair(it) && counter(&key(it)) == 0;
-            findings
-                .iter()
-                .filter(move |it| it.severity == Severity::Problem || is_untold(it))
+            findings.iter().filter(move |it| it.severity == Severity::Problem || is_untold(it))
         };
         let present: BTreeSet<String> = problems().map(key).collect();
         self.seen.retain(|_, (_, last)| now - *last <= settle);
@@ -128,10 +122,8 @@ impl Alerts {
         let is_open = |key: &str| counter(key) % 2 == 1;
         // Silence from a node says nothing about its problems, and a node without a majority knows too little.
         let is_down = |id| view.nodes.iter().any(|node| node.id == id && !node.up);
-        let is_cut_off = view
-            .problems
-            .iter()
-            .any(|problem| matches!(problem.kind, "no_majority" | "network"));
+        let is_cut_off =
+            view.problems.iter().any(|problem| matches!(problem.kind, "no_majority" | "network"));
         let is_over = |key: &String| {
             let is_hidden = is_cut_off || parts(key).1.is_some_and(is_down);
             is_open(key) && !present.contains(key) && !is_hidden
@@ -146,21 +138,14 @@ impl Alerts {
         let mut due = Due::default();
         // Problems that began at about the same time go into one email.
         let delay_of = |finding: &Finding| {
-            if is_repair(finding) {
-                Duration::ZERO
-            } else {
-                delay
-            }
+            if is_repair(finding) { Duration::ZERO } else { delay }
         };
         if new().any(|finding| age(finding) >= delay_of(finding) + turn) {
             let lasting = new().filter(|finding| age(finding) >= delay_of(finding) / 2);
             due.began = lasting.cloned().collect();
         }
         if self.absent.values().any(|at| now - *at >= settle + turn) {
-            let over = self
-                .absent
-                .iter()
-                .filter(|(_, at)| now - **at >= settle / 2);
+            let over = self.absent.iter().filter(|(_, at)| now - **at >= settle / 2);
             due.ended = over.map(|(key, _)| key.clone()).collect();
         }
         let told = due.began.iter().map(key).chain(due.ended.iter().cloned());
@@ -188,11 +173,7 @@ impl Service {
                 (admins.collect::<Vec<_>>(), page.next)
             });
             let (admins, next) = page?.value;
-            emails.extend(
-                admins
-                    .iter()
-                    .map(|(to, it)| self.alert(due, to, *it, origin)),
-            );
+            emails.extend(admins.iter().map(|(to, it)| self.alert(due, to, *it, origin)));
             if next.is_none() {
                 return Ok(emails);
             }
@@ -207,11 +188,7 @@ impl Service {
             None => kind.to_owned(),
         };
         let mut paragraphs = Vec::new();
-        if due
-            .began
-            .iter()
-            .any(|it| matches!(&*it.kind, "no_majority" | "writes_stalled"))
-        {
+        if due.began.iter().any(|it| matches!(&*it.kind, "no_majority" | "writes_stalled")) {
             paragraphs.push(texts.get("alert-stopped"));
         }
         let (repairs, problems): (Vec<_>, Vec<_>) =

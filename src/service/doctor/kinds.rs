@@ -46,11 +46,7 @@ pub const KINDS: [(&str, Severity, &str); 36] = {
             Problem,
             "Set the machine's clock right, and turn on time synchronization. No restart is needed.",
         ),
-        (
-            "time_ahead",
-            Problem,
-            "Wait, or take a backup and run `mesto restore --reset-time`.",
-        ),
+        ("time_ahead", Problem, "Wait, or take a backup and run `mesto restore --reset-time`."),
         (
             "address_changed",
             Problem,
@@ -87,11 +83,7 @@ pub const KINDS: [(&str, Severity, &str); 36] = {
             "Correct the cause: the directory's owner and mode, a full or read-only disk, or the limit on open files. No restart is needed.",
         ),
         ("disk_low", Problem, "Free some space on the node's disk."),
-        (
-            "disk_full",
-            Problem,
-            "Free some space, then run `mesto cluster snapshot` on that node.",
-        ),
+        ("disk_full", Problem, "Free some space, then run `mesto cluster snapshot` on that node."),
         (
             "disk_replaced",
             Problem,
@@ -102,11 +94,7 @@ pub const KINDS: [(&str, Severity, &str); 36] = {
             Problem,
             "Put the node's data.key back, from another member or from your own copy. A node that starts without it gets it from the others, if all are up, one has it, and the file can be written.",
         ),
-        (
-            "certificate",
-            Problem,
-            "Correct the cause, and send the node SIGHUP.",
-        ),
+        ("certificate", Problem, "Correct the cause, and send the node SIGHUP."),
         (
             "backup",
             Problem,
@@ -193,10 +181,7 @@ pub(super) const SINGLE_NODE_REMEDIES: [(&str, &str); 5] = [
     ),
     ("no_majority", "Check this machine's disk and its load."),
     ("writes_stalled", "Check this machine's disk."),
-    (
-        "data_key",
-        "Put the node's data.key back, from your own copy.",
-    ),
+    ("data_key", "Put the node's data.key back, from your own copy."),
     (
         "no_fault_tolerance",
         "Nothing, if booking may stop while this machine is down. Otherwise add two nodes, with `mesto cluster token` and `mesto join`.",

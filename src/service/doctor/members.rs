@@ -4,13 +4,8 @@ use super::{Finding, NodeReport};
 use crate::replica::NodeView;
 
 /// The kinds of findings that one member makes about another.
-pub const OBSERVED_KINDS: [&str; 5] = [
-    "member_down",
-    "restarting",
-    "network",
-    "disk_slow",
-    "open_files",
-];
+pub const OBSERVED_KINDS: [&str; 5] =
+    ["member_down", "restarting", "network", "disk_slow", "open_files"];
 
 fn is_down(node: &NodeView) -> bool {
     !node.up || node.state == "stopped"

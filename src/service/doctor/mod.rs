@@ -61,13 +61,7 @@ impl Finding {
         let known = KINDS.iter().find(|(name, ..)| *name == kind);
         let other = ("", Severity::Problem, "See the node's log.");
         let (_, severity, remedy) = *known.unwrap_or(&other);
-        Self {
-            kind: kind.to_owned(),
-            severity,
-            node,
-            detail: detail.into(),
-            remedy,
-        }
+        Self { kind: kind.to_owned(), severity, node, detail: detail.into(), remedy }
     }
 
     /// The same finding, with the remedy for a cluster of one node.
@@ -86,14 +80,10 @@ impl Service {
     pub fn diagnosis(&self, _: &Admin) -> Diagnosis {
         let mut diagnosis = diagnose(&self.replica.cluster(), &self.node_reports());
         let stopped = self.read_local(|view| webhooks::stopped(view.store));
-        diagnosis
-            .findings
-            .extend(stopped.into_iter().flat_map(|it| it.value));
+        diagnosis.findings.extend(stopped.into_iter().flat_map(|it| it.value));
         if self.has_clear_keys() {
             let detail = "the cluster has no data key, so its signing keys and two-factor secrets are not encrypted, on disk or in backups";
-            diagnosis
-                .findings
-                .push(Finding::new("no_data_key", None, detail));
+            diagnosis.findings.push(Finding::new("no_data_key", None, detail));
         }
 
         diagnosis.findings.sort_by_key(|finding| finding.severity);
@@ -138,10 +128,7 @@ impl Service {
                 advice.unwrap_or_default()
             ))
         });
-        if let Ok(Indexed {
-            value: Some(outage),
-            ..
-        }) = outage
+        if let Ok(Indexed { value: Some(outage), .. }) = outage
             && report.problems.iter().all(|(kind, _)| kind != MAIL_OUTAGE)
         {
             report.problems.push((MAIL_OUTAGE.to_owned(), outage));
@@ -177,9 +164,7 @@ fn diagnose(view: &ClusterView, reports: &BTreeMap<u64, NodeReport>) -> Diagnosi
         findings.push(Finding::new("not_initialized", Some(view.node), detail));
     } else {
         findings.extend(
-            view.nodes
-                .iter()
-                .filter_map(|node| members::finding(node, reports.get(&node.id))),
+            view.nodes.iter().filter_map(|node| members::finding(node, reports.get(&node.id))),
         );
         findings.extend(differences(view, reports));
         findings.extend(advice(reports, spare_voters == Some(0), backup.is_some()));
@@ -188,11 +173,7 @@ fn diagnose(view: &ClusterView, reports: &BTreeMap<u64, NodeReport>) -> Diagnosi
         findings = findings.into_iter().map(Finding::for_single_node).collect();
     }
     findings.sort_by_key(|finding| finding.severity);
-    Diagnosis {
-        findings,
-        failures_tolerated: spare_voters.unwrap_or(0),
-        backup,
-    }
+    Diagnosis { findings, failures_tolerated: spare_voters.unwrap_or(0), backup }
 }
 
 /// The nodes whose settings are not those of most nodes, table by table.
@@ -217,9 +198,7 @@ fn differences(view: &ClusterView, reports: &BTreeMap<u64, NodeReport>) -> Vec<F
         };
         let most = name_nodes(most);
         for (values, nodes) in groups.iter().filter(|(values, _)| *values != usual) {
-            let keys = values
-                .symmetric_difference(usual)
-                .map(|(key, _)| key.as_str());
+            let keys = values.symmetric_difference(usual).map(|(key, _)| key.as_str());
             let keys = Vec::from_iter(keys.collect::<BTreeSet<_>>()).join(", ");
             findings.extend(nodes.iter().map(|id| {
                 let detail = format!("node {id} differs from {most} in {keys}");
@@ -239,10 +218,8 @@ fn advice(
     let paused = paused.map(|(kind, detail)| Finding::new(kind, None, detail));
     let has_route = |route| reports.values().any(|report| report.mail == route);
     // Advice to turn these on would lead a drill to the real members and the real archive.
-    let (has_mail, has_backup) = (
-        has_route(MailRoute::Smtp) || paused.is_some(),
-        has_backup || paused.is_some(),
-    );
+    let (has_mail, has_backup) =
+        (has_route(MailRoute::Smtp) || paused.is_some(), has_backup || paused.is_some());
     let no_mail = if has_route(MailRoute::File) {
         "emails are written to files on the nodes, so nobody gets them"
     } else {

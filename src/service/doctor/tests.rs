@@ -64,18 +64,13 @@ fn report(deviations: &[(&str, &str)]) -> NodeReport {
 
 fn found(view: &ClusterView, reports: Vec<NodeReport>) -> Vec<(String, String)> {
     let findings = diagnose(view, &(1..).zip(reports).collect()).findings;
-    findings
-        .into_iter()
-        .map(|it| (it.kind, it.detail))
-        .collect()
+    findings.into_iter().map(|it| (it.kind, it.detail)).collect()
 }
 
 #[test]
 fn a_sound_cluster_has_no_finding_and_a_lost_member_uses_up_its_tolerance() {
     assert_eq!(found(&view(&[]), vec![report(&[]); 3]), []);
-    let kinds = found(&view(&[3]), vec![report(&[]); 2])
-        .into_iter()
-        .map(|it| it.0);
+    let kinds = found(&view(&[3]), vec![report(&[]); 2]).into_iter().map(|it| it.0);
     assert_eq!(Vec::from_iter(kinds), ["member_down", "no_fault_tolerance"]);
 }
 
@@ -85,10 +80,7 @@ fn the_node_that_differs_is_named_with_its_keys() {
     let mut other = report(&[("backup.recipient", "b"), ("backup.to", "t")]);
     let detail = "node 2 differs from nodes 1 and 3 in backup.recipient";
     assert_eq!(
-        found(
-            &view(&[]),
-            vec![usual.clone(), other.clone(), usual.clone()]
-        ),
+        found(&view(&[]), vec![usual.clone(), other.clone(), usual.clone()]),
         [("settings_differ".to_owned(), detail.to_owned())]
     );
     other.config_version += 1;
@@ -115,10 +107,7 @@ async fn watch(
 #[tokio::test(start_paused = true)]
 async fn problem_and_its_end_are_each_alerted_once_after_the_delay() {
     let mut alerts = Alerts::new(BTreeMap::new());
-    let findings = [
-        Finding::new("backup", Some(1), ""),
-        Finding::new("no_backup", None, ""),
-    ];
+    let findings = [Finding::new("backup", Some(1), ""), Finding::new("no_backup", None, "")];
     let (sick, well) = ((&findings[..], &[][..]), (&findings[1..], &[][..]));
     assert_eq!(watch(&mut alerts, sick, 590).await, []);
     assert_eq!(watch(&mut alerts, well, 100).await, []);

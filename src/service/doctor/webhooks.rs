@@ -31,14 +31,7 @@ pub(super) fn stopped(store: &dyn Store) -> Vec<Finding> {
             }
             State::Active | State::Paused => return None,
         };
-        Some(Finding::new(
-            "webhook_stopped",
-            None,
-            format!("the webhook {} {state}", hook.id),
-        ))
+        Some(Finding::new("webhook_stopped", None, format!("the webhook {} {state}", hook.id)))
     };
-    query::webhooks(store)
-        .into_iter()
-        .filter_map(finding)
-        .collect()
+    query::webhooks(store).into_iter().filter_map(finding).collect()
 }

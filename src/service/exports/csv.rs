@@ -20,9 +20,7 @@ fn formula_starts(text: &str) -> impl Iterator<Item = (char, bool)> {
     let mut may_begin_cell = true;
     text.char_indices().map(move |(at, character)| {
         let begins = may_begin_cell
-            && text[at..]
-                .trim_start_matches('\'')
-                .starts_with(|it| "=+-@＝＋－＠".contains(it));
+            && text[at..].trim_start_matches('\'').starts_with(|it| "=+-@＝＋－＠".contains(it));
         let is_skipped = character == '"' || character.is_whitespace();
         may_begin_cell = ",;\t\r\n".contains(character) || (may_begin_cell && is_skipped);
         (character, begins)
@@ -71,9 +69,7 @@ pub(super) fn guarded_for_workbook(text: &str) -> Cow<'_, str> {
 
 /// Whether a spreadsheet would turn a name into a number or a date that reads differently, as it does with `007`, `1.10` and `2-14`.
 fn would_be_converted(name: &str) -> bool {
-    let is_plain_number = name
-        .parse::<u32>()
-        .is_ok_and(|number| number.to_string() == name);
+    let is_plain_number = name.parse::<u32>().is_ok_and(|number| number.to_string() == name);
     let is_numeric =
         |character: char| character.is_ascii_digit() || ".,-/:%eE ".contains(character);
     !is_plain_number
@@ -92,16 +88,8 @@ pub struct Csv {
 impl Csv {
     #[must_use]
     pub fn new(dialect: Dialect) -> Self {
-        let mark = if dialect == Dialect::Api {
-            ""
-        } else {
-            "\u{feff}"
-        };
-        Self {
-            text: mark.to_owned(),
-            in_line: false,
-            dialect,
-        }
+        let mark = if dialect == Dialect::Api { "" } else { "\u{feff}" };
+        Self { text: mark.to_owned(), in_line: false, dialect }
     }
 
     #[must_use]
@@ -167,11 +155,8 @@ impl Csv {
             return self.field(&number.map_or(String::new(), |it| (it / 100).to_string()));
         };
         let (sign, number) = (if number < 0 { "-" } else { "" }, number.abs());
-        let mark = if self.dialect == (Dialect::Spreadsheet { separator: ';' }) {
-            ','
-        } else {
-            '.'
-        };
+        let mark =
+            if self.dialect == (Dialect::Spreadsheet { separator: ';' }) { ',' } else { '.' };
         self.field(
             format!("{sign}{}{mark}{:02}", number / 100, number % 100).trim_end_matches('0'),
         );
@@ -199,9 +184,6 @@ mod tests {
         csv.optional(None);
         csv.number(7);
         csv.end();
-        assert_eq!(
-            csv.text,
-            "a,b,c\r\nA-1,\"one, \"\"two\"\"\",'=SUM(A1)\r\n'-1,,7\r\n"
-        );
+        assert_eq!(csv.text, "a,b,c\r\nA-1,\"one, \"\"two\"\"\",'=SUM(A1)\r\n'-1,,7\r\n");
     }
 }

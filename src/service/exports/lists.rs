@@ -49,9 +49,7 @@ fn header<'a>(
     last: impl IntoIterator<Item = Heading<'a>>,
 ) -> Result<(), Failure> {
     let space = (spaces.len() > 1).then_some(SPACE);
-    sheet.header(&Vec::from_iter(
-        headings.iter().copied().chain(space).chain(last),
-    ))
+    sheet.header(&Vec::from_iter(headings.iter().copied().chain(space).chain(last)))
 }
 
 fn slug<'a>(space: &'a Space, spaces: &[Space]) -> Option<Cell<'a>> {
@@ -72,16 +70,8 @@ pub(super) fn members(sheet: &mut Sheet, service: &Service) -> Result<(), Failur
             break;
         }
     }
-    let headings = [
-        EMAIL,
-        NAME,
-        ("role", 12),
-        PLAN,
-        SPACE,
-        ("status", 12),
-        ("phone", 20),
-        ("team", 24),
-    ];
+    let headings =
+        [EMAIL, NAME, ("role", 12), PLAN, SPACE, ("status", 12), ("phone", 20), ("team", 24)];
     // A cluster without phone numbers and teams keeps the released columns.
     let is_used = |at: &usize| *at < 6 || rows.iter().any(|row| !row[*at].is_empty());
     let columns = Vec::from_iter((0..headings.len()).filter(is_used));
@@ -111,11 +101,7 @@ fn member(view: &ReadView<'_>, user: &User) -> Option<[String; 8]> {
         text(space.map(|space| space.details.slug)),
         status.to_owned(),
         text(user.phone.0.as_ref()),
-        text(
-            user.team()
-                .and_then(|id| query::team(view.store, id))
-                .map(|team| team.name),
-        ),
+        text(user.team().and_then(|id| query::team(view.store, id)).map(|team| team.name)),
     ])
 }
 
@@ -136,18 +122,12 @@ pub(super) fn desks(sheet: &mut Sheet, service: &Service, spaces: &[Space]) -> R
         let desks = service.read_local(|view| query::desks_of_space(view.store, space.id))?;
         has_status |= desks.value.iter().any(|it| !it.active && !it.is_archived());
     }
-    header(
-        sheet,
-        &headings,
-        spaces,
-        has_status.then_some(("status", 12)),
-    )?;
+    header(sheet, &headings, spaces, has_status.then_some(("status", 12)))?;
     for space in spaces {
         let halls = service.read_local(|view| query::halls(view.store, space.id))?;
         for hall in halls.value.iter().filter(|hall| !hall.is_archived()) {
-            let mut desks = service
-                .read_local(|view| query::desks_of_hall(view.store, hall))?
-                .value;
+            let mut desks =
+                service.read_local(|view| query::desks_of_hall(view.store, hall))?.value;
             sort_by_name(&mut desks, |desk| desk.label.as_str());
             for desk in desks.iter().filter(|desk| !desk.is_archived()) {
                 let zone = hall.zones.iter().find(|zone| Some(zone.id) == desk.zone);
@@ -180,31 +160,19 @@ pub(super) fn bookings(
     spaces: &[Space],
     selection: &Selection,
 ) -> Result<(), Failure> {
-    let headings = [
-        EMAIL,
-        NAME,
-        HALL,
-        ("desk", 12),
-        ("start", 22),
-        ("end", 22),
-        ("title", 32),
-        ("guest", 24),
-    ];
+    let headings =
+        [EMAIL, NAME, HALL, ("desk", 12), ("start", 22), ("end", 22), ("title", 32), ("guest", 24)];
     // These columns are there only if a booking fills them.
     let mut is_used = [false; 3];
     for space in spaces {
         let read = |view: &ReadView<'_>, it: &Booking| optional_cells(&view.details(it, reader));
         for_each_booking(service, space, selection, read, |cells| {
-            is_used
-                .iter_mut()
-                .zip(cells)
-                .for_each(|(is_used, cell)| *is_used |= !cell.is_empty());
+            is_used.iter_mut().zip(cells).for_each(|(is_used, cell)| *is_used |= !cell.is_empty());
             Ok(())
         })?;
     }
-    let optional = [("guest_email", 32), ("answers", 48), ("attendees", 48)]
-        .into_iter()
-        .zip(is_used);
+    let optional =
+        [("guest_email", 32), ("answers", 48), ("attendees", 48)].into_iter().zip(is_used);
     header(
         sheet,
         &headings,
@@ -213,43 +181,31 @@ pub(super) fn bookings(
     )?;
     for space in spaces {
         let zone = time_zone(space)?;
-        let halls = service
-            .read_local(|view| query::halls(view.store, space.id))?
-            .value;
+        let halls = service.read_local(|view| query::halls(view.store, space.id))?.value;
         let halls = BTreeMap::from_iter(halls.into_iter().map(|hall| (hall.id, hall)));
         let read = |view: &ReadView<'_>, it: &Booking| {
             let details = view.details(it, reader);
-            (
-                it.interval,
-                names(view, &details, &halls),
-                optional_cells(&details),
-            )
+            (it.interval, names(view, &details, &halls), optional_cells(&details))
         };
-        for_each_booking(
-            service,
-            space,
-            selection,
-            read,
-            |(interval, names, optional)| {
-                let [email, name, hall, desk, title, guest] = &names;
-                let [start, end] = [interval.starts(), interval.ends()].map(|at| zoned(at, &zone));
-                let cells = [
-                    Text(email),
-                    Text(name),
-                    Text(hall),
-                    Text(desk),
-                    Time(&start),
-                    Time(&end),
-                    Text(title),
-                    Text(guest),
-                ];
-                let optional = optional
-                    .iter()
-                    .zip(is_used)
-                    .filter_map(|(cell, is_used)| is_used.then_some(Text(cell)));
-                sheet.row(cells.into_iter().chain(slug(space, spaces)).chain(optional))
-            },
-        )?;
+        for_each_booking(service, space, selection, read, |(interval, names, optional)| {
+            let [email, name, hall, desk, title, guest] = &names;
+            let [start, end] = [interval.starts(), interval.ends()].map(|at| zoned(at, &zone));
+            let cells = [
+                Text(email),
+                Text(name),
+                Text(hall),
+                Text(desk),
+                Time(&start),
+                Time(&end),
+                Text(title),
+                Text(guest),
+            ];
+            let optional = optional
+                .iter()
+                .zip(is_used)
+                .filter_map(|(cell, is_used)| is_used.then_some(Text(cell)));
+            sheet.row(cells.into_iter().chain(slug(space, spaces)).chain(optional))
+        })?;
     }
     Ok(())
 }
@@ -272,9 +228,7 @@ fn for_each_booking<T>(
     let from = from.unwrap_or(Instant::from_ms(0));
     let filter = BookingFilter {
         from: Some(from),
-        to: selection
-            .until
-            .and_then(|day| midnight(day.tomorrow().ok()?, &zone)),
+        to: selection.until.and_then(|day| midnight(day.tomorrow().ok()?, &zone)),
         ..BookingFilter::default()
     };
     let mut after = None;
@@ -309,9 +263,7 @@ fn names(
 ) -> [String; 6] {
     let booking = &details.booking;
     let user = query::user(view.store, booking.user);
-    let (email, name) = user
-        .map(|it| (it.email, it.display_name))
-        .unwrap_or_default();
+    let (email, name) = user.map(|it| (it.email, it.display_name)).unwrap_or_default();
     let guest = details.guest.as_ref().map(|guest| &guest.person);
     let unnamed = booking.is_guest().then(|| UNNAMED_GUEST.to_owned());
     [
@@ -335,67 +287,39 @@ fn optional_cells(details: &BookingDetails) -> [String; 3] {
     };
     let attendees = details.attendees.iter().filter(|it| it.is_invited());
     let attendees = attendees.map(|it| {
-        it.person
-            .email
-            .as_ref()
-            .map_or(it.person.label(), |email| email.as_str())
-            .to_owned()
+        it.person.email.as_ref().map_or(it.person.label(), |email| email.as_str()).to_owned()
     });
     [
-        text(
-            details
-                .guest
-                .as_ref()
-                .and_then(|it| it.person.email.as_ref()),
-        ),
+        text(details.guest.as_ref().and_then(|it| it.person.email.as_ref())),
         Vec::from_iter(details.answers.iter().map(answer)).join("; "),
         Vec::from_iter(attendees).join("; "),
     ]
 }
 
 fn midnight(day: Date, zone: &TimeZone) -> Option<Instant> {
-    let ms = day
-        .to_zoned_datetime(zone.clone())
-        .ok()?
-        .timestamp()
-        .as_millisecond();
+    let ms = day.to_zoned_datetime(zone.clone()).ok()?.timestamp().as_millisecond();
     Some(Instant::from_ms(ms.try_into().unwrap_or(0)))
 }
 
 fn zoned(at: Instant, zone: &TimeZone) -> ZonedDateTime {
     let ms = i64::try_from(at.as_ms()).unwrap_or(i64::MAX);
-    Timestamp::from_millisecond(ms)
-        .unwrap_or(Timestamp::MAX)
-        .to_zoned_datetime(zone.clone())
+    Timestamp::from_millisecond(ms).unwrap_or(Timestamp::MAX).to_zoned_datetime(zone.clone())
 }
 
 pub(super) fn usage(sheet: &mut Sheet, usage: &Usage) -> Result<(), Failure> {
     let minutes = ["", "guest_"]
         .map(|whose| DeskKind::ALL.map(|kind| format!("{whose}{}_minutes", kind.name())));
-    let minutes = minutes
-        .iter()
-        .flatten()
-        .map(String::as_str)
-        .chain(["upcoming_minutes"]);
-    let headings = [("month", 10), EMAIL, NAME, PLAN]
-        .into_iter()
-        .chain(minutes.map(|name| (name, 22)));
+    let minutes = minutes.iter().flatten().map(String::as_str).chain(["upcoming_minutes"]);
+    let headings =
+        [("month", 10), EMAIL, NAME, PLAN].into_iter().chain(minutes.map(|name| (name, 22)));
     sheet.header(&Vec::from_iter(headings))?;
     let month = usage.statement.month.to_string();
     for member in &usage.members {
         let plan = text(member.plan.as_ref());
         let own = DeskKind::ALL.map(|kind| member.used.own_minutes(kind));
         let guests = DeskKind::ALL.map(|kind| member.used.guest_minutes(kind));
-        let minutes = own
-            .into_iter()
-            .chain(guests)
-            .chain([member.used.upcoming_minutes()]);
-        let texts = [
-            Cell::Date(&month),
-            Text(member.email()),
-            Text(member.name()),
-            Text(&plan),
-        ];
+        let minutes = own.into_iter().chain(guests).chain([member.used.upcoming_minutes()]);
+        let texts = [Cell::Date(&month), Text(member.email()), Text(member.name()), Text(&plan)];
         sheet.row(texts.into_iter().chain(minutes.map(|it| Number(Some(it)))))?;
     }
     Ok(())

@@ -29,13 +29,8 @@ pub enum Subject {
 }
 
 impl Subject {
-    pub const ALL: [Self; 5] = [
-        Self::Members,
-        Self::Desks,
-        Self::Bookings,
-        Self::Usage,
-        Self::Statement,
-    ];
+    pub const ALL: [Self; 5] =
+        [Self::Members, Self::Desks, Self::Bookings, Self::Usage, Self::Statement];
 
     #[must_use]
     pub fn name(self) -> &'static str {
@@ -104,14 +99,12 @@ impl Service {
             .filter(|_| !matches!(subject, Subject::Members | Subject::Statement));
         let spaces = self.read_as_admin(admin, |view| match named {
             Some(name) => query::space_by_id_or_slug(view.store, name).map(|space| vec![space]),
-            None => Some(Vec::from_iter(
-                all_spaces(view).into_iter().filter(|it| !it.is_archived()),
-            )),
+            None => {
+                Some(Vec::from_iter(all_spaces(view).into_iter().filter(|it| !it.is_archived())))
+            }
         });
-        let Indexed {
-            value: spaces,
-            index,
-        } = spaces.await?.found_or(Failure::NotFound("space"))?;
+        let Indexed { value: spaces, index } =
+            spaces.await?.found_or(Failure::NotFound("space"))?;
         let turn = Arc::clone(&self.export_turns).acquire_owned();
         let turn = tokio::time::timeout(self.read_deadline(), turn).await;
         let turn = turn.ok().and_then(Result::ok).ok_or(Failure::Busy)?;
@@ -146,9 +139,7 @@ impl Service {
             }?;
             sheet.finish(&name)
         });
-        let value = written
-            .await
-            .map_err(|_| Failure::Internal("an export panicked"))??;
+        let value = written.await.map_err(|_| Failure::Internal("an export panicked"))??;
         Ok(Indexed { value, index })
     }
 }

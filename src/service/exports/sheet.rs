@@ -55,17 +55,10 @@ impl Sheet {
                     workbook.add_worksheet();
                 }
                 let sheet = workbook.worksheet_from_index(0).map_err(failed)?;
-                sheet
-                    .set_name(name)
-                    .and_then(|it| it.set_freeze_panes(1, 0))
-                    .map_err(failed)?;
+                sheet.set_name(name).and_then(|it| it.set_freeze_panes(1, 0)).map_err(failed)?;
                 let shown_as = |code| rust_xlsxwriter::Format::new().set_num_format(code);
                 let (text, time) = (shown_as("@"), shown_as("yyyy-mm-dd hh:mm"));
-                Output::Xlsx(Box::new(Xlsx {
-                    workbook,
-                    text,
-                    time,
-                }))
+                Output::Xlsx(Box::new(Xlsx { workbook, text, time }))
             }
         };
         Ok(Self { output, rows: 0 })
@@ -164,17 +157,11 @@ impl Xlsx {
 
 /// Whether the clocks show this time twice, so that only an offset tells which is meant.
 fn is_repeated(at: &ZonedDateTime) -> bool {
-    at.time_zone()
-        .to_ambiguous_timestamp(at.datetime())
-        .is_ambiguous()
+    at.time_zone().to_ambiguous_timestamp(at.datetime()).is_ambiguous()
 }
 
 fn time_text(at: &ZonedDateTime) -> String {
-    let format = if is_repeated(at) {
-        "%Y-%m-%d %H:%M%:z"
-    } else {
-        "%Y-%m-%d %H:%M"
-    };
+    let format = if is_repeated(at) { "%Y-%m-%d %H:%M%:z" } else { "%Y-%m-%d %H:%M" };
     at.strftime(format).to_string()
 }
 

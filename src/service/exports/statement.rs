@@ -37,20 +37,11 @@ pub(super) fn write(sheet: &mut Sheet, statement: &Statement) -> Result<(), Fail
         let kinds = Vec::from_iter(row.line.kinds.listed().map(DeskKind::name)).join(", ");
         let [from, until] = [row.line.from, row.line.until]
             .map(|it| it.map(|it| it.to_string()).unwrap_or_default());
-        let corrects = row
-            .line
-            .corrects
-            .map(|it| it.to_string())
-            .unwrap_or_default();
+        let corrects = row.line.corrects.map(|it| it.to_string()).unwrap_or_default();
         let (payer, note) = (row.payer.to_string(), row.note.unwrap_or_default());
         let names = [row.team, row.email, row.name, row.plan].map(Option::unwrap_or_default);
         let cells = [Date(&month)].into_iter();
-        let cells = cells.chain(
-            names
-                .into_iter()
-                .chain([row.item, &kinds, row.unit])
-                .map(Text),
-        );
+        let cells = cells.chain(names.into_iter().chain([row.item, &kinds, row.unit]).map(Text));
         let cells = cells.chain([row.included, row.used, row.overage].map(Hundredths));
         sheet.row(cells.chain([
             Text(&payer),

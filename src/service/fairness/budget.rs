@@ -29,11 +29,7 @@ struct Buckets {
 
 impl Budget {
     pub(crate) fn new(units_per_hour: u32, accounts_max: usize) -> Self {
-        Self {
-            units_per_hour,
-            accounts_max,
-            buckets: Mutex::default(),
-        }
+        Self { units_per_hour, accounts_max, buckets: Mutex::default() }
     }
 
     /// Checks that the account has a unit left. The error is the number of seconds until it has.
@@ -80,11 +76,7 @@ impl Budget {
         let spent = full_at.saturating_sub(self.ticks(now_ms));
 
         // No debit reaches so far ahead, so the clock has been set back. That must not lock the account out.
-        if spent > self.ticks(3 * HOUR_MS) {
-            0
-        } else {
-            spent
-        }
+        if spent > self.ticks(3 * HOUR_MS) { 0 } else { spent }
     }
 
     fn ticks(&self, time_ms: u64) -> Ticks {

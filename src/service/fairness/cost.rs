@@ -48,8 +48,7 @@ impl Service {
             | Command::SetTitle { .. }
             | Command::JoinWaitlist { .. }
             | Command::Statement {
-                command: StatementCommand::Book { info: Some(_), .. },
-                ..
+                command: StatementCommand::Book { info: Some(_), .. }, ..
             } => Some(Work::Small),
             Command::MoveBooking { booking, .. } | Command::RestoreBooking { booking, .. } => {
                 let stored = self.read_local(|view| query::booking(view.store, *booking))?;
@@ -67,11 +66,7 @@ impl Service {
         let Command::Meeting { command, .. } = command else {
             return Ok(None);
         };
-        let MeetingCommand::UseInvitation {
-            token,
-            action: LinkAction::Respond(..),
-            ..
-        } = command
+        let MeetingCommand::UseInvitation { token, action: LinkAction::Respond(..), .. } = command
         else {
             return Ok(None);
         };
@@ -86,11 +81,7 @@ fn meeting_work(command: &MeetingCommand) -> Option<Work> {
         MeetingCommand::ChangeDetails { .. } | MeetingCommand::ExpectVisitor { .. } => {
             Some(Work::Small)
         }
-        MeetingCommand::Respond {
-            meeting: Meeting::Series(_),
-            response,
-            ..
-        } => match response {
+        MeetingCommand::Respond { meeting: Meeting::Series(_), response, .. } => match response {
             Response::Accepted => Some(Work::Large),
             Response::Declined => Some(Work::Exempt),
         },
@@ -110,10 +101,7 @@ pub(super) struct Cost {
 impl Cost {
     pub(super) fn of(view: &ReadView<'_>, command: &Command) -> Self {
         let dates = units_by_date(view, command);
-        Self {
-            if_applied: dates.iter().sum(),
-            if_refused: dates.len(),
-        }
+        Self { if_applied: dates.iter().sum(), if_refused: dates.len() }
     }
 
     /// The units to debit for this result.
@@ -131,27 +119,16 @@ impl Cost {
 /// The units of each date or seat that a costly command writes.
 fn units_by_date(view: &ReadView<'_>, command: &Command) -> Vec<usize> {
     match command {
-        Command::CreateSeries {
-            occurrences,
-            answers,
-            details,
-            ..
-        } => {
-            let attendees = details
-                .0
-                .as_ref()
-                .map_or(0, |details| details.attendees.len());
+        Command::CreateSeries { occurrences, answers, details, .. } => {
+            let attendees = details.0.as_ref().map_or(0, |details| details.attendees.len());
             vec![units(size(&(answers, details)), attendees); occurrences.len()]
         }
         Command::ChangeSeries { change, .. } => changed_series(view, change),
         Command::CreateGroup { seats, answers } => vec![units(size(answers), 0); seats.len()],
         Command::CreateBookingWithInfo { info, .. }
-        | Command::Statement {
-            command: StatementCommand::Book {
-                info: Some(info), ..
-            },
-            ..
-        } => vec![new_booking(info)],
+        | Command::Statement { command: StatementCommand::Book { info: Some(info), .. }, .. } => {
+            vec![new_booking(info)]
+        }
         Command::SetTitle { booking, title, .. } => {
             vec![changed_booking(view, *booking, size(title), None)]
         }
@@ -166,16 +143,9 @@ fn units_by_date(view: &ReadView<'_>, command: &Command) -> Vec<usize> {
 
 fn meeting_units_by_date(view: &ReadView<'_>, command: &MeetingCommand) -> Vec<usize> {
     match command {
-        MeetingCommand::ChangeDetails {
-            booking, change, ..
-        } => {
+        MeetingCommand::ChangeDetails { booking, change, .. } => {
             let text_bytes = size(&(&change.title, &change.description, &change.answers));
-            vec![changed_booking(
-                view,
-                *booking,
-                text_bytes,
-                change.attendees.as_deref(),
-            )]
+            vec![changed_booking(view, *booking, text_bytes, change.attendees.as_deref())]
         }
         MeetingCommand::Respond { meeting, .. } => {
             vec![1; query::dates_of(view.store, *meeting).len()]
@@ -196,9 +166,8 @@ fn changed_booking(
     people: Option<&[Person]>,
 ) -> usize {
     let booking = query::booking(view.store, id);
-    let listed = booking.map_or_else(Vec::new, |booking| {
-        view.details(&booking, Actor::Operator).attendees
-    });
+    let listed =
+        booking.map_or_else(Vec::new, |booking| view.details(&booking, Actor::Operator).attendees);
 
     let people = people.unwrap_or_default();
     let is_new = |person: &&Person| listed.iter().all(|attendee| attendee.person != **person);
@@ -212,10 +181,7 @@ fn changed_series(view: &ReadView<'_>, change: &SeriesChange) -> Vec<usize> {
     let text_bytes = size(&(&change.title, &change.description)) + answers_bytes.unwrap_or(0);
     let people = change.attendees.0.as_deref();
 
-    let changed = change
-        .moves
-        .iter()
-        .map(|(id, _)| changed_booking(view, *id, text_bytes, people));
+    let changed = change.moves.iter().map(|(id, _)| changed_booking(view, *id, text_bytes, people));
     let mut dates = Vec::from_iter(changed);
 
     // An added date copies its template, whose text the command does not carry.
@@ -234,12 +200,7 @@ fn stored_bytes(view: &ReadView<'_>, id: BookingId) -> usize {
 
     let details = view.details(&booking, Actor::Operator);
     let people = Vec::from_iter(details.attendees.iter().map(|attendee| &attendee.person));
-    size(&(
-        &details.title,
-        &details.description,
-        &details.answers,
-        people,
-    ))
+    size(&(&details.title, &details.description, &details.answers, people))
 }
 
 /// The units of one date.

@@ -64,8 +64,7 @@ impl Service {
         } else if let Err(retry_after_s) = self.budget.check(account, now_ms) {
             return self.replay_or_refuse(envelope, retry_after_s).await;
         } else {
-            self.read_local(|view| Cost::of(view, &envelope.command))?
-                .value
+            self.read_local(|view| Cost::of(view, &envelope.command))?.value
         };
 
         // A request is dropped when its client disconnects. The task keeps the turn until the decision, and debits it.
@@ -87,16 +86,10 @@ impl Service {
         retry_after_s: u64,
     ) -> Result<Reply, Failure> {
         let stored = match envelope.dedup {
-            DedupKey::Client(_) => {
-                self.stored_reply(envelope.dedup, envelope.fingerprint)
-                    .await?
-            }
+            DedupKey::Client(_) => self.stored_reply(envelope.dedup, envelope.fingerprint).await?,
             DedupKey::Node(_) => None,
         };
 
-        stored.ok_or(Failure::AccountLimited {
-            limit: AccountLimit::Budget,
-            retry_after_s,
-        })
+        stored.ok_or(Failure::AccountLimited { limit: AccountLimit::Budget, retry_after_s })
     }
 }

@@ -38,10 +38,9 @@ impl Work {
     /// The failure of a request that gets no turn.
     fn refusal(self) -> Failure {
         match self {
-            Self::Small | Self::Large => Failure::AccountLimited {
-                limit: AccountLimit::Queue,
-                retry_after_s: 1,
-            },
+            Self::Small | Self::Large => {
+                Failure::AccountLimited { limit: AccountLimit::Queue, retry_after_s: 1 }
+            }
             Self::Exempt => Failure::Busy,
         }
     }
@@ -127,10 +126,7 @@ impl Turns {
             return Ok(Arc::clone(turn));
         }
 
-        let id = QueueId {
-            account,
-            is_exempt: work == Work::Exempt,
-        };
+        let id = QueueId { account, is_exempt: work == Work::Exempt };
         let ticket = self.join(id).ok_or_else(|| work.refusal())?;
 
         let mut waiting = None;
@@ -143,11 +139,7 @@ impl Turns {
                 self.wait(&ticket, work).await?
             }
         };
-        let turn = Turn {
-            _slots: slots,
-            _ticket: ticket,
-            _waiting: waiting,
-        };
+        let turn = Turn { _slots: slots, _ticket: ticket, _waiting: waiting };
 
         // A dry run may never await. Without this, a thread would run a burst of them before any other request.
         tokio::task::yield_now().await;
@@ -166,11 +158,7 @@ impl Turns {
         }
 
         queue.requests += 1;
-        Some(Ticket {
-            id,
-            slots: Arc::clone(&queue.slots),
-            queues: Arc::clone(&self.queues),
-        })
+        Some(Ticket { id, slots: Arc::clone(&queue.slots), queues: Arc::clone(&self.queues) })
     }
 
     async fn wait(&self, ticket: &Ticket, work: Work) -> Result<OwnedSemaphorePermit, Failure> {

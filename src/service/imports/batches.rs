@@ -82,11 +82,7 @@ pub(super) struct Part {
 
 impl Part {
     pub(super) fn whole(number: u32, record: Record) -> Self {
-        Self {
-            number,
-            date: None,
-            record,
-        }
+        Self { number, date: None, record }
     }
 }
 
@@ -149,12 +145,7 @@ impl<R: Resolver> Work<R> {
             return Ok(None);
         }
         let (mut rows, mut numbers, mut refused) = (Vec::new(), Vec::new(), Vec::new());
-        for Part {
-            number,
-            date,
-            record,
-        } in &self.records
-        {
+        for Part { number, date, record } in &self.records {
             match self.resolver.resolve(&self.service, *number, record) {
                 Ok(row) => {
                     rows.push(row);
@@ -165,9 +156,7 @@ impl<R: Resolver> Work<R> {
             }
         }
         let batch = self.resolver.batch(rows);
-        let unproven = self
-            .service
-            .read_local(|view| unproven::accounts_of(view, &batch));
+        let unproven = self.service.read_local(|view| unproven::accounts_of(view, &batch));
         Ok(Some(Prepared {
             unproven: unproven?.value,
             outcome: self.outcome_without_log(&batch)?,
@@ -209,10 +198,7 @@ impl<R: Resolver> Work<R> {
         let mut only_this = DryRun::default();
         let dry_run = self.dry_run.as_mut().unwrap_or(&mut only_this);
         let Indexed { value, index } = self.service.read_local(|view| {
-            let stamp = Stamp {
-                now: view.now,
-                ..view.stamp()
-            };
+            let stamp = Stamp { now: view.now, ..view.stamp() };
             dry_run.run(view.store, stamp, self.actor, batch)
         })?;
         let value = value.map_err(|refusal| Failure::refused(refusal, index))?;
@@ -304,11 +290,7 @@ impl Job<'_> {
                 {
                     tries += 1;
                     // If this node is still behind, the next attempt is stale too.
-                    let _ = self
-                        .service
-                        .replica
-                        .wait_applied(stale.index, PATIENCE)
-                        .await;
+                    let _ = self.service.replica.wait_applied(stale.index, PATIENCE).await;
                 }
                 Err(failure) if has_written => return Err(failure.after()),
                 Err(failure) => return Err(failure),

@@ -82,11 +82,7 @@ impl Resolver for Bookings {
         let parts = stretches.into_iter().map(|(date, [start, end])| Part {
             number,
             date: is_divided.then_some(date),
-            record: Record::Booking(file::BookingRow {
-                start,
-                end,
-                ..row.clone()
-            }),
+            record: Record::Booking(file::BookingRow { start, end, ..row.clone() }),
         });
         Ok(parts.collect())
     }
@@ -106,11 +102,7 @@ impl Resolver for Bookings {
         let (starts, ends) = (booking.interval.starts(), booking.interval.ends());
         let key = (user, booking.desk, starts.as_ms(), ends.as_ms());
         match *self.first_rows.entry(key).or_insert(number) {
-            first if first == number => Ok(BookingRow {
-                booking,
-                title,
-                guest,
-            }),
+            first if first == number => Ok(BookingRow { booking, title, guest }),
             first => Err(RowError::duplicate(None, "booking", first).into()),
         }
     }
@@ -163,10 +155,7 @@ fn guest(service: &Service, row: &file::BookingRow) -> Result<Added<8, Option<Gu
         return Err(RowError::new(Field::Guest, "upgrade_pending", why));
     }
     let name = cells.name.as_deref().map(|it| parse(Field::Guest, it));
-    let email = cells
-        .email
-        .as_deref()
-        .map(|it| parse(Field::GuestEmail, it));
+    let email = cells.email.as_deref().map(|it| parse(Field::GuestEmail, it));
     let (name, email) = (name.transpose()?, email.transpose()?);
     Ok(Added(Some(name.map(|name| Guest { name, email }))))
 }
@@ -178,10 +167,7 @@ impl Bookings {
         service: &Service,
         row: &file::BookingRow,
     ) -> Result<(UserId, Option<Title>), Unresolved> {
-        check_space(
-            row.space.as_deref(),
-            self.places.space.details.slug.as_str(),
-        )?;
+        check_space(row.space.as_deref(), self.places.space.details.slug.as_str())?;
         if row.cancelled {
             let why = "the file marks the booking as cancelled or declined";
             return Err(RowError::new(Field::Status, "cancelled", why).into());

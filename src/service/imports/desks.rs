@@ -132,11 +132,7 @@ impl Floors {
             });
         }
         let names = floors.iter().map(|floor| floor.hall.name.to_string());
-        Ok(Self {
-            by_name: names.zip(0..).collect(),
-            space,
-            floors,
-        })
+        Ok(Self { by_name: names.zip(0..).collect(), space, floors })
     }
 
     fn merge(&mut self, rows: impl Iterator<Item = Row>, tally: &mut Tally) {
@@ -170,11 +166,7 @@ impl Floors {
             let mut in_use = self.floors.iter_mut().filter(|floor| !floor.is_archived);
             return match (in_use.next(), in_use.next()) {
                 (Some(only), None) => only.add(number, row),
-                _ => Err(RowError::new(
-                    Field::Hall,
-                    "missing",
-                    "name the desk's hall",
-                )),
+                _ => Err(RowError::new(Field::Hall, "missing", "name the desk's hall")),
             };
         };
         if let Some(at) = self.by_name.one(Field::Hall, name)? {
@@ -194,12 +186,8 @@ impl Floors {
 
 impl Floor {
     fn new(name: Name) -> Self {
-        let plan = Plan {
-            width: NEW_PLAN.0,
-            height: NEW_PLAN.1,
-            walls: Vec::new(),
-            labels: Vec::new(),
-        };
+        let plan =
+            Plan { width: NEW_PLAN.0, height: NEW_PLAN.1, walls: Vec::new(), labels: Vec::new() };
         let zones = Vec::new();
         Self {
             id: None,
@@ -277,9 +265,7 @@ impl Floor {
     fn finish(&mut self, tally: &mut Tally) {
         let (placed, mut new): (Vec<_>, Vec<_>) =
             self.desks.iter_mut().partition(|it| it.has_position);
-        let in_use = placed
-            .iter()
-            .filter(|it| !it.stored.as_ref().is_some_and(Desk::is_archived));
+        let in_use = placed.iter().filter(|it| !it.stored.as_ref().is_some_and(Desk::is_archived));
         let taken: Vec<Area> = in_use.map(|item| item.area()).collect();
         let plan = &mut self.hall.plan;
         for item in placed.iter().filter(|item| item.is_changed) {
@@ -335,10 +321,7 @@ impl Floor {
         Command::PutFloor {
             space,
             hall: self.id,
-            floor: FloorDraft {
-                hall: self.hall.clone(),
-                desks: desks.to_vec(),
-            },
+            floor: FloorDraft { hall: self.hall.clone(), desks: desks.to_vec() },
             expected_version: self.version,
             names_seen,
         }
@@ -445,11 +428,6 @@ impl Item {
 
     fn area(&self) -> Area {
         let size = self.stored.as_ref().and_then(|desk| desk.size.0);
-        Area::of_desk(
-            self.draft.at,
-            self.kind(),
-            size,
-            self.draft.rotation_degrees,
-        )
+        Area::of_desk(self.draft.at, self.kind(), size, self.draft.rotation_degrees)
     }
 }

@@ -60,20 +60,9 @@ impl Service {
                     .map(row),
             )
         });
-        let batch = Batch::Members {
-            rows: rows.await?.value,
-            invite: true,
-        };
-        let proposed = self
-            .propose(
-                admin.actor(),
-                write,
-                Command::Import {
-                    since: Since,
-                    batch,
-                },
-            )
-            .await?;
+        let batch = Batch::Members { rows: rows.await?.value, invite: true };
+        let proposed =
+            self.propose(admin.actor(), write, Command::Import { since: Since, batch }).await?;
         Ok(outcome!(proposed, Batch)?.value.invited)
     }
 
@@ -134,8 +123,7 @@ impl Service {
         });
         let expires_at = read?.value;
         let token = derive_copy(&key, maker, user, expires_at);
-        self.put_invitation_token(maker, context, user, token, expires_at)
-            .await
+        self.put_invitation_token(maker, context, user, token, expires_at).await
     }
 
     /// The member's present token if it lasts long enough, or else a new one.
@@ -160,8 +148,7 @@ impl Service {
             return Ok(Secret::new(token.reveal()));
         }
         let token = derive(&key, user, expires_at);
-        self.put_invitation_token(actor, context, user, token, expires_at)
-            .await
+        self.put_invitation_token(actor, context, user, token, expires_at).await
     }
 
     async fn put_invitation_token(
@@ -185,10 +172,7 @@ impl Service {
 }
 
 fn derive(signing: &KeySecret, user: UserId, expires_at: Instant) -> SecretToken {
-    let key = blake3::derive_key(
-        "mesto 2026 invitations of imported members",
-        signing.expose(),
-    );
+    let key = blake3::derive_key("mesto 2026 invitations of imported members", signing.expose());
     let input = [user.number(), expires_at.as_ms()].map(u64::to_be_bytes);
     SecretToken::from_bytes(*blake3::keyed_hash(&key, input.as_flattened()).as_bytes())
 }

@@ -33,12 +33,7 @@ impl Area {
 
     fn around(at: Point, side: i32, above: i32, below: i32) -> Self {
         let (x, y) = (i32::from(at.x), i32::from(at.y));
-        Self {
-            left: x - side,
-            top: y - above,
-            right: x + side,
-            bottom: y + below,
-        }
+        Self { left: x - side, top: y - above, right: x + side, bottom: y + below }
     }
 
     fn overlaps(self, other: Self) -> bool {
@@ -111,10 +106,7 @@ fn in_rows((width, height): (i32, i32), taken: &[Area], kinds: &[DeskKind]) -> V
                 break;
             }
         }
-        placed.push(Point {
-            x: side(left - shape.left),
-            y: side(top - shape.top),
-        });
+        placed.push(Point { x: side(left - shape.left), y: side(top - shape.top) });
         left += wide + GAP;
         row_height = row_height.max(high);
     }
@@ -130,16 +122,8 @@ mod tests {
     #[test]
     fn a_full_hall_is_laid_out_in_steps_without_an_overlap() {
         let point = |x, y| Point { x, y };
-        let wall = Wall {
-            from: point(300, 0),
-            to: point(300, 400),
-        };
-        let mut plan = Plan {
-            width: 600,
-            height: 400,
-            walls: vec![wall],
-            labels: Vec::new(),
-        };
+        let wall = Wall { from: point(300, 0), to: point(300, 400) };
+        let mut plan = Plan { width: 600, height: 400, walls: vec![wall], labels: Vec::new() };
         let mut areas = vec![Area::of_desk(point(120, 150), DeskKind::Room, None, 45)];
         for count in [1, 2, 60, MAX_DESKS_PER_HALL - 64] {
             let kinds: Vec<_> = DeskKind::ALL.into_iter().cycle().take(count).collect();

@@ -51,9 +51,7 @@ pub(super) async fn import(
     let mut members = members.await?.value;
     for_each_user(job.service, |_, user| {
         for mark in marks(user.display_name.as_ref(), user.phone.0.as_ref()) {
-            members
-                .namesakes
-                .extend(user.email.clone().map(|it| (mark, it)));
+            members.namesakes.extend(user.email.clone().map(|it| (mark, it)));
         }
     })?;
     job.run_batches(members, rows, tally).await
@@ -80,10 +78,7 @@ pub(super) const POSSIBLE_DUPLICATE: &str = "possible_duplicate";
 /// The name and the phone number, which identify a member after a change of address.
 fn marks(name: Option<&impl ToString>, phone: Option<&impl ToString>) -> Vec<String> {
     let digits = phone.map(|it| it.to_string().replace(|it: char| !it.is_ascii_digit(), ""));
-    name.map(|it| text::fold(&it.to_string()))
-        .into_iter()
-        .chain(digits)
-        .collect()
+    name.map(|it| text::fold(&it.to_string())).into_iter().chain(digits).collect()
 }
 
 impl Resolver for Members {
@@ -103,17 +98,12 @@ impl Resolver for Members {
         let email: Email = parse(Field::Email, &row.email)?;
         let name = row.name.as_deref().map(|name| parse(Field::Name, name));
         let name = name.transpose()?;
-        let phone = row
-            .phone
-            .as_deref()
-            .filter(|_| format::has_phone_numbers(service.replica.format()));
+        let phone =
+            row.phone.as_deref().filter(|_| format::has_phone_numbers(service.replica.format()));
         let phone = phone.map(|phone| parse(Field::Phone, phone)).transpose()?;
         let plan = row.plan.as_deref().map(|name| self.plan(name));
         let plan = plan.transpose()?;
-        let team = row
-            .team
-            .as_deref()
-            .filter(|_| format::has_allowances(service.replica.format()));
+        let team = row.team.as_deref().filter(|_| format::has_allowances(service.replica.format()));
         let team = team.map(|name| self.team(name)).transpose()?.flatten();
         if let Some(first) = self.first_rows.get(&email).filter(|it| **it != number) {
             return Err(RowError::duplicate(Field::Email, "address", *first).into());
@@ -126,14 +116,7 @@ impl Resolver for Members {
         let role = row.role.map(|kind| self.role(service, &email, kind, row));
         let role = role.transpose()?;
         self.first_rows.insert(email.clone(), number);
-        Ok(MemberRow {
-            email,
-            name,
-            role,
-            plan,
-            phone: Added(phone),
-            team: Added(team),
-        })
+        Ok(MemberRow { email, name, role, plan, phone: Added(phone), team: Added(team) })
     }
 
     fn batch(&self, rows: Vec<MemberRow>) -> Batch {
@@ -157,11 +140,9 @@ impl Resolver for Members {
 
     fn explain(refusal: &Refusal) -> RowError {
         match refusal {
-            Refusal::Forbidden => RowError::new(
-                Field::Role,
-                "own_role",
-                "an import cannot change your own role",
-            ),
+            Refusal::Forbidden => {
+                RowError::new(Field::Role, "own_role", "an import cannot change your own role")
+            }
             Refusal::EmailUnverified => RowError::new(
                 Field::Role,
                 "unverified_account",
@@ -179,10 +160,7 @@ impl Resolver for Members {
 impl Members {
     fn plan(&self, name: &str) -> Result<MembershipPlanId, RowError> {
         let unknown = || RowError::unknown(Field::Plan, "unknown_plan", "membership plan", name);
-        self.plans
-            .one(Field::Plan, name)?
-            .copied()
-            .ok_or_else(unknown)
+        self.plans.one(Field::Plan, name)?.copied().ok_or_else(unknown)
     }
 
     fn team(&mut self, name: &str) -> Result<Option<Name>, RowError> {
@@ -276,9 +254,7 @@ pub(super) fn for_each_user(
 
 /// Whether a company's cell only says that there is none, as `-` and `N/A` do.
 fn is_placeholder(cell: &str) -> bool {
-    let letters: String = cell
-        .chars()
-        .filter(|it| it.is_alphanumeric() || "&+".contains(*it))
-        .collect();
+    let letters: String =
+        cell.chars().filter(|it| it.is_alphanumeric() || "&+".contains(*it)).collect();
     ["", "na", "none", "null"].contains(&letters.to_lowercase().as_str())
 }

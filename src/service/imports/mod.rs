@@ -89,10 +89,7 @@ pub(crate) struct Imports {
 
 impl Default for Imports {
     fn default() -> Self {
-        Self {
-            turns: Arc::new(Semaphore::new(1)),
-            progress: Arc::default(),
-        }
+        Self { turns: Arc::new(Semaphore::new(1)), progress: Arc::default() }
     }
 }
 
@@ -222,10 +219,10 @@ impl Service {
             dry_run: false,
             invite: false,
         };
-        let rows = desks.into_iter().zip(1..).map(|(desk, number)| Row {
-            number,
-            record: Ok(Record::Desk(desk)),
-        });
+        let rows = desks
+            .into_iter()
+            .zip(1..)
+            .map(|(desk, number)| Row { number, record: Ok(Record::Desk(desk)) });
         let job = self.import_job(admin, context, &import).await;
         desks::import(&job, rows, Tally::default()).await
     }
@@ -248,24 +245,14 @@ impl Service {
         context: &'a Context,
         import: &'a Import,
     ) -> Job<'a> {
-        Job {
-            service: self,
-            admin,
-            context,
-            import,
-            turn: self.imports.turn().await,
-        }
+        Job { service: self, admin, context, import, turn: self.imports.turn().await }
     }
 }
 
 impl Job<'_> {
     async fn run_table(&self, table: Arc<Table>) -> Result<Indexed<Report>, ImportFailure> {
         let kind = self.import.kind;
-        *self.turn.0.progress.lock() = Some(Progress {
-            kind,
-            rows: table.row_count(),
-            done: 0,
-        });
+        *self.turn.0.progress.lock() = Some(Progress { kind, rows: table.row_count(), done: 0 });
         let tally = Tally::of(&table, kind);
         let rows = self.turn.blocking(move || table.rows()).await??;
         let report = match kind {

@@ -77,10 +77,7 @@ impl Places {
             format: service.replica.format(),
             time_zone: TimeZone::get(space.details.time_zone.as_str()).map_err(unknown)?,
             zones: rules.into_iter().map(variant).collect(),
-            halls: halls
-                .into_iter()
-                .map(|it| (it.name.into(), it.id))
-                .collect(),
+            halls: halls.into_iter().map(|it| (it.name.into(), it.id)).collect(),
             desks,
             space,
         })
@@ -120,9 +117,7 @@ impl Places {
             return Err(RowError::new(Field::End, "too_long", why).into());
         }
         *days_left -= days - 1;
-        let first = schedule
-            .date_of(self.instant(Field::Start, row.start)?)
-            .into_iter();
+        let first = schedule.date_of(self.instant(Field::Start, row.start)?).into_iter();
         let mut stretches: Vec<(LocalDate, [Instant; 2])> = Vec::new();
         for date in first.flat_map(|first| schedule.days_from(first).take(days)) {
             for slot in schedule.slots(date) {
@@ -134,11 +129,7 @@ impl Places {
             }
         }
         let exact = |at| Moment::Exact(timestamp(at));
-        Ok(Vec::from_iter(
-            stretches
-                .into_iter()
-                .map(|(date, ends)| (date, ends.map(exact))),
-        ))
+        Ok(Vec::from_iter(stretches.into_iter().map(|(date, ends)| (date, ends.map(exact)))))
     }
 
     pub(super) fn place(
@@ -151,9 +142,7 @@ impl Places {
         let starts = self.instant(Field::Start, row.start)?;
         let ends = self.instant(Field::End, row.end)?;
         let is_local = |offset| {
-            [starts, ends]
-                .into_iter()
-                .any(|at| self.time_zone.to_offset(timestamp(at)) == offset)
+            [starts, ends].into_iter().any(|at| self.time_zone.to_offset(timestamp(at)) == offset)
         };
         if !row.lone_offset.is_none_or(is_local) {
             let why = "only one of the start and the end has an offset, and it is not the space's; give it to both";
@@ -197,12 +186,7 @@ impl Places {
                 let why = "the cell names a desk and something else; give each booking one desk";
                 Err(RowError::new(Field::Desk, "unknown_desk", why))
             }
-            [] => Err(RowError::unknown(
-                Field::Desk,
-                "unknown_desk",
-                "desk",
-                &row.desk,
-            )),
+            [] => Err(RowError::unknown(Field::Desk, "unknown_desk", "desk", &row.desk)),
             _ => {
                 let why = "several desks have this label; name the hall in a column hall";
                 Err(RowError::new(Field::Desk, "ambiguous_desk", why))
@@ -229,10 +213,7 @@ impl Places {
         let joints = JOINERS.iter().flat_map(|it| location.match_indices(it));
         for (at, joiner) in joints.take(if depth == 0 { 0 } else { MAX_JOINTS }) {
             let (left, right) = (location[..at].trim(), location[at + joiner.len()..].trim());
-            let right = right
-                .strip_suffix(')')
-                .filter(|_| joiner == "(")
-                .unwrap_or(right);
+            let right = right.strip_suffix(')').filter(|_| joiner == "(").unwrap_or(right);
             for (name, rest) in [(left, right), (right, left)] {
                 let halls = self.halls.equal(name).iter().map(|it| Some(it.1));
                 let halls = halls.filter(|it| hall.is_none() || *it == hall);

@@ -58,9 +58,7 @@ pub(super) fn of_batch(view: &ReadView<'_>, batch: &Batch, index: usize) -> Vec<
                 }
                 None => (None, None),
             };
-            let plan = row
-                .plan
-                .and_then(|id| query::membership_plan(view.store, id));
+            let plan = row.plan.and_then(|id| query::membership_plan(view.store, id));
             vec![
                 text(Field::Email, Some(&row.email)),
                 text(Field::Name, row.name.as_ref()),
@@ -74,13 +72,9 @@ pub(super) fn of_batch(view: &ReadView<'_>, batch: &Batch, index: usize) -> Vec<
         Batch::Bookings { space, rows, .. } => {
             let (booking, title) = (&rows[index].booking, &rows[index].title);
             let user = query::user(view.store, booking.user);
-            let (email, name) = user
-                .map(|it| (it.email, it.display_name))
-                .unwrap_or_default();
+            let (email, name) = user.map(|it| (it.email, it.display_name)).unwrap_or_default();
             let desk = query::desk(view.store, booking.desk);
-            let hall = desk
-                .as_ref()
-                .and_then(|it| query::hall(view.store, it.hall));
+            let hall = desk.as_ref().and_then(|it| query::hall(view.store, it.hall));
             let zone = query::space(view.store, *space).map(|it| it.details.time_zone);
             let time = |field, at| Some((field, Value::Time(at, zone.clone()?)));
             let guest = rows[index].guest.0.as_ref().map(Option::as_ref);
@@ -94,10 +88,7 @@ pub(super) fn of_batch(view: &ReadView<'_>, batch: &Batch, index: usize) -> Vec<
                 time(Field::End, booking.interval.ends()),
                 text(Field::Title, title.as_ref()),
                 text(Field::Guest, guest_name),
-                text(
-                    Field::GuestEmail,
-                    guest.flatten().and_then(|it| it.email.as_ref()),
-                ),
+                text(Field::GuestEmail, guest.flatten().and_then(|it| it.email.as_ref())),
             ]
         }
     };

@@ -59,11 +59,7 @@ impl RowError {
         code: &'static str,
         detail: impl Into<String>,
     ) -> Self {
-        Self {
-            field: field.into(),
-            code,
-            detail: detail.into(),
-        }
+        Self { field: field.into(), code, detail: detail.into() }
     }
 
     pub(super) fn of_field(field: Field, error: FieldError) -> Self {
@@ -124,10 +120,7 @@ impl Tally {
             code: "ignored_column",
             detail: format!("the column “{}” is ignored", cut(&header)),
         };
-        let others = table
-            .sheets()
-            .iter()
-            .filter(|it| Some(it.as_str()) != table.sheet());
+        let others = table.sheets().iter().filter(|it| Some(it.as_str()) != table.sheet());
         let others = others.map(|sheet| Problem {
             row: None,
             column: None,
@@ -138,9 +131,7 @@ impl Tally {
             headers: kind.fields().iter().filter_map(header).collect(),
             report: Report {
                 sheet: table.sheet().map(str::to_owned),
-                problems: others
-                    .chain(table.ignored().into_iter().map(ignored))
-                    .collect(),
+                problems: others.chain(table.ignored().into_iter().map(ignored)).collect(),
                 ..Report::default()
             },
         }
@@ -181,13 +172,7 @@ impl Tally {
         let preview = &mut self.report.preview;
         let at = preview.partition_point(|it| it.row <= row);
         if at < PREVIEW_ROWS {
-            preview.insert(
-                at,
-                StoredRow {
-                    row,
-                    values: values(),
-                },
-            );
+            preview.insert(at, StoredRow { row, values: values() });
             preview.truncate(PREVIEW_ROWS);
         }
     }
@@ -199,10 +184,7 @@ impl Tally {
 
     pub(super) fn finish(self) -> Report {
         let rows = self.counted();
-        let mut report = Report {
-            rows,
-            ..self.report
-        };
+        let mut report = Report { rows, ..self.report };
         report.problems.sort_by_key(|problem| problem.row);
         report
     }

@@ -19,14 +19,12 @@ pub(super) const UNVERIFIED_ADDRESS: &str = "unverified_address";
 pub(super) fn accounts_of(view: &ReadView<'_>, batch: &Batch) -> Vec<Option<User>> {
     let unproven = |user: Option<User>| user.filter(|user| is_unproven(view.store, user));
     match batch {
-        Batch::Members { rows, .. } => rows
-            .iter()
-            .map(|row| unproven(query::user_by_email(view.store, &row.email)))
-            .collect(),
-        Batch::Bookings { rows, .. } => rows
-            .iter()
-            .map(|row| unproven(query::user(view.store, row.booking.user)))
-            .collect(),
+        Batch::Members { rows, .. } => {
+            rows.iter().map(|row| unproven(query::user_by_email(view.store, &row.email))).collect()
+        }
+        Batch::Bookings { rows, .. } => {
+            rows.iter().map(|row| unproven(query::user(view.store, row.booking.user))).collect()
+        }
     }
 }
 

@@ -79,19 +79,12 @@ impl TokenEmail {
             EmailKind::Registration => {
                 let to: String =
                     url::form_urlencoded::byte_serialize(self.to.as_str().as_bytes()).collect();
-                (
-                    "registration",
-                    format!("/register?invite={token}&email={to}"),
-                )
+                ("registration", format!("/register?invite={token}&email={to}"))
             }
             EmailKind::RoomRequest => ("room-request", with_token("/requests/confirm")),
             EmailKind::AddressChanged => ("address-changed", "/sign-in".to_owned()),
         };
-        let about = self
-            .about
-            .as_ref()
-            .map(|it| format!("\n\n{it}"))
-            .unwrap_or_default();
+        let about = self.about.as_ref().map(|it| format!("\n\n{it}")).unwrap_or_default();
         self.render_link(id, public_url, &path, &[("about", &about)])
     }
 
@@ -115,10 +108,7 @@ impl TokenEmail {
         let mut text =
             texts.format(id, more().chain([("link", link.as_str().into()), brand()])) + "\n";
         let mut subject = texts.format(&format!("{id}-subject"), more().chain([brand()]));
-        if matches!(
-            self.purpose,
-            EmailKind::Invitation | EmailKind::Registration
-        ) {
+        if matches!(self.purpose, EmailKind::Invitation | EmailKind::Registration) {
             text = format!(
                 "{}\n\n{text}",
                 texts.greeting(self.name.as_ref().map(DisplayName::as_str))
@@ -142,10 +132,7 @@ impl TokenEmail {
             id: format!("{}@mesto", self.message_id),
             to: self.to.to_string(),
             language: texts.tag,
-            html: self
-                .brand
-                .document(texts.tag, &subject, &body)
-                .into_string(),
+            html: self.brand.document(texts.tag, &subject, &body).into_string(),
             subject,
             text,
             calendar: None,
@@ -167,16 +154,10 @@ mod tests {
         for texts in languages() {
             for (purpose, path) in [
                 (EmailKind::PasswordReset, "password-reset?token=s3cret"),
-                (
-                    EmailKind::EmailVerification,
-                    "email-verification?token=s3cret",
-                ),
+                (EmailKind::EmailVerification, "email-verification?token=s3cret"),
                 (EmailKind::EmailChange, "email-verification?token=s3cret"),
                 (EmailKind::Invitation, "password-reset?token=s3cret"),
-                (
-                    EmailKind::Registration,
-                    "register?invite=s3cret&email=a%2Bb%40example.com",
-                ),
+                (EmailKind::Registration, "register?invite=s3cret&email=a%2Bb%40example.com"),
             ] {
                 let content = TokenEmail {
                     language: texts.tag.parse().expect("a language"),
@@ -187,11 +168,7 @@ mod tests {
                 let email = content.render("https://mesto.example/");
                 assert!(!format!("{content:?} {email:?}").contains("s3cret"));
                 let link = format!("https://mesto.example/{path}");
-                assert!(
-                    email.text.contains(&format!(":\n\n{link}\n\n")),
-                    "{}",
-                    email.text
-                );
+                assert!(email.text.contains(&format!(":\n\n{link}\n\n")), "{}", email.text);
                 let button = format!("href=\"{}\"", link.replace('&', "&amp;"));
                 assert!(
                     email.html.contains(&button) && !email.html.contains("<b>"),

@@ -152,9 +152,8 @@ impl BookingEmail {
                         format!("{}/bookings/{id}", origin.public_url.trim_end_matches('/'))
                     }),
                 };
-                let host = attendee
-                    .as_ref()
-                    .and_then(|_| host_name(view, &booking, to.is_verified));
+                let host =
+                    attendee.as_ref().and_then(|_| host_name(view, &booking, to.is_verified));
                 let account = query::user(view.store, booking.user)
                     .filter(|it| attendee.is_some() && it.email_verified_at.is_some());
                 let reply_to = account.and_then(|it| it.email).map(String::from);
@@ -179,11 +178,7 @@ impl BookingEmail {
                 };
                 let date = viewer.date(&booking, attendee);
                 language = date.details.language.unwrap_or(language);
-                (
-                    about_booking(&viewer, event, &notification, &date)?,
-                    link,
-                    reply_to,
-                )
+                (about_booking(&viewer, event, &notification, &date)?, link, reply_to)
             }
             Subject::Wait(wait) => (about_wait(view, event, wait)?, None, None),
         };
@@ -211,16 +206,9 @@ fn footnotes(
     address: Option<&String>,
     link: Option<&String>,
 ) -> Vec<String> {
-    let address = address
-        .filter(|it| Some(*it) != host)
-        .map(|it| format!(" <{it}>"));
-    let host = host.map(|it| {
-        format!(
-            "{}: {it}{}",
-            texts.get("row-organiser"),
-            address.unwrap_or_default()
-        )
-    });
+    let address = address.filter(|it| Some(*it) != host).map(|it| format!(" <{it}>"));
+    let host = host
+        .map(|it| format!("{}: {it}{}", texts.get("row-organiser"), address.unwrap_or_default()));
     let link = link.map(|it| format!("{}: {it}", texts.get("open-invitation")));
     host.into_iter().chain(link).collect()
 }
@@ -244,28 +232,18 @@ fn about_booking(
     let entry = query::events_of_entry(view.store, event.index)
         .take_while(|_| is_of_series || topic == Topic::Changed);
     let entry = Vec::from_iter(entry.map(|it| it.kind));
-    let cause = if entry.contains(&EventKind::Declined {
-        booking: booking.id,
-    }) {
+    let cause = if entry.contains(&EventKind::Declined { booking: booking.id }) {
         Some(Cause::NotApproved).filter(|_| booking.is_active() && !booking.is_pending())
     } else {
         let is_own = wording != Wording::ToAttendee && wording != Wording::ToGuest;
-        (is_own
-            && entry.contains(&EventKind::PlaceChanged {
-                booking: booking.id,
-            }))
-        .then_some(Cause::Place)
+        (is_own && entry.contains(&EventKind::PlaceChanged { booking: booking.id }))
+            .then_some(Cause::Place)
     };
-    let dates = if booking.recurring_event().is_some() {
-        viewer.dates_beside(date)
-    } else {
-        Vec::new()
-    };
+    let dates =
+        if booking.recurring_event().is_some() { viewer.dates_beside(date) } else { Vec::new() };
     let mut rows = rows(viewer, event, (topic, wording, cause), date);
-    if let Some((series, _)) = booking
-        .series
-        .filter(|_| is_of_series)
-        .and_then(|id| query::series(view.store, id))
+    if let Some((series, _)) =
+        booking.series.filter(|_| is_of_series).and_then(|id| query::series(view.store, id))
     {
         let rule = Pattern::from(series.rule).dates(series.first.0?);
         rows.extend(series_rows(view.now, &entry, &dates, &rule));
@@ -276,13 +254,7 @@ fn about_booking(
         wording,
         approval: booking.approval.0,
         cause,
-        place: place(
-            view,
-            &hall,
-            desk.label.to_string(),
-            desk.kind(),
-            booking.interval,
-        )?,
+        place: place(view, &hall, desk.label.to_string(), desk.kind(), booking.interval)?,
         rows,
         events: viewer.events(event, topic, date, &dates),
     })
@@ -295,16 +267,11 @@ fn rows(
     date: &Date,
 ) -> Vec<Row> {
     let (view, details, booking) = (viewer.view, &date.details, &date.details.booking);
-    let (to_user, to_attendee, is_removal) = (
-        viewer.addressee == Addressee::User,
-        wording == Wording::ToAttendee,
-        is_removal(topic),
-    );
+    let (to_user, to_attendee, is_removal) =
+        (viewer.addressee == Addressee::User, wording == Wording::ToAttendee, is_removal(topic));
     let is_news = to_user && matches!(topic, Topic::Booked | Topic::Changed);
-    let is_uninformed = details
-        .guest
-        .as_ref()
-        .is_some_and(|it| it.person.email.is_some() && !it.is_informed());
+    let is_uninformed =
+        details.guest.as_ref().is_some_and(|it| it.person.email.is_some() && !it.is_informed());
     let not_emailed = details
         .attendees
         .iter()
@@ -330,22 +297,15 @@ fn rows(
     // The reason belongs to the cancellation or the decision that is in force, and to no earlier event.
     let is_of_reason = topic == Topic::Cancelled && booking.cancelled_at == Some(event.at)
         || cause == Some(Cause::NotApproved);
-    let reason = details
-        .notice
-        .clone()
-        .filter(|_| is_of_reason && !to_attendee)
-        .and_then(|it| {
-            if event.actor == Actor::Member(booking.user) {
-                viewer.quote(booking, it)
-            } else {
-                Some(Quoted::trusted(it))
-            }
-        });
-    let approved = details
-        .approved_label
-        .as_ref()
-        .zip(booking.approved_as.0.as_ref())
-        .filter(|_| to_user);
+    let reason = details.notice.clone().filter(|_| is_of_reason && !to_attendee).and_then(|it| {
+        if event.actor == Actor::Member(booking.user) {
+            viewer.quote(booking, it)
+        } else {
+            Some(Quoted::trusted(it))
+        }
+    });
+    let approved =
+        details.approved_label.as_ref().zip(booking.approved_as.0.as_ref()).filter(|_| to_user);
     let address = query::space(view.store, booking.space).and_then(|it| it.details.address.0);
     let rows = [
         date.title.clone().map(Row::Title),
@@ -361,45 +321,32 @@ fn rows(
         Some(Row::Time),
         approved.map(|(label, it)| Row::ApprovedAs(label.to_string(), it.interval)),
         (booking.hold.filter(|_| topic == Topic::Held)).map(|it| Row::HeldUntil(it.until)),
-        (booking
-            .check_in
-            .filter(|_| is_awaited && !is_removal && !to_attendee))
-        .map(|it| Row::CheckInBy(it.ends())),
+        (booking.check_in.filter(|_| is_awaited && !is_removal && !to_attendee))
+            .map(|it| Row::CheckInBy(it.ends())),
         (to_user && !is_removal && balance::has_overage(view.store, booking))
             .then_some(Row::Overage),
         reason.map(Row::Reason),
-        date.description
-            .clone()
-            .filter(|_| !is_removal)
-            .map(Row::Description),
+        date.description.clone().filter(|_| !is_removal).map(Row::Description),
     ];
     rows.into_iter().flatten().collect()
 }
 
 /// The dates that an entry has reached, and all that are unusual now, because this email may have taken the place of earlier ones.
 fn series_rows(now: Instant, entry: &[EventKind], dates: &[Date], rule: &[LocalDate]) -> Vec<Row> {
-    let affected = dates.iter().filter(|it| {
-        entry
-            .iter()
-            .any(|kind| kind.booking() == Some(it.details.booking.id))
-    });
+    let affected = dates
+        .iter()
+        .filter(|it| entry.iter().any(|kind| kind.booking() == Some(it.details.booking.id)));
     let upcoming = || dates.iter().filter(|it| it.event.interval.ends() > now);
     let on = Vec::from_iter(upcoming().filter(|it| it.is_on()));
     let shape = |it: &Date| {
-        (
-            it.details.booking.desk,
-            it.details.booking.local.minute,
-            it.event.interval.length_ms(),
-        )
+        (it.details.booking.desk, it.details.booking.local.minute, it.event.interval.length_ms())
     };
     let usual = on
         .iter()
         .map(|it| shape(it))
         .max_by_key(|one| on.iter().filter(|it| shape(it) == *one).count());
     let is_off_rule = |it: &Date| !rule.contains(&it.details.booking.local.date);
-    let other = on
-        .iter()
-        .filter(|it| Some(shape(it)) != usual || is_off_rule(it));
+    let other = on.iter().filter(|it| Some(shape(it)) != usual || is_off_rule(it));
     let other =
         other.map(|it| Row::OtherDate(it.details.desk_label.to_string(), it.event.interval));
     let last = on.last().map(|it| it.event.interval.starts());
@@ -410,10 +357,7 @@ fn series_rows(now: Instant, entry: &[EventKind], dates: &[Date], rule: &[LocalD
     let mut rows = vec![Row::Affected(affected.count())];
     rows.extend(last.map(|it| Row::Dates(on.len(), it)));
     rows.extend(other.take(LISTED_DATES_MAX));
-    rows.extend(
-        gone.take(LISTED_DATES_MAX)
-            .map(|it| Row::CancelledDate(it.event.interval)),
-    );
+    rows.extend(gone.take(LISTED_DATES_MAX).map(|it| Row::CancelledDate(it.event.interval)));
     rows
 }
 
@@ -438,10 +382,7 @@ fn place(
 /// The subject of an ended waitlist entry: a desk, a zone or a hall.
 fn about_wait(view: &ReadView<'_>, event: &Event, wait: WaitId) -> Option<About> {
     let joined = query::event_of_wait(view.store, wait)?;
-    let EventKind::WaitJoined {
-        interval, wanted, ..
-    } = joined.kind
-    else {
+    let EventKind::WaitJoined { interval, wanted, .. } = joined.kind else {
         return None;
     };
     let hall = query::hall(view.store, wanted.hall)?;
@@ -451,19 +392,9 @@ fn about_wait(view: &ReadView<'_>, event: &Event, wait: WaitId) -> Option<About>
         || zone.map_or(&hall.name, |it| &it.name).to_string(),
         |it| it.label.to_string(),
     );
-    let is_displaced = matches!(
-        event.kind,
-        EventKind::WaitEnded {
-            why: EndOfWait::NoPlace,
-            ..
-        }
-    );
+    let is_displaced = matches!(event.kind, EventKind::WaitEnded { why: EndOfWait::NoPlace, .. });
     Some(About {
-        wording: if is_displaced {
-            Wording::Displaced
-        } else {
-            Wording::Own
-        },
+        wording: if is_displaced { Wording::Displaced } else { Wording::Own },
         approval: None,
         cause: None,
         place: place(view, &hall, name, wanted.kind(), interval)?,

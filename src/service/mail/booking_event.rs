@@ -65,68 +65,39 @@ impl Viewer<'_> {
     pub(super) fn date(&self, booking: &Booking, attendee: Option<Attendee>) -> Date {
         let reader = match &attendee {
             Some(it) if it.state == Attendance::Removed => Reader::Outsider,
-            Some(_) => Reader::Invitee {
-                is_verified: self.is_verified,
-            },
+            Some(_) => Reader::Invitee { is_verified: self.is_verified },
             None if self.addressee == Addressee::Guest => Reader::Guest,
             None => Actor::Member(self.user).into(),
         };
         let details = self.view.details(booking, reader);
         let title = details.title.clone().and_then(|it| self.quote(booking, it));
-        let description = details
-            .description
-            .clone()
-            .and_then(|it| self.quote(booking, it));
+        let description = details.description.clone().and_then(|it| self.quote(booking, it));
         // A guest's address may be anybody's, so a guest gets no text that the host chose.
-        let guest = details
-            .guest
-            .as_ref()
-            .filter(|_| self.addressee == Addressee::User);
+        let guest = details.guest.as_ref().filter(|_| self.addressee == Addressee::User);
         let guest_name = guest.and_then(|it| self.quote(booking, it.person.name.clone()));
         let owned = |it: &Quoted| it.as_str().to_owned();
-        let event = event_of(
-            self.view,
-            booking,
-            title.iter().chain(&guest_name).map(owned),
-        );
+        let event = event_of(self.view, booking, title.iter().chain(&guest_name).map(owned));
         let mut event =
             event.described(description.iter().map(owned).chain(self.footnotes.clone()));
         let has_accepted = attendee.as_ref().is_none_or(|it| it.accepted.0.is_some());
-        event.parties = Some(ical::Parties {
-            has_accepted,
-            ..self.parties.clone()
-        });
+        event.parties = Some(ical::Parties { has_accepted, ..self.parties.clone() });
         if attendee.as_ref().is_some_and(|it| !it.is_invited()) {
             event.status = ical::Status::Cancelled;
         }
-        Date {
-            details,
-            attendee,
-            title,
-            description,
-            guest_name,
-            event,
-        }
+        Date { details, attendee, title, description, guest_name, event }
     }
 
     /// All dates of a recurring event that the recipient has or had, in order of start.
     pub(super) fn dates_beside(&self, date: &Date) -> Vec<Date> {
         let (store, meeting) = (self.view.store, Meeting::of(&date.details.booking));
-        let listed = date
-            .attendee
-            .as_ref()
-            .and_then(|it| Some((it.number, it.person.email.as_ref()?)));
+        let listed =
+            date.attendee.as_ref().and_then(|it| Some((it.number, it.person.email.as_ref()?)));
         let mut dates: Vec<Date> = match listed {
             Some((number, address)) => {
                 let dates = query::dates_with(store, meeting, number, address).into_iter();
-                dates
-                    .map(|it| self.date(&it.booking, Some(it.attendee)))
-                    .collect()
+                dates.map(|it| self.date(&it.booking, Some(it.attendee))).collect()
             }
-            None => query::dates_of(store, meeting)
-                .iter()
-                .map(|it| self.date(it, None))
-                .collect(),
+            None => query::dates_of(store, meeting).iter().map(|it| self.date(it, None)).collect(),
         };
         dates.sort_by_key(|it| it.event.interval);
         dates
@@ -142,18 +113,12 @@ impl Viewer<'_> {
     ) -> Vec<ical::Event> {
         let booking = &date.details.booking;
         // A calendar program ignores a message whose stamp is not later than that of the last one.
-        let current = ical::Event {
-            changed_at: date.event.changed_at.max(cause.at),
-            ..date.event.clone()
-        };
-        if let Some((series, _)) = booking
-            .recurring_event()
-            .and_then(|id| query::series(self.view.store, id))
+        let current =
+            ical::Event { changed_at: date.event.changed_at.max(cause.at), ..date.event.clone() };
+        if let Some((series, _)) =
+            booking.recurring_event().and_then(|id| query::series(self.view.store, id))
         {
-            let on = dates
-                .iter()
-                .filter(|it| it.is_on())
-                .map(|it| it.event.clone());
+            let on = dates.iter().filter(|it| it.is_on()).map(|it| it.event.clone());
             return recurring_event(self.view, &series, on.collect(), current);
         }
         if booking.is_active() || is_removal(topic) {
@@ -169,9 +134,7 @@ pub(super) fn has_proven_authors(view: &ReadView<'_>, booking: &Booking) -> bool
     let made = events.find(|it| it.kind.booking() == Some(booking.id));
     let maker = made.as_ref().and_then(cause_of);
     let authors = maker.into_iter().chain([booking.user]);
-    authors
-        .filter_map(|it| query::user(view.store, it))
-        .all(|it| is_proven(&it))
+    authors.filter_map(|it| query::user(view.store, it)).all(|it| is_proven(&it))
 }
 
 pub(super) fn is_removal(topic: Topic) -> bool {
@@ -192,16 +155,9 @@ fn before_removal(
         .find(|it| is_removal(it.topic) && !matches!(it.addressee, Addressee::Attendee(_)))?;
     let is_unsent = removal.email.number() >= query::mail_outbox(view.store).cursor
         || query::failed_email(view.store, removal.email).is_some_and(|it| it.retry_at.is_some());
-    let is_request = booking
-        .approval
-        .0
-        .is_some_and(|it| it != Approval::Approved);
+    let is_request = booking.approval.0.is_some_and(|it| it != Approval::Approved);
     is_unsent.then(|| ical::Event {
-        status: if is_request {
-            ical::Status::Tentative
-        } else {
-            ical::Status::Confirmed
-        },
+        status: if is_request { ical::Status::Tentative } else { ical::Status::Confirmed },
         sequence: current.sequence - 1,
         changed_at: event.at,
         ..current

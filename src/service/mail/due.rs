@@ -105,21 +105,19 @@ impl Service {
         let (mut found, mut after) = (Vec::new(), None);
         // One read for each page, so that a long list does not keep `apply` waiting.
         loop {
-            let look = |view: &ReadView<'_>| {
-                if query::mail_outbox(view.store).waiting == 0 {
-                    return None;
-                }
-                let page = query::failed_emails(view.store, after, query::MAX_PAGE_ITEMS);
-                let due = page
-                    .items
-                    .iter()
-                    .filter(|it| is_due(view, it) && wanted(it));
-                found.extend(due.map(|failed| Retry {
-                    id: failed.email,
-                    email: planned(view, failed.email),
-                }));
-                page.next
-            };
+            let look =
+                |view: &ReadView<'_>| {
+                    if query::mail_outbox(view.store).waiting == 0 {
+                        return None;
+                    }
+                    let page = query::failed_emails(view.store, after, query::MAX_PAGE_ITEMS);
+                    let due = page.items.iter().filter(|it| is_due(view, it) && wanted(it));
+                    found.extend(due.map(|failed| Retry {
+                        id: failed.email,
+                        email: planned(view, failed.email),
+                    }));
+                    page.next
+                };
             after = self.read_local(look)?.value;
             if after.is_none() {
                 return Ok(found);
@@ -156,19 +154,12 @@ impl Batch {
             if number >= backlog.end || self.new.len() == MAX_REPORTED {
                 return false;
             }
-            let is_sent = |id| {
-                *successors
-                    .entry(id)
-                    .or_insert_with(|| planned(view, id).is_some())
-            };
+            let is_sent = |id| *successors.entry(id).or_insert_with(|| planned(view, id).is_some());
             let is_overtaken = backlog.successor(event).is_some_and(is_sent);
             let is_old = !of_any_age && event.at.plus_ms(MAX_AGE_MS) < view.now;
             match (!is_overtaken).then(|| plan(view, event)).flatten() {
                 None => {}
-                Some(Delivery {
-                    content: Content::Booking,
-                    ..
-                }) if is_old => self.too_old += 1,
+                Some(Delivery { content: Content::Booking, .. }) if is_old => self.too_old += 1,
                 Some(_) if backlog.is_fresh_change(event) => {
                     self.is_held = true;
                     return false;

@@ -51,12 +51,8 @@ impl FileTransport {
         for file in &files {
             unless_gone(fs::set_permissions(file, Permissions::from_mode(0o600)))?;
         }
-        let folder = Arc::new(Folder {
-            path: path.to_owned(),
-            kind,
-            capacity,
-            files: Mutex::new(files),
-        });
+        let folder =
+            Arc::new(Folder { path: path.to_owned(), kind, capacity, files: Mutex::new(files) });
         Ok(Self { from, folder })
     }
 }
@@ -96,20 +92,15 @@ impl Folder {
             *files = list(&self.path)?;
         }
         files.retain(|file| *file != target && *file != draft);
-        let excess = (files.len() + 1)
-            .saturating_sub(self.capacity)
-            .min(files.len());
+        let excess = (files.len() + 1).saturating_sub(self.capacity).min(files.len());
         for oldest in files.drain(..excess) {
             unless_gone(fs::remove_file(oldest))?;
         }
         // A draft that a crash left behind would keep its old mode.
         unless_gone(fs::remove_file(&draft))?;
         let write = || {
-            let mut file = OpenOptions::new()
-                .write(true)
-                .create_new(true)
-                .mode(0o600)
-                .open(&draft)?;
+            let mut file =
+                OpenOptions::new().write(true).create_new(true).mode(0o600).open(&draft)?;
             file.write_all(bytes)?;
             if self.kind == FolderKind::Tokens {
                 file.sync_all()?;
@@ -128,10 +119,7 @@ fn list(folder: &Path) -> io::Result<VecDeque<PathBuf>> {
     let mut files = Vec::new();
     for entry in fs::read_dir(folder)? {
         let path = entry?.path();
-        if path
-            .extension()
-            .is_some_and(|it| it == "eml" || it == "part")
-        {
+        if path.extension().is_some_and(|it| it == "eml" || it == "part") {
             let modified = path.metadata().and_then(|it| it.modified());
             files.push((modified.ok(), path));
         }
@@ -151,10 +139,7 @@ fn unless_gone(result: io::Result<()>) -> io::Result<()> {
 /// Replaces every character that could mean something to a file system.
 fn sanitize(name: &str) -> String {
     let harmless = |it: char| it.is_ascii_alphanumeric() || matches!(it, '_' | '-' | '@');
-    name.chars()
-        .map(|it| if harmless(it) { it } else { '-' })
-        .take(120)
-        .collect()
+    name.chars().map(|it| if harmless(it) { it } else { '-' }).take(120).collect()
 }
 
 #[cfg(test)]
@@ -181,9 +166,7 @@ mod tests {
 
     fn names(folder: &Path) -> Vec<std::ffi::OsString> {
         let entries = fs::read_dir(folder).expect("a folder");
-        let mut names: Vec<_> = entries
-            .map(|entry| entry.expect("an entry").file_name())
-            .collect();
+        let mut names: Vec<_> = entries.map(|entry| entry.expect("an entry").file_name()).collect();
         names.sort();
         names
     }
@@ -267,10 +250,7 @@ mod tests {
             chmod(path, 0o644);
         }
         let transport = open(home.path(), FolderKind::Tokens);
-        assert_eq!(
-            [mode(home.path()), mode(&old), mode(&draft)],
-            [0o700, 0o600, 0o600]
-        );
+        assert_eq!([mode(home.path()), mode(&old), mode(&draft)], [0o700, 0o600, 0o600]);
         // A draft that a crash left behind is created anew, whatever its mode.
         chmod(&draft, 0o644);
         transport.send(&email("id1@mesto")).await.expect("sent");

@@ -60,10 +60,7 @@ struct Streak {
 
 impl Health {
     pub(super) fn rarely_used() -> Self {
-        Self {
-            is_rarely_used: true,
-            ..Self::default()
-        }
+        Self { is_rarely_used: true, ..Self::default() }
     }
 
     /// Records the result of an attempt. Returns whether the result is attributed to this email; if not, it may be part of an
@@ -88,10 +85,9 @@ impl Health {
                 self.streak.begin_probes();
                 false
             }
-            Err(SendError::Inconclusive {
-                code,
-                blames_account,
-            }) => self.note_inconclusive(id, to, code, blames_account),
+            Err(SendError::Inconclusive { code, blames_account }) => {
+                self.note_inconclusive(id, to, code, blames_account)
+            }
         }
     }
 
@@ -103,11 +99,7 @@ impl Health {
         let rounds = self.failing.get(to).map_or(0, |before| {
             before.rounds + usize::from(success.is_some_and(|(it, _)| it > before.last_attempt))
         });
-        let failing = Failing {
-            rounds,
-            last_attempt: self.attempts,
-            last_email: id.to_owned(),
-        };
+        let failing = Failing { rounds, last_attempt: self.attempts, last_email: id.to_owned() };
         self.failing.insert(to.to_owned(), failing);
         let streak = &mut self.streak;
         insert_bounded(&mut streak.recipients, to);
@@ -137,9 +129,7 @@ impl Health {
     pub(super) fn note_silence(&mut self, began: Instant) {
         if self.last_success.is_none_or(|(_, at)| at < began) {
             let (cause, code) = (OutageCause::Timeout, NO_REPLY);
-            self.streak
-                .outage
-                .get_or_insert(OutageReason { cause, code });
+            self.streak.outage.get_or_insert(OutageReason { cause, code });
         }
     }
 

@@ -84,8 +84,7 @@ impl LinkEmail {
                     (true, None) => ("staff-request", "/admin/requests".to_owned()),
                     (true, Some(_)) => ("staff-change", "/admin/requests".to_owned()),
                     (false, _) => {
-                        view.details(&booking, Actor::Member(user))
-                            .approved_answers?;
+                        view.details(&booking, Actor::Member(user)).approved_answers?;
                         ("staff-answers", format!("/bookings/{}", booking.id))
                     }
                 };
@@ -102,38 +101,24 @@ impl LinkEmail {
                 (
                     user,
                     query::user(view.store, user).filter(is_staff)?.email?,
-                    LinkEmail::Request {
-                        id,
-                        path,
-                        place,
-                        interval,
-                        time_zone: space.time_zone,
-                    },
+                    LinkEmail::Request { id, path, place, interval, time_zone: space.time_zone },
                 )
             }
             EventKind::VisitorArrived { visitor } => {
                 let visitor = query::visitor(view.store, visitor)?;
-                arrival(
-                    view,
-                    visitor.host?,
-                    UserText::new(visitor.person.name, true),
-                )?
+                arrival(view, visitor.host?, UserText::new(visitor.person.name, true))?
             }
             EventKind::AttendeeArrived { booking, number } => {
                 let booking = query::booking(view.store, booking)?;
-                let listed = view
-                    .details(&booking, Actor::Member(booking.user))
-                    .attendees;
-                let attendee = listed
-                    .iter()
-                    .find(|it| it.number == number && it.is_invited())?;
+                let listed = view.details(&booking, Actor::Member(booking.user)).attendees;
+                let attendee = listed.iter().find(|it| it.number == number && it.is_invited())?;
                 let name =
                     UserText::new(attendee.person.label(), has_proven_authors(view, &booking));
                 arrival(view, booking.user, name)?
             }
-            EventKind::AttendeeDeclined {
-                booking, number, ..
-            } => decline(view, &query::booking(view.store, booking)?, number)?,
+            EventKind::AttendeeDeclined { booking, number, .. } => {
+                decline(view, &query::booking(view.store, booking)?, number)?
+            }
             EventKind::OrganiserEmailDue { group } => {
                 let group = OrganisedGroup::of(view, group)?;
                 let user = query::user(view.store, group.group.organiser)?;
@@ -143,26 +128,14 @@ impl LinkEmail {
             }
             _ => {
                 let (user, email) = SecurityEmail::of(view, event)?;
-                (
-                    user,
-                    query::user(view.store, user)?.email?,
-                    LinkEmail::Security(email),
-                )
+                (user, query::user(view.store, user)?.email?, LinkEmail::Security(email))
             }
         };
         let account = query::user_by_email(view.store, &to);
         // A manager can invite one address again and again, so invitations count towards the rate limit of unverified addresses.
         let is_verified = !matches!(topic, LinkEmail::TeamInvitation(_))
             && account.is_some_and(|it| it.email_verified_at.is_some());
-        Some((
-            Recipient {
-                has_account: true,
-                user,
-                address: to,
-                is_verified,
-            },
-            topic,
-        ))
+        Some((Recipient { has_account: true, user, address: to, is_verified }, topic))
     }
 
     /// `frame` has the recipient, the id and the brand.
@@ -174,13 +147,7 @@ impl LinkEmail {
                 "/team",
                 &[("team", team.as_str())],
             ),
-            LinkEmail::Request {
-                id,
-                path,
-                place,
-                interval,
-                time_zone,
-            } => {
+            LinkEmail::Request { id, path, place, interval, time_zone } => {
                 let when = super::render::when_in(frame.language, *interval, time_zone);
                 frame.render_link(id, public_url, path, &[("place", place), ("when", &when)])
             }
@@ -190,22 +157,13 @@ impl LinkEmail {
                 "/bookings",
                 &[("name", name.as_ref().map_or("…", Quoted::as_str))],
             ),
-            LinkEmail::Declined {
-                name,
-                when: (interval, zone),
-                is_series,
-                path,
-            } => {
+            LinkEmail::Declined { name, when: (interval, zone), is_series, path } => {
                 let (name, when) = (
                     name.as_ref().map_or("…", Quoted::as_str),
                     super::render::when_in(frame.language, *interval, zone),
                 );
                 frame.render_link(
-                    if *is_series {
-                        "series-declined"
-                    } else {
-                        "attendee-declined"
-                    },
+                    if *is_series { "series-declined" } else { "attendee-declined" },
                     public_url,
                     path,
                     &[("name", name), ("when", &when)],
@@ -273,10 +231,8 @@ fn decline(
         query::user(view.store, booking.user)?,
         view.details(booking, Actor::Member(booking.user)),
     );
-    let mut declined = details
-        .attendees
-        .iter()
-        .filter(|it| !it.is_invited() && it.user != Some(host.id));
+    let mut declined =
+        details.attendees.iter().filter(|it| !it.is_invited() && it.user != Some(host.id));
     let person = &declined.find(|it| it.number == number)?.person;
     let mut later = query::dates_with(
         view.store,

@@ -251,11 +251,8 @@ impl Mailer {
         let limit = max_failed_emails(self.service.replica().format());
         term.is_catching_up |= self.service.mail_outbox()?.waiting > limit / 2;
         self.settle_slow(term).await?;
-        let retried = if std::mem::take(&mut term.is_making_way) {
-            0
-        } else {
-            self.retry(term).await?
-        };
+        let retried =
+            if std::mem::take(&mut term.is_making_way) { 0 } else { self.retry(term).await? };
         let (sent, more) = self.send_new(term, limit).await?;
         self.report_outage(term).await?;
         Ok((retried + sent > 0 || more).then_some(retried + sent))
@@ -274,10 +271,8 @@ impl Mailer {
         if waiting < limit / 32 {
             term.throttled.clear();
         }
-        let batch = self
-            .service
-            .mail_batch(&mut term.backlog, term.looked, term.is_catching_up)
-            .await?;
+        let batch =
+            self.service.mail_batch(&mut term.backlog, term.looked, term.is_catching_up).await?;
         let (began, mut sent, mut failed) = (Instant::now(), 0, Vec::new());
         let (mut to, mut more, mut given_up) = (batch.to, batch.more && !batch.is_held, 0);
         let mut threads = Vec::new();
@@ -296,9 +291,7 @@ impl Mailer {
                 && room > 0
                 && email.event.at.plus_ms(MAX_AGE_MS / 2).as_ms() < self.service.now_ms();
             // Where there is little room to wait, an email is sent rather than merged.
-            let throttled = self
-                .throttled(&email)
-                .filter(|it| !it.only_merges || room > limit / 8);
+            let throttled = self.throttled(&email).filter(|it| !it.only_merges || room > limit / 8);
             // With each failure comes whether the email may be given up if the list is full.
             let (attempt, may_give_up) = if let Some(Throttled { wait_ms, .. }) = throttled {
                 let trouble = if term.may_wait(&email, room, limit) {
@@ -351,10 +344,7 @@ impl Mailer {
             more && sent == 0 && failed.len() > given_up && !term.health.is_unavailable();
         let passed = index_of(to).saturating_sub(index_of(batch.from));
         if (sent > 0 && to > batch.from) || !failed.is_empty() || passed >= QUIET_RECORDS {
-            let cursor = self
-                .service
-                .advance_mail(&context(), batch.from, to, failed)
-                .await?;
+            let cursor = self.service.advance_mail(&context(), batch.from, to, failed).await?;
             if cursor != to {
                 // An earlier proposal by this node or another, whose outcome was unknown, came first. The results just obtained
                 // for the emails covered by its cursor are not recorded, so those emails are tried again.
@@ -399,10 +389,7 @@ impl Mailer {
         if term.health.is_unavailable() {
             return Ok((0, false));
         }
-        let batch = self
-            .service
-            .mail_batch(&mut term.backlog, term.looked_ahead, true)
-            .await?;
+        let batch = self.service.mail_batch(&mut term.backlog, term.looked_ahead, true).await?;
         let other = batch.new.into_iter().find(|email| {
             !term.health.is_failing(email.to.address.as_str())
                 && term.has_connection_for(&email.to)
@@ -468,9 +455,7 @@ impl Mailer {
         let next_probe = term.health.next_probe();
         // Only an administrator's retry, which resets the attempts, does not wait for the next probe.
         let is_early = next_probe.is_some_and(|at| Instant::now() < at);
-        let mut due = self
-            .service
-            .due_retries(|failed| !is_early || failed.attempts == 0)?;
+        let mut due = self.service.due_retries(|failed| !is_early || failed.attempts == 0)?;
         due.retain(|retry| {
             retry.email.as_ref().is_none_or(|email| {
                 term.has_connection_for(&email.to) && self.throttled(email).is_none()
@@ -497,10 +482,7 @@ impl Mailer {
 
     /// Records the slow attempts that have ended.
     async fn settle_slow(&self, term: &mut Term) -> Result<(), Failure> {
-        let ended: Vec<_> = term
-            .slow
-            .extract_if(.., |it| it.task.is_finished())
-            .collect();
+        let ended: Vec<_> = term.slow.extract_if(.., |it| it.task.is_finished()).collect();
         let mut settled = Vec::new();
         for mut sending in ended {
             let result = sending.result().await;
@@ -529,10 +511,7 @@ impl Mailer {
             }
             return Some(attempt);
         }
-        let still_due = SendAttempt {
-            retry_in_ms: 0,
-            ..attempt
-        };
+        let still_due = SendAttempt { retry_in_ms: 0, ..attempt };
         (failed.attempts == 0 || (is_first_reply && !is_last)).then_some(still_due)
     }
 
@@ -542,11 +521,8 @@ impl Mailer {
             Content::Booking | Content::Link(_) => &self.transport,
             Content::Invitation => &self.token_transport,
         });
-        let (service, origin, due) = (
-            Arc::clone(&self.service),
-            self.origin.clone(),
-            email.clone(),
-        );
+        let (service, origin, due) =
+            (Arc::clone(&self.service), self.origin.clone(), email.clone());
         let attempt = async move {
             let rendered = Box::pin(due.render(&service, &origin)).await;
             match rendered.map_err(|_| SendError::Rejected(UNSENT))? {
@@ -554,11 +530,7 @@ impl Mailer {
                 None => Ok(()),
             }
         };
-        let mut sending = Sending {
-            email,
-            began: Instant::now(),
-            task: tokio::spawn(attempt),
-        };
+        let mut sending = Sending { email, began: Instant::now(), task: tokio::spawn(attempt) };
         let result = if may_detach {
             timeout(BATCH_TIME, sending.result()).await
         } else {
@@ -582,9 +554,7 @@ impl Mailer {
             Err(error) => tracing::info!(email = %id, %user, %error, "cannot send an email"),
         }
         Tried {
-            is_conclusive: term
-                .health
-                .note(&id.to_string(), email.to.address.as_str(), result),
+            is_conclusive: term.health.note(&id.to_string(), email.to.address.as_str(), result),
             result,
         }
     }
@@ -595,9 +565,7 @@ impl Mailer {
         SendAttempt {
             email,
             trouble: result.err().map(SendError::trouble),
-            retry_in_ms: result
-                .err()
-                .map_or(0, |error| retry_in_ms(error, attempts, chance)),
+            retry_in_ms: result.err().map_or(0, |error| retry_in_ms(error, attempts, chance)),
         }
     }
 
@@ -649,11 +617,7 @@ fn context() -> Context {
 }
 
 fn failed_attempt(email: EmailId, trouble: Trouble, retry_in_ms: u64) -> SendAttempt {
-    SendAttempt {
-        email,
-        trouble: Some(trouble),
-        retry_in_ms,
-    }
+    SendAttempt { email, trouble: Some(trouble), retry_in_ms }
 }
 
 fn warn_of_giving_up(emails: usize) {

@@ -37,15 +37,11 @@ pub(super) fn message(email: &Email, from: &Mailbox) -> Result<Message, SendErro
     };
     if let Some((calendar, method)) = &email.calendar {
         let invitation = SinglePart::builder()
-            .header(kind(&format!(
-                "text/calendar; charset=utf-8; method={method}"
-            ))?)
+            .header(kind(&format!("text/calendar; charset=utf-8; method={method}"))?)
             .body(calendar.clone());
         let file = Attachment::new("booking.ics".to_owned())
             .body(calendar.clone(), kind("application/ics")?);
-        body = MultiPart::mixed()
-            .multipart(body.singlepart(invitation))
-            .singlepart(file);
+        body = MultiPart::mixed().multipart(body.singlepart(invitation)).singlepart(file);
     }
     headers(email, from)?.multipart(body).map_err(|_| MALFORMED)
 }
@@ -54,9 +50,7 @@ pub(super) fn message(email: &Email, from: &Mailbox) -> Result<Message, SendErro
 pub(super) fn text_message(email: &Email, from: &Mailbox) -> Result<Message, SendError> {
     let text = email.text.replace('\n', "\r\n").into_bytes();
     let body = Body::dangerous_pre_encoded(text, ContentTransferEncoding::EightBit);
-    headers(email, from)?
-        .singlepart(SinglePart::plain(body))
-        .map_err(|_| MALFORMED)
+    headers(email, from)?.singlepart(SinglePart::plain(body)).map_err(|_| MALFORMED)
 }
 
 fn headers(email: &Email, from: &Mailbox) -> Result<MessageBuilder, SendError> {

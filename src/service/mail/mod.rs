@@ -128,9 +128,9 @@ impl SendError {
             Self::Rejected(trouble) => trouble,
             Self::Unconfirmed => Trouble::Postponed { code: NO_REPLY },
             Self::Inconclusive { code, .. } => Trouble::Postponed { code },
-            Self::Unavailable(reason) => Trouble::Postponed {
-                code: outage_reply_code(reason).unwrap_or(NO_REPLY),
-            },
+            Self::Unavailable(reason) => {
+                Trouble::Postponed { code: outage_reply_code(reason).unwrap_or(NO_REPLY) }
+            }
         }
     }
 }

@@ -78,10 +78,8 @@ impl TokenSource {
         let asked_at = Instant::now();
         let response = tokio::time::timeout(REQUEST_TIMEOUT, Box::pin(self.request(allowed))).await;
         let (status, body) = response.map_err(|_| self.report(SmtpProblem::TokenUnreachable))??;
-        let (text, lifetime) = parse(status, &body).map_err(|why| {
-            self.report(SmtpProblem::TokenRefused)
-                .quoting(&why, &self.secrets)
-        })?;
+        let (text, lifetime) = parse(status, &body)
+            .map_err(|why| self.report(SmtpProblem::TokenRefused).quoting(&why, &self.secrets))?;
         let until = asked_at + lifetime.saturating_sub(EXPIRY_MARGIN).max(lifetime / 2);
         *cached = Some((text.clone(), until));
         let is_cached = false;
@@ -110,18 +108,14 @@ impl TokenSource {
         &self,
         allowed: Option<&[Network]>,
     ) -> Result<(StatusCode, Vec<u8>), SmtpReport> {
-        let (host, in_clear) = (
-            self.host().trim_matches(['[', ']']),
-            self.url.scheme() == "http",
-        );
+        let (host, in_clear) = (self.host().trim_matches(['[', ']']), self.url.scheme() == "http");
         let addresses = address_guard::resolve(host, self.port(), allowed, in_clear).await;
         let addresses = addresses.map_err(|problem| self.report(problem))?;
         let unreachable = |error: reqwest::Error| {
             // The outer errors repeat the URL, and the innermost one says what happened.
             let cause = iter::successors(error.source(), |cause| (*cause).source()).last();
             let cause = cause.map(ToString::to_string).unwrap_or_default();
-            self.report(SmtpProblem::TokenUnreachable)
-                .quoting(&cause, &self.secrets)
+            self.report(SmtpProblem::TokenUnreachable).quoting(&cause, &self.secrets)
         };
         let client = http_client::builder(self.tls.clone())
             .resolve_to_addrs(host, &addresses)

@@ -45,15 +45,11 @@ pub struct ShownEmail {
 
 impl Service {
     pub(super) fn mail_outbox(&self) -> Result<MailOutbox, Failure> {
-        Ok(self
-            .read_local(|view| query::mail_outbox(view.store))?
-            .value)
+        Ok(self.read_local(|view| query::mail_outbox(view.store))?.value)
     }
 
     pub(super) fn failed_email(&self, id: EmailId) -> Result<Option<FailedEmail>, Failure> {
-        Ok(self
-            .read_local(|view| query::failed_email(view.store, id))?
-            .value)
+        Ok(self.read_local(|view| query::failed_email(view.store, id))?.value)
     }
 
     /// Proposes a command of the mailer, and waits until this node has applied it.
@@ -64,9 +60,7 @@ impl Service {
     ) -> Result<Proposed, Failure> {
         let write = Write::unkeyed(context);
         let proposed = self.propose(Actor::System, &write, command.into()).await?;
-        self.replica
-            .wait_applied(proposed.index, self.read_deadline())
-            .await?;
+        self.replica.wait_applied(proposed.index, self.read_deadline()).await?;
         Ok(proposed)
     }
 
@@ -90,8 +84,7 @@ impl Service {
         emails: Vec<SendAttempt>,
     ) -> Result<(), Failure> {
         if !emails.is_empty() {
-            self.propose_mail(context, MailCommand::SettleEmails { emails })
-                .await?;
+            self.propose_mail(context, MailCommand::SettleEmails { emails }).await?;
         }
         Ok(())
     }
@@ -104,8 +97,7 @@ impl Service {
     ) -> Result<(), Failure> {
         if format::has_large_outbox(self.replica.format()) {
             let since = Since;
-            self.propose_mail(context, MailCommand::ReportOutage { reason, since })
-                .await?;
+            self.propose_mail(context, MailCommand::ReportOutage { reason, since }).await?;
         }
         Ok(())
     }
@@ -145,10 +137,7 @@ impl Service {
             };
             MailState {
                 status: self.mail_status(view),
-                failed: Page {
-                    items: page.items.into_iter().map(show).collect(),
-                    next: page.next,
-                },
+                failed: Page { items: page.items.into_iter().map(show).collect(), next: page.next },
                 failing: query::webhooks(view.store)
                     .into_iter()
                     .filter(|hook| hook.failing.is_some())
@@ -187,10 +176,8 @@ impl Service {
         caller: &Caller,
         consistency: Consistency,
     ) -> Result<Indexed<Preferences>, Failure> {
-        self.read(Some(caller), consistency, |view| {
-            query::preferences(view.store, caller.user)
-        })
-        .await
+        self.read(Some(caller), consistency, |view| query::preferences(view.store, caller.user))
+            .await
     }
 
     /// Sets the caller's notification preferences.
@@ -203,9 +190,7 @@ impl Service {
     ) -> Result<u64, Failure> {
         let user = caller.user;
         let command = MailCommand::SetPreferences { user, preferences };
-        let proposed = self
-            .propose(Actor::Member(user), write, command.into())
-            .await?;
+        let proposed = self.propose(Actor::Member(user), write, command.into()).await?;
         Ok(proposed.index)
     }
 
@@ -218,10 +203,7 @@ impl Service {
         language: Language,
     ) -> Result<(), Failure> {
         let read = self.read_local(|view| {
-            (
-                query::preferences(view.store, caller.user),
-                query::settings(view.store).language,
-            )
+            (query::preferences(view.store, caller.user), query::settings(view.store).language)
         });
         let (mut preferences, usual) = read?.value;
         if preferences.language.is_none() && language != usual {
@@ -254,14 +236,9 @@ mod tests {
     #[test]
     fn retry_delays_grow_and_are_bounded() {
         let later = SendError::Rejected(Trouble::Postponed { code: 452 });
-        let waits: Vec<u64> = (0..20)
-            .map(|attempts| retry_in_ms(later, attempts, 0))
-            .collect();
+        let waits: Vec<u64> = (0..20).map(|attempts| retry_in_ms(later, attempts, 0)).collect();
         assert!(waits.is_sorted(), "{waits:?}");
-        assert_eq!(
-            (waits[0], waits[1], waits[19]),
-            (60_000, 120_000, MAX_RETRY_MS)
-        );
+        assert_eq!((waits[0], waits[1], waits[19]), (60_000, 120_000, MAX_RETRY_MS));
         assert_eq!(retry_in_ms(later, 0, 255), 75_000);
     }
 }

@@ -128,10 +128,7 @@ impl Delivery {
         }
         let read = service.read_local(|view| {
             let account = query::user_by_email(view.store, &self.to.address);
-            (
-                language_of(view, account.map(|it| it.id)),
-                query::allows_passwords(view.store),
-            )
+            (language_of(view, account.map(|it| it.id)), query::allows_passwords(view.store))
         });
         let (language, has_passwords) = read?.value;
         let mut content = TokenEmail {

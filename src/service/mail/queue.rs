@@ -132,10 +132,7 @@ impl MailQueue {
     /// Removes all emails to this address, and returns the newest.
     pub fn take_newest_to(&self, address: &str) -> Option<TokenEmail> {
         let mut emails = self.emails.lock();
-        let newest = emails
-            .iter()
-            .rfind(|email| email.to.as_str() == address)
-            .cloned();
+        let newest = emails.iter().rfind(|email| email.to.as_str() == address).cloned();
         emails.retain(|email| email.to.as_str() != address);
         newest
     }
@@ -225,10 +222,7 @@ impl MailQueue {
         }
         let since = status.outage.map(|outage| outage.since).or(since);
         status.waiting = waiting;
-        status.outage = health
-            .outage()
-            .zip(since)
-            .map(|(reason, since)| Outage { since, reason });
+        status.outage = health.outage().zip(since).map(|(reason, since)| Outage { since, reason });
     }
 
     fn give_up(&self, error: SendError, why: &str) {
@@ -261,10 +255,7 @@ mod tests {
         assert!(queue.has_room());
         assert_eq!(queue.push(password_reset("anna@example.com")), Ok(()));
         assert!(!queue.has_room());
-        assert_eq!(
-            queue.push(password_reset("anna@example.com")),
-            Err(QueueFull)
-        );
+        assert_eq!(queue.push(password_reset("anna@example.com")), Err(QueueFull));
         assert!(queue.take().is_some() && queue.take().is_none());
     }
 

@@ -26,11 +26,7 @@ pub(super) fn is_proven(author: &User) -> bool {
 
 impl UserText {
     pub(super) fn new(text: impl Into<String>, is_proven: bool) -> Self {
-        if is_proven {
-            Self::Proven(text.into())
-        } else {
-            Self::Unproven(text.into())
-        }
+        if is_proven { Self::Proven(text.into()) } else { Self::Unproven(text.into()) }
     }
 
     /// A link, an address or a phone number goes only from a proven author, and to a verified address or from a trusted host.
@@ -71,12 +67,7 @@ pub(crate) fn host_name(
     to_verified: bool,
 ) -> Option<String> {
     let takes_any_text = to_verified || query::is_trusted_host(view.store, booking.user);
-    name_of(
-        query::user(view.store, booking.user)?,
-        false,
-        takes_any_text,
-    )
-    .map(|it| it.0)
+    name_of(query::user(view.store, booking.user)?, false, takes_any_text).map(|it| it.0)
 }
 
 fn has_contact(text: &str) -> bool {

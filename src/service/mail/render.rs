@@ -21,15 +21,8 @@ use crate::{
 
 impl BookingEmail {
     pub(super) fn render(&self, brand: &Brand) -> Email {
-        let (
-            texts,
-            About {
-                wording,
-                approval,
-                place,
-                ..
-            },
-        ) = (Texts::of(self.language), &self.about);
+        let (texts, About { wording, approval, place, .. }) =
+            (Texts::of(self.language), &self.about);
         let (topic, variant) = self.fluent_id();
         let of_kind = |id: &str| texts.format(id, [("kind", place.kind.name().into())]);
         let title = of_kind(&format!("{topic}-subject"));
@@ -73,10 +66,7 @@ impl BookingEmail {
                     "row-series",
                     texts.format(
                         "series-until",
-                        [
-                            ("dates", count("series-dates", *all).into()),
-                            ("date", last.into()),
-                        ],
+                        [("dates", count("series-dates", *all).into()), ("date", last.into())],
                     ),
                 )
             }
@@ -104,10 +94,8 @@ impl BookingEmail {
             Row::Reason(text) => ("row-reason", text.as_str().to_owned()),
         });
         let rows = Vec::from_iter(rows.map(|(id, value)| (of_kind(id), value)));
-        let listed: String = rows
-            .iter()
-            .map(|(name, value)| format!("{name}: {value}\n"))
-            .collect();
+        let listed: String =
+            rows.iter().map(|(name, value)| format!("{name}: {value}\n")).collect();
         let open = texts.get(if *wording == Wording::ToAttendee {
             "open-invitation"
         } else {
@@ -144,12 +132,7 @@ impl BookingEmail {
 
     /// The Fluent id of the topic, and the suffix that selects its summary.
     fn fluent_id(&self) -> (&'static str, &'static str) {
-        let About {
-            wording,
-            approval,
-            cause,
-            ..
-        } = self.about;
+        let About { wording, approval, cause, .. } = self.about;
         let actor = match wording {
             Wording::ToGuest => "-to-guest",
             Wording::ToHost => "-to-host",
@@ -157,11 +140,7 @@ impl BookingEmail {
             Wording::Own | Wording::ToAttendee | Wording::Displaced => "",
         };
         let is_request = approval.is_some_and(|it| it != Approval::Approved);
-        let is_unavailable = self
-            .about
-            .rows
-            .iter()
-            .any(|it| matches!(it, Row::Unavailable(_)));
+        let is_unavailable = self.about.rows.iter().any(|it| matches!(it, Row::Unavailable(_)));
         match self.topic {
             Topic::Changed if cause == Some(Cause::Place) && is_unavailable => ("unavailable", ""),
             Topic::Changed if cause == Some(Cause::Place) => ("changed", "-place"),
@@ -212,23 +191,15 @@ fn attachment(events: &[Event]) -> Option<(String, &'static str)> {
         Status::Tentative | Status::Confirmed => Method::Request,
         Status::Cancelled => Method::Cancel,
     };
-    let calendar = Calendar {
-        name: "Mesto".to_owned(),
-        method: Some(method),
-        events: events.to_vec(),
-    };
+    let calendar =
+        Calendar { name: "Mesto".to_owned(), method: Some(method), events: events.to_vec() };
     Some((calendar.render(), method.name()))
 }
 
 /// In the space's local time: `3 March 2026, 10:00–12:00 (Europe/Moscow)`.
 pub(crate) fn when_in(language: Language, interval: Interval, zone: &TimeZoneName) -> String {
     let date = |day| Texts::of(language).date(day);
-    let format = IntervalFormat {
-        first_date: Some(&date),
-        date: &date,
-        time: &time,
-        dash: "–",
-    };
+    let format = IntervalFormat { first_date: Some(&date), date: &date, time: &time, dash: "–" };
     format!("{} ({zone})", format.show(interval, zone))
 }
 
@@ -236,11 +207,7 @@ pub(crate) fn when_in(language: Language, interval: Interval, zone: &TimeZoneNam
 fn moment(email: &BookingEmail, at: Instant) -> String {
     let zone = &email.about.place.time_zone;
     let at = LocalTime::of(at, zone);
-    format!(
-        "{}, {} ({zone})",
-        Texts::of(email.language).date(at.date),
-        time(at.minute)
-    )
+    format!("{}, {} ({zone})", Texts::of(email.language).date(at.date), time(at.minute))
 }
 
 fn time(minute: u16) -> String {
@@ -306,10 +273,9 @@ mod tests {
     #[test]
     fn a_room_is_not_called_a_desk() {
         let topics = [Topic::Booked, Topic::NoShow, Topic::HoldExpired];
-        for (language, desk, room) in [
-            (Language::English, "desk", "room"),
-            (Language::Russian, "стол", "переговорн"),
-        ] {
+        for (language, desk, room) in
+            [(Language::English, "desk", "room"), (Language::Russian, "стол", "переговорн")]
+        {
             for topic in topics {
                 let mut email = booking_email(topic, language, Status::Confirmed);
                 email.about.place.kind = DeskKind::Room;
@@ -352,25 +318,15 @@ mod tests {
             when_in(one.language, interval, &one.about.place.time_zone)
         };
         assert_eq!(until(14), "3 March 2026, 10:00–24:00 (Europe/Moscow)");
-        assert_eq!(
-            until(15),
-            "3 March 2026, 10:00 – 4 March 2026, 01:00 (Europe/Moscow)"
-        );
-        assert_eq!(
-            until(38),
-            "3 March 2026, 10:00 – 4 March 2026, 24:00 (Europe/Moscow)"
-        );
+        assert_eq!(until(15), "3 March 2026, 10:00 – 4 March 2026, 01:00 (Europe/Moscow)");
+        assert_eq!(until(38), "3 March 2026, 10:00 – 4 March 2026, 24:00 (Europe/Moscow)");
     }
 
     #[test]
     fn a_cancelled_booking_is_taken_out_of_the_calendar() {
         let email = booking_email(Topic::Cancelled, Language::English, Status::Cancelled)
             .render(&Brand::default());
-        assert!(
-            email.subject.starts_with("Booking cancelled: A-1"),
-            "{}",
-            email.subject
-        );
+        assert!(email.subject.starts_with("Booking cancelled: A-1"), "{}", email.subject);
         let (calendar, method) = email.calendar.expect("an attachment");
         assert_eq!(method, "CANCEL");
         assert!(calendar.contains("STATUS:CANCELLED\r\n"), "{calendar}");

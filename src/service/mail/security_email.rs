@@ -34,10 +34,7 @@ impl SecurityEmail {
             }
             let cause = SecurityEvent::of(&other).map(|(it, _)| it);
             if other.ordinal < record.ordinal
-                && matches!(
-                    cause,
-                    Some(PasswordReset | PasswordRemoved | AddressChanged)
-                )
+                && matches!(cause, Some(PasswordReset | PasswordRemoved | AddressChanged))
             {
                 // It follows from that one, whose email tells it.
                 return None;
@@ -82,11 +79,7 @@ impl SecurityEmail {
             | SecurityEvent::Readmitted => "security-changed",
         };
         let texts = Texts::of(frame.language);
-        let ended: String = self
-            .ended
-            .iter()
-            .map(|id| format!(" {}", texts.get(id)))
-            .collect();
+        let ended: String = self.ended.iter().map(|id| format!(" {}", texts.get(id))).collect();
         frame.render_link(
             "security",
             public_url,

@@ -48,13 +48,7 @@ impl SmtpTransport {
         let (user, tokens) = match &options.login {
             None => ("", None),
             Some(SmtpLogin::Password { user, .. }) => (user.as_str(), None),
-            Some(SmtpLogin::OAuth2 {
-                user,
-                token_url,
-                client_id,
-                client_secret,
-                scope,
-            }) => {
+            Some(SmtpLogin::OAuth2 { user, token_url, client_id, client_secret, scope }) => {
                 let url = parse_token_url(token_url);
                 let url = url.ok_or_else(|| report(SmtpProblem::InvalidTokenUrl))?;
                 let tokens = TokenSource::new(url, client_id, client_secret, scope);
@@ -70,12 +64,7 @@ impl SmtpTransport {
         let tls = tls.transpose();
         let tls = tls.map_err(|error| report(SmtpProblem::Tls).quoting(&error.to_string(), &[]))?;
         Ok(Self {
-            server: Server {
-                options,
-                from,
-                tls,
-                tokens,
-            },
+            server: Server { options, from, tls, tokens },
             permits: Arc::new(Semaphore::new(CONNECTIONS_MAX)),
             idle: Arc::default(),
             advised_at: Mutex::default(),
@@ -94,9 +83,8 @@ impl SmtpTransport {
     #[crate::boxed]
     pub async fn send_reporting(&self, email: &Email) -> Result<String, SmtpReport> {
         let mut session = Session::new(&self.server, Some(Instant::now() + TEST_TIMEOUT));
-        let (to, message) = self
-            .prepare(email)
-            .map_err(|_| session.report(SmtpProblem::Recipient))?;
+        let (to, message) =
+            self.prepare(email).map_err(|_| session.report(SmtpProblem::Recipient))?;
         let mut connection = Box::pin(session.open()).await?;
         let result = session.transfer(&mut connection, to, &message).await;
         match &result {

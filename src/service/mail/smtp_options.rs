@@ -76,10 +76,7 @@ mod tests {
     #[test]
     fn secrets_are_not_in_debug_output() {
         let (user, secret) = ("mesto".to_owned(), "s3cret".to_owned());
-        let password = SmtpLogin::Password {
-            user: user.clone(),
-            password: secret.clone(),
-        };
+        let password = SmtpLogin::Password { user: user.clone(), password: secret.clone() };
         let oauth = SmtpLogin::OAuth2 {
             user,
             token_url: "https://login.example/token".to_owned(),
@@ -97,10 +94,7 @@ mod tests {
                 allowed_networks: None,
             };
             let shown = format!("{options:?}");
-            assert!(
-                shown.contains("587") && !shown.contains("s3cret"),
-                "{shown}"
-            );
+            assert!(shown.contains("587") && !shown.contains("s3cret"), "{shown}");
         }
     }
 }

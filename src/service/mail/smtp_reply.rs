@@ -9,13 +9,8 @@ use mesto_booking::mail::{NO_REPLY, OutageCause, OutageReason, Trouble};
 use super::SendError;
 
 /// How servers without enhanced codes say that a mailbox does not exist.
-const NO_MAILBOX: [&str; 5] = [
-    "no such user",
-    "no such mailbox",
-    "no such recipient",
-    "unknown user",
-    "user unknown",
-];
+const NO_MAILBOX: [&str; 5] =
+    ["no such user", "no such mailbox", "no such recipient", "unknown user", "user unknown"];
 /// Enhanced codes about the sender or its account, from RFC 3463, Gmail and Exchange.
 const ACCOUNT_CODES: [(u16, u16); 5] = [(1, 7), (1, 8), (4, 5), (2, 252), (7, 60)];
 /// The same in words.
@@ -102,10 +97,7 @@ pub(super) fn classify(refused: Refused, code: u16, text: &str) -> SendError {
         None => is_recipient && is_permanent && says(&NO_MAILBOX) && !says(&["sender"]),
     };
     if blames_account || !blames_mailbox {
-        SendError::Inconclusive {
-            code,
-            blames_account,
-        }
+        SendError::Inconclusive { code, blames_account }
     } else if is_permanent {
         SendError::Rejected(Trouble::Refused { code })
     } else {

@@ -97,10 +97,9 @@ impl SmtpProblem {
                 "will not log in without encryption to",
                 "its address is public, so choose STARTTLS or TLS",
             ),
-            Self::Connection => (
-                "cannot connect by SMTP to",
-                "check the host, the port and the firewall",
-            ),
+            Self::Connection => {
+                ("cannot connect by SMTP to", "check the host, the port and the firewall")
+            }
             Self::Timeout => (
                 "got no answer in time from",
                 "check the firewall, and that the encryption fits the port (STARTTLS on 587, TLS on 465)",
@@ -125,10 +124,9 @@ impl SmtpProblem {
                 "cannot log in with a password to",
                 "Microsoft 365 has turned off password login (basic authentication), so use XOAUTH2 with mail.smtp_oauth_token_url, mail.smtp_oauth_client_id and mail.smtp_oauth_client_secret",
             ),
-            Self::TokenUnreachable => (
-                "cannot reach the OAuth token endpoint at",
-                "check the token URL and the firewall",
-            ),
+            Self::TokenUnreachable => {
+                ("cannot reach the OAuth token endpoint at", "check the token URL and the firewall")
+            }
             Self::TokenRefused => (
                 "got no OAuth token from",
                 "check the tenant in the token URL, the client id and the client secret, which may have expired",
@@ -240,9 +238,8 @@ pub(super) fn quote(text: &str, secrets: &[String]) -> String {
         runs.any(|run| of_word.clone().any(|it| it == run))
     };
     let words = start.split_whitespace();
-    let mut words: Vec<&str> = words
-        .map(|word| if is_secret(word) { HIDDEN } else { word })
-        .collect();
+    let mut words: Vec<&str> =
+        words.map(|word| if is_secret(word) { HIDDEN } else { word }).collect();
     if text.chars().count() > QUOTE_CHARS {
         // The last word may be the start of a secret that was cut too short to be recognised.
         words.pop();

@@ -55,11 +55,7 @@ pub(super) struct Session<'a> {
 
 impl<'a> Session<'a> {
     pub(super) fn new(server: &'a Server, deadline: Option<Instant>) -> Self {
-        Self {
-            server,
-            deadline,
-            secrets: Vec::new(),
-        }
+        Self { server, deadline, secrets: Vec::new() }
     }
 
     /// A new connection on which the server has accepted the sender.
@@ -105,11 +101,9 @@ impl<'a> Session<'a> {
         message: &[u8],
     ) -> Result<String, SmtpReport> {
         let recipient = connection.command(Rcpt::new(to, Vec::new()));
-        self.email_step(Refused::Recipient, 2, COMMAND_TIMEOUT, recipient)
-            .await?;
+        self.email_step(Refused::Recipient, 2, COMMAND_TIMEOUT, recipient).await?;
         let data = connection.command(Data);
-        self.email_step(Refused::Message, 3, COMMAND_TIMEOUT, data)
-            .await?;
+        self.email_step(Refused::Message, 3, COMMAND_TIMEOUT, data).await?;
         let content = connection.message(message);
         let result = self.email_step(Refused::Message, 2, MESSAGE_TIMEOUT, content);
         match result.await {
@@ -146,18 +140,14 @@ impl<'a> Session<'a> {
         let tls_if = |mode| self.server.tls.clone().filter(|_| options.tls == mode);
         let connecting = AsyncSmtpConnection::connect_tokio1(
             addresses.as_slice(),
-            Some(
-                self.deadline
-                    .map_or(CONNECT_TIMEOUT, |_| TEST_CONNECT_TIMEOUT),
-            ),
+            Some(self.deadline.map_or(CONNECT_TIMEOUT, |_| TEST_CONNECT_TIMEOUT)),
             &name,
             tls_if(SmtpTls::Tls),
             None,
         );
         let mut connection = self.step(SmtpProblem::Greeting, connecting).await?;
         if let Some(tls) = tls_if(SmtpTls::StartTls) {
-            self.step(SmtpProblem::Tls, connection.starttls(tls, &name))
-                .await?;
+            self.step(SmtpProblem::Tls, connection.starttls(tls, &name)).await?;
         }
         Ok(connection)
     }
@@ -269,10 +259,7 @@ impl<'a> Session<'a> {
             None => SmtpProblem::Timeout,
         };
         Err(SmtpReport {
-            error: SendError::Inconclusive {
-                code: NO_REPLY,
-                blames_account: false,
-            },
+            error: SendError::Inconclusive { code: NO_REPLY, blames_account: false },
             ..self.report(problem)
         })
     }
@@ -303,10 +290,7 @@ impl<'a> Session<'a> {
             Some(reason) => (SmtpProblem::PasswordRetired, SendError::Unavailable(reason)),
             None => (refused, classify(code, &text)),
         };
-        let report = SmtpReport {
-            error,
-            ..self.report(problem)
-        };
+        let report = SmtpReport { error, ..self.report(problem) };
         report.quoting(&format!("{code} {text}"), &self.secrets)
     }
 }

@@ -52,10 +52,7 @@ impl Throttle {
         let mut throttled = None;
         for (limiter, key) in self.counters(email) {
             if let Err(wait_s) = limiter.check(&key, now_ms) {
-                let it = throttled.get_or_insert(Throttled {
-                    wait_ms: 0,
-                    only_merges: true,
-                });
+                let it = throttled.get_or_insert(Throttled { wait_ms: 0, only_merges: true });
                 it.wait_ms = it.wait_ms.max(wait_s * 1_000);
                 it.only_merges &= std::ptr::eq(limiter, &raw const self.by_thread);
             }

@@ -28,12 +28,8 @@ impl Service {
         booking: BookingId,
         expected_version: Option<u32>,
     ) -> Result<Indexed<ShownBooking>, Failure> {
-        let command = MeetingCommand::Approve {
-            booking,
-            expected_version,
-        };
-        self.propose_and_show(staff.actor(), write, command.into())
-            .await
+        let command = MeetingCommand::Approve { booking, expected_version };
+        self.propose_and_show(staff.actor(), write, command.into()).await
     }
 
     /// Declines a booking, which cancels it or takes its change back; declining it again changes nothing.
@@ -49,13 +45,8 @@ impl Service {
         expected_version: Option<u32>,
         reason: Option<Notice>,
     ) -> Result<Indexed<ShownBooking>, Failure> {
-        let command = MeetingCommand::Decline {
-            booking,
-            expected_version,
-            reason,
-        };
-        self.propose_and_show(staff.actor(), write, command.into())
-            .await
+        let command = MeetingCommand::Decline { booking, expected_version, reason };
+        self.propose_and_show(staff.actor(), write, command.into()).await
     }
 
     /// Approves or declines the pending bookings of a series that start within a range.
@@ -85,15 +76,10 @@ impl Service {
             }
             .into())
         });
-        let proposed = self
-            .propose_or_replay(staff.actor(), write, read.await?.value)
-            .await?;
+        let proposed = self.propose_or_replay(staff.actor(), write, read.await?.value).await?;
         match staff.caller() {
             Some(caller) => self.show_series(caller, proposed).await,
-            None => {
-                self.show_series_to(staff.actor(), proposed, |_, _| true)
-                    .await
-            }
+            None => self.show_series_to(staff.actor(), proposed, |_, _| true).await,
         }
     }
 

@@ -41,13 +41,7 @@ impl Service {
                 return (Vec::new(), None);
             }
             let (items, next) = attended(view, caller, listing);
-            (
-                items
-                    .iter()
-                    .map(|it| invitation(view, caller, it))
-                    .collect(),
-                next,
-            )
+            (items.iter().map(|it| invitation(view, caller, it)).collect(), next)
         })
         .await
     }
@@ -61,10 +55,7 @@ impl Service {
         booking: BookingId,
     ) -> Result<u64, Failure> {
         let command = MeetingCommand::DeclineAttendance { booking };
-        Ok(self
-            .propose(caller.actor(), write, command.into())
-            .await?
-            .index)
+        Ok(self.propose(caller.actor(), write, command.into()).await?.index)
     }
 
     /// Replies to an invitation, for one date or for all of a series that are still to come.
@@ -76,15 +67,8 @@ impl Service {
         meeting: Meeting,
         response: Response,
     ) -> Result<u64, Failure> {
-        let command = MeetingCommand::Respond {
-            since: Since,
-            meeting,
-            response,
-        };
-        Ok(self
-            .propose(caller.actor(), write, command.into())
-            .await?
-            .index)
+        let command = MeetingCommand::Respond { since: Since, meeting, response };
+        Ok(self.propose(caller.actor(), write, command.into()).await?.index)
     }
 
     /// Records that an attendee has come, and tells the organiser.
@@ -97,8 +81,7 @@ impl Service {
         number: u16,
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let command = MeetingCommand::CheckInAttendee { booking, number };
-        self.propose_and_show(staff.actor(), write, command.into())
-            .await
+        self.propose_and_show(staff.actor(), write, command.into()).await
     }
 }
 
@@ -127,9 +110,8 @@ fn attended(
         Order::Start(past) | Order::LatestStart(past) => past,
     };
     let first = page(None, query::MAX_ATTENDED);
-    let pages = std::iter::successors(Some(first), |it| {
-        Some(page(Some(it.next?), query::MAX_ATTENDED))
-    });
+    let pages =
+        std::iter::successors(Some(first), |it| Some(page(Some(it.next?), query::MAX_ATTENDED)));
     let mut all = Vec::from_iter(pages.flat_map(|it| it.items).filter(is_wanted));
     let place = |it: &Booking| (it.interval.starts(), it.id);
     all.sort_by_key(place);
@@ -141,9 +123,6 @@ fn attended(
     }
     let has_more = all.len() > listing.limit;
     all.truncate(listing.limit);
-    let next = all
-        .last()
-        .filter(|_| has_more)
-        .map(|it| Next::Start(place(it)));
+    let next = all.last().filter(|_| has_more).map(|it| Next::Start(place(it)));
     (all, next)
 }

@@ -79,13 +79,7 @@ impl Service {
             write.secret_request(self, admin.actor()),
             TOKEN_LABEL,
             |drawn| {
-                let NewDevice {
-                    name,
-                    kind,
-                    desks,
-                    shows_titles,
-                    ..
-                } = wanted.clone();
+                let NewDevice { name, kind, desks, shows_titles, .. } = wanted.clone();
                 let settings = DeviceSettings {
                     name,
                     kind,
@@ -93,20 +87,11 @@ impl Service {
                     desks,
                     shows_titles,
                 };
-                Ok(MeetingCommand::CreateDevice {
-                    settings,
-                    token: hash_of(drawn),
-                }
-                .into())
+                Ok(MeetingCommand::CreateDevice { settings, token: hash_of(drawn) }.into())
             },
         );
-        let WithSecret {
-            proposed, secret, ..
-        } = issued.await?;
-        Ok(self
-            .show_device(proposed)
-            .await?
-            .map(|it| (it, reveal(secret))))
+        let WithSecret { proposed, secret, .. } = issued.await?;
+        Ok(self.show_device(proposed).await?.map(|it| (it, reveal(secret))))
     }
 
     /// Every device, oldest first.
@@ -117,10 +102,7 @@ impl Service {
         consistency: Consistency,
     ) -> Result<Indexed<Vec<ShownDevice>>, Failure> {
         self.read_as_admin_at(admin, consistency, |view| {
-            query::devices(view.store)
-                .into_iter()
-                .map(|it| shown(view, it))
-                .collect()
+            query::devices(view.store).into_iter().map(|it| shown(view, it)).collect()
         })
         .await
     }
@@ -133,26 +115,18 @@ impl Service {
         device: DeviceId,
         change: &DeviceChange,
     ) -> Result<Indexed<ShownDevice>, Failure> {
-        let old = self
-            .read_as_admin(admin, |view| query::device(view.store, device))
-            .await?
-            .value;
+        let old = self.read_as_admin(admin, |view| query::device(view.store, device)).await?.value;
         let command =
-            old.ok_or(Failure::NotFound("device"))
-                .map(|Device { settings: old, .. }| {
-                    let settings = DeviceSettings {
-                        name: change.name.clone().unwrap_or(old.name),
-                        desks: change.desks.clone().unwrap_or(old.desks),
-                        shows_titles: change.shows_titles.unwrap_or(old.shows_titles),
-                        ..old
-                    };
-                    MeetingCommand::ChangeDevice { device, settings }.into()
-                });
-        self.show_device(
-            self.propose_or_replay(admin.actor(), write, command)
-                .await?,
-        )
-        .await
+            old.ok_or(Failure::NotFound("device")).map(|Device { settings: old, .. }| {
+                let settings = DeviceSettings {
+                    name: change.name.clone().unwrap_or(old.name),
+                    desks: change.desks.clone().unwrap_or(old.desks),
+                    shows_titles: change.shows_titles.unwrap_or(old.shows_titles),
+                    ..old
+                };
+                MeetingCommand::ChangeDevice { device, settings }.into()
+            });
+        self.show_device(self.propose_or_replay(admin.actor(), write, command).await?).await
     }
 
     /// Deletes a device, whose token stops working at once.
@@ -164,11 +138,7 @@ impl Service {
         device: DeviceId,
     ) -> Result<u64, Failure> {
         Ok(self
-            .propose(
-                admin.actor(),
-                write,
-                MeetingCommand::DeleteDevice { device }.into(),
-            )
+            .propose(admin.actor(), write, MeetingCommand::DeleteDevice { device }.into())
             .await?
             .index)
     }
@@ -188,16 +158,11 @@ impl Service {
             write.secret_request(self, admin.actor()),
             CODE_LABEL,
             |drawn| {
-                Ok(MeetingCommand::OfferPairing {
-                    device,
-                    code: hash_of_code(&code_of(drawn)),
-                }
-                .into())
+                Ok(MeetingCommand::OfferPairing { device, code: hash_of_code(&code_of(drawn)) }
+                    .into())
             },
         );
-        let WithSecret {
-            proposed, secret, ..
-        } = issued.await?;
+        let WithSecret { proposed, secret, .. } = issued.await?;
         let mut code = code_of(&secret);
         code.insert(CODE_LENGTH / 2, '-');
         Ok(self.show_device(proposed).await?.map(|it| PairingCode {
@@ -221,9 +186,7 @@ impl Service {
         typed: &str,
     ) -> Result<Secret, Failure> {
         let client = format!("address {client}");
-        self.failures_by_address
-            .check(&client, self.now_ms())
-            .map_err(too_many)?;
+        self.failures_by_address.check(&client, self.now_ms()).map_err(too_many)?;
         let as_token = crate::text::token(typed);
         if self
             .authenticate_device(&as_token)
@@ -242,11 +205,7 @@ impl Service {
             ..write.secret_request(self, Actor::System)
         };
         let issued = self.propose_with_secret(request, TOKEN_LABEL, |drawn| {
-            Ok(MeetingCommand::PairDevice {
-                code,
-                token: hash_of(drawn),
-            }
-            .into())
+            Ok(MeetingCommand::PairDevice { code, token: hash_of(drawn) }.into())
         });
         let issued = issued.await;
         if matches!(&issued, Err(Failure::Refused(refused)) if refused.refusal == Refusal::TokenInvalid)
@@ -259,11 +218,8 @@ impl Service {
     /// The device that has this token, by the newest state.
     #[crate::boxed]
     pub async fn authenticate_device(&self, token: &str) -> Result<Device, Failure> {
-        let hash = TokenHash::new(
-            SecretToken::parse(token)
-                .ok_or(Failure::Unauthenticated)?
-                .hash(),
-        );
+        let hash =
+            TokenHash::new(SecretToken::parse(token).ok_or(Failure::Unauthenticated)?.hash());
         let read = self.read(Viewer::System, Consistency::Linearizable, |view| {
             query::device_by_token(view.store, hash)
         });
@@ -281,10 +237,7 @@ impl Service {
 }
 
 fn shown(view: &ReadView<'_>, device: Device) -> ShownDevice {
-    ShownDevice {
-        is_active: query::device_by_token(view.store, device.token).is_some(),
-        device,
-    }
+    ShownDevice { is_active: query::device_by_token(view.store, device.token).is_some(), device }
 }
 
 fn hash_of(token: &[u8; 32]) -> TokenHash {

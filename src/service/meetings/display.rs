@@ -90,20 +90,14 @@ impl Service {
             return Err(Failure::Unauthenticated);
         }
         let read = self.read_local(|view| {
-            let whole = self
-                .whole_space(view, display.settings.space)
-                .ok_or(Failure::NotFound("space"))?;
+            let whole =
+                self.whole_space(view, display.settings.space).ok_or(Failure::NotFound("space"))?;
             let is_shown = |it: &&Desk| {
                 display.settings.desks.contains(&it.id)
                     || display.covers(it.id) && it.kind() == DeskKind::Room
             };
-            let mut desks = Vec::from_iter(
-                whole
-                    .halls
-                    .iter()
-                    .flat_map(|(_, desks)| desks)
-                    .filter(is_shown),
-            );
+            let mut desks =
+                Vec::from_iter(whole.halls.iter().flat_map(|(_, desks)| desks).filter(is_shown));
             sort_by_name(&mut desks, |it| it.label.as_str());
             let rooms = desks
                 .into_iter()
@@ -130,23 +124,10 @@ impl Service {
         action: Action,
     ) -> Result<u64, Failure> {
         let prepare = || async {
-            let action = self
-                .read_local(|view| command(view, display, action))?
-                .value?;
-            Ok((
-                MeetingCommand::AtDevice {
-                    token: display.token,
-                    action,
-                }
-                .into(),
-                (),
-            ))
+            let action = self.read_local(|view| command(view, display, action))?.value?;
+            Ok((MeetingCommand::AtDevice { token: display.token, action }.into(), ()))
         };
-        Ok(self
-            .propose_by_schedule(Actor::System, write, prepare)
-            .await
-            .decided?
-            .index)
+        Ok(self.propose_by_schedule(Actor::System, write, prepare).await.decided?.index)
     }
 }
 
@@ -161,10 +142,7 @@ fn room(view: &ReadView<'_>, display: &Device, desk: &Desk) -> Result<RoomNow, F
     // A meeting can go on after midnight.
     let occupancy = Occupancy::of_desk(view, desk, rest.widened(DAY_MS));
     let occupancy = occupancy.at(desk);
-    let taken = occupancy
-        .bookings
-        .iter()
-        .filter(|it| it.interval.overlaps(rest));
+    let taken = occupancy.bookings.iter().filter(|it| it.interval.overlaps(rest));
     let bookings =
         Vec::from_iter(taken.filter_map(|it| query::booking_on_sheet(view.store, desk.id, it)));
     let slot = schedule.slot_at(view.now);
@@ -173,9 +151,7 @@ fn room(view: &ReadView<'_>, display: &Device, desk: &Desk) -> Result<RoomNow, F
         (Some(until), _) => RoomState::Taken { until },
         (None, Some(Obstacle::Block | Obstacle::Assignment)) => RoomState::Unavailable,
         (None, _) if !is_open => RoomState::Unavailable,
-        (None, _) => RoomState::Free {
-            until: occupancy.free_until().filter(|at| *at < midnight),
-        },
+        (None, _) => RoomState::Free { until: occupancy.free_until().filter(|at| *at < midnight) },
     };
     let may_add = |slot: &Interval, buffer_minutes| {
         rules.approval.0.is_none() && occupancy.obstacle(*slot, buffer_minutes, None).is_none()
@@ -183,18 +159,11 @@ fn room(view: &ReadView<'_>, display: &Device, desk: &Desk) -> Result<RoomNow, F
 
     let mut actions = Vec::new();
     let is_due = |it: &&Booking| {
-        let opens = it.check_in.map_or(
-            it.interval.starts().minus_ms(EARLY_ENTRY_MS),
-            Interval::starts,
-        );
+        let opens =
+            it.check_in.map_or(it.interval.starts().minus_ms(EARLY_ENTRY_MS), Interval::starts);
         it.checked_in_at.is_none() && !it.is_pending() && it.hold.is_none() && opens <= view.now
     };
-    actions.extend(
-        bookings
-            .iter()
-            .find(is_due)
-            .map(|it| Action::CheckIn(it.id)),
-    );
+    actions.extend(bookings.iter().find(is_due).map(|it| Action::CheckIn(it.id)));
     if let Some(booking) = bookings.first().filter(|it| it.is_running(view.now)) {
         let later = schedule
             .slot_at(booking.interval.ends())
@@ -206,11 +175,7 @@ fn room(view: &ReadView<'_>, display: &Device, desk: &Desk) -> Result<RoomNow, F
             }
             _ => false,
         };
-        actions.extend(
-            later
-                .map(|it| Action::Extend(booking.id, it.ends()))
-                .filter(is_allowed),
-        );
+        actions.extend(later.map(|it| Action::Extend(booking.id, it.ends())).filter(is_allowed));
         actions.extend(
             Running::of(view, booking)
                 .and_then(|it| it.early_end)
@@ -221,16 +186,12 @@ fn room(view: &ReadView<'_>, display: &Device, desk: &Desk) -> Result<RoomNow, F
         }
     } else if is_open && !query::is_kept_for_teams(view.store, desk) {
         let slots = std::iter::successors(slot, |it| schedule.slot_at(it.ends()));
-        let slots = slots
-            .take_while(|it| may_add(it, rules.buffer_minutes))
-            .zip(1u16..);
+        let slots = slots.take_while(|it| may_add(it, rules.buffer_minutes)).zip(1u16..);
         let fits = |(it, count): &(Interval, u16)| {
             (*count == 1 || it.ends().ms_since(view.now) <= max_booked_at_display_ms(view.format))
                 && rules.longest_slots.is_none_or(|max| *count <= max)
         };
-        let ends = slots
-            .take_while(fits)
-            .filter(|(_, count)| Some(*count) >= rules.shortest_slots);
+        let ends = slots.take_while(fits).filter(|(_, count)| Some(*count) >= rules.shortest_slots);
         actions.extend(ends.map(|(it, _)| Action::Book(desk.id, it.ends())));
     }
     actions.retain(|_| display.settings.desks.contains(&desk.id));
@@ -260,19 +221,13 @@ fn command(view: &ReadView<'_>, display: &Device, action: Action) -> Result<Devi
     };
     Ok(match action {
         Action::CheckIn(booking) => DeviceAction::CheckIn { booking },
-        Action::Undo(booking) => DeviceAction::Undo {
-            since: Since,
-            booking,
-        },
+        Action::Undo(booking) => DeviceAction::Undo { since: Since, booking },
         Action::Book(desk, _) if !display.settings.desks.contains(&desk) => {
             return Err(Failure::NotFound("desk"));
         }
         Action::Book(desk, ends_at) => {
             let placement = place_on(view, desk, |it| {
-                (
-                    it.slot_at(view.now).map_or(view.now, Interval::starts),
-                    ends_at,
-                )
+                (it.slot_at(view.now).map_or(view.now, Interval::starts), ends_at)
             })?;
             DeviceAction::BookNow { desk, placement }
         }
@@ -287,9 +242,8 @@ fn command(view: &ReadView<'_>, display: &Device, action: Action) -> Result<Devi
         }
         Action::End(booking, _) => {
             let old = own(booking)?;
-            let ends_at = Running::of(view, &old)
-                .and_then(|it| it.early_end)
-                .unwrap_or(old.interval.ends());
+            let ends_at =
+                Running::of(view, &old).and_then(|it| it.early_end).unwrap_or(old.interval.ends());
             DeviceAction::End { booking, ends_at }
         }
     })

@@ -45,35 +45,24 @@ impl Service {
                 || !rights.undoable(view.judged()).is_empty();
             Ok((is_allowed, is_awaited))
         });
-        let Indexed {
-            value: (is_allowed, is_awaited),
-            mut index,
-        } = read?.transpose()?;
+        let Indexed { value: (is_allowed, is_awaited), mut index } = read?.transpose()?;
         if is_awaited {
             let command = MeetingCommand::AtDevice {
                 token: door.token,
-                action: DeviceAction::Enter {
-                    email: email.clone(),
-                },
+                action: DeviceAction::Enter { email: email.clone() },
             };
-            index = self
-                .propose(Actor::System, &Write::unkeyed(context), command.into())
-                .await?
-                .index;
+            index =
+                self.propose(Actor::System, &Write::unkeyed(context), command.into()).await?.index;
         }
-        Ok(Indexed {
-            value: is_allowed,
-            index,
-        })
+        Ok(Indexed { value: is_allowed, index })
     }
 }
 
 /// Whether a desk's zone is open now.
 fn is_open(view: &ReadView<'_>, desk: &Desk) -> bool {
-    let (Ok(space), Ok(now)) = (
-        space_at(view, desk.id),
-        Interval::new(view.now, view.now.plus_ms(1)),
-    ) else {
+    let (Ok(space), Ok(now)) =
+        (space_at(view, desk.id), Interval::new(view.now, view.now.plus_ms(1)))
+    else {
         return false;
     };
     space.details.open && Schedule::of(&space).is_ok_and(|it| it.is_open_throughout(now))

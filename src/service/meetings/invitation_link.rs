@@ -39,9 +39,7 @@ pub(crate) fn link(public_url: &str, token: InvitationToken) -> String {
 }
 
 fn parse(token: &str) -> Result<InvitationToken, Failure> {
-    let bytes = BASE64_URL_SAFE_NO_PAD
-        .decode(crate::text::token(token))
-        .unwrap_or_default();
+    let bytes = BASE64_URL_SAFE_NO_PAD.decode(crate::text::token(token)).unwrap_or_default();
     InvitationToken::from_bytes(&bytes).ok_or_else(invalid)
 }
 
@@ -79,9 +77,7 @@ impl Service {
     #[crate::boxed]
     pub async fn invitation(&self, token: &str) -> Result<Indexed<ShownInvitation>, Failure> {
         let token = parse(token)?;
-        let read = self.read(Viewer::System, Consistency::Linearizable, |view| {
-            show(view, token)
-        });
+        let read = self.read(Viewer::System, Consistency::Linearizable, |view| show(view, token));
         read.await?.found_or(invalid())
     }
 
@@ -100,17 +96,10 @@ impl Service {
         self.invitation(text).await?;
         let (token, now_ms) = (parse(text)?, self.now_ms());
         let key = format!("{:?} {}", token.meeting, token.number);
-        self.invitation_links
-            .check(&key, now_ms)
-            .map_err(too_many)?;
+        self.invitation_links.check(&key, now_ms).map_err(too_many)?;
         self.invitation_links.failed(&key, now_ms);
-        let command = MeetingCommand::UseInvitation {
-            since: Since,
-            token,
-            action,
-        };
-        self.propose(Actor::System, &Write::unkeyed(context), command.into())
-            .await?;
+        let command = MeetingCommand::UseInvitation { since: Since, token, action };
+        self.propose(Actor::System, &Write::unkeyed(context), command.into()).await?;
         self.invitation(text).await
     }
 }
@@ -138,12 +127,8 @@ fn show(view: &ReadView<'_>, token: InvitationToken) -> Option<ShownInvitation> 
     };
     Some(ShownInvitation {
         ending: next.is_none().then_some(ending),
-        host: next
-            .as_ref()
-            .and_then(|it| host_name(view, it, is_verified)),
-        space: next
-            .and_then(|it| query::space(view.store, it.space))
-            .map(|it| it.details),
+        host: next.as_ref().and_then(|it| host_name(view, it, is_verified)),
+        space: next.and_then(|it| query::space(view.store, it.space)).map(|it| it.details),
         dates: dates.into_iter().map(with_details).collect(),
         gets_emails: outside.map(|it| !query::has_opted_out(view.store, &it)),
         now: view.now,

@@ -69,12 +69,8 @@ impl RequestLimits {
     ) -> Result<(), Failure> {
         let keys = [address.mailbox(), client.to_string(), String::new()];
         let limits = || self.0.iter().zip(&keys);
-        limits()
-            .try_for_each(|(limiter, key)| limiter.check(key, now_ms))
-            .map_err(too_many)?;
-        limits()
-            .filter(|_| counts)
-            .for_each(|(limiter, key)| limiter.failed(key, now_ms));
+        limits().try_for_each(|(limiter, key)| limiter.check(key, now_ms)).map_err(too_many)?;
+        limits().filter(|_| counts).for_each(|(limiter, key)| limiter.failed(key, now_ms));
         Ok(())
     }
 }
@@ -113,11 +109,7 @@ pub struct PublicRoom {
 /// The state of a request, for the holder of its link.
 #[derive(Debug, Clone)]
 pub enum RequestState {
-    Unconfirmed {
-        room: Desk,
-        interval: Interval,
-        time_zone: TimeZoneName,
-    },
+    Unconfirmed { room: Desk, interval: Interval, time_zone: TimeZoneName },
     Confirmed(Box<ShownBooking>),
 }
 
@@ -135,9 +127,7 @@ impl Service {
     ) -> Result<Indexed<PublicRooms>, Failure> {
         let read = self.read(Viewer::System, consistency, |view| {
             let (space, rooms) = self.open_rooms(view, space)?;
-            let today = Schedule::of(&space)?
-                .date_of(view.now)
-                .ok_or(Failure::NotFound("day"))?;
+            let today = Schedule::of(&space)?.date_of(view.now).ok_or(Failure::NotFound("day"))?;
             let date = date.unwrap_or(today);
             let rooms = rooms
                 .into_iter()
@@ -158,12 +148,8 @@ impl Service {
     #[must_use]
     pub fn spaces_with_public_rooms(&self) -> Vec<Space> {
         let read = self.read_local(|view| {
-            let spaces = query::spaces(view.store, None, query::MAX_PAGE_ITEMS)
-                .items
-                .into_iter();
-            spaces
-                .filter(|it| self.open_rooms(view, &it.id.to_string()).is_ok())
-                .collect()
+            let spaces = query::spaces(view.store, None, query::MAX_PAGE_ITEMS).items.into_iter();
+            spaces.filter(|it| self.open_rooms(view, &it.id.to_string()).is_ok()).collect()
         });
         read.map(|it| it.value).unwrap_or_default()
     }
@@ -172,11 +158,8 @@ impl Service {
         let whole = query::space_id(view.store, space).and_then(|id| self.whole_space(view, id));
         let whole = whole.ok_or(Failure::NotFound("space"))?;
         let desks = whole.halls.iter().flat_map(|(_, desks)| desks);
-        let mut rooms = Vec::from_iter(
-            desks
-                .filter(|it| query::is_open_to_requests(view.store, it))
-                .cloned(),
-        );
+        let mut rooms =
+            Vec::from_iter(desks.filter(|it| query::is_open_to_requests(view.store, it)).cloned());
         if rooms.is_empty() {
             return Err(Failure::NotFound("space"));
         }
@@ -198,34 +181,20 @@ impl Service {
         wanted: &NewRequest,
     ) -> Result<u64, Failure> {
         // A flood is refused before it costs a read.
-        self.public_requests
-            .take(&wanted.email, client, self.now_ms(), false)?;
+        self.public_requests.take(&wanted.email, client, self.now_ms(), false)?;
         let read = self.read(Viewer::System, Consistency::Linearizable, |view| {
             let (_, rooms) = self.open_rooms(view, space)?;
-            rooms
-                .iter()
-                .find(|it| it.id == wanted.desk)
-                .ok_or(Failure::NotFound("desk"))?;
+            rooms.iter().find(|it| it.id == wanted.desk).ok_or(Failure::NotFound("desk"))?;
             let placement = place_on(view, wanted.desk, |it| {
-                (
-                    wanted.starts_at,
-                    wanted
-                        .ends_at
-                        .unwrap_or_else(|| it.slot_end(wanted.starts_at)),
-                )
+                (wanted.starts_at, wanted.ends_at.unwrap_or_else(|| it.slot_end(wanted.starts_at)))
             })?;
             let answers = resolve(
                 space_at(view, wanted.desk)?.details.questions(),
                 &wanted.answers,
-                Asking {
-                    channel,
-                    is_strict: Origin::Public.policy().must_answer,
-                },
+                Asking { channel, is_strict: Origin::Public.policy().must_answer },
             )?;
             let answers = serde_json::Map::from_iter(
-                answers
-                    .iter()
-                    .map(|it| (it.key.to_string(), to_json(&it.value))),
+                answers.iter().map(|it| (it.key.to_string(), to_json(&it.value))),
             );
             let checked = query::check_request(view.judged(), wanted.desk, &placement, None);
             checked.map_err(|refusal| discreet(Failure::refused(refusal, view.index)))?;
@@ -243,35 +212,24 @@ impl Service {
                 language: Added(wanted.language.filter(|_| is_current)),
                 desk: wanted.desk,
                 interval: placement.interval,
-                guest: Guest {
-                    name: wanted.name.clone(),
-                    email: Some(wanted.email.clone()),
-                },
+                guest: Guest { name: wanted.name.clone(), email: Some(wanted.email.clone()) },
                 answers: serde_json::Value::Object(answers).to_string(),
                 expires_at: view.now.plus_ms(CONFIRM_WITHIN_MS),
             };
             Ok((request, language, about))
         });
-        let Indexed {
-            value: (request, language, about),
-            index,
-        } = read.await?.transpose()?;
+        let Indexed { value: (request, language, about), index } = read.await?.transpose()?;
         if self.mail_queue.is_off() {
             return Err(Failure::MailOff);
         }
         if !self.mail_queue.has_room_for_request() {
             return Err(Failure::Busy);
         }
-        self.public_requests
-            .take(&wanted.email, client, self.now_ms(), true)?;
+        self.public_requests.take(&wanted.email, client, self.now_ms(), true)?;
         let token = self.seal_request(context, &request).await?;
         let id = blake3::hash(token.as_bytes()).to_hex()[..32].to_owned();
         let email = self.token_email(&wanted.email, None, EmailKind::RoomRequest, (id, token));
-        self.queue(TokenEmail {
-            language,
-            about,
-            ..email
-        });
+        self.queue(TokenEmail { language, about, ..email });
         Ok(index)
     }
 
@@ -289,23 +247,15 @@ impl Service {
         if let Some(booking) = self.booking_of_request(token).await? {
             return Ok(booking);
         }
-        let request = self
-            .unseal_request(token)
-            .await?
-            .ok_or_else(invalid_token)?;
+        let request = self.unseal_request(token).await?.ok_or_else(invalid_token)?;
         let prepare = || async {
-            Ok((
-                self.read_local(|view| confirmation(view, hash, &request))?
-                    .value?,
-                (),
-            ))
+            Ok((self.read_local(|view| confirmation(view, hash, &request))?.value?, ()))
         };
         let decided = self
             .propose_by_schedule(Actor::System, &Write::unkeyed(context), prepare)
             .await
             .decided;
-        self.show_to(Reader::Guest, decided.map_err(discreet)?)
-            .await
+        self.show_to(Reader::Guest, decided.map_err(discreet)?).await
     }
 
     /// Cancels the booking of a link.
@@ -315,19 +265,13 @@ impl Service {
         context: &Context,
         token: &str,
     ) -> Result<Indexed<ShownBooking>, Failure> {
-        let booking = self
-            .booking_of_request(token)
-            .await?
-            .ok_or_else(invalid_token)?;
+        let booking = self.booking_of_request(token).await?.ok_or_else(invalid_token)?;
         if booking.value.details.booking.cancelled_at.is_some() {
             return Ok(booking);
         }
-        let command = MeetingCommand::WithdrawRequest {
-            token: request_token::hash(token),
-        };
-        let proposed = self
-            .propose(Actor::System, &Write::unkeyed(context), command.into())
-            .await?;
+        let command = MeetingCommand::WithdrawRequest { token: request_token::hash(token) };
+        let proposed =
+            self.propose(Actor::System, &Write::unkeyed(context), command.into()).await?;
         self.show_to(Reader::Guest, proposed).await
     }
 
@@ -338,22 +282,14 @@ impl Service {
         context: &Context,
         token: &str,
     ) -> Result<Indexed<ShownBooking>, Failure> {
-        let booking = self
-            .booking_of_request(token)
-            .await?
-            .ok_or_else(invalid_token)?;
+        let booking = self.booking_of_request(token).await?.ok_or_else(invalid_token)?;
         let (key, now_ms) = (booking.value.details.booking.id.to_string(), self.now_ms());
-        self.invitation_links
-            .check(&key, now_ms)
-            .map_err(too_many)?;
+        self.invitation_links.check(&key, now_ms).map_err(too_many)?;
         self.invitation_links.failed(&key, now_ms);
-        let command = MeetingCommand::CheckInRequest {
-            since: Since,
-            token: request_token::hash(token),
-        };
-        let proposed = self
-            .propose(Actor::System, &Write::unkeyed(context), command.into())
-            .await?;
+        let command =
+            MeetingCommand::CheckInRequest { since: Since, token: request_token::hash(token) };
+        let proposed =
+            self.propose(Actor::System, &Write::unkeyed(context), command.into()).await?;
         self.show_to(Reader::Guest, proposed).await
     }
 
@@ -363,18 +299,12 @@ impl Service {
         if let Some(booking) = self.booking_of_request(token).await? {
             return Ok(RequestState::Confirmed(Box::new(booking.value)));
         }
-        let SealedRequest { desk, interval, .. } = self
-            .unseal_request(token)
-            .await?
-            .ok_or_else(invalid_token)?;
+        let SealedRequest { desk, interval, .. } =
+            self.unseal_request(token).await?.ok_or_else(invalid_token)?;
         let state = self.read_local(|view| {
             let room = query::desk(view.store, desk)?;
             let time_zone = query::space(view.store, room.space)?.details.time_zone;
-            Some(RequestState::Unconfirmed {
-                room,
-                interval,
-                time_zone,
-            })
+            Some(RequestState::Unconfirmed { room, interval, time_zone })
         });
         state?.value.ok_or_else(invalid_token)
     }
@@ -399,9 +329,7 @@ fn confirmation(
     request: &SealedRequest,
 ) -> Result<Command, Failure> {
     let (desk, guest) = (request.desk, request.guest.clone());
-    let placement = place_on(view, desk, |_| {
-        (request.interval.starts(), request.interval.ends())
-    })?;
+    let placement = place_on(view, desk, |_| (request.interval.starts(), request.interval.ends()))?;
     if query::booking_of_request(view.store, token).is_none() {
         let checked = query::check_request(view.judged(), desk, &placement, guest.email.as_ref());
         checked.map_err(|refusal| Failure::refused(refusal, view.index))?;
@@ -416,10 +344,7 @@ fn confirmation(
         resolve(
             std::slice::from_ref(question),
             &GivenAnswers::from_iter(own),
-            Asking {
-                channel: Channel::Api,
-                is_strict: false,
-            },
+            Asking { channel: Channel::Api, is_strict: false },
         )
         .unwrap_or_default()
     };
@@ -452,13 +377,9 @@ fn discreet(mut failure: Failure) -> Failure {
 fn public_room(view: &ReadView<'_>, desk: Desk, date: LocalDate) -> Result<PublicRoom, Failure> {
     let space = space_at(view, desk.id)?;
     let (schedule, rules) = (Schedule::of(&space)?, space.details.rules);
-    let earliest = view
-        .now
-        .plus_ms(1.max(u64::from(rules.minimum_notice_minutes) * MINUTE_MS));
-    let is_offered = space.details.open
-        && schedule
-            .bookable_from(date)
-            .is_some_and(|it| it <= view.now);
+    let earliest = view.now.plus_ms(1.max(u64::from(rules.minimum_notice_minutes) * MINUTE_MS));
+    let is_offered =
+        space.details.open && schedule.bookable_from(date).is_some_and(|it| it <= view.now);
     let day = schedule.day(date).ok_or(Failure::NotFound("day"))?;
     let occupancy = Occupancy::of_desk(view, &desk, day);
     let slots = schedule.slots(date).into_iter().map(|it| it.interval);
@@ -467,15 +388,8 @@ fn public_room(view: &ReadView<'_>, desk: Desk, date: LocalDate) -> Result<Publi
             slot,
             is_offered
                 && slot.starts() >= earliest
-                && occupancy
-                    .at(&desk)
-                    .obstacle(slot, rules.buffer_minutes, None)
-                    .is_none(),
+                && occupancy.at(&desk).obstacle(slot, rules.buffer_minutes, None).is_none(),
         )
     });
-    Ok(PublicRoom {
-        slots: slots.collect(),
-        questions: space.details.questions().to_vec(),
-        desk,
-    })
+    Ok(PublicRoom { slots: slots.collect(), questions: space.details.questions().to_vec(), desk })
 }

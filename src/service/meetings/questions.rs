@@ -30,11 +30,7 @@ impl Service {
         viewer: Viewer,
         desk: DeskId,
     ) -> Result<std::sync::Arc<Space>, Failure> {
-        self.read(viewer, crate::Consistency::LOCAL, |view| {
-            space_at(view, desk)
-        })
-        .await?
-        .value
+        self.read(viewer, crate::Consistency::LOCAL, |view| space_at(view, desk)).await?.value
     }
 }
 
@@ -65,19 +61,13 @@ impl Asking {
     ) -> Self {
         let is_for_oneself = user.is_none_or(|user| user == caller.user);
         let origin = Origin::of_caller(caller.manages(space), is_for_oneself);
-        Self {
-            channel,
-            is_strict: origin.policy().must_answer,
-        }
+        Self { channel, is_strict: origin.policy().must_answer }
     }
 
     /// For a kind of request that programs have always been able to send without answers.
     pub(crate) fn only_on_pages(self, format: u32) -> Self {
         let is_asked = self.channel != Channel::Api && format::takes_answers_everywhere(format);
-        Self {
-            is_strict: self.is_strict && is_asked,
-            ..self
-        }
+        Self { is_strict: self.is_strict && is_asked, ..self }
     }
 
     /// As [`resolve`], for a field of a command.
@@ -86,9 +76,7 @@ impl Asking {
         questions: &[Question],
         given: &GivenAnswers,
     ) -> Result<Added<FORMAT, Vec<Answer>>, Failure> {
-        Ok(Added(
-            Some(resolve(questions, given, self)?).filter(|it| !it.is_empty()),
-        ))
+        Ok(Added(Some(resolve(questions, given, self)?).filter(|it| !it.is_empty())))
     }
 
     /// As [`Self::stored`], for the questions of all these desks.
@@ -99,19 +87,15 @@ impl Asking {
         given: &GivenAnswers,
     ) -> Result<Added<9, Vec<Answer>>, Failure> {
         let (mut zones, mut all, mut asked) = (BTreeSet::new(), Vec::<Question>::new(), Vec::new());
-        let desks = desks
-            .into_iter()
-            .filter(|it| zones.insert((it.space, it.zone)));
+        let desks = desks.into_iter().filter(|it| zones.insert((it.space, it.zone)));
         for question in desks.flat_map(|desk| query::questions_at(view.store, desk)) {
             if all.iter().any(|it| it.is(&question.key, &question.label)) {
                 continue;
             }
             // Two zones can have the same numbered key for different questions. The second is asked as `question_1_2`.
             let before = all.iter().filter(|it| it.key == question.key).count();
-            let own = format!("{}_{}", question.key, before + 1)
-                .parse()
-                .ok()
-                .filter(|_| before > 0);
+            let own =
+                format!("{}_{}", question.key, before + 1).parse().ok().filter(|_| before > 0);
             asked.push(Question {
                 key: own.unwrap_or_else(|| question.key.clone()),
                 ..question.clone()
@@ -134,11 +118,7 @@ impl Asking {
         booking: &BookingDetails,
         desk: DeskId,
     ) -> Result<(), Failure> {
-        match resolve(
-            &new_questions(view, booking, desk)?,
-            &GivenAnswers::new(),
-            self,
-        ) {
+        match resolve(&new_questions(view, booking, desk)?, &GivenAnswers::new(), self) {
             Err(Failure::Questions(mut open)) => {
                 open.questions = space_at(view, desk)?.details.questions().to_vec();
                 open.given = as_given(&open.questions, &booking.answers);
@@ -159,10 +139,7 @@ pub(crate) fn new_questions(
     let mut new = space_at(view, desk)?.details.questions().to_vec();
     new.retain(|it| {
         !from.details.questions().contains(it)
-            && !booking
-                .answers
-                .iter()
-                .any(|answer| it.is_answered_by(answer))
+            && !booking.answers.iter().any(|answer| it.is_answered_by(answer))
     });
     Ok(new)
 }
@@ -172,9 +149,7 @@ pub(crate) fn new_questions(
 pub fn as_given(questions: &[Question], answers: &[Answer]) -> GivenAnswers {
     let is_asked = |answer: &&Answer| questions.iter().any(|it| it.is_answered_by(answer));
     let asked = answers.iter().filter(is_asked);
-    asked
-        .map(|it| (it.key.to_string(), to_json(&it.value)))
-        .collect()
+    asked.map(|it| (it.key.to_string(), to_json(&it.value))).collect()
 }
 
 /// The answers to store, in the order of the questions. A form may hold answers for a desk that was chosen before.
@@ -196,16 +171,11 @@ pub(crate) fn resolve(
     }
     for question in questions {
         let pointer = format!("/answers/{}", question.key);
-        let value = given
-            .get(question.key.as_str())
-            .map_or(Ok(None), |it| value(question, it, channel));
+        let value =
+            given.get(question.key.as_str()).map_or(Ok(None), |it| value(question, it, channel));
         match value {
             Ok(None | Some(AnswerValue::Checkbox(false))) if question.is_required && is_strict => {
-                errors.push(FieldError::new(
-                    &pointer,
-                    "missing",
-                    "this question must be answered",
-                ));
+                errors.push(FieldError::new(&pointer, "missing", "this question must be answered"));
             }
             Ok(value) => answers.extend(value.map(|value| Answer {
                 key: question.key.clone(),
@@ -257,10 +227,7 @@ fn value(
         }
         (QuestionKind::Choice, _) => {
             let options = question.options.iter().map(|it| (it.as_str(), it.as_str()));
-            let exact = options
-                .clone()
-                .find(|(name, _)| given == name)
-                .map(|(name, _)| name);
+            let exact = options.clone().find(|(name, _)| given == name).map(|(name, _)| name);
             let chosen = exact.or_else(|| text::named(given.as_str()?, options).pop());
             let chosen = chosen.and_then(|it| it.parse::<Title>().ok());
             AnswerValue::Text(

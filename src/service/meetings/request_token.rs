@@ -32,9 +32,7 @@ pub(super) struct SealedRequest {
 
 /// The bytes of a token, which has one spelling only: the key's id, the nonce and the ciphertext.
 fn bytes(token: &str) -> Vec<u8> {
-    BASE64_URL_SAFE_NO_PAD
-        .decode(crate::text::token(token))
-        .unwrap_or_default()
+    BASE64_URL_SAFE_NO_PAD.decode(crate::text::token(token)).unwrap_or_default()
 }
 
 pub(super) fn hash(token: &str) -> TokenHash {
@@ -43,9 +41,7 @@ pub(super) fn hash(token: &str) -> TokenHash {
 
 fn cipher(secret: &KeySecret) -> Result<LessSafeKey, Failure> {
     let key = blake3::derive_key("mesto 2026 token of a public request", secret.expose());
-    Ok(LessSafeKey::new(
-        UnboundKey::new(&CHACHA20_POLY1305, &key).map_err(|_| unexpected())?,
-    ))
+    Ok(LessSafeKey::new(UnboundKey::new(&CHACHA20_POLY1305, &key).map_err(|_| unexpected())?))
 }
 
 impl Service {
@@ -54,10 +50,7 @@ impl Service {
         context: &Context,
         request: &SealedRequest,
     ) -> Result<String, Failure> {
-        let (key, nonce) = (
-            self.newest_key(context).await?,
-            random::<NONCE_LEN>(self.entropy()),
-        );
+        let (key, nonce) = (self.newest_key(context).await?, random::<NONCE_LEN>(self.entropy()));
         let mut sealed = codec::encode(request);
         let done = cipher(&key.secret)?.seal_in_place_append_tag(
             Nonce::assume_unique_for_key(nonce),
@@ -75,9 +68,8 @@ impl Service {
         token: &str,
     ) -> Result<Option<SealedRequest>, Failure> {
         let bytes = bytes(token);
-        let parts = bytes
-            .split_first_chunk()
-            .and_then(|(id, rest)| Some((id, rest.split_first_chunk()?)));
+        let parts =
+            bytes.split_first_chunk().and_then(|(id, rest)| Some((id, rest.split_first_chunk()?)));
         let Some((id, (nonce, sealed))) = parts else {
             return Ok(None);
         };
@@ -90,14 +82,9 @@ impl Service {
             return Ok(None);
         };
         let (cipher, mut sealed) = (cipher(&self.data_keys.open(&key.secret)?)?, sealed.to_vec());
-        let plain = cipher.open_in_place(
-            Nonce::assume_unique_for_key(*nonce),
-            Aad::empty(),
-            &mut sealed,
-        );
-        let request = plain
-            .ok()
-            .and_then(|it| codec::decode::<SealedRequest>(it).ok());
+        let plain =
+            cipher.open_in_place(Nonce::assume_unique_for_key(*nonce), Aad::empty(), &mut sealed);
+        let request = plain.ok().and_then(|it| codec::decode::<SealedRequest>(it).ok());
         Ok(request.filter(|it| now < it.expires_at))
     }
 }

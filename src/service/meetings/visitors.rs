@@ -47,30 +47,16 @@ impl Service {
         let command = self.read(Some(caller), Consistency::Linearizable, |view| {
             let space = query::space_id(view.store, space).ok_or(Failure::NotFound("space"))?;
             let is_staff = view.caller.is_some_and(|it| it.manages(space));
-            let host = match wanted
-                .host
-                .as_deref()
-                .map(|name| known_host(view, space, name))
-            {
+            let host = match wanted.host.as_deref().map(|name| known_host(view, space, name)) {
                 None => (!is_staff).then_some(caller.user),
                 Some(host) if is_staff => Some(host.ok_or(Failure::NotFound("user"))?),
-                Some(host) => Some(
-                    host.filter(|it| *it == caller.user)
-                        .ok_or(Failure::Forbidden)?,
-                ),
+                Some(host) => Some(host.filter(|it| *it == caller.user).ok_or(Failure::Forbidden)?),
             };
             let (person, expected_at) = (wanted.person.clone(), wanted.expected_at);
-            Ok(MeetingCommand::ExpectVisitor {
-                space,
-                person,
-                host,
-                expected_at,
-            }
-            .into())
+            Ok(MeetingCommand::ExpectVisitor { space, person, host, expected_at }.into())
         });
         self.show_visitor(
-            self.propose_or_replay(caller.actor(), write, command.await?.value)
-                .await?,
+            self.propose_or_replay(caller.actor(), write, command.await?.value).await?,
         )
         .await
     }
@@ -88,14 +74,11 @@ impl Service {
             let space =
                 query::space_by_id_or_slug(view.store, space).ok_or(Failure::NotFound("space"))?;
             let schedule = Schedule::of(&space)?;
-            let day = date
-                .or_else(|| schedule.date_of(view.now))
-                .and_then(|date| schedule.day(date));
+            let day =
+                date.or_else(|| schedule.date_of(view.now)).and_then(|date| schedule.day(date));
             let day = day.ok_or(Failure::NotFound("day"))?;
-            let ahead = Interval::new(
-                day.starts(),
-                day.ends().plus_ms(u64::from(MAX_DAYS_AHEAD) * DAY_MS),
-            );
+            let ahead =
+                Interval::new(day.starts(), day.ends().plus_ms(u64::from(MAX_DAYS_AHEAD) * DAY_MS));
             let within = ahead.ok().filter(|_| date.is_none()).unwrap_or(day);
             let mut found = if view.caller.is_some_and(|it| it.manages(space.id)) {
                 query::visitors_within(view.store, space.id, within)
@@ -117,8 +100,7 @@ impl Service {
         visitor: VisitorId,
     ) -> Result<Indexed<ShownVisitor>, Failure> {
         let command = MeetingCommand::CheckInVisitor { visitor };
-        self.show_visitor(self.propose(caller.actor(), write, command.into()).await?)
-            .await
+        self.show_visitor(self.propose(caller.actor(), write, command.into()).await?).await
     }
 
     #[crate::boxed]
@@ -129,10 +111,7 @@ impl Service {
         visitor: VisitorId,
     ) -> Result<u64, Failure> {
         let command = MeetingCommand::RemoveVisitor { visitor };
-        Ok(self
-            .propose(caller.actor(), write, command.into())
-            .await?
-            .index)
+        Ok(self.propose(caller.actor(), write, command.into()).await?.index)
     }
 
     async fn show_visitor(&self, proposed: Proposed) -> Result<Indexed<ShownVisitor>, Failure> {
@@ -149,14 +128,8 @@ impl Service {
 fn known_host(view: &ReadView<'_>, space: SpaceId, name: &str) -> Option<UserId> {
     let user = user_named(view, name)?.id;
     let has_booked = || {
-        let page = query::bookings_of_user(
-            view.store,
-            user,
-            None,
-            None,
-            query::MAX_PAGE_ITEMS,
-            view.now,
-        );
+        let page =
+            query::bookings_of_user(view.store, user, None, None, query::MAX_PAGE_ITEMS, view.now);
         page.items.iter().any(|it| it.space == space)
     };
     let is_known = name.trim().parse::<UserId>().is_err()

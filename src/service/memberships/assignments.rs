@@ -75,17 +75,10 @@ impl Service {
             };
             owner.map(find).transpose()
         });
-        let assign = |owner| MembershipCommand::AssignDesk {
-            desk,
-            owner,
-            active,
-        };
+        let assign = |owner| MembershipCommand::AssignDesk { desk, owner, active };
         let command = found.await?.value.map(assign).map(command);
-        let proposed = self
-            .propose_or_replay(admin.actor(), write, command)
-            .await?;
-        self.after(&proposed, |view| query::desk(view.store, desk))
-            .await
+        let proposed = self.propose_or_replay(admin.actor(), write, command).await?;
+        self.after(&proposed, |view| query::desk(view.store, desk)).await
     }
 
     /// The owners of desks, in the same order.
@@ -171,10 +164,7 @@ pub(crate) fn desks_of(view: &ReadView<'_>, user: UserId) -> Vec<AssignedDesk> {
 fn assigned(view: &ReadView<'_>, desk: Desk) -> Option<AssignedDesk> {
     let releases = desk.assignment.0.iter().flat_map(|it| &it.releases);
     Some(AssignedDesk {
-        releases: releases
-            .filter(|it| it.ends() > view.now)
-            .copied()
-            .collect(),
+        releases: releases.filter(|it| it.ends() > view.now).copied().collect(),
         space: query::space(view.store, desk.space)?,
         desk,
     })

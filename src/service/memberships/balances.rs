@@ -64,22 +64,12 @@ pub(crate) fn member_month(view: &ReadView<'_>, id: UserId, month: Option<Month>
     let plan = settlement::terms(view.store, id, month).plan;
     let plan = plan.and_then(|it| plan_as_of(view.store, it, month));
     let user = query::user(view.store, id);
-    let team = user
-        .as_ref()
-        .and_then(|it| query::team(view.store, it.team()?));
+    let team = user.as_ref().and_then(|it| query::team(view.store, it.team()?));
     let named = |next: NextPlan| {
-        (
-            next.from,
-            query::plan_in_month(view.store, id, next.from, view.format).map(|it| it.name),
-        )
+        (next.from, query::plan_in_month(view.store, id, next.from, view.format).map(|it| it.name))
     };
     let with_team = |next: NextTeam| {
-        (
-            next.from,
-            next.team
-                .and_then(|it| query::team(view.store, it))
-                .map(|it| it.name),
-        )
+        (next.from, next.team.and_then(|it| query::team(view.store, it)).map(|it| it.name))
     };
     MemberMonth {
         plan,
@@ -105,18 +95,12 @@ pub(crate) fn time_that_fits_ms(
     let under_cap =
         capped.and_then(|plan| plan.left_ms(query::booked_in_month_ms(view.store, user, month)));
     let minutes = balance::minutes_that_fit(view.store, user, kind, date);
-    under_cap
-        .into_iter()
-        .chain(minutes.map(|it| u64::from(it) * MINUTE_MS))
-        .min()
+    under_cap.into_iter().chain(minutes.map(|it| u64::from(it) * MINUTE_MS)).min()
 }
 
 /// The time zone of the space where a member books.
 pub(crate) fn time_zone_for(view: &ReadView<'_>, user: UserId) -> TimeZoneName {
-    time_zone(
-        view,
-        home_space(view, user, query::plan_of_user(view.store, user).as_ref()),
-    )
+    time_zone(view, home_space(view, user, query::plan_of_user(view.store, user).as_ref()))
 }
 
 pub(crate) fn today_for(view: &ReadView<'_>, user: UserId) -> LocalDate {
@@ -133,13 +117,8 @@ fn home_space(view: &ReadView<'_>, user: UserId, plan: Option<&MembershipPlan>) 
     let booked = latest.first().and_then(|booking| in_use(booking.space));
     booked.or_else(|| {
         let own = query::desks_of_owner(view.store, user);
-        let listed = plan
-            .into_iter()
-            .flat_map(|plan| plan.spaces.iter().copied());
-        own.iter()
-            .map(|desk| desk.space)
-            .chain(listed)
-            .find_map(in_use)
+        let listed = plan.into_iter().flat_map(|plan| plan.spaces.iter().copied());
+        own.iter().map(|desk| desk.space).chain(listed).find_map(in_use)
     })
 }
 

@@ -79,17 +79,7 @@ impl Service {
             }
             let balances = balance::of_team(view.store, team.id, &allowances, month);
             let members = Vec::new();
-            Some((
-                MyTeam {
-                    team,
-                    month,
-                    balances,
-                    is_manager,
-                    members,
-                    invitations,
-                },
-                users,
-            ))
+            Some((MyTeam { team, month, balances, is_manager, members, invitations }, users))
         });
         let Indexed { value, index } = first.await?;
         let Some((mut mine, mut users)) = value else {
@@ -111,10 +101,7 @@ impl Service {
             mine.members.push(member?.value);
             tokio::task::yield_now().await;
         }
-        Ok(Indexed {
-            value: Some(mine),
-            index,
-        })
+        Ok(Indexed { value: Some(mine), index })
     }
 
     /// The bookings of the caller's team in a month, by start. Only for a manager.
@@ -130,10 +117,7 @@ impl Service {
             let month = month.unwrap_or_else(|| Month::of(today_for(view, caller.user)));
             Some((members_in(view, team, month), month))
         });
-        let Indexed {
-            value: (users, month),
-            index,
-        } = first.await?.found_or(Failure::Forbidden)?;
+        let Indexed { value: (users, month), index } = first.await?.found_or(Failure::Forbidden)?;
         let mut value = Vec::new();
         for member in users {
             self.read_local(|view| {
@@ -161,10 +145,7 @@ impl Service {
             let all = email
                 .filter(|_| !is_stranger)
                 .map(|it| query::team_invitations_to(view.store, &it));
-            let open = all
-                .into_iter()
-                .flatten()
-                .filter(|it| it.is_open(view.store, view.now));
+            let open = all.into_iter().flatten().filter(|it| it.is_open(view.store, view.now));
             open.filter_map(|it| query::team(view.store, it.team).map(|team| (it, team.name)))
                 .collect()
         })
@@ -183,19 +164,10 @@ impl Service {
         email: Email,
     ) -> Result<Indexed<TeamInvitation>, Failure> {
         let key = caller.user.to_string();
-        let allowed = self
-            .team_invitations
-            .check(&key, self.now_ms())
-            .map_err(too_many);
-        let command = allowed.map(|()| {
-            command(MembershipCommand::InviteToTeam {
-                since: Since,
-                email,
-            })
-        });
-        let proposed = self
-            .propose_or_replay(caller.actor(), write, command)
-            .await?;
+        let allowed = self.team_invitations.check(&key, self.now_ms()).map_err(too_many);
+        let command =
+            allowed.map(|()| command(MembershipCommand::InviteToTeam { since: Since, email }));
+        let proposed = self.propose_or_replay(caller.actor(), write, command).await?;
         self.team_invitations.failed(&key, self.now_ms());
         outcome!(proposed, TeamInvitation)
     }
@@ -207,10 +179,7 @@ impl Service {
         write: &Write,
         invitation: TeamInvitationId,
     ) -> Result<Indexed<User>, Failure> {
-        let command = command(MembershipCommand::AcceptTeamInvitation {
-            since: Since,
-            invitation,
-        });
+        let command = command(MembershipCommand::AcceptTeamInvitation { since: Since, invitation });
         let proposed = self.propose(caller.actor(), write, command).await?;
         outcome!(proposed, User)
     }
@@ -223,10 +192,7 @@ impl Service {
         write: &Write,
         invitation: TeamInvitationId,
     ) -> Result<u64, Failure> {
-        let command = command(MembershipCommand::DeleteTeamInvitation {
-            since: Since,
-            invitation,
-        });
+        let command = command(MembershipCommand::DeleteTeamInvitation { since: Since, invitation });
         Ok(self.propose(caller.actor(), write, command).await?.index)
     }
 
@@ -240,10 +206,7 @@ impl Service {
     ) -> Result<u64, Failure> {
         // An unknown address gets the same refusal as an account outside the team.
         let user = |view: &ReadView<'_>| user_named(view, name).map_or(UserId::NOBODY, |it| it.id);
-        let user = self
-            .read_own(caller, Consistency::Linearizable, user)
-            .await?
-            .value;
+        let user = self.read_own(caller, Consistency::Linearizable, user).await?.value;
         let command = command(MembershipCommand::RemoveFromTeam { since: Since, user });
         Ok(self.propose(caller.actor(), write, command).await?.index)
     }
@@ -260,37 +223,26 @@ impl Member {
     /// A manager sees no booking from before or after the membership.
     fn bookings(&self, view: &ReadView<'_>, month: Month) -> Vec<Booked> {
         let mut all = month::bookings(view.store, self.user.id, month);
-        all.retain(|it| {
-            self.during
-                .is_some_and(|during| during.overlaps(it.interval))
-        });
+        all.retain(|it| self.during.is_some_and(|during| during.overlaps(it.interval)));
         all
     }
 }
 
 /// The present members, and the former ones who belong to a month.
 fn members_in(view: &ReadView<'_>, team: TeamId, month: Month) -> Vec<Member> {
-    let present = query::members_of_team(view.store, team)
-        .into_iter()
-        .map(|user| Member {
-            during: user
-                .team
-                .0
-                .and_then(|it| Interval::new(it.joined_at, Instant::MAX).ok()),
-            user,
-        });
-    let former = query::former_members(view.store, team)
-        .into_iter()
-        .filter_map(|former| {
-            let user = query::user(view.store, former.user).filter(|it| it.team() != Some(team))?;
-            let is_charged =
-                !Line::of_share(&balance::charges(view.store, user.id, month), team).is_empty();
-            let was_in_team = user.first_month() <= month
-                && settlement::terms(view.store, user.id, month).team == Some(team);
-            let during = former
-                .ended
-                .and_then(|(it, left_at)| Interval::new(it.joined_at, left_at).ok());
-            (is_charged || was_in_team).then_some(Member { user, during })
-        });
+    let present = query::members_of_team(view.store, team).into_iter().map(|user| Member {
+        during: user.team.0.and_then(|it| Interval::new(it.joined_at, Instant::MAX).ok()),
+        user,
+    });
+    let former = query::former_members(view.store, team).into_iter().filter_map(|former| {
+        let user = query::user(view.store, former.user).filter(|it| it.team() != Some(team))?;
+        let is_charged =
+            !Line::of_share(&balance::charges(view.store, user.id, month), team).is_empty();
+        let was_in_team = user.first_month() <= month
+            && settlement::terms(view.store, user.id, month).team == Some(team);
+        let during =
+            former.ended.and_then(|(it, left_at)| Interval::new(it.joined_at, left_at).ok());
+        (is_charged || was_in_team).then_some(Member { user, during })
+    });
     present.chain(former).collect()
 }

@@ -69,10 +69,7 @@ impl Past {
         let mut past = Self::default();
         let days = charged_days(view.store, user, Month::of(today));
         for ((key, cover), quantity) in quantities(days.iter().filter(|it| it.date < today)) {
-            *past
-                .charges
-                .entry((key, cover != Cover::Included))
-                .or_default() += quantity;
+            *past.charges.entry((key, cover != Cover::Included)).or_default() += quantity;
         }
         past
     }
@@ -94,10 +91,9 @@ impl Service {
         let read = self.read_local(|view| {
             let month = Month::of(timing(view)?.today);
             let grant = |month| match owner {
-                Owner::Plan(id) => Some(Grant::of_plan(
-                    &plan_as_of(view.store, id, month)?,
-                    view.format,
-                )),
+                Owner::Plan(id) => {
+                    Some(Grant::of_plan(&plan_as_of(view.store, id, month)?, view.format))
+                }
                 Owner::Team(id) => team_grant(view.store, id, month),
             };
             let now = grant(month)?;
@@ -143,10 +139,7 @@ impl Service {
             }
             // A format that cannot postpone refuses the command.
             let is_sent = format::stores_sales(format) || timing.postponed_until.is_some();
-            Ok((
-                Added(changes_terms.then_some(month)),
-                Added(is_sent.then_some(timing)),
-            ))
+            Ok((Added(changes_terms.then_some(month)), Added(is_sent.then_some(timing))))
         });
         read?.value
     }
@@ -185,10 +178,7 @@ fn month_at(view: &ReadView<'_>, at: Instant) -> Option<Month> {
 
 /// `None` without a space.
 fn timing(view: &ReadView<'_>) -> Option<Timing> {
-    local_dates(view).max().map(|today| Timing {
-        today,
-        postponed_until: None,
-    })
+    local_dates(view).max().map(|today| Timing { today, postponed_until: None })
 }
 
 /// The one member whose terms a command changes.
@@ -196,17 +186,11 @@ fn member_of(actor: Actor, command: &Command) -> Option<UserId> {
     match (command, actor) {
         (
             Command::ChangeUser { user, .. }
-            | Command::Membership {
-                command: MembershipCommand::RemoveFromTeam { user, .. },
-                ..
-            },
+            | Command::Membership { command: MembershipCommand::RemoveFromTeam { user, .. }, .. },
             _,
         ) => Some(*user),
         (
-            Command::Membership {
-                command: MembershipCommand::AcceptTeamInvitation { .. },
-                ..
-            },
+            Command::Membership { command: MembershipCommand::AcceptTeamInvitation { .. }, .. },
             Actor::Member(user),
         ) => Some(user),
         _ => None,
@@ -229,12 +213,9 @@ fn check_effects(
         commands,
         |after, is_complete| {
             let (users, is_all) = match &named {
-                Some(ids) => (
-                    ids.iter()
-                        .filter_map(|id| query::user(view.store, *id))
-                        .collect(),
-                    true,
-                ),
+                Some(ids) => {
+                    (ids.iter().filter_map(|id| query::user(view.store, *id)).collect(), true)
+                }
                 None => charged_users(before, after, today),
             };
             let effect = |user: User| {
@@ -256,21 +237,13 @@ fn check_effects(
                         })
                         .map(|it| it.name.into());
                 }
-                (old != new).then_some(Effect {
-                    user,
-                    before: old,
-                    after: new,
-                })
+                (old != new).then_some(Effect { user, before: old, after: new })
             };
             let mut members =
                 Vec::from_iter(users.into_iter().filter_map(effect).take(MAX_LISTED + 1));
             let has_more = members.len() > MAX_LISTED || !is_complete || !is_all;
             members.truncate(MAX_LISTED);
-            Effects {
-                month: Month::of(today),
-                members,
-                has_more,
-            }
+            Effects { month: Month::of(today), members, has_more }
         },
     );
     if effects.members.is_empty() && !effects.has_more {
@@ -284,12 +257,9 @@ fn allowances(view: View<'_>, month: Month) -> impl PartialEq + use<> {
     let plans = query::membership_plans(view.store)
         .into_iter()
         .filter_map(|it| plan_grant(view.store, it.id, month));
-    let teams = query::teams(view.store)
-        .into_iter()
-        .filter_map(|it| team_grant(view.store, it.id, month));
-    let grants = plans
-        .chain(teams)
-        .map(|it| (it.allowances, it.charges_guests));
+    let teams =
+        query::teams(view.store).into_iter().filter_map(|it| team_grant(view.store, it.id, month));
+    let grants = plans.chain(teams).map(|it| (it.allowances, it.charges_guests));
     (default_plan(view.store, month), Vec::from_iter(grants))
 }
 
@@ -300,9 +270,7 @@ fn charged_users(before: View<'_>, after: View<'_>, today: LocalDate) -> (Vec<Us
     while has_changed && users.len() < MAX_LOOKED_AT {
         let page = query::users(before.store, cursor, query::MAX_PAGE_ITEMS);
         let is_charged = |it: &User| {
-            [before, after]
-                .iter()
-                .any(|view| query::has_charges(view.store, it.id, month))
+            [before, after].iter().any(|view| query::has_charges(view.store, it.id, month))
         };
         users.extend(page.items.into_iter().filter(is_charged));
         cursor = page.next;
@@ -316,10 +284,7 @@ fn charged_users(before: View<'_>, after: View<'_>, today: LocalDate) -> (Vec<Us
 /// The name of the user's own plan, if they have had it on an earlier date of this month.
 fn plan_before(view: View<'_>, user: &User, today: LocalDate) -> Option<String> {
     let month = Month::of(today);
-    let lines = member::lines_now(view, user, month, &[])
-        .filter(|_| user.plan.0.is_some())?
-        .lines;
+    let lines = member::lines_now(view, user, month, &[]).filter(|_| user.plan.0.is_some())?.lines;
     let line = lines.into_iter().rfind(|it| it.item == Item::Plan)?;
-    line.note
-        .filter(|_| line.from.or(month.dates().next()) < Some(today))
+    line.note.filter(|_| line.from.or(month.dates().next()) < Some(today))
 }

@@ -54,21 +54,13 @@ impl Service {
         staff: &Staff,
         write: &Write,
         name: &str,
-        NewPass {
-            allowance,
-            expires_on,
-            name: pass_name,
-        }: &NewPass,
+        NewPass { allowance, expires_on, name: pass_name }: &NewPass,
     ) -> Result<Indexed<Pass>, Failure> {
         let prepared = self.read(staff, Consistency::Linearizable, |view| {
             let user = member_named(view, name)?;
             check_recipient(view, name, &user)?;
             if expires_on.is_some_and(|last| last < today_for(view, user.id)) {
-                return Err(Failure::field(
-                    "/expires_on",
-                    "out_of_range",
-                    "that date has passed",
-                ));
+                return Err(Failure::field("/expires_on", "out_of_range", "that date has passed"));
             }
             // A front desk sells where it stands.
             let given_on = match view.caller.map(|it| it.role) {
@@ -90,9 +82,7 @@ impl Service {
             }))
         });
         let command = prepared.await?.value;
-        let proposed = self
-            .propose_or_replay(staff.actor(), write, command)
-            .await?;
+        let proposed = self.propose_or_replay(staff.actor(), write, command).await?;
         outcome!(proposed, Pass)
     }
 
@@ -107,16 +97,9 @@ impl Service {
     ) -> Result<u64, Failure> {
         let prepared = self.read(staff, Consistency::Linearizable, |view| {
             let user = member_named(view, name)?.id;
-            Ok(command(MembershipCommand::RemovePass {
-                since: Since,
-                user,
-                pass,
-            }))
+            Ok(command(MembershipCommand::RemovePass { since: Since, user, pass }))
         });
         let command = prepared.await?.value;
-        Ok(self
-            .propose_or_replay(staff.actor(), write, command)
-            .await?
-            .index)
+        Ok(self.propose_or_replay(staff.actor(), write, command).await?.index)
     }
 }

@@ -90,9 +90,7 @@ impl Service {
             }))
         });
         let command = prepared.await?.value;
-        let proposed = self
-            .propose_or_replay(admin.actor(), write, command)
-            .await?;
+        let proposed = self.propose_or_replay(admin.actor(), write, command).await?;
         outcome!(proposed, MembershipPlan)
     }
 
@@ -131,13 +129,11 @@ const NO_PLAN: Failure = Failure::NotFound("membership plan");
 
 pub(crate) fn plan_named(view: &ReadView<'_>, name: &str) -> Option<MembershipPlan> {
     let by_id = name.trim().parse().ok();
-    by_id
-        .and_then(|id| query::membership_plan(view.store, id))
-        .or_else(|| {
-            let plans = query::membership_plans(view.store);
-            let named = text::named(name, plans.iter().map(|plan| (plan.name.as_str(), plan)));
-            named.first().copied().cloned()
-        })
+    by_id.and_then(|id| query::membership_plan(view.store, id)).or_else(|| {
+        let plans = query::membership_plans(view.store);
+        let named = text::named(name, plans.iter().map(|plan| (plan.name.as_str(), plan)));
+        named.first().copied().cloned()
+    })
 }
 
 pub(super) fn places(view: &ReadView<'_>) -> Vec<Place> {
@@ -147,10 +143,7 @@ pub(super) fn places(view: &ReadView<'_>) -> Vec<Place> {
         (space, halls)
     };
     let spaces = all_spaces(view).into_iter();
-    spaces
-        .filter(|space| !space.is_archived())
-        .map(with_halls)
-        .collect()
+    spaces.filter(|space| !space.is_archived()).map(with_halls).collect()
 }
 
 /// Turns names into ids. An id that the plan already lists is kept, even if its space or zone has been removed.

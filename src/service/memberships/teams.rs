@@ -54,8 +54,7 @@ impl Service {
         admin: &Admin,
         consistency: Consistency,
     ) -> Result<Indexed<Vec<Team>>, Failure> {
-        self.read_as_admin_at(admin, consistency, |view| query::teams(view.store))
-            .await
+        self.read_as_admin_at(admin, consistency, |view| query::teams(view.store)).await
     }
 
     /// A team, by id or name.
@@ -84,9 +83,7 @@ impl Service {
         expected_version: Option<u32>,
     ) -> Result<Indexed<Team>, Failure> {
         let prepared = self.read_as_admin(admin, |view| {
-            let old = name
-                .map(|name| team_named(view, name).ok_or(NO_TEAM))
-                .transpose()?;
+            let old = name.map(|name| team_named(view, name).ok_or(NO_TEAM)).transpose()?;
             Ok(command(MembershipCommand::SaveTeam {
                 since: Since,
                 team: old.as_ref().map(|old| old.id),
@@ -95,9 +92,7 @@ impl Service {
             }))
         });
         let command = prepared.await?.value;
-        let proposed = self
-            .propose_or_replay(admin.actor(), write, command)
-            .await?;
+        let proposed = self.propose_or_replay(admin.actor(), write, command).await?;
         outcome!(proposed, Team)
     }
 
@@ -113,28 +108,19 @@ impl Service {
         name: &str,
     ) -> Result<u64, Failure> {
         let team = self.team(admin, Consistency::Linearizable, name).await;
-        let command = team.map(|it| {
-            command(MembershipCommand::DeleteTeam {
-                since: Since,
-                team: it.value.id,
-            })
-        });
-        Ok(self
-            .propose_or_replay(admin.actor(), write, command)
-            .await?
-            .index)
+        let command = team
+            .map(|it| command(MembershipCommand::DeleteTeam { since: Since, team: it.value.id }));
+        Ok(self.propose_or_replay(admin.actor(), write, command).await?.index)
     }
 }
 
 pub(crate) fn team_named(view: &ReadView<'_>, name: &str) -> Option<Team> {
     let by_id = name.trim().parse().ok();
-    by_id
-        .and_then(|id| query::team(view.store, id))
-        .or_else(|| {
-            let teams = query::teams(view.store);
-            let named = text::named(name, teams.iter().map(|team| (team.name.as_str(), team)));
-            named.first().copied().cloned()
-        })
+    by_id.and_then(|id| query::team(view.store, id)).or_else(|| {
+        let teams = query::teams(view.store);
+        let named = text::named(name, teams.iter().map(|team| (team.name.as_str(), team)));
+        named.first().copied().cloned()
+    })
 }
 
 /// Turns names into ids. A zone that the team already lists is kept, even if it has been removed.
@@ -145,29 +131,18 @@ fn resolve(
 ) -> Result<TeamChange, Failure> {
     let mut change = request.change.clone();
     // `apply` compares bytes, so a name that equals another team's gets that spelling.
-    let same = change
-        .name
-        .as_ref()
-        .and_then(|name| team_named(view, name.as_str()));
+    let same = change.name.as_ref().and_then(|name| team_named(view, name.as_str()));
     if let Some(other) = same.filter(|it| Some(it.id) != old.map(|old| old.id)) {
         change.name = Some(other.name);
     }
     if let Some(names) = &request.zones {
-        let halls: Vec<Hall> = places(view)
-            .into_iter()
-            .flat_map(|(_, halls)| halls)
-            .collect();
+        let halls: Vec<Hall> = places(view).into_iter().flat_map(|(_, halls)| halls).collect();
         let find = |name: &str| {
             let is_listed = |id: &ZoneId| old.is_some_and(|old| old.zones.contains(id));
             let listed = name.parse().ok().filter(is_listed);
             listed.map_or_else(|| zones_named(&halls, name), |id| vec![id])
         };
-        change.zones = Some(ids(
-            names,
-            "/zones",
-            "no zone has this id, name or kind",
-            find,
-        )?);
+        change.zones = Some(ids(names, "/zones", "no zone has this id, name or kind", find)?);
     }
     Ok(change)
 }
@@ -202,19 +177,13 @@ impl MembershipRequest {
         };
         let next_team = |(name, is_manager, from): &(Option<String>, bool, Month)| {
             Ok::<_, Failure>(NextTeam {
-                team: name
-                    .as_ref()
-                    .map(|it| team("/next_team/team", it))
-                    .transpose()?,
+                team: name.as_ref().map(|it| team("/next_team/team", it)).transpose()?,
                 is_manager: *is_manager,
                 from: *from,
                 starts_at: start("/next_team/from", *from)?,
             })
         };
-        let next_team = self
-            .next_team
-            .as_ref()
-            .map(|it| it.as_ref().map(next_team).transpose());
+        let next_team = self.next_team.as_ref().map(|it| it.as_ref().map(next_team).transpose());
         Ok(MembershipChange {
             team: self
                 .team

@@ -157,17 +157,10 @@ impl LocalReplica {
             };
             state.map.index = stamp.index;
             let reply = mesto_booking::apply(&mut state.map, stamp, command);
-            Decided {
-                index: stamp.index,
-                reply: Bytes::from(reply),
-            }
+            Decided { index: stamp.index, reply: Bytes::from(reply) }
         };
         self.applied.send_replace(decided.index);
-        if fault == Some(Fault::AnswerLost) {
-            Err(ProposeError::Unknown)
-        } else {
-            Ok(decided)
-        }
+        if fault == Some(Fault::AnswerLost) { Err(ProposeError::Unknown) } else { Ok(decided) }
     }
 
     fn readable(&self, linearizable: bool) -> Result<u64, ReadError> {
@@ -213,13 +206,7 @@ impl Replica for LocalReplica {
     fn view(&self, f: &mut dyn FnMut(&dyn Store, ViewPosition)) -> Result<(), ReadError> {
         self.readable(false)?;
         let state = self.state.read();
-        f(
-            &state.map,
-            ViewPosition {
-                index: state.index,
-                now_ms: state.now_ms,
-            },
-        );
+        f(&state.map, ViewPosition { index: state.index, now_ms: state.now_ms });
         Ok(())
     }
 

@@ -317,9 +317,8 @@ pub enum Upgrade {
 impl Upgrade {
     /// From the active format and each node's highest, where that is known.
     pub fn of(format: u32, highest: impl IntoIterator<Item = Option<u32>>) -> Option<Self> {
-        let (new, others): (Vec<_>, Vec<_>) = highest
-            .into_iter()
-            .partition(|highest| *highest > Some(format));
+        let (new, others): (Vec<_>, Vec<_>) =
+            highest.into_iter().partition(|highest| *highest > Some(format));
         match (new.is_empty(), others.is_empty()) {
             (true, _) => None,
             (false, false) => Some(Self::Rolling),

@@ -146,10 +146,7 @@ impl Service {
             let row = self.read_local(reader)?.value;
             inputs.months.push((month, row));
         }
-        Ok(Indexed {
-            value: add_up(inputs, wanted)?,
-            index,
-        })
+        Ok(Indexed { value: add_up(inputs, wanted)?, index })
     }
 }
 
@@ -189,12 +186,7 @@ fn layout(store: &dyn Store, space: &str) -> Option<Inputs> {
 }
 
 fn add_up(inputs: Inputs, wanted: &AnalyticsQuery) -> Result<Analytics, Failure> {
-    let Inputs {
-        space,
-        layout,
-        since,
-        months,
-    } = inputs;
+    let Inputs { space, layout, since, months } = inputs;
     let (halls, mut kinds) = (layout.halls(), layout.kinds());
     let in_halls = wanted.hall.as_deref().map(|name| halls_named(&halls, name));
     let in_zones = wanted.zone.as_deref().map(|name| zones_named(&halls, name));
@@ -227,8 +219,7 @@ fn add_up(inputs: Inputs, wanted: &AnalyticsQuery) -> Result<Analytics, Failure>
     let mut desks = Vec::from_iter(of_desks.into_values());
     desks.sort_by(|a, b| {
         let busy = b.usage.counts.minutes.cmp(&a.usage.counts.minutes);
-        busy.then_with(|| a.desk.label.cmp(&b.desk.label))
-            .then(a.desk.id.cmp(&b.desk.id))
+        busy.then_with(|| a.desk.label.cmp(&b.desk.label)).then(a.desk.id.cmp(&b.desk.id))
     });
     Ok(Analytics {
         zones: by_zone(&halls, &of_zones),

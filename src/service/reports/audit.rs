@@ -111,16 +111,8 @@ impl Service {
         self.read_as_admin_at(admin, consistency, |view| {
             let head = query::head(view.store);
             match query::walk(view.store, from, MAX_WALKED) {
-                Ok((walked, complete)) => Proof {
-                    walked: Ok(walked),
-                    complete,
-                    head,
-                },
-                Err(broken) => Proof {
-                    walked: Err(broken),
-                    complete: false,
-                    head,
-                },
+                Ok((walked, complete)) => Proof { walked: Ok(walked), complete, head },
+                Err(broken) => Proof { walked: Err(broken), complete: false, head },
             }
         })
         .await
@@ -190,30 +182,18 @@ fn list(
             | EventKind::Restored(Target::Desk(desk)) => (None, query::desk(view.store, desk)),
             _ => (None, None),
         };
-        let booking = record
-            .event
-            .kind
-            .booking()
-            .and_then(|id| query::booking(view.store, id));
+        let booking = record.event.kind.booking().and_then(|id| query::booking(view.store, id));
         let plan_or_team = match record.event.kind {
             EventKind::Identity(
                 Identity::PlanSaved { plan }
-                | Identity::PlanSet {
-                    plan: Some(plan), ..
-                }
-                | Identity::NextPlanSet {
-                    plan: Some(plan), ..
-                },
+                | Identity::PlanSet { plan: Some(plan), .. }
+                | Identity::NextPlanSet { plan: Some(plan), .. },
             ) => query::membership_plan(view.store, plan).map(|it| it.name),
             EventKind::Identity(
                 Identity::TeamSaved { team }
                 | Identity::TeamDeleted { team }
-                | Identity::TeamSet {
-                    team: Some(team), ..
-                }
-                | Identity::NextTeamSet {
-                    team: Some(team), ..
-                }
+                | Identity::TeamSet { team: Some(team), .. }
+                | Identity::NextTeamSet { team: Some(team), .. }
                 | Identity::TeamInvitationMade { team, .. }
                 | Identity::TeamInvitationRemoved { team, .. },
             ) => team_grant(view.store, team, Month::LAST).map(|it| it.name),
@@ -234,8 +214,5 @@ fn list(
             record,
         }
     });
-    Ok(Page {
-        items: items.collect(),
-        next: page.next,
-    })
+    Ok(Page { items: items.collect(), next: page.next })
 }

@@ -158,10 +158,7 @@ impl Layout {
         });
         let booked = months.iter().flat_map(|(month, counts)| {
             let ends = month_end(*month);
-            counts
-                .keys()
-                .copied()
-                .filter(move |id| self.is_unedited(*id, ends))
+            counts.keys().copied().filter(move |id| self.is_unedited(*id, ends))
         });
         archived.map(|it| it.id).chain(booked).collect()
     }
@@ -198,11 +195,7 @@ struct Hours {
 }
 
 /// A zone's own opening hours, closures and slot length.
-type OwnHours<'a> = (
-    Option<&'a OpeningHours>,
-    Option<&'a Vec<Closure>>,
-    Option<u16>,
-);
+type OwnHours<'a> = (Option<&'a OpeningHours>, Option<&'a Vec<Closure>>, Option<u16>);
 
 impl Hours {
     fn of(space: &Space, rules: &BTreeMap<ZoneId, ZoneRules>) -> Hours {
@@ -210,11 +203,7 @@ impl Hours {
         let mut known: Vec<(OwnHours<'_>, ZoneId)> = Vec::new();
         let mut variants = BTreeMap::from([(None, space.clone())]);
         for (zone, own) in rules {
-            let hours = (
-                own.opening_hours.as_ref(),
-                own.closures.as_ref(),
-                own.own_slot_minutes(),
-            );
+            let hours = (own.opening_hours.as_ref(), own.closures.as_ref(), own.own_slot_minutes());
             if hours == (None, None, None) {
                 continue;
             }
@@ -236,9 +225,7 @@ impl Hours {
 
     fn of_dates(&self, dates: &[LocalDate]) -> BTreeMap<Option<ZoneId>, Minutes> {
         let variants = self.variants.iter();
-        variants
-            .map(|(kind, space)| (*kind, open_minutes(space, dates)))
-            .collect()
+        variants.map(|(kind, space)| (*kind, open_minutes(space, dates))).collect()
     }
 }
 

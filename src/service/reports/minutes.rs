@@ -41,9 +41,7 @@ impl Minutes {
         self.all = self.all.max(booked.minutes);
         let weekdays = self.by_weekday.iter_mut().zip(booked.by_weekday);
         let hours = self.by_hour.iter_mut().zip(booked.by_hour);
-        weekdays
-            .chain(hours)
-            .for_each(|(mine, booked)| *mine = booked.max(*mine));
+        weekdays.chain(hours).for_each(|(mine, booked)| *mine = booked.max(*mine));
     }
 
     /// Counts each minute of an interval under the weekday and hour that the clock shows then.
@@ -95,23 +93,15 @@ pub(super) fn of_month(
     };
     let moments = schedule.clock_changes(whole);
     let moments = moments.chain([whole.starts(), whole.ends()]);
-    let running: BTreeSet<_> = moments
-        .flat_map(|at| running_at(store, space, at))
-        .collect();
-    for booking in running
-        .iter()
-        .filter_map(|id| query::booking(store, *id))
-        .filter(|it| it.space == space)
+    let running: BTreeSet<_> = moments.flat_map(|at| running_at(store, space, at)).collect();
+    for booking in
+        running.iter().filter_map(|id| query::booking(store, *id)).filter(|it| it.space == space)
     {
         if Month::of(booking.local.date) == month {
             let Some(counts) = desks.get_mut(&booking.desk) else {
                 continue;
             };
-            counts.take(&Counts {
-                bookings: 0,
-                leads: Default::default(),
-                ..Counts::of(&booking)
-            });
+            counts.take(&Counts { bookings: 0, leads: Default::default(), ..Counts::of(&booking) });
         } else if whole.covers(booking.interval) {
             // It was counted under an earlier time zone, in a month that does not find it here and so keeps it.
             continue;
@@ -119,10 +109,7 @@ pub(super) fn of_month(
         if let Some(part) = booking.interval.intersection(whole) {
             let mut minutes = Minutes::default();
             minutes.count(schedule, part);
-            desks
-                .entry(booking.desk)
-                .or_default()
-                .add(&minutes.as_counts());
+            desks.entry(booking.desk).or_default().add(&minutes.as_counts());
         }
     }
     desks
@@ -132,7 +119,5 @@ pub(super) fn of_month(
 fn running_at(store: &dyn Store, space: SpaceId, at: Instant) -> impl Iterator<Item = BookingId> {
     let moment = Interval::new(at, at.plus_ms(1)).into_iter();
     let rows = moment.flat_map(move |moment| query::occupied(store, space, moment).into_values());
-    rows.flatten()
-        .filter(move |taken| taken.interval.starts() < at)
-        .map(|taken| taken.booking)
+    rows.flatten().filter(move |taken| taken.interval.starts() < at).map(|taken| taken.booking)
 }

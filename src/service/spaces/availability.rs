@@ -148,14 +148,9 @@ impl AvailabilityQuery {
         move |desk| {
             let in_zone = |zones: &Vec<ZoneId>| desk.zone.is_some_and(|zone| zones.contains(&zone));
             desk.active
-                && in_halls
-                    .as_ref()
-                    .is_none_or(|halls| halls.contains(&desk.hall))
+                && in_halls.as_ref().is_none_or(|halls| halls.contains(&desk.hall))
                 && in_zones.as_ref().is_none_or(in_zone)
-                && self
-                    .features
-                    .iter()
-                    .all(|feature| has_amenity(&desk.features, feature))
+                && self.features.iter().all(|feature| has_amenity(&desk.features, feature))
                 && self.kind.is_none_or(|kind| kind == desk.kind())
                 && self.capacity <= desk.capacity.0.or(Some(1))
         }
@@ -192,18 +187,12 @@ impl Service {
             // Only here is it certain that all of the state could be read.
             Found::New(free, validity) => {
                 let text = CachedBody::from(show(&free));
-                let cached = Cached {
-                    text: text.clone(),
-                    validity,
-                };
+                let cached = Cached { text: text.clone(), validity };
                 self.availability_cache.0.insert(key, cached);
                 text
             }
         };
-        Ok(Indexed {
-            value,
-            index: indexed.index,
-        })
+        Ok(Indexed { value, index: indexed.index })
     }
 }
 
@@ -270,14 +259,10 @@ fn free(
     let halls: Vec<&Hall> = whole.halls.iter().map(|(hall, _)| hall).collect();
     wanted.check(&halls)?;
     let is_wanted = wanted.desks(&halls);
-    let places = whole
-        .halls
-        .iter()
-        .enumerate()
-        .flat_map(|(hall, (_, desks))| {
-            let desks = desks.iter().enumerate();
-            desks.map(move |(desk, it)| ((hall, desk), it))
-        });
+    let places = whole.halls.iter().enumerate().flat_map(|(hall, (_, desks))| {
+        let desks = desks.iter().enumerate();
+        desks.map(move |(desk, it)| ((hall, desk), it))
+    });
     let desks: Vec<_> = places.filter(|(_, desk)| is_wanted(desk)).collect();
     let zones: BTreeSet<ZoneId> = desks.iter().filter_map(|(_, desk)| desk.zone).collect();
     let schedule = Schedule::of(space)?;
@@ -310,20 +295,16 @@ fn free(
     // A query for one kind lists the slots of that kind only.
     let is_as_space = |desk: &Desk| desk.zone.is_none_or(|zone| !variants.contains_key(&zone));
     let has_space_slots = wanted.kind.is_none() || desks.iter().any(|(_, desk)| is_as_space(desk));
-    let all = variants
-        .values()
-        .chain(has_space_slots.then_some(&as_space));
+    let all = variants.values().chain(has_space_slots.then_some(&as_space));
     let slots: BTreeSet<Slot> = all.flat_map(|variant| &variant.slots).copied().collect();
     let slots: Vec<Slot> = slots.into_iter().collect();
     let buffers = desks.iter().map(|(_, desk)| of_desk(desk).buffer_ms());
     let buffer_ms = buffers.max().unwrap_or(0);
     let around = span(&slots).map(|span| span.widened(buffer_ms));
     let ids = desks.iter().map(|(_, desk)| desk.id);
-    let taken = around
-        .zip(ids.clone().min().zip(ids.max()))
-        .map(|(around, (first, last))| {
-            query::occupied_among(view.store, space.id, &(first..=last), around)
-        });
+    let taken = around.zip(ids.clone().min().zip(ids.max())).map(|(around, (first, last))| {
+        query::occupied_among(view.store, space.id, &(first..=last), around)
+    });
     let occupancy = Occupancy::with(view, space.id, taken.unwrap_or_default());
     let validity = Validity {
         space: space.id,
@@ -334,42 +315,23 @@ fn free(
         until: slots
             .iter()
             .flat_map(|slot| [slot.interval.starts(), slot.interval.ends()])
-            .chain(
-                occupancy
-                    .blocked
-                    .values()
-                    .flatten()
-                    .map(|it| it.interval.ends()),
-            )
-            .chain(
-                desks
-                    .iter()
-                    .flat_map(|(_, it)| it.releases())
-                    .map(|it| it.starts()),
-            )
+            .chain(occupancy.blocked.values().flatten().map(|it| it.interval.ends()))
+            .chain(desks.iter().flat_map(|(_, it)| it.releases()).map(|it| it.starts()))
             .chain(changes)
             .filter(|edge| *edge > view.now)
             .min(),
     };
-    let with_free_slots = desks
-        .iter()
-        .filter(|_| space.details.open)
-        .map(|(place, desk)| {
-            let (variant, occupancy) = (of_desk(desk), occupancy.at(desk));
-            let is_free = |slot: &Slot| {
-                variant.slots.contains(slot)
-                    && (slot.interval.starts() > view.now || !desk.has_own_approval())
-                    && occupancy
-                        .obstacle(slot.interval, variant.buffer_minutes, None)
-                        .is_none()
-            };
-            let mut numbers = Vec::with_capacity(slots.len());
-            numbers.extend((0..slots.len()).filter(|it| is_free(&slots[*it])));
-            FreeDesk {
-                place: *place,
-                slots: numbers,
-            }
-        });
+    let with_free_slots = desks.iter().filter(|_| space.details.open).map(|(place, desk)| {
+        let (variant, occupancy) = (of_desk(desk), occupancy.at(desk));
+        let is_free = |slot: &Slot| {
+            variant.slots.contains(slot)
+                && (slot.interval.starts() > view.now || !desk.has_own_approval())
+                && occupancy.obstacle(slot.interval, variant.buffer_minutes, None).is_none()
+        };
+        let mut numbers = Vec::with_capacity(slots.len());
+        numbers.extend((0..slots.len()).filter(|it| is_free(&slots[*it])));
+        FreeDesk { place: *place, slots: numbers }
+    });
     let free = with_free_slots.filter(|it| !it.slots.is_empty()).collect();
     Ok((Availability { whole, slots, free }, validity))
 }

@@ -42,10 +42,7 @@ impl Service {
         wanted: NewBlock,
     ) -> Result<Indexed<(ShownBlock, u32)>, Failure> {
         let found = self.space_of(staff, space).await;
-        let NewBlock {
-            draft,
-            cancel_bookings,
-        } = wanted;
+        let NewBlock { draft, cancel_bookings } = wanted;
         let command = |space: &Space| Command::CreateBlock {
             spares_started: Default::default(),
             space: space.id,
@@ -66,10 +63,7 @@ impl Service {
                 (proposed, zone)
             }
         };
-        let shown = |block| ShownBlock {
-            block,
-            time_zone: zone,
-        };
+        let shown = |block| ShownBlock { block, time_zone: zone };
         outcome!(proposed, Blocked { block, bookings_cancelled } => (shown(block), bookings_cancelled))
     }
 
@@ -103,10 +97,7 @@ impl Service {
     ) -> Result<Indexed<(Vec<ShownBlock>, Option<BlockId>)>, Failure> {
         self.read_as_staff(staff, consistency, space, |view, space| {
             let page = query::blocks(view.store, space.id, after, limit);
-            let show = |block| ShownBlock {
-                block,
-                time_zone: space.details.time_zone.clone(),
-            };
+            let show = |block| ShownBlock { block, time_zone: space.details.time_zone.clone() };
             (page.items.into_iter().map(show).collect(), page.next)
         })
         .await
@@ -129,9 +120,8 @@ impl Service {
     }
 
     pub(crate) async fn space_of(&self, staff: &Staff, name: &str) -> Result<Space, Failure> {
-        let indexed = self.read_as_staff(staff, Consistency::Linearizable, name, |_, space| {
-            space.clone()
-        });
+        let indexed =
+            self.read_as_staff(staff, Consistency::Linearizable, name, |_, space| space.clone());
         Ok(indexed.await?.value)
     }
 

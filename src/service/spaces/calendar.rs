@@ -135,9 +135,7 @@ impl Service {
                 .flat_map(|(_, desks)| sorted_by_name(desks, |it| it.label.as_str()));
             let all = Vec::from_iter(all);
             let kinds = Vec::from_iter(
-                DeskKind::ALL
-                    .into_iter()
-                    .filter(|kind| all.iter().any(|it| it.kind() == *kind)),
+                DeskKind::ALL.into_iter().filter(|kind| all.iter().any(|it| it.kind() == *kind)),
             );
             let (kind, mut desks) = match subject {
                 Subject::Desks(filter) => filter.apply(&all)?,
@@ -145,35 +143,23 @@ impl Service {
             };
             let mut choices = Vec::new();
             if let Subject::Desks(filter) = subject {
-                let (_, others) = DeskFilter {
-                    kind: Some(kind),
-                    desk: None,
-                    ..filter.clone()
-                }
-                .apply(&all)?;
+                let (_, others) =
+                    DeskFilter { kind: Some(kind), desk: None, ..filter.clone() }.apply(&all)?;
                 choices.extend(others.into_iter().map(|it| (it.id, it.label)));
             }
             let more = desks.len().saturating_sub(DESKS_MAX);
             desks.truncate(DESKS_MAX);
 
-            let zones = desks
-                .iter()
-                .map(|it| it.zone)
-                .chain(desks.is_empty().then_some(None));
+            let zones = desks.iter().map(|it| it.zone).chain(desks.is_empty().then_some(None));
             let in_zone = |zone: Option<ZoneId>| {
-                whole
-                    .space
-                    .clone()
-                    .for_zone(zone.and_then(|it| whole.zone_rules.get(&it)))
+                whole.space.clone().for_zone(zone.and_then(|it| whole.zone_rules.get(&it)))
             };
             let spaces = BTreeMap::from_iter(
                 std::collections::BTreeSet::from_iter(zones)
                     .into_iter()
                     .map(|it| (it, in_zone(it))),
             );
-            let schedules = spaces
-                .iter()
-                .map(|(zone, it)| Ok((*zone, Schedule::of(it)?)));
+            let schedules = spaces.iter().map(|(zone, it)| Ok((*zone, Schedule::of(it)?)));
             let schedules = schedules.collect::<Result<Vec<_>, Failure>>()?;
             let (schedule, beyond) = (Schedule::of(&whole.space)?, || Failure::NotFound("day"));
             let today = schedule.date_of(view.now).ok_or_else(beyond)?;
@@ -184,17 +170,11 @@ impl Service {
                     .any(|it| it.interval.ends() > view.now)
             };
             let next_open = || {
-                schedule
-                    .days_from(today)
-                    .take(14)
-                    .find(is_open)
-                    .filter(|_| period == Period::Day)
+                schedule.days_from(today).take(14).find(is_open).filter(|_| period == Period::Day)
             };
             let date = date.or_else(next_open).unwrap_or(today);
             let dates = period.dates(date).ok_or_else(beyond)?;
-            let span = schedule
-                .days(dates[0], dates[dates.len() - 1])
-                .ok_or_else(beyond)?;
+            let span = schedule.days(dates[0], dates[dates.len() - 1]).ok_or_else(beyond)?;
 
             let mut entries = match subject {
                 Subject::Desks(_) => of_desks(view, &whole.space, &desks, span),
@@ -202,10 +182,7 @@ impl Service {
             };
             entries.sort_by_key(|it| it.interval);
             let slots_of = |it: &Schedule<'_>| dates.iter().map(|date| it.slots(*date)).collect();
-            let slots = schedules
-                .iter()
-                .map(|(zone, it)| (*zone, slots_of(it)))
-                .collect();
+            let slots = schedules.iter().map(|(zone, it)| (*zone, slots_of(it))).collect();
             Ok(Calendar {
                 space: whole.space.clone(),
                 now: view.now,
@@ -236,15 +213,10 @@ impl Period {
                 let rest = (0..31)
                     .filter_map(|it| date.plus_days(it))
                     .take_while(|it| it.month() == date.month());
-                (
-                    LocalDate::from_days(number + 1 - u32::from(date.day()))?,
-                    rest.last()?,
-                )
+                (LocalDate::from_days(number + 1 - u32::from(date.day()))?, rest.last()?)
             }
         };
-        let monday = first
-            .days_since_epoch()
-            .checked_sub(first.weekday().into())?;
+        let monday = first.days_since_epoch().checked_sub(first.weekday().into())?;
         let sunday = last.days_since_epoch() + 6 - u32::from(last.weekday());
         (monday..=sunday).map(LocalDate::from_days).collect()
     }
@@ -253,22 +225,13 @@ impl Period {
 impl DeskFilter {
     fn apply(&self, all: &[&Desk]) -> Result<(DeskKind, Vec<Desk>), Failure> {
         if let Some(id) = self.desk {
-            let desk = all
-                .iter()
-                .find(|it| it.id == id)
-                .ok_or(Failure::NotFound("desk"))?;
+            let desk = all.iter().find(|it| it.id == id).ok_or(Failure::NotFound("desk"))?;
             return Ok((desk.kind(), vec![(*desk).clone()]));
         }
-        let in_hall = || {
-            all.iter()
-                .filter(|it| self.hall.is_none_or(|hall| hall == it.hall))
-        };
+        let in_hall = || all.iter().filter(|it| self.hall.is_none_or(|hall| hall == it.hall));
         let usual = match self.hall {
             Some(_) => in_hall().map(|it| it.kind()).min(),
-            None => all
-                .iter()
-                .map(|it| it.kind())
-                .min_by_key(|it| (*it != DeskKind::Room, *it)),
+            None => all.iter().map(|it| it.kind()).min_by_key(|it| (*it != DeskKind::Room, *it)),
         };
         let kind = self.kind.or(usual).unwrap_or_default();
         let fits = |desk: &&&Desk| {
@@ -278,10 +241,7 @@ impl DeskFilter {
                 && self.zone.is_none_or(|zone| Some(zone) == desk.zone)
                 && self.features.iter().all(|wanted| desk.features.iter().any(|it| it.as_str() == wanted))
         };
-        Ok((
-            kind,
-            all.iter().filter(fits).map(|it| (*it).clone()).collect(),
-        ))
+        Ok((kind, all.iter().filter(fits).map(|it| (*it).clone()).collect()))
     }
 }
 
@@ -293,24 +253,16 @@ fn of_desks(view: &ReadView<'_>, space: &Space, desks: &[Desk], span: Interval) 
     let occupancy = Occupancy::with(view, space.id, taken.unwrap_or_default());
     let mut entries = Vec::new();
     for desk in desks {
-        let entry = |interval, what| Entry {
-            desk: desk.id,
-            label: desk.label.clone(),
-            interval,
-            what,
-        };
+        let entry =
+            |interval, what| Entry { desk: desk.id, label: desk.label.clone(), interval, what };
         let bookings = occupancy.at(desk).bookings.iter();
         entries.extend(bookings.filter_map(|it| {
-            Some(entry(
-                it.interval,
-                What::Booking(on_sheet(view, desk.id, it)?),
-            ))
+            Some(entry(it.interval, What::Booking(on_sheet(view, desk.id, it)?)))
         }));
         let blocks = occupancy.blocked.get(&desk.id).into_iter().flatten();
         for block in blocks.filter(|it| it.interval.overlaps(span)) {
-            let reason = view
-                .caller
-                .and_then(|_| query::block(view.store, space.id, block.block)?.reason);
+            let reason =
+                view.caller.and_then(|_| query::block(view.store, space.id, block.block)?.reason);
             entries.push(entry(block.interval, What::Block(reason)));
         }
     }
@@ -320,28 +272,24 @@ fn of_desks(view: &ReadView<'_>, space: &Space, desks: &[Desk], span: Interval) 
 fn on_sheet(view: &ReadView<'_>, desk: DeskId, taken: &Taken) -> Option<Booked> {
     let booking = query::booking(view.store, taken.booking)?;
     let shown = booked(view, &booking);
-    Some(
-        if (booking.desk, booking.interval) == (desk, taken.interval) {
-            shown
-        } else {
-            Booked {
-                is_reserved: shown.open.is_some(),
-                is_pending: false,
-                is_resizable: false,
-                is_movable: false,
-                ..shown
-            }
-        },
-    )
+    Some(if (booking.desk, booking.interval) == (desk, taken.interval) {
+        shown
+    } else {
+        Booked {
+            is_reserved: shown.open.is_some(),
+            is_pending: false,
+            is_resizable: false,
+            is_movable: false,
+            ..shown
+        }
+    })
 }
 
 fn of_viewer(view: &ReadView<'_>, space: &Space, span: Interval) -> Vec<Entry> {
     let Some(caller) = view.caller else {
         return Vec::new();
     };
-    let own = query::stays(view.store, caller.user, span)
-        .into_iter()
-        .map(|it| it.booking);
+    let own = query::stays(view.store, caller.user, span).into_iter().map(|it| it.booking);
     let mut bookings =
         BTreeMap::from_iter(own.filter_map(|id| Some((id, query::booking(view.store, id)?))));
     let active = Some(mesto_booking::bookings::booking::BookingStatus::Active);
@@ -354,9 +302,7 @@ fn of_viewer(view: &ReadView<'_>, space: &Space, span: Interval) -> Vec<Entry> {
         view.now,
     )
     .items;
-    let guests = upcoming
-        .into_iter()
-        .filter(|it| it.is_guest() && it.space == space.id);
+    let guests = upcoming.into_iter().filter(|it| it.is_guest() && it.space == space.id);
     let invited = query::attended_by(view.store, caller.user, None, MAX_ATTENDED)
         .items
         .into_iter()
@@ -407,9 +353,7 @@ fn booked(view: &ReadView<'_>, booking: &Booking) -> Booked {
         if is_staff {
             Some(it.name().to_owned())
         } else {
-            shown_name(view, &it)
-                .filter(|_| is_certain)
-                .map(ToString::to_string)
+            shown_name(view, &it).filter(|_| is_certain).map(ToString::to_string)
         }
     });
     let can_change = can_open && booking.hold.is_none();

@@ -145,8 +145,7 @@ impl Service {
         which: WhichDay,
         moving: Option<BookingId>,
     ) -> Result<Indexed<Day>, Failure> {
-        self.days(caller, consistency, space, (which, 0), moving)
-            .await
+        self.days(caller, consistency, space, (which, 0), moving).await
     }
 
     /// Like [`Self::day`], for a booking that spans `nights` midnights.
@@ -163,10 +162,7 @@ impl Service {
             let whole = self.whole_space(view, query::space_id(view.store, space)?)?;
             Some(day(view, &whole, which, moving))
         });
-        indexed
-            .await?
-            .found_or(Failure::NotFound("space"))?
-            .transpose()
+        indexed.await?.found_or(Failure::NotFound("space"))?.transpose()
     }
 
     /// As [`Self::days`] from this node's state, for the page of a booking. Its space may be archived by now.
@@ -215,23 +211,13 @@ fn day(
         .last()
         .unwrap_or(today);
     let closures = &space.details.closures;
-    let closure = closures
-        .iter()
-        .find(|closure| closure.date == date)
-        .map(|closure| closure.reason.clone());
-    let Cells {
-        slots,
-        grids,
-        desks,
-        opens,
-        blocks,
-        halls_outside_plan,
-    } = cells(view, whole, (date, nights), moving)?;
+    let closure =
+        closures.iter().find(|closure| closure.date == date).map(|closure| closure.reason.clone());
+    let Cells { slots, grids, desks, opens, blocks, halls_outside_plan } =
+        cells(view, whole, (date, nights), moving)?;
     let is_of_date = |slot: &Slot| schedule.date_of(slot.interval.starts()) <= Some(date);
     let moving = moving.and_then(|id| query::booking(view.store, id));
-    let member = view
-        .caller
-        .filter(|caller| !caller.manages(whole.space.id) && moving.is_none());
+    let member = view.caller.filter(|caller| !caller.manages(whole.space.id) && moving.is_none());
     let fits = |kind| Some((kind, time_that_fits_ms(view, member?.user, kind, date)?));
     let day = Day {
         allowance_ms: DeskKind::ALL.into_iter().filter_map(fits).collect(),
@@ -239,10 +225,7 @@ fn day(
         ends: Vec::new(),
         grids,
         moving: moving.map(|booking| booking.interval),
-        halls: halls_by_name(whole)
-            .iter()
-            .map(|(hall, _)| hall.clone())
-            .collect(),
+        halls: halls_by_name(whole).iter().map(|(hall, _)| hall.clone()).collect(),
         date,
         today,
         last,
@@ -318,9 +301,7 @@ fn with_nights(
     let ends = ends.map(|slot| slot.interval.ends()).collect();
     let last = date.plus_days(nights.into());
     let is_wanted = |slot: &Slot| schedule.date_of(slot.interval.starts()) <= last;
-    variant
-        .slots
-        .extend(later.into_iter().take_while(is_wanted));
+    variant.slots.extend(later.into_iter().take_while(is_wanted));
     Ok((variant, ends))
 }
 
@@ -355,11 +336,8 @@ fn cells(
     let desks = halls.flat_map(|(_, desks)| sorted_by_name(desks, |desk| desk.label.as_str()));
     let desks: Vec<Desk> = desks.cloned().collect();
     let used: BTreeSet<Option<ZoneId>> = desks.iter().map(|desk| desk.zone).collect();
-    let slots: BTreeSet<Slot> = used
-        .iter()
-        .flat_map(|zone| &of_zone(*zone).0.slots)
-        .copied()
-        .collect();
+    let slots: BTreeSet<Slot> =
+        used.iter().flat_map(|zone| &of_zone(*zone).0.slots).copied().collect();
     let slots: Vec<Slot> = slots.into_iter().collect();
     let zones = used.iter().map(|zone| {
         let (variant, ends) = of_zone(*zone);
@@ -367,9 +345,7 @@ fn cells(
         (*zone, &variant.slots, ends.collect())
     });
     let grids = Grids::of(whole, &slots, zones);
-    let opens = used
-        .iter()
-        .filter_map(|zone| of_zone(*zone).0.bookable_from);
+    let opens = used.iter().filter_map(|zone| of_zone(*zone).0.bookable_from);
     let opens = opens.min();
     let Some(span) = span(&slots) else {
         let none = desks.into_iter().map(|desk| (desk, Vec::new()));
@@ -437,14 +413,7 @@ fn cells(
         Some(_) => reasons(view, space.id, span, &occupancy.blocked),
         None => Vec::new(),
     };
-    Ok(Cells {
-        slots,
-        grids,
-        desks: rows,
-        opens,
-        blocks,
-        halls_outside_plan,
-    })
+    Ok(Cells { slots, grids, desks: rows, opens, blocks, halls_outside_plan })
 }
 
 /// Why desks are blocked within a time. A block is of many desks, and is read once.

@@ -109,9 +109,7 @@ impl Events {
 
     fn retire_if_idle(&self, space: SpaceId) -> bool {
         let mut feeders = self.feeders.lock();
-        let idle = feeders
-            .get(&space)
-            .is_none_or(|sender| sender.receiver_count() == 0);
+        let idle = feeders.get(&space).is_none_or(|sender| sender.receiver_count() == 0);
         if idle {
             feeders.remove(&space);
         }
@@ -133,9 +131,8 @@ impl Service {
         after: Option<u64>,
         consistency: Consistency,
     ) -> Result<Subscription, Failure> {
-        let place = Arc::clone(&self.events.places)
-            .try_acquire_owned()
-            .map_err(|_| Failure::Busy)?;
+        let place =
+            Arc::clone(&self.events.places).try_acquire_owned().map_err(|_| Failure::Busy)?;
         let seen = self.read(viewer, consistency, |view| {
             let space = query::space_by_id_or_slug(view.store, space)?;
             (!space.is_archived()).then(|| (space.id, space.is_private(), space.details.time_zone))
@@ -213,11 +210,7 @@ impl Subscription {
                 let is_revoked = view.caller.is_some_and(|caller| view.is_revoked(&caller));
                 query::space(view.store, id).filter(|_| !is_revoked)
             });
-            let space = seen
-                .await
-                .ok()?
-                .value
-                .filter(|space| !space.is_archived())?;
+            let space = seen.await.ok()?.value.filter(|space| !space.is_archived())?;
             self.is_private = space.is_private();
         }
         Some(item)
@@ -302,11 +295,7 @@ fn group(events: Vec<Event>) -> Vec<Arc<Change>> {
     for event in events {
         match changes.last_mut() {
             Some(change) if change.index == event.index => change.kinds.push(event.kind),
-            _ => changes.push(Change {
-                index: event.index,
-                at: event.at,
-                kinds: vec![event.kind],
-            }),
+            _ => changes.push(Change { index: event.index, at: event.at, kinds: vec![event.kind] }),
         }
     }
     changes.into_iter().map(Arc::new).collect()

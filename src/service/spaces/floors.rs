@@ -60,10 +60,7 @@ impl Service {
                 desks: query::number_of_desks(view.store, space.id),
                 space,
             };
-            Page {
-                items: page.items.into_iter().map(count).collect(),
-                next: page.next,
-            }
+            Page { items: page.items.into_iter().map(count).collect(), next: page.next }
         })
         .await
     }
@@ -86,34 +83,26 @@ impl Service {
         let whole_key = write.dedup(self, actor);
         let mut attempt = 0_u8;
         let proposed = loop {
-            let command = self
-                .space_of(&Staff::from(*admin), name)
-                .await
-                .and_then(|space| {
-                    let command = Command::PutSpace {
-                        space: Some(space.id),
-                        details: self.fit_for_zones(space.id, change(space.details)?)?,
-                        expected_revision: Some(
-                            expected_revision.unwrap_or(space.schedule_revision),
-                        ),
-                    };
-                    self.check_affected(admin, channel, space.id, &command)?;
-                    Ok(command)
-                });
+            let command = self.space_of(&Staff::from(*admin), name).await.and_then(|space| {
+                let command = Command::PutSpace {
+                    space: Some(space.id),
+                    details: self.fit_for_zones(space.id, change(space.details)?)?,
+                    expected_revision: Some(expected_revision.unwrap_or(space.schedule_revision)),
+                };
+                self.check_affected(admin, channel, space.id, &command)?;
+                Ok(command)
+            });
             let dedup = match attempt {
                 0 => whole_key,
                 _ => whole_key.for_step(&[b"space", &[attempt]]),
             };
             let proposed = match command {
                 Ok(command) => {
-                    self.propose_as(&write.context, actor, dedup, write.fingerprint, command)
-                        .await
+                    self.propose_as(&write.context, actor, dedup, write.fingerprint, command).await
                 }
                 // The space may have another name because of an earlier try, which need not have been the first.
                 Err(failure) if write.key.is_some() => {
-                    let given = self
-                        .stored_reply_or(dedup, write.fingerprint, failure)
-                        .await;
+                    let given = self.stored_reply_or(dedup, write.fingerprint, failure).await;
                     given.and_then(into_proposed)
                 }
                 Err(failure) => Err(failure),
@@ -223,9 +212,8 @@ impl Service {
             }
         };
         let id = outcome!(proposed, Hall { id, .. } => id)?.value;
-        let saved = self.after(&proposed, |view| {
-            query::hall(view.store, id).map(|hall| floor(view, hall))
-        });
+        let saved =
+            self.after(&proposed, |view| query::hall(view.store, id).map(|hall| floor(view, hall)));
         let saved = saved.await?;
         self.review_bookings().await;
         Ok(saved)
@@ -240,9 +228,7 @@ impl Service {
         desk: DeskId,
     ) -> Result<Indexed<Desk>, Failure> {
         let reader = |view: &ReadView<'_>| query::desk(view.store, desk);
-        self.read_as_admin_at(admin, consistency, reader)
-            .await?
-            .found_or(Failure::NotFound("desk"))
+        self.read_as_admin_at(admin, consistency, reader).await?.found_or(Failure::NotFound("desk"))
     }
 
     /// Switches a desk on or off; its bookings stay.
@@ -260,9 +246,7 @@ impl Service {
             self.check_affected(admin, channel, known.space, &command)?;
         }
         let proposed = self.propose(admin.actor(), write, command).await?;
-        let switched = self
-            .after(&proposed, |view| query::desk(view.store, desk))
-            .await?;
+        let switched = self.after(&proposed, |view| query::desk(view.store, desk)).await?;
         self.review_bookings().await;
         Ok(switched)
     }
@@ -294,8 +278,7 @@ impl Service {
         let indexed = async {
             let deadline = self.read_deadline();
             self.replica.wait_applied(proposed.index, deadline).await?;
-            self.read_local(reader)?
-                .found_or(Failure::NotFound("record any more"))
+            self.read_local(reader)?.found_or(Failure::NotFound("record any more"))
         };
         indexed.await.map_err(Failure::after)
     }
@@ -327,11 +310,7 @@ pub(crate) fn hall_named<'a>(halls: &'a [Hall], name: &str) -> Result<&'a Hall, 
 fn floor(view: &ReadView<'_>, hall: Hall) -> Floor {
     let mut desks = query::desks_of_hall(view.store, &hall);
     desks.retain(|desk| !desk.is_archived());
-    Floor {
-        desks,
-        zone_rules: query::zone_rules_of_space(view.store, hall.space),
-        hall,
-    }
+    Floor { desks, zone_rules: query::zone_rules_of_space(view.store, hall.space), hall }
 }
 
 /// Refuses a floor with a zone in which nobody could book, by its own rules together with the space's.

@@ -87,15 +87,9 @@ impl Grids {
     /// Whether a booking of this length is within the maximum of a desk's zone.
     #[must_use]
     pub fn allows_length(&self, desk: &Desk, length_ms: u64) -> bool {
-        let longest = self
-            .longest_slots
-            .get(&desk.zone)
-            .or(self.longest_slots.get(&None));
+        let longest = self.longest_slots.get(&desk.zone).or(self.longest_slots.get(&None));
         let slot_ms = u64::from(self.slot_minutes(desk.zone)) * MINUTE_MS;
-        longest
-            .copied()
-            .flatten()
-            .is_none_or(|slots| length_ms <= u64::from(slots) * slot_ms)
+        longest.copied().flatten().is_none_or(|slots| length_ms <= u64::from(slots) * slot_ms)
     }
 
     /// Whether the desks of the space have more than one slot length.

@@ -25,11 +25,7 @@ pub struct LocalTime {
 #[must_use]
 pub fn instant_at(date: LocalDate, time: &str, zone: &TimeZoneName) -> Option<Instant> {
     let civil: jiff::civil::DateTime = format!("{date}T{time:0>5}").parse().ok()?;
-    let ms = civil
-        .in_tz(zone.as_str())
-        .ok()?
-        .timestamp()
-        .as_millisecond();
+    let ms = civil.in_tz(zone.as_str()).ok()?.timestamp().as_millisecond();
     Some(Instant::from_ms(ms.try_into().ok()?))
 }
 
@@ -65,14 +61,7 @@ impl LocalTime {
 
     fn end_in_zone(at: Instant, zone: &TimeZone) -> Self {
         let (before, end) = (Self::in_zone(at.minus_ms(1), zone), Self::in_zone(at, zone));
-        if before.date < end.date {
-            Self {
-                minute: DAY_MINUTES,
-                ..before
-            }
-        } else {
-            end
-        }
+        if before.date < end.date { Self { minute: DAY_MINUTES, ..before } } else { end }
     }
 }
 

@@ -105,9 +105,7 @@ pub(super) fn resolve_floor(
 ) -> Result<(), Failure> {
     let name = &mut floor.hall.name;
     if old.is_none_or(|old| old.name != *name) {
-        let others = halls
-            .iter()
-            .filter(|it| Some(it.id) != old.map(|old| old.id));
+        let others = halls.iter().filter(|it| Some(it.id) != old.map(|old| old.id));
         let mut others = Names::new(others.map(|hall| &hall.name));
         match others.equal_to(name).first() {
             Some(taken) => *name = taken.clone(),

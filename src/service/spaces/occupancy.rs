@@ -52,11 +52,7 @@ impl Occupancy {
     }
 
     pub(crate) fn of_space(view: &ReadView<'_>, space: SpaceId, within: Interval) -> Self {
-        Self::with(
-            view,
-            space,
-            query::occupied(view.store, space, with_buffers(within)),
-        )
+        Self::with(view, space, query::occupied(view.store, space, with_buffers(within)))
     }
 
     pub(crate) fn of_desk(view: &ReadView<'_>, desk: &Desk, within: Interval) -> Self {
@@ -73,11 +69,7 @@ impl Occupancy {
         for sheet in blocked.values_mut() {
             sheet.retain(|it| it.is_in_force(view.now, view.format));
         }
-        Self {
-            taken,
-            blocked,
-            now: view.now,
-        }
+        Self { taken, blocked, now: view.now }
     }
 
     pub(crate) fn at<'a>(&'a self, desk: &'a Desk) -> DeskOccupancy<'a> {
@@ -128,10 +120,7 @@ impl DeskOccupancy<'_> {
     /// The end of the bookings that follow each other without a break from now on.
     pub(crate) fn taken_until(&self) -> Option<Instant> {
         let times = self.bookings.iter().map(|it| it.interval);
-        let end = times.fold(
-            self.now,
-            |end, it| if it.contains(end) { it.ends() } else { end },
-        );
+        let end = times.fold(self.now, |end, it| if it.contains(end) { it.ends() } else { end });
         (end > self.now).then_some(end)
     }
 
@@ -140,10 +129,6 @@ impl DeskOccupancy<'_> {
         let bookings = self.bookings.iter().map(|it| it.interval.starts());
         let blocks = self.blocks.iter().map(|it| it.interval.starts());
         let releases = self.desk.releases().iter().map(|it| it.ends());
-        bookings
-            .chain(blocks)
-            .chain(releases)
-            .filter(|at| *at > self.now)
-            .min()
+        bookings.chain(blocks).chain(releases).filter(|at| *at > self.now).min()
     }
 }

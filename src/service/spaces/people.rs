@@ -54,9 +54,8 @@ impl Service {
                 return Err(Failure::Unverified);
             }
             let schedule = Schedule::of(&whole.space)?;
-            let date = date
-                .or_else(|| schedule.date_of(view.now))
-                .ok_or(Failure::NotFound("day"))?;
+            let date =
+                date.or_else(|| schedule.date_of(view.now)).ok_or(Failure::NotFound("day"))?;
             let day = schedule.day(date).ok_or(Failure::NotFound("day"))?;
             let places: BTreeMap<DeskId, (&Desk, &Name)> = whole
                 .halls
@@ -70,21 +69,10 @@ impl Service {
             });
             let items = page.items.into_iter().map(|presence| {
                 let (desk, hall) = places[&presence.desk];
-                Colleague {
-                    presence,
-                    desk: desk.clone(),
-                    hall: hall.clone(),
-                }
+                Colleague { presence, desk: desk.clone(), hall: hall.clone() }
             });
-            let page = Page {
-                items: items.collect(),
-                next: page.next,
-            };
-            Ok(People {
-                space: whole.space.clone(),
-                date,
-                page,
-            })
+            let page = Page { items: items.collect(), next: page.next };
+            Ok(People { space: whole.space.clone(), date, page })
         });
         indexed.await?.transpose()
     }
@@ -98,9 +86,7 @@ impl Service {
         within: Interval,
     ) -> Result<Option<String>, Failure> {
         let indexed = self.read(Some(caller), Consistency::LOCAL, |view| {
-            let space = query::desk(view.store, desk)
-                .filter(|_| !view.is_stranger)?
-                .space;
+            let space = query::desk(view.store, desk).filter(|_| !view.is_stranger)?.space;
             let people = query::people(view.store, space, within, Some(desk), |it| it == desk);
             Some(people.items.first()?.name.to_string())
         });

@@ -57,9 +57,5 @@ fn next_step(view: &ReadView<'_>, from: Progress) -> Option<Step> {
             break;
         }
     }
-    Some(Step {
-        from,
-        reached,
-        starts,
-    })
+    Some(Step { from, reached, starts })
 }

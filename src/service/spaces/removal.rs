@@ -94,11 +94,7 @@ impl Service {
             .map(|found| found.value.target());
         let (mut progress, mut cancelled) = (Progress::default(), 0);
         for step in 0..STEPS_MAX {
-            let key = if step == 0 {
-                key
-            } else {
-                key.for_step(&[b"remove", &step.to_be_bytes()])
-            };
+            let key = if step == 0 { key } else { key.for_step(&[b"remove", &step.to_be_bytes()]) };
             let proposed = match target.clone() {
                 Ok(target) => {
                     let removal = Removal {
@@ -107,12 +103,8 @@ impl Service {
                         notice: options.notice.clone(),
                         progress,
                     };
-                    let command = Command::Remove {
-                        since: Since,
-                        removal,
-                    };
-                    self.propose_as(&write.context, actor, key, write.fingerprint, command)
-                        .await
+                    let command = Command::Remove { since: Since, removal };
+                    self.propose_as(&write.context, actor, key, write.fingerprint, command).await
                 }
                 // An earlier try may have deleted it.
                 Err(failure) => self
@@ -129,10 +121,7 @@ impl Service {
                     is_deleted: state == RemovalState::Deleted,
                     bookings_cancelled: cancelled,
                 };
-                return Ok(Indexed {
-                    value,
-                    index: proposed.index,
-                });
+                return Ok(Indexed { value, index: proposed.index });
             };
             progress = next;
         }
@@ -151,10 +140,8 @@ impl Service {
         name: TargetName<'async_recursion>,
     ) -> Result<u64, Failure> {
         let found = self.locate(admin, Consistency::Linearizable, name).await;
-        let command = found.map(|found| Command::Restore {
-            since: Since,
-            target: found.value.target(),
-        });
+        let command =
+            found.map(|found| Command::Restore { since: Since, target: found.value.target() });
         let proposed = self.propose_or_replay(admin.actor(), write, command);
         Ok(proposed.await?.index)
     }
@@ -182,16 +169,11 @@ impl Service {
         let indexed = self.read_as_admin_at(admin, consistency, |view| {
             let space = query::space_by_id_or_slug(view.store, space)?;
             let mut parts = ArchivedParts::default();
-            for (hall, desks) in whole_with_archived(view.store, space)
-                .sorted_by_name()
-                .halls
-            {
+            for (hall, desks) in whole_with_archived(view.store, space).sorted_by_name().halls {
                 if hall.is_archived() {
                     parts.halls.push(hall);
                 } else {
-                    parts
-                        .desks
-                        .extend(desks.into_iter().filter(Desk::is_archived));
+                    parts.desks.extend(desks.into_iter().filter(Desk::is_archived));
                 }
             }
             Some(parts)

@@ -63,10 +63,7 @@ impl Service {
         let is_public = |view: &ReadView<'_>| {
             room_in_use(view, id).is_some_and(|it| query::is_open_to_requests(view.store, &it))
         };
-        let is_public = self
-            .read(Viewer::System, consistency, is_public)
-            .await?
-            .value;
+        let is_public = self.read(Viewer::System, consistency, is_public).await?.value;
         let read = self.read(
             if is_public { Viewer::System } else { viewer },
             Consistency::LOCAL,
@@ -96,22 +93,13 @@ impl Service {
     ) -> Result<Indexed<Desk>, Failure> {
         let mut image = None;
         if let Some(file) = photo {
-            let converted = self
-                .convert_image(ImageOwner::Room(Since, desk), file)
-                .await?;
+            let converted = self.convert_image(ImageOwner::Room(Since, desk), file).await?;
             change.photo = Some(Some(converted.info.id));
             image = Some(converted);
         }
-        let command = Command::ChangeRoom {
-            since: Since,
-            desk,
-            change,
-        };
-        let proposed = self
-            .propose_with_image(admin, write, image.as_ref(), command)
-            .await?;
-        self.after(&proposed, |view| query::desk(view.store, desk))
-            .await
+        let command = Command::ChangeRoom { since: Since, desk, change };
+        let proposed = self.propose_with_image(admin, write, image.as_ref(), command).await?;
+        self.after(&proposed, |view| query::desk(view.store, desk)).await
     }
 }
 

@@ -58,11 +58,7 @@ impl Slot {
     /// The local start as people read it: `HH:MM`.
     #[must_use]
     pub fn local(&self) -> String {
-        format!(
-            "{:02}:{:02}",
-            self.local_minute / 60,
-            self.local_minute % 60
-        )
+        format!("{:02}:{:02}", self.local_minute / 60, self.local_minute % 60)
     }
 }
 
@@ -105,11 +101,7 @@ impl<'a> Schedule<'a> {
     /// The slots of a local date, in order of time; none on a closure or a day off.
     #[must_use]
     pub fn slots(&self, date: LocalDate) -> Vec<Slot> {
-        if self.is_closure(date) {
-            Vec::new()
-        } else {
-            self.regular_slots(date)
-        }
+        if self.is_closure(date) { Vec::new() } else { self.regular_slots(date) }
     }
 
     /// A local date and those that follow it, to the end of the calendar.
@@ -155,10 +147,7 @@ impl<'a> Schedule<'a> {
     #[must_use]
     pub fn clock(&self, at: Instant) -> Option<LocalStart> {
         let local = self.local(at)?;
-        Some(LocalStart::new(
-            local_date(local.date())?,
-            minute_of_day(local.time())?,
-        ))
+        Some(LocalStart::new(local_date(local.date())?, minute_of_day(local.time())?))
     }
 
     /// Adds the change of the clocks that moves a midnight within an interval to its local start, if the format can store one.
@@ -175,15 +164,11 @@ impl<'a> Schedule<'a> {
             let real = self.midnight(civil(local.date.plus_days(number.into())?)?)?;
             let ms = real.as_ms().checked_signed_diff(usual(number).as_ms())?;
             let minutes = i16::try_from(ms / MINUTE_MS.cast_signed()).ok()?;
-            (minutes != 0 && real.min(usual(number)) < interval.ends()).then_some(ClockChange {
-                day: number - 1,
-                minutes,
-            })
+            (minutes != 0 && real.min(usual(number)) < interval.ends())
+                .then_some(ClockChange { day: number - 1, minutes })
         };
         if format::has_allowances(format) {
-            local.clock_change.0 = (1..=LocalStart::MAX_DAYS)
-                .take_while(is_near)
-                .find_map(moved);
+            local.clock_change.0 = (1..=LocalStart::MAX_DAYS).take_while(is_near).find_map(moved);
         }
         local
     }
@@ -213,11 +198,7 @@ impl<'a> Schedule<'a> {
             openings.filter_map(|opening| self.span(*date, *opening))
         });
         let reached = openings.fold(interval.starts(), |reached, span| {
-            if span.starts() <= reached {
-                reached.max(span.ends())
-            } else {
-                reached
-            }
+            if span.starts() <= reached { reached.max(span.ends()) } else { reached }
         });
         reached >= interval.ends()
     }
@@ -245,9 +226,7 @@ impl<'a> Schedule<'a> {
 
     /// Whether a slot starts or ends at an instant, closures aside.
     pub(crate) fn is_slot_edge(&self, at: Instant) -> bool {
-        let dates = [at.minus_ms(1), at]
-            .into_iter()
-            .filter_map(|it| self.date_of(it));
+        let dates = [at.minus_ms(1), at].into_iter().filter_map(|it| self.date_of(it));
         let mut slots = dates.flat_map(|date| self.cells(date));
         slots.any(|slot| slot.starts() == at || slot.ends() == at)
     }
@@ -309,9 +288,7 @@ impl<'a> Schedule<'a> {
     pub fn place(&self, interval: Interval) -> Option<Placement> {
         let starts = self.local(interval.starts())?;
         let first = starts.date();
-        let monday = first
-            .checked_sub(days_from_monday(first.weekday()).days())
-            .ok()?;
+        let monday = first.checked_sub(days_from_monday(first.weekday()).days()).ok()?;
         let next_monday = monday.checked_add(7.days()).ok()?;
         Some(Placement {
             space: self.space.id,
@@ -334,9 +311,7 @@ impl<'a> Schedule<'a> {
     /// Rule 3, in its order: on the grid, within opening hours, not on a closure.
     fn verdict(&self, interval: Interval, first: LocalDate) -> Result<Grid, GridRefusal> {
         let dates = self.dates_from(first, interval.ends());
-        let last = dates
-            .last()
-            .filter(|_| interval.length_ms() > CHECKED_MS_MAX);
+        let last = dates.last().filter(|_| interval.length_ms() > CHECKED_MS_MAX);
         let checked_until = last
             .and_then(|last| self.day(*last))
             .map_or(interval.ends(), |day| day.ends().min(interval.ends()));
@@ -369,11 +344,7 @@ impl<'a> Schedule<'a> {
         let mut days = dates.iter().filter_map(|date| self.day(*date));
         let mut openings = dates.iter().flat_map(|date| self.openings(*date));
         if openings.any(|opening| self.is_one_slot(*opening))
-            || days.any(|day| {
-                !day.length_ms()
-                    .abs_diff(DAY_MS)
-                    .is_multiple_of(self.slot_ms())
-            })
+            || days.any(|day| !day.length_ms().abs_diff(DAY_MS).is_multiple_of(self.slot_ms()))
         {
             // Slots are of several lengths here, so they have no edges outside the hours.
             self.is_open_throughout(interval)
@@ -397,10 +368,7 @@ impl<'a> Schedule<'a> {
                 }
                 let distance = |anchor: Instant| anchor.as_ms().abs_diff(interval.starts().as_ms());
                 // The last opening before the start rules; before the first one, that one does.
-                let before = anchors
-                    .iter()
-                    .rev()
-                    .find(|anchor| **anchor <= interval.starts());
+                let before = anchors.iter().rev().find(|anchor| **anchor <= interval.starts());
                 before
                     .or(anchors.first())
                     .is_some_and(|anchor| distance(*anchor).is_multiple_of(self.slot_ms()))
@@ -425,10 +393,7 @@ impl<'a> Schedule<'a> {
     fn regular_slots(&self, date: LocalDate) -> Vec<Slot> {
         let named = |interval: Interval| {
             let local_minute = minute_of_day(self.local(interval.starts())?.time())?;
-            Some(Slot {
-                interval,
-                local_minute,
-            })
+            Some(Slot { interval, local_minute })
         };
         self.cells(date).filter_map(named).collect()
     }
@@ -479,24 +444,17 @@ impl<'a> Schedule<'a> {
             }
         }
         let pairs = edges.windows(2);
-        pairs
-            .filter_map(|pair| Interval::new(pair[0], pair[1]).ok())
-            .collect()
+        pairs.filter_map(|pair| Interval::new(pair[0], pair[1]).ok()).collect()
     }
 
     fn openings(&self, date: LocalDate) -> &[Opening] {
-        let weekday = civil(date).map_or(7, |date| {
-            usize::from(days_from_monday(date.weekday()).unsigned_abs())
-        });
+        let weekday = civil(date)
+            .map_or(7, |date| usize::from(days_from_monday(date.weekday()).unsigned_abs()));
         self.space.details.opening_hours.of_weekday(weekday)
     }
 
     fn is_closure(&self, date: LocalDate) -> bool {
-        self.space
-            .details
-            .closures
-            .iter()
-            .any(|closure| closure.date == date)
+        self.space.details.closures.iter().any(|closure| closure.date == date)
     }
 
     /// The real time that an opening covers; nothing where all of it lies in an hour that does not exist.
@@ -521,11 +479,8 @@ impl<'a> Schedule<'a> {
 
     /// The instant of a local minute of a date; 1440 is the next midnight.
     fn instant(&self, date: Date, minute: u16) -> Option<Instant> {
-        let (date, minute) = if minute >= 1440 {
-            (date.tomorrow().ok()?, minute - 1440)
-        } else {
-            (date, minute)
-        };
+        let (date, minute) =
+            if minute >= 1440 { (date.tomorrow().ok()?, minute - 1440) } else { (date, minute) };
         let hour = i8::try_from(minute / 60).ok()?;
         let time = Time::new(hour, i8::try_from(minute % 60).ok()?, 0, 0).ok()?;
         let local = date.to_datetime(time);
@@ -541,9 +496,7 @@ impl<'a> Schedule<'a> {
                 self.zone.preceding(after).next()?.timestamp()
             }
         };
-        u64::try_from(timestamp.as_millisecond())
-            .ok()
-            .map(Instant::from_ms)
+        u64::try_from(timestamp.as_millisecond()).ok().map(Instant::from_ms)
     }
 }
 
@@ -565,12 +518,7 @@ fn days_from_monday(weekday: Weekday) -> i8 {
 
 fn civil(date: LocalDate) -> Option<Date> {
     let year = i16::try_from(date.year()).ok()?;
-    Date::new(
-        year,
-        i8::try_from(date.month()).ok()?,
-        i8::try_from(date.day()).ok()?,
-    )
-    .ok()
+    Date::new(year, i8::try_from(date.month()).ok()?, i8::try_from(date.day()).ok()?).ok()
 }
 
 fn minute_of_day(time: Time) -> Option<u16> {

@@ -34,27 +34,19 @@ impl Service {
         write: &Write,
         month: Month,
     ) -> Result<Indexed<Statement>, Failure> {
-        let first = self
-            .read_as_admin(admin, |view| Statement::empty(view, month))
-            .await?;
+        let first = self.read_as_admin(admin, |view| Statement::empty(view, month)).await?;
         if !first.value.has_ended {
             return Err(Failure::refused(Refusal::MonthNotEnded, first.index));
         }
         if first.value.closed_at.is_none() {
             let begun = self
-                .propose(
-                    admin.actor(),
-                    write,
-                    StatementCommand::Close { month }.into(),
-                )
+                .propose(admin.actor(), write, StatementCommand::Close { month }.into())
                 .await?;
             // The rest of the request's time is for reading the statement.
             let time = Duration::from_millis(self.limits.request_ms / 3 * 2);
             let finished =
                 tokio::time::timeout(time, self.finish_closing(write, month, begun.index)).await;
-            finished
-                .unwrap_or(Err(Failure::Busy))
-                .map_err(Failure::after)?;
+            finished.unwrap_or(Err(Failure::Busy)).map_err(Failure::after)?;
         }
         self.statement(admin, Consistency::LOCAL, Some(month)).await
     }
@@ -66,20 +58,14 @@ impl Service {
         mut index: u64,
     ) -> Result<(), Failure> {
         loop {
-            self.replica
-                .wait_applied(index, self.read_deadline())
-                .await?;
+            self.replica.wait_applied(index, self.read_deadline()).await?;
             let is_open = |view: &ReadView<'_>| !ClosedMonths::get(view.store).has(month);
-            let Some(step) = self
-                .read_local(|view| is_open(view).then(|| next_step(view)).flatten())?
-                .value
+            let Some(step) =
+                self.read_local(|view| is_open(view).then(|| next_step(view)).flatten())?.value
             else {
                 return Ok(());
             };
-            index = self
-                .propose(Actor::System, &Write::unkeyed(&write.context), step)
-                .await?
-                .index;
+            index = self.propose(Actor::System, &Write::unkeyed(&write.context), step).await?.index;
         }
     }
 
@@ -93,9 +79,8 @@ impl Service {
     #[crate::boxed]
     pub async fn month_to_close(&self, admin: &Admin) -> Result<Option<Month>, Failure> {
         let read = self.read_as_admin_at(admin, Consistency::LOCAL, |view| {
-            let last = earliest_running(view)
-                .previous()
-                .filter(|_| format::stores_sales(view.format))?;
+            let last =
+                earliest_running(view).previous().filter(|_| format::stores_sales(view.format))?;
             let first = first_to_close(view.store).filter(|it| *it <= last)?;
             let payers = std::iter::successors(next_payer(view.store, last, None), |it| {
                 next_payer(view.store, last, Some(*it))
@@ -119,9 +104,7 @@ impl Service {
 
 /// The earliest month that still runs in some space.
 fn earliest_running(view: &ReadView<'_>) -> Month {
-    local_dates(view)
-        .min()
-        .map_or_else(|| Month::in_utc_at(view.now), Month::of)
+    local_dates(view).min().map_or_else(|| Month::in_utc_at(view.now), Month::of)
 }
 
 pub(super) fn has_ended(view: &ReadView<'_>, month: Month) -> bool {

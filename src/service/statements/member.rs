@@ -59,9 +59,7 @@ impl Service {
             let month = month.unwrap_or_else(|| Month::of(today_for(view, user.id)));
             let mut booked = month::bookings(view.store, user.id, month);
             booked.sort_by_key(|it| (it.interval, it.id));
-            let bookings = booked
-                .iter()
-                .filter_map(|it| query::booking(view.store, it.id));
+            let bookings = booked.iter().filter_map(|it| query::booking(view.store, it.id));
             Some(MemberBookings {
                 days: charged_days(view.store, user.id, month),
                 bookings: bookings.map(|it| view.show(&it, admin.actor())).collect(),

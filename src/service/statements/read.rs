@@ -69,12 +69,7 @@ impl Entry {
     /// Whether it is a member who was in this team, or whose bookings it pays for.
     #[must_use]
     pub fn is_of_team(&self, team: TeamId) -> bool {
-        let PayerMonth {
-            payer,
-            team: own,
-            lines,
-            ..
-        } = &self.figures;
+        let PayerMonth { payer, team: own, lines, .. } = &self.figures;
         matches!(payer, Payer::Member(_))
             && (own.as_ref().is_some_and(|(id, _)| *id == team)
                 || lines.iter().any(|it| it.item == Item::TeamShare(team)))
@@ -94,27 +89,20 @@ impl Statement {
     }
 
     pub fn teams(&self) -> impl Iterator<Item = &Entry> {
-        self.entries
-            .iter()
-            .filter(|it| matches!(it.figures.payer, Payer::Team(_)))
+        self.entries.iter().filter(|it| matches!(it.figures.payer, Payer::Team(_)))
     }
 
     pub fn members(&self) -> impl Iterator<Item = &Entry> {
-        self.entries
-            .iter()
-            .filter(|it| matches!(it.figures.payer, Payer::Member(_)))
+        self.entries.iter().filter(|it| matches!(it.figures.payer, Payer::Member(_)))
     }
 
     /// The outside customers who have something to invoice.
     pub fn customers(&self) -> impl Iterator<Item = &Entry> {
-        self.all_customers()
-            .filter(|it| !it.figures.lines.is_empty())
+        self.all_customers().filter(|it| !it.figures.lines.is_empty())
     }
 
     pub(super) fn all_customers(&self) -> impl Iterator<Item = &Entry> {
-        self.entries
-            .iter()
-            .filter(|it| matches!(it.figures.payer, Payer::Customer(_)))
+        self.entries.iter().filter(|it| matches!(it.figures.payer, Payer::Customer(_)))
     }
 
     /// The lines to invoice, with their payers.
@@ -150,15 +138,9 @@ impl Service {
     ) -> Result<Indexed<Statement>, Failure> {
         let first = self.read_as_admin_at(admin, consistency, |view| {
             let month = month.unwrap_or_else(|| current_month(view, None));
-            (
-                Statement::empty(view, month),
-                sales::is_complete(view.store),
-            )
+            (Statement::empty(view, month), sales::is_complete(view.store))
         });
-        let Indexed {
-            value: (mut statement, is_complete),
-            index,
-        } = first.await?;
+        let Indexed { value: (mut statement, is_complete), index } = first.await?;
         let (month, mut after) = (statement.month, None);
         loop {
             self.read_local(|view| {
@@ -176,10 +158,7 @@ impl Service {
         if !is_complete {
             self.add_unrecorded(admin, &mut statement).await?;
         }
-        Ok(Indexed {
-            value: statement,
-            index,
-        })
+        Ok(Indexed { value: statement, index })
     }
 
     /// Until the sales from before format 9 are recorded, teams are found through their members, and customers at the desks.
@@ -193,25 +172,15 @@ impl Service {
         let spaces = self.read_local(all_spaces)?.value;
         let visit = |view: &ReadView<'_>, booking: Booking| {
             if booking.has_no_host() {
-                let person = view
-                    .details(&booking, admin.actor())
-                    .guest
-                    .map(|it| it.person);
+                let person = view.details(&booking, admin.actor()).guest.map(|it| it.person);
                 let contact = person
-                    .map(|it| Contact {
-                        name: Some(it.name),
-                        email: it.email,
-                    })
+                    .map(|it| Contact { name: Some(it.name), email: it.email })
                     .unwrap_or_default();
                 let key = (
                     contact.name.clone().map(String::from),
                     contact.email.clone().map(String::from),
                 );
-                guests
-                    .entry(key)
-                    .or_insert((contact, Vec::new()))
-                    .1
-                    .push(booking);
+                guests.entry(key).or_insert((contact, Vec::new())).1.push(booking);
             }
         };
         self.visit_bookings(&spaces, month, visit).await?;
@@ -231,13 +200,8 @@ impl Service {
             Payer::Customer(_) => false,
         });
         self.read_local(|view| {
-            let teams = teams
-                .iter()
-                .filter_map(|it| team::allowances(view.store, *it, month));
-            entries.extend(teams.map(|figures| Entry {
-                figures,
-                contact: Contact::default(),
-            }));
+            let teams = teams.iter().filter_map(|it| team::allowances(view.store, *it, month));
+            entries.extend(teams.map(|figures| Entry { figures, contact: Contact::default() }));
             for (contact, bookings) in guests.into_values() {
                 let first = bookings
                     .iter()
@@ -273,9 +237,6 @@ pub(super) fn unrecorded_passes(view: &ReadView<'_>, user: &User) -> Vec<SoldPas
         return Vec::new();
     }
     let zone = time_zone_for(view, user.id);
-    let dated = |pass: Pass| SoldPass {
-        date: LocalTime::of(pass.created_at, &zone).date,
-        pass,
-    };
+    let dated = |pass: Pass| SoldPass { date: LocalTime::of(pass.created_at, &zone).date, pass };
     passes.into_iter().map(dated).collect()
 }

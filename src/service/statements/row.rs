@@ -32,10 +32,8 @@ impl<'a> Row<'a> {
 
     fn of(Entry { figures, contact }: &'a Entry, line: &'a Line) -> Self {
         let (is_correction, item) = (line.corrects.is_some(), line.item.name());
-        let has_overage = matches!(
-            line.item,
-            Item::TeamAllowance | Item::PlanAllowance | Item::PassUsed(_)
-        );
+        let has_overage =
+            matches!(line.item, Item::TeamAllowance | Item::PlanAllowance | Item::PassUsed(_));
         let used = match line.item {
             Item::PassGiven(_) => is_correction.then_some(0),
             _ => Some(line.used),
@@ -46,13 +44,8 @@ impl<'a> Row<'a> {
         };
         let corrected = || {
             let is_taken_back = matches!(line.item, Item::PassGiven(_)) && line.used < 0;
-            let what = if is_taken_back {
-                format!("{item} taken back")
-            } else {
-                item.to_owned()
-            };
-            note.iter()
-                .fold(what, |what, note| format!("{what}: {note}"))
+            let what = if is_taken_back { format!("{item} taken back") } else { item.to_owned() };
+            note.iter().fold(what, |what, note| format!("{what}: {note}"))
         };
         Self {
             line,

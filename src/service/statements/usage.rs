@@ -91,49 +91,30 @@ impl Service {
                 .or_else(|| (!sales::is_complete(view.store)).then(|| all_spaces(view)));
             Ok((month, to_read, used_anonymously(view.store, month)))
         });
-        let Indexed {
-            value: (month, to_read, mut of_nobody),
-            index,
-        } = first.await?.transpose()?;
-        let statement = self
-            .statement(admin, Consistency::LOCAL, Some(month))
-            .await?
-            .value;
+        let Indexed { value: (month, to_read, mut of_nobody), index } = first.await?.transpose()?;
+        let statement = self.statement(admin, Consistency::LOCAL, Some(month)).await?.value;
         let mut at_desks = None;
         if let Some(spaces) = to_read {
             let used = at_desks.insert(self.used_at_desks(&spaces, month).await?);
             of_nobody = used.remove(&UserId::NOBODY).unwrap_or_default();
         } else {
-            statement
-                .all_customers()
-                .for_each(|it| of_nobody.absorb(&it.figures.used));
+            statement.all_customers().for_each(|it| of_nobody.absorb(&it.figures.used));
         }
         let mut members = Vec::new();
         for entry in &statement.entries {
             let (Payer::Member(id), figures) = (entry.figures.payer, entry.figures.clone()) else {
                 continue;
             };
-            let used = at_desks
-                .as_mut()
-                .map_or(figures.used, |it| it.remove(&id).unwrap_or_default());
+            let used =
+                at_desks.as_mut().map_or(figures.used, |it| it.remove(&id).unwrap_or_default());
             let has_charges = space.is_none() && figures.lines.iter().any(is_charge);
             if has_charges || !used.is_empty() {
                 let (contact, team, lines) = (entry.contact.clone(), figures.team, figures.lines);
-                members.push(MemberUsage {
-                    id,
-                    contact,
-                    plan: figures.plan,
-                    team,
-                    used,
-                    lines,
-                });
+                members.push(MemberUsage { id, contact, plan: figures.plan, team, used, lines });
             }
         }
         // An import into a closed month may be of somebody who is not on its statement.
-        let rest = at_desks
-            .into_iter()
-            .flatten()
-            .chain([(UserId::NOBODY, of_nobody)]);
+        let rest = at_desks.into_iter().flatten().chain([(UserId::NOBODY, of_nobody)]);
         for (id, used) in rest.filter(|(_, it)| !it.is_empty()) {
             let user = self.read_local(|view| query::user(view.store, id))?.value;
             let contact = user.as_ref().map(Contact::from).unwrap_or_default();
@@ -148,14 +129,7 @@ impl Service {
         }
         sort_by_name(&mut members, MemberUsage::email);
         let teams = by_team(&statement, &members);
-        Ok(Indexed {
-            value: Usage {
-                statement,
-                members,
-                teams,
-            },
-            index,
-        })
+        Ok(Indexed { value: Usage { statement, members, teams }, index })
     }
 
     async fn used_at_desks(
@@ -180,15 +154,12 @@ impl Service {
         month: Month,
         mut visit: impl FnMut(&ReadView<'_>, Booking),
     ) -> Result<(), Failure> {
-        let around = in_utc(month)
-            .ok_or(Failure::NotFound("month"))?
-            .widened(DAY_MS);
+        let around = in_utc(month).ok_or(Failure::NotFound("month"))?.widened(DAY_MS);
         // A booking is on the sheet of every day that it touches.
         let mut seen = HashSet::new();
         for space in spaces {
-            for day in around
-                .days()
-                .filter_map(|it| Interval::new(it.starts(), it.next().starts()).ok())
+            for day in
+                around.days().filter_map(|it| Interval::new(it.starts(), it.next().starts()).ok())
             {
                 self.read_local(|view| {
                     let taken = query::occupied(view.store, space.id, day).into_values();
@@ -210,10 +181,8 @@ impl Service {
 
 /// Whether a line of the month itself has used an allowance.
 fn is_charge(line: &Line) -> bool {
-    matches!(
-        line.item,
-        Item::PlanAllowance | Item::TeamShare(_) | Item::PassUsed(_)
-    ) && line.corrects.is_none()
+    matches!(line.item, Item::PlanAllowance | Item::TeamShare(_) | Item::PassUsed(_))
+        && line.corrects.is_none()
         && line.used + line.overage > 0
 }
 
@@ -242,29 +211,18 @@ fn by_team(statement: &Statement, members: &[MemberUsage]) -> Vec<TeamUsage> {
         let (team, lines) = (figures.team.clone(), figures.lines.clone());
         sums.insert(
             team.as_ref().map(|(id, _)| *id),
-            TeamUsage {
-                team,
-                lines,
-                ..TeamUsage::default()
-            },
+            TeamUsage { team, lines, ..TeamUsage::default() },
         );
     }
     for member in members {
-        let sum = sums
-            .entry(member.team.as_ref().map(|(id, _)| *id))
-            .or_default();
+        let sum = sums.entry(member.team.as_ref().map(|(id, _)| *id)).or_default();
         sum.team = sum.team.take().or_else(|| member.team.clone());
         sum.members += 1;
         sum.used.absorb(&member.used);
-        let own = member
-            .lines
-            .iter()
-            .filter(|it| !matches!(it.item, Item::TeamShare(_)));
+        let own = member.lines.iter().filter(|it| !matches!(it.item, Item::TeamShare(_)));
         sum.lines.extend(own.cloned());
     }
     let mut teams = Vec::from_iter(sums.into_values());
-    sort_by_name(&mut teams, |it| {
-        it.team.as_ref().map_or("", |(_, name)| name.as_str())
-    });
+    sort_by_name(&mut teams, |it| it.team.as_ref().map_or("", |(_, name)| name.as_str()));
     teams
 }

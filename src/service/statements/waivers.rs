@@ -15,8 +15,7 @@ impl Service {
         reason: Notice,
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let command = StatementCommand::Waive { booking, reason };
-        self.propose_and_show(staff.actor(), write, command.into())
-            .await
+        self.propose_and_show(staff.actor(), write, command.into()).await
     }
 
     #[crate::boxed]
@@ -27,7 +26,6 @@ impl Service {
         booking: BookingId,
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let command = StatementCommand::RemoveWaiver { booking };
-        self.propose_and_show(staff.actor(), write, command.into())
-            .await
+        self.propose_and_show(staff.actor(), write, command.into()).await
     }
 }

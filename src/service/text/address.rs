@@ -84,10 +84,7 @@ impl AddressPrefix {
                 stored: format!("{local}@"),
                 domain: Some(idna::domain_to_unicode(domain).0),
             },
-            _ => Self {
-                stored: text,
-                domain: None,
-            },
+            _ => Self { stored: text, domain: None },
         }
     }
 

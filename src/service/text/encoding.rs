@@ -22,10 +22,7 @@ pub enum EncodingError {
 
 /// The text of a file: UTF-8, or UTF-16 with a byte-order mark, as PowerShell writes it.
 pub fn decode_file(bytes: &[u8]) -> Result<Cow<'_, str>, EncodingError> {
-    decode(
-        bytes,
-        Encoding::for_bom(bytes).map(|(encoding, _)| encoding),
-    )
+    decode(bytes, Encoding::for_bom(bytes).map(|(encoding, _)| encoding))
 }
 
 /// The text of a request body: UTF-8, or else the `charset` of its `Content-Type`. Clients state charsets that they do not use,
@@ -48,13 +45,8 @@ pub(crate) struct MixedEncodings {
 /// The text of a table: UTF-8, UTF-16 with or without a byte-order mark, or the likeliest legacy code page.
 pub(crate) fn decode_table(bytes: &[u8]) -> Result<Cow<'_, str>, MixedEncodings> {
     let head = &bytes[..bytes.len().min(GUESSED_FROM_BYTES)];
-    let zeros = |first: usize| {
-        head.iter()
-            .skip(first)
-            .step_by(2)
-            .filter(|byte| **byte == 0)
-            .count()
-    };
+    let zeros =
+        |first: usize| head.iter().skip(first).step_by(2).filter(|byte| **byte == 0).count();
     let is_high_byte = |at: usize| zeros(at) > head.len() / 16 + 4 * zeros(1 - at);
     let encoding = match Encoding::for_bom(bytes) {
         Some((encoding, _)) => encoding,
@@ -150,9 +142,7 @@ pub fn line_and_column(text: &str, offset: usize) -> (usize, usize) {
 /// An addition to a syntax error at a byte offset, if a word processor or a web page is the likely cause. Else it is empty.
 #[must_use]
 pub fn syntax_hint(text: &str, offset: usize) -> &'static str {
-    let mut near = text
-        .char_indices()
-        .filter(|(at, _)| at.abs_diff(offset) <= 3);
+    let mut near = text.char_indices().filter(|(at, _)| at.abs_diff(offset) <= 3);
     let hint = near.find_map(|(_, c)| match c {
         '“' | '”' | '„' | '‘' | '’' | '«' | '»' => {
             Some("; use straight quotes, not typographic ones")

@@ -71,10 +71,7 @@ impl Expected {
     /// An error that names this form. [`FieldError::at`] adds the field.
     #[must_use]
     pub fn error(self, code: &'static str) -> FieldError {
-        FieldError {
-            expected: Some(self),
-            ..FieldError::new("", code, self.to_string())
-        }
+        FieldError { expected: Some(self), ..FieldError::new("", code, self.to_string()) }
     }
 }
 
@@ -112,10 +109,8 @@ impl Typed for RoomDescription {
 impl Typed for StreetAddress {
     /// The lines of a pasted address are joined.
     fn canonical(text: String) -> Option<String> {
-        let lines = text
-            .lines()
-            .map(|it| it.trim().trim_end_matches(','))
-            .filter(|it| !it.is_empty());
+        let lines =
+            text.lines().map(|it| it.trim().trim_end_matches(',')).filter(|it| !it.is_empty());
         Some(Vec::from_iter(lines).join(", "))
     }
 }

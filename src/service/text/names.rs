@@ -63,10 +63,8 @@ pub(crate) fn fold_loosely(text: &str) -> String {
 /// The error for a name that is equal to several stored ones.
 pub(crate) fn ambiguous(names: impl IntoIterator<Item = impl std::fmt::Display>) -> FieldError {
     let names: Vec<String> = names.into_iter().map(|it| format!("“{it}”")).collect();
-    let detail = format!(
-        "this can mean {}; write one of them exactly, or rename one",
-        names.join(" or ")
-    );
+    let detail =
+        format!("this can mean {}; write one of them exactly, or rename one", names.join(" or "));
     FieldError::new("", "ambiguous", detail)
 }
 

@@ -5,15 +5,8 @@ use mesto_booking::text::Email;
 use super::{names::fold_loosely, parse};
 
 /// Letters that have no accent to remove, and the letters that people type for them.
-const SPELLINGS: [(char, &str); 7] = [
-    ('æ', "ae"),
-    ('đ', "d"),
-    ('ð', "d"),
-    ('ı', "i"),
-    ('ł', "l"),
-    ('ø', "o"),
-    ('œ', "oe"),
-];
+const SPELLINGS: [(char, &str); 7] =
+    [('æ', "ae"), ('đ', "d"), ('ð', "d"), ('ı', "i"), ('ł', "l"), ('ø', "o"), ('œ', "oe")];
 
 /// The words of a search. Letter case, accents and apostrophes do not count.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

@@ -12,12 +12,9 @@ pub const LATIN_SPELLINGS: &str = "а=a б=b в=v г=g ґ=g д=d е=e є=e ж=zh
 /// A slug for a name: `Café Süd` gives `cafe-sud`. A slug begins with a letter, so `42` gives `space-42`.
 #[must_use]
 pub fn suggest_slug(name: &str) -> String {
-    let spellings = LATIN_SPELLINGS
-        .split(' ')
-        .filter_map(|pair| pair.split_once('='));
-    let latin = spellings.fold(fold_loosely(name), |text, (letter, latin)| {
-        text.replace(letter, latin)
-    });
+    let spellings = LATIN_SPELLINGS.split(' ').filter_map(|pair| pair.split_once('='));
+    let latin =
+        spellings.fold(fold_loosely(name), |text, (letter, latin)| text.replace(letter, latin));
     let words = latin.split(|c: char| !c.is_ascii_alphanumeric());
     let mut words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
     let starts_with_letter = |word: &&str| word.starts_with(|c: char| c.is_ascii_alphabetic());

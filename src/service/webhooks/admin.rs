@@ -132,10 +132,7 @@ impl Service {
         &self,
         proposed: Proposed,
     ) -> Result<Indexed<(Webhook, SigningSecret)>, Failure> {
-        let Indexed {
-            value: webhook,
-            index,
-        } = outcome!(proposed, Webhook)?;
+        let Indexed { value: webhook, index } = outcome!(proposed, Webhook)?;
         // This node may not have applied the decision yet.
         let deadline = self.read_deadline();
         let applied = self.replica.wait_applied(index, deadline).await;
@@ -333,9 +330,8 @@ impl Service {
         progress: Progress,
     ) -> Result<Indexed<u64>, Failure> {
         let command = WebhookCommand::Advance { webhook, progress };
-        let proposed = self
-            .propose(Actor::System, &Write::unkeyed(context), command.into())
-            .await?;
+        let proposed =
+            self.propose(Actor::System, &Write::unkeyed(context), command.into()).await?;
         outcome!(proposed, Cursor)
     }
 }
@@ -396,12 +392,7 @@ fn message(view: &ReadView<'_>, id: MessageId, event: Event) -> Message {
         .and_then(|it| query::event_of_message(view.store, MessageId::assigned(event.index, it)));
     let is_move = beside
         .is_some_and(|it| it.kind.booking() == event.kind.booking() && it.space != event.space);
-    Message {
-        id,
-        event,
-        user,
-        is_move,
-    }
+    Message { id, event, user, is_move }
 }
 
 /// After how long to try again: five seconds, then three times as long each time, with up to a quarter more by chance.
@@ -418,14 +409,9 @@ mod tests {
 
     #[test]
     fn retry_delays_grow_and_total_more_than_a_day() {
-        let waits: Vec<u64> = (0..MAX_ATTEMPTS - 1)
-            .map(|tries| retry_in_ms(tries, 0))
-            .collect();
+        let waits: Vec<u64> = (0..MAX_ATTEMPTS - 1).map(|tries| retry_in_ms(tries, 0)).collect();
         assert!(waits.is_sorted(), "{waits:?}");
-        assert_eq!(
-            (waits[0], waits[1], waits[10]),
-            (5_000, 15_000, MAX_RETRY_MS)
-        );
+        assert_eq!((waits[0], waits[1], waits[10]), (5_000, 15_000, MAX_RETRY_MS));
         assert!(waits.iter().sum::<u64>() > 24 * HOUR_MS, "{waits:?}");
         assert_eq!(retry_in_ms(0, 255), 6_250);
     }

@@ -102,11 +102,7 @@ impl HttpWebhookClient {
             [("http", Arc::clone(&resolver)), ("https", resolver)].map(|(scheme, inner)| {
                 let allowed = Arc::clone(&allowed);
                 http_client::builder(tls.clone())
-                    .dns_resolver(CheckedResolver {
-                        inner,
-                        allowed,
-                        scheme,
-                    })
+                    .dns_resolver(CheckedResolver { inner, allowed, scheme })
                     // It is divided among the addresses, so a silent one leaves time for the next.
                     .connect_timeout(Duration::from_millis(WEBHOOK_CONNECT_MS))
                     .pool_idle_timeout(IDLE)
@@ -114,12 +110,7 @@ impl HttpWebhookClient {
                     .build()
                     .expect("reqwest uses the same version of rustls")
             });
-        Self {
-            allowed,
-            http,
-            https,
-            pooled: Mutex::default(),
-        }
+        Self { allowed, http, https, pooled: Mutex::default() }
     }
 
     async fn attempt(&self, post: &Post) -> Result<(), DeliveryError> {
@@ -159,18 +150,11 @@ impl HttpWebhookClient {
             return Ok(());
         }
         let status = status.as_u16();
-        Err(DeliveryError {
-            trouble: Trouble::Answered { status },
-            retry_after_ms,
-        })
+        Err(DeliveryError { trouble: Trouble::Answered { status }, retry_after_ms })
     }
 
     async fn send(&self, url: &Url, post: &Post) -> reqwest::Result<Response> {
-        let client = if url.scheme() == "https" {
-            &self.https
-        } else {
-            &self.http
-        };
+        let client = if url.scheme() == "https" { &self.https } else { &self.http };
         client
             .post(url.clone())
             .header(CONTENT_TYPE, "application/json")

@@ -150,8 +150,7 @@ impl Memory {
             // A round that panicked does not identify its webhook, so restart all rounds after a pause.
             let until = Instant::now() + UNDECIDED;
             let broken = std::mem::take(&mut self.under_way);
-            self.rests
-                .extend(broken.into_iter().map(|hook| (hook, until)));
+            self.rests.extend(broken.into_iter().map(|hook| (hook, until)));
             return;
         };
         self.under_way.remove(&hook);
@@ -176,11 +175,7 @@ async fn round(
 ) -> Result<Reach, Failure> {
     let began = Instant::now();
     let is_over = || *stop.borrow() || began.elapsed() > ROUND_TIME;
-    let reach = |cursor, upto| Reach {
-        version: due.version,
-        cursor,
-        upto,
-    };
+    let reach = |cursor, upto| Reach { version: due.version, cursor, upto };
     let mut progress = Progress {
         version: due.version,
         from: due.from,
@@ -231,14 +226,9 @@ async fn round(
     }
     let to = progress.to;
     let context = Context::new("webhooks");
-    let advanced = service
-        .advance_webhook(&context, due.webhook, progress)
-        .await?;
+    let advanced = service.advance_webhook(&context, due.webhook, progress).await?;
     let deadline = Duration::from_millis(service.limits().read_ms);
-    service
-        .replica()
-        .wait_applied(advanced.index, deadline)
-        .await?;
+    service.replica().wait_applied(advanced.index, deadline).await?;
     Ok(reach(to, to))
 }
 

@@ -66,10 +66,7 @@ pub fn sign(secrets: &[SigningSecret], id: MessageId, at_s: u64, body: &str) -> 
             format!("v1,{}", STANDARD.encode(mac.finalize().into_bytes()))
         })
         .collect();
-    Signed {
-        at_s,
-        signature: signatures.join(" "),
-    }
+    Signed { at_s, signature: signatures.join(" ") }
 }
 
 /// A secret as it is shown to administrators: `whsec_` and its Base64.

@@ -53,10 +53,7 @@ pub struct DeliveryError {
 
 impl From<Trouble> for DeliveryError {
     fn from(trouble: Trouble) -> Self {
-        Self {
-            trouble,
-            retry_after_ms: None,
-        }
+        Self { trouble, retry_after_ms: None }
     }
 }
 

@@ -19,11 +19,7 @@ pub(super) fn wait_ms(headers: &HeaderMap, now_s: u64) -> Option<u64> {
 
 /// An HTTP date in any of its three forms, in seconds since the epoch.
 fn date_s(text: &str) -> Option<u64> {
-    let obsolete = |format| {
-        Offset::UTC
-            .to_timestamp(DateTime::strptime(format, text).ok()?)
-            .ok()
-    };
+    let obsolete = |format| Offset::UTC.to_timestamp(DateTime::strptime(format, text).ok()?).ok();
     let at = DateTimeParser::new().parse_timestamp(text).ok();
     let at = at
         .or_else(|| obsolete("%A, %d-%b-%y %H:%M:%S GMT"))

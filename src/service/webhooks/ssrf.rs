@@ -187,11 +187,7 @@ mod tests {
         for some_day in ["https://1.1.1.1/", "https://example.com/", "https://local/"] {
             assert!(could(&[], some_day), "{some_day}");
         }
-        for named in [
-            "http://127.0.0.1/",
-            "https://localhost/",
-            "http://example.com/",
-        ] {
+        for named in ["http://127.0.0.1/", "https://localhost/", "http://example.com/"] {
             assert!(could(&["127.0.0.0/8"], named), "{named}");
         }
         assert!(!could(&["127.0.0.0/8"], "https://10.0.0.1/"));

@@ -30,10 +30,7 @@ fn walk(bytes: &[u8]) -> Result<(), String> {
 }
 
 fn header() -> [u8; HEADER_BYTES as usize] {
-    let header = Header {
-        sequence: SEQUENCE,
-        previous_end: 0,
-    };
+    let header = Header { sequence: SEQUENCE, previous_end: 0 };
     header.encode()
 }
 

@@ -156,10 +156,7 @@ impl Journal {
     pub(crate) fn get(&self, tree: Tree, key: &[u8]) -> Result<Option<Vec<u8>>, StorageError> {
         let inner = self.inner.lock();
         if tree == Tree::Meta {
-            return Ok(inner
-                .metadata
-                .get(key)
-                .map(|meta_value| meta_value.value.clone()));
+            return Ok(inner.metadata.get(key).map(|meta_value| meta_value.value.clone()));
         }
         let Some(place) = inner.log.get(key).copied() else {
             return Ok(None);
@@ -179,11 +176,7 @@ impl Journal {
         if !to.is_empty() && from >= to {
             return Ok(Vec::new());
         }
-        let upper = if to.is_empty() {
-            Bound::Unbounded
-        } else {
-            Bound::Excluded(to)
-        };
+        let upper = if to.is_empty() { Bound::Unbounded } else { Bound::Excluded(to) };
         let range = (Bound::Included(from), upper);
         let inner = self.inner.lock();
         if tree == Tree::Meta {
@@ -201,10 +194,7 @@ impl Journal {
             Order::Descending => places.rev().take(limit).collect(),
         };
         drop(inner);
-        sources
-            .into_iter()
-            .map(|(key, source)| Ok((key, source.read()?)))
-            .collect()
+        sources.into_iter().map(|(key, source)| Ok((key, source.read()?))).collect()
     }
 
     /// Writes in one record: all of them are there after a crash, or none.
@@ -363,10 +353,7 @@ impl Inner {
 
     fn learn(&mut self, tree: Tree, key: &[u8], place: Location, value: &[u8]) {
         if tree == Tree::Meta {
-            let meta_value = MetaValue {
-                sequence: place.sequence,
-                value: value.to_vec(),
-            };
+            let meta_value = MetaValue { sequence: place.sequence, value: value.to_vec() };
             self.metadata.insert(key.into(), meta_value);
             return;
         }
@@ -385,10 +372,8 @@ impl Inner {
 
     fn count(&mut self, sequence: u64, change: i64) {
         if let Some(segment) = self.segments.get_mut(&sequence) {
-            segment.live = segment
-                .live
-                .checked_add_signed(change)
-                .expect("what is removed was counted");
+            segment.live =
+                segment.live.checked_add_signed(change).expect("what is removed was counted");
         }
     }
 
@@ -423,9 +408,7 @@ impl Inner {
         let failed = |error| StorageError::file("write", &path, error);
         let end = self.end();
         if end > self.filled_to {
-            let ahead = end
-                .saturating_add(ZEROS_AHEAD_BYTES)
-                .min(self.segment_bytes);
+            let ahead = end.saturating_add(ZEROS_AHEAD_BYTES).min(self.segment_bytes);
             let mut at = end;
             while at < ahead {
                 let next = (at + 1).next_multiple_of(ZEROS_PIECE_BYTES).min(ahead);
@@ -435,8 +418,7 @@ impl Inner {
             }
             self.filled_to = ahead;
         }
-        file.write_all_at(&self.buffer, self.buffer_at.into())
-            .map_err(failed)?;
+        file.write_all_at(&self.buffer, self.buffer_at.into()).map_err(failed)?;
         self.buffer.clear();
         self.buffer_at = end;
         self.dirty = true;
@@ -493,24 +475,13 @@ impl Inner {
             .truncate(!reused)
             .open(&temp)
             .map_err(failed)?;
-        let header = Header {
-            sequence,
-            previous_end: self.buffer_at,
-        };
+        let header = Header { sequence, previous_end: self.buffer_at };
         file.write_all_at(&header.encode(), 0).map_err(failed)?;
-        self.filled_to = if reused {
-            self.segment_bytes
-        } else {
-            HEADER_BYTES
-        };
+        self.filled_to = if reused { self.segment_bytes } else { HEADER_BYTES };
         sync(&file, &temp)?;
         fs::rename(&temp, &path).map_err(failed)?;
         sync_directory(&self.directory)?;
-        let segment = Segment {
-            file: Arc::new(file),
-            path,
-            live: 0,
-        };
+        let segment = Segment { file: Arc::new(file), path, live: 0 };
         self.segments.insert(sequence, segment);
         self.active = sequence;
         self.buffer_at = HEADER_BYTES;
@@ -528,11 +499,7 @@ impl Inner {
         let Some(oldest) = self.segments.iter().find_map(needed) else {
             return Ok(None);
         };
-        if self
-            .segments
-            .first_key_value()
-            .is_none_or(|(first, _)| *first == oldest)
-        {
+        if self.segments.first_key_value().is_none_or(|(first, _)| *first == oldest) {
             return Ok(None);
         }
         let standing: Vec<(Box<[u8]>, Vec<u8>)> = self
@@ -563,10 +530,7 @@ impl Inner {
         let kept = self.segments.split_off(&oldest);
         for segment in std::mem::replace(&mut self.segments, kept).into_values() {
             let whole = u64::from(self.segment_bytes);
-            let whole = segment
-                .file
-                .metadata()
-                .is_ok_and(|data| data.len() == whole);
+            let whole = segment.file.metadata().is_ok_and(|data| data.len() == whole);
             let retired = self.directory.join(RETIRED);
             let outcome = if whole && self.retired.is_none() {
                 let renamed = fs::rename(&segment.path, &retired);

@@ -34,9 +34,8 @@ pub(super) fn list(directory: &Path) -> Result<BTreeMap<u64, PathBuf>, StorageEr
     for entry in fs::read_dir(directory).map_err(failed)? {
         let path = entry.map_err(failed)?.path();
         let name = path.file_name().unwrap_or_default().to_string_lossy();
-        let sequence = name
-            .strip_suffix(SUFFIX)
-            .and_then(|digits| u64::from_str_radix(digits, 16).ok());
+        let sequence =
+            name.strip_suffix(SUFFIX).and_then(|digits| u64::from_str_radix(digits, 16).ok());
         if let Some(sequence) = sequence.filter(|sequence| file_name(*sequence) == name) {
             segments.insert(sequence, path);
         }
@@ -62,10 +61,7 @@ pub(super) fn read(directory: &Path) -> Result<Recovered, StorageError> {
     }
     let mut doomed = Vec::new();
     let (mut found, mut oldest) = replayed(&headers, 0)?;
-    if headers
-        .first()
-        .is_some_and(|(header, _)| header.sequence < oldest)
-    {
+    if headers.first().is_some_and(|(header, _)| header.sequence < oldest) {
         // A trimmed segment that reappeared must be ignored. The segments after it may be gone, so its values could
         // appear to be live.
         let needed = headers.partition_point(|(header, _)| header.sequence < oldest);
@@ -99,9 +95,8 @@ fn replayed(
     };
     for (number, (header, segment)) in headers.iter().enumerate() {
         let next = headers.get(number + 1).map(|(header, _)| header);
-        let limit = next
-            .filter(|next| next.sequence == header.sequence + 1)
-            .map(|next| next.previous_end);
+        let limit =
+            next.filter(|next| next.sequence == header.sequence + 1).map(|next| next.previous_end);
         let last = number + 1 == headers.len();
         found.last_sequence = header.sequence;
         found.last_end = found.replay(*header, segment, limit, last, &mut oldest)?;
@@ -111,11 +106,7 @@ fn replayed(
 
 fn open(sequence: u64, path: PathBuf) -> Result<(Header, Segment), StorageError> {
     let failed = |error| StorageError::file("open", &path, error);
-    let file = File::options()
-        .read(true)
-        .write(true)
-        .open(&path)
-        .map_err(failed)?;
+    let file = File::options().read(true).write(true).open(&path).map_err(failed)?;
     let mut start = [0; HEADER_BYTES as usize];
     let header = match std::os::unix::fs::FileExt::read_exact_at(&file, &mut start, 0) {
         Ok(()) => Header::decode(&start).filter(|header| header.sequence == sequence),
@@ -125,11 +116,7 @@ fn open(sequence: u64, path: PathBuf) -> Result<(Header, Segment), StorageError>
     let header = header.ok_or_else(|| {
         StorageError::corruption(format!("the header of {} is not readable", path.display()))
     })?;
-    let segment = Segment {
-        file: Arc::new(file),
-        path,
-        live: 0,
-    };
+    let segment = Segment { file: Arc::new(file), path, live: 0 };
     Ok((header, segment))
 }
 
@@ -147,10 +134,7 @@ impl Recovered {
         let bytes = fs::read(&segment.path)
             .map_err(|error| StorageError::file("read", &segment.path, error))?;
         let damaged = |at: u32| {
-            StorageError::corruption(format!(
-                "the journal {} at byte {at}",
-                segment.path.display()
-            ))
+            StorageError::corruption(format!("the journal {} at byte {at}", segment.path.display()))
         };
         let sequence = header.sequence;
         let mut at = HEADER_BYTES;
@@ -174,34 +158,16 @@ impl Recovered {
     fn take(&mut self, sequence: u64, step: &Step<'_>, oldest: &mut u64) {
         match *step {
             Step::Trim(needed) => *oldest = (*oldest).max(needed),
-            Step::Put {
-                tree: Tree::Meta,
-                key,
-                value,
-                ..
-            } => {
+            Step::Put { tree: Tree::Meta, key, value, .. } => {
                 let value = value.to_vec();
-                self.metadata
-                    .insert(key.into(), MetaValue { sequence, value });
+                self.metadata.insert(key.into(), MetaValue { sequence, value });
             }
-            Step::Put {
-                key,
-                value,
-                value_at: at,
-                ..
-            } => {
+            Step::Put { key, value, value_at: at, .. } => {
                 let length = u32::try_from(value.len()).expect("values are short");
-                let place = Location {
-                    sequence,
-                    at,
-                    length,
-                };
+                let place = Location { sequence, at, length };
                 self.log.insert(key.into(), place);
             }
-            Step::Remove {
-                tree: Tree::Meta,
-                key,
-            } => {
+            Step::Remove { tree: Tree::Meta, key } => {
                 self.metadata.remove(key);
             }
             Step::Remove { key, .. } => {

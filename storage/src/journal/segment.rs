@@ -88,20 +88,13 @@ pub(super) struct RecordBuilder {
 
 impl RecordBuilder {
     pub(super) fn new() -> RecordBuilder {
-        RecordBuilder {
-            bytes: vec![0; RECORD_HEADER_BYTES],
-        }
+        RecordBuilder { bytes: vec![0; RECORD_HEADER_BYTES] }
     }
 
     /// Adds a write and returns where its value begins, from the record's beginning.
     pub(super) fn write(&mut self, tree: Tree, key: &[u8], value: Option<&[u8]>) -> usize {
         let number = u8::try_from(tree.number()).expect("there are three trees");
-        self.header(
-            number,
-            value.is_some(),
-            key.len(),
-            value.map_or(0, <[u8]>::len),
-        );
+        self.header(number, value.is_some(), key.len(), value.map_or(0, <[u8]>::len));
         self.bytes.extend_from_slice(key);
         let at = self.bytes.len();
         self.bytes.extend_from_slice(value.unwrap_or_default());
@@ -210,12 +203,7 @@ fn step(body: &[u8], at: usize, body_at: u32) -> Option<(Step<'_>, usize)> {
     }
     let tree = *Tree::ALL.get(usize::from(header[0]))?;
     let step = match header[1] {
-        1 => Step::Put {
-            tree,
-            key,
-            value,
-            value_at: body_at + u32::try_from(value_at).ok()?,
-        },
+        1 => Step::Put { tree, key, value, value_at: body_at + u32::try_from(value_at).ok()? },
         0 => Step::Remove { tree, key },
         _ => return None,
     };
@@ -293,12 +281,7 @@ mod tests {
     }
 
     fn sample() -> Vec<u8> {
-        let mut bytes = Header {
-            sequence: 7,
-            previous_end: 96,
-        }
-        .encode()
-        .to_vec();
+        let mut bytes = Header { sequence: 7, previous_end: 96 }.encode().to_vec();
         let mut first = RecordBuilder::new();
         first.write(Tree::Log, b"key", Some(b"a value"));
         first.write(Tree::Meta, b"gone", None);
@@ -313,60 +296,34 @@ mod tests {
     #[test]
     fn records_come_back_as_they_were_written() {
         let bytes = sample();
-        assert_eq!(
-            Header::decode(&bytes),
-            Some(Header {
-                sequence: 7,
-                previous_end: 96
-            })
-        );
+        assert_eq!(Header::decode(&bytes), Some(Header { sequence: 7, previous_end: 96 }));
         let first = Record::read(&bytes, 7, HEADER_BYTES).expect("a record");
         let steps: Option<Vec<_>> = first.steps().collect();
         assert_eq!(
             steps.expect("it makes sense"),
             [
-                Step::Put {
-                    tree: Tree::Log,
-                    key: b"key",
-                    value: b"a value",
-                    value_at: 55
-                },
-                Step::Remove {
-                    tree: Tree::Meta,
-                    key: b"gone"
-                },
+                Step::Put { tree: Tree::Log, key: b"key", value: b"a value", value_at: 55 },
+                Step::Remove { tree: Tree::Meta, key: b"gone" },
             ]
         );
         assert_eq!(&bytes[55..62], b"a value");
         let second = Record::read(&bytes, 7, first.end).expect("a second record");
         assert_eq!(second.steps().collect::<Vec<_>>(), [Some(Step::Trim(5))]);
-        assert!(
-            Record::read(&bytes, 7, second.end).is_none(),
-            "nothing follows"
-        );
+        assert!(Record::read(&bytes, 7, second.end).is_none(), "nothing follows");
     }
 
     #[test]
     fn a_record_is_valid_only_in_its_segment_and_place_and_whole() {
         let bytes = sample();
-        assert!(
-            Record::read(&bytes, 8, HEADER_BYTES).is_none(),
-            "another segment"
-        );
+        assert!(Record::read(&bytes, 8, HEADER_BYTES).is_none(), "another segment");
         let moved = [&[0; 8], bytes.as_slice()].concat();
-        assert!(
-            Record::read(&moved, 7, HEADER_BYTES + 8).is_none(),
-            "another place"
-        );
+        assert!(Record::read(&moved, 7, HEADER_BYTES + 8).is_none(), "another place");
         let first = Record::read(&bytes, 7, HEADER_BYTES).expect("a record");
         // The record ends with six bytes of padding, which say nothing.
         for bit in HEADER_BYTES * 8..(first.end - 6) * 8 {
             let mut flipped = bytes.clone();
             flipped[usize::try_from(bit / 8).expect("it is short")] ^= 1 << (bit % 8);
-            assert!(
-                Record::read(&flipped, 7, HEADER_BYTES).is_none(),
-                "bit {bit}"
-            );
+            assert!(Record::read(&flipped, 7, HEADER_BYTES).is_none(), "bit {bit}");
         }
         for bit in 0..HEADER_BYTES * 8 {
             let mut flipped = bytes.clone();

@@ -19,21 +19,15 @@ fn open(path: &Path) -> Journal {
 }
 
 fn put(journal: &Journal, tree: Tree, key: &[u8], bytes: &[u8]) {
-    journal
-        .write(tree, &[(key.to_vec(), Some(value(bytes)))])
-        .expect("a write succeeds");
+    journal.write(tree, &[(key.to_vec(), Some(value(bytes)))]).expect("a write succeeds");
 }
 
 fn remove(journal: &Journal, tree: Tree, key: &[u8]) {
-    journal
-        .write(tree, &[(key.to_vec(), None)])
-        .expect("a removal succeeds");
+    journal.write(tree, &[(key.to_vec(), None)]).expect("a removal succeeds");
 }
 
 fn all(journal: &Journal, tree: Tree) -> Vec<Entry> {
-    journal
-        .scan(tree, (&[], &[]), Order::Ascending, usize::MAX)
-        .expect("a scan succeeds")
+    journal.scan(tree, (&[], &[]), Order::Ascending, usize::MAX).expect("a scan succeeds")
 }
 
 /// The last segment and its bytes.
@@ -256,10 +250,7 @@ fn space_is_bounded_and_metadata_outlives_its_segment() {
     }
     assert!(journal.bytes_on_disk() <= 7 * u64::from(SMALL_SEGMENT_BYTES));
     assert_eq!(all(&journal, Tree::Log).len(), 20);
-    assert_eq!(
-        all(&journal, Tree::Meta),
-        [(b"vote".to_vec(), b"term 7".to_vec())]
-    );
+    assert_eq!(all(&journal, Tree::Meta), [(b"vote".to_vec(), b"term 7".to_vec())]);
     assert!(journal.inner.lock().active > 100, "segments took turns");
 }
 
@@ -342,11 +333,7 @@ fn a_trimmed_segment_that_comes_back_changes_nothing() {
     journal.flush().expect("a flush succeeds");
     drop(journal);
     let trimmed: Vec<_> = old.into_iter().filter(|(_, path)| !path.exists()).collect();
-    assert!(
-        trimmed.len() >= 3,
-        "{} segments were trimmed",
-        trimmed.len()
-    );
+    assert!(trimmed.len() >= 3, "{} segments were trimmed", trimmed.len());
     for kept in 0..1_u32 << trimmed.len().min(5) {
         for (number, (bytes, path)) in trimmed.iter().enumerate() {
             if kept & (1 << number) != 0 {
@@ -355,10 +342,7 @@ fn a_trimmed_segment_that_comes_back_changes_nothing() {
         }
         let journal = open(root.path());
         assert_eq!(all(&journal, Tree::Log), [(vec![119], vec![119; 100])]);
-        assert_eq!(
-            all(&journal, Tree::Meta),
-            [(b"vote".to_vec(), b"term 7".to_vec())]
-        );
+        assert_eq!(all(&journal, Tree::Meta), [(b"vote".to_vec(), b"term 7".to_vec())]);
     }
 }
 
@@ -375,10 +359,7 @@ fn the_longest_key_and_value_are_read_again() {
     let journal = Journal::open_with(root.path(), 1 << 20).expect("it opens");
     let longest = (key, bytes);
     assert_eq!(all(&journal, Tree::Meta), std::slice::from_ref(&longest));
-    assert_eq!(
-        all(&journal, Tree::Log),
-        [longest, (b"empty".to_vec(), vec![])]
-    );
+    assert_eq!(all(&journal, Tree::Log), [longest, (b"empty".to_vec(), vec![])]);
 }
 
 #[test]
@@ -454,11 +435,7 @@ fn after_a_failed_sync_nothing_counts_as_durable() {
     let journal = open(root.path());
     put(&journal, Tree::Log, b"a", b"1");
     // `/dev/null` accepts writes and cannot be synced.
-    let null = File::options()
-        .read(true)
-        .write(true)
-        .open("/dev/null")
-        .expect("it is there");
+    let null = File::options().read(true).write(true).open("/dev/null").expect("it is there");
     {
         let mut inner = journal.inner.lock();
         let active = inner.active;
@@ -466,10 +443,7 @@ fn after_a_failed_sync_nothing_counts_as_durable() {
         segment.file = Arc::new(null);
     }
     assert!(matches!(journal.flush(), Err(StorageError::Io { .. })));
-    assert!(matches!(
-        journal.flush(),
-        Err(StorageError::Poisoned { .. })
-    ));
+    assert!(matches!(journal.flush(), Err(StorageError::Poisoned { .. })));
     let more = journal.write(Tree::Log, &[(b"b".to_vec(), Some(value(b"2")))]);
     assert!(matches!(more, Err(StorageError::Poisoned { .. })));
 }

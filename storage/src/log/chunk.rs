@@ -51,9 +51,7 @@ pub(super) fn index_of(key: &[u8]) -> Result<u64, StorageError> {
     if key.len() != KEY_BYTES {
         return Err(malformed());
     }
-    key.first_chunk()
-        .map(|bytes| u64::from_be_bytes(*bytes))
-        .ok_or_else(malformed)
+    key.first_chunk().map(|bytes| u64::from_be_bytes(*bytes)).ok_or_else(malformed)
 }
 
 /// Packs contiguous records into chunks, in key order.
@@ -96,9 +94,7 @@ fn header(kind: u8) -> Vec<u8> {
 }
 
 fn length_bytes(length: usize) -> [u8; LENGTH_BYTES] {
-    u32::try_from(length)
-        .expect("records are at most a mebibyte")
-        .to_le_bytes()
+    u32::try_from(length).expect("records are at most a mebibyte").to_le_bytes()
 }
 
 fn close(
@@ -149,12 +145,7 @@ pub(super) enum Chunk {
     /// Whole records, the first at `first`.
     Packed { first: u64, records: Vec<Bytes> },
     /// A part of the record `index`.
-    Fragment {
-        index: u64,
-        number: u16,
-        total_bytes: usize,
-        part: Bytes,
-    },
+    Fragment { index: u64, number: u16, total_bytes: usize, part: Bytes },
 }
 
 impl Chunk {
@@ -204,12 +195,7 @@ pub(super) fn decode((key, value): Entry) -> Result<Chunk, StorageError> {
             let (total_bytes, rest) =
                 take_length(&body).ok_or_else(|| damaged("a fragment without a length"))?;
             let part = body.slice_ref(rest);
-            Ok(Chunk::Fragment {
-                index: first,
-                number,
-                total_bytes,
-                part,
-            })
+            Ok(Chunk::Fragment { index: first, number, total_bytes, part })
         }
         _ => Err(damaged("unknown kind")),
     }
@@ -248,10 +234,7 @@ struct Partial {
 impl Assembler {
     /// Expects record `next` first; with `None` any.
     pub(super) fn new(next: Option<u64>) -> Assembler {
-        Assembler {
-            next,
-            partial: None,
-        }
+        Assembler { next, partial: None }
     }
 
     /// Adds the records that `entry` completes to `records`.
@@ -264,10 +247,7 @@ impl Assembler {
         records: &mut Vec<Record>,
     ) -> Result<(), StorageError> {
         match decode(entry)? {
-            Chunk::Packed {
-                first,
-                records: parts,
-            } => {
+            Chunk::Packed { first, records: parts } => {
                 self.expect(first)?;
                 let count = parts.len();
                 // In this order no index is counted beyond the last record.
@@ -277,12 +257,7 @@ impl Assembler {
                 let count = u64::try_from(count).expect("a length fits 64 bits");
                 self.next = Some(first + count);
             }
-            Chunk::Fragment {
-                index,
-                number,
-                total_bytes,
-                part,
-            } => {
+            Chunk::Fragment { index, number, total_bytes, part } => {
                 self.add_fragment(index, number, total_bytes, &part, records)?;
             }
         }
@@ -328,12 +303,7 @@ impl Assembler {
                         "fragment {number} of log record {index} does not follow"
                     )));
                 }
-                Partial {
-                    index,
-                    next_number: 0,
-                    total_bytes,
-                    bytes: Vec::new(),
-                }
+                Partial { index, next_number: 0, total_bytes, bytes: Vec::new() }
             }
         };
         partial.bytes.extend_from_slice(part);
@@ -341,10 +311,7 @@ impl Assembler {
         match partial.bytes.len().cmp(&total_bytes) {
             std::cmp::Ordering::Less => self.partial = Some(partial),
             std::cmp::Ordering::Equal => {
-                records.push(Record {
-                    index,
-                    bytes: Bytes::from(partial.bytes),
-                });
+                records.push(Record { index, bytes: Bytes::from(partial.bytes) });
                 self.next = Some(index + 1);
             }
             std::cmp::Ordering::Greater => {

@@ -16,11 +16,7 @@ pub(super) enum Change {
     Append(Vec<Record>),
     Truncate(u64),
     Purge(u64, Value),
-    Meta {
-        key: &'static str,
-        meta_value: Value,
-        durable: bool,
-    },
+    Meta { key: &'static str, meta_value: Value, durable: bool },
 }
 
 pub(super) struct Queued {
@@ -147,11 +143,7 @@ impl Core {
         self.cache_bytes += bytes + records.len() * RECORD_OVERHEAD_BYTES;
         self.cache.extend(records.iter().cloned());
         let (first, last) = (front.index, back.index);
-        self.pending.push_back(Pending {
-            sequence: self.next_sequence,
-            first,
-            last,
-        });
+        self.pending.push_back(Pending { sequence: self.next_sequence, first, last });
         self.evict(options.cache_bytes);
         Ok(())
     }
@@ -162,9 +154,7 @@ impl Core {
         engine: &dyn Engine,
     ) -> Result<(), StorageError> {
         if self.floor.is_some_and(|floor| from <= floor) {
-            return Err(StorageError::misuse(format!(
-                "record {from} is purged already"
-            )));
+            return Err(StorageError::misuse(format!("record {from} is purged already")));
         }
         let (Some(first), Some(last)) = (self.first, self.last.as_ref()) else {
             return Ok(());
@@ -183,11 +173,7 @@ impl Core {
         while self.cache.back().is_some_and(|record| record.index >= from) {
             self.forget_last();
         }
-        while self
-            .pending
-            .back()
-            .is_some_and(|pending| pending.first >= from)
-        {
+        while self.pending.back().is_some_and(|pending| pending.first >= from) {
             self.pending.pop_back();
         }
         if let Some(pending) = self.pending.back_mut() {
@@ -212,10 +198,7 @@ impl Core {
         }
         match reader::read_engine(engine, from - 1, from, usize::MAX)?.pop() {
             Some(record) => Ok(Some(record)),
-            None => Err(StorageError::corruption(format!(
-                "log record {} is missing",
-                from - 1
-            ))),
+            None => Err(StorageError::corruption(format!("log record {} is missing", from - 1))),
         }
     }
 
@@ -233,11 +216,7 @@ impl Core {
                 self.last = None;
             }
         }
-        while self
-            .cache
-            .front()
-            .is_some_and(|record| record.index <= index)
-        {
+        while self.cache.front().is_some_and(|record| record.index <= index) {
             self.forget_first();
         }
     }
@@ -246,12 +225,7 @@ impl Core {
         let sequence = self.next_sequence;
         self.next_sequence += 1;
         self.queued_bytes += bytes;
-        self.queue.push_back(Queued {
-            sequence,
-            change,
-            bytes,
-            done,
-        });
+        self.queue.push_back(Queued { sequence, change, bytes, done });
     }
 
     /// Takes what waits, up to some `max_bytes`, but at least one change.
@@ -307,11 +281,7 @@ impl Core {
         if let Some(failed) = &self.failed {
             return Some((done, Err(failed.clone())));
         }
-        let last = self
-            .pending
-            .iter()
-            .rev()
-            .find(|pending| pending.first <= index);
+        let last = self.pending.iter().rev().find(|pending| pending.first <= index);
         match last {
             None => Some((done, Ok(()))),
             Some(pending) => {
@@ -330,9 +300,7 @@ impl Core {
         let queue = std::mem::take(&mut self.queue);
         let waiters = std::mem::take(&mut self.waiters);
         let queued = queue.into_iter().map(|queued| queued.done);
-        queued
-            .chain(waiters.into_iter().map(|(_, done)| done))
-            .collect()
+        queued.chain(waiters.into_iter().map(|(_, done)| done)).collect()
     }
 
     pub(super) fn cached(&self, index: u64) -> Option<&Record> {
@@ -355,15 +323,9 @@ impl Core {
 
     /// Drops old records from memory, but none that is not yet written.
     fn evict(&mut self, limit_bytes: usize) {
-        let unwritten = self
-            .pending
-            .front()
-            .map_or(u64::MAX, |pending| pending.first);
+        let unwritten = self.pending.front().map_or(u64::MAX, |pending| pending.first);
         while self.cache_bytes > limit_bytes
-            && self
-                .cache
-                .front()
-                .is_some_and(|record| record.index < unwritten)
+            && self.cache.front().is_some_and(|record| record.index < unwritten)
         {
             self.forget_first();
         }

@@ -20,10 +20,7 @@ pub(crate) fn chunk(bytes: &[u8]) -> Result<(), String> {
             let records: Vec<Record> = records
                 .iter()
                 .zip(*first..)
-                .map(|(bytes, index)| Record {
-                    index,
-                    bytes: bytes.clone(),
-                })
+                .map(|(bytes, index)| Record { index, bytes: bytes.clone() })
                 .collect();
             repack(&records)?;
         }
@@ -37,9 +34,7 @@ fn repack(records: &[Record]) -> Result<(), String> {
     let mut assembler = Assembler::new(None);
     let mut again = Vec::new();
     for (key, value) in entries {
-        assembler
-            .push((key, value.into_bytes()), &mut again)
-            .map_err(|error| error.to_string())?;
+        assembler.push((key, value.into_bytes()), &mut again).map_err(|error| error.to_string())?;
     }
     let plain = |records: &[Record]| -> Vec<(u64, Vec<u8>)> {
         let entries = records.iter().map(|r| (r.index, r.bytes.to_vec()));
@@ -50,8 +45,6 @@ fn repack(records: &[Record]) -> Result<(), String> {
 
 pub(crate) fn examples(records: &[Record]) -> Vec<Vec<u8>> {
     let entries = chunk::pack(records).unwrap_or_default();
-    let joined = entries
-        .into_iter()
-        .map(|(key, value)| [key, value.into_bytes()].concat());
+    let joined = entries.into_iter().map(|(key, value)| [key, value.into_bytes()].concat());
     joined.collect()
 }

@@ -78,7 +78,5 @@ pub(super) fn read_base(engine: &dyn Engine) -> Result<Option<u64>, StorageError
 
 fn read(engine: &dyn Engine, key: &[u8]) -> Result<Option<Vec<u8>>, StorageError> {
     let stored = engine.get(Tree::Meta, key)?;
-    stored
-        .map(|value| unframe(Tree::Meta, key, &value))
-        .transpose()
+    stored.map(|value| unframe(Tree::Meta, key, &value)).transpose()
 }

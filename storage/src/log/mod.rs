@@ -187,13 +187,7 @@ impl Log {
         });
         let alive = Arc::new(Alive(Arc::clone(&shared)));
         let writer = LogWriter::new(Arc::clone(&shared), writer_floor, backlog);
-        Ok((
-            Log {
-                shared,
-                _alive: alive,
-            },
-            writer,
-        ))
+        Ok((Log { shared, _alive: alive }, writer))
     }
 
     /// Adds `records`, which must follow the last one. They can be read when this returns;
@@ -271,14 +265,7 @@ impl Log {
             let meta_value = metadata::encode_meta(key, &value)?;
             let bytes = value.len();
             core.meta.insert(key, value);
-            Ok((
-                Change::Meta {
-                    key,
-                    meta_value,
-                    durable,
-                },
-                bytes,
-            ))
+            Ok((Change::Meta { key, meta_value, durable }, bytes))
         });
     }
 

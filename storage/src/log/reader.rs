@@ -58,9 +58,7 @@ fn try_read(
         }
         let read = read?;
         let (Some(front), Some(back)) = (read.first(), read.last()) else {
-            return Err(StorageError::corruption(format!(
-                "log record {next} is missing"
-            )));
+            return Err(StorageError::corruption(format!("log record {next} is missing")));
         };
         // At least one record is returned, however large it is.
         if !records.is_empty() && front.bytes.len() > room {

@@ -28,21 +28,14 @@ pub(crate) struct LogSummary {
 pub(crate) fn inspect(engine: &dyn Engine) -> Result<LogSummary, StorageError> {
     let (recovered, _torn) = survey(engine)?;
     let last_index = recovered.last.as_ref().map(|record| record.index);
-    Ok(LogSummary {
-        first_index: recovered.first,
-        last_index,
-        purged_index: recovered.floor,
-    })
+    Ok(LogSummary { first_index: recovered.first, last_index, purged_index: recovered.floor })
 }
 
 /// Checks the whole log and removes a record that a crash cut off at its end.
 pub(super) fn recover(engine: &dyn Engine) -> Result<Recovered, StorageError> {
     let (recovered, torn) = survey(engine)?;
     if let Some(index) = torn {
-        tracing::warn!(
-            index,
-            "removing a record that a crash cut off at the end of the log"
-        );
+        tracing::warn!(index, "removing a record that a crash cut off at the end of the log");
         remove_fragments(engine, index)?;
     }
     Ok(recovered)
@@ -55,9 +48,7 @@ fn survey(engine: &dyn Engine) -> Result<(Recovered, Option<u64>), StorageError>
         Some((floor, _)) => start_after(engine, *floor)?,
         None => key(0, 0).to_vec(),
     };
-    let backlog = !engine
-        .scan(Tree::Log, &[], &start, Order::Ascending, 1)?
-        .is_empty();
+    let backlog = !engine.scan(Tree::Log, &[], &start, Order::Ascending, 1)?.is_empty();
     let mut assembler = Assembler::new(None);
     let mut cursor = start;
     let mut first = None;
@@ -89,13 +80,7 @@ fn survey(engine: &dyn Engine) -> Result<(Recovered, Option<u64>), StorageError>
         assembler.next_index(),
         "the assembler saw the last record"
     );
-    let recovered = Recovered {
-        first,
-        last,
-        floor,
-        mark,
-        backlog,
-    };
+    let recovered = Recovered { first, last, floor, mark, backlog };
     Ok((recovered, assembler.torn_index()))
 }
 
@@ -113,11 +98,7 @@ fn start_after(engine: &dyn Engine, floor: u64) -> Result<Vec<u8>, StorageError>
         return Ok(after);
     };
     let chunk = decode((candidate.clone(), value))?;
-    Ok(if chunk.last_index() > floor {
-        candidate
-    } else {
-        after
-    })
+    Ok(if chunk.last_index() > floor { candidate } else { after })
 }
 
 fn check_beginning(
@@ -143,13 +124,7 @@ fn check_beginning(
 
 fn remove_fragments(engine: &dyn Engine, index: u64) -> Result<(), StorageError> {
     let from = key(index, 0);
-    let entries = engine.scan(
-        Tree::Log,
-        &from,
-        &[],
-        Order::Descending,
-        usize::from(u16::MAX),
-    )?;
+    let entries = engine.scan(Tree::Log, &from, &[], Order::Descending, usize::from(u16::MAX))?;
     for (key, _) in entries {
         engine.remove(Tree::Log, &key)?;
     }

@@ -57,14 +57,7 @@ impl Drop for LogWriter {
 
 impl LogWriter {
     pub(super) fn new(shared: Arc<Shared>, floor: Option<u64>, backlog: bool) -> LogWriter {
-        LogWriter {
-            shared,
-            floor,
-            backlog,
-            unflushed: false,
-            maybe_empty: true,
-            written: None,
-        }
+        LogWriter { shared, floor, backlog, unflushed: false, maybe_empty: true, written: None }
     }
 
     /// Works until every handle is gone (then flushes what is left) or a write or flush failed.
@@ -89,11 +82,7 @@ impl LogWriter {
                 shared.work.wait(&mut core);
             }
         }
-        let unflushed = shared
-            .writer
-            .lock()
-            .as_ref()
-            .is_some_and(|writer| writer.unflushed);
+        let unflushed = shared.writer.lock().as_ref().is_some_and(|writer| writer.unflushed);
         if unflushed && let Err(error) = shared.engine.flush_log() {
             tracing::error!(%error, "the last flush of the log failed");
         }
@@ -172,13 +161,7 @@ impl LogWriter {
         match shared.sync_timer.busy(|| self.write_all(changes)) {
             Ok((records, durable)) => {
                 self.unflushed = true;
-                self.written = Some(Group {
-                    dones,
-                    last,
-                    bytes,
-                    records,
-                    durable,
-                });
+                self.written = Some(Group { dones, last, bytes, records, durable });
             }
             Err(error) => self.fail(dones, &error),
         }
@@ -190,10 +173,7 @@ impl LogWriter {
             return;
         };
         if group.durable {
-            let flushed = self
-                .shared
-                .sync_timer
-                .time(|| self.shared.engine.flush_log());
+            let flushed = self.shared.sync_timer.time(|| self.shared.engine.flush_log());
             if let Err(error) = flushed {
                 self.fail(group.dones, &error);
                 return;
@@ -206,10 +186,7 @@ impl LogWriter {
     fn answer(&self, group: Group) {
         let written = self.shared.core.lock().written(group.last);
         answer(written, &Ok(()));
-        self.shared
-            .core
-            .lock()
-            .committed(group.bytes, group.records, &self.shared.options);
+        self.shared.core.lock().committed(group.bytes, group.records, &self.shared.options);
         answer(group.dones, &Ok(()));
     }
 
@@ -276,11 +253,7 @@ impl LogWriter {
                 self.backlog = true;
                 Ok(true)
             }
-            Change::Meta {
-                key,
-                meta_value,
-                durable,
-            } => {
+            Change::Meta { key, meta_value, durable } => {
                 metadata::write_meta(engine, key, meta_value)?;
                 Ok(durable)
             }
@@ -294,9 +267,7 @@ impl LogWriter {
         let engine = self.shared.engine.as_ref();
         let begins = self.maybe_empty
             && self.floor.is_none()
-            && engine
-                .scan(Tree::Log, &[], &[], Order::Ascending, 1)?
-                .is_empty();
+            && engine.scan(Tree::Log, &[], &[], Order::Ascending, 1)?.is_empty();
         if begins {
             metadata::write_base(engine, front.index)?;
         }
@@ -379,10 +350,7 @@ fn truncate(engine: &dyn Engine, from: u64) -> Result<(), StorageError> {
     };
     let kept: Vec<Record> = (first..from)
         .zip(&records)
-        .map(|(index, bytes)| Record {
-            index,
-            bytes: bytes.clone(),
-        })
+        .map(|(index, bytes)| Record { index, bytes: bytes.clone() })
         .collect();
     if kept.len() == records.len() {
         return Ok(());

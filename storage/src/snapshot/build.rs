@@ -101,10 +101,7 @@ impl SnapshotBuild {
     }
 
     fn write(&mut self, bytes: &[u8]) -> Result<(), StorageError> {
-        let writer = self
-            .writer
-            .as_mut()
-            .expect("nothing is written once the file is complete");
+        let writer = self.writer.as_mut().expect("nothing is written once the file is complete");
         writer.write(bytes)?;
         self.bytes += u64::try_from(bytes.len()).expect("a length fits 64 bits");
         Ok(())

@@ -53,9 +53,7 @@ impl Kind {
     }
 
     fn from_code(code: u8) -> Option<Kind> {
-        [Kind::Header, Kind::Page, Kind::Footer]
-            .into_iter()
-            .find(|kind| kind.code() == code)
+        [Kind::Header, Kind::Page, Kind::Footer].into_iter().find(|kind| kind.code() == code)
     }
 }
 
@@ -119,10 +117,7 @@ fn decode_header(payload: &[u8]) -> Option<SnapshotHeader> {
 }
 
 pub(super) fn encode_page(entries: &[Entry]) -> Vec<u8> {
-    let bytes = entries
-        .iter()
-        .map(|(key, value)| 4 + key.len() + value.len())
-        .sum();
+    let bytes = entries.iter().map(|(key, value)| 4 + key.len() + value.len()).sum();
     let mut payload = Vec::with_capacity(bytes);
     for (key, value) in entries {
         for part in [key, value] {
@@ -163,10 +158,7 @@ impl Footer {
     pub(super) fn decode(payload: &[u8]) -> Option<Footer> {
         let (pages, rest) = payload.split_first_chunk::<8>()?;
         let entries = <[u8; 8]>::try_from(rest).ok()?;
-        Some(Footer {
-            pages: u64::from_le_bytes(*pages),
-            entries: u64::from_le_bytes(entries),
-        })
+        Some(Footer { pages: u64::from_le_bytes(*pages), entries: u64::from_le_bytes(entries) })
     }
 }
 
@@ -179,9 +171,7 @@ impl BlockReader {
     pub(super) fn begin(reader: &dyn SnapshotReader) -> Result<BlockReader, StorageError> {
         let mut magic = [0; MAGIC.len()];
         if reader.len() < 8 {
-            return Err(StorageError::corruption(
-                "a snapshot file is cut off at its beginning",
-            ));
+            return Err(StorageError::corruption("a snapshot file is cut off at its beginning"));
         }
         reader.read_at(0, &mut magic)?;
         if &magic == MAGIC_BEFORE {
@@ -190,14 +180,9 @@ impl BlockReader {
             ));
         }
         if &magic != MAGIC {
-            return Err(StorageError::corruption(
-                "a file is not a snapshot of a known version",
-            ));
+            return Err(StorageError::corruption("a file is not a snapshot of a known version"));
         }
-        Ok(BlockReader {
-            offset: 8,
-            number: 0,
-        })
+        Ok(BlockReader { offset: 8, number: 0 })
     }
 
     pub(super) fn header(
@@ -226,9 +211,7 @@ impl BlockReader {
         let [code, a, b, c, d, stored @ ..] = header;
         let kind = Kind::from_code(code).ok_or_else(|| self.damaged("an unknown kind"))?;
         let length = u32::from_le_bytes([a, b, c, d]);
-        let bytes = usize::try_from(length)
-            .ok()
-            .filter(|bytes| *bytes <= MAX_BLOCK_BYTES);
+        let bytes = usize::try_from(length).ok().filter(|bytes| *bytes <= MAX_BLOCK_BYTES);
         let bytes = bytes.ok_or_else(|| self.damaged("an impossible length"))?;
         if rest - 9 < u64::from(length) {
             return Err(self.damaged("the file is cut off"));

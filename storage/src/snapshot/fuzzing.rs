@@ -8,11 +8,7 @@ pub(crate) fn sealed(bytes: &[u8]) -> Vec<u8> {
     let third = bytes.len() / 3;
     let (header, rest) = bytes.split_at(third);
     let (page, footer) = rest.split_at(third);
-    file([
-        (Kind::Header, header),
-        (Kind::Page, page),
-        (Kind::Footer, footer),
-    ])
+    file([(Kind::Header, header), (Kind::Page, page), (Kind::Footer, footer)])
 }
 
 fn file<'a>(blocks: impl IntoIterator<Item = (Kind, &'a [u8])>) -> Vec<u8> {
@@ -24,36 +20,19 @@ fn file<'a>(blocks: impl IntoIterator<Item = (Kind, &'a [u8])>) -> Vec<u8> {
 }
 
 pub(crate) fn examples() -> Vec<Vec<u8>> {
-    let entries: Vec<Entry> = vec![
-        (b"a".to_vec(), b"value".to_vec()),
-        (b"b".to_vec(), vec![7; 300]),
-    ];
+    let entries: Vec<Entry> =
+        vec![(b"a".to_vec(), b"value".to_vec()), (b"b".to_vec(), vec![7; 300])];
     let mut digest = Digest::EMPTY;
     for (key, value) in &entries {
         digest.add(key, value);
     }
     let header = encode_header(&SnapshotHeader {
-        applied: Applied {
-            index: 12,
-            now_ms: 5,
-            record: b"record".to_vec(),
-        },
+        applied: Applied { index: 12, now_ms: 5, record: b"record".to_vec() },
         digest,
         caller: b"caller".to_vec(),
     });
     let page = encode_page(&entries);
-    let footer = Footer {
-        pages: 1,
-        entries: 2,
-    }
-    .encode();
-    let blocks = [
-        (Kind::Header, &header[..]),
-        (Kind::Page, &page),
-        (Kind::Footer, &footer),
-    ];
-    vec![
-        file(blocks),
-        [header.clone(), page.clone(), footer.clone()].concat(),
-    ]
+    let footer = Footer { pages: 1, entries: 2 }.encode();
+    let blocks = [(Kind::Header, &header[..]), (Kind::Page, &page), (Kind::Footer, &footer)];
+    vec![file(blocks), [header.clone(), page.clone(), footer.clone()].concat()]
 }

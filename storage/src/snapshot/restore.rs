@@ -25,12 +25,7 @@ impl SnapshotRestore {
     ) -> Result<SnapshotRestore, StorageError> {
         let (pages, header) = Pages::begin(reader.as_ref())?;
         let import = Some(state.import()?);
-        Ok(SnapshotRestore {
-            reader,
-            pages,
-            header,
-            import,
-        })
+        Ok(SnapshotRestore { reader, pages, header, import })
     }
 
     /// Imports one page beside the live state. Returns `true` once all pages are read and match the header. They take
@@ -102,12 +97,7 @@ pub(super) struct Check {
 impl Check {
     pub(super) fn begin(reader: &dyn SnapshotReader) -> Result<Check, StorageError> {
         let (pages, header) = Pages::begin(reader)?;
-        Ok(Check {
-            pages,
-            header,
-            digest: Digest::EMPTY,
-            last_key: None,
-        })
+        Ok(Check { pages, header, digest: Digest::EMPTY, last_key: None })
     }
 
     /// The bytes before the next block.
@@ -163,14 +153,7 @@ impl Pages {
     fn begin(reader: &dyn SnapshotReader) -> Result<(Pages, SnapshotHeader), StorageError> {
         let mut blocks = BlockReader::begin(reader)?;
         let header = blocks.header(reader)?;
-        Ok((
-            Pages {
-                blocks,
-                counted: Footer::default(),
-                ended: false,
-            },
-            header,
-        ))
+        Ok((Pages { blocks, counted: Footer::default(), ended: false }, header))
     }
 
     fn next(&mut self, reader: &dyn SnapshotReader) -> Result<Option<Vec<Entry>>, StorageError> {

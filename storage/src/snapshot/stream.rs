@@ -71,9 +71,7 @@ impl Window {
     /// Where an offset lies in `bytes`; beyond their end if the window has passed it.
     fn position(&self, offset: u64) -> usize {
         let position = offset.checked_sub(self.start);
-        position
-            .and_then(|position| usize::try_from(position).ok())
-            .unwrap_or(usize::MAX)
+        position.and_then(|position| usize::try_from(position).ok()).unwrap_or(usize::MAX)
     }
 }
 
@@ -109,25 +107,14 @@ mod tests {
             digest.add(key, value);
         }
         let header = SnapshotHeader {
-            applied: Applied {
-                index: 9,
-                now_ms: 1,
-                record: Vec::new(),
-            },
+            applied: Applied { index: 9, now_ms: 1, record: Vec::new() },
             digest,
             caller: b"caller".to_vec(),
         };
-        let footer = Footer {
-            pages,
-            entries: pages * ENTRIES_PER_PAGE,
-        };
+        let footer = Footer { pages, entries: pages * ENTRIES_PER_PAGE };
         let mut blocks = vec![(Kind::Header, encode_header(&header))];
         let page_len = usize::try_from(ENTRIES_PER_PAGE).expect("it is small");
-        blocks.extend(
-            entries
-                .chunks(page_len)
-                .map(|page| (Kind::Page, encode_page(page))),
-        );
+        blocks.extend(entries.chunks(page_len).map(|page| (Kind::Page, encode_page(page))));
         blocks.push((Kind::Footer, footer.encode()));
         let mut bytes = MAGIC.to_vec();
         for (number, (kind, payload)) in (0..).zip(blocks) {

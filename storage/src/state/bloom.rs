@@ -41,9 +41,7 @@ impl BloomFilter {
         let (words @ [_, ..], []) = bytes.as_chunks() else {
             return None;
         };
-        Some(BloomFilter(
-            words.iter().copied().map(u64::from_le_bytes).collect(),
-        ))
+        Some(BloomFilter(words.iter().copied().map(u64::from_le_bytes).collect()))
     }
 
     /// The high bits of a hash choose the word, the low ones the bits in it.

@@ -42,12 +42,7 @@ impl<K: Clone + Eq + Hash, V: Weight<K>> Cache<K, V> {
             .build()
             .expect("both capacities are given");
         let lifecycle = DefaultLifecycle::default();
-        Cache(quick_cache::sync::Cache::with_options(
-            options,
-            Weigher,
-            FxBuildHasher,
-            lifecycle,
-        ))
+        Cache(quick_cache::sync::Cache::with_options(options, Weigher, FxBuildHasher, lifecycle))
     }
 
     /// Returns the cached value of `key`, or calls `read` and caches its result.

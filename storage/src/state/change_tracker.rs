@@ -23,11 +23,7 @@ pub(super) struct ChangeTracker {
 impl ChangeTracker {
     /// Nothing is known, but that nothing changed after `index`.
     pub(super) fn new(mark: Option<Mark>, index: u64) -> ChangeTracker {
-        ChangeTracker {
-            mark,
-            changed: BTreeMap::new(),
-            others: index,
-        }
+        ChangeTracker { mark, changed: BTreeMap::new(), others: index }
     }
 
     /// Anything may have changed at `index`.
@@ -76,10 +72,7 @@ mod tests {
         }
         assert!(tracker.changed.len() <= MAX_GROUPS);
         for mark in [b"a", b"b", b"c"] {
-            assert!(
-                tracker.changed_at(mark) >= Some(10),
-                "never earlier than it was"
-            );
+            assert!(tracker.changed_at(mark) >= Some(10), "never earlier than it was");
         }
     }
 

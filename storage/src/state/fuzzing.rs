@@ -18,10 +18,7 @@ pub(crate) fn block(bytes: &[u8]) -> Result<(), String> {
     let mut writer = BlockWriter::default();
     block.changes().for_each(|change| writer.add(change));
     let again = Block::decode(writer.bytes().to_vec()).ok_or("what was written cannot be read")?;
-    same(
-        &Vec::from_iter(block.changes()),
-        &Vec::from_iter(again.changes()),
-    )?;
+    same(&Vec::from_iter(block.changes()), &Vec::from_iter(again.changes()))?;
     match manifest::decode(bytes.to_vec()) {
         Some(listed) if manifest::decode(manifest::encode(&listed)).as_ref() != Some(&listed) => {
             Err("a manifest comes back as another".to_owned())
@@ -32,11 +29,7 @@ pub(crate) fn block(bytes: &[u8]) -> Result<(), String> {
 
 pub(crate) fn head_examples() -> Vec<Vec<u8>> {
     let head = Head {
-        applied: Applied {
-            index: 12,
-            now_ms: 1_700_000_000_000,
-            record: b"record".to_vec(),
-        },
+        applied: Applied { index: 12, now_ms: 1_700_000_000_000, record: b"record".to_vec() },
         digest: Digest::EMPTY,
     };
     let heads = [StoredHead::Blank, StoredHead::Of { head, manifest: 3 }];

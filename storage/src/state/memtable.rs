@@ -76,9 +76,7 @@ impl Memtable {
     }
 
     pub(super) fn changes<'a>(&'a self, range: Range<'_>) -> Changes<'a> {
-        range.of(&self.sorted, |position| {
-            self.value(&self.slots[*position as usize])
-        })
+        range.of(&self.sorted, |position| self.value(&self.slots[*position as usize]))
     }
 
     /// All entries, in no order.
@@ -128,10 +126,7 @@ impl Memtable {
     }
 
     fn key(&self, slot: &Slot) -> Hashed<'_> {
-        Hashed {
-            hash: slot.hash,
-            bytes: &self.arena[slot.key.range()],
-        }
+        Hashed { hash: slot.hash, bytes: &self.arena[slot.key.range()] }
     }
 
     fn value<'a>(&'a self, slot: &'a Slot) -> Option<&'a [u8]> {

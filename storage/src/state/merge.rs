@@ -24,11 +24,7 @@ pub(super) struct Range<'a> {
 impl Range<'_> {
     /// All keys from this one on.
     pub(super) fn upwards(from: &[u8]) -> Range<'_> {
-        Range {
-            from,
-            to: &[],
-            order: Order::Ascending,
-        }
+        Range { from, to: &[], order: Order::Ascending }
     }
 
     pub(super) fn ends_after(&self, key: &[u8]) -> bool {

@@ -237,10 +237,7 @@ impl State {
         });
         let writer = StateWriter::new(Arc::clone(&inner), log.clone());
         let alive = Arc::new(Alive(Arc::clone(&inner)));
-        let state = State {
-            inner,
-            _alive: alive,
-        };
+        let state = State { inner, _alive: alive };
         Ok((state, writer))
     }
 
@@ -249,11 +246,7 @@ impl State {
     /// does: a replica that cannot read all that it has decides wrongly some day.
     pub fn read<T>(&self, f: impl FnOnce(&View<'_>) -> T) -> T {
         let live = self.inner.live.read();
-        let view = View {
-            blobs: &self.inner.blobs,
-            live: &live,
-            failed: OnceCell::new(),
-        };
+        let view = View { blobs: &self.inner.blobs, live: &live, failed: OnceCell::new() };
         let outcome = f(&view);
         let failed = view.failed.into_inner();
         drop(live);

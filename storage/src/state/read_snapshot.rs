@@ -57,18 +57,14 @@ impl ReadSnapshot {
         let range = Range::upwards(&self.cursor);
         let above = self.memtables.iter().map(|it| it.memtable.changes(range));
         let (mut entries, mut taken) = (Vec::new(), 0);
-        self.tables
-            .visit(blobs, above.collect(), range, |key, value| {
-                if options
-                    .planted_bug_snapshot_without
-                    .is_some_and(|kind| key.starts_with(&[kind]))
-                {
-                    return true;
-                }
-                entries.push((key.to_vec(), value.to_vec()));
-                taken += key.len() + value.len();
-                taken < bytes
-            })?;
+        self.tables.visit(blobs, above.collect(), range, |key, value| {
+            if options.planted_bug_snapshot_without.is_some_and(|kind| key.starts_with(&[kind])) {
+                return true;
+            }
+            entries.push((key.to_vec(), value.to_vec()));
+            taken += key.len() + value.len();
+            taken < bytes
+        })?;
         let Some((last, _)) = entries.last() else {
             return Ok(None);
         };

@@ -19,10 +19,7 @@ pub(super) struct Scrubber {
 
 impl Scrubber {
     pub(super) fn new() -> Scrubber {
-        Scrubber {
-            due: Instant::now(),
-            scrub: None,
-        }
+        Scrubber { due: Instant::now(), scrub: None }
     }
 
     pub(super) fn step(&mut self, state: &Inner) -> Result<(), StorageError> {

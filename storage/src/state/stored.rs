@@ -22,17 +22,11 @@ pub(super) fn open(engine: &Arc<dyn Engine>, cache_bytes: usize) -> Result<Store
     let (head, tables) = match head {
         Some(StoredHead::Of { head, manifest }) => (Some(head), Tables::open(&blobs, manifest)?),
         None if blobs.has_leftovers() => {
-            return Err(StorageError::corruption(
-                "the state has tables, but its head is missing",
-            ));
+            return Err(StorageError::corruption("the state has tables, but its head is missing"));
         }
         Some(StoredHead::Blank) | None => (None, Tables::default()),
     };
-    Ok(Stored {
-        blobs,
-        head,
-        tables,
-    })
+    Ok(Stored { blobs, head, tables })
 }
 
 /// Describes the gap if the log has purged records that the state lacks. The log is purged only behind a durable state,
@@ -56,11 +50,7 @@ pub(crate) fn recompute(
     engine: &Arc<dyn Engine>,
     visit: &mut dyn FnMut(&[u8], &[u8]),
 ) -> Result<Recomputed, StorageError> {
-    let Stored {
-        blobs,
-        head,
-        tables,
-    } = open(engine, 0)?;
+    let Stored { blobs, head, tables } = open(engine, 0)?;
     let stored = head.unwrap_or_default();
     let (mut digest, mut entries) = (Digest::EMPTY, 0);
     let mut scrub = Scrub::of(&tables);
@@ -71,10 +61,5 @@ pub(crate) fn recompute(
         entries += 1;
         true
     })?;
-    Ok(Recomputed {
-        applied: stored.applied,
-        stored: stored.digest,
-        computed: digest,
-        entries,
-    })
+    Ok(Recomputed { applied: stored.applied, stored: stored.digest, computed: digest, entries })
 }

@@ -41,13 +41,7 @@ pub struct Transaction {
 
 impl Transaction {
     pub(super) fn new(inner: Arc<Inner>, digest: Digest, commits: u64) -> Transaction {
-        Transaction {
-            inner,
-            digest,
-            commits,
-            overlay: BTreeMap::new(),
-            error: OnceCell::new(),
-        }
+        Transaction { inner, digest, commits, overlay: BTreeMap::new(), error: OnceCell::new() }
     }
 
     /// Compares each write with the last commit, which the digest needs.
@@ -75,11 +69,7 @@ impl Transaction {
         }
         match self.error.into_inner() {
             Some(error) => Err(error),
-            None => Ok(Prepared {
-                writes,
-                digest,
-                commits: self.commits,
-            }),
+            None => Ok(Prepared { writes, digest, commits: self.commits }),
         }
     }
 
@@ -136,15 +126,8 @@ impl Transaction {
         if let Err(error) = check_change((key, value.as_deref())) {
             return self.latch(error);
         }
-        let first = || Write {
-            hash: hash(key),
-            value: None,
-            is_new,
-        };
-        self.overlay
-            .entry(Key::from(key))
-            .or_insert_with(first)
-            .value = value;
+        let first = || Write { hash: hash(key), value: None, is_new };
+        self.overlay.entry(Key::from(key)).or_insert_with(first).value = value;
     }
 
     /// Reads the last commit; its failure is latched.

@@ -91,10 +91,7 @@ impl Inner {
 
     /// Stops the state permanently, and passes the error to all waiting callers.
     pub(super) fn fail(&self, error: &StorageError) {
-        self.live
-            .write()
-            .failed
-            .get_or_insert_with(|| error.poison());
+        self.live.write().failed.get_or_insert_with(|| error.poison());
         let waiting = self.waiting.lock().take_all();
         answer(waiting, &Err(error.clone()));
     }
@@ -179,9 +176,7 @@ impl StateWriter {
             }
             let mut waiting = self.inner.waiting.lock();
             let is_idle = |waiting: &mut Waiting| !waiting.work && !waiting.closed;
-            self.inner
-                .work
-                .wait_while_until(&mut waiting, is_idle, scrubber.due);
+            self.inner.work.wait_while_until(&mut waiting, is_idle, scrubber.due);
             if std::mem::take(&mut waiting.work) {
                 continue;
             }

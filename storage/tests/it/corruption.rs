@@ -24,9 +24,7 @@ fn filled() -> MemoryDisk {
     let mut state = StateFixture::open(disk.engine());
     let mut transaction = state.transaction();
     transaction.put(b"a", vec![1; 50]);
-    state
-        .commit(transaction, applied(3))
-        .expect("a commit succeeds");
+    state.commit(transaction, applied(3)).expect("a commit succeeds");
     state.flush_memtables().expect("the memtable is flushed");
     log.purge_to(3, b"mark".to_vec(), ignore());
     log.put_meta("vote", b"me".to_vec(), true, ignore());
@@ -47,14 +45,10 @@ fn open_log(disk: &MemoryDisk) -> Result<Log, StorageError> {
 fn every_flipped_bit_in_the_log_is_noticed() {
     for seed in 0..400 {
         let disk = filled();
-        disk.corrupt_value(Tree::Log, seed)
-            .expect("there is a value");
+        disk.corrupt_value(Tree::Log, seed).expect("there is a value");
         match open_log(&disk) {
             Err(error @ StorageError::Corruption { .. }) => {
-                assert!(
-                    error.to_string().contains("record"),
-                    "it names the record: {error}"
-                );
+                assert!(error.to_string().contains("record"), "it names the record: {error}");
             }
             Err(other) => panic!("seed {seed}: {other}"),
             Ok(_) => panic!("seed {seed}: the damage went unnoticed"),
@@ -66,9 +60,7 @@ fn every_flipped_bit_in_the_log_is_noticed() {
 fn every_flipped_bit_in_metadata_is_noticed() {
     for seed in 0..200 {
         let disk = filled();
-        let key = disk
-            .corrupt_value(Tree::Meta, seed)
-            .expect("there is a value");
+        let key = disk.corrupt_value(Tree::Meta, seed).expect("there is a value");
         let outcome = open_log(&disk).and_then(|log| log.get_meta("vote"));
         assert!(
             matches!(outcome, Err(StorageError::Corruption { .. })),
@@ -80,10 +72,7 @@ fn every_flipped_bit_in_metadata_is_noticed() {
 
 #[test]
 fn every_missing_chunk_in_the_middle_is_noticed() {
-    let keys: Vec<_> = entries(&filled(), Tree::Log)
-        .into_iter()
-        .map(|(key, _)| key)
-        .collect();
+    let keys: Vec<_> = entries(&filled(), Tree::Log).into_iter().map(|(key, _)| key).collect();
     // A missing last chunk looks like a shorter log; only the caller knows its commits.
     let last = keys.len() - 1;
     for key in &keys[..last] {
@@ -93,10 +82,7 @@ fn every_missing_chunk_in_the_middle_is_noticed() {
         let torn_tail = matches!(outcome, Ok(Some(29)));
         let noticed = matches!(outcome, Err(StorageError::Corruption { .. }));
         let in_last_record = key[..8] == 30_u64.to_be_bytes();
-        assert!(
-            noticed || (in_last_record && torn_tail),
-            "{key:?}: {outcome:?}"
-        );
+        assert!(noticed || (in_last_record && torn_tail), "{key:?}: {outcome:?}");
     }
 }
 
@@ -106,13 +92,8 @@ fn a_moved_chunk_is_noticed() {
     let disk = filled();
     let stored = entries(&disk, Tree::Log);
     let value = Value::try_from(stored[1].1.clone()).expect("it was a value");
-    disk.engine()
-        .insert(Tree::Log, &stored[2].0, value)
-        .expect("an insert succeeds");
-    assert!(matches!(
-        open_log(&disk),
-        Err(StorageError::Corruption { .. })
-    ));
+    disk.engine().insert(Tree::Log, &stored[2].0, value).expect("an insert succeeds");
+    assert!(matches!(open_log(&disk), Err(StorageError::Corruption { .. })));
 }
 
 #[test]
@@ -121,14 +102,9 @@ fn a_chunk_that_is_cut_off_anywhere_is_noticed() {
     let (key, whole) = entries(&disk, Tree::Log)[0].clone();
     for length in 0..whole.len() {
         let value = Value::try_from(whole[..length].to_vec()).expect("shorter than before");
-        disk.engine()
-            .insert(Tree::Log, &key, value)
-            .expect("an insert succeeds");
+        disk.engine().insert(Tree::Log, &key, value).expect("an insert succeeds");
         let opened = open_log(&disk);
-        assert!(
-            matches!(opened, Err(StorageError::Corruption { .. })),
-            "{length} bytes"
-        );
+        assert!(matches!(opened, Err(StorageError::Corruption { .. })), "{length} bytes");
     }
 }
 
@@ -140,19 +116,11 @@ fn whole_records_under_the_key_of_a_fragment_are_noticed() {
     let mut fragment = key.clone();
     fragment[9] = 1;
     seal(&fragment, &mut value);
+    disk.engine().remove(Tree::Log, &key).expect("it is removed");
     disk.engine()
-        .remove(Tree::Log, &key)
-        .expect("it is removed");
-    disk.engine()
-        .insert(
-            Tree::Log,
-            &fragment,
-            Value::try_from(value).expect("as long as before"),
-        )
+        .insert(Tree::Log, &fragment, Value::try_from(value).expect("as long as before"))
         .expect("it is written");
-    let Err(error) = open_log(&disk) else {
-        panic!("it went unnoticed")
-    };
+    let Err(error) = open_log(&disk) else { panic!("it went unnoticed") };
     assert!(error.to_string().contains("unknown kind"), "{error}");
 }
 
@@ -171,21 +139,12 @@ fn fragments(parts: &[(u64, u16, u32, usize)]) -> Result<Vec<usize>, StorageErro
     log.append(vec![record(1, vec![])], ignore());
     settle(&mut writer);
     drop((log, writer));
-    disk.engine()
-        .remove(Tree::Log, &entries(&disk, Tree::Log)[0].0)
-        .expect("it is removed");
+    disk.engine().remove(Tree::Log, &entries(&disk, Tree::Log)[0].0).expect("it is removed");
     for (index, number, total, part) in parts {
         let key = [&index.to_be_bytes()[..], &number.to_be_bytes()].concat();
-        let mut value = [
-            &[1, 2, 0, 0, 0, 0],
-            &total.to_le_bytes()[..],
-            &vec![7; *part],
-        ]
-        .concat();
+        let mut value = [&[1, 2, 0, 0, 0, 0], &total.to_le_bytes()[..], &vec![7; *part]].concat();
         seal(&key, &mut value);
-        disk.engine()
-            .insert(Tree::Log, &key, Value::try_from(value)?)
-            .expect("it is written");
+        disk.engine().insert(Tree::Log, &key, Value::try_from(value)?).expect("it is written");
     }
     let records = open_log(&disk)?.read(0, 9, usize::MAX)?;
     Ok(records.iter().map(|record| record.bytes.len()).collect())
@@ -193,32 +152,19 @@ fn fragments(parts: &[(u64, u16, u32, usize)]) -> Result<Vec<usize>, StorageErro
 
 #[test]
 fn fragments_that_do_not_make_one_record_are_noticed() {
-    assert_eq!(
-        fragments(&[(1, 0, 10, 5), (1, 1, 10, 5)]).ok(),
-        Some(vec![10])
-    );
+    assert_eq!(fragments(&[(1, 0, 10, 5), (1, 1, 10, 5)]).ok(), Some(vec![10]));
     let longest = u32::try_from(mesto_storage::MAX_RECORD_BYTES).expect("a mebibyte");
-    assert_eq!(
-        fragments(&[(1, 0, longest, 5)]).ok(),
-        Some(vec![]),
-        "it is torn"
-    );
+    assert_eq!(fragments(&[(1, 0, longest, 5)]).ok(), Some(vec![]), "it is torn");
     for (what, parts) in [
         ("one is left out", vec![(1, 0, 10, 5), (1, 2, 10, 5)]),
-        (
-            "another length",
-            vec![(1, 0, 10, 5), (1, 1, 11, 5), (1, 2, 10, 5)],
-        ),
+        ("another length", vec![(1, 0, 10, 5), (1, 1, 11, 5), (1, 2, 10, 5)]),
         ("another record", vec![(1, 0, 10, 5), (2, 1, 10, 5)]),
         ("no first one", vec![(1, 1, 10, 5), (1, 2, 10, 5)]),
         ("longer than it says", vec![(1, 0, 10, 5), (1, 1, 10, 6)]),
         ("longer than any", vec![(1, 0, longest + 1, 5)]),
     ] {
         let found = fragments(&parts);
-        assert!(
-            matches!(found, Err(StorageError::Corruption { .. })),
-            "{what}: {found:?}"
-        );
+        assert!(matches!(found, Err(StorageError::Corruption { .. })), "{what}: {found:?}");
     }
 }
 
@@ -230,13 +176,8 @@ fn a_lost_beginning_is_noticed() {
         log.append(vec![record(index, vec![])], ignore());
         settle(&mut writer);
     }
-    disk.engine()
-        .remove(Tree::Log, &entries(&disk, Tree::Log)[0].0)
-        .expect("it is removed");
-    assert!(matches!(
-        open_log(&disk),
-        Err(StorageError::Corruption { .. })
-    ));
+    disk.engine().remove(Tree::Log, &entries(&disk, Tree::Log)[0].0).expect("it is removed");
+    assert!(matches!(open_log(&disk), Err(StorageError::Corruption { .. })));
 }
 
 #[test]
@@ -247,22 +188,12 @@ fn a_damaged_or_lost_head_of_the_state_is_noticed() {
         let mut value = head.1.clone();
         value[bit / 8] ^= 1 << (bit % 8);
         let value = Value::try_from(value).expect("as long as before");
-        disk.engine()
-            .insert(Tree::State, &head.0, value)
-            .expect("an insert succeeds");
+        disk.engine().insert(Tree::State, &head.0, value).expect("an insert succeeds");
         let opened = open_state(&disk);
-        assert!(
-            matches!(opened, Err(StorageError::Corruption { .. })),
-            "bit {bit}"
-        );
+        assert!(matches!(opened, Err(StorageError::Corruption { .. })), "bit {bit}");
     }
-    disk.engine()
-        .remove(Tree::State, &head.0)
-        .expect("it is removed");
-    assert!(matches!(
-        open_state(&disk),
-        Err(StorageError::Corruption { .. })
-    ));
+    disk.engine().remove(Tree::State, &head.0).expect("it is removed");
+    assert!(matches!(open_state(&disk), Err(StorageError::Corruption { .. })));
 }
 
 /// A truncated file may well hold a valid earlier state. The entries that the log has purged since exist nowhere else.
@@ -275,10 +206,7 @@ fn state_behind_the_purged_log_is_refused() {
     let refused = open_state(&disk).err().expect("entry 4 is lost");
     assert!(matches!(refused, StorageError::Corruption { .. }));
     let said = refused.to_string();
-    assert!(
-        said.contains("ends at entry 3") && said.contains("purged up to 4"),
-        "{said}"
-    );
+    assert!(said.contains("ends at entry 3") && said.contains("purged up to 4"), "{said}");
 }
 
 /// A record that was cut off by a crash at the very end was never acknowledged: it goes.
@@ -286,51 +214,31 @@ fn state_behind_the_purged_log_is_refused() {
 fn a_torn_last_record_is_removed() {
     let disk = MemoryDisk::new();
     let (log, mut writer) = Log::open(disk.engine(), LogOptions::default()).expect("the log opens");
-    log.append(
-        vec![record(1, vec![1; 100]), record(2, vec![2; 40_000])],
-        ignore(),
-    );
+    log.append(vec![record(1, vec![1; 100]), record(2, vec![2; 40_000])], ignore());
     settle(&mut writer);
     let stored = entries(&disk, Tree::Log);
-    disk.engine()
-        .remove(Tree::Log, &stored[stored.len() - 1].0)
-        .expect("it is removed");
+    disk.engine().remove(Tree::Log, &stored[stored.len() - 1].0).expect("it is removed");
     let (log, mut writer) = Log::open(disk.engine(), LogOptions::default()).expect("the log opens");
     assert_eq!(log.last().map(|record| record.index), Some(1));
     log.append(vec![record(2, vec![3; 10])], ignore());
     settle(&mut writer);
     drop((log, writer));
     let log = open_log(&disk).expect("the log opens");
-    assert_eq!(
-        log.last().map(|record| record.bytes.to_vec()),
-        Some(vec![3; 10])
-    );
+    assert_eq!(log.last().map(|record| record.bytes.to_vec()), Some(vec![3; 10]));
 }
 
 #[test]
 fn values_and_keys_above_their_limits_are_refused() {
     assert!(Value::try_from(vec![0; mesto_storage::MAX_VALUE_BYTES]).is_ok());
     let too_large = Value::try_from(vec![0; mesto_storage::MAX_VALUE_BYTES + 1]);
-    assert!(matches!(
-        too_large,
-        Err(StorageError::TooLarge {
-            limit_bytes: 7168,
-            ..
-        })
-    ));
-    for disk in [
-        crate::fixtures::Disk::memory(),
-        crate::fixtures::Disk::sled(),
-    ] {
+    assert!(matches!(too_large, Err(StorageError::TooLarge { limit_bytes: 7168, .. })));
+    for disk in [crate::fixtures::Disk::memory(), crate::fixtures::Disk::sled()] {
         let engine = disk.open().engine;
         let long = vec![0; mesto_storage::MAX_KEY_BYTES + 1];
         let value = || Value::try_from(vec![1]).expect("a short value");
         assert!(engine.insert(Tree::Meta, &long, value()).is_err());
         assert!(engine.remove(Tree::Meta, &long).is_err());
-        assert!(
-            engine.insert(Tree::Meta, b"short", value()).is_ok(),
-            "that was not final"
-        );
+        assert!(engine.insert(Tree::Meta, b"short", value()).is_ok(), "that was not final");
     }
 }
 
@@ -380,9 +288,7 @@ fn a_memtable_that_cannot_be_written_ends_the_state() {
         let mut transaction = state.transaction();
         transaction.put(b"b", vec![2]);
         transaction.put(b"c", vec![2]);
-        state
-            .commit(transaction, applied(4))
-            .expect("a commit is memory only");
+        state.commit(transaction, applied(4)).expect("a commit is memory only");
         disk.fail_write_after(writes);
         let persisted = state.flush_memtables();
         let expected = writes == 8;
@@ -414,9 +320,7 @@ fn an_entry_that_cannot_be_read_ends_the_state() {
     let disk = filled();
     let state = StateFixture::open(disk.engine());
     let (block, _) = entries(&disk, Tree::State).swap_remove(1);
-    disk.engine()
-        .remove(Tree::State, &block)
-        .expect("a removal succeeds");
+    disk.engine().remove(Tree::State, &block).expect("a removal succeeds");
     assert!(matches!(state.read(|view| view.get(b"b")), Ok(None)));
     assert!(state.failure().is_none());
     let read = state.read(|view| view.get(b"a"));
@@ -437,26 +341,18 @@ fn every_flipped_bit_in_a_piece_is_noticed() {
         transaction.put(&[b'b', number], vec![number; 5_000]);
     }
     transaction.delete(b"a");
-    state
-        .commit(transaction, applied(4))
-        .expect("a commit succeeds");
+    state.commit(transaction, applied(4)).expect("a commit succeeds");
     state.flush_memtables().expect("all is flushed");
     drop(state);
     let pieces = &entries(&disk, Tree::State)[1..];
-    assert_eq!(
-        pieces.len(),
-        3 * 2 + 3,
-        "three blocks, index, filter, manifest"
-    );
+    assert_eq!(pieces.len(), 3 * 2 + 3, "three blocks, index, filter, manifest");
     let read_all = || {
         open_state(&disk)?
             .read(|view| (0..3).try_for_each(|number| view.get(&[b'b', number]).map(drop)))
     };
     let put = |key: &[u8], bytes: Vec<u8>| {
         let value = Value::try_from(bytes).expect("as long as before");
-        disk.engine()
-            .insert(Tree::State, key, value)
-            .expect("an insert succeeds");
+        disk.engine().insert(Tree::State, key, value).expect("an insert succeeds");
     };
     for (key, value) in pieces {
         for bit in (0..value.len() * 8).step_by(97) {
@@ -464,19 +360,11 @@ fn every_flipped_bit_in_a_piece_is_noticed() {
             damaged[bit / 8] ^= 1 << (bit % 8);
             put(key, damaged);
             let opened = read_all();
-            assert!(
-                matches!(opened, Err(StorageError::Corruption { .. })),
-                "bit {bit}"
-            );
+            assert!(matches!(opened, Err(StorageError::Corruption { .. })), "bit {bit}");
         }
-        disk.engine()
-            .remove(Tree::State, key)
-            .expect("a removal succeeds");
+        disk.engine().remove(Tree::State, key).expect("a removal succeeds");
         let opened = read_all();
-        assert!(
-            matches!(opened, Err(StorageError::Corruption { .. })),
-            "a piece is missing"
-        );
+        assert!(matches!(opened, Err(StorageError::Corruption { .. })), "a piece is missing");
         put(key, value.clone());
     }
     assert!(read_all().is_ok());
@@ -484,7 +372,5 @@ fn every_flipped_bit_in_a_piece_is_noticed() {
 
 pub(crate) fn entries(disk: &MemoryDisk, tree: Tree) -> Vec<(Vec<u8>, Vec<u8>)> {
     let engine: Arc<dyn Engine> = disk.engine();
-    engine
-        .scan(tree, &[], &[], Order::Ascending, usize::MAX)
-        .expect("a scan succeeds")
+    engine.scan(tree, &[], &[], Order::Ascending, usize::MAX).expect("a scan succeeds")
 }

@@ -28,15 +28,10 @@ fn fill(path: &Path) {
     for index in 1..=100 {
         let mut transaction = state.transaction();
         transaction.put(format!("key/{index}").as_bytes(), vec![1; 100]);
-        state
-            .commit(transaction, applied(index))
-            .expect("a commit succeeds");
+        state.commit(transaction, applied(index)).expect("a commit succeeds");
     }
     let snapshot = state.read_snapshot();
-    let writer = directory
-        .snapshots()
-        .create("snap-100")
-        .expect("a file is created");
+    let writer = directory.snapshots().create("snap-100").expect("a file is created");
     let mut build = SnapshotBuild::new(snapshot, writer, vec![]).expect("a build begins");
     while !build.step().expect("a page is written") {}
     state.flush_memtables().expect("all is flushed");
@@ -70,14 +65,8 @@ fn store_keeps_its_identity_across_opens() {
 fn directory_cannot_be_opened_twice() {
     let root = tempfile::tempdir().expect("a temporary directory");
     let first = open(root.path()).expect("the directory opens");
-    assert!(matches!(
-        open(root.path()),
-        Err(StorageError::Locked { .. })
-    ));
-    assert!(matches!(
-        verify(root.path()),
-        Err(StorageError::Locked { .. })
-    ));
+    assert!(matches!(open(root.path()), Err(StorageError::Locked { .. })));
+    assert!(matches!(verify(root.path()), Err(StorageError::Locked { .. })));
     drop(first);
     assert!(open(root.path()).is_ok());
 }
@@ -89,9 +78,7 @@ fn flushes_reach_the_disk_and_are_counted() {
     let engine = directory.engine();
     let before = engine.stats();
     let value = mesto_storage::Value::try_from(vec![1]).expect("a short value");
-    engine
-        .insert(mesto_storage::Tree::Meta, b"a", value)
-        .expect("an insert succeeds");
+    engine.insert(mesto_storage::Tree::Meta, b"a", value).expect("an insert succeeds");
     engine.flush().expect("a flush succeeds");
     let after = engine.stats();
     assert_eq!(after.flushes, before.flushes + 1);
@@ -106,9 +93,7 @@ fn flushes_reach_the_disk_and_are_counted() {
 fn a_leftover_checkpoint_is_removed() {
     let root = tempfile::tempdir().expect("a temporary directory");
     fill(root.path());
-    let leftover = root
-        .path()
-        .join("db/state/snap.00000000000000FF.generating");
+    let leftover = root.path().join("db/state/snap.00000000000000FF.generating");
     fs::write(&leftover, b"half").expect("a file is written");
     drop(open(root.path()).expect("the directory opens"));
     assert!(!leftover.exists());
@@ -123,22 +108,13 @@ fn a_database_that_vanished_or_was_swapped_is_refused() {
 
     let id = fs::read(one.join("mesto.marker")).expect("the marker is there");
     fs::copy(two.join("mesto.marker"), one.join("mesto.marker")).expect("a copy is made");
-    assert!(
-        matches!(open(&one), Err(StorageError::Refused { .. })),
-        "another's marker"
-    );
+    assert!(matches!(open(&one), Err(StorageError::Refused { .. })), "another's marker");
 
     fs::remove_file(one.join("mesto.marker")).expect("a file is removed");
-    assert!(
-        matches!(open(&one), Err(StorageError::Refused { .. })),
-        "data without a marker"
-    );
+    assert!(matches!(open(&one), Err(StorageError::Refused { .. })), "data without a marker");
 
     fs::write(one.join("mesto.marker"), &id[..20]).expect("a file is written");
-    assert!(
-        matches!(open(&one), Err(StorageError::Corruption { .. })),
-        "half a marker"
-    );
+    assert!(matches!(open(&one), Err(StorageError::Corruption { .. })), "half a marker");
 
     let newer = String::from_utf8(id.clone()).expect("a marker is a text");
     let newer = newer.replace("storage 2\n", "storage 3\nsomething else\n");
@@ -146,10 +122,7 @@ fn a_database_that_vanished_or_was_swapped_is_refused() {
     let Err(error @ StorageError::Refused { .. }) = open(&one) else {
         panic!("it is another format's")
     };
-    assert!(
-        error.to_string().contains("use a build of format 3"),
-        "{error}"
-    );
+    assert!(error.to_string().contains("use a build of format 3"), "{error}");
 
     fs::write(one.join("mesto.marker"), &id).expect("a file is written");
     drop(open(&one).expect("all is well again"));
@@ -165,10 +138,7 @@ fn a_database_that_vanished_or_was_swapped_is_refused() {
     }
     drop(open(&one).expect("all is well again"));
     fs::remove_dir_all(one.join("db")).expect("the database is removed");
-    assert!(
-        matches!(open(&one), Err(StorageError::Refused { .. })),
-        "the database is gone"
-    );
+    assert!(matches!(open(&one), Err(StorageError::Refused { .. })), "the database is gone");
 
     // One part is there and sound, the other opens as an empty one.
     let fresh = root.path().join("fresh");
@@ -177,10 +147,7 @@ fn a_database_that_vanished_or_was_swapped_is_refused() {
     fs::rename(fresh.join("db/journal"), one.join("db/journal")).expect("a part is moved");
     fs::create_dir(one.join("db/state")).expect("a directory is made");
     fs::write(one.join("db/state/db"), b"").expect("a file is written");
-    assert!(
-        matches!(open(&one), Err(StorageError::Refused { .. })),
-        "it opens as an empty one"
-    );
+    assert!(matches!(open(&one), Err(StorageError::Refused { .. })), "it opens as an empty one");
 }
 
 /// A crash between stamp and marker: the next open finishes the job.
@@ -207,10 +174,7 @@ fn a_sound_directory_verifies_and_is_left_alone() {
     assert_eq!(found.snapshots.len(), 1);
     assert_eq!(found.snapshots[0].1.header.digest, found.digest);
     let text = found.to_string();
-    assert!(
-        text.contains("records 11 to 200") && text.ends_with("sound"),
-        "{text}"
-    );
+    assert!(text.contains("records 11 to 200") && text.ends_with("sound"), "{text}");
     assert_eq!(listing(root.path()), before, "nothing was changed");
 }
 
@@ -223,11 +187,7 @@ fn listing(path: &Path) -> Vec<(String, usize, u32)> {
             files.extend(listing(&path));
         } else {
             let bytes = fs::read(&path).expect("a file is read");
-            files.push((
-                path.display().to_string(),
-                bytes.len(),
-                crc32c::crc32c(&bytes),
-            ));
+            files.push((path.display().to_string(), bytes.len(), crc32c::crc32c(&bytes)));
         }
     }
     files.sort();
@@ -249,19 +209,9 @@ fn damage_is_reported_by_name() {
     assert!(found.to_string().ends_with("damaged"));
 
     fs::write(root.path().join("mesto.marker"), b"nonsense").expect("a file is written");
-    assert!(
-        report(root.path())
-            .damages
-            .iter()
-            .any(|damage| damage.contains("mesto.marker"))
-    );
+    assert!(report(root.path()).damages.iter().any(|damage| damage.contains("mesto.marker")));
     fs::remove_dir_all(root.path().join("db")).expect("the database is removed");
-    assert!(
-        report(root.path())
-            .damages
-            .iter()
-            .any(|damage| damage.contains("is missing"))
-    );
+    assert!(report(root.path()).damages.iter().any(|damage| damage.contains("is missing")));
 }
 
 #[test]
@@ -284,9 +234,8 @@ fn a_log_that_begins_behind_the_end_of_the_state_is_reported() {
 /// The files that the store keeps: the state's, and the segments of the journal.
 fn store_files(root: &Path) -> Vec<PathBuf> {
     let segments = fs::read_dir(root.join("db/journal")).expect("a directory is listed");
-    let mut files: Vec<PathBuf> = segments
-        .map(|entry| entry.expect("an entry is read").path())
-        .collect();
+    let mut files: Vec<PathBuf> =
+        segments.map(|entry| entry.expect("an entry is read").path()).collect();
     files.sort();
     files.push(root.join("db/state/db"));
     files
@@ -352,10 +301,7 @@ fn a_database_that_lost_its_end_is_refused() {
         fs::write(&path, &bytes).expect("a file is written");
         let outcome = open(root.path());
         assert!(
-            matches!(
-                outcome,
-                Err(StorageError::Refused { .. } | StorageError::Corruption { .. })
-            ),
+            matches!(outcome, Err(StorageError::Refused { .. } | StorageError::Corruption { .. })),
             "{}: {:?}",
             path.display(),
             outcome.err()
@@ -367,14 +313,8 @@ fn a_database_that_lost_its_end_is_refused() {
 #[test]
 fn verify_refuses_a_path_that_is_not_a_data_directory() {
     let root = tempfile::tempdir().expect("a temporary directory");
-    assert!(matches!(
-        verify(root.path()),
-        Err(StorageError::Refused { .. })
-    ));
-    assert!(matches!(
-        verify(&root.path().join("absent")),
-        Err(StorageError::Refused { .. })
-    ));
+    assert!(matches!(verify(root.path()), Err(StorageError::Refused { .. })));
+    assert!(matches!(verify(&root.path().join("absent")), Err(StorageError::Refused { .. })));
 }
 
 #[test]
@@ -386,10 +326,7 @@ fn directory_is_unusable_until_it_is_filled() {
     let directory = DataDir::begin(&path, &DataDirOptions::default()).expect("it is empty");
     let id = directory.storage_id();
     drop(directory);
-    for attempt in [
-        open(&path),
-        DataDir::begin(&path, &DataDirOptions::default()),
-    ] {
+    for attempt in [open(&path), DataDir::begin(&path, &DataDirOptions::default())] {
         assert!(
             matches!(attempt, Err(StorageError::Refused { .. })),
             "what was broken off is neither opened nor begun again"
@@ -406,10 +343,9 @@ fn directory_is_unusable_until_it_is_filled() {
     assert_eq!(open(&path).expect("it opens").storage_id(), id);
     assert!(report(&path).is_sound());
     assert!(DataDir::exists(&path));
-    for refused in [
-        DataDir::check_empty(&path).err(),
-        DataDir::begin(&path, &DataDirOptions::default()).err(),
-    ] {
+    for refused in
+        [DataDir::check_empty(&path).err(), DataDir::begin(&path, &DataDirOptions::default()).err()]
+    {
         let refused = refused.expect("it is not empty").to_string();
         assert!(refused.contains("is not empty"), "{refused}");
     }
@@ -444,13 +380,7 @@ fn a_state_may_be_ahead_of_the_log_where_it_was_installed() {
     assert_eq!((found.log, found.applied_index), (Some((1, 1)), 100));
     fs::remove_file(snapshot).expect("a file is removed");
     let found = report(&to);
-    assert!(
-        found
-            .damages
-            .iter()
-            .any(|damage| damage.contains("the log ends at 1")),
-        "{found}"
-    );
+    assert!(found.damages.iter().any(|damage| damage.contains("the log ends at 1")), "{found}");
 }
 
 #[test]

@@ -37,11 +37,9 @@ impl Disk {
 
     pub(crate) fn open(&self) -> Opened {
         match self {
-            Disk::Memory(disk) => Opened {
-                engine: disk.engine(),
-                snapshots: disk.snapshots(),
-                _directory: None,
-            },
+            Disk::Memory(disk) => {
+                Opened { engine: disk.engine(), snapshots: disk.snapshots(), _directory: None }
+            }
             Disk::Sled(path) => {
                 let directory = DataDir::open(path.path(), &DataDirOptions::default())
                     .expect("the directory opens");
@@ -86,20 +84,12 @@ impl StateFixture {
     ) -> Result<StateFixture, StorageError> {
         let log = Log::open(Arc::clone(&engine), LogOptions::default())?;
         let (state, writer) = State::open(engine, &log.0, options)?;
-        Ok(StateFixture {
-            state,
-            writer,
-            _log: log,
-        })
+        Ok(StateFixture { state, writer, _log: log })
     }
 
     /// Runs the writer on a thread of its own, which ends with the last handle.
     pub(crate) fn spawn(self) -> (State, std::thread::JoinHandle<()>) {
-        let StateFixture {
-            state,
-            writer,
-            _log: log,
-        } = self;
+        let StateFixture { state, writer, _log: log } = self;
         let thread = std::thread::spawn(move || {
             writer.run();
             drop(log);
@@ -120,9 +110,7 @@ impl StateFixture {
 pub(crate) fn wait_for_room(state: &State) {
     let (done, room) = answer();
     state.when_room(done);
-    room.recv()
-        .expect("an answer comes")
-        .expect("the writer is sound");
+    room.recv().expect("an answer comes").expect("the writer is sound");
 }
 
 /// Options so small that every memtable is soon full and every step small.
@@ -137,11 +125,7 @@ pub(crate) fn small_memtables(rng: &mut Rng) -> StateOptions {
 
 /// Options so small that every limit is met.
 pub(crate) fn small_options() -> LogOptions {
-    LogOptions {
-        cache_bytes: 4096,
-        max_group_bytes: 64 * 1024,
-        ..LogOptions::default()
-    }
+    LogOptions { cache_bytes: 4096, max_group_bytes: 64 * 1024, ..LogOptions::default() }
 }
 
 pub(crate) fn settle(writer: &mut LogWriter) {
@@ -172,17 +156,12 @@ pub(crate) fn wait(
 }
 
 pub(crate) fn record(index: u64, bytes: Vec<u8>) -> Record {
-    Record {
-        index,
-        bytes: Bytes::from(bytes),
-    }
+    Record { index, bytes: Bytes::from(bytes) }
 }
 
 /// Fewer than `limit` random bytes.
 pub(crate) fn random_bytes(rng: &mut Rng, limit: usize) -> Vec<u8> {
     let length = rng.index(limit);
     let first = rng.next().to_le_bytes();
-    (0..length)
-        .map(|place| first[place % 8] ^ (place / 8).to_le_bytes()[0])
-        .collect()
+    (0..length).map(|place| first[place % 8] ^ (place / 8).to_le_bytes()[0]).collect()
 }

@@ -20,9 +20,7 @@ use crate::state_model::applied;
 const DATABASE: &str = "database-3.txt";
 
 fn golden(name: &str) -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR"))
-        .join("tests/golden")
-        .join(name)
+    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/golden").join(name)
 }
 
 fn compare(name: &str, actual: &[u8]) {
@@ -37,17 +35,12 @@ fn compare(name: &str, actual: &[u8]) {
 fn fill(disk: &MemoryDisk) {
     let (log, mut writer) = Log::open(disk.engine(), LogOptions::default()).expect("the log opens");
     log.append(
-        (1..=4)
-            .map(|index| record(index, vec![index.to_le_bytes()[0]; 5]))
-            .collect(),
+        (1..=4).map(|index| record(index, vec![index.to_le_bytes()[0]; 5])).collect(),
         ignore(),
     );
     settle(&mut writer);
     log.append(
-        vec![
-            record(5, vec![]),
-            record(6, (0..=255).cycle().take(7_200).collect()),
-        ],
+        vec![record(5, vec![]), record(6, (0..=255).cycle().take(7_200).collect())],
         ignore(),
     );
     settle(&mut writer);
@@ -56,9 +49,7 @@ fn fill(disk: &MemoryDisk) {
     transaction.put(b"desk/1", b"free".to_vec());
     transaction.put(b"desk/2", vec![0; 3]);
     transaction.put(b"", b"an empty key".to_vec());
-    state
-        .commit(transaction, applied(4))
-        .expect("a commit succeeds");
+    state.commit(transaction, applied(4)).expect("a commit succeeds");
     state.flush_memtables().expect("the memtable is flushed");
     log.purge_to(2, b"a mark".to_vec(), ignore());
     log.put_meta("vote", b"term 7, node 2".to_vec(), true, ignore());
@@ -78,9 +69,7 @@ fn dump(disk: &MemoryDisk) -> String {
 }
 
 fn hex(bytes: &[u8]) -> String {
-    bytes.iter().fold(String::from("x"), |text, byte| {
-        text + &format!("{byte:02x}")
-    })
+    bytes.iter().fold(String::from("x"), |text, byte| text + &format!("{byte:02x}"))
 }
 
 fn unhex(text: &str) -> Vec<u8> {
@@ -109,33 +98,20 @@ fn an_old_database_opens() {
         let [tree, key, value] = line.split(' ').collect::<Vec<_>>()[..] else {
             panic!("three columns")
         };
-        let tree = Tree::ALL
-            .into_iter()
-            .find(|known| known.name() == tree)
-            .expect("a tree");
+        let tree = Tree::ALL.into_iter().find(|known| known.name() == tree).expect("a tree");
         let value = Value::try_from(unhex(value)).expect("below the limit");
-        disk.engine()
-            .insert(tree, &unhex(key), value)
-            .expect("an insert succeeds");
+        disk.engine().insert(tree, &unhex(key), value).expect("an insert succeeds");
     }
     let (log, _writer) = Log::open(disk.engine(), LogOptions::default()).expect("the log opens");
-    assert_eq!(
-        (log.first_index(), log.last().map(|record| record.index)),
-        (Some(3), Some(6))
-    );
+    assert_eq!((log.first_index(), log.last().map(|record| record.index)), (Some(3), Some(6)));
     assert_eq!(log.purge_mark().as_deref(), Some(b"a mark".as_slice()));
-    assert_eq!(
-        log.get_meta("vote").ok().flatten().as_deref(),
-        Some(b"term 7, node 2".as_slice())
-    );
+    assert_eq!(log.get_meta("vote").ok().flatten().as_deref(), Some(b"term 7, node 2".as_slice()));
     let records = log.read(3, 7, usize::MAX).expect("reads succeed");
     assert_eq!(records[0].bytes, vec![3; 5]);
     assert_eq!(records[3].bytes.len(), 7_200);
     let state = StateFixture::open(disk.engine());
     assert_eq!(state.applied(), applied(4));
-    let desk = state
-        .read(|view| view.get(b"desk/1"))
-        .expect("reads succeed");
+    let desk = state.read(|view| view.get(b"desk/1")).expect("reads succeed");
     assert_eq!(desk.as_deref(), Some(b"free".as_slice()));
 }
 
@@ -166,10 +142,7 @@ fn a_snapshot_is_written_as_ever_and_an_old_one_restores() {
     fs::write(directory.path().join("earlier"), earlier).expect("a file is written");
     let reader = files.open("earlier").expect("the file is there");
     let refused = SnapshotRestore::new(reader, &other).map(drop);
-    assert!(
-        matches!(refused, Err(StorageError::Refused { .. })),
-        "it is not called damaged"
-    );
+    assert!(matches!(refused, Err(StorageError::Refused { .. })), "it is not called damaged");
 }
 
 /// A version that this program does not know is refused, not guessed at.
@@ -181,18 +154,12 @@ fn unknown_versions_are_refused() {
         for (key, mut value) in entries(&disk, tree).into_iter().take(1) {
             value[0] = 9;
             let value = Value::try_from(value).expect("as long as before");
-            disk.engine()
-                .insert(tree, &key, value)
-                .expect("an insert succeeds");
+            disk.engine().insert(tree, &key, value).expect("an insert succeeds");
         }
         let log = Log::open(disk.engine(), LogOptions::default()).map(drop);
         let outcome = log.and_then(|()| {
             StateFixture::try_open(disk.engine(), StateOptions::default()).map(drop)
         });
-        assert!(
-            matches!(outcome, Err(StorageError::Corruption { .. })),
-            "{}",
-            tree.name()
-        );
+        assert!(matches!(outcome, Err(StorageError::Corruption { .. })), "{}", tree.name());
     }
 }

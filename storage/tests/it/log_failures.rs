@@ -28,21 +28,12 @@ fn a_failed_flush_is_final_for_everyone() {
     log.append(vec![record(1, vec![1])], first);
     log.put_meta("vote", vec![1], true, second);
     disk.fail_next_flush();
-    assert!(matches!(
-        wait(&mut writer, &first_answer),
-        Err(StorageError::Io { .. })
-    ));
-    assert!(matches!(
-        second_answer.try_recv(),
-        Ok(Err(StorageError::Io { .. }))
-    ));
+    assert!(matches!(wait(&mut writer, &first_answer), Err(StorageError::Io { .. })));
+    assert!(matches!(second_answer.try_recv(), Ok(Err(StorageError::Io { .. }))));
 
     let (later, later_answer) = answer();
     log.append(vec![record(2, vec![2])], later);
-    assert!(matches!(
-        later_answer.try_recv(),
-        Ok(Err(StorageError::Poisoned { .. }))
-    ));
+    assert!(matches!(later_answer.try_recv(), Ok(Err(StorageError::Poisoned { .. }))));
     assert!(log.stats().failed);
     assert!(!writer.step(), "nothing is retried");
 }
@@ -53,9 +44,7 @@ fn a_flush_that_somebody_else_asked_for_fails_the_log_too() {
     let disk = MemoryDisk::new();
     let (log, _writer) = open(&disk);
     let engine = disk.engine();
-    engine
-        .insert(Tree::Meta, b"seal", value(b"1"))
-        .expect("an insert succeeds");
+    engine.insert(Tree::Meta, b"seal", value(b"1")).expect("an insert succeeds");
     assert!(!log.stats().failed);
     disk.fail_next_flush();
     assert!(engine.flush().is_err());
@@ -73,10 +62,7 @@ fn a_full_disk_fails_the_write_and_all_after_it() {
     disk.fail_writes(false);
     let (done, result) = answer();
     log.append(vec![record(2, vec![1])], done);
-    assert!(matches!(
-        result.try_recv(),
-        Ok(Err(StorageError::Poisoned { .. }))
-    ));
+    assert!(matches!(result.try_recv(), Ok(Err(StorageError::Poisoned { .. }))));
 }
 
 #[test]
@@ -87,10 +73,7 @@ fn a_gap_is_refused() {
     log.append(vec![record(1, vec![]), record(2, vec![])], done);
     let (done, result) = answer();
     log.append(vec![record(4, vec![])], done);
-    assert!(matches!(
-        result.try_recv(),
-        Ok(Err(StorageError::Misuse { .. }))
-    ));
+    assert!(matches!(result.try_recv(), Ok(Err(StorageError::Misuse { .. }))));
     // A caller that appends after a gap has a different view of the log, so the pending appends fail too.
     assert!(matches!(before.try_recv(), Ok(Err(_))));
     assert!(log.stats().failed);
@@ -101,20 +84,11 @@ fn a_record_above_the_limit_is_refused() {
     let disk = MemoryDisk::new();
     let (log, mut writer) = open(&disk);
     let (done, result) = answer();
-    log.append(
-        vec![record(1, vec![0; mesto_storage::MAX_RECORD_BYTES])],
-        done,
-    );
+    log.append(vec![record(1, vec![0; mesto_storage::MAX_RECORD_BYTES])], done);
     assert!(matches!(wait(&mut writer, &result), Ok(())));
     let (done, result) = answer();
-    log.append(
-        vec![record(2, vec![0; mesto_storage::MAX_RECORD_BYTES + 1])],
-        done,
-    );
-    assert!(matches!(
-        result.try_recv(),
-        Ok(Err(StorageError::TooLarge { .. }))
-    ));
+    log.append(vec![record(2, vec![0; mesto_storage::MAX_RECORD_BYTES + 1])], done);
+    assert!(matches!(result.try_recv(), Ok(Err(StorageError::TooLarge { .. }))));
 }
 
 #[test]
@@ -126,37 +100,25 @@ fn a_record_shows_its_length_and_not_its_bytes() {
 #[test]
 fn a_queue_above_its_limit_is_refused() {
     let disk = MemoryDisk::new();
-    let options = LogOptions {
-        max_queued_bytes: 100,
-        ..LogOptions::default()
-    };
+    let options = LogOptions { max_queued_bytes: 100, ..LogOptions::default() };
     let (log, _writer) = Log::open(disk.engine(), options).expect("the log opens");
     log.append(vec![record(1, vec![0; 90])], ignore());
     log.append(vec![record(2, vec![0; 10])], ignore());
     assert_eq!(log.stats().queued_bytes, 100, "just as much");
     let (done, result) = answer();
     log.append(vec![record(3, vec![0; 1])], done);
-    assert!(matches!(
-        result.try_recv(),
-        Ok(Err(StorageError::TooLarge { .. }))
-    ));
+    assert!(matches!(result.try_recv(), Ok(Err(StorageError::TooLarge { .. }))));
 }
 
 #[test]
 fn purged_records_cannot_be_truncated() {
     let disk = MemoryDisk::new();
     let (log, mut writer) = open(&disk);
-    log.append(
-        (1..=5).map(|index| record(index, vec![])).collect(),
-        ignore(),
-    );
+    log.append((1..=5).map(|index| record(index, vec![])).collect(), ignore());
     log.purge_to(3, vec![], ignore());
     let (done, result) = answer();
     log.truncate_from(3, done);
-    assert!(matches!(
-        result.try_recv(),
-        Ok(Err(StorageError::Misuse { .. }))
-    ));
+    assert!(matches!(result.try_recv(), Ok(Err(StorageError::Misuse { .. }))));
     settle(&mut writer);
     assert_eq!(log.first_index(), Some(4));
 }
@@ -171,10 +133,7 @@ fn dropped_writer_notifies_waiting_callers() {
     log.when_durable(1, written);
     drop(writer);
     assert!(matches!(result.try_recv(), Ok(Err(StorageError::Closed))));
-    assert!(matches!(
-        written_result.try_recv(),
-        Ok(Err(StorageError::Closed))
-    ));
+    assert!(matches!(written_result.try_recv(), Ok(Err(StorageError::Closed))));
     let (done, result) = answer();
     log.truncate_from(1, done);
     assert!(matches!(result.try_recv(), Ok(Err(StorageError::Closed))));
@@ -218,10 +177,7 @@ fn a_read_that_was_overtaken_reads_again() {
             engine: MemoryDisk::new().engine(),
             after_page: parking_lot::Mutex::new(None),
         });
-        let options = LogOptions {
-            cache_bytes: 0,
-            ..LogOptions::default()
-        };
+        let options = LogOptions { cache_bytes: 0, ..LogOptions::default() };
         let (log, mut writer) =
             Log::open(Arc::clone(&engine) as Arc<dyn Engine>, options).expect("the log opens");
         for index in 1..=5 {
@@ -239,15 +195,9 @@ fn a_read_that_was_overtaken_reads_again() {
             settle(&mut writer);
         }));
         let read = log.read(1, 6, usize::MAX).expect("it is read");
-        let read: Vec<_> = read
-            .iter()
-            .map(|record| (record.index, record.bytes[0]))
-            .collect();
-        let expected = if replaced {
-            vec![(1, 1), (2, 1), (3, 2)]
-        } else {
-            vec![(3, 1), (4, 1), (5, 1)]
-        };
+        let read: Vec<_> = read.iter().map(|record| (record.index, record.bytes[0])).collect();
+        let expected =
+            if replaced { vec![(1, 1), (2, 1), (3, 2)] } else { vec![(3, 1), (4, 1), (5, 1)] };
         assert_eq!(read, expected);
     }
 }
@@ -259,10 +209,7 @@ fn a_read_is_whole_though_records_are_written_meanwhile() {
         engine: MemoryDisk::new().engine(),
         after_page: parking_lot::Mutex::new(None),
     });
-    let options = LogOptions {
-        cache_bytes: 0,
-        ..LogOptions::default()
-    };
+    let options = LogOptions { cache_bytes: 0, ..LogOptions::default() };
     let (log, mut writer) =
         Log::open(Arc::clone(&engine) as Arc<dyn Engine>, options).expect("the log opens");
     log.append(vec![record(1, vec![1])], ignore());
@@ -280,23 +227,14 @@ fn a_read_is_whole_though_records_are_written_meanwhile() {
 fn when_durable_waits_for_the_record_that_counts() {
     let disk = MemoryDisk::new();
     let (log, mut writer) = open(&disk);
-    log.append(
-        (1..=3).map(|index| record(index, vec![1])).collect(),
-        ignore(),
-    );
+    log.append((1..=3).map(|index| record(index, vec![1])).collect(), ignore());
     settle(&mut writer);
     log.truncate_from(2, ignore());
-    log.append(
-        (2..=3).map(|index| record(index, vec![2])).collect(),
-        ignore(),
-    );
+    log.append((2..=3).map(|index| record(index, vec![2])).collect(), ignore());
 
     let (done, below) = answer();
     log.when_durable(1, done);
-    assert!(
-        matches!(below.try_recv(), Ok(Ok(()))),
-        "record 1 is durable"
-    );
+    assert!(matches!(below.try_recv(), Ok(Ok(()))), "record 1 is durable");
     let (done, above) = answer();
     log.when_durable(2, done);
     assert!(above.try_recv().is_err(), "the new record 2 is not");
@@ -317,10 +255,7 @@ fn when_durable_waits_for_the_record_that_counts() {
 #[test]
 fn records_truncated_before_their_write_are_not_durable() {
     let disk = MemoryDisk::new();
-    let one_at_a_time = LogOptions {
-        max_group_bytes: 0,
-        ..LogOptions::default()
-    };
+    let one_at_a_time = LogOptions { max_group_bytes: 0, ..LogOptions::default() };
     let (log, mut writer) = Log::open(disk.engine(), one_at_a_time).expect("the log opens");
     let batch = (1..=3).map(|index| record(index, vec![1]));
     log.append(batch.collect(), ignore());
@@ -349,10 +284,7 @@ fn records_are_flushed_whatever_is_written_with_them() {
 #[test]
 fn group_is_bounded_and_truncated_records_take_no_memory() {
     let disk = MemoryDisk::new();
-    let options = LogOptions {
-        max_group_bytes: 1000,
-        ..LogOptions::default()
-    };
+    let options = LogOptions { max_group_bytes: 1000, ..LogOptions::default() };
     let (log, mut writer) = Log::open(disk.engine(), options).expect("the log opens");
     log.append(vec![record(1, vec![0; 600])], ignore());
     let one = log.stats().cached_bytes;
@@ -412,11 +344,7 @@ fn one_flush_serves_all_that_wait() {
         })
         .collect();
     settle(&mut writer);
-    assert!(
-        answers
-            .iter()
-            .all(|answer| matches!(answer.try_recv(), Ok(Ok(()))))
-    );
+    assert!(answers.iter().all(|answer| matches!(answer.try_recv(), Ok(Ok(())))));
     assert_eq!(disk.counts().flushes - before, 1);
     assert_eq!(log.stats().groups, 1);
     assert_eq!(log.stats().records, 50);
@@ -425,27 +353,16 @@ fn one_flush_serves_all_that_wait() {
 #[test]
 fn the_cache_is_bounded_once_records_are_written() {
     let disk = MemoryDisk::new();
-    let options = LogOptions {
-        cache_bytes: 10_000,
-        ..LogOptions::default()
-    };
+    let options = LogOptions { cache_bytes: 10_000, ..LogOptions::default() };
     let (log, mut writer) = Log::open(disk.engine(), options).expect("the log opens");
     for index in 1..=100 {
         log.append(vec![record(index, vec![7; 1000])], ignore());
     }
-    assert!(
-        log.stats().cached_bytes > 100_000,
-        "what is not written stays"
-    );
+    assert!(log.stats().cached_bytes > 100_000, "what is not written stays");
     settle(&mut writer);
     assert!(log.stats().cached_bytes <= 10_000);
     assert_eq!(log.stats().queued_bytes, 0);
-    assert_eq!(
-        log.read(1, 101, usize::MAX)
-            .map(|records| records.len())
-            .ok(),
-        Some(100)
-    );
+    assert_eq!(log.read(1, 101, usize::MAX).map(|records| records.len()).ok(), Some(100));
 }
 
 /// The thread works while others append, read and wait, and ends with the last handle.
@@ -477,11 +394,7 @@ fn a_writer_thread_serves_many_callers() {
     assert_eq!(durable.load(Ordering::SeqCst), 800);
     let records = log.read(1, 801, usize::MAX).expect("reads succeed");
     assert_eq!(records.len(), 800);
-    assert!(
-        records
-            .iter()
-            .all(|record| record.bytes.as_ref() == record.index.to_le_bytes())
-    );
+    assert!(records.iter().all(|record| record.bytes.as_ref() == record.index.to_le_bytes()));
     drop(log);
     thread.join().expect("the writer ends with the last handle");
 }
@@ -511,13 +424,8 @@ fn written_here(log: &Log, records: RangeInclusive<u64>) -> u64 {
         let done = move |result: Result<(), StorageError>| {
             let _ = sender.send((result, std::thread::current().id()));
         };
-        log.append_here(
-            vec![record(*index, index.to_le_bytes().to_vec())],
-            Box::new(done),
-        );
-        let (result, thread) = receiver
-            .recv_timeout(Duration::from_secs(10))
-            .expect("an answer");
+        log.append_here(vec![record(*index, index.to_le_bytes().to_vec())], Box::new(done));
+        let (result, thread) = receiver.recv_timeout(Duration::from_secs(10)).expect("an answer");
         result.expect("it is durable");
         thread == own
     });
@@ -532,10 +440,7 @@ fn append_until_written_here(log: &Log) -> u64 {
     let mut records = 0;
     while written_here(log, records + 1..=records + 200) == 0 {
         records += 200;
-        assert!(
-            Instant::now() < deadline,
-            "a quick disk was not taken for one"
-        );
+        assert!(Instant::now() < deadline, "a quick disk was not taken for one");
     }
     records + 200
 }
@@ -559,9 +464,7 @@ fn appending_thread_writes_only_on_a_fast_disk() {
         // Acknowledged records survive a power cut.
         disk.power_cut(7);
         let (after, _writer) = open(&disk);
-        let kept = after
-            .read(1, records + 1, usize::MAX)
-            .expect("reads succeed");
+        let kept = after.read(1, records + 1, usize::MAX).expect("reads succeed");
         assert_eq!(kept.len() as u64, records);
 
         drop(log);

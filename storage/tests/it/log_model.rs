@@ -10,26 +10,11 @@ use crate::fixtures::{Disk, Opened, ignore, open_log, record, settle};
 
 #[derive(Debug, Clone)]
 enum Step {
-    Append {
-        sizes: Vec<usize>,
-        fill: u8,
-    },
-    Truncate {
-        back: u64,
-    },
-    Purge {
-        ahead: u64,
-        beyond: bool,
-    },
-    Meta {
-        fill: u8,
-        durable: bool,
-    },
-    Read {
-        skip: u64,
-        count: u64,
-        max_bytes: usize,
-    },
+    Append { sizes: Vec<usize>, fill: u8 },
+    Truncate { back: u64 },
+    Purge { ahead: u64, beyond: bool },
+    Meta { fill: u8, durable: bool },
+    Read { skip: u64, count: u64, max_bytes: usize },
     Write,
     Reopen,
 }
@@ -81,12 +66,7 @@ impl Run {
     fn new(disk: Disk) -> Run {
         let opened = disk.open();
         let log = open_log(&opened);
-        Run {
-            disk,
-            opened: Some(opened),
-            log: Some(log),
-            model: Model::default(),
-        }
+        Run { disk, opened: Some(opened), log: Some(log), model: Model::default() }
     }
 
     fn log(&mut self) -> &mut (Log, LogWriter) {
@@ -105,16 +85,10 @@ impl Run {
             Step::Purge { ahead, beyond } => self.purge(ahead, beyond),
             Step::Meta { fill, durable } => {
                 let value = vec![fill; usize::from(fill)];
-                self.log()
-                    .0
-                    .put_meta("vote", value.clone(), durable, ignore());
+                self.log().0.put_meta("vote", value.clone(), durable, ignore());
                 self.model.meta = Some(value);
             }
-            Step::Read {
-                skip,
-                count,
-                max_bytes,
-            } => self.read(skip, count, max_bytes),
+            Step::Read { skip, count, max_bytes } => self.read(skip, count, max_bytes),
             Step::Write => {
                 self.log().1.step();
             }
@@ -130,30 +104,16 @@ impl Run {
             .map(|(index, size)| record(index, vec![fill ^ index.to_le_bytes()[0]; *size]))
             .collect();
         for record in &records {
-            self.model
-                .records
-                .insert(record.index, record.bytes.to_vec());
+            self.model.records.insert(record.index, record.bytes.to_vec());
         }
         self.log().0.append(records, ignore());
     }
 
     fn purge(&mut self, ahead: u64, beyond: bool) {
-        let first = self
-            .model
-            .records
-            .keys()
-            .next()
-            .copied()
-            .unwrap_or(self.model.next());
+        let first = self.model.records.keys().next().copied().unwrap_or(self.model.next());
         let last = self.model.next().saturating_sub(1);
-        let index = if beyond {
-            last + ahead
-        } else {
-            (first + ahead).min(last)
-        };
-        self.log()
-            .0
-            .purge_to(index, index.to_string().into_bytes(), ignore());
+        let index = if beyond { last + ahead } else { (first + ahead).min(last) };
+        self.log().0.purge_to(index, index.to_string().into_bytes(), ignore());
         if self.model.floor.is_none_or(|floor| index > floor) {
             self.model.floor = Some(index);
             self.model.records = self.model.records.split_off(&(index + 1));
@@ -163,28 +123,14 @@ impl Run {
     fn read(&mut self, skip: u64, count: u64, max_bytes: usize) {
         let first = self.model.records.keys().next().copied().unwrap_or(0);
         let (from, to) = (first.saturating_add(skip), first + skip + count);
-        let got = self
-            .log()
-            .0
-            .read(from, to, max_bytes)
-            .expect("reads succeed");
+        let got = self.log().0.read(from, to, max_bytes).expect("reads succeed");
         let expected: Vec<_> = self.model.records.range(from..to).collect();
-        assert_eq!(
-            got.is_empty(),
-            expected.is_empty(),
-            "something where something is"
-        );
+        assert_eq!(got.is_empty(), expected.is_empty(), "something where something is");
         let mut bytes = 0;
         for (place, (got, (index, expected))) in got.iter().zip(&expected).enumerate() {
-            assert_eq!(
-                (got.index, got.bytes.as_ref()),
-                (**index, expected.as_slice())
-            );
+            assert_eq!((got.index, got.bytes.as_ref()), (**index, expected.as_slice()));
             bytes += got.bytes.len();
-            assert!(
-                bytes <= max_bytes || place == 0,
-                "the limit holds but for the first"
-            );
+            assert!(bytes <= max_bytes || place == 0, "the limit holds but for the first");
         }
     }
 
@@ -200,21 +146,12 @@ impl Run {
 
     fn check_ends(&mut self) {
         let first = self.model.records.keys().next().copied();
-        let last = self
-            .model
-            .records
-            .iter()
-            .next_back()
-            .map(|(i, b)| (*i, b.clone()));
+        let last = self.model.records.iter().next_back().map(|(i, b)| (*i, b.clone()));
         let mark = self.model.floor.map(|floor| floor.to_string().into_bytes());
         let meta = self.model.meta.clone();
         let log = &self.log().0;
         assert_eq!(log.first_index(), first);
-        assert_eq!(
-            log.last()
-                .map(|record| (record.index, record.bytes.to_vec())),
-            last
-        );
+        assert_eq!(log.last().map(|record| (record.index, record.bytes.to_vec())), last);
         assert_eq!(log.purge_mark(), mark);
         assert_eq!(log.get_meta("vote").expect("metadata can be read"), meta);
     }
@@ -274,17 +211,7 @@ fn a_large_purge_is_removed_in_portions() {
         steps += 1;
     }
     assert!(steps > 5, "990 chunks in {steps} portions");
-    let Disk::Memory(memory) = &disk else {
-        unreachable!("it is a memory disk")
-    };
-    assert!(
-        memory.engine().stats().bytes_on_disk < 3_000,
-        "the space is taken back"
-    );
-    assert_eq!(
-        log.read(1, 2_000, usize::MAX)
-            .map(|records| records.len())
-            .ok(),
-        Some(10)
-    );
+    let Disk::Memory(memory) = &disk else { unreachable!("it is a memory disk") };
+    assert!(memory.engine().stats().bytes_on_disk < 3_000, "the space is taken back");
+    assert_eq!(log.read(1, 2_000, usize::MAX).map(|records| records.len()).ok(), Some(10));
 }

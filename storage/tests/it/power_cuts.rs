@@ -54,10 +54,7 @@ impl Node {
         for (index, bytes) in &records {
             self.versions.entry(*index).or_default().push(bytes.clone());
         }
-        let appended = records
-            .iter()
-            .map(|(index, bytes)| record(*index, bytes.clone()))
-            .collect();
+        let appended = records.iter().map(|(index, bytes)| record(*index, bytes.clone())).collect();
         let told = Arc::clone(&self.told);
         let truncations = told.lock().expect("not poisoned").truncations;
         self.log.append(
@@ -81,12 +78,7 @@ impl Node {
     }
 
     fn vote(&mut self) {
-        let next = self
-            .log
-            .get_meta("vote")
-            .expect("metadata can be read")
-            .map_or(0, |v| v[0])
-            + 1;
+        let next = self.log.get_meta("vote").expect("metadata can be read").map_or(0, |v| v[0]) + 1;
         let told = Arc::clone(&self.told);
         self.log.put_meta(
             "vote",
@@ -107,12 +99,7 @@ impl Node {
         if to < from {
             return;
         }
-        let mut model = self
-            .models
-            .borrow()
-            .get(&(from - 1))
-            .cloned()
-            .unwrap_or_default();
+        let mut model = self.models.borrow().get(&(from - 1)).cloned().unwrap_or_default();
         random_commit(&self.state, &mut model, rng, to);
         self.models.borrow_mut().insert(to, model);
     }
@@ -137,9 +124,7 @@ impl Node {
 /// The purge mark holds the index.
 fn floor_of(log: &Log) -> u64 {
     let mark = log.purge_mark();
-    mark.map_or(0, |mark| {
-        u64::from_be_bytes(mark.try_into().expect("eight bytes"))
-    })
+    mark.map_or(0, |mark| u64::from_be_bytes(mark.try_into().expect("eight bytes")))
 }
 
 fn open(
@@ -173,40 +158,19 @@ fn check(node: &mut Node) {
         .collect();
     let told = node.told.lock().expect("not poisoned");
     for (index, bytes) in told.acknowledged.range(floor + 1..) {
-        let versions = node
-            .versions
-            .get(index)
-            .map(Vec::as_slice)
-            .unwrap_or_default();
-        let found = records
-            .get(index)
-            .unwrap_or_else(|| panic!("record {index} is lost"));
+        let versions = node.versions.get(index).map(Vec::as_slice).unwrap_or_default();
+        let found = records.get(index).unwrap_or_else(|| panic!("record {index} is lost"));
         let age = |wanted: &Vec<u8>| versions.iter().rposition(|version| version == wanted);
-        assert!(
-            age(found) >= age(bytes),
-            "record {index} is older than the acknowledged one"
-        );
+        assert!(age(found) >= age(bytes), "record {index} is older than the acknowledged one");
         assert!(age(found).is_some(), "record {index} was never appended so");
     }
-    let vote = node
-        .log
-        .get_meta("vote")
-        .expect("metadata can be read")
-        .map_or(0, |vote| vote[0]);
+    let vote = node.log.get_meta("vote").expect("metadata can be read").map_or(0, |vote| vote[0]);
     assert!(vote >= told.vote, "the vote went back");
     let index = node.state.applied().index;
     let last = records.keys().next_back().copied().unwrap_or(floor);
-    assert!(
-        floor <= index && index <= last,
-        "state at {index}, log {floor}..={last}"
-    );
+    assert!(floor <= index && index <= last, "state at {index}, log {floor}..={last}");
     if index > 0 {
-        let model = node
-            .models
-            .borrow()
-            .get(&index)
-            .cloned()
-            .expect("the state is one that was");
+        let model = node.models.borrow().get(&index).cloned().expect("the state is one that was");
         state_model::check(&node.state, &model, index);
     }
 }
@@ -251,9 +215,7 @@ fn run(disk: &MemoryDisk, seed: u64, cuts: u64) {
         node = open(disk, &models, told);
         node.versions = versions;
         check(&mut node);
-        models
-            .borrow_mut()
-            .retain(|index, _| *index <= node.state.applied().index);
+        models.borrow_mut().retain(|index, _| *index <= node.state.applied().index);
     }
     settle(&mut node.writer);
 }

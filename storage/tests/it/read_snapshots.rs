@@ -31,10 +31,7 @@ fn consistent_while_commits_go_on(disk: &Disk, seed: u64) {
         let (frozen, frozen_index) = (model.clone(), index);
         let mut snapshot = state.read_snapshot();
         let mut entries = Model::new();
-        while let Some(page) = snapshot
-            .next_page(1 + rng.index(600))
-            .expect("pages can be read")
-        {
+        while let Some(page) = snapshot.next_page(1 + rng.index(600)).expect("pages can be read") {
             assert!(!page.is_empty());
             for (key, value) in page {
                 assert!(entries.last_key_value().is_none_or(|(last, _)| *last < key));
@@ -48,10 +45,7 @@ fn consistent_while_commits_go_on(disk: &Disk, seed: u64) {
                 state.writer.step();
             }
         }
-        assert!(
-            entries == frozen,
-            "the read snapshot is what was there when it began"
-        );
+        assert!(entries == frozen, "the read snapshot is what was there when it began");
         assert_eq!(snapshot.digest(), digest_of(&frozen));
         assert_eq!(snapshot.applied(), &applied(frozen_index));
         drop(snapshot);
@@ -79,11 +73,8 @@ fn a_read_snapshot_is_consistent_on_sled() {
 fn read_snapshots_and_views_are_consistent_beside_committing_and_flushing_threads() {
     let disk = Disk::sled();
     let opened = disk.open();
-    let options = StateOptions {
-        max_memtable_bytes: 30_000,
-        step_entries: 16,
-        ..StateOptions::default()
-    };
+    let options =
+        StateOptions { max_memtable_bytes: 30_000, step_entries: 16, ..StateOptions::default() };
     let kept =
         StateFixture::try_open(Arc::clone(&opened.engine), options).expect("the state opens");
     let (state, state_writer) = kept.spawn();
@@ -127,17 +118,12 @@ fn read_snapshots_and_views_are_consistent_beside_committing_and_flushing_thread
         }
         let views = views.join().expect("views are sound");
         let model = writer.join().expect("commits succeed");
-        assert!(
-            snapshots > 3 && views > 3,
-            "{snapshots} read snapshots, {views} views"
-        );
+        assert!(snapshots > 3 && views > 3, "{snapshots} read snapshots, {views} views");
         assert!(state.stats().flushed_memtables > 10, "{:?}", state.stats());
         check(&state, &model, 1500);
     });
     drop(state);
-    state_writer
-        .join()
-        .expect("the writer ends with the last handle");
+    state_writer.join().expect("the writer ends with the last handle");
 }
 
 /// Tables that were replaced stay for a read snapshot, and no longer.
@@ -157,9 +143,7 @@ fn a_read_snapshot_keeps_its_tables_until_it_ends() {
     assert_eq!(whole(&mut snapshot), first);
     assert!(left_over(&state, disk.engine().as_ref()) > 0);
     let (wake, woken) = std::sync::mpsc::channel();
-    state
-        .writer
-        .on_work(Box::new(move || wake.send(()).unwrap_or(())));
+    state.writer.on_work(Box::new(move || wake.send(()).unwrap_or(())));
     drop(snapshot);
     assert!(woken.try_recv().is_ok(), "the writer is told");
     while state.writer.step() {}
@@ -173,17 +157,12 @@ fn whole(snapshot: &mut ReadSnapshot) -> Model {
 }
 
 fn pages(model: &Model) -> Vec<Vec<(Vec<u8>, Vec<u8>)>> {
-    let entries: Vec<_> = model
-        .iter()
-        .map(|(key, value)| (key.clone(), value.clone()))
-        .collect();
+    let entries: Vec<_> = model.iter().map(|(key, value)| (key.clone(), value.clone())).collect();
     entries.chunks(7).map(<[_]>::to_vec).collect()
 }
 
 fn some_model(count: usize, fill: u8) -> Model {
-    (0..count)
-        .map(|n| (format!("new/{n:05}").into_bytes(), vec![fill; 20]))
-        .collect()
+    (0..count).map(|n| (format!("new/{n:05}").into_bytes(), vec![fill; 20])).collect()
 }
 
 #[test]
@@ -210,24 +189,14 @@ fn an_import_flips_at_once_and_cleans_up() {
             check(&state, &old, 30);
         }
         let stale = state.transaction();
-        import
-            .finish(applied(500), digest_of(&new))
-            .expect("the digest is right");
+        import.finish(applied(500), digest_of(&new)).expect("the digest is right");
         check(&state, &new, 500);
         assert!(state.commit(stale, applied(501)).is_err());
         while state.writer.step() {}
-        assert_eq!(
-            whole(&mut snapshot),
-            old,
-            "a read snapshot outlives its state"
-        );
+        assert_eq!(whole(&mut snapshot), old, "a read snapshot outlives its state");
 
         let mut model = new;
-        assert_eq!(
-            state.stats().memtable_bytes,
-            0,
-            "what was above the old one is gone"
-        );
+        assert_eq!(state.stats().memtable_bytes, 0, "what was above the old one is gone");
         random_commit(&state, &mut model, &mut rng, 501);
         check(&state, &model, 501);
         state.flush_memtables().expect("all is flushed");
@@ -245,20 +214,13 @@ fn an_import_with_another_digest_changes_nothing() {
     let disk = MemoryDisk::new();
     let mut state = StateFixture::open(disk.engine());
     let mut import = state.import().expect("no other import is alive");
-    import
-        .put_page(vec![(b"a".to_vec(), vec![1])])
-        .expect("a page is written");
+    import.put_page(vec![(b"a".to_vec(), vec![1])]).expect("a page is written");
     let wrong = digest_of(&some_model(1, 0));
-    assert!(matches!(
-        import.finish(applied(9), wrong),
-        Err(StorageError::Corruption { .. })
-    ));
+    assert!(matches!(import.finish(applied(9), wrong), Err(StorageError::Corruption { .. })));
     assert!(content(&state).is_empty());
 
     let mut import = state.import().expect("the last one is over");
-    import
-        .put_page(some_model(900, 1).into_iter().collect())
-        .expect("a page is written");
+    import.put_page(some_model(900, 1).into_iter().collect()).expect("a page is written");
     let falling = import.put_page(vec![(b"a".to_vec(), vec![])]);
     assert!(matches!(falling, Err(StorageError::Corruption { .. })));
     drop(import);
@@ -310,10 +272,7 @@ fn a_power_cut_during_an_import_leaves_the_old_or_the_new() {
         }
         while state.writer.step() {}
     }
-    assert!(
-        old_seen > 20 && new_seen > 20,
-        "{old_seen} old, {new_seen} new"
-    );
+    assert!(old_seen > 20 && new_seen > 20, "{old_seen} old, {new_seen} new");
 }
 
 /// An import takes over at any moment of the writer's work, commits and crashes around it: what
@@ -351,9 +310,7 @@ fn an_import_takes_over_in_the_middle_of_a_memtable() {
                 }
             }
             index += 10;
-            import
-                .finish(applied(index), digest_of(&new))
-                .expect("the digest is right");
+            import.finish(applied(index), digest_of(&new)).expect("the digest is right");
             // A state that was durable before the import and was replaced by it cannot come back.
             models.retain(|old, _| *old >= index);
             model = new;
@@ -376,14 +333,9 @@ fn an_import_takes_over_in_the_middle_of_a_memtable() {
             .expect("the state opens");
         let found = state.applied().index;
         check(&state, &models[&found], found);
-        state
-            .flush_memtables()
-            .expect("what is unfinished is flushed");
+        state.flush_memtables().expect("what is unfinished is flushed");
         while state.writer.step() {}
         check(&state, &models[&found], found);
     }
-    assert!(
-        flipped_in.len() > 1,
-        "with and without memtables: {flipped_in:?}"
-    );
+    assert!(flipped_in.len() > 1, "with and without memtables: {flipped_in:?}");
 }

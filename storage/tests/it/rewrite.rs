@@ -32,14 +32,7 @@ fn fill(path: &Path, applied: u64) {
             let mut transaction = state.transaction();
             transaction.put(b"name", value.to_vec());
             state
-                .commit(
-                    transaction,
-                    Applied {
-                        index,
-                        now_ms: 9,
-                        record: vec![1],
-                    },
-                )
+                .commit(transaction, Applied { index, now_ms: 9, record: vec![1] })
                 .expect("a commit");
             state.persist(ignore());
             while writer.step() {}
@@ -50,10 +43,7 @@ fn fill(path: &Path, applied: u64) {
 fn compact(path: &Path) -> Result<VerifyReport, StorageError> {
     rewrite(path, |_, state| {
         let purge_mark = (state.applied().index > 0).then(|| b"mark".to_vec());
-        Ok(RewritePlan {
-            purge_mark,
-            compresses: false,
-        })
+        Ok(RewritePlan { purge_mark, compresses: false })
     })
 }
 
@@ -67,9 +57,7 @@ fn copy(from: &Path, to: &Path) {
 }
 
 fn has_erased_name(path: &Path) -> bool {
-    let mut contents = folders::files(path)
-        .into_iter()
-        .map(|it| fs::read(it).expect("a file"));
+    let mut contents = folders::files(path).into_iter().map(|it| fs::read(it).expect("a file"));
     contents.any(|it| it.windows(ERASED.len()).any(|it| it == ERASED))
 }
 
@@ -93,10 +81,7 @@ fn a_rewrite_keeps_the_state_the_vote_and_unapplied_records() {
             assert_eq!(has_erased_name(path), applied == 0);
             let data = open(path);
             let (log, _writer) = Log::open(data.engine(), LogOptions::default()).expect("a log");
-            assert_eq!(
-                log.get_meta("vote").expect("a read"),
-                Some(b"term 7".to_vec())
-            );
+            assert_eq!(log.get_meta("vote").expect("a read"), Some(b"term 7".to_vec()));
             assert_eq!(log.purge_mark().is_some(), applied > 0);
         }
     }

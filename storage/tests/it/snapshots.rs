@@ -40,10 +40,7 @@ fn a_snapshot_restores_the_state_on_both_disks() {
     for disk in [Disk::memory(), Disk::sled()] {
         let (opened, state, model) = grown_state(&disk, 1);
         build(opened.snapshots.as_ref(), &state, "snap-1");
-        assert_eq!(
-            opened.snapshots.list().expect("names are listed"),
-            ["snap-1"]
-        );
+        assert_eq!(opened.snapshots.list().expect("names are listed"), ["snap-1"]);
 
         let target_disk = Disk::memory();
         let (_target_opened, target, _) = grown_state(&target_disk, 2);
@@ -56,14 +53,8 @@ fn a_snapshot_restores_the_state_on_both_disks() {
         while !restore.step().expect("a page is read") {}
         state_model::check(&target, &model, 40);
 
-        opened
-            .snapshots
-            .remove("snap-1")
-            .expect("the file is removed");
-        opened
-            .snapshots
-            .remove("snap-1")
-            .expect("removing twice is fine");
+        opened.snapshots.remove("snap-1").expect("the file is removed");
+        opened.snapshots.remove("snap-1").expect("removing twice is fine");
         assert!(opened.snapshots.open("snap-1").is_err());
     }
 }
@@ -74,10 +65,7 @@ fn an_empty_state_has_a_snapshot_too() {
     let state = StateFixture::open(Arc::clone(&opened.engine));
     build(opened.snapshots.as_ref(), &state, "empty");
     let reader = opened.snapshots.open("empty").expect("the file is there");
-    assert_eq!(
-        check(reader.as_ref()).map(|summary| summary.entries).ok(),
-        Some(0)
-    );
+    assert_eq!(check(reader.as_ref()).map(|summary| summary.entries).ok(), Some(0));
 }
 
 /// Every single flipped bit and every truncation is noticed, by the check and by a restore,
@@ -158,11 +146,7 @@ fn a_large_snapshot_leaves_room_on_the_disk() {
     // No disk has so much.
     let files = files.leaving(u64::MAX);
     assert!(write(&files, "small", 5).is_ok());
-    assert!(
-        files
-            .check_room(u64::MAX)
-            .is_err_and(|error| error.is_full())
-    );
+    assert!(files.check_room(u64::MAX).is_err_and(|error| error.is_full()));
 }
 
 /// A build that is dropped, or that a crash ends, leaves no file.
@@ -177,22 +161,12 @@ fn an_unfinished_file_never_appears() {
     build.step().expect("a page is written");
     assert!(files.list().expect("names are listed").is_empty());
     drop(build);
-    assert_eq!(
-        std::fs::read_dir(directory.path())
-            .map(Iterator::count)
-            .ok(),
-        Some(0)
-    );
+    assert_eq!(std::fs::read_dir(directory.path()).map(Iterator::count).ok(), Some(0));
 
     std::fs::write(directory.path().join("crashed.aside"), b"half").expect("a file is written");
     let files = DirSnapshots::open(directory.path()).expect("the directory opens");
     assert!(files.list().expect("names are listed").is_empty());
-    assert_eq!(
-        std::fs::read_dir(directory.path())
-            .map(Iterator::count)
-            .ok(),
-        Some(0)
-    );
+    assert_eq!(std::fs::read_dir(directory.path()).map(Iterator::count).ok(), Some(0));
 }
 
 #[test]

@@ -20,11 +20,7 @@ pub(crate) fn digest_of(model: &Model) -> Digest {
 }
 
 pub(crate) fn applied(index: u64) -> Applied {
-    Applied {
-        index,
-        now_ms: index * 10,
-        record: format!("log id {index}").into_bytes(),
-    }
+    Applied { index, now_ms: index * 10, record: format!("log id {index}").into_bytes() }
 }
 
 /// Returns a key of one of several kinds: the smallest and largest possible keys, short keys, long keys, and prefixes
@@ -62,11 +58,7 @@ pub(crate) fn random_commit(state: &State, model: &mut Model, rng: &mut Rng, ind
             }
             1 => assert_eq!(transaction.get(&key), model.get(&key).cloned()),
             2 => {
-                let to = if rng.below(3) == 0 {
-                    Vec::new()
-                } else {
-                    random_key(rng)
-                };
+                let to = if rng.below(3) == 0 { Vec::new() } else { random_key(rng) };
                 let limit = rng.index(12);
                 for order in [Order::Ascending, Order::Descending] {
                     let got = transaction.scan(&key, &to, order, limit);
@@ -84,9 +76,7 @@ pub(crate) fn random_commit(state: &State, model: &mut Model, rng: &mut Rng, ind
             }
         }
     }
-    state
-        .commit(transaction, applied(index))
-        .expect("a commit succeeds");
+    state.commit(transaction, applied(index)).expect("a commit succeeds");
 }
 
 fn scan_model(
@@ -110,9 +100,7 @@ fn scan_model(
 
 pub(crate) fn content(state: &State) -> Model {
     state.read(|view| {
-        let entries = view
-            .scan(&[], &[], Order::Ascending, usize::MAX)
-            .expect("scans succeed");
+        let entries = view.scan(&[], &[], Order::Ascending, usize::MAX).expect("scans succeed");
         entries.into_iter().collect()
     })
 }
@@ -137,11 +125,7 @@ fn open(opened: &Opened, options: StateOptions) -> StateFixture {
 
 fn random_scan(state: &State, model: &Model, rng: &mut Rng) {
     let from = random_key(rng);
-    let to = if rng.below(3) == 0 {
-        Vec::new()
-    } else {
-        random_key(rng)
-    };
+    let to = if rng.below(3) == 0 { Vec::new() } else { random_key(rng) };
     let limit = rng.index(30);
     for order in [Order::Ascending, Order::Descending] {
         let got = state.read(|view| view.scan(&from, &to, order, limit));
@@ -187,10 +171,7 @@ fn run(disk: &Disk, seed: u64, commits: u64, reopen: impl Fn(&mut Rng)) {
             opened = disk.open();
             state = open(&opened, small_memtables(&mut rng));
             let found = state.applied().index;
-            assert!(
-                found <= index && (!all || found == index),
-                "{found} after {index}"
-            );
+            assert!(found <= index && (!all || found == index), "{found} after {index}");
             assert_eq!(state.stats().persisted_index, found);
             models.truncate(usize::try_from(found).expect("a small number") + 1);
             check(&state, models.last().expect("never empty"), found);
@@ -224,11 +205,8 @@ fn on_sled() {
 /// A full memtable is flushed automatically, and commits wait while two are full.
 #[test]
 fn memory_is_bounded_by_waiting_for_the_writer() {
-    let options = StateOptions {
-        max_memtable_bytes: 20_000,
-        step_entries: 4,
-        ..StateOptions::default()
-    };
+    let options =
+        StateOptions { max_memtable_bytes: 20_000, step_entries: 4, ..StateOptions::default() };
     let bound = 2 * options.max_memtable_bytes + 5_000;
     let opened = Disk::memory().open();
     let mut state = open(&opened, options);
@@ -248,19 +226,14 @@ fn memory_is_bounded_by_waiting_for_the_writer() {
             transaction.put(&key, vec![7; 200]);
             model.insert(key, vec![7; 200]);
         }
-        state
-            .commit(transaction, applied(index))
-            .expect("a commit succeeds");
+        state.commit(transaction, applied(index)).expect("a commit succeeds");
         most = most.max(state.stats().memtable_bytes);
     }
     assert!(waits > 3, "it never had to wait: {waits}");
     assert!(most <= bound, "{most} bytes in memory");
     assert!(most > bound / 3, "only {most} bytes in memory");
     let stats = state.stats();
-    assert!(
-        stats.flushed_memtables > 3 && stats.flushed_entries > 100,
-        "{stats:?}"
-    );
+    assert!(stats.flushed_memtables > 3 && stats.flushed_entries > 100, "{stats:?}");
     state.flush_memtables().expect("all is flushed");
     check(&state, &model, 400);
 }
@@ -318,13 +291,8 @@ fn a_stale_transaction_cannot_be_committed() {
     let state = open(&opened, StateOptions::default());
     let mut stale = state.transaction();
     stale.put(b"a", vec![1]);
-    state
-        .commit(state.transaction(), applied(1))
-        .expect("an empty group is fine");
-    assert!(matches!(
-        state.commit(stale, applied(2)),
-        Err(StorageError::Misuse { .. })
-    ));
+    state.commit(state.transaction(), applied(1)).expect("an empty group is fine");
+    assert!(matches!(state.commit(stale, applied(2)), Err(StorageError::Misuse { .. })));
     assert!(content(&state).is_empty());
 }
 
@@ -332,9 +300,7 @@ fn a_stale_transaction_cannot_be_committed() {
 fn the_applied_index_always_advances() {
     let opened = Disk::memory().open();
     let state = open(&opened, StateOptions::default());
-    state
-        .commit(state.transaction(), applied(5))
-        .expect("a commit succeeds");
+    state.commit(state.transaction(), applied(5)).expect("a commit succeeds");
     for index in [4, 5] {
         let back = state.commit(state.transaction(), applied(index));
         assert!(matches!(back, Err(StorageError::Misuse { .. })));
@@ -349,24 +315,15 @@ fn oversized_write_is_latched_and_refused() {
     transaction.put(b"a", vec![0; mesto_storage::MAX_VALUE_BYTES]);
     assert!(transaction.error().is_none(), "the limit itself is allowed");
     transaction.put(b"b", vec![0; mesto_storage::MAX_VALUE_BYTES + 1]);
-    assert!(matches!(
-        transaction.error(),
-        Some(StorageError::TooLarge { .. })
-    ));
+    assert!(matches!(transaction.error(), Some(StorageError::TooLarge { .. })));
     assert!(state.commit(transaction, applied(1)).is_err());
     assert!(content(&state).is_empty());
 
     let mut transaction = state.transaction();
     transaction.put(&[7; mesto_storage::MAX_KEY_BYTES + 1], vec![]);
     assert!(state.commit(transaction, applied(1)).is_err());
-    let huge = Applied {
-        record: vec![0; 4097],
-        ..applied(1)
-    };
-    assert!(matches!(
-        state.commit(state.transaction(), huge),
-        Err(StorageError::TooLarge { .. })
-    ));
+    let huge = Applied { record: vec![0; 4097], ..applied(1) };
+    assert!(matches!(state.commit(state.transaction(), huge), Err(StorageError::TooLarge { .. })));
 }
 
 /// After a failed read nothing is decided any more: reads answer nothing, the commit refuses.
@@ -376,9 +333,7 @@ fn a_storage_error_is_latched() {
     let mut state = StateFixture::open(disk.engine());
     let mut transaction = state.transaction();
     transaction.put_new(b"b", vec![1]);
-    state
-        .commit(transaction, applied(1))
-        .expect("a commit succeeds");
+    state.commit(transaction, applied(1)).expect("a commit succeeds");
     state.flush_memtables().expect("all is flushed");
     let mut transaction = state.transaction();
     transaction.put(b"a", vec![1]);
@@ -392,10 +347,7 @@ fn a_storage_error_is_latched() {
 #[test]
 fn a_mark_tells_when_any_of_its_keys_last_changed() {
     let disk = Disk::memory();
-    let options = StateOptions {
-        mark: Some(|key| key.get(..1)),
-        ..StateOptions::default()
-    };
+    let options = StateOptions { mark: Some(|key| key.get(..1)), ..StateOptions::default() };
     let opened = disk.open();
     let mut state = open(&opened, options.clone());
     let commit = |state: &State, index, key: &[u8], value: Option<u8>| {

@@ -31,8 +31,7 @@ impl EngineLayer for Counting {
     }
 
     fn insert(&self, tree: Tree, key: &[u8], value: Value) -> Result<(), StorageError> {
-        self.written_bytes
-            .fetch_add(value.as_bytes().len(), Ordering::Relaxed);
+        self.written_bytes.fetch_add(value.as_bytes().len(), Ordering::Relaxed);
         self.engine.insert(tree, key, value)
     }
 }
@@ -51,18 +50,11 @@ impl Counted {
             reads: AtomicUsize::new(0),
             written_bytes: AtomicUsize::new(0),
         });
-        let options = StateOptions {
-            max_memtable_bytes: 256 * 1024,
-            cache_bytes,
-            ..StateOptions::default()
-        };
+        let options =
+            StateOptions { max_memtable_bytes: 256 * 1024, cache_bytes, ..StateOptions::default() };
         let state =
             StateFixture::try_open(Arc::clone(&engine) as _, options).expect("the state opens");
-        Counted {
-            engine,
-            state,
-            model: BTreeMap::new(),
-        }
+        Counted { engine, state, model: BTreeMap::new() }
     }
 
     /// Flushes one memtable that sets all these keys to `value`, or removes them.
@@ -83,20 +75,14 @@ impl Counted {
             }
         }
         let next = applied(self.state.applied().index + 1);
-        self.state
-            .commit(transaction, next)
-            .expect("a commit succeeds");
+        self.state.commit(transaction, next).expect("a commit succeeds");
     }
 
     /// How often what the state holds was written, in tenths.
     fn times_written(&self) -> usize {
         check(&self.state, &self.model, self.state.applied().index);
         assert_eq!(left_over(&self.state, self.engine.as_ref()), 0);
-        let held: usize = self
-            .model
-            .iter()
-            .map(|(key, value)| key.len() + value.len())
-            .sum();
+        let held: usize = self.model.iter().map(|(key, value)| key.len() + value.len()).sum();
         10 * self.engine.written_bytes.load(Ordering::Relaxed) / held
     }
 
@@ -131,17 +117,10 @@ fn compressed_tables_are_smaller_and_are_read_beside_older_ones() {
             counted.state.enable_compression();
         }
         counted.flush_memtables(numbers.map(|it| key(1, it)), VALUE);
-        check(
-            &counted.state,
-            &counted.model,
-            counted.state.applied().index,
-        );
+        check(&counted.state, &counted.model, counted.state.applied().index);
         counted.engine.written_bytes.swap(0, Ordering::Relaxed)
     };
-    let (plain, compressed) = (
-        written_for(0..1_000, false),
-        written_for(1_000..2_000, true),
-    );
+    let (plain, compressed) = (written_for(0..1_000, false), written_for(1_000..2_000, true));
     assert!(4 * compressed < plain, "{compressed} of {plain}");
 }
 
@@ -228,9 +207,7 @@ fn blocks_and_filters_are_kept_while_they_fit_and_no_longer() {
         let mut transaction = counted.state.transaction();
         (0..count).for_each(|it| transaction.put_new(&key(1, 2 * it), value.to_vec()));
         let committed = counted.state.commit(transaction, applied(1));
-        committed
-            .and_then(|()| counted.state.flush_memtables())
-            .expect("all is flushed");
+        committed.and_then(|()| counted.state.flush_memtables()).expect("all is flushed");
         let first = counted.reads_of(read);
         100 * counted.reads_of(read) / first
     };
@@ -275,11 +252,7 @@ fn commits_wait_behind_two_full_memtables_or_four_small_ones_until_the_writer_is
             drop([counted.state.read_snapshot(), counted.state.read_snapshot()]);
             let (done, answer) = answer();
             counted.state.when_room(done);
-            assert_eq!(
-                answer.try_recv().is_ok(),
-                memtable < memtables,
-                "{entries} entries"
-            );
+            assert_eq!(answer.try_recv().is_ok(), memtable < memtables, "{entries} entries");
             room = Some(answer);
         }
         drop(counted.state.writer);
@@ -295,17 +268,12 @@ fn flushed_state_survives_a_power_cut_and_a_missing_head_is_detected() {
     let mut transaction = state.transaction();
     transaction.put(b"key", vec![7]);
     state.commit(transaction, applied(1)).expect("it succeeds");
-    state
-        .flush_memtables()
-        .and_then(|()| state.flush())
-        .expect("it is stored");
+    state.flush_memtables().and_then(|()| state.flush()).expect("it is stored");
     assert_eq!(disk.power_cut(1).state.unflushed, 0);
     let found = StateFixture::open(disk.engine()).applied_and_digest();
     assert_eq!(found, (applied(1), state.digest()));
     assert_eq!(found.1.to_string().len(), 32);
-    disk.engine()
-        .remove(Tree::State, &[0])
-        .expect("it is removed");
+    disk.engine().remove(Tree::State, &[0]).expect("it is removed");
     let opened = StateFixture::try_open(disk.engine(), StateOptions::default());
     assert!(matches!(opened, Err(StorageError::Corruption { .. })));
 }

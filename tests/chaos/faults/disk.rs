@@ -18,9 +18,7 @@ impl Chaos<'_> {
     pub(super) async fn slow_sync(&mut self, leader: bool) -> anyhow::Result<Held> {
         let id = self.target(leader).await?;
         let delay_ms = 20 + self.rng.below(200);
-        self.cluster
-            .trace(id, &format!("delay_enter={}", delay_ms * 1_000))
-            .await?;
+        self.cluster.trace(id, &format!("delay_enter={}", delay_ms * 1_000)).await?;
         self.pass(2_000, 4_000).await;
         let delayed = self.cluster.untrace(id);
         anyhow::ensure!(delayed > 0, "not one sync of node {id} was delayed");
@@ -42,10 +40,7 @@ impl Chaos<'_> {
     }
 
     pub(super) async fn full_disk(&mut self) -> anyhow::Result<Held> {
-        let id = self
-            .cluster
-            .small_disk()
-            .context("no node has a small disk")?;
+        let id = self.cluster.small_disk().context("no node has a small disk")?;
         let ballast = self.cluster.disk(id).join("ballast");
         let mut file = fs::File::create(&ballast)?;
         let piece = vec![0x5a; 64 << 10];

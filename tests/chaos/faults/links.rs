@@ -9,27 +9,17 @@ const DISTANCE_MS: u64 = 50;
 impl Chaos<'_> {
     /// How a link is dead: without a word, or by refusing.
     fn dead(&mut self) -> Rule {
-        if self.rng.one_in(3) {
-            Rule::refusing()
-        } else {
-            Rule::silent()
-        }
+        if self.rng.one_in(3) { Rule::refusing() } else { Rule::silent() }
     }
 
     fn others(&self, id: u64) -> Vec<u64> {
-        self.cluster
-            .ids()
-            .into_iter()
-            .filter(|other| *other != id)
-            .collect()
+        self.cluster.ids().into_iter().filter(|other| *other != id).collect()
     }
 
     /// All pairs of different members.
     fn links(&self) -> Vec<(u64, u64)> {
         let ids = self.cluster.ids();
-        let pairs = ids
-            .iter()
-            .flat_map(|one| ids.iter().map(move |other| (*one, *other)));
+        let pairs = ids.iter().flat_map(|one| ids.iter().map(move |other| (*one, *other)));
         pairs.filter(|(one, other)| one != other).collect()
     }
 
@@ -43,10 +33,7 @@ impl Chaos<'_> {
         let time = self.rng.between_ms(1_500, 4_000);
         let probes = self.probe.minority(self.cluster, &[id], time).await?;
         self.cluster.net.heal();
-        Ok(self.held(
-            vec![id],
-            format!("{probes} requests to the minority, none acknowledged"),
-        ))
+        Ok(self.held(vec![id], format!("{probes} requests to the minority, none acknowledged")))
     }
 
     pub(super) async fn isolate_all(&mut self) -> anyhow::Result<Held> {
@@ -58,19 +45,14 @@ impl Chaos<'_> {
         let time = self.rng.between_ms(1_500, 3_000);
         let probes = self.probe.minority(self.cluster, &ids, time).await?;
         self.cluster.net.heal();
-        Ok(self.held(
-            ids,
-            format!("{probes} requests to minorities, none acknowledged"),
-        ))
+        Ok(self.held(ids, format!("{probes} requests to minorities, none acknowledged")))
     }
 
     pub(super) async fn one_way(&mut self, outward: bool) -> anyhow::Result<Held> {
         let id = self.target(true).await?;
         let dead = self.dead();
         for other in self.others(id) {
-            self.cluster
-                .net
-                .rule(if outward { (id, other) } else { (other, id) }, dead);
+            self.cluster.net.rule(if outward { (id, other) } else { (other, id) }, dead);
         }
         self.pass(1_500, 3_500).await;
         self.cluster.net.heal();
@@ -80,18 +62,9 @@ impl Chaos<'_> {
     pub(super) async fn answers_lost(&mut self) -> anyhow::Result<Held> {
         let leader = self.rng.one_in(2);
         let id = self.target(leader).await?;
-        let answers = Flow {
-            blocked: true,
-            ..Flow::default()
-        };
+        let answers = Flow { blocked: true, ..Flow::default() };
         for other in self.others(id) {
-            self.cluster.net.rule(
-                (other, id),
-                Rule {
-                    answers,
-                    ..Rule::default()
-                },
-            );
+            self.cluster.net.rule((other, id), Rule { answers, ..Rule::default() });
         }
         self.pass(1_500, 3_000).await;
         self.cluster.net.heal();
@@ -131,78 +104,41 @@ impl Chaos<'_> {
     pub(super) async fn lossy(&mut self) -> anyhow::Result<Held> {
         let lossy = 10 + self.rng.below(40);
         for link in self.links() {
-            self.cluster.net.rule(
-                link,
-                Rule {
-                    lossy,
-                    ..Rule::default()
-                },
-            );
+            self.cluster.net.rule(link, Rule { lossy, ..Rule::default() });
         }
         self.pass(2_000, 4_000).await;
         self.cluster.net.heal();
-        Ok(self.held(
-            self.cluster.ids(),
-            format!("one piece in {lossy} breaks its connection"),
-        ))
+        Ok(self.held(self.cluster.ids(), format!("one piece in {lossy} breaks its connection")))
     }
 
     /// Makes links lossy and slow for a storm. The caller must heal them.
     pub(super) fn lossy_and_slow(&mut self) {
         let most = 5 + self.rng.below(20);
-        let flow = Flow {
-            delay_ms: (0, most),
-            ..Flow::default()
-        };
+        let flow = Flow { delay_ms: (0, most), ..Flow::default() };
         let lossy = 20 + self.rng.below(60);
         for link in self.links() {
-            let rule = Rule {
-                asks: flow,
-                answers: flow,
-                lossy,
-                ..Rule::default()
-            };
+            let rule = Rule { asks: flow, answers: flow, lossy, ..Rule::default() };
             self.cluster.net.rule(link, rule);
         }
     }
 
     pub(super) async fn slow(&mut self) -> anyhow::Result<Held> {
         let most = 10 + self.rng.below(40);
-        let flow = Flow {
-            delay_ms: (most / 2, most),
-            ..Flow::default()
-        };
+        let flow = Flow { delay_ms: (most / 2, most), ..Flow::default() };
         for link in self.links() {
-            self.cluster.net.rule(
-                link,
-                Rule {
-                    asks: flow,
-                    answers: flow,
-                    ..Rule::default()
-                },
-            );
+            self.cluster.net.rule(link, Rule { asks: flow, answers: flow, ..Rule::default() });
         }
         self.pass(2_000, 4_000).await;
         self.cluster.net.heal();
-        Ok(self.held(
-            self.cluster.ids(),
-            format!("{} to {most} ms each way", most / 2),
-        ))
+        Ok(self.held(self.cluster.ids(), format!("{} to {most} ms each way", most / 2)))
     }
 
     pub(super) async fn distant_peers(&mut self) -> anyhow::Result<Held> {
         let leader = self.target(true).await?;
         let term = self.least(&[leader], "term").await?;
-        let flow = Flow {
-            delay_ms: (DISTANCE_MS, DISTANCE_MS),
-            ..Flow::default()
-        };
-        let rule = Rule {
-            asks: flow,
-            answers: flow,
-            connect_ms: 2 * DISTANCE_MS,
-            ..Rule::default()
-        };
+        let flow = Flow { delay_ms: (DISTANCE_MS, DISTANCE_MS), ..Flow::default() };
+        let rule =
+            Rule { asks: flow, answers: flow, connect_ms: 2 * DISTANCE_MS, ..Rule::default() };
         for link in self.links() {
             self.cluster.net.rule(link, rule);
         }
@@ -225,27 +161,14 @@ impl Chaos<'_> {
 
     pub(super) async fn narrow(&mut self) -> anyhow::Result<Held> {
         let id = self.target(true).await?;
-        let flow = Flow {
-            bytes_per_s: Some(100_000 + self.rng.below(200_000)),
-            ..Flow::default()
-        };
+        let flow = Flow { bytes_per_s: Some(100_000 + self.rng.below(200_000)), ..Flow::default() };
         for other in self.others(id) {
             for link in [(id, other), (other, id)] {
-                self.cluster.net.rule(
-                    link,
-                    Rule {
-                        asks: flow,
-                        answers: flow,
-                        ..Rule::default()
-                    },
-                );
+                self.cluster.net.rule(link, Rule { asks: flow, answers: flow, ..Rule::default() });
             }
         }
         self.pass(2_000, 4_000).await;
         self.cluster.net.heal();
-        Ok(self.held(
-            vec![id],
-            format!("{} bytes a second", flow.bytes_per_s.unwrap_or_default()),
-        ))
+        Ok(self.held(vec![id], format!("{} bytes a second", flow.bytes_per_s.unwrap_or_default())))
     }
 }

@@ -12,10 +12,7 @@ impl Chaos<'_> {
         self.cluster.kill(old);
         let new = self.join(old).await?;
         self.leave(old).await?;
-        Ok(self.held(
-            vec![old, new],
-            format!("node {new} took the place of node {old}"),
-        ))
+        Ok(self.held(vec![old, new], format!("node {new} took the place of node {old}")))
     }
 
     pub(super) async fn wiped_disk(&mut self) -> anyhow::Result<Held> {
@@ -35,11 +32,7 @@ impl Chaos<'_> {
             looks += 1;
             tokio::time::sleep(Duration::from_millis(100)).await;
         }
-        let how = if self.cluster.runs(old) {
-            "it was not let in"
-        } else {
-            "it ended"
-        };
+        let how = if self.cluster.runs(old) { "it was not let in" } else { "it ended" };
         let refused = self.cluster.logged(old);
         let new = self.join(old).await?;
         if self.cluster.runs(old) {
@@ -52,10 +45,7 @@ impl Chaos<'_> {
             .take(200)
             .find(|line| line.contains("ERROR") || line.contains("WARN"));
         let told = told.unwrap_or("nothing").to_owned();
-        Ok(self.held(
-            vec![old, new],
-            format!("{how} ({looks} looks); it said: {told}"),
-        ))
+        Ok(self.held(vec![old, new], format!("{how} ({looks} looks); it said: {told}")))
     }
 
     /// A new node, under a number that was never used, joins in place of `old`.
@@ -71,8 +61,7 @@ impl Chaos<'_> {
     }
 
     async fn leave(&mut self, old: u64) -> anyhow::Result<()> {
-        self.cluster
-            .try_done(&["cluster", "remove-node", "--id", &old.to_string()])?;
+        self.cluster.try_done(&["cluster", "remove-node", "--id", &old.to_string()])?;
         self.cluster.forget(old);
         *self.shared.nodes.lock() = self.cluster.endpoints();
         self.cluster.try_ready().await

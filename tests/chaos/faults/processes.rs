@@ -90,8 +90,7 @@ impl Chaos<'_> {
 
     pub(super) async fn hand_over(&mut self) -> anyhow::Result<Held> {
         let to = self.target(false).await?;
-        self.cluster
-            .try_done(&["cluster", "transfer-leader", "--to", &to.to_string()])?;
+        self.cluster.try_done(&["cluster", "transfer-leader", "--to", &to.to_string()])?;
         self.pass(300, 1_000).await;
         Ok(self.held(vec![to], ""))
     }
@@ -110,12 +109,8 @@ impl Chaos<'_> {
         let leader = self.cluster.try_leader().await?;
         let had = self.least(&[leader], "last_log").await?;
         // None of the others may have what it lacks, since any of them may lead when it comes back.
-        let others: Vec<u64> = self
-            .cluster
-            .ids()
-            .into_iter()
-            .filter(|other| *other != id)
-            .collect();
+        let others: Vec<u64> =
+            self.cluster.ids().into_iter().filter(|other| *other != id).collect();
         let mut patience = Deadline::of(Duration::from_secs(40));
         while self.least(&others, "purged").await? <= had {
             anyhow::ensure!(!patience.is_over(), "the log after {had} is not purged");
@@ -134,25 +129,14 @@ impl Chaos<'_> {
             self.cluster.spawn(id).await?;
         }
         self.cluster.try_ready().await?;
-        let view = self
-            .cluster
-            .view(id)
-            .await
-            .context("it has just been ready")?;
+        let view = self.cluster.view(id).await.context("it has just been ready")?;
         let snapshot = view["snapshot"].as_u64().unwrap_or_default();
         anyhow::ensure!(
             snapshot > had,
             "node {id} was behind at {had} and has a snapshot of {snapshot} only"
         );
-        let killed = if again {
-            ", killed once more meanwhile"
-        } else {
-            ""
-        };
-        Ok(self.held(
-            vec![id],
-            format!("it was at {had} and got a snapshot of {snapshot}{killed}"),
-        ))
+        let killed = if again { ", killed once more meanwhile" } else { "" };
+        Ok(self.held(vec![id], format!("it was at {had} and got a snapshot of {snapshot}{killed}")))
     }
 
     pub(super) async fn storm(&mut self) -> anyhow::Result<Held> {
@@ -180,11 +164,7 @@ impl Chaos<'_> {
         let request = self.cluster.http.post(path).bearer_auth(OPERATOR);
         let answer = request.timeout(Duration::from_secs(20)).send().await?;
         let status = answer.status();
-        anyhow::ensure!(
-            status.is_success(),
-            "no snapshot on node {id}: {}",
-            answer.text().await?
-        );
+        anyhow::ensure!(status.is_success(), "no snapshot on node {id}: {}", answer.text().await?);
         Ok(())
     }
 
@@ -193,10 +173,7 @@ impl Chaos<'_> {
         let mut least = u64::MAX;
         for id in nodes {
             let view = self.cluster.view(*id).await;
-            least = least.min(
-                view.and_then(|view| view[what].as_u64())
-                    .unwrap_or_default(),
-            );
+            least = least.min(view.and_then(|view| view[what].as_u64()).unwrap_or_default());
         }
         Ok(least)
     }

@@ -21,9 +21,7 @@ pub(super) async fn begin(
 
     match fault {
         LastingFault::DiskSlow => {
-            cluster
-                .trace(id, &format!("delay_enter={DELAY_MS}ms"))
-                .await?;
+            cluster.trace(id, &format!("delay_enter={DELAY_MS}ms")).await?;
         }
         LastingFault::DiskHung => cluster.trace(id, "delay_enter=600s").await?,
         LastingFault::DiskFull => cluster.trace(id, "error=ENOSPC").await?,
@@ -32,9 +30,7 @@ pub(super) async fn begin(
         LastingFault::ClockWrong => cluster.set_clock(id, 3_600),
         LastingFault::NoDescriptors => {
             let pid = format!("--pid={}", cluster.pid(id));
-            let status = Command::new("prlimit")
-                .args([&pid, "--nofile=3"])
-                .status()?;
+            let status = Command::new("prlimit").args([&pid, "--nofile=3"]).status()?;
             ensure!(status.success(), "prlimit has failed");
         }
         LastingFault::Paused => cluster.pause(id, true),
@@ -62,16 +58,8 @@ pub(super) async fn keep_up(cluster: &mut Cluster, fault: LastingFault, id: u64)
 
 /// The rule for calls to the faulty node, or for calls from it.
 fn rule(fault: LastingFault, is_inbound: bool) -> Rule {
-    let call = Message {
-        is_inbound,
-        is_answer: false,
-        is_large: true,
-    };
-    let answer = Message {
-        is_inbound: !is_inbound,
-        is_answer: true,
-        is_large: true,
-    };
+    let call = Message { is_inbound, is_answer: false, is_large: true };
+    let answer = Message { is_inbound: !is_inbound, is_answer: true, is_large: true };
     let leads_nowhere = is_inbound && fault == LastingFault::NameWrong;
 
     Rule {
@@ -91,10 +79,7 @@ fn flow(fault: LastingFault, large: Message) -> Flow {
         Delivery::Lost => flow.blocked = true,
     }
 
-    let small = Message {
-        is_large: false,
-        ..large
-    };
+    let small = Message { is_large: false, ..large };
     if fault.delivery(small) == Delivery::Normal {
         flow.spared_bytes = LARGE_BYTES;
     }

@@ -42,13 +42,8 @@ struct Timer {
 
 impl Load {
     pub(super) async fn start(cluster: &Cluster, nodes: &[u64]) -> Result<Self> {
-        let timer = Timer {
-            began: Instant::now(),
-            waits: Arc::default(),
-        };
-        let space = cluster
-            .post(nodes[0], "/admin/spaces", OPERATOR, &large_space(0))
-            .await;
+        let timer = Timer { began: Instant::now(), waits: Arc::default() };
+        let space = cluster.post(nodes[0], "/admin/spaces", OPERATOR, &large_space(0)).await;
         ensure!(space.status == 201, "{space:?}");
 
         let mut regulars = Vec::new();
@@ -68,11 +63,7 @@ impl Load {
         for (number, client) in regulars.iter().enumerate() {
             tokio::spawn(Arc::clone(client).run(number == 0));
         }
-        Ok(Self {
-            timer,
-            regulars,
-            latecomer,
-        })
+        Ok(Self { timer, regulars, latecomer })
     }
 
     pub(super) fn now_ms(&self) -> u64 {
@@ -135,16 +126,12 @@ impl Client {
         let body = booking(&self.desk, now_ms, round);
         let key = format!("round-{round}");
 
-        let post = self
-            .endpoint
-            .request(Method::POST, "/bookings", token, Some(&key), Some(&body));
+        let post = self.endpoint.request(Method::POST, "/bookings", token, Some(&key), Some(&body));
         let booked = self.timer.send(post).await;
         self.acknowledged.lock().push(booked["id"].clone());
 
         let path = format!("/bookings/{}", booked["id"].as_str().unwrap_or_default());
-        self.timer
-            .send(self.endpoint.request(Method::GET, &path, token, None, None))
-            .await;
+        self.timer.send(self.endpoint.request(Method::GET, &path, token, None, None)).await;
     }
 }
 

@@ -40,23 +40,15 @@ async fn accounts_are_listed_by_role_status_and_the_beginning_of_an_address() {
     }
     let root = app.admin("root@example.com").await;
     let suspended = patch(&format!("{USERS}/vera@example.com")).token(&root);
-    let suspended = app
-        .send(suspended.json(&json!({"status": "disabled"})))
-        .await;
+    let suspended = app.send(suspended.json(&json!({"status": "disabled"}))).await;
     assert_eq!(suspended.body["status"], "disabled", "{suspended:?}");
 
     let list = |query: &str| format!("{USERS}?limit=1{query}");
     let emails = all(&app, &list(""), "email").await;
     let example = |names: &[&str]| -> Vec<String> {
-        names
-            .iter()
-            .map(|name| format!("{name}@example.com"))
-            .collect()
+        names.iter().map(|name| format!("{name}@example.com")).collect()
     };
-    assert_eq!(
-        emails,
-        example(&["anna", "boris", "annette", "vera", "root"])
-    );
+    assert_eq!(emails, example(&["anna", "boris", "annette", "vera", "root"]));
     for (query, names) in [
         ("&email=ANN", &["anna", "annette"][..]),
         ("&email=anna@", &["anna"]),
@@ -66,11 +58,7 @@ async fn accounts_are_listed_by_role_status_and_the_beginning_of_an_address() {
         ("&status=erased", &[]),
         ("&email=v&status=active", &[]),
     ] {
-        assert_eq!(
-            all(&app, &list(query), "email").await,
-            example(names),
-            "{query}"
-        );
+        assert_eq!(all(&app, &list(query), "email").await, example(names), "{query}");
     }
     for (query, code) in [
         ("?role=king", "invalid_query"),
@@ -90,41 +78,23 @@ async fn role_and_suspension_change_in_one_step_under_if_match() {
     let app = Fixture::new();
     let root = app.admin("root@example.com").await;
     let anna = app.member("anna@example.com").await;
-    let shown = app
-        .send(get(&format!("{USERS}/anna@example.com")).token(&root))
-        .await;
-    let (id, tag) = (
-        shown.body["id"].as_str().expect("an id"),
-        shown.header("etag"),
-    );
+    let shown = app.send(get(&format!("{USERS}/anna@example.com")).token(&root)).await;
+    let (id, tag) = (shown.body["id"].as_str().expect("an id"), shown.header("etag"));
     let uri = format!("{USERS}/{id}");
     let change = |body: &Value| patch(&uri).token(&root).json(body);
     let both = json!({"role": "admin", "status": "disabled"});
-    let changed = app
-        .send(change(&both).header("if-match", tag).key("k"))
-        .await;
+    let changed = app.send(change(&both).header("if-match", tag).key("k")).await;
     assert_eq!(changed.status, StatusCode::OK, "{changed:?}");
     assert_eq!(
         (&changed.body["role"], &changed.body["status"]),
         (&json!("admin"), &json!("disabled"))
     );
-    app.send(get("/api/v1/me").token(&anna))
-        .await
-        .is_problem(401, "unauthenticated");
-    let retried = app
-        .send(change(&both).header("if-match", tag).key("k"))
-        .await;
-    assert_eq!(
-        (retried.index(), retried.body),
-        (changed.index(), changed.body)
-    );
-    let late = app
-        .send(change(&json!({"role": "member"})).header("if-match", tag))
-        .await;
+    app.send(get("/api/v1/me").token(&anna)).await.is_problem(401, "unauthenticated");
+    let retried = app.send(change(&both).header("if-match", tag).key("k")).await;
+    assert_eq!((retried.index(), retried.body), (changed.index(), changed.body));
+    let late = app.send(change(&json!({"role": "member"})).header("if-match", tag)).await;
     late.is_problem(412, "version_mismatch");
-    let back = app
-        .send(change(&json!({"role": "member", "status": "active"})))
-        .await;
+    let back = app.send(change(&json!({"role": "member", "status": "active"}))).await;
     assert_eq!(back.status, StatusCode::OK, "{back:?}");
     app.sign_in("anna@example.com").await;
 
@@ -137,11 +107,7 @@ async fn role_and_suspension_change_in_one_step_under_if_match() {
         let bad = app.send(change(&body)).await;
         bad.is_problem(422, "invalid_fields");
         let error = &bad.body["errors"][0];
-        assert_eq!(
-            (&error["pointer"], &error["code"]),
-            (&json!(pointer), &json!(code)),
-            "{bad:?}"
-        );
+        assert_eq!((&error["pointer"], &error["code"]), (&json!(pointer), &json!(code)), "{bad:?}");
     }
     let nobody = patch(&format!("{USERS}/nobody@example.com")).token(&root);
     let nobody = app.send(nobody.json(&json!({"role": "admin"}))).await;
@@ -156,11 +122,9 @@ async fn every_booking_is_listed_with_its_user() {
     let boris = app.member("boris@example.com").await;
     let desks = app.desks().await;
     let mut ids = Vec::new();
-    for (token, desk, from, to) in [
-        (&anna, 0, "12:00", "13:00"),
-        (&boris, 1, "10:00", "12:00"),
-        (&anna, 2, "15:00", "16:00"),
-    ] {
+    for (token, desk, from, to) in
+        [(&anna, 0, "12:00", "13:00"), (&boris, 1, "10:00", "12:00"), (&anna, 2, "15:00", "16:00")]
+    {
         let booked = app.book(token, &desks[desk], from, to).await;
         ids.push(booked.body["id"].as_str().expect("an id").to_owned());
     }
@@ -168,13 +132,8 @@ async fn every_booking_is_listed_with_its_user() {
     let boris_id = ask(&app, &format!("{USERS}/boris@example.com")).await.body["id"].clone();
     let mut on_behalf = booking(&desks[3], "17:00", "18:00");
     on_behalf["user"] = boris_id.clone();
-    let made = app
-        .send(post("/api/v1/bookings").token(&root).json(&on_behalf))
-        .await;
-    assert_eq!(
-        (made.status, &made.body["user"]),
-        (StatusCode::CREATED, &boris_id)
-    );
+    let made = app.send(post("/api/v1/bookings").token(&root).json(&on_behalf)).await;
+    assert_eq!((made.status, &made.body["user"]), (StatusCode::CREATED, &boris_id));
     ids.push(made.body["id"].as_str().expect("an id").to_owned());
     let moved = patch(&format!("/api/v1/bookings/{}", ids[3])).token(&root);
     let moved = app.send(moved.json(&json!({"desk": desks[0]}))).await;
@@ -191,10 +150,7 @@ async fn every_booking_is_listed_with_its_user() {
     for (query, numbers) in [
         (String::new(), &[3, 2, 1, 0][..]),
         ("&user=boris@example.com".to_owned(), &[3, 1]),
-        (
-            format!("&user={}", boris_id.as_str().expect("an id")),
-            &[3, 1],
-        ),
+        (format!("&user={}", boris_id.as_str().expect("an id")), &[3, 1]),
         ("&status=cancelled".to_owned(), &[0]),
         (format!("&desk={}&space=nevsky", desks[0]), &[3, 0]),
         (format!("&hall={hall}&status=active"), &[3, 2, 1]),
@@ -202,16 +158,9 @@ async fn every_booking_is_listed_with_its_user() {
         ("&order=start&space=nevsky".to_owned(), &[1, 2, 3]),
         (format!("&order=start&space=nevsky&from={noon}"), &[2, 3]),
         (format!("&order=start&space=nevsky&desk={}", desks[0]), &[3]),
-        (
-            "&order=start&space=nevsky&user=anna@example.com".to_owned(),
-            &[2],
-        ),
+        ("&order=start&space=nevsky&user=anna@example.com".to_owned(), &[2]),
     ] {
-        assert_eq!(
-            all(&app, &newest(&query), "id").await,
-            picked(numbers),
-            "{query}"
-        );
+        assert_eq!(all(&app, &newest(&query), "id").await, picked(numbers), "{query}");
     }
     let first = ask(&app, &newest("&order=start&space=nevsky")).await;
     assert_eq!(first.body["items"][0]["user_email"], "boris@example.com");
@@ -221,17 +170,11 @@ async fn every_booking_is_listed_with_its_user() {
         ("?order=oldest", 400, "invalid_query"),
         ("?from=noon", 400, "invalid_query"),
         ("?desk=A-1", 400, "invalid_query"),
-        (
-            "?order=start&space=nevsky&cursor=bkg_0000000002000",
-            400,
-            "invalid_cursor",
-        ),
+        ("?order=start&space=nevsky&cursor=bkg_0000000002000", 400, "invalid_cursor"),
         ("?space=arbat", 404, "not_found"),
         ("?user=nobody@example.com", 404, "not_found"),
     ] {
-        let bad = app
-            .send(get(&format!("{BOOKINGS}{query}")).token(&root))
-            .await;
+        let bad = app.send(get(&format!("{BOOKINGS}{query}")).token(&root)).await;
         bad.is_problem(status, code);
     }
 }
@@ -251,9 +194,7 @@ async fn bulk_cancel_cancels_many_bookings_with_a_notice() {
         }
     }
     let import = json!({"space": "nevsky", "bookings": rows});
-    let import = post("/api/v1/admin/bookings/import")
-        .token(OPERATOR)
-        .json(&import);
+    let import = post("/api/v1/admin/bookings/import").token(OPERATOR).json(&import);
     assert_eq!(app.send(import).await.body["accepted"], rows.len());
 
     let mut body = json!({"space": "nevsky", "starts_at": "2026-03-03T12:00:00+03:00",
@@ -268,10 +209,7 @@ async fn bulk_cancel_cancels_many_bookings_with_a_notice() {
     );
     assert_eq!(first.body["more"], true);
     let retried = app.send(call(&body).key("k")).await;
-    assert_eq!(
-        (retried.index(), &retried.body),
-        (first.index(), &first.body)
-    );
+    assert_eq!((retried.index(), &retried.body), (first.index(), &first.body));
     body["starts_at"] = first.body["resume_at"].clone();
     let second = app.send(call(&body)).await;
     // Three hours of the first morning stay.
@@ -279,35 +217,16 @@ async fn bulk_cancel_cancels_many_bookings_with_a_notice() {
         second.body,
         json!({"cancelled": rows.len() - 3 - 100, "more": false, "resume_at": null})
     );
-    let mine = app
-        .send(get("/api/v1/bookings?status=active").token(&anna))
-        .await;
+    let mine = app.send(get("/api/v1/bookings?status=active").token(&anna)).await;
     assert_eq!(mine.body["items"].as_array().map(Vec::len), Some(3));
     assert!(mine.body["items"][0]["notice"].is_null());
-    let gone = app
-        .send(get("/api/v1/bookings?status=cancelled").token(&anna))
-        .await;
+    let gone = app.send(get("/api/v1/bookings?status=cancelled").token(&anna)).await;
     assert_eq!(gone.body["items"][0]["notice"], "The roof leaks. Sorry!");
 
     for (member, value, pointer, code) in [
-        (
-            "desks",
-            json!(vec![&desks[0]; 65]),
-            "/desks",
-            "out_of_range",
-        ),
-        (
-            "ends_at",
-            json!("2026-03-01T00:00:00Z"),
-            "/ends_at",
-            "out_of_range",
-        ),
-        (
-            "ends_at",
-            json!("2029-03-01T00:00:00Z"),
-            "/ends_at",
-            "out_of_range",
-        ),
+        ("desks", json!(vec![&desks[0]; 65]), "/desks", "out_of_range"),
+        ("ends_at", json!("2026-03-01T00:00:00Z"), "/ends_at", "out_of_range"),
+        ("ends_at", json!("2029-03-01T00:00:00Z"), "/ends_at", "out_of_range"),
         ("hall", json!("Main"), "/hall", "malformed"),
         ("zone", json!("Quiet"), "/zone", "malformed"),
         ("notice", json!(" "), "/notice", "empty"),
@@ -318,17 +237,11 @@ async fn bulk_cancel_cancels_many_bookings_with_a_notice() {
         let bad = app.send(call(&bad)).await;
         bad.is_problem(422, "invalid_fields");
         let error = &bad.body["errors"][0];
-        assert_eq!(
-            (&error["pointer"], &error["code"]),
-            (&json!(pointer), &json!(code)),
-            "{bad:?}"
-        );
+        assert_eq!((&error["pointer"], &error["code"]), (&json!(pointer), &json!(code)), "{bad:?}");
     }
     let mut elsewhere = body.clone();
     elsewhere["space"] = "arbat".into();
-    app.send(call(&elsewhere))
-        .await
-        .is_problem(404, "not_found");
+    app.send(call(&elsewhere)).await.is_problem(404, "not_found");
     body["starts_at"] = json!("2026-03-01T00:00:00Z");
     body["ends_at"] = json!("2026-03-02T00:00:00Z");
     app.send(call(&body)).await.is_problem(422, "in_the_past");
@@ -356,24 +269,15 @@ async fn a_floor_is_drawn_and_redrawn_as_a_whole() {
         "zones": [{"name": "Calm", "kind": "quiet", "rules": {"buffer_minutes": 15}}],
         "desks": [desk("L-1", 20, "Calm"), desk("L-2", 60, "Calm")]
     });
-    let made = app
-        .send(post(HALLS).token(&root).json(&floor).key("k"))
-        .await;
+    let made = app.send(post(HALLS).token(&root).json(&floor).key("k")).await;
     assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
     let uri = made.header("location").to_owned();
-    let again = app
-        .send(post(HALLS).token(&root).json(&floor).key("k"))
-        .await;
+    let again = app.send(post(HALLS).token(&root).json(&floor).key("k")).await;
     assert_eq!((again.status, &again.body), (made.status, &made.body));
-    app.send(post(HALLS).token(&root).json(&floor))
-        .await
-        .is_problem(409, "name_taken");
+    app.send(post(HALLS).token(&root).json(&floor)).await.is_problem(409, "name_taken");
 
     let shown = app.send(get(&uri).token(&root)).await;
-    assert_eq!(
-        (&shown.body, shown.header("etag")),
-        (&made.body, made.header("etag"))
-    );
+    assert_eq!((&shown.body, shown.header("etag")), (&made.body, made.header("etag")));
     let by_name = app.send(get(&format!("{HALLS}/Loft")).token(&root)).await;
     assert_eq!(by_name.body, made.body);
 
@@ -381,14 +285,8 @@ async fn a_floor_is_drawn_and_redrawn_as_a_whole() {
     let mut next = as_drawing(shown.body.clone());
     next["desks"][0]["label"] = "L-2".into();
     next["desks"][1]["label"] = "L-1".into();
-    next["desks"]
-        .as_array_mut()
-        .expect("desks")
-        .push(desk("L-3", 100, "Window"));
-    next["zones"]
-        .as_array_mut()
-        .expect("zones")
-        .push(json!({"name": "Window", "kind": "window"}));
+    next["desks"].as_array_mut().expect("desks").push(desk("L-3", 100, "Window"));
+    next["zones"].as_array_mut().expect("zones").push(json!({"name": "Window", "kind": "window"}));
     let tag = shown.header("etag");
     let redraw =
         |body: &Value, tag: &str| put(&uri).token(&root).json(body).header("if-match", tag);
@@ -403,9 +301,7 @@ async fn a_floor_is_drawn_and_redrawn_as_a_whole() {
     assert_eq!(labels, ["L-2", "L-1", "L-3"]);
     assert_eq!(drawn.body["desks"][0]["id"], made.body["desks"][0]["id"]);
     assert_eq!(drawn.body["desks"][2]["zone"], drawn.body["zones"][1]["id"]);
-    app.send(redraw(&next, tag))
-        .await
-        .is_problem(412, "version_mismatch");
+    app.send(redraw(&next, tag)).await.is_problem(412, "version_mismatch");
 
     // So do a zone's rules, though they are not drawn.
     let tag = drawn.header("etag").to_owned();
@@ -414,47 +310,27 @@ async fn a_floor_is_drawn_and_redrawn_as_a_whole() {
     let ruled = as_drawing(ruled);
     let stricter = app.send(redraw(&ruled, &tag)).await;
     assert_eq!(stricter.status, StatusCode::OK, "{stricter:?}");
-    app.send(redraw(&next, &tag))
-        .await
-        .is_problem(412, "version_mismatch");
+    app.send(redraw(&next, &tag)).await.is_problem(412, "version_mismatch");
     let tag = stricter.header("etag").to_owned();
     let drawn = stricter;
 
     // A desk that somebody switches off meanwhile counts.
-    let one = format!(
-        "/api/v1/admin/desks/{}",
-        drawn.body["desks"][0]["id"].as_str().expect("an id")
-    );
-    let off = app
-        .send(patch(&one).token(&root).json(&json!({"active": false})))
-        .await;
-    assert_eq!(
-        (off.status, &off.body["active"]),
-        (StatusCode::OK, &json!(false)),
-        "{off:?}"
-    );
+    let one =
+        format!("/api/v1/admin/desks/{}", drawn.body["desks"][0]["id"].as_str().expect("an id"));
+    let off = app.send(patch(&one).token(&root).json(&json!({"active": false}))).await;
+    assert_eq!((off.status, &off.body["active"]), (StatusCode::OK, &json!(false)), "{off:?}");
     assert_eq!(app.send(get(&one).token(&root)).await.body, off.body);
-    app.send(redraw(&next, &tag))
-        .await
-        .is_problem(412, "version_mismatch");
+    app.send(redraw(&next, &tag)).await.is_problem(412, "version_mismatch");
 
     for (change, pointer, code) in [
         (json!({"zones": []}), "/desks/0/zone", "unknown_zone"),
-        (
-            json!({"desks": [desk("L-9", 301, "Calm")]}),
-            "/desks/0",
-            "out_of_range",
-        ),
+        (json!({"desks": [desk("L-9", 301, "Calm")]}), "/desks/0", "out_of_range"),
         (
             json!({"desks": [desk("L-9", 1, "Calm"), desk("L-9", 2, "Calm")]}),
             "/desks/1/label",
             "duplicate",
         ),
-        (
-            json!({"plan": {"width": 0, "height": 1}}),
-            "/plan",
-            "out_of_range",
-        ),
+        (json!({"plan": {"width": 0, "height": 1}}), "/plan", "out_of_range"),
         (
             json!({"desks": [{"id": "A-1", "label": "L-9", "x": 1, "y": 1}]}),
             "/desks/0/id",
@@ -469,17 +345,11 @@ async fn a_floor_is_drawn_and_redrawn_as_a_whole() {
         let bad = app.send(put(&uri).token(&root).json(&bad)).await;
         bad.is_problem(422, "invalid_fields");
         let error = &bad.body["errors"][0];
-        assert_eq!(
-            (&error["pointer"], &error["code"]),
-            (&json!(pointer), &json!(code)),
-            "{bad:?}"
-        );
+        assert_eq!((&error["pointer"], &error["code"]), (&json!(pointer), &json!(code)), "{bad:?}");
     }
     let mut without = floor.clone();
     (without["zones"], without["desks"]) = (json!([]), json!([]));
-    app.send(put(&uri).token(&root).json(&without))
-        .await
-        .is_problem(409, "zone_in_use");
+    app.send(put(&uri).token(&root).json(&without)).await.is_problem(409, "zone_in_use");
     let nowhere = put(&format!("{HALLS}/Cellar")).token(&root).json(&floor);
     app.send(nowhere).await.is_problem(404, "not_found");
     let counted = ask(&app, "/api/v1/admin/spaces").await;
@@ -501,10 +371,7 @@ async fn a_space_gets_no_rules_under_which_nobody_could_book_in_a_zone() {
     };
     let refused = change(3).await;
     refused.is_problem(422, "invalid_fields");
-    assert_eq!(
-        refused.body["errors"][0]["pointer"],
-        "/rules/shortest_slots"
-    );
+    assert_eq!(refused.body["errors"][0]["pointer"], "/rules/shortest_slots");
     assert_eq!(change(2).await.status, StatusCode::OK);
 
     // Nor does a zone get such rules of its own.
@@ -512,18 +379,11 @@ async fn a_space_gets_no_rules_under_which_nobody_could_book_in_a_zone() {
         let zone = json!({"name": "Short", "kind": "quiet", "rules": {"longest_slots": slots}});
         let plan = &document["halls"][0]["plan"];
         let hall = json!({"name": "Annex", "plan": plan, "zones": [zone], "desks": []});
-        app.send(
-            post("/api/v1/admin/spaces/nevsky/halls")
-                .token(OPERATOR)
-                .json(&hall),
-        )
+        app.send(post("/api/v1/admin/spaces/nevsky/halls").token(OPERATOR).json(&hall))
     };
     let refused = add(1).await;
     refused.is_problem(422, "invalid_fields");
-    assert_eq!(
-        refused.body["errors"][0]["pointer"],
-        "/zones/0/rules/shortest_slots"
-    );
+    assert_eq!(refused.body["errors"][0]["pointer"], "/zones/0/rules/shortest_slots");
     assert_eq!(add(2).await.status, StatusCode::CREATED);
 }
 
@@ -534,33 +394,16 @@ async fn parts_of_a_space_change_and_the_rest_stays() {
     let change = |body: &Value| patch(uri).token(OPERATOR).json(body);
     let before = app.send(get("/api/v1/spaces/nevsky")).await.body;
     let closures = json!([{"date": "2026-05-09", "reason": null}]);
-    let changed = app
-        .send(change(&json!({"closures": closures, "name": "Nevsky 1"})))
-        .await;
+    let changed = app.send(change(&json!({"closures": closures, "name": "Nevsky 1"}))).await;
     assert_eq!(changed.status, StatusCode::OK, "{changed:?}");
-    assert_eq!(
-        (&changed.body["closures"], &changed.body["name"]),
-        (&closures, &json!("Nevsky 1"))
-    );
-    for member in [
-        "slug",
-        "time_zone",
-        "opening_hours",
-        "rules",
-        "halls",
-        "open",
-        "slot_minutes",
-    ] {
+    assert_eq!((&changed.body["closures"], &changed.body["name"]), (&closures, &json!("Nevsky 1")));
+    for member in ["slug", "time_zone", "opening_hours", "rules", "halls", "open", "slot_minutes"] {
         assert_eq!(changed.body[member], before[member], "{member}");
     }
     let tag = changed.header("etag");
-    let closed = app
-        .send(change(&json!({"open": false})).header("if-match", tag))
-        .await;
+    let closed = app.send(change(&json!({"open": false})).header("if-match", tag)).await;
     assert_eq!(closed.body["open"], false, "{closed:?}");
-    let late = app
-        .send(change(&json!({"open": true})).header("if-match", tag))
-        .await;
+    let late = app.send(change(&json!({"open": true})).header("if-match", tag)).await;
     late.is_problem(412, "version_mismatch");
     // A document of the whole leaves what it does not say.
     let document = json!({
@@ -582,32 +425,16 @@ async fn parts_of_a_space_change_and_the_rest_stays() {
     assert_eq!(retried.body, ruled.body);
     for (body, pointer, code) in [
         (json!({}), "", "empty"),
-        (
-            json!({"time_zone": "Mars/Base"}),
-            "/time_zone",
-            "unknown_time_zone",
-        ),
+        (json!({"time_zone": "Mars/Base"}), "/time_zone", "unknown_time_zone"),
         (json!({"slot_minutes": 7}), "/slot_minutes", "out_of_range"),
-        (
-            json!({"rules": {"days_ahead": 400}}),
-            "/rules/days_ahead",
-            "out_of_range",
-        ),
-        (
-            json!({"opening_hours": {"mon": [["9", "25"]]}}),
-            "/opening_hours/mon/0",
-            "malformed",
-        ),
+        (json!({"rules": {"days_ahead": 400}}), "/rules/days_ahead", "out_of_range"),
+        (json!({"opening_hours": {"mon": [["9", "25"]]}}), "/opening_hours/mon/0", "malformed"),
         (json!({"halls": []}), "/halls", "unknown_field"),
     ] {
         let bad = app.send(change(&body)).await;
         bad.is_problem(422, "invalid_fields");
         let error = &bad.body["errors"][0];
-        assert_eq!(
-            (&error["pointer"], &error["code"]),
-            (&json!(pointer), &json!(code)),
-            "{bad:?}"
-        );
+        assert_eq!((&error["pointer"], &error["code"]), (&json!(pointer), &json!(code)), "{bad:?}");
     }
 }
 
@@ -622,9 +449,7 @@ async fn elaborate(app: &Fixture) -> Value {
         "closures": [{"date": "2026-06-12", "reason": "Праздник"}]
     });
     document["halls"][0]["desks"][1]["active"] = false.into();
-    let put = put("/api/v1/admin/spaces/nevsky")
-        .token(OPERATOR)
-        .json(&document);
+    let put = put("/api/v1/admin/spaces/nevsky").token(OPERATOR).json(&document);
     let response = app.send(put).await;
     assert_eq!(response.status, StatusCode::CREATED, "{response:?}");
     response.body
@@ -635,47 +460,26 @@ async fn an_exported_space_is_imported_as_a_copy() {
     let app = Fixture::new();
     elaborate(&app).await;
     let export = |slug: &str, format: &str| {
-        get(&format!(
-            "/api/v1/admin/spaces/{slug}/export?format={format}"
-        ))
-        .token(OPERATOR)
+        get(&format!("/api/v1/admin/spaces/{slug}/export?format={format}")).token(OPERATOR)
     };
     let json = app.send(export("nevsky", "json")).await;
     assert_eq!(json.status, StatusCode::OK, "{json:?}");
     assert_eq!(json.header("content-type"), "application/json");
-    assert_eq!(
-        json.header("content-disposition"),
-        "attachment; filename=\"nevsky.json\""
-    );
-    assert_eq!(
-        json.body["halls"][0]["zones"][0]["rules"]["longest_slots"],
-        Value::Null
-    );
+    assert_eq!(json.header("content-disposition"), "attachment; filename=\"nevsky.json\"");
+    assert_eq!(json.body["halls"][0]["zones"][0]["rules"]["longest_slots"], Value::Null);
     let toml = app.send(export("nevsky", "toml")).await;
     assert_eq!(toml.header("content-type"), "application/toml");
-    assert!(
-        toml.text.contains("longest_slots = \"unlimited\""),
-        "{}",
-        toml.text
-    );
-    assert!(
-        !toml.text.contains("spc_") && !toml.text.contains("dsk_"),
-        "no ids: {}",
-        toml.text
-    );
+    assert!(toml.text.contains("longest_slots = \"unlimited\""), "{}", toml.text);
+    assert!(!toml.text.contains("spc_") && !toml.text.contains("dsk_"), "no ids: {}", toml.text);
 
     // As JSON under a second slug, as TOML under a third: all three are exported alike.
     let mut twin = json.body.clone();
     twin["slug"] = "twin".into();
-    let twin = app
-        .send(post("/api/v1/admin/spaces").token(OPERATOR).json(&twin))
-        .await;
+    let twin = app.send(post("/api/v1/admin/spaces").token(OPERATOR).json(&twin)).await;
     assert_eq!(twin.status, StatusCode::CREATED, "{twin:?}");
     let third = toml.text.replace("slug = \"nevsky\"", "slug = \"third\"");
     let send = |call: Call, text: &str| {
-        let call = call
-            .token(OPERATOR)
-            .header("content-type", "application/toml");
+        let call = call.token(OPERATOR).header("content-type", "application/toml");
         app.send(call.bare_body(text.as_bytes()))
     };
     let made = send(post("/api/v1/admin/spaces"), &third).await;
@@ -694,22 +498,14 @@ async fn an_exported_space_is_imported_as_a_copy() {
     assert_eq!(same.status, StatusCode::OK, "{same:?}");
     assert_eq!(app.state(), state);
 
-    send(post("/api/v1/admin/spaces"), "slug = ")
-        .await
-        .is_problem(400, "malformed_toml");
-    let wrong = send(
-        post("/api/v1/admin/spaces"),
-        &third.replace("slot_minutes = 60", "slot_minutes = 7"),
-    )
-    .await;
+    send(post("/api/v1/admin/spaces"), "slug = ").await.is_problem(400, "malformed_toml");
+    let wrong =
+        send(post("/api/v1/admin/spaces"), &third.replace("slot_minutes = 60", "slot_minutes = 7"))
+            .await;
     wrong.is_problem(422, "invalid_fields");
     assert_eq!(wrong.body["errors"][0]["pointer"], "/slot_minutes");
-    app.send(export("nevsky", "yaml"))
-        .await
-        .is_problem(400, "invalid_query");
-    app.send(export("arbat", "json"))
-        .await
-        .is_problem(404, "not_found");
+    app.send(export("nevsky", "yaml")).await.is_problem(400, "invalid_query");
+    app.send(export("arbat", "json")).await.is_problem(404, "not_found");
 }
 
 /// Every call below `/admin` that there is, row by row: nobody gets in without a token, nor with a member's.
@@ -724,9 +520,7 @@ async fn only_administrators_and_operators_get_in() {
     for (path, operations) in paths.iter().filter(|(path, _)| path.contains("/admin/")) {
         for method in operations.as_object().expect("operations").keys() {
             let method = method.to_uppercase();
-            let uri = path
-                .replace("{slug}", "nevsky")
-                .replace("{space}", "nevsky");
+            let uri = path.replace("{slug}", "nevsky").replace("{space}", "nevsky");
             // Erasing Anna would end the session that the other rows need.
             let user = if method == "DELETE" && uri.ends_with("{user}") {
                 "nobody@example.com"
@@ -742,9 +536,7 @@ async fn only_administrators_and_operators_get_in() {
             refused.is_problem(403, "forbidden");
             // Only the operator sets other people's passwords.
             let is_operators = path.ends_with("/password");
-            let let_in = app
-                .send(call().token(if is_operators { OPERATOR } else { &root }))
-                .await;
+            let let_in = app.send(call().token(if is_operators { OPERATOR } else { &root })).await;
             assert!(
                 !matches!(let_in.status.as_u16(), 401 | 403 | 500),
                 "{method} {uri}: {let_in:?}"

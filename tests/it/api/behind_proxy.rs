@@ -38,12 +38,8 @@ async fn an_etag_matches_with_the_suffix_of_a_compressing_proxy() {
 async fn foreign_cookies_are_ignored() {
     let app = Fixture::new();
     app.register("anna@example.com").await;
-    let neighbours: [&[u8]; 4] = [
-        "city=Москва".as_bytes(),
-        b"city=M\xfcnchen",
-        b"bare; =; ;",
-        b"json={\"a\": \"b",
-    ];
+    let neighbours: [&[u8]; 4] =
+        ["city=Москва".as_bytes(), b"city=M\xfcnchen", b"bare; =; ;", b"json={\"a\": \"b"];
     for neighbour in neighbours {
         let mut browser = Browser::new(&app);
         let form = browser.open("/sign-in").await.form("/sign-in");
@@ -64,11 +60,7 @@ async fn foreign_cookies_are_ignored() {
 async fn the_authorization_of_a_password_gate_is_ignored() {
     let app = Fixture::with_space().await;
     let token = app.member("anna@example.com").await;
-    for gate in [
-        BASIC,
-        "Negotiate YII=",
-        "Digest username=\"Анна\", qop=auth",
-    ] {
+    for gate in [BASIC, "Negotiate YII=", "Digest username=\"Анна\", qop=auth"] {
         let gated = |path: &str| get(path).header("authorization", gate);
         assert_eq!(app.send(gated(SPACE)).await.status, StatusCode::OK);
         let me = app.send(gated("/api/v1/me").token(&token)).await;

@@ -35,10 +35,7 @@ pub(crate) fn email(name: &str) -> String {
 pub(crate) fn local(date: &str, hour: i64) -> String {
     let midnight: jiff::civil::DateTime = format!("2026-{date}T00:00").parse().expect("a date");
     let at = midnight + jiff::SignedDuration::from_hours(hour);
-    at.in_tz("Europe/Berlin")
-        .expect("a zone")
-        .timestamp()
-        .to_string()
+    at.in_tz("Europe/Berlin").expect("a zone").timestamp().to_string()
 }
 
 impl Club {
@@ -61,23 +58,11 @@ impl Club {
     }
 
     pub(crate) async fn admin_post(&self, path: &str, body: &Value) -> Response {
-        self.app
-            .send(
-                post(&format!("/api/v1/admin/{path}"))
-                    .token(OPERATOR)
-                    .json(body),
-            )
-            .await
+        self.app.send(post(&format!("/api/v1/admin/{path}")).token(OPERATOR).json(body)).await
     }
 
     pub(crate) async fn admin_patch(&self, path: &str, body: &Value) -> Response {
-        self.app
-            .send(
-                patch(&format!("/api/v1/admin/{path}"))
-                    .token(OPERATOR)
-                    .json(body),
-            )
-            .await
+        self.app.send(patch(&format!("/api/v1/admin/{path}")).token(OPERATOR).json(body)).await
     }
 
     pub(crate) async fn change(&self, path: &str, body: Value) -> Value {
@@ -85,9 +70,7 @@ impl Club {
     }
 
     pub(crate) async fn read(&self, path: &str) -> Value {
-        self.app
-            .succeeds(get(&format!("/api/v1/admin/{path}")).token(OPERATOR))
-            .await
+        self.app.succeeds(get(&format!("/api/v1/admin/{path}")).token(OPERATOR)).await
     }
 
     /// Saves the space's document after an edit.
@@ -103,10 +86,7 @@ impl Club {
         let new = (0..count).map(|it| json!({"label": format!("N-{it}"), "x": 10 + it, "y": 10}));
         let space = self
             .edit_space(|it| {
-                it["halls"][0]["desks"]
-                    .as_array_mut()
-                    .expect("desks")
-                    .extend(new);
+                it["halls"][0]["desks"].as_array_mut().expect("desks").extend(new);
             })
             .await;
         let desks = space["halls"][0]["desks"].as_array().expect("desks").iter();
@@ -132,24 +112,17 @@ impl Club {
     pub(crate) async fn open_daily(&self, from: &str, to: &str) {
         let days = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
         let hours = Value::from_iter(days.map(|day| (day, json!([[from, to]]))));
-        self.change("spaces/berlin", json!({"opening_hours": hours}))
-            .await;
+        self.change("spaces/berlin", json!({"opening_hours": hours})).await;
     }
 
     /// Joins the waitlist for a desk from 9:00 to 12:00. Returns the entry's id.
     pub(crate) async fn wait(&self, name: &str, desk: &str, date: &str, is_hold: bool) -> String {
         let body = json!({"desk": desk, "starts_at": local(date, 9), "ends_at": local(date, 12), "hold": is_hold});
-        id(&succeeded(
-            self.call(name, post("/api/v1/waitlist").json(&body)).await,
-        ))
-        .to_owned()
+        id(&succeeded(self.call(name, post("/api/v1/waitlist").json(&body)).await)).to_owned()
     }
 
     pub(crate) async fn booking(&self, name: &str, id: &str) -> Value {
-        succeeded(
-            self.call(name, get(&format!("/api/v1/bookings/{id}")))
-                .await,
-        )
+        succeeded(self.call(name, get(&format!("/api/v1/bookings/{id}"))).await)
     }
 
     pub(crate) async fn active(&self, name: &str) -> Vec<Value> {
@@ -163,31 +136,21 @@ impl Club {
 
     /// Gives a member a plan of their own, which has their name.
     pub(crate) async fn plan(&self, name: &str, allowances: &[Value]) {
-        self.app
-            .give_plan(
-                &email(name),
-                &json!({"name": name, "allowances": allowances}),
-            )
-            .await;
+        self.app.give_plan(&email(name), &json!({"name": name, "allowances": allowances})).await;
     }
 
     /// Creates the team Acme, which its first member manages.
     pub(crate) async fn team(&self, members: &[&str], allowances: &[Value]) {
         succeeded(
-            self.admin_post("teams", &json!({"name": "Acme", "allowances": allowances}))
-                .await,
+            self.admin_post("teams", &json!({"name": "Acme", "allowances": allowances})).await,
         );
         for (at, name) in members.iter().enumerate() {
-            self.set(name, json!({"team": "acme", "manages_team": at == 0}))
-                .await;
+            self.set(name, json!({"team": "acme", "manages_team": at == 0})).await;
         }
     }
 
     pub(crate) async fn pass(&self, name: &str, pass: Value) -> Value {
-        succeeded(
-            self.admin_post(&format!("users/{}/passes", email(name)), &pass)
-                .await,
-        )
+        succeeded(self.admin_post(&format!("users/{}/passes", email(name)), &pass).await)
     }
 
     pub(crate) async fn try_book(
@@ -197,12 +160,7 @@ impl Club {
         date: &str,
         (from, to): (i64, i64),
     ) -> Response {
-        let call = book(
-            &self.token(name).await,
-            place,
-            &local(date, from),
-            &local(date, to),
-        );
+        let call = book(&self.token(name).await, place, &local(date, from), &local(date, to));
         self.app.send(call).await
     }
 
@@ -249,12 +207,7 @@ impl Club {
     /// Imports bookings of 9:00 to 11:00.
     pub(crate) async fn import(&self, name: &str, label: &str, dates: &[&str]) {
         let row = |date: &&str| {
-            format!(
-                "{},{label},{},{}\n",
-                email(name),
-                local(date, 9),
-                local(date, 11)
-            )
+            format!("{},{label},{},{}\n", email(name), local(date, 9), local(date, 11))
         };
         let file = "email,desk,start,end\n".to_owned() + &dates.iter().map(row).collect::<String>();
         let report = imports::send(&self.app, OPERATOR, "bookings", file.as_bytes()).await;
@@ -270,9 +223,7 @@ impl Club {
             let (used, amount) = (&it["used"], &it["amount"]);
             assert_eq!(
                 it["left"].as_f64(),
-                amount
-                    .as_f64()
-                    .map(|all| all - used.as_f64().expect("a number")),
+                amount.as_f64().map(|all| all - used.as_f64().expect("a number")),
                 "{it}"
             );
             let over = if it["overage_used"] == 0 {
@@ -280,43 +231,28 @@ impl Club {
             } else {
                 format!("+{}", it["overage_used"])
             };
-            format!(
-                "{} {used}/{amount}{over}",
-                it["source"].as_str().expect("a source")
-            )
+            format!("{} {used}/{amount}{over}", it["source"].as_str().expect("a source"))
         };
-        Vec::from_iter(
-            body["allowances"]
-                .as_array()
-                .expect("allowances")
-                .iter()
-                .map(show),
-        )
-        .join(", ")
+        Vec::from_iter(body["allowances"].as_array().expect("allowances").iter().map(show))
+            .join(", ")
     }
 
     /// Sets the clock, and lets the timers fire.
     pub(crate) async fn go_to(&self, date: &str, hour: i64) {
         let then: jiff::Timestamp = local(date, hour).parse().expect("a time");
-        self.app
-            .clock
-            .advance_ms(then.as_millisecond().unsigned_abs() - self.app.service.now_ms());
+        self.app.clock.advance_ms(then.as_millisecond().unsigned_abs() - self.app.service.now_ms());
         self.app.service.fire_due_timers().await;
     }
 
     /// The lines of the statement's CSV file, from `team` to `overage`.
     pub(crate) async fn statement(&self, month: &str) -> Vec<String> {
-        let call = get(&format!(
-            "/api/v1/admin/exports/statement?month=2026-{month}"
-        ))
-        .token(OPERATOR);
+        let call =
+            get(&format!("/api/v1/admin/exports/statement?month=2026-{month}")).token(OPERATOR);
         let file = self.app.send(call).await;
         assert_eq!(file.status, 200, "{file:?}");
         let without_month = |line: &str| {
             let cells = Vec::from_iter(line.split(','));
-            cells[1..cells.len() - 5]
-                .join(",")
-                .replace("@example.com", "")
+            cells[1..cells.len() - 5].join(",").replace("@example.com", "")
         };
         file.text.lines().skip(1).map(without_month).collect()
     }

@@ -32,29 +32,18 @@ impl Server {
         let (stop, stopped) = oneshot::channel::<()>();
         let (router, service) = (app.router.clone(), Arc::clone(&app.service));
         let stopped = async move { drop(stopped.await) };
-        let task = tokio::spawn(mesto_api::serve(
-            listener, None, router, service, stopped, TIMEOUT,
-        ));
-        Self {
-            app,
-            address,
-            stop,
-            task,
-        }
+        let task =
+            tokio::spawn(mesto_api::serve(listener, None, router, service, stopped, TIMEOUT));
+        Self { app, address, stop, task }
     }
 
     async fn connect(&self) -> TcpStream {
-        TcpStream::connect(self.address)
-            .await
-            .expect("the server listens")
+        TcpStream::connect(self.address).await.expect("the server listens")
     }
 
     async fn send(&self, text: &str) -> TcpStream {
         let mut stream = self.connect().await;
-        stream
-            .write_all(text.as_bytes())
-            .await
-            .expect("the server reads");
+        stream.write_all(text.as_bytes()).await.expect("the server reads");
         stream
     }
 }
@@ -63,9 +52,8 @@ impl Server {
 async fn rest(mut stream: TcpStream) -> String {
     let mut bytes = Vec::new();
     // A reset after the answer is an end like any other.
-    let _ = timeout(TIMEOUT, stream.read_to_end(&mut bytes))
-        .await
-        .expect("the server closes in time");
+    let _ =
+        timeout(TIMEOUT, stream.read_to_end(&mut bytes)).await.expect("the server closes in time");
     String::from_utf8_lossy(&bytes).into_owned()
 }
 
@@ -86,32 +74,16 @@ async fn until(stream: &mut TcpStream, text: &str) -> String {
 
 #[tokio::test]
 async fn a_header_that_trickles_or_swells_ends_its_connection() {
-    let server = Server::start(Limits {
-        header_read_ms: 200,
-        ..Limits::default()
-    })
-    .await;
+    let server = Server::start(Limits { header_read_ms: 200, ..Limits::default() }).await;
     let slow = server.send("GET /livez HTTP/1.1\r\nhost: a\r\n").await;
     let response = rest(slow).await;
-    assert!(
-        response.is_empty() || response.starts_with("HTTP/1.1 408"),
-        "{response}"
-    );
-    let many: String = (0..100)
-        .map(|number| format!("x-{number}: 1\r\n"))
-        .collect();
-    let response = rest(
-        server
-            .send(&format!("GET /livez HTTP/1.1\r\nhost: a\r\n{many}\r\n"))
-            .await,
-    )
-    .await;
+    assert!(response.is_empty() || response.starts_with("HTTP/1.1 408"), "{response}");
+    let many: String = (0..100).map(|number| format!("x-{number}: 1\r\n")).collect();
+    let response =
+        rest(server.send(&format!("GET /livez HTTP/1.1\r\nhost: a\r\n{many}\r\n")).await).await;
     assert!(response.starts_with("HTTP/1.1 431"), "{response}");
     let long = |bytes: usize| {
-        format!(
-            "GET /livez HTTP/1.1\r\nhost: a\r\nx: {}\r\n\r\n",
-            "y".repeat(bytes)
-        )
+        format!("GET /livez HTTP/1.1\r\nhost: a\r\nx: {}\r\n\r\n", "y".repeat(bytes))
     };
     let response = rest(server.send(&long(33_000)).await).await;
     assert!(response.starts_with("HTTP/1.1 431"), "{response}");
@@ -119,23 +91,14 @@ async fn a_header_that_trickles_or_swells_ends_its_connection() {
     let _ = stream.write_all(long(4_000_000).as_bytes()).await;
     let response = rest(stream).await;
     // Unread request data may reset the connection before the response arrives.
-    assert!(
-        response.is_empty() || response.starts_with("HTTP/1.1 431"),
-        "{response}"
-    );
-    let good = server
-        .send("GET /livez HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\r\n")
-        .await;
+    assert!(response.is_empty() || response.starts_with("HTTP/1.1 431"), "{response}");
+    let good = server.send("GET /livez HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\r\n").await;
     assert!(rest(good).await.starts_with("HTTP/1.1 200"));
 }
 
 #[tokio::test]
 async fn a_body_that_trickles_is_told_that_nothing_happened() {
-    let server = Server::start(Limits {
-        request_ms: 400,
-        ..Limits::default()
-    })
-    .await;
+    let server = Server::start(Limits { request_ms: 400, ..Limits::default() }).await;
     let head = "POST /api/v1/users HTTP/1.1\r\nhost: a\r\ncontent-type: application/json\r\ncontent-length: 100\r\n\r\n{";
     let mut stream = server.send(head).await;
     let response = until(&mut stream, "not_applied").await;
@@ -148,15 +111,11 @@ async fn a_body_that_trickles_is_told_that_nothing_happened() {
 #[tokio::test]
 async fn stopping_ends_streams_and_refuses_new_connections() {
     let server = Server::start(Limits::default()).await;
-    let mut events = server
-        .send("GET /api/v1/spaces/nevsky/events HTTP/1.1\r\nhost: a\r\n\r\n")
-        .await;
+    let mut events =
+        server.send("GET /api/v1/spaces/nevsky/events HTTP/1.1\r\nhost: a\r\n\r\n").await;
     until(&mut events, "event: ready").await;
     server.stop.send(()).expect("the server runs");
-    timeout(TIMEOUT, server.task)
-        .await
-        .expect("it stops in time")
-        .expect("it does not panic");
+    timeout(TIMEOUT, server.task).await.expect("it stops in time").expect("it does not panic");
     assert!(!rest(events).await.contains("event: change"));
     assert!(TcpStream::connect(server.address).await.is_err());
     drop(server.app);
@@ -164,16 +123,11 @@ async fn stopping_ends_streams_and_refuses_new_connections() {
 
 #[tokio::test]
 async fn live_changes_come_over_the_wire() {
-    let server = Server::start(Limits {
-        event_keep_alive_ms: 50,
-        ..Limits::default()
-    })
-    .await;
+    let server = Server::start(Limits { event_keep_alive_ms: 50, ..Limits::default() }).await;
     let token = server.app.member("anna@example.com").await;
     let desks = server.app.desks().await;
-    let mut events = server
-        .send("GET /api/v1/spaces/nevsky/events HTTP/1.1\r\nhost: a\r\n\r\n")
-        .await;
+    let mut events =
+        server.send("GET /api/v1/spaces/nevsky/events HTTP/1.1\r\nhost: a\r\n\r\n").await;
     until(&mut events, "event: ready").await;
     until(&mut events, ": still here").await;
     let booked = server.app.book(&token, &desks[0], "10:00", "11:00").await;
@@ -203,11 +157,7 @@ async fn an_oversized_body_is_drained_and_then_refused() {
 /// A request of which half has come has a turn and does nothing with it.
 #[tokio::test]
 async fn half_sent_requests_leave_permits_for_the_rest() {
-    let server = Server::start(Limits {
-        requests_in_flight: 4,
-        ..Limits::default()
-    })
-    .await;
+    let server = Server::start(Limits { requests_in_flight: 4, ..Limits::default() }).await;
     let head = "POST /api/v1/users HTTP/1.1\r\nhost: a\r\ncontent-type: application/json\r\ncontent-length: 100\r\n\r\n{";
     let awaited = server.send(head).await;
     tokio::time::sleep(Duration::from_millis(500)).await;
@@ -215,9 +165,8 @@ async fn half_sent_requests_leave_permits_for_the_rest() {
         let mut refused = server.send(head).await;
         until(&mut refused, "overloaded").await;
     }
-    let good = server
-        .send("GET /api/v1/spaces HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\r\n")
-        .await;
+    let good =
+        server.send("GET /api/v1/spaces HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\r\n").await;
     assert!(rest(good).await.starts_with("HTTP/1.1 200"));
     drop(awaited);
 }
@@ -235,11 +184,7 @@ async fn send_from(host: u8, server: &Server, text: &str) -> TcpStream {
 
 #[tokio::test]
 async fn one_client_has_half_of_the_streams_and_no_more() {
-    let server = Server::start(Limits {
-        event_streams: 2,
-        ..Limits::default()
-    })
-    .await;
+    let server = Server::start(Limits { event_streams: 2, ..Limits::default() }).await;
     let follow = "GET /api/v1/spaces/nevsky/events HTTP/1.1\r\nhost: a\r\n\r\n";
     let mut first = server.send(follow).await;
     until(&mut first, "event: ready").await;
@@ -262,11 +207,8 @@ async fn one_client_has_half_of_the_streams_and_no_more() {
 
 #[tokio::test]
 async fn password_guessing_does_not_lock_the_owner_out() {
-    let server = Server::start(Limits {
-        failed_sign_ins_per_account: 2,
-        ..Limits::default()
-    })
-    .await;
+    let server =
+        Server::start(Limits { failed_sign_ins_per_account: 2, ..Limits::default() }).await;
     server.app.register("anna@example.com").await;
     let sign_in = |password: &str| {
         let body = format!(r#"{{"email":"anna@example.com","password":"{password}"}}"#);
@@ -277,10 +219,7 @@ async fn password_guessing_does_not_lock_the_owner_out() {
     };
     for wanted in ["401", "401", "429"] {
         let response = rest(send_from(2, &server, &sign_in("a wrong guess")).await).await;
-        assert!(
-            response.starts_with(&format!("HTTP/1.1 {wanted}")),
-            "{response}"
-        );
+        assert!(response.starts_with(&format!("HTTP/1.1 {wanted}")), "{response}");
     }
     let response = rest(send_from(3, &server, &sign_in(PASSWORD)).await).await;
     assert!(response.starts_with("HTTP/1.1 201"), "{response}");

@@ -29,37 +29,22 @@ async fn without_a_leader_writes_and_linearizable_reads_say_so_and_local_reads_g
     );
     assert_eq!(refused.header("retry-after"), "1");
     let follow = |consistency| {
-        app.service
-            .follow(mesto_service::Viewer::Stranger, "nevsky", None, consistency)
+        app.service.follow(mesto_service::Viewer::Stranger, "nevsky", None, consistency)
     };
-    let local = Consistency::Local {
-        max_staleness_ms: None,
-    };
+    let local = Consistency::Local { max_staleness_ms: None };
     assert!(follow(Consistency::Linearizable).await.is_err());
     assert!(follow(local).await.is_ok());
-    app.send(get("/api/v1/spaces"))
-        .await
-        .is_problem(503, "no_leader");
+    app.send(get("/api/v1/spaces")).await.is_problem(503, "no_leader");
     app.send(get("/readyz")).await.is_problem(503, "no_leader");
     assert_eq!(app.send(get("/livez")).await.status, StatusCode::OK);
-    let local = app
-        .send(get("/api/v1/bookings?consistency=local").token(&token))
-        .await;
+    let local = app.send(get("/api/v1/bookings?consistency=local").token(&token)).await;
     assert_eq!(local.status, StatusCode::OK, "{local:?}");
-    let bounded = app
-        .send(get(
-            "/api/v1/spaces?consistency=local&max_staleness_ms=1000",
-        ))
-        .await;
+    let bounded = app.send(get("/api/v1/spaces?consistency=local&max_staleness_ms=1000")).await;
     bounded.is_problem(503, "too_stale");
     assert_eq!(app.replica.digest(), state);
     app.fail(None);
     assert_eq!(app.send(get("/readyz")).await.status, StatusCode::OK);
-    let fresh = app
-        .send(get(
-            "/api/v1/spaces?consistency=local&max_staleness_ms=1000",
-        ))
-        .await;
+    let fresh = app.send(get("/api/v1/spaces?consistency=local&max_staleness_ms=1000")).await;
     assert_eq!(fresh.status, StatusCode::OK);
 }
 
@@ -77,29 +62,21 @@ async fn a_write_names_the_parameter_that_it_does_not_take() {
 
 #[tokio::test]
 async fn a_wanted_index_is_waited_for_and_not_for_ever() {
-    let app = Fixture::with(Limits {
-        min_index_wait_ms: 50,
-        ..Limits::default()
-    });
+    let app = Fixture::with(Limits { min_index_wait_ms: 50, ..Limits::default() });
     app.create_space().await;
     let index = app.send(get("/api/v1/spaces")).await.index();
-    let reached = app
-        .send(get("/api/v1/spaces").header("mesto-min-index", &index.to_string()))
-        .await;
+    let reached =
+        app.send(get("/api/v1/spaces").header("mesto-min-index", &index.to_string())).await;
     assert_eq!(reached.status, StatusCode::OK);
-    let not_yet = app
-        .send(get("/api/v1/spaces").header("mesto-min-index", &(index + 1).to_string()))
-        .await;
+    let not_yet =
+        app.send(get("/api/v1/spaces").header("mesto-min-index", &(index + 1).to_string())).await;
     not_yet.is_problem(503, "index_not_reached");
     assert!(!not_yet.header("retry-after").is_empty());
 }
 
 #[tokio::test]
 async fn waiting_for_an_index_takes_no_permit_and_has_its_own_limit() {
-    let app = Fixture::with(Limits {
-        requests_in_flight: 1,
-        ..Limits::default()
-    });
+    let app = Fixture::with(Limits { requests_in_flight: 1, ..Limits::default() });
     app.create_space().await;
     let index = app.send(get("/api/v1/spaces")).await.index();
     let wait = |ahead: u64| {
@@ -108,9 +85,7 @@ async fn waiting_for_an_index_takes_no_permit_and_has_its_own_limit() {
     };
     // Longer than the test may take, were it waited for.
     let absurd = tokio::time::timeout(Duration::from_secs(1), wait(u64::MAX)).await;
-    absurd
-        .expect("nobody waits for that")
-        .is_problem(503, "index_not_reached");
+    absurd.expect("nobody waits for that").is_problem(503, "index_not_reached");
 
     let mut waiting = join_all((0..INDEX_WAITS_MAX).map(|_| wait(1)));
     let early = tokio::time::timeout(Duration::from_millis(100), &mut waiting).await;
@@ -138,12 +113,7 @@ async fn events_are_followed_live_and_resumed_without_a_gap() {
     let desks = app.desks().await;
     let stream = app
         .service
-        .follow(
-            mesto_service::Viewer::Stranger,
-            "nevsky",
-            None,
-            Consistency::Linearizable,
-        )
+        .follow(mesto_service::Viewer::Stranger, "nevsky", None, Consistency::Linearizable)
         .await
         .expect("the space is there")
         .items();
@@ -154,19 +124,12 @@ async fn events_are_followed_live_and_resumed_without_a_gap() {
     let mut booked = Vec::new();
     for hour in 9..12 {
         let response = app
-            .book(
-                &token,
-                &desks[0],
-                &format!("{hour:02}:00"),
-                &format!("{:02}:00", hour + 1),
-            )
+            .book(&token, &desks[0], &format!("{hour:02}:00"), &format!("{:02}:00", hour + 1))
             .await;
         booked.push(response.index());
     }
     for index in &booked {
-        let Some(Item::Change(change)) = stream.next().await else {
-            panic!("a change")
-        };
+        let Some(Item::Change(change)) = stream.next().await else { panic!("a change") };
         assert_eq!(change.index, *index);
     }
     // Someone who was cut off after the first goes on with the second.
@@ -203,11 +166,7 @@ async fn events_are_followed_live_and_resumed_without_a_gap() {
         .items();
     pin_mut!(future);
     assert!(matches!(future.next().await, Some(Item::Reset { .. })));
-    assert_eq!(
-        app.service.events().feeders(),
-        1,
-        "one feeder, however many look"
-    );
+    assert_eq!(app.service.events().feeders(), 1, "one feeder, however many look");
 }
 
 /// A client that replays a long history must not delay responses to others.
@@ -234,9 +193,7 @@ async fn a_stream_that_reads_the_past_gives_way_to_others() {
     assert_eq!(stream.next().await, Some(Item::Ready { index: before }));
     let first_page = stream.next().now_or_never();
     assert_eq!(first_page, None, "it went on without a pause");
-    let Some(Item::Change(change)) = stream.next().await else {
-        panic!("a change")
-    };
+    let Some(Item::Change(change)) = stream.next().await else { panic!("a change") };
     assert_eq!(change.index, booked.index());
 }
 
@@ -250,9 +207,7 @@ async fn the_stream_over_http_has_ids_and_types() {
     app.service.events().stop();
     // The stream has ended before it began; what is stored is not read, but the first event is there.
     let uri = "/api/v1/spaces/nevsky/events";
-    let response = app
-        .send(get(uri).header("last-event-id", &before.to_string()))
-        .await;
+    let response = app.send(get(uri).header("last-event-id", &before.to_string())).await;
     assert_eq!(
         (response.status, response.header("content-type")),
         (StatusCode::OK, "text/event-stream")
@@ -267,24 +222,14 @@ async fn the_stream_over_http_has_ids_and_types() {
 
 #[tokio::test]
 async fn streams_are_bounded() {
-    let app = Fixture::with(Limits {
-        event_streams: 1,
-        ..Limits::default()
-    });
+    let app = Fixture::with(Limits { event_streams: 1, ..Limits::default() });
     app.create_space().await;
     let _held = app
         .service
-        .follow(
-            mesto_service::Viewer::Stranger,
-            "nevsky",
-            None,
-            Consistency::Linearizable,
-        )
+        .follow(mesto_service::Viewer::Stranger, "nevsky", None, Consistency::Linearizable)
         .await
         .expect("the first");
-    app.send(get("/api/v1/spaces/nevsky/events"))
-        .await
-        .is_problem(503, "overloaded");
+    app.send(get("/api/v1/spaces/nevsky/events")).await.is_problem(503, "overloaded");
 }
 
 #[tokio::test]
@@ -298,14 +243,9 @@ async fn the_cluster_is_shown_to_operators_and_admins_only() {
             && view.body["nodes"][0]["up"].as_bool() == Some(true)
     );
     let admin = app.admin("admin@example.com").await;
-    assert_eq!(
-        app.send(get("/api/v1/cluster").token(&admin)).await.status,
-        StatusCode::OK
-    );
+    assert_eq!(app.send(get("/api/v1/cluster").token(&admin)).await.status, StatusCode::OK);
     let member = app.member("anna@example.com").await;
-    app.send(get("/api/v1/cluster").token(&member))
-        .await
-        .is_problem(403, "forbidden");
+    app.send(get("/api/v1/cluster").token(&member)).await.is_problem(403, "forbidden");
     app.send(post("/api/v1/cluster/snapshot").token(OPERATOR))
         .await
         .is_problem(409, "cluster_refused");
@@ -325,17 +265,11 @@ async fn every_response_has_an_id_an_index_and_safe_headers() {
         let response = app.send(get(uri).header("x-request-id", "trace-42")).await;
         assert_eq!(response.header("x-request-id"), "trace-42", "{uri}");
         response.index();
-        assert_eq!(
-            response.header("x-content-type-options"),
-            "nosniff",
-            "{uri}"
-        );
+        assert_eq!(response.header("x-content-type-options"), "nosniff", "{uri}");
         assert!(!response.header("cache-control").is_empty(), "{uri}");
         assert_eq!(response.header("access-control-allow-origin"), "", "{uri}");
     }
-    let made = app
-        .send(get("/livez").header("x-request-id", &"x".repeat(129)))
-        .await;
+    let made = app.send(get("/livez").header("x-request-id", &"x".repeat(129))).await;
     assert!(made.header("x-request-id").starts_with("req_"));
 }
 
@@ -345,32 +279,19 @@ async fn metrics_count_requests_by_route_and_never_by_path() {
     app.send(get("/api/v1/spaces/nevsky")).await;
     app.send(get("/nowhere/usr_secret")).await;
     let metrics = app.send(get("/metrics")).await;
+    assert!(metrics.header("content-type").starts_with("application/openmetrics-text"));
     assert!(
-        metrics
-            .header("content-type")
-            .starts_with("application/openmetrics-text")
-    );
-    assert!(
-        metrics
-            .text
-            .contains("route=\"/api/v1/spaces/{space}\",status=\"200\""),
+        metrics.text.contains("route=\"/api/v1/spaces/{space}\",status=\"200\""),
         "{}",
         metrics.text
     );
-    assert!(
-        metrics.text.contains("mesto_state{kind=\"desks\"} 5"),
-        "{}",
-        metrics.text
-    );
+    assert!(metrics.text.contains("mesto_state{kind=\"desks\"} 5"), "{}", metrics.text);
     assert!(!metrics.text.contains("usr_secret"));
 }
 
 #[tokio::test]
 async fn more_requests_than_the_node_takes_are_refused_at_once() {
-    let app = Fixture::with(Limits {
-        requests_in_flight: 0,
-        ..Limits::default()
-    });
+    let app = Fixture::with(Limits { requests_in_flight: 0, ..Limits::default() });
     let response = app.send(get("/api/v1/spaces")).await;
     response.is_problem(503, "overloaded");
     assert_eq!(response.header("retry-after"), "1");
@@ -393,11 +314,7 @@ async fn the_documents_explain_everything_and_load_nothing_from_elsewhere() {
         bytes < 4_000 * paths,
         "{bytes} bytes for {paths} paths: what operations have in common belongs among the components"
     );
-    assert!(
-        document["openapi"]
-            .as_str()
-            .is_some_and(|version| version.starts_with("3.1"))
-    );
+    assert!(document["openapi"].as_str().is_some_and(|version| version.starts_with("3.1")));
     let mut operations = BTreeSet::new();
     for (path, item) in document["paths"].as_object().expect("paths") {
         for (method, operation) in item.as_object().expect("operations") {
@@ -410,18 +327,13 @@ async fn the_documents_explain_everything_and_load_nothing_from_elsewhere() {
             );
             for (status, documented) in statuses {
                 // Responses shared by many operations are defined among the components.
-                let pointer = documented["$ref"]
-                    .as_str()
-                    .and_then(|at| at.strip_prefix('#'));
+                let pointer = documented["$ref"].as_str().and_then(|at| at.strip_prefix('#'));
                 let shared = pointer.map(|at| document.pointer(at).expect("it is there"));
                 let documented = shared.unwrap_or(documented);
                 if status.starts_with(['4', '5']) {
                     let schema =
                         &documented["content"]["application/problem+json"]["schema"]["$ref"];
-                    assert_eq!(
-                        schema, "#/components/schemas/ProblemBody",
-                        "{name} {status}"
-                    );
+                    assert_eq!(schema, "#/components/schemas/ProblemBody", "{name} {status}");
                 }
             }
             assert!(statuses.contains_key("503"), "{name}");
@@ -457,26 +369,15 @@ async fn the_documents_explain_everything_and_load_nothing_from_elsewhere() {
         "PUT /api/v1/admin/users/{user}/role",
         "POST /api/v1/admin/bookings/import",
     ] {
-        assert!(
-            operations.contains(wanted),
-            "{wanted} is not in the document"
-        );
+        assert!(operations.contains(wanted), "{wanted} is not in the document");
     }
     let problems = app.send(get("/api/docs/problems")).await;
     for code in mesto_api::problem::Code::ALL {
-        assert!(
-            problems.text.contains(&format!("id=\"{}\"", code.as_str())),
-            "{}",
-            code.as_str()
-        );
+        assert!(problems.text.contains(&format!("id=\"{}\"", code.as_str())), "{}", code.as_str());
     }
     let browser = app.send(get("/api/docs/")).await;
     assert_eq!(browser.status, StatusCode::OK, "{browser:?}");
-    assert!(
-        browser
-            .header("content-security-policy")
-            .starts_with("default-src 'self'")
-    );
+    assert!(browser.header("content-security-policy").starts_with("default-src 'self'"));
     assert!(
         !browser.text.contains("http://") && !browser.text.contains("https://"),
         "{}",
@@ -523,11 +424,7 @@ fn the_document_promises_each_call_its_own_problems() {
         ("get", "/api/v1/admin/users", "forbidden", true),
         ("get", "/api/v1/me", "forbidden", false),
     ] {
-        assert_eq!(
-            names(method, path, code),
-            is_named,
-            "{method} {path} {code}"
-        );
+        assert_eq!(names(method, path, code), is_named, "{method} {path} {code}");
     }
     let schemas = document["components"]["schemas"].as_object();
     for (name, schema) in schemas.expect("schemas") {
@@ -548,10 +445,7 @@ async fn the_document_names_the_headers_that_are_sent() {
     let document: Value =
         serde_json::from_str(mesto_api::openapi_document()).expect("the document is JSON");
     let compare = |method: &str, path: &str, response: &Response| {
-        assert!(
-            response.status.is_success(),
-            "{method} {path}: {response:?}"
-        );
+        assert!(response.status.is_success(), "{method} {path}: {response:?}");
         let statuses = &document["paths"][path][method]["responses"];
         let documented = resolve(&document, &statuses[response.status.as_str()]);
         for header in ["ETag", "Location"] {
@@ -560,12 +454,7 @@ async fn the_document_names_the_headers_that_are_sent() {
             assert_eq!(is_named, is_sent, "{header} of {method} {path}");
         }
     };
-    for path in [
-        "/api/v1/me",
-        "/api/v1/bookings",
-        "/api/v1/spaces",
-        "/api/v1/openapi.json",
-    ] {
+    for path in ["/api/v1/me", "/api/v1/bookings", "/api/v1/spaces", "/api/v1/openapi.json"] {
         let response = app.send(get(path).token(&token)).await;
         compare("get", path, &response);
     }

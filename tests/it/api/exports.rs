@@ -25,30 +25,16 @@ async fn with_berlin() -> Fixture {
     let space = app.succeeds(call.json(&space)).await;
     let anna = app.member("anna@example.com").await;
     let rename = json!({"display_name": "Müller; \"Anna\""});
-    app.succeeds(patch("/api/v1/me").token(&anna).json(&rename))
-        .await;
+    app.succeeds(patch("/api/v1/me").token(&anna).json(&rename)).await;
     for (starts_at, ends_at, title) in [
-        (
-            "2026-03-20T22:00:00+01:00",
-            "2026-03-21T00:00:00+01:00",
-            "@all",
-        ),
-        (
-            "2026-03-21T09:00:00+01:00",
-            "2026-03-21T10:00:00+01:00",
-            "1-2",
-        ),
-        (
-            "2026-10-25T02:00:00+01:00",
-            "2026-10-25T04:00:00+01:00",
-            "Night",
-        ),
+        ("2026-03-20T22:00:00+01:00", "2026-03-21T00:00:00+01:00", "@all"),
+        ("2026-03-21T09:00:00+01:00", "2026-03-21T10:00:00+01:00", "1-2"),
+        ("2026-10-25T02:00:00+01:00", "2026-10-25T04:00:00+01:00", "Night"),
     ] {
         let desk = &space["halls"][0]["desks"][0]["id"];
         let body =
             json!({"desk": desk, "starts_at": starts_at, "ends_at": ends_at, "title": title});
-        app.succeeds(post("/api/v1/bookings").token(&anna).json(&body))
-            .await;
+        app.succeeds(post("/api/v1/bookings").token(&anna).json(&body)).await;
     }
     app
 }
@@ -57,8 +43,7 @@ async fn with_berlin() -> Fixture {
 async fn exports_have_names_local_times_and_no_formulas() {
     let app = with_berlin().await;
     let export = async |path: &str| {
-        app.send(get(&format!("/api/v1/admin/exports/{path}")).token(OPERATOR))
-            .await
+        app.send(get(&format!("/api/v1/admin/exports/{path}")).token(OPERATOR)).await
     };
     let rows = async |path: &str| {
         Vec::from_iter(export(path).await.text.lines().skip(1).map(str::to_owned))
@@ -66,10 +51,7 @@ async fn exports_have_names_local_times_and_no_formulas() {
     let anna = r#"anna@example.com,"Müller; ""Anna""""#;
 
     let desks = export("desks?space=berlin&separator=semicolon").await;
-    assert_eq!(
-        desks.header("content-disposition"),
-        "attachment; filename=\"desks-berlin.csv\""
-    );
+    assert_eq!(desks.header("content-disposition"), "attachment; filename=\"desks-berlin.csv\"");
     assert_eq!(
         desks.text,
         "\u{feff}hall;label;zone;kind;capacity;features;x;y\r\n'=Loft;'007;;desk;;\"monitor, window\";100;100\r\n'=Loft;Orion;;room;6;;500;500\r\n"
@@ -83,49 +65,26 @@ async fn exports_have_names_local_times_and_no_formulas() {
         ]
     );
     assert_eq!(rows("bookings?until=2026-03-20").await.len(), 1);
-    assert_eq!(
-        rows("usage?month=2026-10").await,
-        [format!("2026-10,{anna},,0,0,0,0,0,0,120")]
-    );
+    assert_eq!(rows("usage?month=2026-10").await, [format!("2026-10,{anna},,0,0,0,0,0,0,120")]);
     assert!(export("usage?format=xlsx").await.text.starts_with("PK"));
     for path in ["guests", "desks?space=moon"] {
         export(path).await.is_problem(404, "not_found");
     }
-    for query in [
-        "format=pdf",
-        "from=soon",
-        "from=2026-03-02&until=2026-03-01",
-    ] {
-        export(&format!("bookings?{query}"))
-            .await
-            .is_problem(400, "invalid_query");
+    for query in ["format=pdf", "from=soon", "from=2026-03-02&until=2026-03-01"] {
+        export(&format!("bookings?{query}")).await.is_problem(400, "invalid_query");
     }
 }
 
 #[tokio::test]
 async fn an_export_imports_again_unchanged() {
     let app = with_berlin().await;
-    let berlin = Selection {
-        space: Some("berlin".into()),
-        ..Selection::default()
-    };
-    for (subject, rows) in [
-        (Subject::Members, 1),
-        (Subject::Desks, 2),
-        (Subject::Bookings, 3),
-    ] {
+    let berlin = Selection { space: Some("berlin".into()), ..Selection::default() };
+    for (subject, rows) in [(Subject::Members, 1), (Subject::Desks, 2), (Subject::Bookings, 3)] {
         for format in [Format::Csv { separator: ',' }, Format::Xlsx] {
-            let export = app
-                .service
-                .export_list(&Admin::Operator, subject, format, &berlin);
+            let export = app.service.export_list(&Admin::Operator, subject, format, &berlin);
             let file = export.await.expect("an export").value;
-            let call = post(&format!(
-                "/api/v1/admin/imports/{}?space=berlin",
-                subject.name()
-            ));
-            let call = call
-                .token(OPERATOR)
-                .header("content-type", file.content_type);
+            let call = post(&format!("/api/v1/admin/imports/{}?space=berlin", subject.name()));
+            let call = call.token(OPERATOR).header("content-type", file.content_type);
             let result = app.succeeds(call.bare_body(&file.bytes)).await;
             assert_eq!(
                 (&result["rows"], &result["unchanged"]),

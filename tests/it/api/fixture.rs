@@ -75,13 +75,7 @@ impl Fixture {
         password_cost: PasswordCost,
     ) -> Self {
         let replica = Arc::new(LocalReplica::new(Arc::new(leader.clone())));
-        Self::over(
-            (Arc::clone(&replica), replica),
-            clock,
-            1,
-            limits,
-            password_cost,
-        )
+        Self::over((Arc::clone(&replica), replica), clock, 1, limits, password_cost)
     }
 
     /// A node whose service reaches its replica through a wrapper.
@@ -91,13 +85,7 @@ impl Fixture {
     ) -> Self {
         let clock = ManualClock::new(START_MS);
         let replica = Arc::new(LocalReplica::new(Arc::new(clock.clone())));
-        Self::over(
-            (Arc::clone(&replica), wrap(replica)),
-            clock,
-            1,
-            limits,
-            PasswordCost::LEAST,
-        )
+        Self::over((Arc::clone(&replica), wrap(replica)), clock, 1, limits, PasswordCost::LEAST)
     }
 
     /// Another node of the same cluster, with its own random numbers.
@@ -138,13 +126,7 @@ impl Fixture {
             mesto_api::Settings::default(),
             mesto_pages::Site::default(),
         );
-        Self {
-            router,
-            service,
-            replica,
-            clock,
-            mail_queue,
-        }
+        Self { router, service, replica, clock, mail_queue }
     }
 
     /// The token of the oldest queued email, and its recipient.
@@ -161,13 +143,8 @@ impl Fixture {
     }
 
     pub(crate) async fn create_space(&self) {
-        let response = self
-            .send(
-                put("/api/v1/admin/spaces/nevsky")
-                    .token(OPERATOR)
-                    .json(&nevsky()),
-            )
-            .await;
+        let response =
+            self.send(put("/api/v1/admin/spaces/nevsky").token(OPERATOR).json(&nevsky())).await;
         assert_eq!(response.status, StatusCode::CREATED, "{response:?}");
     }
 
@@ -176,27 +153,15 @@ impl Fixture {
         if let Some(headers) = request.headers_mut() {
             *headers = call.headers;
         }
-        let request = request
-            .body(Body::from(call.body))
-            .expect("the tests make requests that can be sent");
-        let response = self
-            .router
-            .clone()
-            .oneshot(request)
-            .await
-            .expect("the router answers everything");
+        let request =
+            request.body(Body::from(call.body)).expect("the tests make requests that can be sent");
+        let response =
+            self.router.clone().oneshot(request).await.expect("the router answers everything");
         let (parts, body) = response.into_parts();
-        let bytes = to_bytes(body, 16 * 1024 * 1024)
-            .await
-            .expect("the body ends");
+        let bytes = to_bytes(body, 16 * 1024 * 1024).await.expect("the body ends");
         let text = String::from_utf8_lossy(&bytes).into_owned();
         let body = serde_json::from_str(&text).unwrap_or(Value::Null);
-        Response {
-            status: parts.status,
-            headers: parts.headers,
-            body,
-            text,
-        }
+        Response { status: parts.status, headers: parts.headers, body, text }
     }
 
     pub(crate) async fn register(&self, email: &str) {
@@ -216,10 +181,7 @@ impl Fixture {
     /// A new user's access token.
     pub(crate) async fn member(&self, email: &str) -> String {
         self.register(email).await;
-        self.sign_in(email).await["access_token"]
-            .as_str()
-            .expect("a token")
-            .to_owned()
+        self.sign_in(email).await["access_token"].as_str().expect("a token").to_owned()
     }
 
     /// Creates a user with the front desk role in a space, and returns their access token.
@@ -236,10 +198,7 @@ impl Fixture {
     /// An access token of a new session.
     pub(crate) async fn access(&self, email: &str) -> String {
         let session = self.sign_in(email).await;
-        session["access_token"]
-            .as_str()
-            .expect("a token")
-            .to_owned()
+        session["access_token"].as_str().expect("a token").to_owned()
     }
 
     pub(crate) async fn admin(&self, email: &str) -> String {
@@ -248,29 +207,19 @@ impl Fixture {
             .token(OPERATOR)
             .json(&json!({"role": "admin"}));
         assert_eq!(self.send(role).await.status, StatusCode::OK);
-        self.sign_in(email).await["access_token"]
-            .as_str()
-            .expect("a token")
-            .to_owned()
+        self.sign_in(email).await["access_token"].as_str().expect("a token").to_owned()
     }
 
     /// The ids of the desks of the first hall, in order of label.
     pub(crate) async fn desks(&self) -> Vec<String> {
         let space = self.send(get("/api/v1/spaces/nevsky")).await.body;
         let desks = space["halls"][0]["desks"].as_array().expect("desks").iter();
-        desks
-            .map(|desk| desk["id"].as_str().expect("an id").to_owned())
-            .collect()
+        desks.map(|desk| desk["id"].as_str().expect("an id").to_owned()).collect()
     }
 
     /// Books from one local time of tomorrow to another.
     pub(crate) async fn book(&self, token: &str, desk: &str, from: &str, to: &str) -> Response {
-        self.send(
-            post("/api/v1/bookings")
-                .token(token)
-                .json(&booking(desk, from, to)),
-        )
-        .await
+        self.send(post("/api/v1/bookings").token(token).json(&booking(desk, from, to))).await
     }
 
     /// Returns the state that clients can see, as one string. A refusal that is remembered under its idempotency key
@@ -312,16 +261,11 @@ impl Fixture {
 
 impl Response {
     pub(crate) fn header(&self, name: &str) -> &str {
-        self.headers
-            .get(name)
-            .and_then(|value| value.to_str().ok())
-            .unwrap_or("")
+        self.headers.get(name).and_then(|value| value.to_str().ok()).unwrap_or("")
     }
 
     pub(crate) fn index(&self) -> u64 {
-        self.header("mesto-index")
-            .parse()
-            .expect("each answer has an index")
+        self.header("mesto-index").parse().expect("each answer has an index")
     }
 
     /// Asserts that this is the problem with this status and code, whole and in its shape.
@@ -332,53 +276,24 @@ impl Response {
             (status, Some(code)),
             "{self:?}"
         );
-        assert_eq!(
-            self.header("content-type"),
-            "application/problem+json",
-            "{self:?}"
-        );
+        assert_eq!(self.header("content-type"), "application/problem+json", "{self:?}");
         assert_eq!(self.body["status"], status, "{self:?}");
-        assert_eq!(
-            self.body["type"],
-            format!("/api/docs/problems#{code}"),
-            "{self:?}"
-        );
-        assert_eq!(
-            self.body["request_id"],
-            self.header("x-request-id"),
-            "{self:?}"
-        );
+        assert_eq!(self.body["type"], format!("/api/docs/problems#{code}"), "{self:?}");
+        assert_eq!(self.body["request_id"], self.header("x-request-id"), "{self:?}");
+        assert!(self.body["title"].is_string() && self.body["detail"].is_string(), "{self:?}");
+        assert!(self.body["retryable"].is_boolean() && self.body["errors"].is_array(), "{self:?}");
         assert!(
-            self.body["title"].is_string() && self.body["detail"].is_string(),
+            matches!(self.body["outcome"].as_str(), Some("not_applied" | "unknown")),
             "{self:?}"
         );
-        assert!(
-            self.body["retryable"].is_boolean() && self.body["errors"].is_array(),
-            "{self:?}"
-        );
-        assert!(
-            matches!(
-                self.body["outcome"].as_str(),
-                Some("not_applied" | "unknown")
-            ),
-            "{self:?}"
-        );
-        assert!(
-            !self.text.contains("panicked") && !self.text.contains(".rs"),
-            "{self:?}"
-        );
+        assert!(!self.text.contains("panicked") && !self.text.contains(".rs"), "{self:?}");
         self.index();
     }
 }
 
 impl Call {
     fn new(method: Method, uri: &str) -> Self {
-        Self {
-            method,
-            uri: uri.to_owned(),
-            headers: HeaderMap::new(),
-            body: Vec::new(),
-        }
+        Self { method, uri: uri.to_owned(), headers: HeaderMap::new(), body: Vec::new() }
     }
 
     pub(crate) fn token(self, token: &str) -> Self {
@@ -395,10 +310,7 @@ impl Call {
 
     pub(crate) fn raw_header(mut self, name: &str, value: &[u8]) -> Self {
         let name: HeaderName = name.parse().expect("a header name");
-        self.headers.append(
-            name,
-            HeaderValue::from_bytes(value).expect("a header value"),
-        );
+        self.headers.append(name, HeaderValue::from_bytes(value).expect("a header value"));
         self
     }
 
@@ -408,8 +320,7 @@ impl Call {
 
     /// A body that says that it is JSON.
     pub(crate) fn body(self, body: &[u8]) -> Self {
-        self.header("content-type", "application/json")
-            .bare_body(body)
+        self.header("content-type", "application/json").bare_body(body)
     }
 
     pub(crate) fn bare_body(mut self, body: &[u8]) -> Self {

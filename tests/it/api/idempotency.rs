@@ -9,16 +9,11 @@ use super::fixture::{Fixture, OPERATOR, at, booking, delete, get, patch, post, p
 #[tokio::test]
 async fn the_same_key_gets_the_same_response() {
     let app = Fixture::with_space().await;
-    let (anna, boris) = (
-        app.member("anna@example.com").await,
-        app.member("boris@example.com").await,
-    );
+    let (anna, boris) =
+        (app.member("anna@example.com").await, app.member("boris@example.com").await);
     let desks = app.desks().await;
     let book = |token: &str, desk: &str| {
-        post("/api/v1/bookings")
-            .token(token)
-            .key("k-1")
-            .json(&booking(desk, "10:00", "11:00"))
+        post("/api/v1/bookings").token(token).key("k-1").json(&booking(desk, "10:00", "11:00"))
     };
     let first = app.send(book(&anna, &desks[0])).await;
     assert_eq!(first.status, StatusCode::CREATED);
@@ -36,43 +31,24 @@ async fn the_same_key_gets_the_same_response() {
         at("10:00"),
         desks[0]
     );
-    let respaced = app
-        .send(
-            post("/api/v1/bookings")
-                .token(&anna)
-                .key("k-1")
-                .body(respaced.as_bytes()),
-        )
-        .await;
+    let respaced =
+        app.send(post("/api/v1/bookings").token(&anna).key("k-1").body(respaced.as_bytes())).await;
     assert_eq!(respaced.body, first.body);
-    app.send(book(&anna, &desks[1]))
-        .await
-        .is_problem(422, "idempotency_key_reused");
-    let elsewhere = post(&format!(
-        "/api/v1/bookings/{}/cancel",
-        first.body["id"].as_str().expect("an id")
-    ))
-    .token(&anna)
-    .key("k-1");
-    app.send(elsewhere)
-        .await
-        .is_problem(422, "idempotency_key_reused");
+    app.send(book(&anna, &desks[1])).await.is_problem(422, "idempotency_key_reused");
+    let elsewhere =
+        post(&format!("/api/v1/bookings/{}/cancel", first.body["id"].as_str().expect("an id")))
+            .token(&anna)
+            .key("k-1");
+    app.send(elsewhere).await.is_problem(422, "idempotency_key_reused");
     // Another user's key is another key; and a refusal is remembered like any answer.
     let refused = app.send(book(&boris, &desks[0])).await;
     refused.is_problem(409, "slot_taken");
-    let cancel = post(&format!(
-        "/api/v1/bookings/{}/cancel",
-        first.body["id"].as_str().expect("an id")
-    ))
-    .token(&anna);
+    let cancel =
+        post(&format!("/api/v1/bookings/{}/cancel", first.body["id"].as_str().expect("an id")))
+            .token(&anna);
     app.send(cancel).await;
-    app.send(book(&boris, &desks[0]))
-        .await
-        .is_problem(409, "slot_taken");
-    assert_eq!(
-        app.book(&boris, &desks[0], "10:00", "11:00").await.status,
-        StatusCode::CREATED
-    );
+    app.send(book(&boris, &desks[0])).await.is_problem(409, "slot_taken");
+    assert_eq!(app.book(&boris, &desks[0], "10:00", "11:00").await.status, StatusCode::CREATED);
 }
 
 #[tokio::test]
@@ -89,20 +65,13 @@ async fn a_lost_response_is_unknown_and_the_same_key_finds_out() {
     app.fail(Some(Fault::AnswerLost));
     let lost = app.send(book()).await;
     lost.is_problem(503, "no_leader");
-    assert_eq!(
-        (&lost.body["outcome"], &lost.body["retryable"]),
-        (&json!("unknown"), &json!(true))
-    );
+    assert_eq!((&lost.body["outcome"], &lost.body["retryable"]), (&json!("unknown"), &json!(true)));
     assert_eq!(lost.header("retry-after"), "1");
     app.fail(None);
     let found = app.send(book()).await;
     assert_eq!(found.status, StatusCode::CREATED, "{found:?}");
     let items = app.send(get("/api/v1/bookings").token(&token)).await.body;
-    assert_eq!(
-        items["items"].as_array().map(Vec::len),
-        Some(1),
-        "booked once"
-    );
+    assert_eq!(items["items"].as_array().map(Vec::len), Some(1), "booked once");
 
     app.fail(Some(Fault::CommandLost));
     let lost = post("/api/v1/bookings")
@@ -130,16 +99,9 @@ async fn a_retry_gets_the_first_response_even_if_the_request_is_no_longer_valid(
     let token = app.member("anna@example.com").await;
     let desks = app.desks().await;
     let booked = app.book(&token, &desks[0], "10:00", "11:00").await;
-    let uri = format!(
-        "/api/v1/bookings/{}",
-        booked.body["id"].as_str().expect("an id")
-    );
-    let lengthen = |key: &str, to: &str| {
-        patch(&uri)
-            .token(&token)
-            .key(key)
-            .json(&json!({"ends_at": at(to)}))
-    };
+    let uri = format!("/api/v1/bookings/{}", booked.body["id"].as_str().expect("an id"));
+    let lengthen =
+        |key: &str, to: &str| patch(&uri).token(&token).key(key).json(&json!({"ends_at": at(to)}));
     let first = app.send(lengthen("longer", "12:00")).await;
     assert_eq!(first.status, StatusCode::OK, "{first:?}");
     let later = json!({"starts_at": at("15:00"), "ends_at": at("16:00")});
@@ -165,20 +127,11 @@ async fn a_retry_gets_the_first_response_though_rights_or_people_are_gone() {
     let boss = app.admin("boss@example.com").await;
     let desks = app.desks().await;
     let booked = app.book(&anna, &desks[0], "10:00", "11:00").await;
-    let uri = format!(
-        "/api/v1/bookings/{}",
-        booked.body["id"].as_str().expect("an id")
-    );
-    let move_it = patch(&uri)
-        .token(&boss)
-        .key("move")
-        .json(&json!({"desk": desks[1]}));
+    let uri = format!("/api/v1/bookings/{}", booked.body["id"].as_str().expect("an id"));
+    let move_it = patch(&uri).token(&boss).key("move").json(&json!({"desk": desks[1]}));
     let import = json!({"space": "nevsky", "bookings":
         [{"user": "anna@example.com", "desk": desks[2], "starts_at": at("15:00")}]});
-    let import = post("/api/v1/admin/bookings/import")
-        .token(OPERATOR)
-        .key("import")
-        .json(&import);
+    let import = post("/api/v1/admin/bookings/import").token(OPERATOR).key("import").json(&import);
     let moved = app.send(move_it.clone()).await;
     assert_eq!(moved.status, StatusCode::OK, "{moved:?}");
     let imported = app.send(import.clone()).await;
@@ -193,10 +146,7 @@ async fn a_retry_gets_the_first_response_though_rights_or_people_are_gone() {
     let again = app.send(move_it).await;
     assert_eq!((again.status, &again.body), (StatusCode::OK, &moved.body));
     let again = app.send(import).await;
-    assert_eq!(
-        (again.status, &again.body),
-        (StatusCode::OK, &imported.body)
-    );
+    assert_eq!((again.status, &again.body), (StatusCode::OK, &imported.body));
 }
 
 /// A request that ends a session also ends the right to repeat it. A client that lost the response still gets it on

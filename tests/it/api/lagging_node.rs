@@ -68,10 +68,7 @@ impl Behind {
         let space = space.expect("the space is there");
         let command = Command::PutSpace {
             space: Some(space.id),
-            details: SpaceDetails {
-                slot_minutes,
-                ..space.details
-            },
+            details: SpaceDetails { slot_minutes, ..space.details },
             expected_revision: None,
         };
         self.unseen(command).await;
@@ -123,8 +120,7 @@ impl Behind {
 
     fn user(&self, email: &str) -> User {
         let email = email.parse().expect("an address");
-        self.leader_sees(|store| query::user_by_email(store, &email))
-            .expect("there is such a user")
+        self.leader_sees(|store| query::user_by_email(store, &email)).expect("there is such a user")
     }
 }
 
@@ -202,10 +198,7 @@ fn app() -> (Fixture, Arc<Behind>) {
         unseen: AtomicUsize::new(0),
         right_ms: Mutex::default(),
     });
-    (
-        seen_from(Arc::clone(&behind) as _, leader, clock, 2),
-        behind,
-    )
+    (seen_from(Arc::clone(&behind) as _, leader, clock, 2), behind)
 }
 
 /// The same cluster, seen from the leader. The node behind never gets to know what is done here.
@@ -240,13 +233,7 @@ fn seen_from(
         mesto_api::Settings::default(),
         mesto_pages::Site::default(),
     );
-    Fixture {
-        mail_queue,
-        router,
-        service,
-        replica: leader,
-        clock,
-    }
+    Fixture { mail_queue, router, service, replica: leader, clock }
 }
 
 #[tokio::test]
@@ -254,9 +241,7 @@ async fn a_session_that_this_node_has_not_heard_of_yet_is_good() {
     let (app, _) = app();
     let token = app.member("anna@example.com").await;
     // Its own state is still without the session; a local read must not make it less signed in.
-    let me = app
-        .send(get("/api/v1/me?consistency=local").token(&token))
-        .await;
+    let me = app.send(get("/api/v1/me?consistency=local").token(&token)).await;
     assert_eq!(me.status, StatusCode::OK, "{me:?}");
     let stale = "/api/v1/spaces?consistency=local&max_staleness_ms=60000";
     app.send(get(stale)).await.is_problem(503, "too_stale");
@@ -301,10 +286,7 @@ async fn a_cancelled_booking_that_cannot_be_shown_is_not_said_to_be_uncancelled(
     ahead.create_space().await;
     let desks = ahead.desks().await;
     let booked = ahead.book(&token, &desks[0], "10:00", "11:00").await;
-    let uri = format!(
-        "/api/v1/bookings/{}",
-        booked.body["id"].as_str().expect("an id")
-    );
+    let uri = format!("/api/v1/bookings/{}", booked.body["id"].as_str().expect("an id"));
     let cancel = || post(&format!("{uri}/cancel")).token(&token).key("k");
     let lost = app.send(cancel()).await;
     lost.is_problem(503, "outcome_unknown");
@@ -331,11 +313,7 @@ async fn a_booking_is_shown_by_a_node_that_has_not_applied_it() {
 #[tokio::test]
 async fn a_space_that_was_put_in_part_is_not_said_to_be_untouched() {
     let (app, behind) = app();
-    let put_it = || {
-        put("/api/v1/admin/spaces/nevsky")
-            .token(OPERATOR)
-            .json(&nevsky())
-    };
+    let put_it = || put("/api/v1/admin/spaces/nevsky").token(OPERATOR).json(&nevsky());
     behind.lose_leader_after(0);
     let nothing = app.send(put_it()).await;
     nothing.is_problem(503, "no_leader");
@@ -354,11 +332,7 @@ async fn a_space_that_was_put_in_part_is_not_said_to_be_untouched() {
     let index = *app.replica.applied().borrow();
     let whole = app.send(put_it()).await;
     assert_eq!(whole.status, StatusCode::OK, "{whole:?}");
-    assert_eq!(
-        *app.replica.applied().borrow(),
-        index,
-        "nothing was left to do"
-    );
+    assert_eq!(*app.replica.applied().borrow(), index, "nothing was left to do");
 }
 
 #[tokio::test]
@@ -390,28 +364,21 @@ async fn an_account_that_was_erased_in_part_is_not_said_to_be_untouched() {
     for day in ["sat", "sun"] {
         space["opening_hours"][day] = json!([["08:00", "22:00"]]);
     }
-    let with_space = put("/api/v1/admin/spaces/nevsky")
-        .token(OPERATOR)
-        .json(&space);
+    let with_space = put("/api/v1/admin/spaces/nevsky").token(OPERATOR).json(&space);
     assert_eq!(app.send(with_space).await.status, StatusCode::CREATED);
     let token = app.member("anna@example.com").await;
     let desks = app.desks().await;
     let rows: Vec<Value> = (0..501)
         .map(|slot| {
             let (day, minute) = (3 + slot / 56, 8 * 60 + slot % 56 * 15);
-            let starts_at = format!(
-                "2026-03-{day:02}T{:02}:{:02}:00+03:00",
-                minute / 60,
-                minute % 60
-            );
+            let starts_at =
+                format!("2026-03-{day:02}T{:02}:{:02}:00+03:00", minute / 60, minute % 60);
             json!({"user": "anna@example.com", "desk": desks[0], "starts_at": starts_at})
         })
         .collect();
     for rows in rows.chunks(500) {
         let import = json!({"space": "nevsky", "bookings": rows});
-        let import = post("/api/v1/admin/bookings/import")
-            .token(OPERATOR)
-            .json(&import);
+        let import = post("/api/v1/admin/bookings/import").token(OPERATOR).json(&import);
         let imported = app.send(import).await;
         assert_eq!(imported.body["accepted"], rows.len(), "{imported:?}");
     }
@@ -431,37 +398,25 @@ async fn a_role_that_was_taken_away_reads_nothing_and_one_that_was_given_counts_
     let boss = app.admin("boss@example.com").await;
     let desks = app.desks().await;
     let booked = app.book(&anna, &desks[0], "10:00", "11:00").await;
-    let uri = format!(
-        "/api/v1/bookings/{}",
-        booked.body["id"].as_str().expect("an id")
-    );
+    let uri = format!("/api/v1/bookings/{}", booked.body["id"].as_str().expect("an id"));
     let seen = app.send(get(&uri).token(&boss)).await;
     assert_eq!(seen.status, StatusCode::OK, "{seen:?}");
-    let role = |role| Command::SetRoleOf {
-        user: behind.user("boss@example.com").id,
-        role,
-    };
+    let role = |role| Command::SetRoleOf { user: behind.user("boss@example.com").id, role };
 
     behind.unseen(role(Role::Member)).await;
-    app.send(get(&uri).token(&boss))
-        .await
-        .is_problem(404, "not_found");
+    app.send(get(&uri).token(&boss)).await.is_problem(404, "not_found");
     behind.unseen(role(Role::Admin)).await;
     let mut body = booking(&desks[1], "10:00", "11:00");
     body["user"] = json!(behind.user("anna@example.com").id.to_string());
     // Nothing has told this node of the role; the state machine knows it, and gets as far as a later rule.
-    let refused = app
-        .send(post("/api/v1/bookings").token(&boss).json(&body))
-        .await;
+    let refused = app.send(post("/api/v1/bookings").token(&boss).json(&body)).await;
     refused.is_problem(409, "user_already_booked");
     behind.unseen(role(Role::Member)).await;
     let move_it = json!({"starts_at": at("12:00")});
     let moved = patch(&uri).token(&boss).json(&move_it);
     app.send(moved).await.is_problem(404, "not_found");
     behind.unseen(role(Role::Admin)).await;
-    let put_it = put("/api/v1/admin/spaces/nevsky")
-        .token(&boss)
-        .json(&nevsky());
+    let put_it = put("/api/v1/admin/spaces/nevsky").token(&boss).json(&nevsky());
     assert_eq!(app.send(put_it.clone()).await.status, StatusCode::OK);
     behind.unseen(role(Role::Member)).await;
     app.send(put_it).await.is_problem(403, "forbidden");
@@ -502,26 +457,14 @@ async fn made_in_between(hall: &str, label: &str) {
     let mut document = nevsky();
     let halls = document["halls"].take();
     document["halls"] = json!([]);
-    let put_it = |body: &Value| {
-        put("/api/v1/admin/spaces/nevsky")
-            .token(OPERATOR)
-            .json(body)
-    };
-    assert_eq!(
-        app.send(put_it(&document)).await.status,
-        StatusCode::CREATED
-    );
+    let put_it = |body: &Value| put("/api/v1/admin/spaces/nevsky").token(OPERATOR).json(body);
+    assert_eq!(app.send(put_it(&document)).await.status, StatusCode::CREATED);
     let space = behind
         .leader_sees(|store| query::space_by_id_or_slug(store, "nevsky"))
         .expect("the space is there");
     let draft = HallDraft {
         name: hall.parse().expect("a name"),
-        plan: Plan {
-            width: 400,
-            height: 200,
-            walls: Vec::new(),
-            labels: Vec::new(),
-        },
+        plan: Plan { width: 400, height: 200, walls: Vec::new(), labels: Vec::new() },
         zones: Vec::new(),
     };
     *behind.overtaking.lock() = vec![Command::PutHall {
@@ -547,17 +490,12 @@ async fn made_in_between(hall: &str, label: &str) {
         names_seen: Default::default(),
     }];
     let desks = document["halls"][0]["desks"].as_array_mut();
-    desks
-        .expect("desks")
-        .push(json!({"label": "A-5", "x": 7, "y": 7}));
+    desks.expect("desks").push(json!({"label": "A-5", "x": 7, "y": 7}));
     let response = app.send(put_it(&document)).await;
     assert_eq!(response.status, StatusCode::OK, "{:?}", response.body);
     let desks = &response.body["halls"][0]["desks"];
     assert_eq!(desks.as_array().map(Vec::len), Some(5), "{desks}");
-    assert_eq!(
-        (&desks[4]["label"], &desks[4]["x"]),
-        (&json!(label), &json!(7))
-    );
+    assert_eq!((&desks[4]["label"], &desks[4]["x"]), (&json!(label), &json!(7)));
 
     *behind.overtaking.lock() = vec![Command::PutHall {
         space: space.id,
@@ -572,9 +510,7 @@ async fn made_in_between(hall: &str, label: &str) {
     }];
     let roof = json!({"name": "roof", "plan": {"width": 9, "height": 9}});
     let create = post("/api/v1/admin/spaces/nevsky/halls").token(OPERATOR);
-    app.send(create.json(&roof))
-        .await
-        .is_problem(409, "name_taken");
+    app.send(create.json(&roof)).await.is_problem(409, "name_taken");
 }
 
 #[tokio::test]
@@ -588,26 +524,17 @@ async fn a_space_that_someone_makes_in_between_is_changed_by_a_put_and_refuses_a
             .details;
         *behind.overtaking.lock() = vec![Command::PutSpace {
             space: None,
-            details: SpaceDetails {
-                slug: "arbat".parse().expect("a slug"),
-                ..details
-            },
+            details: SpaceDetails { slug: "arbat".parse().expect("a slug"), ..details },
             expected_revision: None,
         }];
         let mut document = nevsky();
         document["slug"] = "arbat".into();
-        let call = if is_put {
-            put("/api/v1/admin/spaces/arbat")
-        } else {
-            post("/api/v1/admin/spaces")
-        };
+        let call =
+            if is_put { put("/api/v1/admin/spaces/arbat") } else { post("/api/v1/admin/spaces") };
         let call = call.token(OPERATOR).key("lay-out").json(&document);
         let response = app.send(call.clone()).await;
         let again = app.send(call).await;
-        assert_eq!(
-            (again.status, &again.body["code"]),
-            (response.status, &response.body["code"])
-        );
+        assert_eq!((again.status, &again.body["code"]), (response.status, &response.body["code"]));
         if is_put {
             assert_eq!(response.status, StatusCode::OK, "{:?}", response.body);
             assert_eq!(again.body, response.body);
@@ -628,10 +555,7 @@ async fn a_space_is_renamed_at_the_second_try_and_a_retry_is_told_so() {
     let space = space.expect("the space is there");
     *behind.overtaking.lock() = vec![Command::PutSpace {
         space: Some(space.id),
-        details: SpaceDetails {
-            slot_minutes: 30,
-            ..space.details
-        },
+        details: SpaceDetails { slot_minutes: 30, ..space.details },
         expected_revision: None,
     }];
     let rename = patch("/api/v1/admin/spaces/nevsky")
@@ -645,10 +569,7 @@ async fn a_space_is_renamed_at_the_second_try_and_a_retry_is_told_so() {
         (&json!("fontanka"), &json!(30))
     );
     let retried = app.send(rename).await;
-    assert_eq!(
-        (retried.status, &retried.body),
-        (StatusCode::OK, &renamed.body)
-    );
+    assert_eq!((retried.status, &retried.body), (StatusCode::OK, &renamed.body));
 }
 
 #[tokio::test]
@@ -678,9 +599,6 @@ async fn a_layout_that_broke_off_is_finished_under_its_key_and_answered_as_new()
         let other = app.send(other.json(&changed)).await;
         assert_eq!(other.status, StatusCode::OK);
         let again = app.send(call(&nevsky())).await;
-        assert_eq!(
-            (again.status, &again.body),
-            (StatusCode::CREATED, &other.body)
-        );
+        assert_eq!((again.status, &again.body), (StatusCode::CREATED, &other.body));
     }
 }

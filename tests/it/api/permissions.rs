@@ -53,11 +53,7 @@ const TABLE: &[(&str, &str, &str)] = &[
     ("GET", "/api/v1/me/statements/{month}", "-xxxx-x--"),
     ("GET", "/api/v1/me/team", "-xxxx-x--"),
     ("GET", "/api/v1/me/team/invitations", "-xxxx-x--"),
-    (
-        "POST",
-        "/api/v1/me/team/invitations/{id}/accept",
-        "-xxxx----",
-    ),
+    ("POST", "/api/v1/me/team/invitations/{id}/accept", "-xxxx----"),
     ("DELETE", "/api/v1/me/team/invitations/{id}", "-xxxx----"),
     // No role makes a manager of a team: see `memberships/teams.rs`.
     ("GET", "/api/v1/me/team/bookings", "---------"),
@@ -86,11 +82,7 @@ const TABLE: &[(&str, &str, &str)] = &[
     ("GET", "/api/v1/spaces/{space}", "xxxxxxxxx---"),
     ("GET", "/api/v1/spaces/{space}/availability", "xxxxxxxxx---"),
     ("GET", "/api/v1/spaces/{space}/events", "xxxxxxxxx---"),
-    (
-        "GET",
-        "/api/v1/spaces/{space}/halls/{hall}/image",
-        "xxxxxxxxx---",
-    ),
+    ("GET", "/api/v1/spaces/{space}/halls/{hall}/image", "xxxxxxxxx---"),
     ("GET", "/api/v1/branding/logo", "xxxxxxxxx"),
     ("GET", "/api/v1/spaces/{space}/people", "-xxxx-x--"),
     // Bookings.
@@ -125,11 +117,7 @@ const TABLE: &[(&str, &str, &str)] = &[
     ("DELETE", "/api/v1/bookings/{id}/waive", "--xxxx-x-"),
     ("POST", "/api/v1/bookings/{id}/decline", "--xxxx-x-"),
     ("DELETE", "/api/v1/bookings/{id}/attendance", "-xxxx--x-"),
-    (
-        "POST",
-        "/api/v1/bookings/{id}/attendees/{number}/check-in",
-        "--xxxx-x-",
-    ),
+    ("POST", "/api/v1/bookings/{id}/attendees/{number}/check-in", "--xxxx-x-"),
     ("POST", "/api/v1/spaces/{space}/visitors", "-xxxx--x-"),
     ("GET", "/api/v1/spaces/{space}/visitors", "-xxxx-x--"),
     ("POST", "/api/v1/visitors/{id}/check-in", "-xxxx--x-"),
@@ -160,40 +148,20 @@ const TABLE: &[(&str, &str, &str)] = &[
     ("PATCH", "/api/v1/admin/spaces/{slug}", "----xx--x"),
     ("GET", "/api/v1/admin/spaces/{slug}/export", "----xx--x"),
     ("POST", "/api/v1/admin/spaces/{slug}/halls", "----xx--x"),
-    (
-        "GET",
-        "/api/v1/admin/spaces/{slug}/halls/{hall}",
-        "----xx--x",
-    ),
-    (
-        "PUT",
-        "/api/v1/admin/spaces/{slug}/halls/{hall}",
-        "----xx--x",
-    ),
+    ("GET", "/api/v1/admin/spaces/{slug}/halls/{hall}", "----xx--x"),
+    ("PUT", "/api/v1/admin/spaces/{slug}/halls/{hall}", "----xx--x"),
     ("GET", "/api/v1/admin/desks/{id}", "----xx--x"),
     ("PATCH", "/api/v1/admin/desks/{id}", "----xx--x"),
     ("DELETE", "/api/v1/admin/desks/{id}", "----xx--x"),
     ("POST", "/api/v1/admin/desks/{id}/restore", "----xx--x"),
     ("DELETE", "/api/v1/admin/spaces/{slug}", "----xx--x"),
     ("POST", "/api/v1/admin/spaces/{slug}/restore", "----xx--x"),
-    (
-        "DELETE",
-        "/api/v1/admin/spaces/{slug}/halls/{hall}",
-        "----xx--x",
-    ),
-    (
-        "POST",
-        "/api/v1/admin/spaces/{slug}/halls/{hall}/restore",
-        "----xx--x",
-    ),
+    ("DELETE", "/api/v1/admin/spaces/{slug}/halls/{hall}", "----xx--x"),
+    ("POST", "/api/v1/admin/spaces/{slug}/halls/{hall}/restore", "----xx--x"),
     ("GET", "/api/v1/admin/spaces/{slug}/archived", "----xx--x"),
     ("POST", "/api/v1/admin/spaces/{slug}/blocks", "--x-xx--x"),
     ("GET", "/api/v1/admin/spaces/{slug}/blocks", "--x-xx--x"),
-    (
-        "DELETE",
-        "/api/v1/admin/spaces/{slug}/blocks/{id}",
-        "--x-xx--x",
-    ),
+    ("DELETE", "/api/v1/admin/spaces/{slug}/blocks/{id}", "--x-xx--x"),
     ("GET", "/api/v1/admin/users", "----xx--x"),
     ("GET", "/api/v1/admin/users/{user}", "----xx--x"),
     ("PATCH", "/api/v1/admin/users/{user}", "----xx--x"),
@@ -213,38 +181,18 @@ const TABLE: &[(&str, &str, &str)] = &[
     ("DELETE", "/api/v1/admin/teams/{team}", "----xx--x"),
     ("GET", "/api/v1/admin/users/{user}/passes", "----xx--x"),
     ("POST", "/api/v1/admin/users/{user}/passes", "----xx--x"),
-    (
-        "DELETE",
-        "/api/v1/admin/users/{user}/passes/{pass}",
-        "----xx--x",
-    ),
+    ("DELETE", "/api/v1/admin/users/{user}/passes/{pass}", "----xx--x"),
     ("GET", "/api/v1/admin/identity-providers", "----xx--x"),
     ("POST", "/api/v1/admin/identity-providers", "----xx--x"),
     ("GET", "/api/v1/admin/identity-providers/{id}", "----xx--x"),
-    (
-        "PATCH",
-        "/api/v1/admin/identity-providers/{id}",
-        "----xx--x",
-    ),
-    (
-        "DELETE",
-        "/api/v1/admin/identity-providers/{id}",
-        "----xx--x",
-    ),
+    ("PATCH", "/api/v1/admin/identity-providers/{id}", "----xx--x"),
+    ("DELETE", "/api/v1/admin/identity-providers/{id}", "----xx--x"),
     ("GET", "/api/v1/admin/password-sign-in", "----xx--x"),
     ("PUT", "/api/v1/admin/password-sign-in", "----xx--x"),
-    (
-        "DELETE",
-        "/api/v1/admin/users/{user}/identities",
-        "----xx--x",
-    ),
+    ("DELETE", "/api/v1/admin/users/{user}/identities", "----xx--x"),
     ("GET", "/api/v1/admin/usage", "----xx--x"),
     ("GET", "/api/v1/admin/statements/{month}", "----xx--x"),
-    (
-        "POST",
-        "/api/v1/admin/statements/{month}/close",
-        "----xx--x",
-    ),
+    ("POST", "/api/v1/admin/statements/{month}/close", "----xx--x"),
     ("GET", "/api/v1/admin/exports/{list}", "----xx--x"),
     ("GET", "/api/v1/admin/bookings", "--x-xx--x"),
     ("POST", "/api/v1/admin/bookings/cancel", "--x-xx--x"),
@@ -264,32 +212,16 @@ const TABLE: &[(&str, &str, &str)] = &[
     ("GET", "/api/v1/admin/webhooks/{id}", "----xx--x"),
     ("PATCH", "/api/v1/admin/webhooks/{id}", "----xx--x"),
     ("DELETE", "/api/v1/admin/webhooks/{id}", "----xx--x"),
-    (
-        "POST",
-        "/api/v1/admin/webhooks/{id}/rotate-secret",
-        "----xx--x",
-    ),
+    ("POST", "/api/v1/admin/webhooks/{id}/rotate-secret", "----xx--x"),
     ("POST", "/api/v1/admin/webhooks/{id}/ping", "----xx--x"),
     ("POST", "/api/v1/admin/webhooks/{id}/replay", "----xx--x"),
-    (
-        "POST",
-        "/api/v1/admin/webhooks/{id}/messages/{message}/replay",
-        "----xx--x",
-    ),
+    ("POST", "/api/v1/admin/webhooks/{id}/messages/{message}/replay", "----xx--x"),
     ("GET", "/api/v1/admin/branding", "----xx--x"),
     ("PUT", "/api/v1/admin/branding", "----xx--x"),
     ("PUT", "/api/v1/admin/branding/logo", "----xx--x"),
     ("DELETE", "/api/v1/admin/branding/logo", "----xx--x"),
-    (
-        "PUT",
-        "/api/v1/admin/spaces/{slug}/halls/{hall}/image",
-        "----xx--x",
-    ),
-    (
-        "DELETE",
-        "/api/v1/admin/spaces/{slug}/halls/{hall}/image",
-        "----xx--x",
-    ),
+    ("PUT", "/api/v1/admin/spaces/{slug}/halls/{hall}/image", "----xx--x"),
+    ("DELETE", "/api/v1/admin/spaces/{slug}/halls/{hall}/image", "----xx--x"),
     ("GET", "/api/v1/admin/settings", "----xx--x"),
     ("PATCH", "/api/v1/admin/settings", "----xx--x"),
     ("POST", "/api/v1/admin/invites", "----xx--x"),
@@ -337,15 +269,10 @@ fn every_route_has_its_row() {
             methods.map(move |method| (method.to_uppercase(), path.as_str()))
         })
         .collect();
-    let rows: BTreeSet<(String, &str)> = TABLE
-        .iter()
-        .map(|(method, path, _)| ((*method).to_owned(), *path))
-        .collect();
+    let rows: BTreeSet<(String, &str)> =
+        TABLE.iter().map(|(method, path, _)| ((*method).to_owned(), *path)).collect();
     let missing: Vec<_> = routes.difference(&rows).collect();
-    assert!(
-        missing.is_empty(),
-        "routes without a row in the table: {missing:?}"
-    );
+    assert!(missing.is_empty(), "routes without a row in the table: {missing:?}");
     let stale: Vec<_> = rows.difference(&routes).collect();
     assert!(stale.is_empty(), "rows without a route: {stale:?}");
     assert_eq!(rows.len(), TABLE.len(), "a route has two rows");
@@ -361,9 +288,7 @@ fn every_operation_has_a_name_of_its_own() {
         for (method, operation) in methods.as_object().expect("methods") {
             let name = operation["operationId"].as_str().unwrap_or("");
             let is_plain = name.starts_with(|first: char| first.is_ascii_lowercase())
-                && name
-                    .chars()
-                    .all(|one| one.is_ascii_lowercase() || one == '_')
+                && name.chars().all(|one| one.is_ascii_lowercase() || one == '_')
                 && !name.ends_with('_')
                 && !name.contains("__");
             assert!(is_plain, "{method} {path} is called {name:?}");
@@ -390,17 +315,11 @@ async fn every_route_admits_exactly_the_roles_and_scopes_of_its_row() {
             let gates = ["unauthenticated", "forbidden", "insufficient_scope"];
             let past = !gates.contains(&code);
             if past != (expected == 'x') {
-                wrong.push(format!(
-                    "{method} {path}: {who} got {} {code}",
-                    response.status
-                ));
+                wrong.push(format!("{method} {path}: {who} got {} {code}", response.status));
             }
             let anonymous = *who == "anonymous" && !past;
             if anonymous && response.status != StatusCode::UNAUTHORIZED {
-                wrong.push(format!(
-                    "{method} {path}: anonymous got {}",
-                    response.status
-                ));
+                wrong.push(format!("{method} {path}: anonymous got {}", response.status));
             }
         }
     }
@@ -417,13 +336,7 @@ impl Users {
         let app = Fixture::with_space().await;
         let mut moika = nevsky();
         moika["slug"] = "moika".into();
-        let made = app
-            .send(
-                put("/api/v1/admin/spaces/moika")
-                    .token(OPERATOR)
-                    .json(&moika),
-            )
-            .await;
+        let made = app.send(put("/api/v1/admin/spaces/moika").token(OPERATOR).json(&moika)).await;
         assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
         Self { app }
     }
@@ -451,10 +364,8 @@ impl Users {
                 let scope = who.strip_suffix(" token").expect("a token");
                 let session = self.app.admin(&email).await;
                 let wanted = json!({"name": scope, "scopes": [scope]});
-                let made = self
-                    .app
-                    .send(post("/api/v1/me/tokens").token(&session).json(&wanted))
-                    .await;
+                let made =
+                    self.app.send(post("/api/v1/me/tokens").token(&session).json(&wanted)).await;
                 made.body["token"].as_str().expect("a token").to_owned()
             }
         })
@@ -464,18 +375,10 @@ impl Users {
         let mut space = nevsky();
         (space["slug"], space["rules"]) = ("rooms".into(), json!({"public_requests": true}));
         space["halls"][0]["desks"][0]["kind"] = "room".into();
-        let space = self
-            .app
-            .succeeds(
-                put("/api/v1/admin/spaces/rooms")
-                    .token(OPERATOR)
-                    .json(&space),
-            )
-            .await;
+        let space =
+            self.app.succeeds(put("/api/v1/admin/spaces/rooms").token(OPERATOR).json(&space)).await;
         let wish = json!({"desk": space["halls"][0]["desks"][0]["id"], "starts_at": at("12:00"), "name": "Guest", "email": email});
-        self.app
-            .succeeds(post("/api/v1/spaces/rooms/requests").json(&wish))
-            .await;
+        self.app.succeeds(post("/api/v1/spaces/rooms/requests").json(&wish)).await;
         let mut emails = std::iter::from_fn(|| self.app.take_email());
         emails.find(|(to, _)| to == email).expect("a link").1
     }
@@ -559,12 +462,9 @@ fn body(path: &str) -> Option<Value> {
 /// Exactly the callers who may remove a waitlist entry may also see it.
 #[tokio::test]
 async fn waitlist_entry_is_visible_to_callers_that_may_remove_it() {
-    for (who, may) in [
-        ("member", false),
-        ("desk here", true),
-        ("desk elsewhere", false),
-        ("admin", true),
-    ] {
+    for (who, may) in
+        [("member", false), ("desk here", true), ("desk elsewhere", false), ("admin", true)]
+    {
         let app = Users::new().await.app;
         let anna = app.member("anna@example.com").await;
         let boris = app.member("boris@example.com").await;
@@ -574,20 +474,13 @@ async fn waitlist_entry_is_visible_to_callers_that_may_remove_it() {
         let wait = post("/api/v1/waitlist").token(&boris).json(&wish);
         let wait = app.send(wait).await;
         assert_eq!(wait.status, StatusCode::CREATED, "{wait:?}");
-        let uri = format!(
-            "/api/v1/waitlist/{}",
-            wait.body["id"].as_str().expect("an id")
-        );
+        let uri = format!("/api/v1/waitlist/{}", wait.body["id"].as_str().expect("an id"));
         let users = Users { app };
         let token = users.token(who).await.expect("a token");
         let seen = users.app.send(other("GET", &uri).token(&token)).await;
         let ended = users.app.send(other("DELETE", &uri).token(&token)).await;
         let of = |status: StatusCode| status.is_success();
-        assert_eq!(
-            (of(seen.status), of(ended.status)),
-            (may, may),
-            "{who}: {seen:?} {ended:?}"
-        );
+        assert_eq!((of(seen.status), of(ended.status)), (may, may), "{who}: {seen:?} {ended:?}");
         if !may {
             seen.is_problem(404, "not_found");
             ended.is_problem(404, "not_found");

@@ -67,20 +67,14 @@ async fn revoking_ends_access_tokens_but_no_session_and_no_retry() {
     let wanted = json!({"name": "nightly", "scopes": ["read"]});
     let create = post("/api/v1/me/tokens").key("once").json(&wanted);
     let api_token = done(&app, create.clone().token(token)).await["token"].clone();
-    let caller = other
-        .service
-        .authenticate(token)
-        .await
-        .expect("it is valid");
+    let caller = other.service.authenticate(token).await.expect("it is valid");
 
     done(&app, rotation("signing-key", &json!({}))).await;
     done(&app, rotation("signing-key", &json!({"revoke": true}))).await;
     for node in [&app, &other] {
         me(node, token).await.is_problem(401, "token_expired");
     }
-    let read = other
-        .service
-        .me(&caller, mesto_service::Consistency::Linearizable);
+    let read = other.service.me(&caller, mesto_service::Consistency::Linearizable);
     assert!(read.await.is_err(), "a node that was behind checks again");
     assert_eq!(audited(&app, "access_tokens_revoked").await, 1);
 

@@ -81,9 +81,8 @@ impl Taken {
 
     /// As a receiver checks it who has read the convention and nothing of ours.
     fn is_signed_with(&self, secret: &str) -> bool {
-        let key = STANDARD
-            .decode(secret.strip_prefix("whsec_").expect("the prefix"))
-            .expect("Base64");
+        let key =
+            STANDARD.decode(secret.strip_prefix("whsec_").expect("the prefix")).expect("Base64");
         let mut mac = Hmac::<Sha256>::new_from_slice(&key).expect("a key");
         mac.update(self.id().as_bytes());
         mac.update(b".");
@@ -155,10 +154,7 @@ impl Leader {
 
     fn with(app: &Fixture, client: HttpWebhookClient) -> Self {
         let (stop, stopped) = watch::channel(false);
-        let dispatcher = Dispatcher {
-            service: Arc::clone(&app.service),
-            client: Arc::new(client),
-        };
+        let dispatcher = Dispatcher { service: Arc::clone(&app.service), client: Arc::new(client) };
         let task = tokio::spawn(dispatcher.run(stopped));
         Self { stop, task }
     }
@@ -206,9 +202,7 @@ fn text(response: &Response, field: &str) -> String {
 async fn settled(app: &Fixture, id: &str, what: &str, holds: impl Fn(&Value) -> bool) -> Value {
     let mut seen = Value::Null;
     for _ in 0..1_000 {
-        let response = app
-            .send(get(&format!("{HOOKS}/{id}")).token(OPERATOR))
-            .await;
+        let response = app.send(get(&format!("{HOOKS}/{id}")).token(OPERATOR)).await;
         assert_eq!(response.status, StatusCode::OK, "{response:?}");
         seen = response.body;
         if holds(&seen) {
@@ -271,17 +265,11 @@ async fn events_about_memberships_go_only_to_a_webhook_that_names_them() {
     let anna = app.member("anna@example.com").await;
     let (all, passes) = (Receiver::start().await, Receiver::start().await);
     make(&app, json!({"url": all.url})).await;
-    make(
-        &app,
-        json!({"url": passes.url, "events": ["pass_given", "booked"]}),
-    )
-    .await;
+    make(&app, json!({"url": passes.url, "events": ["pass_given", "booked"]})).await;
     let leader = Leader::begin(&app);
     let pass = post("/api/v1/admin/users/anna@example.com/passes").token(OPERATOR);
-    app.succeeds(pass.json(&json!({"unit": "days", "amount": 1})))
-        .await;
-    app.book(&anna, &app.desks().await[0], "10:00", "12:00")
-        .await;
+    app.succeeds(pass.json(&json!({"unit": "days", "amount": 1}))).await;
+    app.book(&anna, &app.desks().await[0], "10:00", "12:00").await;
     all.has_taken(1).await;
     passes.has_taken(2).await;
     leader.end().await;
@@ -329,11 +317,7 @@ async fn a_leader_that_dies_loses_nothing_and_repeats_under_the_same_id() {
         copies.push(message);
     }
     assert_eq!(first, wanted, "each, and in order");
-    assert_eq!(
-        before,
-        9 + 2 + 3,
-        "the first five went before they were decided"
-    );
+    assert_eq!(before, 9 + 2 + 3, "the first five went before they were decided");
     for copies in bodies.values() {
         assert!(copies.windows(2).all(|pair| pair[0].body == pair[1].body));
     }
@@ -369,10 +353,7 @@ async fn failing_receiver_is_retried_and_then_given_up() {
     assert!(seen["failing"].is_null(), "{seen}");
 
     // Too many tries: it is disabled, and goes on there once it is switched on.
-    receiver
-        .responses
-        .lock()
-        .extend([unavailable; MAX_ATTEMPTS as usize]);
+    receiver.responses.lock().extend([unavailable; MAX_ATTEMPTS as usize]);
     app.book(&anna, &desks[0], "11:00", "12:00").await;
     app.book(&anna, &desks[0], "12:00", "13:00").await;
     for tries in 1..MAX_ATTEMPTS {
@@ -417,10 +398,7 @@ async fn deliveries_can_be_replayed_and_a_ping_sent_at_any_time() {
     assert_eq!(pinged.status, StatusCode::ACCEPTED, "{pinged:?}");
     receiver.has_taken(3).await;
     let ping = receiver.taken.lock()[2].clone();
-    assert_eq!(
-        (ping.kind(), ping.id()),
-        ("ping".to_owned(), text(&pinged, "message"))
-    );
+    assert_eq!((ping.kind(), ping.id()), ("ping".to_owned(), text(&pinged, "message")));
     assert_eq!(ping.json()["data"]["webhook"], id);
     settled(&app, &id, "three", |hook| hook["delivered"] == 3).await;
 
@@ -454,18 +432,14 @@ async fn a_new_secret_takes_over_while_the_old_one_still_signs() {
     let app = Fixture::with_space().await;
     let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
     let receiver = Receiver::start().await;
-    let call = post(HOOKS)
-        .token(OPERATOR)
-        .json(&json!({"url": receiver.url}));
+    let call = post(HOOKS).token(OPERATOR).json(&json!({"url": receiver.url}));
     let made = app.send(call.clone().key("once")).await;
     let again = app.send(call.clone().key("once")).await;
     assert_eq!(made.body, again.body, "a retry is told the same");
     let (id, old) = (text(&made, "id"), text(&made, "secret"));
     let uri = format!("{HOOKS}/{id}");
     let rotate = post(&format!("{uri}/rotate-secret")).token(OPERATOR);
-    let rotated = app
-        .send(rotate.clone().json(&json!({"overlap_hours": 2})))
-        .await;
+    let rotated = app.send(rotate.clone().json(&json!({"overlap_hours": 2}))).await;
     assert_eq!(rotated.status, StatusCode::OK, "{rotated:?}");
     let new = text(&rotated, "secret");
     assert_ne!(old, new);
@@ -509,9 +483,7 @@ async fn a_new_webhook_key_ends_the_old_secrets() {
 async fn webhooks_are_made_changed_and_removed_by_administrators() {
     let app = Fixture::with_space().await;
     let anna = app.member("anna@example.com").await;
-    let refused = post(HOOKS)
-        .token(&anna)
-        .json(&json!({"url": "https://example.com"}));
+    let refused = post(HOOKS).token(&anna).json(&json!({"url": "https://example.com"}));
     app.send(refused).await.is_problem(403, "forbidden");
     for (body, pointer) in [
         (json!({"url": "example.com"}), "/url"),
@@ -519,29 +491,14 @@ async fn webhooks_are_made_changed_and_removed_by_administrators() {
         (json!({"url": "https://exa\u{430}mple.com"}), "/url"),
         (json!({"url": "ftp://example.com"}), "/url"),
         (json!({"url": "https:///in"}), "/url"),
-        (
-            json!({"url": "https://example.com", "events": ["session_opened"]}),
-            "/events",
-        ),
-        (
-            json!({"url": "https://example.com", "events": []}),
-            "/events",
-        ),
-        (
-            json!({"url": "https://example.com", "space": "nowhere"}),
-            "/space",
-        ),
-        (
-            json!({"url": "https://example.com", "secret": "mine"}),
-            "/secret",
-        ),
+        (json!({"url": "https://example.com", "events": ["session_opened"]}), "/events"),
+        (json!({"url": "https://example.com", "events": []}), "/events"),
+        (json!({"url": "https://example.com", "space": "nowhere"}), "/space"),
+        (json!({"url": "https://example.com", "secret": "mine"}), "/secret"),
     ] {
         let response = app.send(post(HOOKS).token(OPERATOR).json(&body)).await;
         response.is_problem(422, "invalid_fields");
-        assert_eq!(
-            response.body["errors"][0]["pointer"], pointer,
-            "{response:?}"
-        );
+        assert_eq!(response.body["errors"][0]["pointer"], pointer, "{response:?}");
     }
     // The operator has allowed this machine, and no other private address.
     let never = [
@@ -570,48 +527,24 @@ async fn webhooks_are_made_changed_and_removed_by_administrators() {
     let change = |body: Value| patch(&uri).token(OPERATOR).json(&body);
     let stale = change(json!({"enabled": false})).header("if-match", "\"v7\"");
     app.send(stale).await.is_problem(412, "version_mismatch");
-    let changed = app
-        .send(change(json!({"enabled": false, "events": null})))
-        .await;
+    let changed = app.send(change(json!({"enabled": false, "events": null}))).await;
     assert_eq!(changed.body["state"], "paused", "{changed:?}");
     assert!(changed.body["events"].is_null());
     assert_eq!(changed.header("etag"), "\"v2\"");
     let nothing = app.send(change(json!({}))).await;
     assert_eq!(nothing.body["state"], "paused", "{nothing:?}");
     for number in 1..32 {
-        make(
-            &app,
-            json!({"url": format!("https://example.com/{number}")}),
-        )
-        .await;
+        make(&app, json!({"url": format!("https://example.com/{number}")})).await;
     }
-    let more = post(HOOKS)
-        .token(OPERATOR)
-        .json(&json!({"url": "https://example.com"}));
+    let more = post(HOOKS).token(OPERATOR).json(&json!({"url": "https://example.com"}));
     app.send(more).await.is_problem(409, "full");
-    let page = app
-        .send(get(&format!("{HOOKS}?limit=30")).token(OPERATOR))
-        .await;
+    let page = app.send(get(&format!("{HOOKS}?limit=30")).token(OPERATOR)).await;
     let next = page.body["next_cursor"].as_str().expect("more");
-    let rest = app
-        .send(get(&format!("{HOOKS}?cursor={next}")).token(OPERATOR))
-        .await;
-    assert_eq!(
-        rest.body["items"].as_array().map(Vec::len),
-        Some(2),
-        "{rest:?}"
-    );
+    let rest = app.send(get(&format!("{HOOKS}?cursor={next}")).token(OPERATOR)).await;
+    assert_eq!(rest.body["items"].as_array().map(Vec::len), Some(2), "{rest:?}");
     let gone = app.send(delete(&uri).token(OPERATOR)).await;
     assert_eq!(gone.status, StatusCode::NO_CONTENT, "{gone:?}");
-    app.send(get(&uri).token(OPERATOR))
-        .await
-        .is_problem(404, "not_found");
-    let audit = app
-        .send(get("/api/v1/admin/audit?kind=webhook_removed").token(OPERATOR))
-        .await;
-    assert_eq!(
-        audit.body["items"].as_array().map(Vec::len),
-        Some(1),
-        "{audit:?}"
-    );
+    app.send(get(&uri).token(OPERATOR)).await.is_problem(404, "not_found");
+    let audit = app.send(get("/api/v1/admin/audit?kind=webhook_removed").token(OPERATOR)).await;
+    assert_eq!(audit.body["items"].as_array().map(Vec::len), Some(1), "{audit:?}");
 }

@@ -27,14 +27,8 @@ async fn send(
 async fn closed_cluster() -> Cluster {
     let cluster = Cluster::prepare(1, "").begin().await;
     let closed = json!({"registration": {"policy": "invitation"}});
-    let response = send(
-        &cluster,
-        Method::PATCH,
-        "/admin/settings",
-        Some(OPERATOR),
-        Some(&closed),
-    )
-    .await;
+    let response =
+        send(&cluster, Method::PATCH, "/admin/settings", Some(OPERATOR), Some(&closed)).await;
     assert_eq!(response.status, 200, "{response:?}");
     cluster
 }
@@ -80,31 +74,18 @@ async fn an_administrator_is_created_and_rescued() {
     let second = second.trim_end();
     assert_eq!(cluster.get(1, "/me", token).await.status, 401);
     assert_ne!(sign_in(&cluster, second).await.status, 201);
-    assert!(
-        cluster
-            .done(&["admin", "reset-totp", ANNA])
-            .contains("is off")
-    );
-    assert!(
-        cluster
-            .done(&["admin", "reset-totp", ANNA])
-            .contains("has no")
-    );
+    assert!(cluster.done(&["admin", "reset-totp", ANNA]).contains("is off"));
+    assert!(cluster.done(&["admin", "reset-totp", ANNA]).contains("has no"));
     assert_eq!(sign_in(&cluster, first).await.status, 401);
     assert_eq!(sign_in(&cluster, second).await.status, 201);
 
     let reset = ["admin", "reset-password", ANNA, "--password-stdin"];
     let chosen = " with spaces, и по-русски ";
     let output = with_input(&cluster, &reset, &format!("{chosen}\r\n"));
-    assert!(
-        output.status.success() && output.stdout.is_empty(),
-        "{output:?}"
-    );
+    assert!(output.status.success() && output.stdout.is_empty(), "{output:?}");
     assert_eq!(sign_in(&cluster, chosen).await.status, 201);
 
-    let audit = cluster
-        .get(1, "/admin/audit?actor=operator", OPERATOR)
-        .await;
+    let audit = cluster.get(1, "/admin/audit?actor=operator", OPERATOR).await;
     for kind in ["invite_made", "password_changed", "second_factor_off"] {
         assert!(audit.body.to_string().contains(kind), "{kind}: {audit:?}");
     }
@@ -117,11 +98,7 @@ async fn an_administrator_is_created_and_rescued() {
 #[tokio::test(flavor = "multi_thread")]
 async fn an_invitation_link_has_the_public_url_that_the_cluster_stores() {
     let cluster = closed_cluster().await;
-    cluster.done(&[
-        "config",
-        "set",
-        "mail.public_url=https://desks.example.com/",
-    ]);
+    cluster.done(&["config", "set", "mail.public_url=https://desks.example.com/"]);
     let link = cluster.done(&["admin", "invite", ANNA]);
     let path = link.strip_prefix("https://desks.example.com/");
     assert!(path.is_some_and(|it| !it.starts_with('/')), "{link}");
@@ -156,11 +133,7 @@ async fn an_invitation_link_fills_in_the_form_for_one_address() {
 async fn a_refused_command_names_the_cause_and_leaves_nothing() {
     let cluster = closed_cluster().await;
     let create = ["admin", "create", ANNA, "--password-stdin"];
-    for (input, cause) in [
-        ("", "one line"),
-        ("one\ntwo\n", "one line"),
-        ("tiny\n", "/password"),
-    ] {
+    for (input, cause) in [("", "one line"), ("one\ntwo\n", "one line"), ("tiny\n", "/password")] {
         let error = error_of(with_input(&cluster, &create, input));
         assert!(error.contains(cause) && !error.contains("tiny"), "{error}");
     }
@@ -177,10 +150,7 @@ async fn a_refused_command_names_the_cause_and_leaves_nothing() {
     stranger.env("MESTO_OPERATOR_TOKEN", OPERATOR.to_uppercase());
     assert!(error_of(stranger.output().expect("mesto runs")).contains("401"));
     for list in ["/admin/users", "/admin/invites"] {
-        assert_eq!(
-            cluster.get(1, list, OPERATOR).await.body["items"],
-            json!([])
-        );
+        assert_eq!(cluster.get(1, list, OPERATOR).await.body["items"], json!([]));
     }
 }
 
@@ -192,16 +162,10 @@ async fn invite_and_grant_warn_of_an_unverified_address() {
     let invited = error_of(with_input(&cluster, &["admin", "invite", ANNA], ""));
     let granted = with_input(&cluster, &["admin", "grant", ANNA], "");
     assert!(granted.status.success(), "{granted:?}");
-    assert_eq!(
-        granted.stdout,
-        format!("{ANNA} has the role admin\n").as_bytes()
-    );
+    assert_eq!(granted.stdout, format!("{ANNA} has the role admin\n").as_bytes());
     let remedy = format!("`mesto admin reset-password {ANNA} --take-over`");
     for said in [invited, String::from_utf8(granted.stderr).expect("UTF-8")] {
-        assert!(
-            said.contains("is unverified") && said.contains(&remedy),
-            "{said}"
-        );
+        assert!(said.contains("is unverified") && said.contains(&remedy), "{said}");
     }
     let password = cluster.done(&["admin", "reset-password", ANNA, "--take-over"]);
     assert_eq!(sign_in(&cluster, PASSWORD).await.status, 401);

@@ -15,79 +15,35 @@ async fn a_booking_is_made_contested_cancelled_and_remembered_on_any_node() {
     let boris = cluster.person("boris").await;
     let cell = cluster.cells("house", 1, &anna.token).await[0].clone();
 
-    let booked = cluster
-        .book(1, &anna, &cell, None)
-        .await
-        .expect("a response");
+    let booked = cluster.book(1, &anna, &cell, None).await.expect("a response");
     assert_eq!(booked.status, 201, "{booked:?}");
     let id = booked.body["id"].as_str().expect("an id").to_owned();
     assert!(id.starts_with("bkg_"), "{id}");
 
-    let late = cluster
-        .book(2, &boris, &cell, None)
-        .await
-        .expect("a response");
-    assert_eq!(
-        (late.status.as_u16(), late.code()),
-        (409, "slot_taken"),
-        "{late:?}"
-    );
-    assert!(
-        !late.body["alternatives"]
-            .as_array()
-            .expect("alternatives")
-            .is_empty(),
-        "{late:?}"
-    );
+    let late = cluster.book(2, &boris, &cell, None).await.expect("a response");
+    assert_eq!((late.status.as_u16(), late.code()), (409, "slot_taken"), "{late:?}");
+    assert!(!late.body["alternatives"].as_array().expect("alternatives").is_empty(), "{late:?}");
     let again = cluster.cells("house", 1, &boris.token).await;
-    let elsewhere = again
-        .iter()
-        .find(|other| other.starts_at == cell.starts_at)
-        .expect("another desk");
-    let twice = cluster
-        .book(3, &anna, elsewhere, None)
-        .await
-        .expect("a response");
-    assert_eq!(
-        (twice.status.as_u16(), twice.code()),
-        (409, "user_already_booked"),
-        "{twice:?}"
-    );
+    let elsewhere =
+        again.iter().find(|other| other.starts_at == cell.starts_at).expect("another desk");
+    let twice = cluster.book(3, &anna, elsewhere, None).await.expect("a response");
+    assert_eq!((twice.status.as_u16(), twice.code()), (409, "user_already_booked"), "{twice:?}");
 
-    let hidden = cluster
-        .get(2, &format!("/bookings/{id}"), &boris.token)
-        .await;
-    assert_eq!(
-        (hidden.status.as_u16(), hidden.code()),
-        (404, "not_found"),
-        "{hidden:?}"
-    );
-    let seen = cluster
-        .get(3, &format!("/bookings/{id}"), &anna.token)
-        .await;
+    let hidden = cluster.get(2, &format!("/bookings/{id}"), &boris.token).await;
+    assert_eq!((hidden.status.as_u16(), hidden.code()), (404, "not_found"), "{hidden:?}");
+    let seen = cluster.get(3, &format!("/bookings/{id}"), &anna.token).await;
     assert_eq!(seen.body["status"], "active", "{seen:?}");
 
-    let cancelled = cluster
-        .post(
-            3,
-            &format!("/bookings/{id}/cancel"),
-            &anna.token,
-            &json!({}),
-        )
-        .await;
+    let cancelled =
+        cluster.post(3, &format!("/bookings/{id}/cancel"), &anna.token, &json!({})).await;
     assert_eq!(
         (cancelled.status.as_u16(), &cancelled.body["status"]),
         (200, &json!("cancelled")),
         "{cancelled:?}"
     );
-    let free = cluster
-        .book(2, &boris, &cell, None)
-        .await
-        .expect("a response");
+    let free = cluster.book(2, &boris, &cell, None).await.expect("a response");
     assert_eq!(free.status, 201, "{free:?}");
-    let history = cluster
-        .get(1, "/bookings?status=cancelled", &anna.token)
-        .await;
+    let history = cluster.get(1, "/bookings?status=cancelled", &anna.token).await;
     assert_eq!(history.body["items"][0]["id"], id.as_str(), "{history:?}");
     assert_eq!(cluster.active(2, &boris).await.len(), 1);
     cluster.converge().await;
@@ -101,10 +57,7 @@ async fn sixty_four_clients_want_the_same_twenty_cells() {
     let cells = cluster.cells("house", 2, &people[0].token).await;
     let first = cells[0].starts_at.clone();
     // Twenty desks at one time: nobody can hold two of them, everybody tries every one.
-    let wanted: Vec<_> = cells
-        .into_iter()
-        .filter(|cell| cell.starts_at == first)
-        .collect();
+    let wanted: Vec<_> = cells.into_iter().filter(|cell| cell.starts_at == first).collect();
     assert_eq!(wanted.len(), 20);
     let tries = people.iter().enumerate().map(|(number, person)| {
         let (cluster, wanted) = (&cluster, &wanted);
@@ -113,10 +66,7 @@ async fn sixty_four_clients_want_the_same_twenty_cells() {
             for step in 0..wanted.len() {
                 let cell = &wanted[(number + step) % wanted.len()];
                 let node = (number + step) as u64 % 3 + 1;
-                let response = cluster
-                    .book(node, person, cell, None)
-                    .await
-                    .expect("a response");
+                let response = cluster.book(node, person, cell, None).await.expect("a response");
                 match (response.status.as_u16(), response.code()) {
                     (201, _) => won += 1,
                     (409, "slot_taken" | "user_already_booked") => {}
@@ -147,85 +97,44 @@ async fn a_retry_with_the_same_key_is_answered_as_the_first_time_on_any_node() {
     let anna = cluster.person("anna").await;
     let boris = cluster.person("boris").await;
     let cells = cluster.cells("house", 1, &anna.token).await;
-    let first = cluster
-        .book(1, &anna, &cells[0], Some("key-1"))
-        .await
-        .expect("a response");
+    let first = cluster.book(1, &anna, &cells[0], Some("key-1")).await.expect("a response");
     assert_eq!(first.status, 201, "{first:?}");
     for node in [2, 3, 1] {
-        let again = cluster
-            .book(node, &anna, &cells[0], Some("key-1"))
-            .await
-            .expect("a response");
+        let again = cluster.book(node, &anna, &cells[0], Some("key-1")).await.expect("a response");
         assert_eq!((again.status, &again.body), (first.status, &first.body));
     }
-    let reused = cluster
-        .book(2, &anna, &cells[1], Some("key-1"))
-        .await
-        .expect("a response");
+    let reused = cluster.book(2, &anna, &cells[1], Some("key-1")).await.expect("a response");
     assert_eq!(
         (reused.status.as_u16(), reused.code()),
         (422, "idempotency_key_reused"),
         "{reused:?}"
     );
     // The same key of another person is another key.
-    let theirs = cluster
-        .book(3, &boris, &cells[1], Some("key-1"))
-        .await
-        .expect("a response");
+    let theirs = cluster.book(3, &boris, &cells[1], Some("key-1")).await.expect("a response");
     assert_eq!(theirs.status, 201, "{theirs:?}");
     // A refusal is remembered as well: after the cell is free again, the old key still gets the old answer.
-    let refused = cluster
-        .book(2, &boris, &cells[0], Some("key-2"))
-        .await
-        .expect("a response");
+    let refused = cluster.book(2, &boris, &cells[0], Some("key-2")).await.expect("a response");
     assert_eq!(refused.status, 409, "{refused:?}");
     let id = first.body["id"].as_str().expect("an id");
-    cluster
-        .post(
-            1,
-            &format!("/bookings/{id}/cancel"),
-            &anna.token,
-            &json!({}),
-        )
-        .await;
-    let still = cluster
-        .book(1, &boris, &cells[0], Some("key-2"))
-        .await
-        .expect("a response");
-    assert_eq!(
-        (still.status, still.code()),
-        (refused.status, refused.code())
-    );
+    cluster.post(1, &format!("/bookings/{id}/cancel"), &anna.token, &json!({})).await;
+    let still = cluster.book(1, &boris, &cells[0], Some("key-2")).await.expect("a response");
+    assert_eq!((still.status, still.code()), (refused.status, refused.code()));
     // Two tries at once are one booking.
-    let both = futures_util::future::join_all((0..12).map(|number| {
-        let (cluster, anna, cell) = (&cluster, &anna, &cells[0]);
-        async move {
-            cluster
-                .book(number % 3 + 1, anna, cell, Some("key-3"))
-                .await
-                .expect("a response")
-        }
-    }));
-    let ids: BTreeSet<String> = both
-        .await
-        .iter()
-        .map(|response| response.body["id"].to_string())
-        .collect();
+    let both =
+        futures_util::future::join_all((0..12).map(|number| {
+            let (cluster, anna, cell) = (&cluster, &anna, &cells[0]);
+            async move {
+                cluster.book(number % 3 + 1, anna, cell, Some("key-3")).await.expect("a response")
+            }
+        }));
+    let ids: BTreeSet<String> =
+        both.await.iter().map(|response| response.body["id"].to_string()).collect();
     assert_eq!(ids.len(), 1, "{ids:?}");
     assert_eq!(cluster.active(2, &anna).await.len(), 1);
     // A registration can be retried too, without a second account and without a conflict.
     let account = json!({ "email": "vera@example.org", "password": "a-password-of-vera" });
-    let make = |node| {
-        cluster.call(
-            node,
-            Method::POST,
-            "/users",
-            None,
-            Some("vera"),
-            Some(&account),
-        )
-    };
+    let make =
+        |node| cluster.call(node, Method::POST, "/users", None, Some("vera"), Some(&account));
     let made = make(1).await.expect("a response");
     let remade = make(2).await.expect("a response");
     assert_eq!(made.status, 201, "{made:?}");
@@ -291,15 +200,9 @@ async fn a_request_can_be_followed_through_the_forward() {
     let anna = cluster.person("anna").await;
     let cell = cluster.cells("house", 1, &anna.token).await[0].clone();
     let leader = cluster.leader().await;
-    let follower = cluster
-        .ids()
-        .into_iter()
-        .find(|id| *id != leader)
-        .expect("a follower");
-    let request = cluster
-        .http
-        .post(cluster.url(follower, "/api/v1/bookings"))
-        .bearer_auth(&anna.token);
+    let follower = cluster.ids().into_iter().find(|id| *id != leader).expect("a follower");
+    let request =
+        cluster.http.post(cluster.url(follower, "/api/v1/bookings")).bearer_auth(&anna.token);
     let body = json!({ "desk": cell.desk, "starts_at": cell.starts_at });
     let response = request
         .header("X-Request-Id", "follow-me-42")

@@ -14,10 +14,7 @@ use super::machine::{Machine, first_machine, until};
 fn shipping() -> (Machine, TempDir) {
     let (mut machine, archive) = (Machine::new(), TempDir::new().expect("a folder"));
     machine.set_up("init", 0);
-    let settings = format!(
-        "[mail]\ntransport = 'off'\n[backup]\nto = {:?}\n",
-        archive.path()
-    );
+    let settings = format!("[mail]\ntransport = 'off'\n[backup]\nto = {:?}\n", archive.path());
     let config = machine.read("cluster.toml") + &settings;
     fs::write(machine.path("cluster.toml"), config).expect("our own file");
     machine.serve();
@@ -38,9 +35,7 @@ impl Machine {
     fn copy_to(&self, other: Self) -> Self {
         copy(&self.path(""), &other.path(""));
         let config = self.read("cluster.toml");
-        let config = config
-            .replace(&self.http, &other.http)
-            .replace(&self.peer, &other.peer);
+        let config = config.replace(&self.http, &other.http).replace(&self.peer, &other.peer);
         fs::write(other.path("cluster.toml"), config).expect("our own file");
         other
     }
@@ -58,31 +53,23 @@ impl Machine {
         fs::write(&file, format!("email,name\n{name}@example.org,{name}\n")).expect("our own file");
         self.run(&format!("import members {}", file.display()), 0);
         let applied = self.metric("mesto_raft_applied_index");
-        until("it is shipped", || {
-            self.metric("mesto_backup_index") >= applied
-        });
+        until("it is shipped", || self.metric("mesto_backup_index") >= applied);
     }
 
     /// Restores with these arguments, and returns the names of the members.
     fn restored(&mut self, from: &Path, flags: &str) -> Vec<String> {
         self.kill();
         self.wipe();
-        self.run(
-            format!("restore {} --copy {flags}", from.display()).trim_end(),
-            0,
-        );
+        self.run(format!("restore {} --copy {flags}", from.display()).trim_end(), 0);
         self.serve();
         until("it serves", || self.is_ready());
         let response = self.get_as_operator("/api/v1/admin/users");
         let (_, body) = response.split_once("\r\n\r\n").expect("a body");
         let users: Value = serde_json::from_str(body).expect("JSON");
         let users = users["items"].as_array().expect("users").iter();
-        let mut names = Vec::from_iter(users.map(|it| {
-            it["email"]
-                .as_str()
-                .expect("an address")
-                .replace("@example.org", "")
-        }));
+        let mut names = Vec::from_iter(
+            users.map(|it| it["email"].as_str().expect("an address").replace("@example.org", "")),
+        );
         names.sort();
         names
     }
@@ -118,9 +105,7 @@ fn an_old_machine_that_was_only_switched_on_does_not_win_a_restore() {
     old.serve();
     until("it serves", || old.is_ready());
     let applied = old.metric("mesto_raft_applied_index");
-    until("it has shipped its election", || {
-        old.metric("mesto_backup_index") >= applied
-    });
+    until("it has shipped its election", || old.metric("mesto_backup_index") >= applied);
     old.kill();
     let refusal = old.run(&format!("restore {}", archive.path().display()), 1);
     assert!(refusal.contains("name the folder"), "{refusal}");
@@ -133,20 +118,12 @@ fn a_single_node_that_has_moved_goes_back_to_its_folder() {
     new.serve();
     new.add_member("moved");
     let (http, peer) = (&new.http, &new.peer);
-    new.run(
-        &format!("cluster update-node --id 1 --http {http} --peer {peer}"),
-        0,
-    );
+    new.run(&format!("cluster update-node --id 1 --http {http} --peer {peer}"), 0);
     new.await_log("goes on in another folder");
-    until("it is back", || {
-        new.read("data/backup-branch").contains("\"origin\":null")
-    });
+    until("it is back", || new.read("data/backup-branch").contains("\"origin\":null"));
     new.add_member("recorded");
     new.run("doctor", 0);
-    assert_eq!(
-        new.restored(archive.path(), ""),
-        ["first", "moved", "recorded"]
-    );
+    assert_eq!(new.restored(archive.path(), ""), ["first", "moved", "recorded"]);
 }
 
 #[test]
@@ -207,10 +184,7 @@ fn two_writers_in_one_folder_are_told_apart_by_a_restore_and_by_the_writers() {
     assert!(refusal.contains("--branch 2"), "{refusal}");
     let mut branches = [1, 2].map(|it| twin.restored(&folder, &format!("--branch {it}")));
     branches.sort();
-    assert_eq!(
-        branches,
-        [&["first", "original", "second"][..], &["first", "twin"]]
-    );
+    assert_eq!(branches, [&["first", "original", "second"][..], &["first", "twin"]]);
     let own = twin.restored(&folders(&archive)[1], "");
     assert_eq!(own, ["first", "original", "second", "third"]);
 }
@@ -218,9 +192,7 @@ fn two_writers_in_one_folder_are_told_apart_by_a_restore_and_by_the_writers() {
 #[test]
 fn a_single_node_without_its_volume_begins_no_cluster_unattended() {
     let mut machine = first_machine();
-    until("it notes its members", || {
-        machine.path("data.members").exists()
-    });
+    until("it notes its members", || machine.path("data.members").exists());
     machine.kill();
     machine.wipe();
     machine.serve();
@@ -232,17 +204,12 @@ fn a_single_node_without_its_volume_begins_no_cluster_unattended() {
 #[test]
 fn a_damaged_single_node_is_sent_to_its_backup() {
     let mut machine = first_machine();
-    until("it notes its members", || {
-        machine.path("data.members").exists()
-    });
+    until("it notes its members", || machine.path("data.members").exists());
     machine.stop();
     let segment = files(&machine.path("data/db/journal")).remove(0);
     fs::write(segment, "garbled").expect("our own file");
     let said = machine.run("serve", 1);
-    assert!(
-        said.contains("mesto restore") && !said.contains("rejoin"),
-        "{said}"
-    );
+    assert!(said.contains("mesto restore") && !said.contains("rejoin"), "{said}");
 }
 
 #[test]

@@ -12,16 +12,8 @@ fn stderr(output: &Output) -> String {
 /// Runs a command that must exit with `code`.
 fn run(cluster: &Cluster, words: &[&str], code: i32) -> Output {
     let mut command = cluster.mesto(words);
-    let output = command
-        .current_dir(cluster.folder())
-        .output()
-        .expect("mesto runs");
-    assert_eq!(
-        output.status.code(),
-        Some(code),
-        "{words:?}: {}",
-        stderr(&output)
-    );
+    let output = command.current_dir(cluster.folder()).output().expect("mesto runs");
+    assert_eq!(output.status.code(), Some(code), "{words:?}: {}", stderr(&output));
     output
 }
 
@@ -79,10 +71,9 @@ async fn an_unoptimised_node_says_so_once_and_load_names_it() {
     serde_json::from_slice::<serde_json::Value>(&loaded.stdout).expect("only the summary");
     // The tests are built with the profile of the node.
     let expected = usize::from(env!("MESTO_OPT_LEVEL") == "0");
-    for (text, mark) in [
-        (cluster.logged(1), " WARN ".to_owned()),
-        (stderr(&loaded), cluster.address(1)),
-    ] {
+    for (text, mark) in
+        [(cluster.logged(1), " WARN ".to_owned()), (stderr(&loaded), cluster.address(1))]
+    {
         let parts = [mark.as_str(), "not optimised", "cargo build --release"];
         let is_warning = |line: &&str| parts.iter().all(|part| line.contains(part));
         assert_eq!(text.lines().filter(is_warning).count(), expected, "{text}");
@@ -132,15 +123,9 @@ async fn without_a_majority_commands_say_so_and_5xx_responses_are_warnings() {
         assert_eq!(response.expect("a response").status(), 503);
     }
     let logged = cluster.logged(survivor);
-    let failed: Vec<&str> = logged
-        .lines()
-        .filter(|line| line.contains("status=503"))
-        .collect();
+    let failed: Vec<&str> = logged.lines().filter(|line| line.contains("status=503")).collect();
     for line in &failed {
-        assert!(
-            line.contains(" WARN ") && !line.contains("code=\"\""),
-            "{line}"
-        );
+        assert!(line.contains(" WARN ") && !line.contains("code=\"\""), "{line}");
     }
     let count = |route: &str| failed.iter().filter(|line| line.contains(route)).count();
     assert_eq!(count("/api/v1/spaces"), 1, "{logged}");

@@ -20,10 +20,7 @@ fn run(folder: &Path, config: &str, words: &[&str]) -> (bool, String) {
     let output = command.args(words).current_dir(folder).output();
     let output = output.expect("mesto runs");
     let said = [output.stdout, output.stderr].concat();
-    (
-        output.status.success(),
-        String::from_utf8_lossy(&said).into_owned(),
-    )
+    (output.status.success(), String::from_utf8_lossy(&said).into_owned())
 }
 
 #[test]
@@ -76,11 +73,7 @@ fn a_public_url_with_more_than_a_host_fails_the_check_and_still_loads() {
     }
     let root = "https://example.com";
     for (url, cause, used) in [
-        (
-            "https://example.com/desks",
-            "path",
-            "https://example.com/desks",
-        ),
+        ("https://example.com/desks", "path", "https://example.com/desks"),
         ("https://example.com/?hunter2", "query", root),
         ("https://example.com#hunter2", "fragment", root),
         ("https://anna:hunter2@example.com", "password", root),
@@ -134,11 +127,7 @@ fn check_config_finds_whatever_stops_a_start() {
             fs::remove_file(it.path("cluster.secret")).expect("our own file");
         }),
         ("metrics.token is missing", |it| {
-            edit_config(
-                it,
-                "[security]",
-                "[security]\nmetrics_token_file = 'metrics.token'",
-            );
+            edit_config(it, "[security]", "[security]\nmetrics_token_file = 'metrics.token'");
         }),
         ("mesto/data", |it| write(it, "data", "not a folder")),
         ("cannot", |it| {
@@ -178,21 +167,14 @@ fn check_config_lists_all_faults_and_names_both_places_for_the_smtp_password() {
     assert!(output.expect("mesto runs").status.success());
     set_mode(&machine, "data.key", 0o644);
     let said = machine.run("check-config", 1);
-    for part in [
-        "MESTO_SMTP_PASSWORD",
-        "mesto config set mail.smtp_password=-",
-        "data.key",
-    ] {
+    for part in ["MESTO_SMTP_PASSWORD", "mesto config set mail.smtp_password=-", "data.key"] {
         assert!(said.contains(part), "{said}");
     }
 }
 
 #[test]
 fn check_config_says_that_no_node_can_start_on_a_machine_with_only_the_file() {
-    let (folder, config) = (
-        tempfile::tempdir().expect("a folder"),
-        format!("{NODE}data = 'd'"),
-    );
+    let (folder, config) = (tempfile::tempdir().expect("a folder"), format!("{NODE}data = 'd'"));
     let (passed, said) = run(folder.path(), &config, &["check-config"]);
     assert!(passed && said.contains("no node can start here"), "{said}");
     let (passed, said) = run(folder.path(), &config, &["check-config", "--node", "1"]);
@@ -223,14 +205,8 @@ fn a_broken_configuration_never_sends_the_token_by_plain_http() {
     server.set_nonblocking(true).expect("our own socket");
     // Returns the command's errors, and whether it connected.
     let ask = |scheme: &str| {
-        let line = format!(
-            "cluster token --timeout-s 1 --server {scheme}{}",
-            machine.http
-        );
-        let output = machine
-            .mesto(&line)
-            .env("MESTO_OPERATOR_TOKEN", OPERATOR)
-            .output();
+        let line = format!("cluster token --timeout-s 1 --server {scheme}{}", machine.http);
+        let output = machine.mesto(&line).env("MESTO_OPERATOR_TOKEN", OPERATOR).output();
         let said = String::from_utf8(output.expect("mesto runs").stderr).expect("text");
         let accepted = std::iter::repeat_with(|| server.accept());
         let waiting = accepted
@@ -239,10 +215,7 @@ fn a_broken_configuration_never_sends_the_token_by_plain_http() {
     };
     let assert_scheme_is_required = || {
         let (said, has_connected) = ask("");
-        assert!(
-            !has_connected && said.contains("https://HOST:PORT"),
-            "{said}"
-        );
+        assert!(!has_connected && said.contains("https://HOST:PORT"), "{said}");
     };
     configure(&machine, "[tls] # note\ncert_fiel = 'a'");
     assert_scheme_is_required();

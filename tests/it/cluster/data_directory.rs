@@ -39,17 +39,12 @@ fn diagnosis(cluster: &Cluster) -> String {
 }
 
 async fn assert_alarm(cluster: &Cluster) {
-    cluster
-        .until("the alarm", || has_problem(cluster, "directory_lost"))
-        .await;
+    cluster.until("the alarm", || has_problem(cluster, "directory_lost")).await;
     assert!(cluster.answers(1, "/livez").await);
     assert!(!cluster.answers(1, "/readyz").await);
 
     let said = diagnosis(cluster);
-    assert!(
-        said.contains("data directory was deleted") && said.contains("mesto backup"),
-        "{said}"
-    );
+    assert!(said.contains("data directory was deleted") && said.contains("mesto backup"), "{said}");
 }
 
 /// Loses a `part` of a single node's directory, and follows the doctor's advice.
@@ -73,34 +68,17 @@ async fn assert_rescued(part: &str, lose: fn(&Path) -> io::Result<()>) {
     cluster.pause(1, false);
     assert_alarm(&cluster).await;
 
-    let refused = cluster
-        .book(1, &anna, &cells[2], None)
-        .await
-        .expect("an answer");
+    let refused = cluster.book(1, &anna, &cells[2], None).await.expect("an answer");
     assert_eq!(refused.status, 503);
     assert_eq!(refused.body["outcome"], "not_applied");
-    assert!(
-        refused.body["detail"]
-            .to_string()
-            .contains("data directory")
-    );
+    assert!(refused.body["detail"].to_string().contains("data directory"));
 
     // Both of these would write files.
     let change = json!({ "mail.from": "desks@example.com" });
-    let changed = cluster.call(
-        1,
-        Method::PATCH,
-        "/cluster/config",
-        Some(OPERATOR),
-        None,
-        Some(&change),
-    );
+    let changed =
+        cluster.call(1, Method::PATCH, "/cluster/config", Some(OPERATOR), None, Some(&change));
     assert_eq!(changed.await.expect("an answer").status, 503);
-    assert!(
-        cluster
-            .try_done(&["cluster", "snapshot", "--node", "1"])
-            .is_err()
-    );
+    assert!(cluster.try_done(&["cluster", "snapshot", "--node", "1"]).is_err());
 
     let backup = cluster.folder().join("backup").display().to_string();
     cluster.done(&["backup", &backup]);
@@ -152,15 +130,9 @@ async fn a_member_exits_and_returns_with_its_directory() {
     let booked = cluster.book_surely(&anna, &cells[0], "key", leader).await;
     assert_eq!(booked.status, 201);
 
-    cluster
-        .until("the exit", async || cluster.exit_status(leader).is_some())
-        .await;
+    cluster.until("the exit", async || cluster.exit_status(leader).is_some()).await;
     assert!(!cluster.reap(leader).success());
-    assert!(
-        cluster
-            .logged(leader)
-            .contains("a volume was mounted over it")
-    );
+    assert!(cluster.logged(leader).contains("a volume was mounted over it"));
 
     fs::rename(data.with_extension("hidden"), &data).expect("the new folder is still empty");
     cluster.spawn(leader);
@@ -186,9 +158,7 @@ async fn a_failed_seal_is_an_alarm_until_one_succeeds() {
 
     // Unlike a permission, a folder in the place of the next marker stops root too.
     let obstacle = cluster.data(1).join("mesto.marker.aside");
-    cluster
-        .until("the obstacle", async || fs::create_dir(&obstacle).is_ok())
-        .await;
+    cluster.until("the obstacle", async || fs::create_dir(&obstacle).is_ok()).await;
     cluster.until("the alarm", has_alarm).await;
     let said = diagnosis(&cluster);
     assert!(said.contains("Is a directory"), "{said}");

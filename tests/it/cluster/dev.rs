@@ -95,12 +95,7 @@ impl Drop for Dev {
 }
 
 fn last_leader(printed: &str) -> u16 {
-    let leader = |line: &str| {
-        line.strip_prefix("node ")?
-            .strip_suffix(" leads")?
-            .parse()
-            .ok()
-    };
+    let leader = |line: &str| line.strip_prefix("node ")?.strip_suffix(" leads")?.parse().ok();
     printed.lines().rev().find_map(leader).expect("a leader")
 }
 
@@ -137,10 +132,7 @@ async fn the_cluster_fails_over_stops_whole_and_keeps_its_data() {
 
     for other in [["--nodes", "1"], ["--port", "8101"]] {
         let error = refusal(&dir, &other);
-        assert!(
-            error.contains(&format!("--nodes 3 --port {port}")),
-            "{error}"
-        );
+        assert!(error.contains(&format!("--nodes 3 --port {port}")), "{error}");
     }
     let dev = Dev::start(&dir, &[]);
     let client = member(port + leader - 1).await;
@@ -172,10 +164,7 @@ fn a_refused_run_names_the_cause_and_changes_nothing() {
 
     let taken = TcpListener::bind(("127.0.0.1", port + 1)).expect("it is free");
     let error = refusal(dir, &words);
-    assert!(
-        error.contains(&format!("127.0.0.1:{}", port + 1)),
-        "{error}"
-    );
+    assert!(error.contains(&format!("127.0.0.1:{}", port + 1)), "{error}");
     drop(taken);
     assert!(refusal(dir, &["--port", "65535"]).contains("lower --port"));
     assert_eq!(entries(), 0);

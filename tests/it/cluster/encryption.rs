@@ -51,21 +51,15 @@ impl Recorder {
     }
 
     pub(super) fn has_seen(&self, text: &str) -> bool {
-        let has_it = |bytes: &Vec<u8>| {
-            bytes
-                .windows(text.len())
-                .any(|part| part == text.as_bytes())
-        };
+        let has_it =
+            |bytes: &Vec<u8>| bytes.windows(text.len()).any(|part| part == text.as_bytes());
         self.0.lock().iter().any(has_it)
     }
 
     /// How many recordings are TLS.
     pub(super) fn tls_streams(&self) -> usize {
         let recordings = self.0.lock();
-        recordings
-            .iter()
-            .filter(|bytes| bytes.starts_with(&[0x16, 0x03]))
-            .count()
+        recordings.iter().filter(|bytes| bytes.starts_with(&[0x16, 0x03])).count()
     }
 
     fn forget(&self) {
@@ -107,14 +101,8 @@ async fn peers_switch_to_tls_with_the_format_and_then_show_no_data() {
     }
     cluster.ready().await;
     let open = json!({ "registration": { "policy": "open" } });
-    let opened = cluster.call(
-        1,
-        Method::PATCH,
-        "/admin/settings",
-        Some(OPERATOR),
-        None,
-        Some(&open),
-    );
+    let opened =
+        cluster.call(1, Method::PATCH, "/admin/settings", Some(OPERATOR), None, Some(&open));
     assert_eq!(opened.await.expect("a response").status, 200);
     cluster.space("house", 3).await;
     let anna = cluster.person("anna-in-clear").await;
@@ -158,16 +146,11 @@ async fn peers_switch_to_tls_with_the_format_and_then_show_no_data() {
     cluster.spawn(blank);
     cluster.done(&["cluster", "wait", "--live"]);
     let http = cluster.address(blank);
-    cluster.done(&[
-        "cluster", "add-node", "--id", "4", "--http", &http, "--peer", &peer,
-    ]);
+    cluster.done(&["cluster", "add-node", "--id", "4", "--http", &http, "--peer", &peer]);
     cluster.converge().await;
 
     assert!(recorder.tls_streams() > 0);
     for text in ["@example.org", "anna-in-clear", "boris-encrypted", "house"] {
-        assert!(
-            !recorder.has_seen(text),
-            "{text} crossed a peer port in clear"
-        );
+        assert!(!recorder.has_seen(text), "{text} crossed a peer port in clear");
     }
 }

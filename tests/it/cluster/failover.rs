@@ -29,10 +29,7 @@ async fn book_steadily(
     stop: &AtomicBool,
     first: u64,
 ) -> Steady {
-    let mut steady = Steady {
-        acknowledged: Vec::new(),
-        longest_gap: Duration::ZERO,
-    };
+    let mut steady = Steady { acknowledged: Vec::new(), longest_gap: Duration::ZERO };
     let mut last = Instant::now();
     for cell in cells {
         // On a slow machine it takes longer until there is something to be judged.
@@ -76,22 +73,14 @@ async fn bookings_go_on_while_leaders_are_killed_and_none_is_lost_or_doubled() {
     for round in 0..4 {
         let leader = cluster.leader().await;
         let stop = Arc::new(AtomicBool::new(false));
-        let through = cluster
-            .ids()
-            .into_iter()
-            .filter(|id| *id != leader)
-            .collect::<Vec<_>>();
+        let through = cluster.ids().into_iter().filter(|id| *id != leader).collect::<Vec<_>>();
         // The bookings run on the side while this test kills and starts processes.
         let shared = &cluster;
-        let streams = people
-            .iter()
-            .zip(&cells)
-            .enumerate()
-            .map(|(number, (person, cells))| {
-                let (stop, done) = (Arc::clone(&stop), all[number].len());
-                let (cells, through) = (cells[done..].to_vec(), through[number % through.len()]);
-                async move { book_steadily(shared, person, cells, &stop, through).await }
-            });
+        let streams = people.iter().zip(&cells).enumerate().map(|(number, (person, cells))| {
+            let (stop, done) = (Arc::clone(&stop), all[number].len());
+            let (cells, through) = (cells[done..].to_vec(), through[number % through.len()]);
+            async move { book_steadily(shared, person, cells, &stop, through).await }
+        });
         let pid = shared.pid(leader);
         let killer = async {
             tokio::time::sleep(Duration::from_millis(300)).await;
@@ -116,15 +105,8 @@ async fn bookings_go_on_while_leaders_are_killed_and_none_is_lost_or_doubled() {
     assert!(worst < Duration::from_secs(5), "no service for {worst:?}");
     for (person, acknowledged) in people.iter().zip(&all) {
         let active = cluster.active(1, person).await;
-        let held: Vec<&str> = active
-            .iter()
-            .filter_map(|booking| booking["id"].as_str())
-            .collect();
-        assert_eq!(
-            held.len(),
-            acknowledged.len(),
-            "as many bookings as acknowledgements"
-        );
+        let held: Vec<&str> = active.iter().filter_map(|booking| booking["id"].as_str()).collect();
+        assert_eq!(held.len(), acknowledged.len(), "as many bookings as acknowledgements");
         for (id, starts_at) in acknowledged {
             assert!(
                 held.contains(&id.as_str()),
@@ -144,11 +126,7 @@ async fn a_stopped_leader_hands_over_and_no_careful_client_notices() {
     let person = cluster.person("steady").await;
     let cells = cells_of_desks(&cluster, "house", &person).await.remove(0);
     let leader = cluster.leader().await;
-    let through = cluster
-        .ids()
-        .into_iter()
-        .find(|id| *id != leader)
-        .expect("a follower");
+    let through = cluster.ids().into_iter().find(|id| *id != leader).expect("a follower");
     let stop = AtomicBool::new(false);
     let pid = cluster.pid(leader);
     let stopper = async {
@@ -157,24 +135,11 @@ async fn a_stopped_leader_hands_over_and_no_careful_client_notices() {
         tokio::time::sleep(Duration::from_millis(1_500)).await;
         stop.store(true, Ordering::SeqCst);
     };
-    let (steady, ()) = tokio::join!(
-        book_steadily(&cluster, &person, cells, &stop, leader),
-        stopper
-    );
-    assert!(
-        steady.longest_gap < Duration::from_secs(3),
-        "no service for {:?}",
-        steady.longest_gap
-    );
-    assert_eq!(
-        cluster.active(through, &person).await.len(),
-        steady.acknowledged.len()
-    );
-    assert!(
-        cluster.reap(leader).success(),
-        "a clean end:\n{}",
-        cluster.logged(leader)
-    );
+    let (steady, ()) =
+        tokio::join!(book_steadily(&cluster, &person, cells, &stop, leader), stopper);
+    assert!(steady.longest_gap < Duration::from_secs(3), "no service for {:?}", steady.longest_gap);
+    assert_eq!(cluster.active(through, &person).await.len(), steady.acknowledged.len());
+    assert!(cluster.reap(leader).success(), "a clean end:\n{}", cluster.logged(leader));
     cluster.leader_but(Some(leader)).await;
     cluster.spawn(leader);
     cluster.ready().await;
@@ -203,9 +168,7 @@ async fn a_node_that_is_told_to_stop_as_soon_as_it_is_up_ends_well() {
         cluster.spawn(3);
         let address = cluster.address(3);
         cluster
-            .until("it listens", async || {
-                tokio::net::TcpStream::connect(&address).await.is_ok()
-            })
+            .until("it listens", async || tokio::net::TcpStream::connect(&address).await.is_ok())
             .await;
     }
 }
@@ -224,28 +187,15 @@ async fn a_node_alone_does_not_serve_and_says_so() {
         }
     }
     let status = |path: &'static str| {
-        let request = cluster
-            .http
-            .get(cluster.url(leader, path))
-            .bearer_auth(&anna.token);
+        let request = cluster.http.get(cluster.url(leader, path)).bearer_auth(&anna.token);
         async { request.send().await.expect("a response").status().as_u16() }
     };
-    cluster
-        .until("it is not ready", || async {
-            status("/readyz").await == 503
-        })
-        .await;
+    cluster.until("it is not ready", || async { status("/readyz").await == 503 }).await;
     assert_eq!(status("/livez").await, 200);
     assert_eq!(status("/api/v1/spaces?consistency=local").await, 200);
-    assert_eq!(
-        status("/api/v1/spaces?consistency=local&max_staleness_ms=1").await,
-        503
-    );
+    assert_eq!(status("/api/v1/spaces?consistency=local&max_staleness_ms=1").await, 503);
     assert_eq!(status("/api/v1/spaces").await, 503);
-    let written = cluster
-        .book(leader, &anna, &cells[0], Some("alone"))
-        .await
-        .expect("a response");
+    let written = cluster.book(leader, &anna, &cells[0], Some("alone")).await.expect("a response");
     assert_eq!(written.status, 503, "{written:?}");
     let outcome = written.body["outcome"].as_str().expect("an outcome");
     assert!(["not_applied", "unknown"].contains(&outcome), "{written:?}");
@@ -267,11 +217,7 @@ async fn a_leader_that_slept_wakes_up_as_a_follower_and_answers_nothing_stale() 
     let anna = cluster.person("anna").await;
     let cells = cluster.cells("house", 1, &anna.token).await;
     let leader = cluster.leader().await;
-    let others: Vec<u64> = cluster
-        .ids()
-        .into_iter()
-        .filter(|id| *id != leader)
-        .collect();
+    let others: Vec<u64> = cluster.ids().into_iter().filter(|id| *id != leader).collect();
     cluster.pause(leader, true);
     // The others must notice by themselves; the client goes to one of them.
     cluster
@@ -290,10 +236,7 @@ async fn a_leader_that_slept_wakes_up_as_a_follower_and_answers_nothing_stale() 
     };
     let (seen, ()) = tokio::join!(asked, wake);
     let count = seen.body["items"].as_array().map_or(0, Vec::len);
-    assert!(
-        seen.status == 503 || count == 1,
-        "a stale read was answered: {seen:?}"
-    );
+    assert!(seen.status == 503 || count == 1, "a stale read was answered: {seen:?}");
     cluster.leader_but(Some(leader)).await;
     cluster.ready().await;
     cluster.converge().await;

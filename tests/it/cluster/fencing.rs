@@ -6,8 +6,7 @@ use super::processes::Cluster;
 
 async fn problems(cluster: &Cluster, id: u64) -> String {
     let view = cluster.view(id).await;
-    view.map(|view| view["problems"].to_string())
-        .unwrap_or_default()
+    view.map(|view| view["problems"].to_string()).unwrap_or_default()
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -56,11 +55,8 @@ async fn old_nodes_that_start_first_give_way_for_good() {
     cluster.spawn(1);
     cluster.spawn(2);
     for id in [1, 2] {
-        let is_fenced = async || {
-            problems(&cluster, id)
-                .await
-                .contains("has taken this one's place")
-        };
+        let is_fenced =
+            async || problems(&cluster, id).await.contains("has taken this one's place");
         cluster.until("it remembers its successor", is_fenced).await;
         assert_eq!(book_again(&cluster, id).await, 503);
     }

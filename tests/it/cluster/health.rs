@@ -18,24 +18,17 @@ async fn cause_of(cluster: &Cluster, id: u64, kind: &str) -> String {
         let (status, body) = text_of(cluster, id, "/readyz").await?;
         let body: Value = serde_json::from_str(&body).ok()?;
         let has_it = status == 503 && body["problems"].as_array()?.contains(&kind.into());
-        body["detail"]
-            .as_str()
-            .filter(|_| has_it)
-            .map(str::to_owned)
+        body["detail"].as_str().filter(|_| has_it).map(str::to_owned)
     };
     let what = format!("node {id} is not ready: {kind}");
-    cluster
-        .until(&what, || async { cause().await.is_some() })
-        .await;
+    cluster.until(&what, || async { cause().await.is_some() }).await;
     let shows = async |line: &str| {
         let metrics = text_of(cluster, id, "/metrics").await;
         metrics.is_some_and(|(_, text)| text.lines().any(|shown| shown == line))
     };
     let problem = format!("mesto_problem{{kind=\"{kind}\"}} 1");
     cluster.until(&problem, || shows(&problem)).await;
-    cluster
-        .until("mesto_ready 0", || shows("mesto_ready 0"))
-        .await;
+    cluster.until("mesto_ready 0", || shows("mesto_ready 0")).await;
     assert!(cluster.logged(id).contains(kind));
     cause().await.expect("it lasts")
 }
@@ -69,9 +62,7 @@ async fn a_node_that_differs_from_a_restored_majority_stops_serving() {
     cluster.spawn(3);
     let cause = cause_of(&cluster, 3, "diverged").await;
     assert!(cause.contains("differs from that of node"), "{cause}");
-    let local = cluster
-        .get(3, "/bookings?consistency=local", &people[0].token)
-        .await;
+    let local = cluster.get(3, "/bookings?consistency=local", &people[0].token).await;
     assert_eq!(local.code(), "unavailable");
     assert!(cluster.book_day(2, &people, 3).await > 0);
 }
@@ -102,32 +93,18 @@ async fn of_clusters_that_were_restored_side_by_side_one_takes_writes() {
         }
         ready
     };
-    cluster
-        .until("one serves", async || !ready().await.is_empty())
-        .await;
-    let [winner] = ready().await[..] else {
-        panic!("several serve")
-    };
+    cluster.until("one serves", async || !ready().await.is_empty()).await;
+    let [winner] = ready().await[..] else { panic!("several serve") };
     let losers: Vec<u64> = (1..=3).filter(|id| *id != winner).collect();
     for &id in &losers {
         let cause = cause_of(&cluster, id, "other_cluster").await;
         assert!(cause.contains("add-node"), "{cause}");
         let user = serde_json::json!({"email": "anna@example.com", "password": "a-long-password"});
-        assert_eq!(
-            cluster.post(id, "/users", OPERATOR, &user).await.code(),
-            "unavailable"
-        );
+        assert_eq!(cluster.post(id, "/users", OPERATOR, &user).await.code(), "unavailable");
     }
     let loser = cluster.address(losers[0]);
     let words = ["backup", file, "--server", &loser, "--timeout-s", "1"];
-    assert!(
-        !cluster
-            .mesto(&words)
-            .output()
-            .expect("mesto runs")
-            .status
-            .success()
-    );
+    assert!(!cluster.mesto(&words).output().expect("mesto runs").status.success());
     cluster.done(&["backup", file, "--server", &loser, "--local"]);
     // Following the advice in the message repairs the cluster.
     for &id in &losers {
@@ -151,15 +128,10 @@ async fn a_node_on_another_port_names_both_and_is_updated() {
     let (_, new) = cluster.addresses(3);
     cluster.spawn(3);
     let cause = cause_of(&cluster, 3, "address_changed").await;
-    assert!(
-        cause.contains("update-node") && !cause.contains("127.0.0.1"),
-        "{cause}"
-    );
+    assert!(cause.contains("update-node") && !cause.contains("127.0.0.1"), "{cause}");
     let told = cluster.view(3).await.expect("a response")["problems"].to_string();
     assert!(told.contains(&old) && told.contains(&new), "{told}");
-    let dead = cluster
-        .mesto(&["cluster", "transfer-leader", "--to", "3"])
-        .output();
+    let dead = cluster.mesto(&["cluster", "transfer-leader", "--to", "3"]).output();
     let dead = dead.expect("mesto runs");
     assert_eq!(dead.status.code(), Some(1));
     assert!(String::from_utf8_lossy(&dead.stderr).contains("node 3 is down"));

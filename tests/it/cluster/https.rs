@@ -164,10 +164,7 @@ async fn commands_verify_nodes_that_they_know_by_ip_address() {
     cluster.done(&["backup", &site.path("backup")]);
 
     // With a URL, the configuration is not consulted, and node 2 is known only from the membership.
-    let (url, ca) = (
-        format!("https://{}", cluster.address(1)),
-        site.path("ca.pem"),
-    );
+    let (url, ca) = (format!("https://{}", cluster.address(1)), site.path("ca.pem"));
     let status = |more: &[&'static str], with_ca: bool| {
         let mut words = vec!["cluster", "status", "--check", "--server", &url];
         words.extend(more);
@@ -261,10 +258,7 @@ async fn init_writes_the_table_and_a_machine_that_joins_serves_https_too() {
         format!("init --cert-file {cert} --key-file {key}")
     };
     let said = first.set_up(&init("ca.pem"), 1);
-    assert!(
-        said.contains("ca.pem") && !first.path("").exists(),
-        "{said}"
-    );
+    assert!(said.contains("ca.pem") && !first.path("").exists(), "{said}");
     let said = first.set_up("init --acme-domain https://desks.test", 1);
     assert!(said.contains("must be a DNS name"), "{said}");
 

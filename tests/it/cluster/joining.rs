@@ -26,12 +26,7 @@ fn machines_join_with_tokens_and_a_dead_one_is_replaced() {
     assert_eq!(first.read("cluster.toml"), written);
     for name in ["cluster.secret", "operator.token", "data.key"] {
         assert_eq!(second.read(name), first.read(name));
-        let mode = second
-            .path(name)
-            .metadata()
-            .expect("it exists")
-            .permissions()
-            .mode();
+        let mode = second.path(name).metadata().expect("it exists").permissions().mode();
         assert_eq!(mode & 0o777, 0o600);
     }
 
@@ -138,10 +133,7 @@ async fn a_join_shows_no_secret_on_the_network() {
     assert!(recorder.tls_streams() > 0);
     let (secret, token) = (first.read("cluster.secret"), first.read("operator.token"));
     for text in [secret.trim(), token.trim(), "secret", &second.http] {
-        assert!(
-            !recorder.has_seen(text),
-            "{text} crossed the peer port in clear"
-        );
+        assert!(!recorder.has_seen(text), "{text} crossed the peer port in clear");
     }
 }
 
@@ -153,26 +145,17 @@ async fn a_cluster_of_the_first_format_takes_a_newcomer_after_its_upgrade() {
     serve.env("MESTO_METRICS_TOKEN", &metrics_token);
     cluster.spawn_as(1, serve);
     cluster.ready().await;
-    let refused = cluster
-        .mesto(&["cluster", "token"])
-        .output()
-        .expect("mesto runs");
+    let refused = cluster.mesto(&["cluster", "token"]).output().expect("mesto runs");
     assert!(refused.stdout.is_empty() && refused.status.code() == Some(1));
     let said = String::from_utf8_lossy(&refused.stderr);
     assert!(said.contains("upgrade_pending") && said.contains("mesto cluster upgrade"));
-    assert!(
-        said.contains("join tokens") && !said.contains("Chinese"),
-        "{said}"
-    );
+    assert!(said.contains("join tokens") && !said.contains("Chinese"), "{said}");
     cluster.done(&["cluster", "upgrade"]);
     let second = joined(cluster.done(&["cluster", "token"]).trim());
     second.await_members(&[1, 2], &[]);
     assert!(second.read("cluster.toml").contains("heartbeat_ms = 40"));
     let metrics = || cluster.http.get(format!("http://{}/metrics", second.http));
-    for (request, status) in [
-        (metrics(), 401),
-        (metrics().bearer_auth(&metrics_token), 200),
-    ] {
+    for (request, status) in [(metrics(), 401), (metrics().bearer_auth(&metrics_token), 200)] {
         assert_eq!(request.send().await.expect("a response").status(), status);
     }
 
@@ -208,10 +191,7 @@ async fn the_first_start_alone_prints_a_link_that_makes_one_administrator() {
         sent.await.expect("a response").body
     };
     assert_eq!(register("anna@example.org").await["role"], "admin");
-    assert_eq!(
-        register("boris@example.org").await["code"],
-        "invite_invalid"
-    );
+    assert_eq!(register("boris@example.org").await["code"], "invite_invalid");
     let printed = first.read("log");
     assert_eq!(printed.matches(&start).count(), 1);
     assert_eq!(printed.matches(&token).count(), 1);

@@ -52,11 +52,7 @@ impl Machine {
     /// The same with the operator token, or for `/metrics` with its own if there is one.
     pub(super) fn get_as_operator(&self, path: &str) -> String {
         let is_metrics = path == "/metrics" && self.path("metrics.token").exists();
-        let token = self.read(if is_metrics {
-            "metrics.token"
-        } else {
-            "operator.token"
-        });
+        let token = self.read(if is_metrics { "metrics.token" } else { "operator.token" });
         self.get_with(path, &format!("Authorization: Bearer {}\r\n", token.trim()))
     }
 
@@ -99,11 +95,7 @@ impl Machine {
     /// SIGTERM; waits until the process has ended.
     pub(super) fn stop(&mut self) {
         Cluster::signal_pid(self.pid(), "TERM");
-        self.node
-            .take()
-            .expect("it runs")
-            .wait()
-            .expect("our own child");
+        self.node.take().expect("it runs").wait().expect("our own child");
     }
 
     /// Waits until `cluster status` here shows a healthy cluster of `count` voters.
@@ -127,12 +119,8 @@ impl Machine {
 
     pub(super) fn mesto(&self, line: &str) -> Command {
         let mut command = Command::new(env!("CARGO_BIN_EXE_mesto"));
-        command
-            .args(line.split(' '))
-            .current_dir(self.folder.path());
-        command
-            .env_clear()
-            .env("MESTO_CONFIG", "mesto/cluster.toml");
+        command.args(line.split(' ')).current_dir(self.folder.path());
+        command.env_clear().env("MESTO_CONFIG", "mesto/cluster.toml");
         command
     }
 
@@ -141,24 +129,14 @@ impl Machine {
     pub(super) fn run(&self, line: &str, code: i32) -> String {
         let output = self.mesto(line).output().expect("mesto runs");
         assert_eq!(output.status.code(), Some(code), "{line}: {output:?}");
-        let text = if code == 0 {
-            output.stdout
-        } else {
-            output.stderr
-        };
+        let text = if code == 0 { output.stdout } else { output.stderr };
         String::from_utf8(text).expect("text")
     }
 
     /// `init` or `join`, with this machine's directory and addresses.
     #[track_caller]
     pub(super) fn set_up(&self, verb: &str, code: i32) -> String {
-        self.run(
-            &format!(
-                "{verb} --dir mesto --http {} --peer {}",
-                self.http, self.peer
-            ),
-            code,
-        )
+        self.run(&format!("{verb} --dir mesto --http {} --peer {}", self.http, self.peer), code)
     }
 
     #[track_caller]
@@ -175,15 +153,10 @@ impl Machine {
     }
 
     pub(super) fn serve(&mut self) {
-        let log = fs::File::options()
-            .create(true)
-            .append(true)
-            .open(self.path("log"));
+        let log = fs::File::options().create(true).append(true).open(self.path("log"));
         let log = log.expect("the folder is writable");
         let mut command = self.mesto("serve");
-        command
-            .stderr(log.try_clone().expect("a second handle"))
-            .stdout(log);
+        command.stderr(log.try_clone().expect("a second handle")).stdout(log);
         self.node = Some(command.spawn().expect("mesto starts"));
     }
 
@@ -212,9 +185,8 @@ impl Machine {
             let status: Value = serde_json::from_str(&status).expect("JSON");
             let nodes = status["nodes"].as_array().expect("nodes");
             let ids = |role: &str| {
-                let nodes = nodes
-                    .iter()
-                    .filter(|node| node[role] == true && node["applied"].is_u64());
+                let nodes =
+                    nodes.iter().filter(|node| node[role] == true && node["applied"].is_u64());
                 nodes.map(|node| node["id"].clone()).collect::<Value>()
             };
             if status["healthy"] == true
@@ -234,11 +206,7 @@ impl Drop for Machine {
         if std::thread::panicking() {
             let log = fs::read_to_string(self.path("log")).unwrap_or_default();
             let lines = log.lines().filter(|line| !line.contains("route="));
-            eprintln!(
-                "--- {}\n{}",
-                self.http,
-                lines.collect::<Vec<_>>().join("\n")
-            );
+            eprintln!("--- {}\n{}", self.http, lines.collect::<Vec<_>>().join("\n"));
         }
     }
 }

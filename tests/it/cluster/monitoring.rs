@@ -45,10 +45,7 @@ fn kinds(text: &str) -> BTreeSet<&str> {
 async fn a_node_exports_all_that_the_rules_and_the_dashboard_name() {
     let cluster = Cluster::prepare(1, "").begin().await;
     let (_, exposition) = scrape(&cluster, "/metrics", None).await;
-    let samples: Vec<&str> = exposition
-        .lines()
-        .filter(|line| !line.starts_with('#'))
-        .collect();
+    let samples: Vec<&str> = exposition.lines().filter(|line| !line.starts_with('#')).collect();
     let samples = samples.join("\n");
     for file in ["alerts.yml", "alerts.test.yml", "dashboard.json"] {
         let text = read(&format!("packaging/monitoring/{file}"));
@@ -85,9 +82,7 @@ async fn a_nearly_full_disk_raises_an_alarm_and_the_node_serves_on() {
         let is_warning = |line: &&str| line.contains(" WARN ") && line.contains("nearly full");
         cluster.logged(1).lines().filter(is_warning).count()
     };
-    cluster
-        .until("a warning", || async { warnings() > 0 })
-        .await;
+    cluster.until("a warning", || async { warnings() > 0 }).await;
     let (status, body) = scrape(&cluster, "/readyz", None).await;
     assert!(status == 200 && body.contains("disk_low"), "{body}");
     let status = cluster.done(&["cluster", "status"]);
@@ -99,10 +94,7 @@ async fn a_nearly_full_disk_raises_an_alarm_and_the_node_serves_on() {
 async fn a_metrics_token_closes_the_metrics_and_opens_nothing_else() {
     // Without its peers, because metrics must not depend on a majority.
     let mut cluster = Cluster::prepare(3, "");
-    let open = configure(
-        &cluster,
-        "[security]\nmetrics_token_file = \"metrics.token\"\n",
-    );
+    let open = configure(&cluster, "[security]\nmetrics_token_file = \"metrics.token\"\n");
     let refused = cluster.mesto(&["serve", "--node", "1"]).output();
     let error = String::from_utf8(refused.expect("mesto runs").stderr).expect("UTF-8");
     assert!(error.contains("metrics.token"), "{error}");

@@ -24,10 +24,7 @@ impl Cluster {
         let mut config = fs::read_to_string(cluster.config()).expect("our own file");
         for id in cluster.ids() {
             let (_, peer) = cluster.addresses(id);
-            config = config.replace(
-                &peer,
-                &peer.replace("127.0.0.1", &format!("node-{id}.test")),
-            );
+            config = config.replace(&peer, &peer.replace("127.0.0.1", &format!("node-{id}.test")));
             cluster.set_name(id, "127.0.0.1", 0);
         }
         fs::write(cluster.config(), config).expect("our own file");
@@ -51,9 +48,7 @@ impl Cluster {
 
     fn spawn_with_names(&mut self, id: u64) {
         let mut command = self.serve(id);
-        command
-            .env("LD_PRELOAD", self.folder().join("resolver.so"))
-            .env("NAMES", self.folder());
+        command.env("LD_PRELOAD", self.folder().join("resolver.so")).env("NAMES", self.folder());
         self.spawn_as(id, command);
     }
 }
@@ -95,9 +90,7 @@ async fn a_stale_name_that_leads_to_a_stranger_only_raises_the_alarm() {
     stranger.serve();
     until("the stranger serves", || stranger.is_ready());
     let account = json!({"email": "stranger@example.org", "password": "a-long-password"});
-    let request = cluster
-        .http
-        .post(format!("http://{}/api/v1/users", stranger.http));
+    let request = cluster.http.post(format!("http://{}/api/v1/users", stranger.http));
     let request = request.bearer_auth(stranger.read("operator.token").trim());
     let response = request.json(&account).send().await.expect("a response");
     assert_eq!(response.status(), 201);
@@ -114,8 +107,6 @@ async fn a_stale_name_that_leads_to_a_stranger_only_raises_the_alarm() {
     assert!(stranger.is_ready());
 
     cluster.remove_name(3);
-    cluster
-        .until("the alarm ends", async || !has_alarm().await)
-        .await;
+    cluster.until("the alarm ends", async || !has_alarm().await).await;
     assert!(cluster.book_day(2, &people, 2).await > 0);
 }

@@ -39,9 +39,7 @@ async fn a_read_only_member_serves_clients_and_shows_as_such() {
     let id = cluster.extend();
     cluster.spawn(id);
     let (http, peer) = cluster.addresses(id);
-    let add = [
-        "cluster", "add-node", "--id", "2", "--http", &http, "--peer", &peer,
-    ];
+    let add = ["cluster", "add-node", "--id", "2", "--http", &http, "--peer", &peer];
     cluster.done(&["cluster", "wait", "--live"]);
     cluster.done(&[&add[..], &["--read-only"]].concat());
     cluster.ready().await;
@@ -62,16 +60,9 @@ async fn a_read_only_member_serves_clients_and_shows_as_such() {
     ] {
         let output = cluster.mesto(words).output().expect("mesto runs");
         let said = String::from_utf8_lossy(&output.stderr);
-        assert!(
-            output.status.code() == Some(1) && said.contains(cause),
-            "{said}"
-        );
+        assert!(output.status.code() == Some(1) && said.contains(cause), "{said}");
     }
-    assert!(
-        cluster
-            .done(&["cluster", "status", "--check"])
-            .contains("read-only")
-    );
+    assert!(cluster.done(&["cluster", "status", "--check"]).contains("read-only"));
     let status = cluster.done(&["cluster", "status", "--json"]);
     let status: Value = serde_json::from_str(&status).expect("JSON");
     let role = |node: &Value| json!([node["voter"], node["read_only"]]);
@@ -79,11 +70,7 @@ async fn a_read_only_member_serves_clients_and_shows_as_such() {
     assert_eq!(role(&status["nodes"][1]), json!([false, true]));
 
     cluster.done(&["admin", "grant", &anna.email]);
-    assert!(
-        cluster_page(&cluster, 2, &anna.email)
-            .await
-            .contains(">Read-only<")
-    );
+    assert!(cluster_page(&cluster, 2, &anna.email).await.contains(">Read-only<"));
 
     // No commit waits for it.
     cluster.kill(2);

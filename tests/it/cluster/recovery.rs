@@ -18,10 +18,8 @@ async fn all_nodes_are_killed_at_once_and_have_everything_again() {
     let mut ids = Vec::new();
     for (number, cell) in cells.iter().take(40).enumerate() {
         let person = &people[number / 24];
-        let response = cluster
-            .book(number as u64 % 3 + 1, person, cell, None)
-            .await
-            .expect("a response");
+        let response =
+            cluster.book(number as u64 % 3 + 1, person, cell, None).await.expect("a response");
         assert_eq!(response.status, 201, "{response:?}");
         ids.push((number / 24, response.body["id"].clone()));
     }
@@ -47,16 +45,8 @@ async fn a_node_that_was_down_catches_up_by_log_and_by_snapshot() {
     cluster.space("house", 30).await;
     let people = cluster.people("crowd", 10).await;
     let leader = cluster.leader().await;
-    let down = cluster
-        .ids()
-        .into_iter()
-        .find(|id| *id != leader)
-        .expect("a follower");
-    let up = cluster
-        .ids()
-        .into_iter()
-        .find(|id| *id != down)
-        .expect("another");
+    let down = cluster.ids().into_iter().find(|id| *id != leader).expect("a follower");
+    let up = cluster.ids().into_iter().find(|id| *id != down).expect("another");
     // So few entries that there has been no snapshot yet: the log alone brings it up.
     let cells = cluster.cells("house", 1, &people[0].token).await;
     cluster.kill(down);
@@ -81,17 +71,12 @@ async fn a_node_that_was_down_catches_up_by_log_and_by_snapshot() {
         let view = cluster.view(leader).await;
         view.is_some_and(|view| view["purged"].as_u64() > had)
     };
-    cluster
-        .until("the leader has purged what the node lacks", purged)
-        .await;
+    cluster.until("the leader has purged what the node lacks", purged).await;
     cluster.spawn(down);
     cluster.ready().await;
     cluster.converge().await;
     let view = cluster.view(down).await.expect("a response");
-    assert!(
-        view["snapshot"].as_u64().expect("it was sent a snapshot") > 200,
-        "{view}"
-    );
+    assert!(view["snapshot"].as_u64().expect("it was sent a snapshot") > 200, "{view}");
     assert!(view["purged"].as_u64().is_some(), "{view}");
     // Each node's data directory passes the offline check.
     for id in cluster.ids() {
@@ -101,11 +86,7 @@ async fn a_node_that_was_down_catches_up_by_log_and_by_snapshot() {
             .mesto(&["verify", folder.to_str().expect("text")])
             .output()
             .expect("mesto runs");
-        assert!(
-            verified.status.success(),
-            "{}",
-            String::from_utf8_lossy(&verified.stdout)
-        );
+        assert!(verified.status.success(), "{}", String::from_utf8_lossy(&verified.stdout));
     }
     for id in cluster.ids() {
         cluster.spawn(id);
@@ -141,14 +122,10 @@ async fn a_crowd_of_connections_leaves_a_node_its_files() {
     }
     let files = format!("/proc/{before}/fd");
     let open = || std::fs::read_dir(&files).map_or(0, Iterator::count);
-    cluster
-        .until("the node has taken what it takes", async || open() > 120)
-        .await;
+    cluster.until("the node has taken what it takes", async || open() > 120).await;
     tokio::time::sleep(Duration::from_millis(200)).await;
     assert!(cluster.book_day(leader, &people, 2).await >= 200);
-    let built = cluster
-        .http
-        .post(cluster.url(node, "/api/v1/cluster/snapshot"));
+    let built = cluster.http.post(cluster.url(node, "/api/v1/cluster/snapshot"));
     let built = built.bearer_auth(OPERATOR).json(&json!({}));
     // On the connection that was open before the crowd came.
     let built = built.send().await.expect("a response");
@@ -176,10 +153,7 @@ async fn a_dead_machine_is_replaced_by_a_new_one() {
     let lives = async || cluster.view(new).await.is_some();
     cluster.until("the new machine lives", lives).await;
     let unasked = cluster.view(new).await.expect("a response");
-    assert!(
-        unasked["leader"].is_null(),
-        "it waits to be told: {unasked}"
-    );
+    assert!(unasked["leader"].is_null(), "it waits to be told: {unasked}");
     cluster.add(new, 1);
     let through = cluster.address(1);
     cluster.done(&["cluster", "remove-node", "--id", "2", "--server", &through]);
@@ -202,48 +176,27 @@ async fn a_wiped_disk_is_refused_under_its_old_id() {
     let anna = cluster.person("anna").await;
     let cells = cluster.cells("house", 1, &anna.token).await;
     let leader = cluster.leader().await;
-    let wiped = cluster
-        .ids()
-        .into_iter()
-        .find(|id| *id != leader)
-        .expect("a follower");
+    let wiped = cluster.ids().into_iter().find(|id| *id != leader).expect("a follower");
     cluster.kill(wiped);
     fs::remove_dir_all(cluster.data(wiped)).expect("its folder");
     cluster.spawn(wiped);
-    let booked = cluster
-        .book_surely(&anna, &cells[0], "two-of-three", leader)
-        .await;
+    let booked = cluster.book_surely(&anna, &cells[0], "two-of-three", leader).await;
     assert_eq!(booked.status, 201, "{booked:?}");
     cluster
-        .until("the refusal is logged", || async {
-            cluster.logged(wiped).contains("wiped")
-        })
+        .until("the refusal is logged", || async { cluster.logged(wiped).contains("wiped") })
         .await;
-    let ready = cluster
-        .http
-        .get(cluster.url(wiped, "/readyz"))
-        .send()
-        .await
-        .expect("a response");
+    let ready = cluster.http.get(cluster.url(wiped, "/readyz")).send().await.expect("a response");
     assert_eq!(ready.status(), 503);
-    let write = cluster
-        .book(wiped, &anna, &cells[1], None)
-        .await
-        .expect("a response");
+    let write = cluster.book(wiped, &anna, &cells[1], None).await.expect("a response");
     assert!(matches!(write.status.as_u16(), 401 | 503), "{write:?}");
     // Nor does it help to add it once more: it is a member, which has forgotten what it promised.
     let ((http, peer), id) = (cluster.addresses(wiped), wiped.to_string());
-    let words = [
-        "cluster", "add-node", "--id", &id, "--http", &http, "--peer", &peer,
-    ];
+    let words = ["cluster", "add-node", "--id", &id, "--http", &http, "--peer", &peer];
     let mut again = cluster.mesto(&words);
     let again = again.args(["--server", &cluster.address(leader)]).output();
     let again = again.expect("mesto runs");
     let said = String::from_utf8_lossy(&again.stderr);
-    assert!(
-        !again.status.success() && said.contains("has lost its data"),
-        "{said}"
-    );
+    assert!(!again.status.success() && said.contains("has lost its data"), "{said}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -254,28 +207,11 @@ async fn an_account_with_its_sessions_lives_on_every_node() {
         let me = cluster.get(id, "/me", &anna.token).await;
         assert_eq!(me.body["email"], anna.email.as_str(), "{me:?}");
     }
-    let granted = cluster
-        .mesto(&["admin", "grant", &anna.email])
-        .output()
-        .expect("mesto runs");
-    assert!(
-        granted.status.success(),
-        "{}",
-        String::from_utf8_lossy(&granted.stderr)
-    );
-    assert_eq!(
-        cluster.get(3, "/me", &anna.token).await.body["role"],
-        "admin"
-    );
+    let granted = cluster.mesto(&["admin", "grant", &anna.email]).output().expect("mesto runs");
+    assert!(granted.status.success(), "{}", String::from_utf8_lossy(&granted.stderr));
+    assert_eq!(cluster.get(3, "/me", &anna.token).await.body["role"], "admin");
     let out = cluster
-        .call(
-            2,
-            Method::DELETE,
-            "/sessions",
-            Some(&anna.token),
-            None,
-            None,
-        )
+        .call(2, Method::DELETE, "/sessions", Some(&anna.token), None, None)
         .await
         .expect("a response");
     assert_eq!(out.status, 204, "{out:?}");
@@ -301,18 +237,9 @@ async fn compacting_each_node_in_turn_keeps_every_booking_and_no_removed_title()
     let wish = json!({"desk": cell.desk, "starts_at": cell.starts_at, "title": TITLE});
     let booking = cluster.post(1, "/bookings", token, &wish).await.body;
     let path = format!("/bookings/{}", booking["id"].as_str().expect("an id"));
-    cluster
-        .post(1, "/cluster/snapshot", OPERATOR, &json!({}))
-        .await;
+    cluster.post(1, "/cluster/snapshot", OPERATOR, &json!({})).await;
     let removed = cluster
-        .call(
-            1,
-            Method::PATCH,
-            &path,
-            Some(token),
-            None,
-            Some(&json!({"title": null})),
-        )
+        .call(1, Method::PATCH, &path, Some(token), None, Some(&json!({"title": null})))
         .await;
     assert_eq!(removed.expect("a response").status, 200);
 
@@ -321,9 +248,7 @@ async fn compacting_each_node_in_turn_keeps_every_booking_and_no_removed_title()
         cluster.converge().await;
         let (data, words) = (cluster.data(id), ["compact", "--node", &id.to_string()]);
         let has_title = || {
-            let mut contents = files(&data)
-                .into_iter()
-                .map(|it| fs::read(it).expect("a file"));
+            let mut contents = files(&data).into_iter().map(|it| fs::read(it).expect("a file"));
             contents.any(|it| String::from_utf8_lossy(&it).contains(TITLE))
         };
         let refused = cluster.try_done(&words).expect_err("the node runs");
@@ -354,29 +279,20 @@ async fn compact_deletes_emails_and_old_data_only_with_purge_and_nothing_else() 
     fs::create_dir(&only_copy).expect("our own folder");
     let refused = cluster.try_done(&["compact", "--node", "1", "--purge"]);
     let refused = refused.expect_err("the store is empty").to_string();
-    assert!(
-        refused.contains("catch up") && only_copy.exists(),
-        "{refused}"
-    );
+    assert!(refused.contains("catch up") && only_copy.exists(), "{refused}");
 
     cluster.spawn(1);
     cluster.try_initialize().await.expect("it starts");
     cluster.space("house", 1).await;
     let people = cluster.people("crowd", 1).await;
     let cell = cluster.cells("house", 5, &people[0].token).await.remove(0);
-    cluster
-        .book(1, &people[0], &cell, None)
-        .await
-        .expect("a response");
+    cluster.book(1, &people[0], &cell, None).await.expect("a response");
     let data = cluster.data(1);
     let has_email = || {
         let all = files(&data.join("mail"));
-        all.iter()
-            .any(|it| it.extension().is_some_and(|it| it == "eml"))
+        all.iter().any(|it| it.extension().is_some_and(|it| it == "eml"))
     };
-    cluster
-        .until("the confirmation is written", || async { has_email() })
-        .await;
+    cluster.until("the confirmation is written", || async { has_email() }).await;
     cluster.terminate(1);
     let old = [data.with_added_extension("old-1"), data.join("old-2")];
     let foreign = [data.with_added_extension("old-20260301"), data.join("mail")];

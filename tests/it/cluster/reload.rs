@@ -20,9 +20,7 @@ fn write_token(cluster: &Cluster, token: &str) {
 
 async fn await_log(cluster: &Cluster, from: usize, wanted: &str) -> String {
     let logged = || cluster.logged(1).split_off(from);
-    cluster
-        .until(wanted, || async { logged().contains(wanted) })
-        .await;
+    cluster.until(wanted, || async { logged().contains(wanted) }).await;
     logged()
 }
 

@@ -31,8 +31,7 @@ fn text(path: &Path) -> &str {
 /// Returns the text after `name` in a command's output.
 fn said<'a>(printed: &'a str, name: &str) -> &'a str {
     let line = printed.lines().find_map(|line| line.strip_prefix(name));
-    line.unwrap_or_else(|| panic!("no {name} in {printed}"))
-        .trim()
+    line.unwrap_or_else(|| panic!("no {name} in {printed}")).trim()
 }
 
 fn part(view: &Value, name: &str) -> String {
@@ -59,11 +58,7 @@ async fn a_backup_that_is_taken_under_load_becomes_a_new_cluster() {
     let path = "/api/v1/cluster/backup";
     for (token, status) in [(admin.token.as_str(), 403), (OPERATOR, 200)] {
         let response = cluster.http.get(cluster.url(3, path));
-        let response = response
-            .bearer_auth(token)
-            .send()
-            .await
-            .expect("a response");
+        let response = response.bearer_auth(token).send().await.expect("a response");
         assert_eq!(response.status(), status);
     }
 
@@ -74,10 +69,7 @@ async fn a_backup_that_is_taken_under_load_becomes_a_new_cluster() {
         cluster.book_day(2, &people, 2)
     );
     assert!(written > 0, "nobody waits for a backup");
-    let mode = fs::metadata(&file)
-        .expect("the backup")
-        .permissions()
-        .mode();
+    let mode = fs::metadata(&file).expect("the backup").permissions().mode();
     assert_eq!(mode & 0o777, 0o600, "it holds secrets");
     assert_eq!(said(&printed, "cluster"), old);
     let verified = cluster.done(&["verify", text(&file)]);
@@ -106,11 +98,7 @@ async fn a_backup_that_is_taken_under_load_becomes_a_new_cluster() {
     let view = cluster.view(2).await.expect("a response");
     assert_eq!(part(&view, "cluster"), said(&restored, "new cluster"));
     assert_ne!(part(&view, "cluster"), old);
-    assert_eq!(
-        part(&view, "digest"),
-        said(&printed, "digest"),
-        "the same state"
-    );
+    assert_eq!(part(&view, "digest"), said(&printed, "digest"), "the same state");
     let nodes = view["nodes"].as_array().expect("nodes");
     assert!(nodes.len() == 3 && nodes.iter().all(|node| node["voter"] == true));
     // Sessions and bookings survive, and new bookings succeed.
@@ -136,10 +124,7 @@ async fn a_container_restores_its_own_node_from_a_pipe() {
         let mut child = command.stdout(Stdio::null()).spawn().expect("mesto runs");
         let written = child.stdin.take().expect("a pipe").write_all(&backup);
         assert!(child.wait().expect("it ends").success() && written.is_ok());
-        assert_eq!(
-            [1, 2, 3].map(|id| target.data(id).exists()),
-            [false, true, false]
-        );
+        assert_eq!([1, 2, 3].map(|id| target.data(id).exists()), [false, true, false]);
     }
 }
 
@@ -155,25 +140,13 @@ async fn a_backup_that_is_damaged_or_cut_off_is_refused() {
     }
     let unreachable = refused(&cluster, &["backup", text(&file), "--timeout-s", "1"]);
     assert!(unreachable.contains("no node answered"), "{unreachable}");
-    assert_eq!(
-        fs::read(&file).expect("the backup"),
-        whole,
-        "the old one stays"
-    );
+    assert_eq!(fs::read(&file).expect("the backup"), whole, "the old one stays");
     fs::remove_dir_all(cluster.data(1)).expect("its folder");
     let mut flipped = whole.clone();
     flipped[whole.len() / 2] ^= 4;
-    for bytes in [
-        &flipped[..],
-        &whole[..whole.len() - 1],
-        &whole[..100],
-        b"else",
-    ] {
+    for bytes in [&flipped[..], &whole[..whole.len() - 1], &whole[..100], b"else"] {
         fs::write(&file, bytes).expect("the folder is writable");
-        for words in [
-            &["restore", text(&file), "--node", "1"][..],
-            &["verify", text(&file)],
-        ] {
+        for words in [&["restore", text(&file), "--node", "1"][..], &["verify", text(&file)]] {
             let refusal = refused(&cluster, words);
             assert!(refusal.contains("is not a valid backup"), "{refusal}");
         }
@@ -247,10 +220,7 @@ async fn the_survivor_of_a_lost_majority_is_restored_into_a_cluster_that_grows_a
     let old = cluster.view(1).await.expect("a response");
     assert_eq!(old["cluster"], before["cluster"]);
     assert_eq!(old["problems"][0]["kind"], "other_cluster");
-    assert_eq!(
-        cluster.get(2, "/spaces", &people[0].token).await.status,
-        200
-    );
+    assert_eq!(cluster.get(2, "/spaces", &people[0].token).await.status, 200);
     let new = cluster.view(2).await.expect("a response");
     assert_ne!(new["digest"], old["digest"]);
     assert_eq!(new["nodes"].as_array().map(Vec::len), Some(1));
@@ -263,9 +233,7 @@ async fn the_survivor_of_a_lost_majority_is_restored_into_a_cluster_that_grows_a
     for id in [1, 3] {
         cluster.spawn(id);
         let lives = format!("node {id} lives");
-        cluster
-            .until(&lives, || async { cluster.view(id).await.is_some() })
-            .await;
+        cluster.until(&lives, || async { cluster.view(id).await.is_some() }).await;
     }
     for id in [1, 3] {
         cluster.add(id, 2);
@@ -296,14 +264,8 @@ async fn a_picture_and_the_logo_survive_the_loss_of_a_node_and_a_restore() {
     // The picture takes three commands.
     let picture = crate::api::branding::png(1, 300);
     for (path, file) in [
-        (
-            "/api/v1/admin/spaces/house/halls/Hall/image",
-            picture.clone(),
-        ),
-        (
-            "/api/v1/admin/branding/logo",
-            crate::api::branding::png(2, 8),
-        ),
+        ("/api/v1/admin/spaces/house/halls/Hall/image", picture.clone()),
+        ("/api/v1/admin/branding/logo", crate::api::branding::png(2, 8)),
     ] {
         let put = cluster.http.put(cluster.url(leader % 3 + 1, path));
         let response = put.bearer_auth(OPERATOR).body(file).send().await;

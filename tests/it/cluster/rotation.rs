@@ -33,9 +33,7 @@ impl Client<'_> {
         loop {
             self.requests += 1;
             let (node, token) = (self.requests % 3 + 1, self.session["access_token"].as_str());
-            let call = self
-                .cluster
-                .call(node, method.clone(), path, token, Some(key), body);
+            let call = self.cluster.call(node, method.clone(), path, token, Some(key), body);
             let response = call.await.expect("the node answers");
             if response.body["retryable"] != true {
                 return response;
@@ -66,12 +64,7 @@ async fn every_rotation_under_load_fails_no_request_and_changes_only_its_own() {
     cluster.space("house", 1).await;
     let anna = cluster.person("anna").await;
     let cell = cluster.cells("house", 0, &anna.token).await.remove(0);
-    let mut client = Client {
-        cluster: &cluster,
-        session: Value::Null,
-        requests: 0,
-        refreshes: 0,
-    };
+    let mut client = Client { cluster: &cluster, session: Value::Null, requests: 0, refreshes: 0 };
     let account = json!({"email": anna.email, "password": PASSWORD});
     client.session = client.must(Method::POST, "/sessions", Some(&account)).await;
 
@@ -80,14 +73,7 @@ async fn every_rotation_under_load_fails_no_request_and_changes_only_its_own() {
     // A repeated request for a webhook shows the secret that signs now.
     let secrets = async || {
         let (token, key) = (Some(OPERATOR), Some("once"));
-        let made = cluster.call(
-            1,
-            Method::POST,
-            "/admin/webhooks",
-            token,
-            key,
-            Some(&webhook),
-        );
+        let made = cluster.call(1, Method::POST, "/admin/webhooks", token, key, Some(&webhook));
         let made = made.await.expect("the node answers").body;
         let path = format!("/admin/desks/{}/check-in-code", cell.desk);
         let desk = cluster.get(2, &path, OPERATOR).await.body;
@@ -101,9 +87,7 @@ async fn every_rotation_under_load_fails_no_request_and_changes_only_its_own() {
             let made = client.must(Method::POST, "/bookings", Some(&booking)).await;
             let path = format!("/bookings/{}", made["id"].as_str().expect("an id"));
             client.must(Method::GET, &path, None).await;
-            client
-                .must(Method::POST, &format!("{path}/cancel"), None)
-                .await;
+            client.must(Method::POST, &format!("{path}/cancel"), None).await;
             client.must(Method::POST, "/me/totp", None).await;
             rounds.set(rounds.get() + 1);
             tokio::time::sleep(Duration::from_millis(10)).await;
@@ -125,18 +109,12 @@ async fn every_rotation_under_load_fails_no_request_and_changes_only_its_own() {
             assert!(output.status.success(), "{verb}: {output:?}");
             for node in cluster.ids() {
                 let status = cluster.get(node, "/me", &anna.token).await.status;
-                assert_eq!(
-                    status == 401,
-                    verb.ends_with("--revoke"),
-                    "{verb}: {status}"
-                );
+                assert_eq!(status == 401, verb.ends_with("--revoke"), "{verb}: {status}");
             }
             let after = secrets().await;
             assert_eq!([0, 1].map(|at| before[at] != after[at]), changes, "{verb}");
             let goal = rounds.get() + 2;
-            cluster
-                .until("the load goes on", || async { rounds.get() >= goal })
-                .await;
+            cluster.until("the load goes on", || async { rounds.get() >= goal }).await;
         }
         is_done.set(true);
     };

@@ -67,10 +67,7 @@ fn both_secrets_are_rotated_under_load_and_the_old_ones_end() {
     machines[2].serve();
     machines[2].run("cluster wait --live", 0);
     let said = machines[0].run("cluster rotate secret", 1);
-    assert!(
-        said.contains("node 3 is down") && said.contains("another cluster secret"),
-        "{said}"
-    );
+    assert!(said.contains("node 3 is down") && said.contains("another cluster secret"), "{said}");
 }
 
 #[test]
@@ -102,11 +99,7 @@ fn an_interrupted_rotation_keeps_the_cluster_whole_and_is_repeated() {
     for machine in &machines {
         machine.run("cluster wait --timeout-s 40", 0);
         assert!(machine.read("log").contains("a rotation is unfinished"));
-        assert!(
-            machine
-                .run("cluster status", 0)
-                .contains("unfinished_rotation")
-        );
+        assert!(machine.run("cluster status", 0).contains("unfinished_rotation"));
     }
     machines[1].run("cluster rotate secret", 0);
 

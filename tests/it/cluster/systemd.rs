@@ -52,9 +52,7 @@ async fn a_node_is_started_before_it_has_a_majority() {
 }
 
 fn packaged(name: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR"))
-        .join("packaging")
-        .join(name)
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("packaging").join(name)
 }
 
 #[test]
@@ -77,10 +75,7 @@ fn the_package_depends_on_the_programs_that_its_units_call() {
 #[test]
 fn commands_get_the_variables_of_the_service_and_of_the_caller() {
     let folder = tempfile::tempdir().expect("a temporary directory");
-    let (environment, runuser) = (
-        folder.path().join("environment"),
-        folder.path().join("runuser"),
-    );
+    let (environment, runuser) = (folder.path().join("environment"), folder.path().join("runuser"));
     let file = "#MESTO_NODE=1\nAWS_REGION=file\nAWS_ACCESS_KEY_ID=old\n AWS_ACCESS_KEY_ID = 'a \\b' \n\
         AWS_SESSION_TOKEN=\"a\\\"b\\c\"\nAWS_SECRET_ACCESS_KEY=a+/=$HOME;`id` b\\\\";
     fs::write(&environment, file).expect("the folder is writable");
@@ -103,10 +98,7 @@ fn commands_get_the_variables_of_the_service_and_of_the_caller() {
         "AWS_SESSION_TOKEN=a\"b\\c",
         "AWS_SECRET_ACCESS_KEY=a+/=$HOME;`id` b\\",
     ] {
-        assert!(
-            output.lines().any(|line| line == wanted),
-            "{wanted}: {output}"
-        );
+        assert!(output.lines().any(|line| line == wanted), "{wanted}: {output}");
     }
     assert!(!output.contains("MESTO_NODE"), "{output}");
 }
@@ -115,13 +107,7 @@ fn commands_get_the_variables_of_the_service_and_of_the_caller() {
 fn the_journal_gets_no_line_of_a_broken_configuration() {
     let cluster = super::processes::Cluster::prepare(1, "[mail]\nsmtp_password = hunter2");
     let mut check = cluster.mesto(&["check-config"]);
-    let output = check
-        .env("JOURNAL_STREAM", "8:1")
-        .output()
-        .expect("it runs");
+    let output = check.env("JOURNAL_STREAM", "8:1").output().expect("it runs");
     let error = String::from_utf8_lossy(&output.stderr);
-    assert!(
-        error.contains("line 3") && !error.contains("hunter2"),
-        "{error}"
-    );
+    assert!(error.contains("line 3") && !error.contains("hunter2"), "{error}");
 }

@@ -51,10 +51,7 @@ async fn promoted(cluster: &Cluster) -> Vec<String> {
         assert_eq!(page.status, 200, "{page:?}");
         for record in page.body["items"].as_array().expect("items") {
             let at = (record["index"].as_u64(), record["ordinal"].as_u64());
-            let wait = record["what"]["wait"]
-                .as_str()
-                .expect("an entry")
-                .to_owned();
+            let wait = record["what"]["wait"].as_str().expect("an entry").to_owned();
             promoted.push((at, wait));
         }
         match page.body["next_cursor"].as_str() {
@@ -79,10 +76,7 @@ async fn two_hundred_wait_for_one_desk_that_is_given_up_fifty_times_while_leader
         people.extend(cluster.people(&prefix, some).await);
     }
     let cell = cluster.cells("house", 2, &people[0].token).await[0].clone();
-    let first = cluster
-        .book(1, &people[0], &cell, None)
-        .await
-        .expect("a response");
+    let first = cluster.book(1, &people[0], &cell, None).await.expect("a response");
     assert_eq!(first.status, 201, "{first:?}");
     let wish = json!({"space": "house", "desk": cell.desk, "starts_at": cell.starts_at});
     // One after the other, so that the order is known.

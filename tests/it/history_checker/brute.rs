@@ -45,47 +45,29 @@ pub(super) fn is_sensible(history: &History) -> bool {
         before.any(|record| views(record).any(|view| view == booking))
     };
     let mut records = history.records.iter();
-    records.all(|record| {
-        record
-            .action
-            .booking()
-            .is_none_or(|booking| shown(booking, record.call))
-    })
+    records.all(|record| record.action.booking().is_none_or(|booking| shown(booking, record.call)))
 }
 
 /// Whether some order of a whole history is possible on one machine. By index: only orders in which writes
 /// stand by their indexes, and reads between those of the writes that they may and may not have seen.
 pub(super) fn is_linearizable(history: &History, by_index: bool) -> bool {
     let records: Vec<&Record> = history.records.iter().collect();
-    if by_index
-        && records
-            .iter()
-            .any(|one| records.iter().any(|other| contradicts(one, other)))
-    {
+    if by_index && records.iter().any(|one| records.iter().any(|other| contradicts(one, other))) {
         return false;
     }
     let told = |record: &&&Record| matches!(record.action, Action::Create { .. });
-    let told: BTreeSet<&Id> = records
-        .iter()
-        .filter(told)
-        .flat_map(|record| views(record))
-        .collect();
+    let told: BTreeSet<&Id> =
+        records.iter().filter(told).flat_map(|record| views(record)).collect();
     let met: BTreeSet<&Id> = records.iter().flat_map(|record| views(record)).collect();
     let strangers: Vec<Id> = met.difference(&told).map(|id| (*id).clone()).collect();
-    let mut brute = Brute {
-        records: &records,
-        strangers,
-        by_index,
-        taken: vec![false; records.len()],
-    };
+    let mut brute =
+        Brute { records: &records, strangers, by_index, taken: vec![false; records.len()] };
     brute.goes_on(&Model::default())
 }
 
 fn views(record: &Record) -> impl Iterator<Item = &Id> {
     let answer = record.answer.iter();
-    answer
-        .flat_map(|answer| answer.outcome.views())
-        .map(|view| &view.booking)
+    answer.flat_map(|answer| answer.outcome.views()).map(|view| &view.booking)
 }
 
 struct Brute<'a> {
@@ -98,9 +80,7 @@ struct Brute<'a> {
 impl Brute<'_> {
     fn goes_on(&mut self, model: &Model) -> bool {
         let must = |number: usize| !self.taken[number] && self.records[number].answer.is_some();
-        let musts: Vec<usize> = (0..self.records.len())
-            .filter(|number| must(*number))
-            .collect();
+        let musts: Vec<usize> = (0..self.records.len()).filter(|number| must(*number)).collect();
         if musts.is_empty() {
             return true;
         }
@@ -140,25 +120,14 @@ impl Brute<'_> {
     fn afters(&self, model: &Model, number: usize) -> Vec<Model> {
         let record = self.records[number];
         match (&record.answer, &record.action) {
-            (Some(answer), action) => model
-                .explains(action, &answer.outcome)
-                .into_iter()
-                .collect(),
+            (Some(answer), action) => model.explains(action, &answer.outcome).into_iter().collect(),
             (None, Action::Create { desk, slots, .. }) => {
                 let anonymous: Id = format!("anonymous-{number}").into();
-                let names = self
-                    .strangers
-                    .iter()
-                    .filter(|name| !model.bookings.contains_key(*name));
+                let names =
+                    self.strangers.iter().filter(|name| !model.bookings.contains_key(*name));
                 let made = |booking: &Id| {
                     let (booking, desk, slots) = (booking.clone(), desk.clone(), slots.clone());
-                    let view = BookingView {
-                        booking,
-                        desk,
-                        slots,
-                        active: true,
-                        version: 1,
-                    };
+                    let view = BookingView { booking, desk, slots, active: true, version: 1 };
                     model.explains(&record.action, &Outcome::Booking(view))
                 };
                 names.chain([&anonymous]).filter_map(made).collect()

@@ -79,13 +79,7 @@ pub(super) fn fine(shape: Shape, seed: u64) -> History {
 }
 
 fn continue_without(history: &mut History, client: u64, call: u64, action: Action) {
-    history.records.push(Record {
-        client,
-        call,
-        min_index: None,
-        action,
-        answer: None,
-    });
+    history.records.push(Record { client, call, min_index: None, action, answer: None });
 }
 
 fn action(shape: Shape, rng: &mut Rng, history: &History, call: u64) -> Action {
@@ -98,12 +92,7 @@ fn action(shape: Shape, rng: &mut Rng, history: &History, call: u64) -> Action {
     let recent = history.records.len().saturating_sub(200);
     let known: Vec<(Id, Id)> = history.records[recent..]
         .iter()
-        .filter(|record| {
-            record
-                .answer
-                .as_ref()
-                .is_some_and(|answer| answer.at < call)
-        })
+        .filter(|record| record.answer.as_ref().is_some_and(|answer| answer.at < call))
         .filter_map(|record| {
             let views = record.answer.as_ref()?.outcome.views();
             Some((record.action.user()?.clone(), views.last()?.booking.clone()))
@@ -112,39 +101,14 @@ fn action(shape: Shape, rng: &mut Rng, history: &History, call: u64) -> Action {
     let named = (!known.is_empty()).then(|| rng.pick(&known).clone());
     match (rng.below(10), named) {
         (0..2, _) => {
-            let desks = (0..shape.desks.min(20))
-                .map(|desk| format!("d{desk}").into())
-                .collect();
-            Action::Availability {
-                local,
-                desks,
-                slots: (0..shape.slots.min(20)).collect(),
-            }
+            let desks = (0..shape.desks.min(20)).map(|desk| format!("d{desk}").into()).collect();
+            Action::Availability { local, desks, slots: (0..shape.slots.min(20)).collect() }
         }
         (2, _) => Action::List { local, user },
-        (3, Some((user, booking))) => Action::Get {
-            local,
-            user,
-            booking,
-        },
-        (4..6, Some((user, booking))) => Action::Cancel {
-            user,
-            booking,
-            key: None,
-        },
-        (6, Some((user, booking))) => Action::Move {
-            user,
-            booking,
-            desk,
-            slots,
-            key: None,
-        },
-        _ => Action::Create {
-            user,
-            desk,
-            slots,
-            key: None,
-        },
+        (3, Some((user, booking))) => Action::Get { local, user, booking },
+        (4..6, Some((user, booking))) => Action::Cancel { user, booking, key: None },
+        (6, Some((user, booking))) => Action::Move { user, booking, desk, slots, key: None },
+        _ => Action::Create { user, desk, slots, key: None },
     }
 }
 
@@ -189,13 +153,9 @@ fn other(action: &Action, outcome: &Outcome, bookings: &[BookingView], rng: &mut
             drop(items.pop());
         }
         (Outcome::Bookings { items, .. }, _) => {
-            let view = bookings
-                .iter()
-                .find(|view| !items.iter().any(|item| item.booking == view.booking));
-            items.extend(view.cloned().map(|view| BookingView {
-                active: true,
-                ..view
-            }));
+            let view =
+                bookings.iter().find(|view| !items.iter().any(|item| item.booking == view.booking));
+            items.extend(view.cloned().map(|view| BookingView { active: true, ..view }));
         }
         (Outcome::Booking(view), Action::Get { .. }) if rng.one_in(2) => {
             view.active = !view.active;
@@ -214,15 +174,7 @@ fn other(action: &Action, outcome: &Outcome, bookings: &[BookingView], rng: &mut
                 }),
             };
         }
-        (
-            _,
-            Action::Move {
-                booking,
-                desk,
-                slots,
-                ..
-            },
-        ) => {
+        (_, Action::Move { booking, desk, slots, .. }) => {
             outcome = match rng.below(3) {
                 0 => Outcome::Refused(Refusal::SlotTaken(slots[..1].to_vec())),
                 1 => Outcome::Refused(Refusal::BookingCancelled),

@@ -120,10 +120,7 @@ fn impossible_histories_are_refused() {
          2 21..30 move user=a booking=b desk=f slots=5 -> booking b@f:5/2",
     );
     // A refusal without a reason.
-    wrong(
-        "slot 5 of desk d",
-        "1 10..20 create user=a desk=d slots=5 -> slot_taken 5",
-    );
+    wrong("slot 5 of desk d", "1 10..20 create user=a desk=d slots=5 -> slot_taken 5");
     wrong(
         "slot 5 of desk d",
         "1 10..20 create user=a desk=d slots=5 -> booking b@d:5/1
@@ -166,10 +163,7 @@ fn promises_to_careful_clients_are_tested() {
          1 30..40 list user=a -> whole b@d:5/1",
     );
     // An answer to another question.
-    wrong(
-        "than was asked for",
-        "1 10..20 create user=a desk=d slots=5 -> booking b@e:5/1",
-    );
+    wrong("than was asked for", "1 10..20 create user=a desk=d slots=5 -> booking b@e:5/1");
     wrong(
         "one booking",
         "1 10..20 create user=a desk=d slots=5 -> booking b@d:5/1
@@ -215,10 +209,7 @@ fn indexes_are_tested() {
          1 10..20 cancel user=a booking=b key=l.0 -> booking index=8 b@d:5/2!
          1 10..20 cancel user=a booking=b key=l.1 -> booking index=8 b@d:5/2!",
     );
-    wrong(
-        "index 9 was asked for",
-        "2 30..40 list local min=9 user=a -> whole index=8",
-    );
+    wrong("index 9 was asked for", "2 30..40 list local min=9 user=a -> whole index=8");
     // A local read may be old, but must be some state, as a whole.
     fine(
         "1 10..20 create user=a desk=d slots=5,6 -> booking index=7 b@d:5,6/1
@@ -323,11 +314,7 @@ fn the_search_agrees_with_brute_force() {
             }
         });
         for order in [holder, booking] {
-            *(if order {
-                &mut possible
-            } else {
-                &mut impossible
-            }) += 1;
+            *(if order { &mut possible } else { &mut impossible }) += 1;
         }
     }
     assert!(
@@ -366,10 +353,7 @@ fn checker_accepts_histories_that_brute_force_explains_and_few_others() {
     }
     // The checker misses only violations in how objects relate, in bookings of several slots without an index. It
     // misses none when responses have an index; see below.
-    assert!(
-        explained > 500 && caught > 500,
-        "one-sided: {explained} explained, {caught} caught"
-    );
+    assert!(explained > 500 && caught > 500, "one-sided: {explained} explained, {caught} caught");
     assert!(missed * 5 < caught, "{missed} missed, {caught} caught");
 }
 
@@ -377,12 +361,7 @@ fn checker_accepts_histories_that_brute_force_explains_and_few_others() {
 fn with_indexes_it_agrees_with_brute_force() {
     let (mut explained, mut caught) = (0, 0);
     for seed in 0..histories(3_000) {
-        let shape = Shape {
-            unknown: 0,
-            indexed: true,
-            local: 3,
-            ..SMALL
-        };
+        let shape = Shape { unknown: 0, indexed: true, local: 3, ..SMALL };
         let mut history = generate::fine(shape, seed);
         assert!(
             checker::check(&history, BUDGET).is_linearizable(),
@@ -403,10 +382,7 @@ fn with_indexes_it_agrees_with_brute_force() {
         );
         *(if brute { &mut explained } else { &mut caught }) += 1;
     }
-    assert!(
-        explained > 500 && caught > 500,
-        "one-sided: {explained} explained, {caught} caught"
-    );
+    assert!(explained > 500 && caught > 500, "one-sided: {explained} explained, {caught} caught");
 }
 
 #[test]
@@ -427,11 +403,7 @@ fn histories_of_a_correct_system_pass() {
         let local = if shape.indexed { rng.below(4) } else { 0 };
         let history = generate::fine(Shape { local, ..shape }, seed);
         let verdict = checker::check(&history, BUDGET);
-        assert!(
-            verdict.is_linearizable(),
-            "seed {seed}: {verdict}\n{}",
-            text::write(&history)
-        );
+        assert!(verdict.is_linearizable(), "seed {seed}: {verdict}\n{}", text::write(&history));
         let again = text::read(&text::write(&history)).expect("it was written just now");
         assert_eq!(again, history, "seed {seed}");
     }
@@ -472,14 +444,7 @@ fn long_histories_pass_in_few_steps() {
 
 #[test]
 fn running_out_of_budget_is_a_failure() {
-    let history = generate::fine(
-        Shape {
-            operations: 200,
-            unknown: 0,
-            ..SMALL
-        },
-        1,
-    );
+    let history = generate::fine(Shape { operations: 200, unknown: 0, ..SMALL }, 1);
     let verdict = checker::check(&history, 100);
     assert!(matches!(verdict, Verdict::OutOfBudget { .. }), "{verdict}");
     assert!(!verdict.is_linearizable());

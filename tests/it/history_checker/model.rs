@@ -23,20 +23,8 @@ pub(super) struct Model {
 
 impl Model {
     fn view(&self, booking: &Id) -> BookingView {
-        let Booked {
-            desk,
-            slots,
-            active,
-            version,
-            ..
-        } = self.bookings[booking].clone();
-        BookingView {
-            booking: booking.clone(),
-            desk,
-            slots,
-            active,
-            version,
-        }
+        let Booked { desk, slots, active, version, .. } = self.bookings[booking].clone();
+        BookingView { booking: booking.clone(), desk, slots, active, version }
     }
 
     fn at<'a>(&'a self, slot: u64, but: Option<&'a Id>) -> impl Iterator<Item = &'a Booked> {
@@ -53,9 +41,7 @@ impl Model {
         if !taken.is_empty() {
             return Some(Refusal::SlotTaken(taken));
         }
-        let busy = slots
-            .iter()
-            .any(|slot| self.at(*slot, but).any(|booked| booked.user == *user));
+        let busy = slots.iter().any(|slot| self.at(*slot, but).any(|booked| booked.user == *user));
         busy.then_some(Refusal::UserBooked)
     }
 
@@ -69,9 +55,7 @@ impl Model {
             return Outcome::Refused(Refusal::NotFound);
         }
         match action {
-            Action::Create {
-                user, desk, slots, ..
-            } => {
+            Action::Create { user, desk, slots, .. } => {
                 if let Some(refusal) = self.hindered(user, desk, slots, None) {
                     return Outcome::Refused(refusal);
                 }
@@ -91,13 +75,9 @@ impl Model {
                 booked.active = false;
                 Outcome::Booking(self.view(booking))
             }
-            Action::Move {
-                booking,
-                user,
-                desk,
-                slots,
-                ..
-            } => self.shift(booking, user, desk, slots),
+            Action::Move { booking, user, desk, slots, .. } => {
+                self.shift(booking, user, desk, slots)
+            }
             Action::Get { booking, .. } => Outcome::Booking(self.view(booking)),
             Action::List { user, .. } => {
                 let own = self
@@ -108,9 +88,8 @@ impl Model {
                 Outcome::Bookings { items, whole: true }
             }
             Action::Availability { desks, slots, .. } => {
-                let cells = desks
-                    .iter()
-                    .flat_map(|desk| slots.iter().map(|slot| (desk.clone(), *slot)));
+                let cells =
+                    desks.iter().flat_map(|desk| slots.iter().map(|slot| (desk.clone(), *slot)));
                 let is_free = |(desk, slot): &(Id, u64)| {
                     !self.at(*slot, None).any(|booked| booked.desk == *desk)
                 };
@@ -148,12 +127,8 @@ impl Model {
             return None;
         }
         if let Outcome::Refused(refusal) = outcome
-            && let Action::Create {
-                user, desk, slots, ..
-            }
-            | Action::Move {
-                user, desk, slots, ..
-            } = action
+            && let Action::Create { user, desk, slots, .. } | Action::Move { user, desk, slots, .. } =
+                action
         {
             let own = action.booking();
             let taken = |slot: &u64| self.at(*slot, own).any(|booked| booked.desk == *desk);

@@ -22,40 +22,25 @@ pub(super) async fn set_up(world: &mut World) -> Checked {
         if name != "carl" {
             arrange(world, name, "POST /me/email/verification", &Value::Null).await?;
             let (_, token) = world.app.take_email().expect("a verification email");
-            arrange(
-                world,
-                "",
-                "POST /email-verifications/confirm",
-                &json!({"token": token}),
-            )
-            .await?;
+            arrange(world, "", "POST /email-verifications/confirm", &json!({"token": token}))
+                .await?;
         }
     }
     put_spaces(world).await?;
-    for (name, role) in STAFF.into_iter().zip([
-        json!({"role": "admin"}),
-        json!({"role": "front_desk", "space": "spree"}),
-    ]) {
-        arrange(
-            world,
-            "operator",
-            &format!("PUT /admin/users/{}/role", email(name)),
-            &role,
-        )
-        .await?;
+    for (name, role) in STAFF
+        .into_iter()
+        .zip([json!({"role": "admin"}), json!({"role": "front_desk", "space": "spree"})])
+    {
+        arrange(world, "operator", &format!("PUT /admin/users/{}/role", email(name)), &role)
+            .await?;
     }
     let plan = json!({"name": "Flex", "zones": ["Flex", "Rooms"], "hours_per_month": 8});
     arrange(world, "operator", "POST /admin/plans", &plan).await?;
     let webhook = json!({"url": "http://127.0.0.1/in", "events": Kinds::NAMES});
     arrange(world, "operator", "POST /admin/webhooks", &webhook).await?;
     set_up_allowances(world).await?;
-    arrange(
-        world,
-        "anna",
-        "PATCH /me",
-        &json!({"display_name": "Anna Lee", "show_on_plan": true}),
-    )
-    .await?;
+    arrange(world, "anna", "PATCH /me", &json!({"display_name": "Anna Lee", "show_on_plan": true}))
+        .await?;
     for feature in world.features.clone() {
         world.coverage.note("feature", format!("{feature:?}"));
         put_outside_spaces(world, feature).await?;
@@ -69,28 +54,16 @@ async fn set_up_allowances(world: &World) -> Checked {
     ]);
     for (list, body) in [
         ("plans", json!({"name": "Metered", "allowances": metered})),
-        (
-            "plans",
-            json!({"name": "Basic", "allowances": [{"unit": "hours", "amount": 6}]}),
-        ),
+        ("plans", json!({"name": "Basic", "allowances": [{"unit": "hours", "amount": 6}]})),
         ("plans", json!({"name": OPEN_PLAN})),
         ("teams", json!({"name": "Visitors"})),
         ("teams", json!({"name": "Beta"})),
-        (
-            "teams",
-            json!({"name": "Acme", "allowances": [{"unit": "hours", "amount": 12}]}),
-        ),
+        ("teams", json!({"name": "Acme", "allowances": [{"unit": "hours", "amount": 12}]})),
     ] {
         arrange(world, "operator", &format!("POST /admin/{list}"), &body).await?;
     }
     let request = format!("PATCH /admin/users/{}", email(VISITOR));
-    arrange(
-        world,
-        "operator",
-        &request,
-        &json!({"plan": OPEN_PLAN, "team": "Visitors"}),
-    )
-    .await
+    arrange(world, "operator", &request, &json!({"plan": OPEN_PLAN, "team": "Visitors"})).await
 }
 
 async fn put_spaces(world: &World) -> Checked {
@@ -115,11 +88,9 @@ async fn put_spaces(world: &World) -> Checked {
 async fn put_outside_spaces(world: &World, feature: Feature) -> Checked {
     let is_on = world.has(feature);
     let (who, request, body) = match feature {
-        Feature::VerifyEmail | Feature::Anonymizing | Feature::DefaultPlan => (
-            "operator",
-            "PATCH /admin/settings".to_owned(),
-            features::settings(&world.features),
-        ),
+        Feature::VerifyEmail | Feature::Anonymizing | Feature::DefaultPlan => {
+            ("operator", "PATCH /admin/settings".to_owned(), features::settings(&world.features))
+        }
         Feature::Plans => (
             "operator",
             format!("PATCH /admin/users/{}", email("anna")),
@@ -158,23 +129,13 @@ async fn put_outside_spaces(world: &World, feature: Feature) -> Checked {
         Feature::Teams => {
             for (name, manages) in [("anna", is_on), ("boris", false)] {
                 let body = json!({"team": is_on.then_some("Acme"), "manages_team": manages});
-                world
-                    .ask(
-                        "operator",
-                        format!("PATCH /admin/users/{}", email(name)),
-                        &body,
-                    )
-                    .await?;
+                world.ask("operator", format!("PATCH /admin/users/{}", email(name)), &body).await?;
             }
             return Ok(());
         }
         Feature::AssignedDesk => {
             let request = format!("PATCH /admin/desks/{}", world.desks()[0].id);
-            (
-                "operator",
-                request,
-                json!({"assigned_to": is_on.then(|| email("boris"))}),
-            )
+            ("operator", request, json!({"assigned_to": is_on.then(|| email("boris"))}))
         }
         Feature::Reminders => (
             "anna",
@@ -190,10 +151,7 @@ async fn put_outside_spaces(world: &World, feature: Feature) -> Checked {
 pub(super) async fn toggle_feature(world: &mut World) -> Checked {
     let feature = *world.rng.pick(Feature::ALL);
     let is_on = !world.features.remove(&feature) && world.features.insert(feature);
-    world.log.push(format!(
-        "{feature:?} is {}",
-        if is_on { "on" } else { "off" }
-    ));
+    world.log.push(format!("{feature:?} is {}", if is_on { "on" } else { "off" }));
     world.may_add_excess = true;
     put_spaces(world).await?;
     let before = memberships::past_statement(world).await?;
@@ -210,11 +168,7 @@ pub(super) async fn block(world: &mut World) -> Checked {
             let blocks = world.get(who, &path).await?.body;
             if let Some(block) = items(&blocks["items"]).first() {
                 world
-                    .call(
-                        who,
-                        format!("DELETE {path}/{}", text(&block["id"])),
-                        Value::Null,
-                    )
+                    .call(who, format!("DELETE {path}/{}", text(&block["id"])), Value::Null)
                     .await?;
             }
             return Ok(());
@@ -226,10 +180,7 @@ pub(super) async fn block(world: &mut World) -> Checked {
         _ => {}
     }
     let body = json!({"desks": [desk.id.to_string()], "cancel_bookings": world.rng.chance(0.5), "reason": "Repairs"});
-    world
-        .call(who, format!("POST {path}"), merged(body, span(interval)))
-        .await
-        .map(drop)
+    world.call(who, format!("POST {path}"), merged(body, span(interval))).await.map(drop)
 }
 
 /// Takes a desk out of service or back, or moves it to another zone or kind.
@@ -237,10 +188,7 @@ pub(super) async fn change_desk(world: &mut World) -> Checked {
     let desk = world.pick_desk();
     if world.rng.chance(0.6) {
         let request = format!("PATCH /admin/desks/{}", desk.id);
-        return world
-            .call("operator", request, json!({"active": !desk.active}))
-            .await
-            .map(drop);
+        return world.call("operator", request, json!({"active": !desk.active})).await.map(drop);
     }
     let (field, value) = *world.rng.pick(&[
         ("zone", "Flex"),
@@ -256,22 +204,13 @@ pub(super) async fn change_room(world: &mut World) -> Checked {
     let desk = world.pick_desk().id;
     let [approval, public] = [(); 2].map(|()| *world.rng.pick(&[None, Some(true), Some(false)]));
     let body = json!({"approval": approval, "public_requests": public, "description": "Bright"});
-    world
-        .call("operator", format!("PATCH /admin/desks/{desk}"), body)
-        .await
-        .map(drop)
+    world.call("operator", format!("PATCH /admin/desks/{desk}"), body).await.map(drop)
 }
 
 pub(super) async fn rename_desk(world: &mut World) -> Checked {
     let mut desks = world.desks().into_iter();
-    let desk = desks
-        .find(|it| it.label.as_str().starts_with("F-"))
-        .expect("it is never removed");
-    let label = if desk.label.as_str() == "F-3" {
-        "F-4"
-    } else {
-        "F-3"
-    };
+    let desk = desks.find(|it| it.label.as_str().starts_with("F-")).expect("it is never removed");
+    let label = if desk.label.as_str() == "F-3" { "F-4" } else { "F-3" };
     edit_floor(world, &desk, "label", label).await
 }
 
@@ -281,9 +220,7 @@ async fn edit_floor(world: &mut World, desk: &Desk, field: &str, value: &str) ->
     let mut hall = features::main_space(&world.features, false)["halls"][0].take();
     let zones = hall["zones"].as_array_mut().expect("zones");
     for zone in zones {
-        let stored = items(&shown["zones"])
-            .iter()
-            .find(|it| it["name"] == zone["name"]);
+        let stored = items(&shown["zones"]).iter().find(|it| it["name"] == zone["name"]);
         zone["id"] = stored.expect("a zone of the hall")["id"].clone();
     }
     let is_picked = |it: &&Value| it["label"] == desk.label.as_str();
@@ -293,48 +230,27 @@ async fn edit_floor(world: &mut World, desk: &Desk, field: &str, value: &str) ->
     let kept = ["id", "label", "x", "y", "zone", "features", "kind"];
     hall["desks"] = json!([Value::from_iter(kept.map(|name| (name, old[name].clone())))]);
     hall["desks"][0][field] = value.into();
-    let status = world
-        .ask("operator", format!("PUT {path}"), &hall)
-        .await?
-        .status;
-    world
-        .log
-        .push(format!("the {field} of {} is {value} -> {status}", desk.id));
+    let status = world.ask("operator", format!("PUT {path}"), &hall).await?.status;
+    world.log.push(format!("the {field} of {} is {value} -> {status}", desk.id));
     world.app.service.resolve_waitlists().await;
     Ok(())
 }
 
 pub(super) async fn bulk_cancel(world: &mut World) -> Checked {
     let (who, interval) = (world.pick_staff(), world.pick_interval());
-    let body = merged(
-        json!({"space": "spree", "notice": "Painting"}),
-        span(interval),
-    );
-    world
-        .call(who, "POST /admin/bookings/cancel", body)
-        .await
-        .map(drop)
+    let body = merged(json!({"space": "spree", "notice": "Painting"}), span(interval));
+    world.call(who, "POST /admin/bookings/cancel", body).await.map(drop)
 }
 
 /// Restores an archived desk, or else removes the last desk of the main space.
 pub(super) async fn remove_or_restore(world: &mut World) -> Checked {
-    let Some(desk) = world
-        .desks()
-        .into_iter()
-        .find(|desk| desk.label.as_str() == "R-2")
-    else {
+    let Some(desk) = world.desks().into_iter().find(|desk| desk.label.as_str() == "R-2") else {
         return Ok(());
     };
     let (request, body) = if desk.is_archived() {
-        (
-            format!("POST /admin/desks/{}/restore", desk.id),
-            Value::Null,
-        )
+        (format!("POST /admin/desks/{}/restore", desk.id), Value::Null)
     } else {
-        (
-            format!("DELETE /admin/desks/{}", desk.id),
-            json!({"cancel_bookings": true}),
-        )
+        (format!("DELETE /admin/desks/{}", desk.id), json!({"cancel_bookings": true}))
     };
     world.call("operator", request, body).await.map(drop)
 }

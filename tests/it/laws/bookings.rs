@@ -13,45 +13,27 @@ use super::{
 use crate::api::imports;
 
 pub(super) async fn book_group(world: &mut World) -> Checked {
-    let (who, colleague, interval) = (
-        world.pick_member(),
-        world.pick_member(),
-        world.pick_interval(),
-    );
-    let (own, other) = (
-        world.pick_desk().id.to_string(),
-        world.pick_desk().id.to_string(),
-    );
+    let (who, colleague, interval) =
+        (world.pick_member(), world.pick_member(), world.pick_interval());
+    let (own, other) = (world.pick_desk().id.to_string(), world.pick_desk().id.to_string());
     let mut seats = vec![json!({"desk": other, "email": email(colleague)})];
     if world.rng.chance(0.5) {
         seats.push(json!({"desk": own}));
     }
     let response = world
-        .call(
-            who,
-            "POST /bookings/group",
-            merged(json!({"seats": seats}), span(interval)),
-        )
+        .call(who, "POST /bookings/group", merged(json!({"seats": seats}), span(interval)))
         .await?;
-    let of_colleague = items(&response.body["conflicts"])
-        .iter()
-        .find(|it| it["seat"] == 0 && who != colleague);
+    let of_colleague =
+        items(&response.body["conflicts"]).iter().find(|it| it["seat"] == 0 && who != colleague);
     of_colleague.map_or(Ok(()), rights::check_refusal_about_another)
 }
 
 pub(super) async fn book_series(world: &mut World) -> Checked {
-    let (who, desk, interval) = (
-        world.pick_member(),
-        world.pick_desk(),
-        world.pick_interval(),
-    );
+    let (who, desk, interval) = (world.pick_member(), world.pick_desk(), world.pick_interval());
     let until = world.date_of(interval.starts()) + 2.days();
     let people = super::invitations::invitees(world, desk.kind());
     let body = json!({"desk": desk.id.to_string(), "every": "day", "until": until.to_string(), "attendees": people});
-    world
-        .call(who, "POST /bookings/series", merged(body, span(interval)))
-        .await
-        .map(drop)
+    world.call(who, "POST /bookings/series", merged(body, span(interval))).await.map(drop)
 }
 
 pub(super) async fn cancel_group_or_series(world: &mut World) -> Checked {
@@ -71,13 +53,10 @@ pub(super) async fn cancel_group_or_series(world: &mut World) -> Checked {
         let mut all = world.bookings();
         all.retain(|it| (it.group, it.series) == (booking.group, booking.series));
         all.retain(|it| it.is_active() && it.interval.starts() > world.now());
-        all.into_iter()
-            .partition(|it| group_time.is_some_and(|time| !time.overlaps(it.interval)))
+        all.into_iter().partition(|it| group_time.is_some_and(|time| !time.overlaps(it.interval)))
     };
     let (moved, _) = upcoming(world);
-    let response = world
-        .call("ada", format!("POST /bookings/{path}/cancel"), json!({}))
-        .await?;
+    let response = world.call("ada", format!("POST /bookings/{path}/cancel"), json!({})).await?;
     let (stayed, left) = upcoming(world);
     Law::GivingBack.require(stayed == moved, "a moved seat ends with its group", moved)?;
     let holds = left.is_empty() || !response.status.is_success() || !world.user("ada").is_admin();
@@ -90,11 +69,7 @@ pub(super) async fn set_title(world: &mut World) -> Checked {
     };
     let title = *world.rng.pick(&["Review", "=1+1", "a;b, \"c\"", "007"]);
     world
-        .call(
-            who,
-            format!("PATCH /bookings/{}", booking.id),
-            json!({"title": title}),
-        )
+        .call(who, format!("PATCH /bookings/{}", booking.id), json!({"title": title}))
         .await
         .map(drop)
 }
@@ -108,19 +83,8 @@ pub(super) async fn check_in(world: &mut World) -> Checked {
     if near.ms_since(world.now()) < 6 * HOUR_MS {
         world.wait_until(near).await;
     }
-    let verb = if world.manages(who, &booking) {
-        "arrival"
-    } else {
-        "check-in"
-    };
-    world
-        .call(
-            who,
-            format!("POST /bookings/{}/{verb}", booking.id),
-            Value::Null,
-        )
-        .await
-        .map(drop)
+    let verb = if world.manages(who, &booking) { "arrival" } else { "check-in" };
+    world.call(who, format!("POST /bookings/{}/{verb}", booking.id), Value::Null).await.map(drop)
 }
 
 /// Scans the code of a desk at which a booking awaits its check-in, or else of any desk.
@@ -131,23 +95,12 @@ pub(super) async fn scan_code(world: &mut World) -> Checked {
     });
     let due = due.and_then(|it| Some((world.name_of(it.user)?, it.desk)));
     let (who, desk) = due.unwrap_or((member, desk));
-    let code = world
-        .get("operator", format!("/admin/desks/{desk}/check-in-code"))
-        .await?
-        .body;
+    let code = world.get("operator", format!("/admin/desks/{desk}/check-in-code")).await?.body;
     let response = world
-        .call(
-            who,
-            format!("POST /desks/{desk}/check-in"),
-            json!({"code": code["code"]}),
-        )
+        .call(who, format!("POST /desks/{desk}/check-in"), json!({"code": code["code"]}))
         .await?;
     let holds = due.is_none() || response.body["code"] != "no_booking_here";
-    Law::Offers.require(
-        holds,
-        "a desk's code does not find a booking that is due",
-        response.text,
-    )
+    Law::Offers.require(holds, "a desk's code does not find a booking that is due", response.text)
 }
 
 pub(super) async fn join_waitlist(world: &mut World) -> Checked {
@@ -155,19 +108,10 @@ pub(super) async fn join_waitlist(world: &mut World) -> Checked {
     let Some(taken) = world.pick_booking(|it| it.is_active() && it.interval.starts() > now) else {
         return Ok(());
     };
-    let body = merged(
-        json!({"desk": taken.desk.to_string(), "hold": hold}),
-        span(taken.interval),
-    );
+    let body = merged(json!({"desk": taken.desk.to_string(), "hold": hold}), span(taken.interval));
     let joined = world.call(who, "POST /waitlist", body).await?;
     if joined.status.is_success() && world.rng.chance(0.5) {
-        world
-            .call(
-                "ada",
-                format!("POST /bookings/{}/cancel", taken.id),
-                Value::Null,
-            )
-            .await?;
+        world.call("ada", format!("POST /bookings/{}/cancel", taken.id), Value::Null).await?;
         // A hold is soon over.
         if hold && world.rng.chance(0.5) {
             return answer_waitlist(world).await;
@@ -178,83 +122,48 @@ pub(super) async fn join_waitlist(world: &mut World) -> Checked {
 
 /// Confirms a hold, or leaves the waitlist, which is never refused.
 pub(super) async fn answer_waitlist(world: &mut World) -> Checked {
-    let (member, held) = (
-        world.pick_member(),
-        world.pick_booking(|it| it.hold.is_some()),
-    );
+    let (member, held) = (world.pick_member(), world.pick_booking(|it| it.hold.is_some()));
     let who = held.and_then(|it| world.name_of(it.user)).unwrap_or(member);
     let list = world.get(who, "/waitlist").await?.body;
-    let Some(entry) = items(&list["items"])
-        .iter()
-        .max_by_key(|it| it["booking"].is_string())
+    let Some(entry) = items(&list["items"]).iter().max_by_key(|it| it["booking"].is_string())
     else {
         return Ok(());
     };
     let path = format!("/waitlist/{}", text(&entry["id"]));
     if entry["booking"].is_string() && world.rng.chance(0.7) {
-        return world
-            .call(who, format!("POST {path}/confirm"), Value::Null)
-            .await
-            .map(drop);
+        return world.call(who, format!("POST {path}/confirm"), Value::Null).await.map(drop);
     }
-    let left = world
-        .call(who, format!("DELETE {path}"), Value::Null)
-        .await?;
-    Law::GivingBack.require(
-        left.status.is_success(),
-        "leaving a waitlist is refused",
-        left.text,
-    )
+    let left = world.call(who, format!("DELETE {path}"), Value::Null).await?;
+    Law::GivingBack.require(left.status.is_success(), "leaving a waitlist is refused", left.text)
 }
 
 pub(super) async fn release_or_take_back(world: &mut World) -> Checked {
-    let (interval, verb) = (
-        world.pick_interval(),
-        *world.rng.pick(&["release", "release", "take-back"]),
-    );
+    let (interval, verb) =
+        (world.pick_interval(), *world.rng.pick(&["release", "release", "take-back"]));
     if !world.has(Feature::AssignedDesk) {
         return Ok(());
     }
     let body = json!({"from": rfc3339(interval.starts()), "until": rfc3339(interval.ends())});
-    world
-        .call(
-            "boris",
-            format!("POST /desks/{}/{verb}", world.desks()[0].id),
-            body,
-        )
-        .await
-        .map(drop)
+    world.call("boris", format!("POST /desks/{}/{verb}", world.desks()[0].id), body).await.map(drop)
 }
 
 /// Imports skip the quotas, the notice and the booking window.
 pub(super) async fn import_booking(world: &mut World) -> Checked {
-    let (who, desk, interval) = (
-        world.pick_member(),
-        world.pick_desk(),
-        world.pick_interval(),
-    );
+    let (who, desk, interval) = (world.pick_member(), world.pick_desk(), world.pick_interval());
     let before = world.bookings().len();
     world.may_add_excess = true;
     if world.rng.one_in(3) {
-        let row = merged(
-            json!({"user": email(who), "desk": desk.id.to_string()}),
-            span(interval),
-        );
+        let row = merged(json!({"user": email(who), "desk": desk.id.to_string()}), span(interval));
         let body = json!({"space": desk.space.to_string(), "bookings": [row]});
-        world
-            .call("operator", "POST /admin/bookings/import", body)
-            .await?;
+        world.call("operator", "POST /admin/bookings/import", body).await?;
     } else {
         let (starts, ends) = (rfc3339(interval.starts()), rfc3339(interval.ends()));
         let row = format!("{},{},{starts},{ends}", email(who), desk.label);
         let file = format!("email,desk,start,end\n{row}\n");
         let what = format!("bookings?space={}", desk.space);
-        let report = imports::send(&world.app, world.token("operator"), &what, file.as_bytes())
-            .await
-            .body;
-        world
-            .log
-            .push(format!("import {row} -> {} created", report["created"]));
+        let report =
+            imports::send(&world.app, world.token("operator"), &what, file.as_bytes()).await.body;
+        world.log.push(format!("import {row} -> {} created", report["created"]));
     }
     let holds = world.bookings().len() == before || !rights::is_unproven(world, who);
     Law::Rights.require(holds, "an unverified address gets an imported booking", who)
@@ -274,8 +183,6 @@ pub(super) async fn let_time_pass(world: &mut World) -> Checked {
     } else if minutes > 60 {
         emails::read_mail(world).await?;
     }
-    world
-        .wait_until(world.now().plus_ms(minutes * MINUTE_MS))
-        .await;
+    world.wait_until(world.now().plus_ms(minutes * MINUTE_MS)).await;
     Ok(())
 }

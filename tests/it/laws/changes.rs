@@ -31,14 +31,10 @@ pub(super) async fn change(
     if !response.status.is_success() {
         return Ok(response);
     }
-    let new = world
-        .app
-        .look(|store| query::booking(store, old.id))
-        .expect("it was moved");
+    let new = world.app.look(|store| query::booking(store, old.id)).expect("it was moved");
     meetings::check_change(world, who, old, &new)?;
-    let is_soon = old
-        .checked_in_at
-        .is_some_and(|at| new.interval.starts().ms_since(at) <= 12 * HOUR_MS);
+    let is_soon =
+        old.checked_in_at.is_some_and(|at| new.interval.starts().ms_since(at) <= 12 * HOUR_MS);
     // A change that is taken back also gets back the check-in from before it.
     let stays = new.space == old.space
         && old.approved_as.0.is_none()
@@ -60,14 +56,8 @@ pub(super) async fn change(
         Law::GivingBack.require(holds, format!("a change loses {field}"), &response.text)?;
     }
     let adds = new.desk != old.desk || !old.interval.covers(new.interval);
-    let is_active = world
-        .name_of(old.user)
-        .is_none_or(|name| world.user(name).is_active());
-    Law::Rights.require(
-        is_active || !adds,
-        "a suspended member gets more",
-        &response.text,
-    )?;
+    let is_active = world.name_of(old.user).is_none_or(|name| world.user(name).is_active());
+    Law::Rights.require(is_active || !adds, "a suspended member gets more", &response.text)?;
     Ok(response)
 }
 
@@ -93,11 +83,7 @@ pub(super) async fn shorten(world: &mut World) -> Checked {
     let Some(slot_ms) = slot_ms(&booking) else {
         return Ok(());
     };
-    let (starts, ends, now) = (
-        booking.interval.starts(),
-        booking.interval.ends(),
-        world.now(),
-    );
+    let (starts, ends, now) = (booking.interval.starts(), booking.interval.ends(), world.now());
     let shorter = if starts > now && world.rng.one_in(3) {
         Interval::new(starts.plus_ms(slot_ms), ends)
     } else {
@@ -114,11 +100,7 @@ pub(super) async fn shorten(world: &mut World) -> Checked {
         "too_short" => booking.slots >= SHORTEST_SLOTS,
         _ => response.status.is_success(),
     };
-    Law::GivingBack.require(
-        is_right,
-        format!("shortening is refused with {code}"),
-        &response.text,
-    )
+    Law::GivingBack.require(is_right, format!("shortening is refused with {code}"), &response.text)
 }
 
 /// An extension is allowed if the added slot alone could be booked, and the whole is not too long.
@@ -131,18 +113,12 @@ pub(super) async fn extend(world: &mut World) -> Checked {
     let question = json!({"desk": booking.desk.to_string(), "user": booking.user.to_string()});
     let broken = offers::broken_rules(world, who, question, added).await?;
     let not_about_the_slot = ["open_bookings", "minimum_notice", "shortest_booking"];
-    let is_free = broken.is_some_and(|rules| {
-        rules
-            .iter()
-            .all(|it| not_about_the_slot.contains(&it.as_str()))
-    });
+    let is_free = broken
+        .is_some_and(|rules| rules.iter().all(|it| not_about_the_slot.contains(&it.as_str())));
     let longer = Interval::new(starts, added.ends()).expect("in order");
     let response = change(world, who, &booking, span(longer)).await?;
     let code = text(&response.body["code"]);
-    let desk = world
-        .app
-        .look(|store| query::desk(store, booking.desk))
-        .expect("a desk");
+    let desk = world.app.look(|store| query::desk(store, booking.desk)).expect("a desk");
     // A desk of another zone or kind takes the whole booking into other quotas.
     let is_alike =
         (desk.zone, desk.kind()) == (booking.zone, booking.kind()) && !booking.is_guest();
@@ -186,17 +162,9 @@ pub(super) async fn cancel(world: &mut World) -> Checked {
     let Some((booking, who)) = world.pick_open_booking() else {
         return Ok(());
     };
-    let body = if world.rng.one_in(3) {
-        json!({"reason": "Painting"})
-    } else {
-        Value::Null
-    };
-    let response = world
-        .call(who, format!("POST /bookings/{}/cancel", booking.id), body)
-        .await?;
-    let group = booking
-        .group
-        .and_then(|id| world.app.look(|store| query::group(store, id)));
+    let body = if world.rng.one_in(3) { json!({"reason": "Painting"}) } else { Value::Null };
+    let response = world.call(who, format!("POST /bookings/{}/cancel", booking.id), body).await?;
+    let group = booking.group.and_then(|id| world.app.look(|store| query::group(store, id)));
     let is_unasked = group.is_some_and(|(group, _)| group.organiser != booking.user)
         && world.user(who).id == booking.user
         && booking.checked_in_at.is_none()
@@ -209,11 +177,7 @@ pub(super) async fn cancel(world: &mut World) -> Checked {
         "already_started" => !is_unasked && booking.interval.starts() <= world.now(),
         _ => response.status.is_success(),
     };
-    Law::GivingBack.require(
-        is_right,
-        format!("cancelling is refused with {code}"),
-        &response.text,
-    )
+    Law::GivingBack.require(is_right, format!("cancelling is refused with {code}"), &response.text)
 }
 
 pub(super) async fn leave_early(world: &mut World) -> Checked {
@@ -222,13 +186,8 @@ pub(super) async fn leave_early(world: &mut World) -> Checked {
     let Some((who, booking)) = running.and_then(|it| Some((world.name_of(it.user)?, it))) else {
         return Ok(());
     };
-    let response = world
-        .call(
-            who,
-            format!("POST /bookings/{}/end", booking.id),
-            Value::Null,
-        )
-        .await?;
+    let response =
+        world.call(who, format!("POST /bookings/{}/end", booking.id), Value::Null).await?;
     let holds = response.status.is_success() || !world.user(who).is_active();
     Law::GivingBack.require(holds, "leaving early is refused", response.text)
 }
@@ -250,12 +209,8 @@ pub(super) async fn undo(world: &mut World) -> Checked {
         })
         .expect("its desk");
     let write = Write::unkeyed(&Context::new("undo"));
-    let restored = service
-        .restore_booking(&caller, &write, Channel::Api, &before)
-        .await;
-    world
-        .log
-        .push(format!("{who} restores {} -> {}", old.id, restored.is_ok()));
+    let restored = service.restore_booking(&caller, &write, Channel::Api, &before).await;
+    world.log.push(format!("{who} restores {} -> {}", old.id, restored.is_ok()));
     let Ok(after) = restored.map(|it| it.value.details) else {
         return Ok(());
     };

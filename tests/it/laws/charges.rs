@@ -38,9 +38,7 @@ fn months(world: &World) -> impl Iterator<Item = Month> + use<> {
 }
 
 fn days(world: &World, user: UserId, month: Month) -> Vec<Day> {
-    world
-        .app
-        .look(|store| balance::charged_days(store, user, month))
+    world.app.look(|store| balance::charged_days(store, user, month))
 }
 
 /// Adds up the stored charges of all members, and those that their anonymous months had.
@@ -64,19 +62,13 @@ pub(super) fn taken(world: &World) -> Taken {
 }
 
 fn sum(taken: &Taken, wanted: impl Fn(UserId, Month, AllowanceKey, Cover) -> bool) -> u32 {
-    let found = taken
-        .iter()
-        .filter(|(it, _)| wanted(it.0, it.1, it.2, it.3));
+    let found = taken.iter().filter(|(it, _)| wanted(it.0, it.1, it.2, it.3));
     found.map(|(_, quantity)| quantity).sum()
 }
 
 /// The bookings, of which one with a waiting change counts with its longer time, or with both for different allowances.
 pub(super) fn as_charged(world: &World) -> Vec<Booking> {
-    world
-        .bookings()
-        .into_iter()
-        .flat_map(Booking::as_charged)
-        .collect()
+    world.bookings().into_iter().flat_map(Booking::as_charged).collect()
 }
 
 /// Runs after every step.
@@ -132,9 +124,7 @@ pub(super) fn recount(world: &mut World) -> Checked {
 fn charged_to<'a>(world: &World, all: &'a [Booking], user: UserId) -> Vec<&'a Booking> {
     let history = &world.history;
     let counts = |it: &&Booking| it.is_active() || history.no_shows.get(&it.id) == Some(&true);
-    let own = all
-        .iter()
-        .filter(|it| history.owners.get(&it.id) == Some(&user));
+    let own = all.iter().filter(|it| history.owners.get(&it.id) == Some(&user));
     own.filter(counts).collect()
 }
 
@@ -145,20 +135,13 @@ fn note_anonymous_months(world: &mut World, all: &[Booking]) {
         for month in months(world).filter(|_| own.iter().any(|it| it.is_anonymous())) {
             let touches = |it: &&&Booking| {
                 let ends = [it.interval.starts(), it.interval.ends().minus_ms(1)];
-                ends.map(|at| terms::month_in(terms::zone_of(world, it), at))
-                    .contains(&month)
+                ends.map(|at| terms::month_in(terms::zone_of(world, it), at)).contains(&month)
                     && !world.history.reduced.contains(&(it.id, month))
             };
             let within = Vec::from_iter(own.iter().filter(touches));
             if !within.is_empty() && within.iter().all(|it| it.is_anonymous()) {
-                world
-                    .history
-                    .reduced
-                    .extend(within.iter().map(|it| (it.id, month)));
-                let charges = world
-                    .taken
-                    .iter()
-                    .filter(|(it, _)| (it.0, it.1) == (user, month));
+                world.history.reduced.extend(within.iter().map(|it| (it.id, month)));
+                let charges = world.taken.iter().filter(|(it, _)| (it.0, it.1) == (user, month));
                 world.history.sums.extend(charges);
             }
         }
@@ -173,18 +156,9 @@ fn parts(world: &World, all: &[Booking], user: UserId) -> Parts {
         let zone = terms::zone_of(world, booking);
         let [starts, ends] = [interval.starts(), interval.ends()]
             .map(|it| timestamp(it).to_zoned_datetime(zone.clone()));
-        let midnight = |date: Date| {
-            instant(
-                date.to_zoned_datetime(zone.clone())
-                    .expect("a day")
-                    .timestamp(),
-            )
-        };
-        for date in starts
-            .date()
-            .series(1.day())
-            .take_while(|it| *it <= ends.date())
-        {
+        let midnight =
+            |date: Date| instant(date.to_zoned_datetime(zone.clone()).expect("a day").timestamp());
+        for date in starts.date().series(1.day()).take_while(|it| *it <= ends.date()) {
             let day = Interval::new(midnight(date), midnight(date + 1.day())).expect("in order");
             let Some(part) = day.intersection(interval) else {
                 continue;
@@ -217,11 +191,7 @@ fn parts(world: &World, all: &[Booking], user: UserId) -> Parts {
 /// The time of a booking that staff have not waived.
 pub(super) fn unwaived(booking: &Booking) -> Option<Interval> {
     let waived_ms = u64::from(booking.waived_minutes.0.unwrap_or(0)) * MINUTE_MS;
-    Interval::new(
-        booking.interval.starts().plus_ms(waived_ms),
-        booking.interval.ends(),
-    )
-    .ok()
+    Interval::new(booking.interval.starts().plus_ms(waived_ms), booking.interval.ends()).ok()
 }
 
 /// A member pays once for the time of a no-show that is booked again, for themselves or for one guest.
@@ -241,19 +211,13 @@ fn charged_time<'a>(own: &[&'a Booking]) -> Vec<(&'a Booking, Interval)> {
                 && it.interval.overlaps(booking.interval)
                 && (it.kind(), it.is_guest()) == (booking.kind(), booking.is_guest())
         };
-        let again = own
-            .iter()
-            .filter(is_again)
-            .filter(|it| !it.is_guest() || seen_guests.insert(it.id));
+        let again =
+            own.iter().filter(is_again).filter(|it| !it.is_guest() || seen_guests.insert(it.id));
         for other in again
             .take(if booking.is_guest() { 1 } else { usize::MAX })
             .filter_map(|it| unwaived(it))
         {
-            time = time
-                .iter()
-                .flat_map(|it| it.without(other))
-                .flatten()
-                .collect();
+            time = time.iter().flat_map(|it| it.without(other)).flatten().collect();
         }
         all.extend(time.into_iter().map(|it| (*booking, it)));
     }
@@ -352,12 +316,8 @@ fn check_balances(
     terms: &Terms,
     taken: &Taken,
 ) -> Checked {
-    let balances = world
-        .app
-        .look(|store| balance::of_member(store, user, month));
-    let monthly = balances
-        .iter()
-        .filter(|it| !matches!(it.source, Source::Pass(_)));
+    let balances = world.app.look(|store| balance::of_member(store, user, month));
+    let monthly = balances.iter().filter(|it| !matches!(it.source, Source::Pass(_)));
     let wanted = terms.plan_allowances.iter().chain(&terms.team_allowances);
     let holds = monthly.map(|it| &it.allowance).eq(wanted);
     Law::Totals.require(holds, "a month has other terms", (month, &balances, terms))?;
@@ -385,20 +345,12 @@ fn check_balances(
         )?;
         // The charges of former members stay even if the amount is lowered. Then the others get nothing.
         let has_left = |payer| {
-            let team = world
-                .history
-                .terms
-                .get(&(payer, month))
-                .and_then(|it| it.team);
+            let team = world.history.terms.get(&(payer, month)).and_then(|it| it.team);
             name == "team" && team != terms.team
         };
         let amount = shown.allowance.quantity().unwrap_or(u32::MAX);
         let holds = shown.used <= amount.max(count(true, &has_left));
-        Law::Totals.require(
-            holds,
-            format!("a {name} includes more than its amount"),
-            detail,
-        )?;
+        Law::Totals.require(holds, format!("a {name} includes more than its amount"), detail)?;
     }
     Ok(())
 }

@@ -117,12 +117,8 @@ impl Coverage {
 /// The rules of a space in the OpenAPI document that no feature switches.
 fn rules_without_a_feature() -> Vec<String> {
     let document: Value = serde_json::from_str(mesto_api::openapi_document()).expect("JSON");
-    let schemas = document["components"]["schemas"]
-        .as_object()
-        .expect("schemas");
-    let mut all = schemas
-        .values()
-        .filter_map(|schema| schema["properties"].as_object());
+    let schemas = document["components"]["schemas"].as_object().expect("schemas");
+    let mut all = schemas.values().filter_map(|schema| schema["properties"].as_object());
     let is_of_space = |names: &&serde_json::Map<_, _>| {
         names.contains_key("days_ahead") && !names.contains_key("slot_minutes")
     };
@@ -146,11 +142,7 @@ impl Replica for RecordingReplica {
         async move {
             let kind = Kind::of(&Envelope::decode(&command).expect("a command").command);
             let decided = self.0.propose(command, deadline, request_id).await?;
-            if decode_reply(&decided.reply)
-                .expect("a reply")
-                .result
-                .is_ok()
-            {
+            if decode_reply(&decided.reply).expect("a reply").result.is_ok() {
                 self.1.note("command", kind);
             }
             Ok(decided)

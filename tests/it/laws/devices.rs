@@ -19,10 +19,7 @@ use super::{
 /// Waits for the start of a booking, if that is within hours.
 async fn wait_for_booking(world: &mut World) -> Option<Booking> {
     let (booking, _) = world.pick_open_booking()?;
-    let at = booking
-        .interval
-        .starts()
-        .minus_ms(*world.rng.pick(&[0, 20 * MINUTE_MS]));
+    let at = booking.interval.starts().minus_ms(*world.rng.pick(&[0, 20 * MINUTE_MS]));
     if at.ms_since(world.now()) < 6 * HOUR_MS {
         world.wait_until(at).await;
     }
@@ -32,37 +29,18 @@ async fn wait_for_booking(world: &mut World) -> Option<Booking> {
 /// Pairs a display, presses one of its buttons, and revokes it.
 pub(super) async fn use_display(world: &mut World) -> Checked {
     let any = world.pick_desk();
-    let (space, desk) = wait_for_booking(world)
-        .await
-        .map_or((any.space, any.id), |it| (it.space, it.desk));
+    let (space, desk) =
+        wait_for_booking(world).await.map_or((any.space, any.id), |it| (it.space, it.desk));
     let body = json!({"name": "Tablet", "kind": "display", "space": space.to_string()});
-    let made = world
-        .call("operator", "POST /admin/devices", body)
-        .await?
-        .body;
+    let made = world.call("operator", "POST /admin/devices", body).await?.body;
     let path = format!("/admin/devices/{}", text(&made["id"]));
-    world
-        .call(
-            "operator",
-            format!("PATCH {path}"),
-            json!({"desks": [desk.to_string()]}),
-        )
-        .await?;
-    let offer = world
-        .call("operator", format!("POST {path}/pairing"), Value::Null)
-        .await?
-        .body;
+    world.call("operator", format!("PATCH {path}"), json!({"desks": [desk.to_string()]})).await?;
+    let offer = world.call("operator", format!("POST {path}/pairing"), Value::Null).await?.body;
 
-    let (service, write) = (world.app.service.clone(), || {
-        Write::unkeyed(&Context::new("display"))
-    });
-    let paired = service
-        .pair([127, 0, 0, 1].into(), &write(), text(&offer["code"]))
-        .await;
-    let display = service
-        .authenticate_device(paired.expect("a token").reveal())
-        .await
-        .expect("a display");
+    let (service, write) = (world.app.service.clone(), || Write::unkeyed(&Context::new("display")));
+    let paired = service.pair([127, 0, 0, 1].into(), &write(), text(&offer["code"])).await;
+    let display =
+        service.authenticate_device(paired.expect("a token").reveal()).await.expect("a display");
     let rooms = service.screen(&display).expect("a screen").value.rooms;
     let buttons = Vec::from_iter(rooms.into_iter().flat_map(|it| it.actions));
     if buttons.is_empty() {
@@ -84,9 +62,7 @@ pub(super) async fn use_display(world: &mut World) -> Checked {
         pressed,
     )?;
 
-    world
-        .call("operator", format!("DELETE {path}"), Value::Null)
-        .await?;
+    world.call("operator", format!("DELETE {path}"), Value::Null).await?;
     let again = service.press(&display, &write(), button).await;
     Law::Rights.require(again.is_err(), "a revoked display acts", button)
 }
@@ -95,10 +71,7 @@ pub(super) async fn use_display(world: &mut World) -> Checked {
 pub(super) async fn use_door(world: &mut World) -> Checked {
     wait_for_booking(world).await;
     let body = json!({"name": "Door", "kind": "door", "space": "spree"});
-    let door = world
-        .call("operator", "POST /admin/devices", body)
-        .await?
-        .body;
+    let door = world.call("operator", "POST /admin/devices", body).await?.body;
     let (now, space, member) = (world.now(), world.space().id, world.pick_member());
     let mut due = world.bookings();
     due.retain(|it| it.space == space && it.is_active() && !it.is_pending());
@@ -107,33 +80,23 @@ pub(super) async fn use_door(world: &mut World) -> Checked {
     });
     for name in [member, OUTSIDER] {
         let user = (name == member).then(|| world.user(name));
-        let user = user
-            .filter(|it| it.is_active() && !rights::is_unproven(world, name))
-            .map(|it| it.id);
-        let attendees = due
-            .iter()
-            .flat_map(|it| world.app.look(|store| query::attendees(store, it)));
+        let user =
+            user.filter(|it| it.is_active() && !rights::is_unproven(world, name)).map(|it| it.id);
+        let attendees =
+            due.iter().flat_map(|it| world.app.look(|store| query::attendees(store, it)));
         let attends = attendees
             .filter(Attendee::is_invited)
             .filter_map(|it| it.person.email)
             .any(|it| it.as_str() == email(name));
-        let has_booked = due
-            .iter()
-            .any(|it| Some(it.occupant()) == user && it.hold.is_none());
+        let has_booked = due.iter().any(|it| Some(it.occupant()) == user && it.hold.is_none());
         let may = attends
             || due.iter().any(|it| Some(it.occupant()) == user)
             || user.is_some() && world.desks().iter().any(|it| it.owner() == user);
         let answer = world
-            .call(
-                text(&door["token"]),
-                "POST /spaces/spree/entries",
-                json!({"email": email(name)}),
-            )
+            .call(text(&door["token"]), "POST /spaces/spree/entries", json!({"email": email(name)}))
             .await?;
         let is_allowed = answer.body["allowed"] == true;
-        world
-            .coverage
-            .note("door", if is_allowed { "admits" } else { "refuses" });
+        world.coverage.note("door", if is_allowed { "admits" } else { "refuses" });
         Law::Rights.require(
             may || !is_allowed,
             "a door admits somebody without a booking",

@@ -31,9 +31,7 @@ pub(super) struct Calendars {
 
 fn property<'a>(email: &'a Email, name: &str) -> Option<&'a str> {
     let (calendar, _) = email.calendar.as_ref()?;
-    calendar
-        .lines()
-        .find_map(|line| line.strip_prefix(name)?.strip_prefix(':'))
+    calendar.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(':'))
 }
 
 /// Runs the mailer, which is off between these steps, so that emails are also written late.
@@ -48,24 +46,16 @@ pub(super) async fn read_mail(world: &mut World) -> Checked {
     for sent in sent {
         let holds = !sent.text.contains("Reason: ")
             || property(&sent, "METHOD") == Some("CANCEL")
-            || [
-                "Booking cancelled",
-                "Request declined",
-                "Change not approved",
-            ]
-            .iter()
-            .any(|it| sent.subject.starts_with(it));
+            || ["Booking cancelled", "Request declined", "Change not approved"]
+                .iter()
+                .any(|it| sent.subject.starts_with(it));
         Law::Emails.require(
             holds,
             "an email has the reason of a later cancellation",
             &sent.text,
         )?;
         let calendars = &mut world.inbox.1;
-        calendars
-            .apps
-            .entry(sent.to.clone())
-            .or_default()
-            .take(&sent);
+        calendars.apps.entry(sent.to.clone()).or_default().take(&sent);
         if let Some((_, rest)) = sent.text.split_once("/attendance?token=") {
             calendars.tokens.insert(
                 sent.to.clone(),
@@ -74,10 +64,7 @@ pub(super) async fn read_mail(world: &mut World) -> Checked {
         }
         let id = property(&sent, "UID").and_then(|uid| uid.split_once('.'));
         if let Some((booking, _)) = id.filter(|(id, _)| id.starts_with("bkg_")) {
-            world
-                .inbox
-                .0
-                .insert((booking.to_owned(), sent.to.clone()), sent);
+            world.inbox.0.insert((booking.to_owned(), sent.to.clone()), sent);
         }
     }
     check_series(world)?;
@@ -109,10 +96,8 @@ pub(super) async fn read_mail(world: &mut World) -> Checked {
         } else {
             "cancellation"
         };
-        let kind = format!(
-            "a {} is not told of a {event}",
-            if is_guest { "guest" } else { "member" }
-        );
+        let kind =
+            format!("a {} is not told of a {event}", if is_guest { "guest" } else { "member" });
         Law::Emails.require(host_knows, kind, (to, &last.subject, shown.text))?;
     }
     Ok(())
@@ -127,24 +112,18 @@ fn check_series(world: &World) -> Checked {
                 all.iter()
                     .filter(|it| it.series.is_some_and(|id| uid.starts_with(&id.to_string()))),
             );
-            let host = dates
-                .iter()
-                .find_map(|it| world.name_of(it.user))
-                .map(|name| world.user(name));
-            let Some(host) = host
-                .and_then(|it| it.email)
-                .filter(|_| dates.iter().all(|it| !it.is_anonymous()))
+            let host =
+                dates.iter().find_map(|it| world.name_of(it.user)).map(|name| world.user(name));
+            let Some(host) =
+                host.and_then(|it| it.email).filter(|_| dates.iter().all(|it| !it.is_anonymous()))
             else {
                 continue;
             };
             let listed = |it: &Booking| {
                 let attendees = world.app.look(|store| query::attendees(store, it));
-                attendees.into_iter().find(|it| {
-                    it.person
-                        .email
-                        .as_ref()
-                        .is_some_and(|it| it.as_str() == address)
-                })
+                attendees
+                    .into_iter()
+                    .find(|it| it.person.email.as_ref().is_some_and(|it| it.as_str() == address))
             };
             let is_host = host.as_str() == address;
             // An attendee who is on no date has been erased.
@@ -156,29 +135,17 @@ fn check_series(world: &World) -> Checked {
             });
             let is_tentative = |it: &Booking| it.is_pending() || it.unavailable.0.is_some();
             let own = own.map(|it| {
-                (
-                    timestamp(it.interval.starts()),
-                    timestamp(it.interval.ends()),
-                    is_tentative(it),
-                )
+                (timestamp(it.interval.starts()), timestamp(it.interval.ends()), is_tentative(it))
             });
             // The attendees of a past date are erased in time, and its event stays.
             let is_ahead = |it: &(_, _, _)| is_host || it.1 > timestamp(world.now());
             let own = BTreeSet::from_iter(own.filter(is_ahead));
             let shown = BTreeSet::from_iter(
-                shown
-                    .iter()
-                    .map(|it| (it.starts, it.ends, it.is_tentative))
-                    .filter(is_ahead),
+                shown.iter().map(|it| (it.starts, it.ends, it.is_tentative)).filter(is_ahead),
             );
-            world.coverage.note(
-                "email of",
-                if is_host {
-                    "a series"
-                } else {
-                    "an invitation to a series"
-                },
-            );
+            world
+                .coverage
+                .note("email of", if is_host { "a series" } else { "an invitation to a series" });
             Law::Emails.require(
                 own == shown,
                 "a calendar has other dates than its series",
@@ -186,11 +153,7 @@ fn check_series(world: &World) -> Checked {
             )?;
         }
         let series_date = all.iter().find(|it| {
-            it.series.is_some()
-                && app
-                    .events
-                    .keys()
-                    .any(|uid| uid.starts_with(&it.id.to_string()))
+            it.series.is_some() && app.events.keys().any(|uid| uid.starts_with(&it.id.to_string()))
         });
         Law::Emails.require(
             series_date.is_none(),
@@ -204,12 +167,8 @@ fn check_series(world: &World) -> Checked {
 /// An attendee's calendar has the meeting as it is, unless they have left it or the organiser knows that they were not told.
 fn check_attendee(world: &World, last: &Email, booking: &Booking) -> Checked {
     let attendees = world.app.look(|store| query::attendees(store, booking));
-    let is_recipient = |it: &&Attendee| {
-        it.person
-            .email
-            .as_ref()
-            .is_some_and(|it| it.as_str() == last.to)
-    };
+    let is_recipient =
+        |it: &&Attendee| it.person.email.as_ref().is_some_and(|it| it.as_str() == last.to);
     // An attendee who is not found has been erased.
     let holds = attendees.iter().find(is_recipient).is_none_or(|it| {
         if it.is_invited() {
@@ -234,17 +193,9 @@ fn describes(world: &World, email: &Email, booking: &Booking) -> bool {
     let has_time = |name, at: Instant| {
         property(email, name) == Some(&timestamp(at).strftime("%Y%m%dT%H%M%SZ").to_string())
     };
-    let desk = world
-        .app
-        .look(|store| query::desk(store, booking.desk))
-        .expect("a desk");
-    let space = world
-        .app
-        .look(|store| query::space_at_desk(store, &desk))
-        .expect("a space");
-    let is_open = Schedule::of(&space)
-        .expect("a time zone")
-        .is_open_throughout(booking.interval);
+    let desk = world.app.look(|store| query::desk(store, booking.desk)).expect("a desk");
+    let space = world.app.look(|store| query::space_at_desk(store, &desk)).expect("a space");
+    let is_open = Schedule::of(&space).expect("a time zone").is_open_throughout(booking.interval);
     let notes = [
         ("a desk out of service", "is out of service", !desk.active),
         ("a closed time", "space is closed", desk.active && !is_open),

@@ -16,27 +16,13 @@ pub(super) async fn waive(world: &mut World) -> Checked {
         return Ok(());
     };
     world.may_add_excess = removes;
-    let (method, body) = if removes {
-        ("DELETE", Value::Null)
-    } else {
-        ("POST", json!({"reason": "Noise"}))
-    };
-    world
-        .call(
-            staff,
-            format!("{method} /bookings/{}/waive", booking.id),
-            body,
-        )
-        .await
-        .map(drop)
+    let (method, body) =
+        if removes { ("DELETE", Value::Null) } else { ("POST", json!({"reason": "Noise"})) };
+    world.call(staff, format!("{method} /bookings/{}/waive", booking.id), body).await.map(drop)
 }
 
 pub(super) async fn book_as_staff(world: &mut World) -> Checked {
-    let (who, desk, mut interval) = (
-        world.pick_member(),
-        world.pick_desk(),
-        world.pick_interval(),
-    );
+    let (who, desk, mut interval) = (world.pick_member(), world.pick_desk(), world.pick_interval());
     let flag = *world.rng.pick(&["allow_overage", "record_visit"]);
     if flag == "record_visit" {
         let [starts, ends] = [interval.starts(), interval.ends()].map(|it| it.minus_ms(2 * DAY_MS));
@@ -53,11 +39,7 @@ pub(super) async fn book_as_staff(world: &mut World) -> Checked {
 pub(super) async fn close_month(world: &mut World) -> Checked {
     let month = terms::current_month(world).previous().expect("a month");
     world
-        .call(
-            "operator",
-            format!("POST /admin/statements/{month}/close"),
-            Value::Null,
-        )
+        .call("operator", format!("POST /admin/statements/{month}/close"), Value::Null)
         .await
         .map(drop)
 }

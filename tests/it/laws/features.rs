@@ -55,11 +55,7 @@ pub(super) const CANCEL_NOTICE_MINUTES: u64 = 600;
 pub(super) const SHORTEST_SLOTS: u16 = 2;
 
 pub(super) fn time_zone(on: &BTreeSet<Feature>) -> &'static str {
-    if on.contains(&Feature::OtherTimeZone) {
-        "Asia/Tokyo"
-    } else {
-        "Europe/Berlin"
-    }
+    if on.contains(&Feature::OtherTimeZone) { "Asia/Tokyo" } else { "Europe/Berlin" }
 }
 
 fn every_day(from: &str, to: &str) -> Value {
@@ -69,11 +65,7 @@ fn every_day(from: &str, to: &str) -> Value {
 
 pub(super) fn rules(on: &BTreeSet<Feature>) -> Value {
     let pick = |feature, on_value: Value, off_value: Value| {
-        if on.contains(&feature) {
-            on_value
-        } else {
-            off_value
-        }
+        if on.contains(&feature) { on_value } else { off_value }
     };
     let limit = |feature, value: u16| pick(feature, value.into(), Value::Null);
     let amount = |feature, value: u64| pick(feature, value.into(), 0.into());

@@ -29,39 +29,21 @@ const CHANGED_SINCE: [&str; 10] = [
 
 pub(super) async fn export_and_import(world: &mut World) -> Checked {
     let separator = *world.rng.pick(&["comma", "semicolon"]);
-    world
-        .log
-        .push(format!("export with the separator {separator}, and import"));
+    world.log.push(format!("export with the separator {separator}, and import"));
     let copy = node(&super::Coverage::default());
     copy.clock.set_ms(world.now().as_ms());
     let space = features::main_space(&world.features, false);
-    let made = copy
-        .send(
-            put("/api/v1/admin/spaces/spree")
-                .token(OPERATOR)
-                .json(&space),
-        )
-        .await;
+    let made = copy.send(put("/api/v1/admin/spaces/spree").token(OPERATOR).json(&space)).await;
     assert!(made.status.is_success(), "{made:?}");
-    for name in memberships::PLANS
-        .into_iter()
-        .chain([memberships::OPEN_PLAN])
-    {
+    for name in memberships::PLANS.into_iter().chain([memberships::OPEN_PLAN]) {
         let plan = serde_json::json!({"name": name});
-        copy.send(
-            crate::api::fixture::post("/api/v1/admin/plans")
-                .token(OPERATOR)
-                .json(&plan),
-        )
-        .await;
+        copy.send(crate::api::fixture::post("/api/v1/admin/plans").token(OPERATOR).json(&plan))
+            .await;
     }
     let mut refused = 0;
     for list in ["members", "desks", "bookings"] {
         let file = world
-            .get(
-                "operator",
-                format!("/admin/exports/{list}?space=spree&separator={separator}"),
-            )
+            .get("operator", format!("/admin/exports/{list}?space=spree&separator={separator}"))
             .await?
             .text;
         if file.lines().count() < 2 {
@@ -75,13 +57,8 @@ pub(super) async fn export_and_import(world: &mut World) -> Checked {
             format!("importing the export of {list} changes something"),
             (&again.text, &file),
         )?;
-        let report = imports::send(&copy, OPERATOR, &what, file.as_bytes())
-            .await
-            .body;
-        for problem in items(&report["problems"])
-            .iter()
-            .filter(|it| !it["row"].is_null())
-        {
+        let report = imports::send(&copy, OPERATOR, &what, file.as_bytes()).await.body;
+        for problem in items(&report["problems"]).iter().filter(|it| !it["row"].is_null()) {
             let code = text(&problem["code"]);
             let is_right = match list {
                 "members" => code == "member_suspended",
@@ -117,9 +94,7 @@ pub(super) async fn export_and_import(world: &mut World) -> Checked {
 fn has_changed_kinds(world: &World) -> bool {
     let desks = world.desks();
     let is_changed = |it: &mesto_booking::bookings::booking::Booking| {
-        desks
-            .iter()
-            .any(|desk| desk.id == it.desk && desk.kind() != it.kind())
+        desks.iter().any(|desk| desk.id == it.desk && desk.kind() != it.kind())
     };
     world.bookings().iter().any(is_changed)
 }
@@ -128,15 +103,11 @@ fn desks(app: &Fixture) -> BTreeSet<String> {
     app.look(|store| {
         let space = query::space_by_id_or_slug(store, "spree").expect("the space");
         let hall = query::halls(store, space.id).remove(0);
-        let desks = query::desks_of_space(store, space.id)
-            .into_iter()
-            .filter(|desk| !desk.is_archived());
+        let desks =
+            query::desks_of_space(store, space.id).into_iter().filter(|desk| !desk.is_archived());
         let show = |desk: mesto_booking::spaces::layout::Desk| {
-            let zone = hall
-                .zones
-                .iter()
-                .find(|zone| Some(zone.id) == desk.zone)
-                .map(|zone| &zone.name);
+            let zone =
+                hall.zones.iter().find(|zone| Some(zone.id) == desk.zone).map(|zone| &zone.name);
             format!(
                 "{} {zone:?} {:?} {:?} {:?} active: {}",
                 desk.label,
@@ -153,9 +124,7 @@ fn desks(app: &Fixture) -> BTreeSet<String> {
 fn bookings(app: &Fixture) -> BTreeSet<String> {
     let all = bookings_of(app);
     app.look(|store| {
-        let space = query::space_by_id_or_slug(store, "spree")
-            .expect("the space")
-            .id;
+        let space = query::space_by_id_or_slug(store, "spree").expect("the space").id;
         let exported = all.iter().filter(|it| {
             it.space == space && it.is_active() && it.hold.is_none() && !it.is_pending()
         });
@@ -173,10 +142,7 @@ fn bookings(app: &Fixture) -> BTreeSet<String> {
                 .expect("its desk"),
             );
             let guest = info.guest.map(|guest| guest.person.name);
-            format!(
-                "{user:?} {} {:?} {:?} {guest:?}",
-                desk.label, booking.interval, info.title
-            )
+            format!("{user:?} {} {:?} {:?} {guest:?}", desk.label, booking.interval, info.title)
         };
         exported.map(show).collect()
     })

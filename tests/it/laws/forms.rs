@@ -30,13 +30,8 @@ const BOOKING_FORMS: [&str; 11] = [
     "/waitlist",
 ];
 /// Pages and forms that are not about bookings.
-const UNRELATED: [&str; 5] = [
-    "/assets",
-    "/profile",
-    "/preferences",
-    "/sign-out",
-    "/team/invitations",
-];
+const UNRELATED: [&str; 5] =
+    ["/assets", "/profile", "/preferences", "/sign-out", "/team/invitations"];
 const OTHER_DAY: &str = "2026-03-20";
 
 /// Ann manages her team. She and Bo have used up their allowances, which permit overage.
@@ -55,13 +50,8 @@ impl World {
             let allowances = ["desk", "room"].map(|kind| with_overage(hours(1, kind)));
             club.plan(name, &allowances).await;
             for place in [&club.desk, &club.room] {
-                club.book(
-                    name,
-                    place,
-                    if name == "ann" { "03-10" } else { "03-11" },
-                    (9, 10),
-                )
-                .await;
+                club.book(name, place, if name == "ann" { "03-10" } else { "03-11" }, (9, 10))
+                    .await;
             }
         }
         let (desk, room) = (club.desk.clone(), club.room.clone());
@@ -71,10 +61,8 @@ impl World {
         club.book("cy", &desk, "03-16", (9, 10)).await;
         let series =
             json!({"desk": room, "starts_at": local("03-17", 9), "rrule": "FREQ=WEEKLY;COUNT=2"});
-        let series = succeeded(
-            club.call("ann", post("/api/v1/bookings/series").json(&series))
-                .await,
-        );
+        let series =
+            succeeded(club.call("ann", post("/api/v1/bookings/series").json(&series)).await);
         let question =
             json!({"key": "postcode", "label": "Postcode", "type": "text", "required": true});
         club.rules(
@@ -109,9 +97,7 @@ impl World {
         for name in ["ann", "bo"] {
             let balances = self.club.balances(name, "03").await;
             all.extend(
-                balances
-                    .split(", ")
-                    .map(|it| it.split_once('+').unwrap_or_default().1.to_owned()),
+                balances.split(", ").map(|it| it.split_once('+').unwrap_or_default().1.to_owned()),
             );
         }
         all
@@ -121,23 +107,13 @@ impl World {
     async fn bookings(&self) -> BTreeMap<String, String> {
         let all = self.club.read("bookings?status=active&limit=100").await;
         let all = all["items"].as_array().expect("items").iter();
-        all.map(|it| {
-            (
-                format!("{} {}", it["id"], it["version"]),
-                it["starts_at"].to_string(),
-            )
-        })
-        .collect()
+        all.map(|it| (format!("{} {}", it["id"], it["version"]), it["starts_at"].to_string()))
+            .collect()
     }
 }
 
 fn attribute<'a>(tag: &'a str, name: &str) -> Option<&'a str> {
-    tag.split('>')
-        .next()?
-        .split_once(&format!(" {name}=\""))?
-        .1
-        .split('"')
-        .next()
+    tag.split('>').next()?.split_once(&format!(" {name}=\""))?.1.split('"').next()
 }
 
 /// A path without its ids and its query.
@@ -148,21 +124,12 @@ fn shape(path: &str) -> String {
 
 /// The HTML of each form that a page posts.
 fn posted_forms(page: &Response) -> Vec<String> {
-    let forms = page
-        .text
-        .split("<form")
-        .skip(1)
-        .filter_map(|it| it.split("</form>").next());
+    let forms = page.text.split("<form").skip(1).filter_map(|it| it.split("</form>").next());
     let forms = forms.filter(|it| attribute(it, "method") == Some("post"));
     let is_related = |it: &&str| {
-        !UNRELATED
-            .iter()
-            .any(|path| attribute(it, "action").is_some_and(|it| it.starts_with(path)))
+        !UNRELATED.iter().any(|path| attribute(it, "action").is_some_and(|it| it.starts_with(path)))
     };
-    forms
-        .filter(is_related)
-        .map(|it| format!("<form{it}</form>"))
-        .collect()
+    forms.filter(is_related).map(|it| format!("<form{it}</form>")).collect()
 }
 
 /// Fills a form as a person would, and adds the marks that it types to `typed`.
@@ -170,10 +137,7 @@ fn fill(html: &str, is_thorough: bool, typed: &mut Vec<String>) -> Form {
     let mut form = forms_in(html, attribute(html, "action").expect("an action")).remove(0);
     for select in html.split("<select").skip(1) {
         let name = attribute(select, "name").expect("a name");
-        let mut values = select
-            .split("<option")
-            .skip(1)
-            .filter_map(|it| attribute(it, "value"));
+        let mut values = select.split("<option").skip(1).filter_map(|it| attribute(it, "value"));
         // A manager books for a colleague, and for themselves.
         if name == "user" && !is_thorough {
             form = form.fill(name, values.last().expect("a member"));
@@ -181,19 +145,10 @@ fn fill(html: &str, is_thorough: bool, typed: &mut Vec<String>) -> Form {
             form = form.fill(name, values.find(|it| !it.is_empty()).unwrap_or_default());
         }
     }
-    for tag in html
-        .split('<')
-        .filter(|it| it.starts_with("input") || it.starts_with("textarea"))
-    {
-        let (name, kind) = (
-            attribute(tag, "name").unwrap_or_default(),
-            attribute(tag, "type"),
-        );
-        let has = |flag: &str| {
-            tag.split('>')
-                .next()
-                .is_some_and(|it| it.split(' ').any(|it| it == flag))
-        };
+    for tag in html.split('<').filter(|it| it.starts_with("input") || it.starts_with("textarea")) {
+        let (name, kind) = (attribute(tag, "name").unwrap_or_default(), attribute(tag, "type"));
+        let has =
+            |flag: &str| tag.split('>').next().is_some_and(|it| it.split(' ').any(|it| it == flag));
         let mark = format!("Typed{}x", typed.len());
         let value = match kind.unwrap_or("text") {
             "checkbox" if has("checked") => {
@@ -239,18 +194,13 @@ async fn send(
     let (overage, bookings) = (world.overage().await, world.bookings().await);
     let mut browser = Browser::signed_in_as(&world.club.app, &email(name)).await;
     let mut typed = Vec::new();
-    let first = fill(
-        &posted_forms(&browser.open(page).await)[number],
-        is_thorough,
-        &mut typed,
-    );
+    let first = fill(&posted_forms(&browser.open(page).await)[number], is_thorough, &mut typed);
     let (mut form, mut is_warned) = (first.clone(), false);
     let response = loop {
         is_warned |= !form.value("overage").is_empty();
         let response = browser.submit(&form).await;
-        let is_question = ["id=\"overage\"", "id=\"questions\""]
-            .iter()
-            .any(|it| response.text.contains(it));
+        let is_question =
+            ["id=\"overage\"", "id=\"questions\""].iter().any(|it| response.text.contains(it));
         if !is_question || typed.len() > 20 || is_warned && response.text.contains("id=\"overage\"")
         {
             break response;
@@ -267,35 +217,22 @@ async fn send(
     let grew =
         |(old, new): (&String, &String)| old.parse().unwrap_or(0.0) < new.parse().unwrap_or(0.0);
     let has_overage = overage.iter().zip(&world.overage().await).any(grew);
-    require(
-        is_warned || !has_overage,
-        "causes overage without a warning",
-    );
+    require(is_warned || !has_overage, "causes overage without a warning");
     for mark in &typed {
-        require(
-            response.text.contains(mark) || world.club.stores(mark),
-            "drops typed input",
-        );
+        require(response.text.contains(mark) || world.club.stores(mark), "drops typed input");
     }
     let mut changed = world.bookings().await;
     changed.retain(|id, _| !bookings.contains_key(id));
-    let shown = [first.value("date"), first.value("starts_at")]
-        .into_iter()
-        .find(|it| !it.is_empty());
+    let shown =
+        [first.value("date"), first.value("starts_at")].into_iter().find(|it| !it.is_empty());
     if let (Some(shown), Some(start)) = (shown, changed.values().min()) {
-        require(
-            start.contains(&shown[..10]),
-            "books another day than it shows",
-        );
+        require(start.contains(&shown[..10]), "books another day than it shows");
     }
     let is_new =
         !changed.is_empty() && action != "/bookings/ID/move" && action != "/bookings/ID/undo";
     let is_excused = name == "desk" || action.ends_with("for-team") || action.ends_with("title");
     if is_new && !is_excused || action == "/waitlist" {
-        require(
-            typed.iter().any(|it| world.club.stores(it)),
-            "skips a required question",
-        );
+        require(typed.iter().any(|it| world.club.stores(it)), "skips a required question");
     }
     response.status.is_redirection()
 }
@@ -305,10 +242,7 @@ async fn every_form_keeps_its_promise() {
     let world = World::new().await;
     let (mut broken, mut working) = (BTreeSet::new(), BTreeSet::new());
     let staff_pages = ["/admin/today", "/admin/spaces/berlin/book"].map(str::to_owned);
-    for (name, mut open) in [
-        ("ann", world.entrances.clone()),
-        ("desk", staff_pages.to_vec()),
-    ] {
+    for (name, mut open) in [("ann", world.entrances.clone()), ("desk", staff_pages.to_vec())] {
         let mut browser = Browser::signed_in_as(&world.club.app, &email(name)).await;
         let (mut pages, mut actions) = (BTreeSet::new(), BTreeSet::new());
         let mut at = 0;
@@ -333,8 +267,5 @@ async fn every_form_keeps_its_promise() {
     }
     assert!(broken.is_empty(), "{broken:#?}");
     let missing = Vec::from_iter(BOOKING_FORMS.iter().filter(|it| !working.contains(**it)));
-    assert!(
-        missing.is_empty(),
-        "never worked: {missing:?}; worked: {working:?}"
-    );
+    assert!(missing.is_empty(), "never worked: {missing:?}; worked: {working:?}");
 }

@@ -17,11 +17,7 @@ use super::{
 
 /// Seats a guest without a host and checks them in. Undo must take both back at once, whatever the rules are.
 pub(super) async fn seat_and_undo(world: &mut World) -> Checked {
-    let (who, desk, interval) = (
-        world.pick_staff(),
-        world.pick_desk().id,
-        world.pick_interval(),
-    );
+    let (who, desk, interval) = (world.pick_staff(), world.pick_desk().id, world.pick_interval());
     let service = world.app.service.clone();
     let Ok(caller) = service.authenticate(world.token(who)).await else {
         return Ok(());
@@ -33,10 +29,7 @@ pub(super) async fn seat_and_undo(world: &mut World) -> Checked {
         starts_at: interval.starts(),
         ends_at: Some(interval.ends()),
     };
-    let guest = Guest {
-        name: "Walk-in".parse().expect("a name"),
-        email: None,
-    };
+    let guest = Guest { name: "Walk-in".parse().expect("a name"), email: None };
     let info = NewInfo {
         title: None,
         guest: Some(guest),
@@ -44,35 +37,20 @@ pub(super) async fn seat_and_undo(world: &mut World) -> Checked {
         attendees: Default::default(),
         description: Default::default(),
     };
-    let details = NewDetails {
-        info,
-        ..NewDetails::default()
-    };
-    let seated = service
-        .book(&caller, &write(), Channel::Api, wanted, &details)
-        .await;
-    world.log.push(format!(
-        "{who} seats a walk-in at {desk} -> {}",
-        seated.is_ok()
-    ));
+    let details = NewDetails { info, ..NewDetails::default() };
+    let seated = service.book(&caller, &write(), Channel::Api, wanted, &details).await;
+    world.log.push(format!("{who} seats a walk-in at {desk} -> {}", seated.is_ok()));
     let Ok(booking) = seated.map(|it| it.value.details.booking) else {
         return Ok(());
     };
-    if service
-        .record_arrival(&caller, &write(), booking.id)
-        .await
-        .is_ok()
-    {
+    if service.record_arrival(&caller, &write(), booking.id).await.is_ok() {
         let undone = service.undo_check_in(&caller, &write(), booking.id).await;
-        let holds = undone
-            .as_ref()
-            .is_ok_and(|it| it.value.details.booking.checked_in_at.is_none());
+        let holds =
+            undone.as_ref().is_ok_and(|it| it.value.details.booking.checked_in_at.is_none());
         Law::GivingBack.require(holds, "a check-in is not undone", undone)?;
     }
     let undone = service.undo_booking(&caller, &write(), booking.id).await;
-    let holds = undone
-        .as_ref()
-        .is_ok_and(|it| it.value.details.booking.cancelled_at.is_some());
+    let holds = undone.as_ref().is_ok_and(|it| it.value.details.booking.cancelled_at.is_some());
     Law::GivingBack.require(holds, "a walk-in is not undone", undone)
 }
 
@@ -85,23 +63,14 @@ pub(super) async fn change_address(world: &mut World) -> Checked {
         email.map(|it| it.token.reveal().to_owned())
     };
     world.sign_in(who).await;
-    world
-        .call("", "POST /password-resets", json!({"email": old}))
-        .await?;
+    world.call("", "POST /password-resets", json!({"email": old})).await?;
     let reset = token_to(world, &old);
-    world
-        .call(who, "POST /me/email", json!({"email": new}))
-        .await?;
+    world.call(who, "POST /me/email", json!({"email": new})).await?;
     let Some(token) = token_to(world, &new) else {
         return Ok(());
     };
-    let confirmed = world
-        .call(
-            "",
-            "POST /email-verifications/confirm",
-            json!({"token": token}),
-        )
-        .await?;
+    let confirmed =
+        world.call("", "POST /email-verifications/confirm", json!({"token": token})).await?;
     if !confirmed.status.is_success() {
         return Ok(());
     }
@@ -113,19 +82,9 @@ pub(super) async fn change_address(world: &mut World) -> Checked {
         )
         .await?;
     let told = [&old, &new].map(|address| token_to(world, address).is_some());
-    Law::Rights.require(
-        told == [true, true],
-        "an address that was left is not told",
-        told,
-    )?;
+    Law::Rights.require(told == [true, true], "an address that was left is not told", told)?;
     let body =
         json!({"token": reset.unwrap_or_default(), "password": "taken over by the old address"});
-    let used = world
-        .call("", "POST /password-resets/confirm", body)
-        .await?;
-    Law::Rights.require(
-        !used.status.is_success(),
-        "a link outlasts its address",
-        used.text,
-    )
+    let used = world.call("", "POST /password-resets/confirm", body).await?;
+    Law::Rights.require(!used.status.is_success(), "a link outlasts its address", used.text)
 }

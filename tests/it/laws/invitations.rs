@@ -35,9 +35,7 @@ pub(super) async fn book_meeting(world: &mut World) -> Checked {
     if world.has(Feature::Questions) {
         body["answers"] = json!({"purpose": "Interview"});
     }
-    let made = world
-        .call(who, "POST /bookings/series", merged(body, span(interval)))
-        .await?;
+    let made = world.call(who, "POST /bookings/series", merged(body, span(interval))).await?;
     if made.status.is_success() {
         if made.text.contains("crowd") {
             world.coverage.note("email of", "a series is held back");
@@ -64,13 +62,8 @@ pub(super) async fn revise_series(world: &mut World) -> Checked {
         _ => json!({"attendees": invitees(world, booking.kind()), "description": "Agenda"}),
     };
     body["from"] = world.rng.chance(0.5).then(|| date.to_string()).into();
-    let (before, series) = (
-        world.bookings(),
-        booking.series.expect("it was picked for that"),
-    );
-    let response = world
-        .call(who, format!("PATCH /bookings/series/{series}"), body)
-        .await?;
+    let (before, series) = (world.bookings(), booking.series.expect("it was picked for that"));
+    let response = world.call(who, format!("PATCH /bookings/series/{series}"), body).await?;
     let kind = format!("a series changes despite {}", text(&response.body["code"]));
     Law::GivingBack.require(
         response.status.is_success() || world.bookings() == before,
@@ -92,10 +85,7 @@ pub(super) fn invitees(world: &mut World, kind: DeskKind) -> Value {
         names.extend((0..21).map(|it| format!("crowd{crowd}-{it}")));
     }
     Value::from_iter(
-        names
-            .iter()
-            .filter(|_| kind == DeskKind::Room)
-            .map(|it| json!({"email": email(it)})),
+        names.iter().filter(|_| kind == DeskKind::Room).map(|it| json!({"email": email(it)})),
     )
 }
 
@@ -107,18 +97,10 @@ pub(super) async fn use_link(world: &mut World) -> Checked {
     }
     let (token, before) = (world.rng.pick(&tokens).clone(), world.bookings());
     let response = match *world.rng.pick(&["accepted", "declined", "check-in"]) {
-        "check-in" => {
-            world
-                .call("", "POST /attendance/check-in", json!({"token": token}))
-                .await?
-        }
+        "check-in" => world.call("", "POST /attendance/check-in", json!({"token": token})).await?,
         response => {
             world
-                .call(
-                    "",
-                    "POST /attendance",
-                    json!({"token": token, "response": response}),
-                )
+                .call("", "POST /attendance", json!({"token": token, "response": response}))
                 .await?
         }
     };
@@ -136,25 +118,15 @@ pub(super) async fn accept(world: &mut World) -> Checked {
         return Ok(());
     };
     let page = browser.open("/bookings").await;
-    let actions = page
-        .text
-        .split("action=\"")
-        .filter_map(|it| it.split('"').next());
-    let Some(action) = actions
-        .into_iter()
-        .find(|it| it.starts_with("/bookings/") && it.ends_with("/accept"))
+    let actions = page.text.split("action=\"").filter_map(|it| it.split('"').next());
+    let Some(action) =
+        actions.into_iter().find(|it| it.starts_with("/bookings/") && it.ends_with("/accept"))
     else {
         return Ok(());
     };
     let sent = browser.submit(&page.form(action)).await;
-    world
-        .log
-        .push(format!("{name}: POST {action} -> {}", sent.status));
-    Law::Offers.require(
-        sent.status.is_redirection(),
-        "an Accept button is refused",
-        sent.text,
-    )
+    world.log.push(format!("{name}: POST {action} -> {}", sent.status));
+    Law::Offers.require(sent.status.is_redirection(), "an Accept button is refused", sent.text)
 }
 
 /// A room's feed has each of its upcoming bookings, and names nobody.
@@ -162,20 +134,14 @@ pub(super) async fn follow_room(world: &mut World) -> Checked {
     let (who, Some(room)) = (world.pick_member(), pick_room(world)) else {
         return Ok(());
     };
-    let made = world
-        .call(
-            who,
-            format!("POST /desks/{}/calendar-token", room.id),
-            Value::Null,
-        )
-        .await?;
+    let made =
+        world.call(who, format!("POST /desks/{}/calendar-token", room.id), Value::Null).await?;
     let Some(path) = text(&made.body["path"]).strip_prefix("/api/v1") else {
         return Ok(());
     };
     let feed = world.get("", path).await?;
-    let names_somebody = ["usr_", "bkg_", "example.com", "Stand-up"]
-        .iter()
-        .any(|it| feed.text.contains(it));
+    let names_somebody =
+        ["usr_", "bkg_", "example.com", "Stand-up"].iter().any(|it| feed.text.contains(it));
     Law::Rights.require(
         feed.status.is_success() && !names_somebody,
         "a room's feed fails, or names somebody",
@@ -185,19 +151,12 @@ pub(super) async fn follow_room(world: &mut World) -> Checked {
         |name| BTreeSet::from_iter(feed.text.lines().filter_map(|it| it.strip_prefix(name)));
     let is_shown = |it: &Booking| {
         times("DTSTART:").contains(
-            timestamp(it.interval.starts())
-                .strftime("%Y%m%dT%H%M%SZ")
-                .to_string()
-                .as_str(),
+            timestamp(it.interval.starts()).strftime("%Y%m%dT%H%M%SZ").to_string().as_str(),
         )
     };
     let all = world.bookings();
     let missing = all.iter().find(|it| {
         it.desk == room.id && it.is_active() && it.interval.starts() > world.now() && !is_shown(it)
     });
-    Law::Offers.require(
-        missing.is_none(),
-        "a room's feed lacks a booking",
-        (missing, &feed.text),
-    )
+    Law::Offers.require(missing.is_none(), "a room's feed lacks a booking", (missing, &feed.text))
 }

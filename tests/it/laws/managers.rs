@@ -19,53 +19,30 @@ pub(super) struct Invitation {
 fn managed_team(world: &World, name: Name) -> Option<TeamId> {
     let user = world.user(name);
     let may = user.is_active() && !rights::is_unproven(world, name);
-    user.team
-        .0
-        .filter(|it| it.is_manager && may)
-        .map(|it| it.team)
+    user.team.0.filter(|it| it.is_manager && may).map(|it| it.team)
 }
 
 /// A member who is mostly a manager, another member, and whether the first manages the second.
 fn pick_pair(world: &mut World) -> (Name, Name, bool) {
-    let manager = MEMBERS
-        .into_iter()
-        .find(|it| managed_team(world, it).is_some());
+    let manager = MEMBERS.into_iter().find(|it| managed_team(world, it).is_some());
     let any = world.pick_member();
     let who = manager.filter(|_| !world.rng.one_in(4)).unwrap_or(any);
     let others = Vec::from_iter(MEMBERS.into_iter().filter(|it| *it != who));
     let other = *world.rng.pick(&others);
     let team = managed_team(world, who);
-    (
-        who,
-        other,
-        team.is_some() && world.user(other).team() == team,
-    )
+    (who, other, team.is_some() && world.user(other).team() == team)
 }
 
 /// Invites a member. The invitation is often answered at once, and sometimes its maker loses the right first.
 pub(super) async fn invite(world: &mut World) -> Checked {
     let (maker, invited, _) = pick_pair(world);
     let team = managed_team(world, maker);
-    let made = world
-        .call(
-            maker,
-            "POST /me/team/invitations",
-            json!({"email": email(invited)}),
-        )
-        .await?;
+    let made =
+        world.call(maker, "POST /me/team/invitations", json!({"email": email(invited)})).await?;
     if made.status.is_success() {
-        Law::Rights.require(
-            team.is_some(),
-            "somebody who manages no team invites",
-            maker,
-        )?;
+        Law::Rights.require(team.is_some(), "somebody who manages no team invites", maker)?;
         let id = text(&made.body["id"]).to_owned();
-        world.invitations.push(Invitation {
-            id,
-            maker,
-            team,
-            invited,
-        });
+        world.invitations.push(Invitation { id, maker, team, invited });
         if world.rng.one_in(4) {
             let losses = [
                 json!({"manages_team": false}),
@@ -74,13 +51,7 @@ pub(super) async fn invite(world: &mut World) -> Checked {
             ];
             let loss = world.rng.pick(&losses).clone();
             world.may_add_excess = true;
-            world
-                .call(
-                    "operator",
-                    format!("PATCH /admin/users/{}", email(maker)),
-                    loss,
-                )
-                .await?;
+            world.call("operator", format!("PATCH /admin/users/{}", email(maker)), loss).await?;
         }
     }
     if world.rng.one_in(4) {
@@ -90,22 +61,14 @@ pub(super) async fn invite(world: &mut World) -> Checked {
 }
 
 async fn answer_invitation(world: &mut World) -> Checked {
-    let Some(Invitation {
-        id,
-        maker,
-        team,
-        invited,
-    }) = world.invitations.pop()
-    else {
+    let Some(Invitation { id, maker, team, invited }) = world.invitations.pop() else {
         return Ok(());
     };
     let (path, any) = (format!("/me/team/invitations/{id}"), world.pick_member());
     let who = if world.rng.one_in(4) { any } else { invited };
     if world.rng.one_in(4) {
         let may = who == invited || managed_team(world, who) == team;
-        let deleted = world
-            .call(who, format!("DELETE {path}"), Value::Null)
-            .await?;
+        let deleted = world.call(who, format!("DELETE {path}"), Value::Null).await?;
         return Law::Rights.require(
             may || !deleted.status.is_success(),
             "an outsider deletes an invitation",
@@ -118,9 +81,7 @@ async fn answer_invitation(world: &mut World) -> Checked {
     }
     let before = memberships::past_statement(world).await?;
     world.may_add_excess = true;
-    let accepted = world
-        .call(who, format!("POST {path}/accept"), Value::Null)
-        .await?;
+    let accepted = world.call(who, format!("POST {path}/accept"), Value::Null).await?;
     if accepted.status.is_success() {
         Law::Rights.require(
             has_right,
@@ -128,11 +89,7 @@ async fn answer_invitation(world: &mut World) -> Checked {
             maker,
         )?;
         let holds = who == invited && !rights::is_unproven(world, who);
-        Law::Rights.require(
-            holds,
-            "an invitation admits another than the address's owner",
-            who,
-        )?;
+        Law::Rights.require(holds, "an invitation admits another than the address's owner", who)?;
     }
     memberships::check_past_statement(world, before).await
 }
@@ -141,13 +98,8 @@ pub(super) async fn remove_member(world: &mut World) -> Checked {
     let (who, other, manages) = pick_pair(world);
     let may = manages && world.user(other).team.0.is_some_and(|it| !it.is_manager);
     world.may_add_excess = true;
-    let removed = world
-        .call(
-            who,
-            format!("DELETE /me/team/members/{}", email(other)),
-            Value::Null,
-        )
-        .await?;
+    let removed =
+        world.call(who, format!("DELETE /me/team/members/{}", email(other)), Value::Null).await?;
     Law::Rights.require(
         may || !removed.status.is_success(),
         "a member is removed without the right",
@@ -158,20 +110,13 @@ pub(super) async fn remove_member(world: &mut World) -> Checked {
 pub(super) async fn book_for_member(world: &mut World) -> Checked {
     let ((who, other, manages), desk, interval) =
         (pick_pair(world), world.pick_desk(), world.pick_interval());
-    let mut body = merged(
-        json!({"desk": desk.id.to_string(), "user": email(other)}),
-        span(interval),
-    );
+    let mut body =
+        merged(json!({"desk": desk.id.to_string(), "user": email(other)}), span(interval));
     let is_for_guest = world.rng.one_in(5);
     if is_for_guest {
         body["guest"] = json!({"name": "Gwen Guest"});
     }
-    if !world
-        .call(who, "POST /bookings", body)
-        .await?
-        .status
-        .is_success()
-    {
+    if !world.call(who, "POST /bookings", body).await?.status.is_success() {
         return Ok(());
     }
     world.coverage.note("manager", "books");
@@ -188,21 +133,12 @@ pub(super) async fn overstep(world: &mut World) -> Checked {
     let (team, id) = (managed_team(world, who), world.user(other).id);
     let seen = world.get(who, "/me/team/bookings").await?;
     for shown in items(&seen.body["items"]) {
-        let booking = world
-            .bookings()
-            .into_iter()
-            .find(|it| shown["id"] == it.id.to_string());
+        let booking = world.bookings().into_iter().find(|it| shown["id"] == it.id.to_string());
         // A former member's bookings from before they left stay on the team's account.
         let was_member = booking.as_ref().zip(team).is_some_and(|(booking, team)| {
-            let former = world
-                .app
-                .look(|store| mesto_booking::query::former_members(store, team));
-            let left = former
-                .iter()
-                .filter(|it| it.user == booking.user)
-                .filter_map(|it| it.ended);
-            left.into_iter()
-                .any(|(_, left_at)| booking.interval.starts() < left_at)
+            let former = world.app.look(|store| mesto_booking::query::former_members(store, team));
+            let left = former.iter().filter(|it| it.user == booking.user).filter_map(|it| it.ended);
+            left.into_iter().any(|(_, left_at)| booking.interval.starts() < left_at)
         });
         let owner = booking.and_then(|it| world.name_of(it.user));
         let is_member =
@@ -218,18 +154,9 @@ pub(super) async fn overstep(world: &mut World) -> Checked {
     let mut calls = vec![
         ("GET /admin/usage".to_owned(), Value::Null),
         (format!("GET /admin/users/{id}"), Value::Null),
-        (
-            format!("PATCH /admin/users/{id}"),
-            json!({"manages_team": true}),
-        ),
-        (
-            format!("POST /admin/users/{id}/passes"),
-            json!({"unit": "days", "amount": 1}),
-        ),
-        (
-            "PATCH /admin/teams/Acme".to_owned(),
-            json!({"allowances": []}),
-        ),
+        (format!("PATCH /admin/users/{id}"), json!({"manages_team": true})),
+        (format!("POST /admin/users/{id}/passes"), json!({"unit": "days", "amount": 1})),
+        ("PATCH /admin/teams/Acme".to_owned(), json!({"allowances": []})),
     ];
     // An organiser has rights of their own over a group's seats.
     if let Some(booking) =
@@ -241,20 +168,13 @@ pub(super) async fn overstep(world: &mut World) -> Checked {
         calls.extend(["cancel", "end"].map(|verb| (format!("POST {path}/{verb}"), Value::Null)));
         // An attendee may check the meeting in.
         let manager = world.user(who).id;
-        if !world
-            .app
-            .look(|store| query::is_invited(store, &booking, manager))
-        {
+        if !world.app.look(|store| query::is_invited(store, &booking, manager)) {
             calls.push((format!("POST {path}/check-in"), Value::Null));
         }
     }
     for (request, body) in calls {
         let status = world.call(who, &request, body).await?.status.as_u16();
-        Law::Rights.require(
-            [403, 404].contains(&status),
-            "a manager is not refused",
-            request,
-        )?;
+        Law::Rights.require([403, 404].contains(&status), "a manager is not refused", request)?;
     }
     Ok(())
 }

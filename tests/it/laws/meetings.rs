@@ -28,12 +28,8 @@ pub(super) fn check_approvals(world: &mut World) -> Checked {
         Law::Rights.require(waits && it.is_active(), "a pending booking is used", it)?;
     }
     for approved in world.pending.iter().filter_map(Booking::as_approved) {
-        let others = bookings
-            .iter()
-            .filter(|it| it.is_active() && it.id != approved.id);
-        let mut others = others
-            .flat_map(|it| [Some(it.clone()), it.as_approved()])
-            .flatten();
+        let others = bookings.iter().filter(|it| it.is_active() && it.id != approved.id);
+        let mut others = others.flat_map(|it| [Some(it.clone()), it.as_approved()]).flatten();
         let is_same_person = |it: &Booking| {
             (it.occupant(), it.kind()) == (approved.user, approved.kind()) && !approved.is_guest()
         };
@@ -49,10 +45,7 @@ pub(super) fn check_approvals(world: &mut World) -> Checked {
         )?;
     }
     for old in before {
-        let new = bookings
-            .iter()
-            .find(|it| it.id == old.id)
-            .expect("it stays");
+        let new = bookings.iter().find(|it| it.id == old.id).expect("it stays");
         // A move may end at a desk that needs no approval.
         let has_left = new.approval.0.is_none() && !needs_approval(world, new);
         // A waiting change may return to what was approved.
@@ -82,9 +75,7 @@ pub(super) fn is_approved_by_staff(world: &World, desk: &Desk) -> bool {
 pub(super) async fn decide(world: &mut World) -> Checked {
     let (member, staff) = (world.pick_member(), world.pick_staff());
     let who = *world.rng.pick(&[member, staff, staff, staff]);
-    let verb = *world
-        .rng
-        .pick(&["approve", "approve", "approve", "decline"]);
+    let verb = *world.rng.pick(&["approve", "approve", "approve", "decline"]);
     let Some(booking) = world.pick_booking(Booking::is_pending) else {
         return Ok(());
     };
@@ -99,21 +90,10 @@ pub(super) async fn decide(world: &mut World) -> Checked {
     }
     let is_meant = |it: &&Booking| it.id == booking.id || series.is_some() && it.series == series;
     let decided = Vec::from_iter(
-        world
-            .pending
-            .iter()
-            .filter(is_meant)
-            .filter(|it| world.manages(who, it))
-            .map(|it| it.id),
+        world.pending.iter().filter(is_meant).filter(|it| world.manages(who, it)).map(|it| it.id),
     );
-    world
-        .pending
-        .retain(|it| !decided.contains(&it.id) || verb == "decline");
-    Law::Rights.require(
-        series.is_some() || !decided.is_empty(),
-        "a member decides a request",
-        who,
-    )
+    world.pending.retain(|it| !decided.contains(&it.id) || verb == "decline");
+    Law::Rights.require(series.is_some() || !decided.is_empty(), "a member decides a request", who)
 }
 
 /// Replaces the attendees of a room. Then one of them may decline or arrive.
@@ -126,11 +106,7 @@ pub(super) async fn invite(world: &mut World) -> Checked {
         return Ok(());
     };
     let (member, path) = (world.pick_member(), format!("/bookings/{}", booking.id));
-    let names = Vec::from_iter(
-        [member, OUTSIDER]
-            .into_iter()
-            .filter(|_| world.rng.chance(0.7)),
-    );
+    let names = Vec::from_iter([member, OUTSIDER].into_iter().filter(|_| world.rng.chance(0.7)));
     let people = names.iter().map(|it| json!({"email": email(it)}));
     let mut body = json!({"attendees": Value::from_iter(people)});
     if world.has(Feature::Questions) {
@@ -142,33 +118,19 @@ pub(super) async fn invite(world: &mut World) -> Checked {
 
     let seen = world.get(member, "/bookings?attending=true").await?;
     let holds = !seen.text.contains("Interview") && !seen.text.contains(&email(OUTSIDER));
-    Law::Rights.require(
-        holds,
-        "an attendee reads the organiser's details",
-        &seen.text,
-    )?;
-    let is_listed = items(&seen.body["items"])
-        .iter()
-        .any(|it| it["id"] == booking.id.to_string());
+    Law::Rights.require(holds, "an attendee reads the organiser's details", &seen.text)?;
+    let is_listed = items(&seen.body["items"]).iter().any(|it| it["id"] == booking.id.to_string());
     let holds = !is_listed || names.contains(&member) || !changed.status.is_success();
     Law::Rights.require(holds, "a removed attendee sees the meeting", &seen.text)?;
     if is_listed && world.rng.one_in(3) {
-        let declined = world
-            .call(member, format!("DELETE {path}/attendance"), Value::Null)
-            .await?;
+        let declined = world.call(member, format!("DELETE {path}/attendance"), Value::Null).await?;
         Law::GivingBack.require(
             declined.status.is_success(),
             "declining an invitation is refused",
             declined.text,
         )?;
     } else if world.rng.one_in(3) {
-        world
-            .call(
-                "fred",
-                format!("POST {path}/attendees/0/check-in"),
-                Value::Null,
-            )
-            .await?;
+        world.call("fred", format!("POST {path}/attendees/0/check-in"), Value::Null).await?;
     }
     Ok(())
 }
@@ -177,23 +139,13 @@ pub(super) async fn invite(world: &mut World) -> Checked {
 pub(super) async fn expect_visitor(world: &mut World) -> Checked {
     let (host, other) = (world.pick_member(), world.pick_member());
     let body = json!({"name": "Vic", "expected_at": rfc3339(world.pick_interval().starts())});
-    let made = world
-        .call(host, "POST /spaces/spree/visitors", body)
-        .await?;
+    let made = world.call(host, "POST /spaces/spree/visitors", body).await?;
     let Some(id) = made.body["id"].as_str() else {
         return Ok(());
     };
-    world
-        .call("fred", format!("POST /visitors/{id}/check-in"), Value::Null)
-        .await?;
-    let is_seen = world
-        .get(other, "/spaces/spree/visitors")
-        .await?
-        .text
-        .contains(id);
-    let removed = world
-        .call(other, format!("DELETE /visitors/{id}"), Value::Null)
-        .await?;
+    world.call("fred", format!("POST /visitors/{id}/check-in"), Value::Null).await?;
+    let is_seen = world.get(other, "/spaces/spree/visitors").await?.text.contains(id);
+    let removed = world.call(other, format!("DELETE /visitors/{id}"), Value::Null).await?;
     let is_removed = removed.status.is_success();
     Law::GivingBack.require(
         is_removed || other != host,
@@ -211,57 +163,36 @@ pub(super) async fn expect_visitor(world: &mut World) -> Checked {
 /// A request that is accepted holds nothing, can be confirmed at once, and can be withdrawn while it is pending.
 pub(super) async fn ask_as_outsider(world: &mut World) -> Checked {
     let (desk, interval, before) = (world.pick_desk(), world.pick_interval(), world.bookings());
-    let desk = super::invitations::pick_room(world)
-        .filter(|_| world.rng.chance(0.8))
-        .unwrap_or(desk);
-    let answers = if world.has(Feature::Questions) {
-        json!({"purpose": "Interview"})
-    } else {
-        json!({})
-    };
+    let desk =
+        super::invitations::pick_room(world).filter(|_| world.rng.chance(0.8)).unwrap_or(desk);
+    let answers =
+        if world.has(Feature::Questions) { json!({"purpose": "Interview"}) } else { json!({}) };
     let address = email(&format!("client{}", world.rng.next()));
     let body = json!({"desk": desk.id.to_string(), "name": "Client", "email": address, "answers": answers});
-    let asked = world
-        .call(
-            "",
-            "POST /spaces/spree/requests",
-            merged(body, span(interval)),
-        )
-        .await?;
+    let asked = world.call("", "POST /spaces/spree/requests", merged(body, span(interval))).await?;
     Law::Rights.require(
         world.bookings() == before,
         "an unconfirmed request holds a room",
         &asked.text,
     )?;
     let mut emails = std::iter::from_fn(|| world.app.take_email());
-    let Some((_, token)) = asked
-        .status
-        .is_success()
-        .then(|| emails.find(|it| it.0 == address))
-        .flatten()
+    let Some((_, token)) =
+        asked.status.is_success().then(|| emails.find(|it| it.0 == address)).flatten()
     else {
         return Ok(());
     };
     let own = desk.room().and_then(|it| it.public_requests);
     let is_open =
         own.unwrap_or(world.has(Feature::PublicRequests)) && desk.kind() == DeskKind::Room;
-    Law::Rights.require(
-        is_open,
-        "the public asks for a place that is not open to it",
-        desk,
-    )?;
-    let made = world
-        .call("", "POST /requests/confirm", json!({"token": token}))
-        .await?;
+    Law::Rights.require(is_open, "the public asks for a place that is not open to it", desk)?;
+    let made = world.call("", "POST /requests/confirm", json!({"token": token})).await?;
     Law::Offers.require(
         made.body["approval"] == "pending",
         "an accepted request is not confirmed",
         &made.text,
     )?;
     if world.rng.one_in(3) {
-        let gone = world
-            .call("", "POST /requests/withdraw", json!({"token": token}))
-            .await?;
+        let gone = world.call("", "POST /requests/withdraw", json!({"token": token})).await?;
         Law::GivingBack.require(
             gone.body["status"] == "cancelled",
             "withdrawing a request is refused",
@@ -278,9 +209,7 @@ pub(super) async fn ask_as_outsider(world: &mut World) -> Checked {
             )
             .await?;
         world.wait_until(interval.starts()).await;
-        let came = world
-            .call("", "POST /requests/check-in", json!({"token": token}))
-            .await?;
+        let came = world.call("", "POST /requests/check-in", json!({"token": token})).await?;
         Law::Offers.require(
             came.status.is_success(),
             "an approved requester cannot check in",
@@ -301,18 +230,13 @@ pub(super) async fn change_series(world: &mut World) -> Checked {
     let start = world.rng.chance(0.5).then(|| format!("{hour:02}:00"));
     let body = json!({"desk": desk.to_string(), "start_time": start});
     let before = world.bookings();
-    let response = world
-        .call(who, format!("PATCH /bookings/series/{series}"), body)
-        .await?;
+    let response = world.call(who, format!("PATCH /bookings/series/{series}"), body).await?;
     if !response.status.is_success() {
         let kind = format!("a series changes despite {}", text(&response.body["code"]));
         return Law::GivingBack.require(world.bookings() == before, kind, response.text);
     }
     for old in before.iter().filter(|it| it.series == Some(series)) {
-        let new = world
-            .app
-            .look(|store| query::booking(store, old.id))
-            .expect("it stays");
+        let new = world.app.look(|store| query::booking(store, old.id)).expect("it stays");
         let holds = if is_upcoming(old) {
             new.is_active() && (new.desk, new.series) == (desk, old.series)
         } else {
@@ -326,10 +250,7 @@ pub(super) async fn change_series(world: &mut World) -> Checked {
 
 /// A member's change needs a new approval exactly if it adds something.
 pub(super) fn check_change(world: &World, who: &str, old: &Booking, new: &Booking) -> Checked {
-    if old
-        .as_approved()
-        .is_some_and(|it| it.desk == new.desk && it.interval.covers(new.interval))
-    {
+    if old.as_approved().is_some_and(|it| it.desk == new.desk && it.interval.covers(new.interval)) {
         return Law::GivingBack.require(
             !new.is_pending(),
             "taking a change back needs approval",

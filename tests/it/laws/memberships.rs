@@ -19,21 +19,14 @@ pub(super) const PLANS: [&str; 3] = ["Flex", "Metered", "Basic"];
 pub(super) const OPEN_PLAN: &str = "Open";
 
 fn pick_allowance(world: &mut World, kinds: &[&str]) -> Value {
-    let (unit, amounts) = *world
-        .rng
-        .pick(&[("hours", [0, 2, 3, 6]), ("days", [0, 1, 1, 2])]);
+    let (unit, amounts) = *world.rng.pick(&[("hours", [0, 2, 3, 6]), ("days", [0, 1, 1, 2])]);
     let amount = Some(*world.rng.pick(&amounts)).filter(|_| !world.rng.one_in(10));
     json!({"unit": unit, "amount": amount, "kinds": kinds, "overage": world.rng.one_in(3)})
 }
 
 fn pick_allowances(world: &mut World) -> Value {
-    let lists: [&[&[&str]]; 5] = [
-        &[],
-        &[&[]],
-        &[&["desk"]],
-        &[&["desk", "room"]],
-        &[&["desk"], &["room"]],
-    ];
+    let lists: [&[&[&str]]; 5] =
+        [&[], &[&[]], &[&["desk"]], &[&["desk", "room"]], &[&["desk"], &["room"]]];
     let list = *world.rng.pick(&lists);
     Value::from_iter(list.iter().map(|kinds| pick_allowance(world, kinds)))
 }
@@ -41,33 +34,18 @@ fn pick_allowances(world: &mut World) -> Value {
 /// Changes a plan, a team, or who has them.
 pub(super) async fn change_terms(world: &mut World) -> Checked {
     let user = format!("PATCH /admin/users/{}", email(world.pick_member()));
-    let (plan, team) = (
-        *world.rng.pick(&PLANS),
-        *world.rng.pick(&["Acme", "Acme", "Beta"]),
-    );
+    let (plan, team) = (*world.rng.pick(&PLANS), *world.rng.pick(&["Acme", "Acme", "Beta"]));
     let (allowances, is_given) = (pick_allowances(world), !world.rng.one_in(4));
     let from = format!("{}-01", terms::current_month(world).next());
     let (request, body) = match world.rng.below(12) {
-        0 | 1 => (
-            format!("PATCH /admin/plans/{plan}"),
-            json!({"allowances": allowances}),
-        ),
-        2 | 3 => (
-            format!("PATCH /admin/teams/{team}"),
-            json!({"allowances": allowances}),
-        ),
+        0 | 1 => (format!("PATCH /admin/plans/{plan}"), json!({"allowances": allowances})),
+        2 | 3 => (format!("PATCH /admin/teams/{team}"), json!({"allowances": allowances})),
         4 | 5 => (user, json!({"plan": is_given.then_some(plan)})),
-        6 => (
-            user,
-            json!({"next_plan": {"plan": is_given.then_some(plan), "from": from}}),
-        ),
+        6 => (user, json!({"next_plan": {"plan": is_given.then_some(plan), "from": from}})),
         7 if is_given => (user, json!({"manages_team": world.rng.chance(0.5)})),
         7 => (user, json!({"next_plan": null})),
         8 | 9 => (user, json!({"team": is_given.then_some(team)})),
-        10 => (
-            "POST /admin/teams".to_owned(),
-            json!({"name": "Beta", "allowances": allowances}),
-        ),
+        10 => ("POST /admin/teams".to_owned(), json!({"name": "Beta", "allowances": allowances})),
         _ => ("DELETE /admin/teams/Beta".to_owned(), Value::Null),
     };
     let before = past_statement(world).await?;
@@ -78,61 +56,30 @@ pub(super) async fn change_terms(world: &mut World) -> Checked {
 
 /// Puts a member on a plan with little or nothing, perhaps with a pass, and books for them. Other steps seldom get beyond an allowance.
 pub(super) async fn book_beyond_allowance(world: &mut World) -> Checked {
-    let (who, desk, interval) = (
-        world.pick_member(),
-        world.pick_desk(),
-        world.pick_interval(),
-    );
-    let (user, allowance) = (
-        format!("/admin/users/{}", email(who)),
-        pick_allowance(world, &[]),
-    );
+    let (who, desk, interval) = (world.pick_member(), world.pick_desk(), world.pick_interval());
+    let (user, allowance) = (format!("/admin/users/{}", email(who)), pick_allowance(world, &[]));
     let allowance = merged(allowance, json!({"amount": world.rng.below(2)}));
     world.may_add_excess = true;
     world
-        .call(
-            "operator",
-            "PATCH /admin/plans/Metered",
-            json!({"allowances": [allowance]}),
-        )
+        .call("operator", "PATCH /admin/plans/Metered", json!({"allowances": [allowance]}))
         .await?;
-    world
-        .call(
-            "operator",
-            format!("PATCH {user}"),
-            json!({"plan": "Metered"}),
-        )
-        .await?;
+    world.call("operator", format!("PATCH {user}"), json!({"plan": "Metered"})).await?;
     if world.rng.one_in(3) {
         world
-            .call(
-                "operator",
-                format!("POST {user}/passes"),
-                json!({"unit": "days", "amount": 1}),
-            )
+            .call("operator", format!("POST {user}/passes"), json!({"unit": "days", "amount": 1}))
             .await?;
     }
-    let body = merged(
-        json!({"desk": desk.id.to_string(), "user": email(who)}),
-        span(interval),
-    );
+    let body = merged(json!({"desk": desk.id.to_string(), "user": email(who)}), span(interval));
     world.call("ada", "POST /bookings", body).await.map(drop)
 }
 
 /// The statement of the month before the current one, once the scenario has such a month.
 pub(super) async fn past_statement(world: &World) -> Checked<Option<String>> {
-    let past = terms::current_month(world)
-        .previous()
-        .map(|it| it.to_string());
+    let past = terms::current_month(world).previous().map(|it| it.to_string());
     let Some(month) = past.filter(|it| it.as_str() >= "2026-03") else {
         return Ok(None);
     };
-    let file = world
-        .get(
-            "operator",
-            format!("/admin/exports/statement?month={month}"),
-        )
-        .await?;
+    let file = world.get("operator", format!("/admin/exports/statement?month={month}")).await?;
     assert!(file.status.is_success(), "{}", file.text);
     Ok(Some(file.text))
 }
@@ -157,22 +104,13 @@ pub(super) async fn give_or_remove_pass(world: &mut World) -> Checked {
     };
     let spender = MEMBERS.into_iter().find(has_spent);
     let user = spender.unwrap_or(world.pick_member());
-    let (path, id) = (
-        format!("/admin/users/{}/passes", email(user)),
-        world.user(user).id,
-    );
+    let (path, id) = (format!("/admin/users/{}/passes", email(user)), world.user(user).id);
     let passes = world.app.look(|store| query::passes(store, id));
-    if let Some(pass) = passes
-        .iter()
-        .max_by_key(|it| it.used)
-        .filter(|_| spender.is_some() || world.rng.one_in(6))
+    if let Some(pass) =
+        passes.iter().max_by_key(|it| it.used).filter(|_| spender.is_some() || world.rng.one_in(6))
     {
         return world
-            .call(
-                "operator",
-                format!("DELETE {path}/{}", pass.id),
-                Value::Null,
-            )
+            .call("operator", format!("DELETE {path}/{}", pass.id), Value::Null)
             .await
             .map(drop);
     }
@@ -181,10 +119,7 @@ pub(super) async fn give_or_remove_pass(world: &mut World) -> Checked {
     let last = world.date_of(world.now()) + world.rng.pick(&[0, 1, 3]).days();
     let more = json!({"amount": world.rng.between(1, 3), "expires_on": world.rng.chance(0.5).then(|| last.to_string())});
     let body = merged(pick_allowance(world, kinds), more);
-    world
-        .call("operator", format!("POST {path}"), body)
-        .await
-        .map(drop)
+    world.call("operator", format!("POST {path}"), body).await.map(drop)
 }
 
 fn midnight_after(world: &World, date: Date) -> Instant {
@@ -207,14 +142,10 @@ pub(super) async fn book_overnight(world: &mut World) -> Checked {
 /// Waits until the first month is about to end, or has ended in one space or in both.
 pub(super) async fn reach_month_end(world: &mut World) -> Checked {
     let ends = midnight_after(world, Date::constant(2026, 3, 31));
-    let until = ends
-        .minus_ms(HOUR_MS)
-        .plus_ms(world.rng.pick(&[20, 80, 600]) * MINUTE_MS);
+    let until = ends.minus_ms(HOUR_MS).plus_ms(world.rng.pick(&[20, 80, 600]) * MINUTE_MS);
     while world.now() < until {
         emails::read_mail(world).await?;
-        world
-            .wait_until(until.min(world.now().plus_ms(DAY_MS)))
-            .await;
+        world.wait_until(until.min(world.now().plus_ms(DAY_MS))).await;
     }
     Ok(())
 }

@@ -85,11 +85,7 @@ impl Law {
         if holds {
             return Ok(());
         }
-        Err(Violation {
-            law: self,
-            kind: kind.into(),
-            detail: format!("{detail:?}"),
-        })
+        Err(Violation { law: self, kind: kind.into(), detail: format!("{detail:?}") })
     }
 }
 
@@ -170,12 +166,8 @@ impl Scenario {
 
     async fn replace_by(&mut self, smaller: Self, failure: &mut Failure) -> bool {
         let kind = failure.violation.kind.as_str();
-        let same = smaller
-            .run(&Coverage::default(), Some(kind))
-            .await
-            .remove(kind);
-        same.map(|same| (*self, *failure) = (smaller, same))
-            .is_some()
+        let same = smaller.run(&Coverage::default(), Some(kind)).await.remove(kind);
+        same.map(|same| (*self, *failure) = (smaller, same)).is_some()
     }
 }
 
@@ -219,10 +211,7 @@ async fn check_laws(first: u64, steps: u64) {
         }
     }
     let missing = coverage.missing();
-    assert!(
-        found.is_empty(),
-        "broken laws and their seeds: {found:#?}\nnot reached: {missing:?}"
-    );
+    assert!(found.is_empty(), "broken laws and their seeds: {found:#?}\nnot reached: {missing:?}");
     if steps >= FULL_STEPS {
         assert_eq!(missing, Vec::<String>::new(), "never reached");
     }

@@ -30,9 +30,7 @@ async fn dry_run(
 }
 
 fn failed(checked: &Value) -> BTreeSet<String> {
-    let rules = items(&checked["rules"])
-        .iter()
-        .filter(|rule| rule["verdict"] == "fail");
+    let rules = items(&checked["rules"]).iter().filter(|rule| rule["verdict"] == "fail");
     rules.map(|rule| text(&rule["rule"]).to_owned()).collect()
 }
 
@@ -44,18 +42,11 @@ pub(super) async fn broken_rules(
     interval: Interval,
 ) -> Checked<Option<BTreeSet<String>>> {
     let response = dry_run(world, who, question, interval).await?;
-    Ok(response
-        .status
-        .is_success()
-        .then(|| failed(&response.body["intervals"][0])))
+    Ok(response.status.is_success().then(|| failed(&response.body["intervals"][0])))
 }
 
 fn check_agreement(dry: &Response, real: &Response) -> Checked {
-    let foretold = if dry.status.is_success() {
-        &dry.body["intervals"][0]
-    } else {
-        &dry.body
-    };
+    let foretold = if dry.status.is_success() { &dry.body["intervals"][0] } else { &dry.body };
     let (foretold, code) = (text(&foretold["code"]), text(&real.body["code"]));
     let kind = format!("the dry run says “{foretold}” and the call “{code}”");
     Law::Offers.require(foretold == code, kind, &real.text)
@@ -67,10 +58,7 @@ fn first_alternative(refusal: &Response) -> Option<Value> {
 }
 
 fn check_alternative(taken: &Response) -> Checked {
-    let kind = format!(
-        "an alternative is refused with {}",
-        text(&taken.body["code"])
-    );
+    let kind = format!("an alternative is refused with {}", text(&taken.body["code"]));
     Law::Offers.require(taken.status.is_success(), kind, &taken.text)
 }
 
@@ -109,11 +97,7 @@ pub(super) async fn book_at(world: &mut World, desk: &Desk, interval: Interval) 
         meetings::is_approved_by_staff(world, desk) && !world.manages_space(who, desk.space);
     let holds =
         !response.status.is_success() || must_ask == (response.body["approval"] == "pending");
-    Law::Rights.require(
-        holds,
-        "a new booking has the wrong approval",
-        &response.text,
-    )?;
+    Law::Rights.require(holds, "a new booking has the wrong approval", &response.text)?;
     if is_for_guest && desk.owner() == Some(world.user(member).id) {
         let holds = response.body["code"] != "desk_assigned";
         Law::Offers.require(
@@ -123,25 +107,18 @@ pub(super) async fn book_at(world: &mut World, desk: &Desk, interval: Interval) 
         )?;
     }
     match first_alternative(&response) {
-        Some(other) => check_alternative(
-            &world
-                .call(who, "POST /bookings", merged(body, other))
-                .await?,
-        ),
+        Some(other) => {
+            check_alternative(&world.call(who, "POST /bookings", merged(body, other)).await?)
+        }
         None => Ok(()),
     }
 }
 
 /// Moves any booking, even a cancelled or past one, to another time or desk.
 pub(super) async fn move_anywhere(world: &mut World) -> Checked {
-    let (desk, interval, keeps_desk) = (
-        world.pick_desk().id,
-        world.pick_interval(),
-        world.rng.chance(0.5),
-    );
-    let any = world
-        .pick_booking(|_| true)
-        .and_then(|it| Some((world.name_of(it.user)?, it)));
+    let (desk, interval, keeps_desk) =
+        (world.pick_desk().id, world.pick_interval(), world.rng.chance(0.5));
+    let any = world.pick_booking(|_| true).and_then(|it| Some((world.name_of(it.user)?, it)));
     let open = world.pick_open_booking().filter(|_| !world.rng.one_in(4));
     let Some((booking, who)) = open.or(any.map(|(who, booking)| (booking, who))) else {
         return Ok(());
@@ -170,9 +147,8 @@ pub(super) async fn suggest(world: &mut World) -> Checked {
     let response = world.call(who, "POST /bookings/suggest", body).await?;
     for suggestion in items(&response.body["items"]) {
         let desk = &suggestion["desks"][0]["desk"];
-        let mut broken = broken_rules(world, who, json!({"desk": desk}), interval)
-            .await?
-            .unwrap_or_default();
+        let mut broken =
+            broken_rules(world, who, json!({"desk": desk}), interval).await?.unwrap_or_default();
         // A member who has a desk then is looking for colleagues, whose quotas are their own.
         if broken.remove("user_free") {
             broken.retain(|rule| {
@@ -192,32 +168,20 @@ pub(super) async fn suggest(world: &mut World) -> Checked {
 pub(super) async fn availability(world: &mut World) -> Checked {
     let (desk, interval) = (world.pick_desk(), world.pick_interval());
     let date = world.date_of(interval.starts());
-    let day = world
-        .get(
-            VISITOR,
-            format!("/spaces/{}/availability?date={date}", desk.space),
-        )
-        .await?
-        .body;
+    let day =
+        world.get(VISITOR, format!("/spaces/{}/availability?date={date}", desk.space)).await?.body;
     let slots = &items(&day["slots"])[..items(&day["slots"]).len().min(50)];
     if slots.is_empty() {
         return Ok(());
     }
-    world
-        .log
-        .push(format!("the availability of {} on {date}", desk.id));
-    let listed = items(&day["desks"])
-        .iter()
-        .find(|it| it["desk"] == desk.id.to_string());
+    world.log.push(format!("the availability of {} on {date}", desk.id));
+    let listed = items(&day["desks"]).iter().find(|it| it["desk"] == desk.id.to_string());
     let free = listed.map_or(&[][..], |it| items(&it["free"]));
     let spans = slots
         .iter()
         .map(|slot| json!({"starts_at": slot["starts_at"], "ends_at": slot["ends_at"]}));
     let question = json!({"desk": desk.id.to_string(), "intervals": Value::from_iter(spans)});
-    let checked = world
-        .ask(VISITOR, "POST /bookings/check", &question)
-        .await?
-        .body;
+    let checked = world.ask(VISITOR, "POST /bookings/check", &question).await?.body;
     let own_slot_ms = |slot: &Value| {
         let [starts, ends] =
             ["starts_at", "ends_at"].map(|it| instant(text(&slot[it]).parse().expect("a time")));

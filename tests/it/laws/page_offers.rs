@@ -13,20 +13,16 @@ use crate::{
 pub(super) async fn browser_of(app: &Fixture, name: Name) -> Option<Browser<'_>> {
     let mut browser = Browser::new(app);
     let form = browser.open("/sign-in").await.form("/sign-in");
-    let response = browser
-        .submit(&form.fill("email", &email(name)).fill("password", PASSWORD))
-        .await;
+    let response =
+        browser.submit(&form.fill("email", &email(name)).fill("password", PASSWORD)).await;
     response.status.is_redirection().then_some(browser)
 }
 
 /// The heading or the alert of a page that refuses.
 fn refusal(page: &Response) -> &str {
-    let rest = page
-        .text
-        .split_once("role=\"alert\"><strong>")
-        .or_else(|| page.text.split_once("<h1>"));
-    rest.and_then(|(_, rest)| rest.split('<').next())
-        .unwrap_or_default()
+    let rest =
+        page.text.split_once("role=\"alert\"><strong>").or_else(|| page.text.split_once("<h1>"));
+    rest.and_then(|(_, rest)| rest.split('<').next()).unwrap_or_default()
 }
 
 pub(super) async fn take_offer(world: &mut World) -> Checked {
@@ -58,9 +54,7 @@ pub(super) async fn press_cancel(world: &mut World) -> Checked {
     let Some((booking, name)) = world.pick_open_booking() else {
         return Ok(());
     };
-    world
-        .log
-        .push(format!("{name} presses Cancel and Undo of {}", booking.id));
+    world.log.push(format!("{name} presses Cancel and Undo of {}", booking.id));
     let Some(mut browser) = browser_of(&world.app, name).await else {
         return Ok(());
     };

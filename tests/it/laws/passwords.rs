@@ -44,10 +44,7 @@ struct Account {
 impl Account {
     async fn sign_in(&self, password: &str) -> Response {
         let body = json!({"email": email("anna"), "password": password});
-        self.club
-            .app
-            .send(post("/api/v1/sessions").json(&body))
-            .await
+        self.club.app.send(post("/api/v1/sessions").json(&body)).await
     }
 
     /// The access token and the refresh token; `None` during a lockout.
@@ -62,35 +59,23 @@ impl Account {
     /// `None` beyond the limit on emails.
     async fn link(&self, call: Call, to: &str) -> Option<String> {
         self.club.app.send(call.json(&json!({"email": to}))).await;
-        Some(
-            self.club
-                .app
-                .mail_queue
-                .take_newest_to(to)?
-                .token
-                .reveal()
-                .to_owned(),
-        )
+        Some(self.club.app.mail_queue.take_newest_to(to)?.token.reveal().to_owned())
     }
 
     async fn intrude(&mut self, rng: &mut Rng) -> Option<()> {
         match rng.below(5) {
             0 => {
                 let [access, refresh] = self.session().await?;
-                self.secrets
-                    .extend([Secret::Access(access), Secret::Refresh(refresh)]);
+                self.secrets.extend([Secret::Access(access), Secret::Refresh(refresh)]);
             }
             1 => {
-                let link = self
-                    .link(post("/api/v1/password-resets"), &email("anna"))
-                    .await?;
+                let link = self.link(post("/api/v1/password-resets"), &email("anna")).await?;
                 self.secrets.push(Secret::ResetLink(link));
             }
             2 => {
                 let [access, _] = self.session().await?;
-                let link = self
-                    .link(post("/api/v1/me/email").token(&access), &email("mallory"))
-                    .await?;
+                let link =
+                    self.link(post("/api/v1/me/email").token(&access), &email("mallory")).await?;
                 self.secrets.push(Secret::AddressLink(link));
             }
             3 => {
@@ -113,9 +98,7 @@ impl Account {
                     .json(&json!({"current_password": self.password, "new_password": new}))
             }
             1 => {
-                let link = self
-                    .link(post("/api/v1/password-resets"), &email("anna"))
-                    .await?;
+                let link = self.link(post("/api/v1/password-resets"), &email("anna")).await?;
                 post("/api/v1/password-resets/confirm")
                     .json(&json!({"token": link, "password": new}))
             }
@@ -137,21 +120,13 @@ async fn after_a_new_password_only_that_password_lets_anybody_in() {
         if rng.chance(0.5) {
             club.verify("anna").await;
         }
-        let mut account = Account {
-            club,
-            password: PASSWORD.to_owned(),
-            secrets: Vec::new(),
-        };
+        let mut account = Account { club, password: PASSWORD.to_owned(), secrets: Vec::new() };
         for round in 0..4 {
             for _ in 0..3 {
                 account.intrude(&mut rng).await;
             }
             let way = rng.below(4);
-            if account
-                .set_password(way, format!("a new password {round}"))
-                .await
-                .is_none()
-            {
+            if account.set_password(way, format!("a new password {round}")).await.is_none() {
                 continue;
             }
             changes += 1;

@@ -31,14 +31,7 @@ const MARKS: [(&str, &[&str]); 10] = [
     ("qvisitorbox", &[]),
 ];
 const HOLDERS: [&str; 3] = ["ann", "desk", "root"];
-const OTHERS: [&str; 6] = [
-    "manager",
-    "organiser",
-    "former",
-    "elsewhere",
-    "attendee",
-    "member",
-];
+const OTHERS: [&str; 6] = ["manager", "organiser", "former", "elsewhere", "attendee", "member"];
 const MAX_PAGES: usize = 160;
 
 struct Marked {
@@ -53,11 +46,7 @@ impl Marked {
         let club = Club::new(&["ann", "manager", "organiser", "attendee", "member"]).await;
         club.app.create_space().await;
         club.app.admin(&email("root")).await;
-        for (name, space) in [
-            ("desk", "berlin"),
-            ("former", "berlin"),
-            ("elsewhere", "nevsky"),
-        ] {
+        for (name, space) in [("desk", "berlin"), ("former", "berlin"), ("elsewhere", "nevsky")] {
             club.app.front_desk(&email(name), space).await;
         }
         for name in HOLDERS.into_iter().chain(OTHERS) {
@@ -65,17 +54,12 @@ impl Marked {
         }
         club.team(&["manager", "ann"], &[]).await;
         let questions = json!([{"key": "purpose", "label": "Purpose", "type": "text"}]);
-        club.rules(json!({"guests_per_member": 5, "questions": questions}))
-            .await;
+        club.rules(json!({"guests_per_member": 5, "questions": questions})).await;
         let (ids, writes) = Default::default();
         let mut marked = Self { club, ids, writes };
         marked.write_texts().await;
         let demotion = put("/api/v1/admin/users/former@example.com/role").token(OPERATOR);
-        marked
-            .club
-            .app
-            .succeeds(demotion.json(&json!({"role": "member"})))
-            .await;
+        marked.club.app.succeeds(demotion.json(&json!({"role": "member"}))).await;
         marked
     }
 
@@ -100,10 +84,8 @@ impl Marked {
         for (name, hour) in [("manager", 11), ("former", 12)] {
             let body = json!({"desk": room, "starts_at": at(hour), "user": ann, "answers": {"purpose": "Plain"}, "rrule": "FREQ=DAILY;COUNT=1"});
             let series = self.write(name, "/bookings/series", body).await;
-            let own = get(&format!(
-                "/api/v1/bookings/series/{}",
-                series["id"].as_str().expect("an id")
-            ));
+            let own =
+                get(&format!("/api/v1/bookings/series/{}", series["id"].as_str().expect("an id")));
             bookings.push(succeeded(self.club.call("ann", own).await)["bookings"][0].clone());
         }
         let group =
@@ -114,26 +96,16 @@ impl Marked {
             {"name": "qclientname", "email": email("qclientbox")}, {"email": email("attendee")}]});
         for booking in &bookings {
             self.ids.extend(booking["id"].as_str().map(str::to_owned));
-            succeeded(
-                self.club
-                    .call("ann", patch(&path(booking, "")).json(&texts))
-                    .await,
-            );
+            succeeded(self.club.call("ann", patch(&path(booking, "")).json(&texts)).await);
         }
         let cancel = post(&path(&bookings[1], "/cancel")).json(&json!({"reason": "qreason"}));
         succeeded(self.club.call("ann", cancel).await);
-        let cancel = format!(
-            "/api/v1/bookings/groups/{}/cancel",
-            group["id"].as_str().expect("an id")
-        );
+        let cancel =
+            format!("/api/v1/bookings/groups/{}/cancel", group["id"].as_str().expect("an id"));
         self.writes.push(("organiser", post(&cancel)));
         let guest = json!({"name": "qguestname", "email": email("qguestbox")});
-        self.write(
-            "ann",
-            "/bookings",
-            json!({"desk": desk, "starts_at": at(15), "guest": guest}),
-        )
-        .await;
+        self.write("ann", "/bookings", json!({"desk": desk, "starts_at": at(15), "guest": guest}))
+            .await;
         let visitor =
             json!({"name": "qvisitorname", "email": email("qvisitorbox"), "expected_at": at(15)});
         self.write("ann", "/spaces/berlin/visitors", visitor).await;
@@ -155,9 +127,7 @@ impl Marked {
                 .replace("{space}", "berlin")
                 .replace("{slug}", "berlin")
                 .replace("{list}", "bookings");
-            let path = path
-                .replace("{desk}", &self.club.room)
-                .replace("{user}", &email("ann"));
+            let path = path.replace("{desk}", &self.club.room).replace("{user}", &email("ann"));
             for id in &self.ids {
                 paths.insert(path.replace("{id}", id));
             }
@@ -181,22 +151,16 @@ impl Marked {
         let mut browser = Browser::new(app);
         if let Some(name) = name {
             let own = token.insert(self.club.token(name).await);
-            let feed = app
-                .succeeds(post("/api/v1/me/calendar-token").token(own))
-                .await;
+            let feed = app.succeeds(post("/api/v1/me/calendar-token").token(own)).await;
             let room = post(&format!("/api/v1/desks/{}/calendar-token", self.club.room));
             let room = app.succeeds(room.token(own)).await;
             paths.extend(
-                [feed, room]
-                    .iter()
-                    .filter_map(|it| it["path"].as_str().map(str::to_owned)),
+                [feed, room].iter().filter_map(|it| it["path"].as_str().map(str::to_owned)),
             );
             browser = Browser::signed_in_as(app, &email(name)).await;
         }
         for path in paths {
-            let call = token
-                .iter()
-                .fold(get(&path), |call, token| call.token(token));
+            let call = token.iter().fold(get(&path), |call, token| call.token(token));
             seen.insert(path, app.send(call).await.text);
         }
         let starts = [
@@ -228,10 +192,7 @@ impl Marked {
             let page = browser.open(&path).await;
             let is_new =
                 |link: &String| shapes.insert(link.split(['?', '#']).next().map(str::to_owned));
-            let links = page
-                .links("/")
-                .into_iter()
-                .filter(|it| !it.starts_with("/assets"));
+            let links = page.links("/").into_iter().filter(|it| !it.starts_with("/assets"));
             open.extend(links.filter(is_new));
             seen.insert(path, page.text);
         }
@@ -260,17 +221,8 @@ async fn private_text_reaches_only_its_audience() {
     };
     for mail in marked.club.emails().await {
         let name = mail.to.split('@').next().expect("a name");
-        let calendar = mail
-            .calendar
-            .clone()
-            .unwrap_or_default()
-            .0
-            .replace("\r\n ", "");
-        check(
-            name,
-            "an email",
-            &[mail.subject.clone(), mail.text.clone(), calendar].concat(),
-        );
+        let calendar = mail.calendar.clone().unwrap_or_default().0.replace("\r\n ", "");
+        check(name, "an email", &[mail.subject.clone(), mail.text.clone(), calendar].concat());
     }
     for name in OTHERS.map(Some).into_iter().chain([None]) {
         for (place, text) in marked.seen_by(name, &api_paths).await {

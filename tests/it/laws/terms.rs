@@ -38,10 +38,7 @@ pub(super) struct History {
 }
 
 pub(super) fn month_in(zone: TimeZone, at: Instant) -> Month {
-    let month = timestamp(at)
-        .to_zoned_datetime(zone)
-        .strftime("%Y-%m")
-        .to_string();
+    let month = timestamp(at).to_zoned_datetime(zone).strftime("%Y-%m").to_string();
     month.parse().expect("a month")
 }
 
@@ -75,9 +72,7 @@ pub(super) fn follow(world: &mut World) {
                 let team = user.team().and_then(|id| query::team(store, id));
                 Terms {
                     plan: id,
-                    charges_guests: plan
-                        .as_ref()
-                        .is_some_and(|it| it.charges_guests.0.is_some()),
+                    charges_guests: plan.as_ref().is_some_and(|it| it.charges_guests.0.is_some()),
                     plan_allowances: plan.and_then(|it| it.allowances.0).unwrap_or_default(),
                     team: user.team(),
                     team_allowances: team.map(|it| it.allowances).unwrap_or_default(),

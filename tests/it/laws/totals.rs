@@ -14,13 +14,8 @@ use super::{
 };
 
 fn month_in(first: Date, zone: &TimeZone) -> Interval {
-    let midnight = |date: Date| {
-        instant(
-            date.to_zoned_datetime(zone.clone())
-                .expect("a day")
-                .timestamp(),
-        )
-    };
+    let midnight =
+        |date: Date| instant(date.to_zoned_datetime(zone.clone()).expect("a day").timestamp());
     Interval::new(midnight(first), midnight(first + 1.month())).expect("in order")
 }
 
@@ -37,29 +32,19 @@ pub(super) async fn recount(world: &mut World) -> Checked {
         let month = first.strftime("%Y-%m").to_string();
         let month_of = |it: &Booking| month_in(first, &zone_of(world, it));
         let within = BTreeMap::from_iter(
-            all.iter()
-                .chain(&charged)
-                .map(|it| ((it.id, it.space), month_of(it))),
+            all.iter().chain(&charged).map(|it| ((it.id, it.space), month_of(it))),
         );
         let count_minutes =
             |all: &[Booking], has_waived: bool, wanted: &dyn Fn(&Booking) -> bool| -> u64 {
                 let counted = all.iter().filter(|it| it.is_active() && wanted(it));
                 let parts = counted.filter_map(|it| {
-                    let time = if has_waived {
-                        Some(it.interval)
-                    } else {
-                        unwaived(it)
-                    };
+                    let time = if has_waived { Some(it.interval) } else { unwaived(it) };
                     time?.intersection(within[&(it.id, it.space)])
                 });
                 parts.map(|part| part.length_ms() / MINUTE_MS).sum()
             };
-        let mut usages = vec![
-            world
-                .get("operator", format!("/admin/usage?month={month}"))
-                .await?
-                .body,
-        ];
+        let mut usages =
+            vec![world.get("operator", format!("/admin/usage?month={month}")).await?.body];
         // A closed month keeps its figures, and those of one space are always the present ones.
         let is_closed = usages[0]["closed_at"].is_string();
         let payer = |it: &Booking| {
@@ -71,10 +56,7 @@ pub(super) async fn recount(world: &mut World) -> Checked {
             for space in ["spree", "thames"] {
                 usages.push(
                     world
-                        .get(
-                            "operator",
-                            format!("/admin/usage?month={month}&space={space}"),
-                        )
+                        .get("operator", format!("/admin/usage?month={month}&space={space}"))
                         .await?
                         .body,
                 );
@@ -124,10 +106,8 @@ pub(super) async fn recount(world: &mut World) -> Checked {
             .filter_map(|it| Some(it.released_at?.ms_since(it.interval.starts()) / MINUTE_MS));
         // The statistics divide a booking only at a month's end of the present time zone, and else count it where it began.
         let present = month_in(first, &world.time_zone());
-        let in_statistics = all
-            .iter()
-            .filter(|it| it.space == main && it.is_active())
-            .filter_map(|it| {
+        let in_statistics =
+            all.iter().filter(|it| it.space == main && it.is_active()).filter_map(|it| {
                 let is_divided = it.interval.overlaps(present) && !present.covers(it.interval);
                 if is_divided {
                     it.interval.intersection(present)
@@ -143,11 +123,7 @@ pub(super) async fn recount(world: &mut World) -> Checked {
             ("minutes", booked_minutes + until_released.sum::<u64>()),
         ] {
             let kind = format!("the statistics differ from a recount in {name}");
-            Law::Totals.require(
-                total[name] == counted,
-                kind,
-                (&month, &total[name], counted),
-            )?;
+            Law::Totals.require(total[name] == counted, kind, (&month, &total[name], counted))?;
         }
     }
     Ok(())

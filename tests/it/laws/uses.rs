@@ -30,11 +30,7 @@ pub(super) fn check(world: &World, dry: &Response, real: &Response) -> Checked {
             of["kinds"],
             used["is_overage"]
         ]);
-        let scale = if text(&of["unit"]) == "hours" {
-            60.0
-        } else {
-            1.0
-        };
+        let scale = if text(&of["unit"]) == "hours" { 60.0 } else { 1.0 };
         *foretold.entry(key.to_string()).or_default() +=
             used["quantity"].as_f64().unwrap_or(0.0) * scale;
         world.coverage.note("charge", "foretold");

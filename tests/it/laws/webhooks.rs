@@ -18,9 +18,7 @@ struct Receiver(Mutex<Vec<Value>>);
 
 impl WebhookClient for Receiver {
     fn deliver<'a>(&'a self, post: &'a Post) -> BoxFuture<'a, Result<(), DeliveryError>> {
-        self.0
-            .lock()
-            .push(serde_json::from_str(&post.body).expect("JSON"));
+        self.0.lock().push(serde_json::from_str(&post.body).expect("JSON"));
         async { Ok(()) }.boxed()
     }
 }
@@ -45,33 +43,23 @@ fn concerns(message: &Value, known: &Value, booking: &Value, field: &str) -> boo
 }
 
 pub(super) async fn follow(world: &mut World) -> Checked {
-    let (receiver, (stop, stopped)) = (
-        Arc::new(Receiver::default()),
-        tokio::sync::watch::channel(false),
-    );
-    let dispatcher = Dispatcher {
-        service: Arc::clone(&world.app.service),
-        client: Arc::clone(&receiver) as _,
-    };
+    let (receiver, (stop, stopped)) =
+        (Arc::new(Receiver::default()), tokio::sync::watch::channel(false));
+    let dispatcher =
+        Dispatcher { service: Arc::clone(&world.app.service), client: Arc::clone(&receiver) as _ };
     let task = tokio::spawn(dispatcher.run(stopped));
     tokio::time::sleep(Duration::from_secs(10)).await;
     stop.send_replace(true);
     task.await.expect("the dispatcher ends");
     let messages = std::mem::take(&mut *receiver.0.lock());
-    world
-        .log
-        .push(format!("{} webhooks are delivered", messages.len()));
+    world.log.push(format!("{} webhooks are delivered", messages.len()));
     let all = succeeded(world.get("operator", "/admin/bookings?limit=100").await?);
     for mut shown in items(&all["items"]).iter().cloned() {
         // A booking becomes past by time alone.
         shown["status"] = (shown["status"] == "cancelled").into();
         let id = text(&shown["id"]).to_owned();
         let known = world.mirror.insert(id, shown.clone()).unwrap_or_default();
-        let is_told = |field| {
-            messages
-                .iter()
-                .any(|it| concerns(it, &known, &shown, field))
-        };
+        let is_told = |field| messages.iter().any(|it| concerns(it, &known, &shown, field));
         let mut fields = shown.as_object().into_iter().flatten();
         if let Some((name, _)) =
             fields.find(|(name, value)| known[name] != **value && !is_told(name))

@@ -115,9 +115,8 @@ pub(super) fn node(coverage: &Coverage) -> Fixture {
         emails_unverified: u32::MAX,
         ..Limits::default()
     };
-    let app = Fixture::through(limits, |replica| {
-        Arc::new(RecordingReplica(replica, coverage.clone()))
-    });
+    let app =
+        Fixture::through(limits, |replica| Arc::new(RecordingReplica(replica, coverage.clone())));
     app.clock.set_ms(START_MS);
     app
 }
@@ -145,9 +144,7 @@ impl World {
             world.app.register(&email(name)).await;
             world.sign_in(name).await;
         }
-        administration::set_up(&mut world)
-            .await
-            .expect("the setup breaks no law");
+        administration::set_up(&mut world).await.expect("the setup breaks no law");
         terms::follow(&mut world);
         world.log.clear();
         world
@@ -155,14 +152,9 @@ impl World {
 
     pub(super) async fn sign_in(&mut self, name: Name) {
         let body = json!({"email": email(name), "password": PASSWORD});
-        let session = self
-            .app
-            .send(other("POST", "/api/v1/sessions").json(&body))
-            .await
-            .body;
+        let session = self.app.send(other("POST", "/api/v1/sessions").json(&body)).await.body;
         if let Ok(id) = text(&session["user"]["id"]).parse() {
-            self.people
-                .insert(name, (id, text(&session["access_token"]).to_owned()));
+            self.people.insert(name, (id, text(&session["access_token"]).to_owned()));
         }
     }
 
@@ -224,8 +216,7 @@ impl World {
         let response = self.ask(who, &request, &body).await?;
         let (status, answer) = (response.status.as_u16(), &response.body);
         let (id, code) = (text(&answer["id"]), text(&answer["code"]));
-        self.log
-            .push(format!("{who}: {request} {body} -> {status} {id}{code}"));
+        self.log.push(format!("{who}: {request} {body} -> {status} {id}{code}"));
         Ok(response)
     }
 
@@ -245,8 +236,7 @@ impl World {
             self.app.service.fire_due_timers().await;
         }
         self.app.clock.set_ms(until.max(self.now()).as_ms());
-        self.log
-            .push(format!("the time is {}", rfc3339(self.now())));
+        self.log.push(format!("the time is {}", rfc3339(self.now())));
     }
 
     pub(super) fn time_zone(&self) -> TimeZone {
@@ -258,9 +248,7 @@ impl World {
     }
 
     pub(super) fn user(&self, name: &str) -> User {
-        let user = self
-            .app
-            .look(|store| query::user(store, self.people[name].0));
+        let user = self.app.look(|store| query::user(store, self.people[name].0));
         user.expect("an account stays, even if it is erased")
     }
 
@@ -270,9 +258,7 @@ impl World {
     }
 
     pub(super) fn space(&self) -> Space {
-        let space = self
-            .app
-            .look(|store| query::space_by_id_or_slug(store, "spree"));
+        let space = self.app.look(|store| query::space_by_id_or_slug(store, "spree"));
         space.expect("the main space")
     }
 
@@ -280,9 +266,7 @@ impl World {
     pub(super) fn desks(&self) -> Vec<Desk> {
         self.app.look(|store| {
             let spaces = query::spaces(store, None, 2).items;
-            let desks = spaces
-                .iter()
-                .flat_map(|space| query::desks_of_space(store, space.id));
+            let desks = spaces.iter().flat_map(|space| query::desks_of_space(store, space.id));
             desks.collect()
         })
     }
@@ -308,18 +292,11 @@ impl World {
     pub(super) fn pick_interval(&mut self) -> Interval {
         let days = *self.rng.pick(&[0, 0, 0, 1, 1, 2, 3, 4]);
         let date = self.date_of(self.now()) + days.days();
-        let (kind, hour, hours) = (
-            self.rng.below(12),
-            self.rng.between(8, 19),
-            self.rng.between(1, 4),
-        );
+        let (kind, hour, hours) =
+            (self.rng.below(12), self.rng.between(8, 19), self.rng.between(1, 4));
         let at = |hour: u64| {
             let time = date.at(hour.try_into().expect("an hour"), 0, 0, 0);
-            instant(
-                time.to_zoned_datetime(self.time_zone())
-                    .expect("a time")
-                    .timestamp(),
-            )
+            instant(time.to_zoned_datetime(self.time_zone()).expect("a time").timestamp())
         };
         let running = self.now().minus_ms(self.now().as_ms() % HOUR_MS);
         let (starts, hours) = match kind {
@@ -336,10 +313,7 @@ impl World {
     pub(super) fn pick_booking(&mut self, wanted: impl Fn(&Booking) -> bool) -> Option<Booking> {
         let salt = self.rng.next();
         let rank = |booking: &Booking| {
-            let made = self
-                .steps
-                .range(..=index_of(booking.id.number()))
-                .next_back();
+            let made = self.steps.range(..=index_of(booking.id.number())).next_back();
             let seed = made.map_or(0, |(_, seed)| *seed);
             let ordinal = booking.id.number() % 64;
             (seed.wrapping_add(ordinal) ^ salt).wrapping_mul(0x9e37_79b9_7f4a_7c15)
@@ -352,11 +326,7 @@ impl World {
         let now = self.now();
         let booking = self.pick_booking(|it| it.is_active() && it.interval.ends() > now)?;
         let (is_by_staff, staff) = (self.rng.one_in(4), self.pick_staff());
-        let who = if is_by_staff {
-            staff
-        } else {
-            self.name_of(booking.user)?
-        };
+        let who = if is_by_staff { staff } else { self.name_of(booking.user)? };
         let is_allowed =
             self.user(who).is_active() && (!is_by_staff || self.manages(who, &booking));
         is_allowed.then_some((booking, who))

@@ -136,19 +136,13 @@ pub(crate) async fn admin(app: &Fixture) -> Browser<'_> {
 
 async fn hall(app: &Fixture) -> String {
     let space = app.send(get("/api/v1/spaces/nevsky")).await;
-    space.body["halls"][0]["id"]
-        .as_str()
-        .expect("a hall")
-        .to_owned()
+    space.body["halls"][0]["id"].as_str().expect("a hall").to_owned()
 }
 
 /// Returns the value of the first attribute called `name` in a page, with quotes and ampersands unescaped.
 fn attribute(page: &Response, name: &str) -> String {
     let start = format!(" {name}=\"");
-    let (_, rest) = page
-        .text
-        .split_once(&start)
-        .expect("the attribute is there");
+    let (_, rest) = page.text.split_once(&start).expect("the attribute is there");
     let text = rest.split('"').next().expect("it ends");
     text.replace("&quot;", "\"").replace("&amp;", "&")
 }
@@ -171,10 +165,7 @@ async fn only_administrators_see_the_admin_pages() {
         let path = page.replace("{hall}", &hall);
         let response = stranger.open(&path).await;
         assert_eq!(response.status, StatusCode::SEE_OTHER, "{path}");
-        assert!(
-            response.header("location").starts_with("/sign-in?next="),
-            "{path}"
-        );
+        assert!(response.header("location").starts_with("/sign-in?next="), "{path}");
         let response = member.open(&path).await;
         assert_eq!(response.status, StatusCode::NOT_FOUND, "{path}");
         assert!(response.text.contains("Page not found"), "{path}");
@@ -243,11 +234,8 @@ async fn a_hall_is_drawn_saved_and_a_desk_of_it_booked() {
     let floor: Value = serde_json::from_str(&attribute(&editor, "data-floor")).expect("JSON");
     assert_eq!(floor["desks"][0]["label"], "R-1");
     let mut anna = Browser::signed_in(&app, "anna@example.com").await;
-    let plan = anna
-        .open(&format!(
-            "/spaces/nevsky?date={TOMORROW}&from=10:00&to=12:00&hall={id}"
-        ))
-        .await;
+    let plan =
+        anna.open(&format!("/spaces/nevsky?date={TOMORROW}&from=10:00&to=12:00&hall={id}")).await;
     assert!(plan.text.contains("R-1") && plan.text.contains("Roof"));
     let link = plan.links("/spaces/nevsky/book").remove(0);
     let form = anna.open(&link).await.form("/bookings");
@@ -261,9 +249,7 @@ async fn two_editors_do_not_overwrite_each_other_and_are_told_in_their_words() {
     let hall = hall(&app).await;
     let mut root = admin(&app).await;
     root.language = "ru";
-    let page = root
-        .open(&format!("/admin/spaces/nevsky/halls/{hall}"))
-        .await;
+    let page = root.open(&format!("/admin/spaces/nevsky/halls/{hall}")).await;
     let floor: Value = serde_json::from_str(&attribute(&page, "data-floor")).expect("JSON");
     let tag = format!("\"v{}\"", floor["version"]);
     let path = attribute(&page, "data-save");
@@ -278,10 +264,7 @@ async fn two_editors_do_not_overwrite_each_other_and_are_told_in_their_words() {
     assert_eq!(second.status, StatusCode::PRECONDITION_FAILED);
     assert_eq!(second.body["title"], "Страница устарела");
     let bad = save(&mut root, &page, &path, &draft("Mine", " "), None).await;
-    assert_eq!(
-        bad.body["errors"][0]["pointer"], "/desks/0/label",
-        "{bad:?}"
-    );
+    assert_eq!(bad.body["errors"][0]["pointer"], "/desks/0/label", "{bad:?}");
     let now = root.open(&path).await;
     assert_eq!(now.body["name"], "Mine");
 }
@@ -290,15 +273,8 @@ async fn two_editors_do_not_overwrite_each_other_and_are_told_in_their_words() {
 async fn a_space_is_made_and_changed_and_mistakes_are_named() {
     let app = Fixture::with_space().await;
     let mut root = admin(&app).await;
-    let form = root
-        .open("/admin/spaces")
-        .await
-        .form("/admin/spaces")
-        .fill("days", "mon");
-    let bad = form
-        .clone()
-        .fill("name", "Moika")
-        .fill("slug", "Not A Slug");
+    let form = root.open("/admin/spaces").await.form("/admin/spaces").fill("days", "mon");
+    let bad = form.clone().fill("name", "Moika").fill("slug", "Not A Slug");
     let bad = root.submit(&bad).await;
     assert_eq!(bad.status, StatusCode::UNPROCESSABLE_ENTITY, "{}", bad.text);
     assert!(bad.text.contains("aria-invalid"), "{}", bad.text);
@@ -310,11 +286,7 @@ async fn a_space_is_made_and_changed_and_mistakes_are_named() {
     assert_eq!(form.value("opening_hours/mon"), "08:00–20:00");
     let wrong = form.clone().fill("opening_hours/mon", "noon");
     let wrong = root.submit(&wrong).await;
-    assert!(
-        wrong.text.contains("Use a format such as 08:00"),
-        "{}",
-        wrong.text
-    );
+    assert!(wrong.text.contains("Use a format such as 08:00"), "{}", wrong.text);
     let change = form
         .fill("opening_hours/sat", "10:00-12:00, 13:00-24:00")
         .fill("closures", "2026-05-01 Spring")
@@ -322,14 +294,8 @@ async fn a_space_is_made_and_changed_and_mistakes_are_named() {
         .fill("open", "yes");
     let changed = root.submit(&change).await;
     assert!(root.follow(&changed).await.text.contains("Saved."));
-    let space = app
-        .send(get("/api/v1/spaces/moika").token(OPERATOR))
-        .await
-        .body;
-    assert_eq!(
-        space["opening_hours"]["sat"],
-        json!([["10:00", "12:00"], ["13:00", "24:00"]])
-    );
+    let space = app.send(get("/api/v1/spaces/moika").token(OPERATOR)).await.body;
+    assert_eq!(space["opening_hours"]["sat"], json!([["10:00", "12:00"], ["13:00", "24:00"]]));
     assert_eq!(space["closures"][0]["reason"], "Spring");
     assert_eq!(space["rules"]["longest_slots"], 4);
     // The form that was open meanwhile does not undo it.
@@ -350,11 +316,7 @@ async fn users_are_suspended_and_reactivated() {
     let response = anna.open("/bookings").await;
     assert_eq!(response.status, StatusCode::SEE_OTHER, "{}", response.text);
     let again = root.submit(&bar.clone().fill("status", "active")).await;
-    assert_eq!(
-        again.status,
-        StatusCode::PRECONDITION_FAILED,
-        "the version has changed"
-    );
+    assert_eq!(again.status, StatusCode::PRECONDITION_FAILED, "the version has changed");
     let mine = root.open("/admin/users?email=root").await;
     let mine = root.open(&mine.links("/admin/users/usr_")[0]).await;
     assert!(!mine.text.contains("id=\"access\""), "{}", mine.text);
@@ -369,15 +331,8 @@ async fn a_front_desk_books_for_somebody_cancels_one_and_bulk_cancels_a_day() {
     let path = "/admin/spaces/nevsky/book";
     let page = root.open(&format!("{path}?date={TOMORROW}")).await;
     let option = |start: &str, number: usize| {
-        let select = page
-            .text
-            .split(&format!("name=\"{start}\""))
-            .nth(1)
-            .expect("a choice");
-        let value = select
-            .split("<option value=\"")
-            .nth(number + 1)
-            .expect("an option");
+        let select = page.text.split(&format!("name=\"{start}\"")).nth(1).expect("a choice");
+        let value = select.split("<option value=\"").nth(number + 1).expect("an option");
         value.split('"').next().expect("its value").to_owned()
     };
     let form = page.form(path);
@@ -385,17 +340,9 @@ async fn a_front_desk_books_for_somebody_cancels_one_and_bulk_cancels_a_day() {
         .fill("desk", &option("desk", 0))
         .fill("starts_at", &option("starts_at", 1))
         .fill("ends_at", &option("ends_at", 2));
-    let nobody = root
-        .submit(&form.clone().fill("user", "nobody@example.com"))
-        .await;
-    assert!(
-        nobody.text.contains("No account uses this email"),
-        "{}",
-        nobody.text
-    );
-    let booked = root
-        .submit(&form.clone().fill("user", "anna@example.com"))
-        .await;
+    let nobody = root.submit(&form.clone().fill("user", "nobody@example.com")).await;
+    assert!(nobody.text.contains("No account uses this email"), "{}", nobody.text);
+    let booked = root.submit(&form.clone().fill("user", "anna@example.com")).await;
     let list = root.follow(&booked).await;
     assert!(list.text.contains("anna@example.com"), "{}", list.text);
     // The conflict message refers to the member being booked for, not to the person who books.
@@ -410,43 +357,21 @@ async fn a_front_desk_books_for_somebody_cancels_one_and_bulk_cancels_a_day() {
     }
     // The first desk offered is that of the Attic.
     assert!(anna.open("/bookings").await.text.contains("B-1"));
-    let id = list
-        .links("/bookings/bkg_")
-        .remove(0)
-        .replace("/bookings/", "");
+    let id = list.links("/bookings/bkg_").remove(0).replace("/bookings/", "");
     let action = format!("/admin/bookings/{id}/cancel");
     let cancel = root.open(&list.links(&action)[0]).await.form(&action);
     let cancelled = root.submit(&cancel).await;
-    assert!(
-        root.follow(&cancelled)
-            .await
-            .text
-            .contains("for anna@example.com cancelled")
-    );
+    assert!(root.follow(&cancelled).await.text.contains("for anna@example.com cancelled"));
 
-    let again = root
-        .submit(&form.fill("user", "anna@example.com").fill("key", "another"))
-        .await;
+    let again = root.submit(&form.fill("user", "anna@example.com").fill("key", "another")).await;
     assert_eq!(again.status, StatusCode::SEE_OTHER, "{}", again.text);
-    let clear = root
-        .open("/admin/spaces/nevsky/clear")
-        .await
-        .form("/admin/spaces/nevsky/clear");
+    let clear = root.open("/admin/spaces/nevsky/clear").await.form("/admin/spaces/nevsky/clear");
     let unsure = root.submit(&clear).await;
     assert_eq!(unsure.status, StatusCode::UNPROCESSABLE_ENTITY);
     let sure = clear.fill("sure", "yes").fill("notice", "The roof leaks.");
     let cleared = root.submit(&sure).await;
-    assert!(
-        cleared.text.contains(">1 booking cancelled."),
-        "{}",
-        cleared.text
-    );
-    assert!(
-        anna.open("/bookings?show=cancelled")
-            .await
-            .text
-            .contains("B-1")
-    );
+    assert!(cleared.text.contains(">1 booking cancelled."), "{}", cleared.text);
+    assert!(anna.open("/bookings?show=cancelled").await.text.contains("B-1"));
 }
 
 #[tokio::test]
@@ -463,10 +388,7 @@ async fn staff_who_cancel_for_a_member_are_offered_no_alternative() {
     let question = staff.open(&path).await.links(&action).remove(0);
     let cancel = staff.open(&question).await.form(&action);
     let cancelled = staff.submit(&cancel).await;
-    let undo = staff
-        .follow(&cancelled)
-        .await
-        .form(&format!("/admin{path}/undo"));
+    let undo = staff.follow(&cancelled).await.form(&format!("/admin{path}/undo"));
     let taken = app.book(&boris, &desks[0], "10:00", "12:00").await;
     assert_eq!(taken.status, StatusCode::CREATED, "{taken:?}");
     let late = staff.submit(&undo).await;
@@ -486,31 +408,15 @@ async fn desks_are_blocked_and_taken_out_of_service() {
     let path = "/admin/spaces/nevsky/blocks";
     let page = root.open(path).await;
     let desk = app.desks().await.remove(0);
-    assert!(
-        page.text
-            .contains(&format!("name=\"desks\" value=\"{desk}\""))
-    );
-    let none = root
-        .submit(
-            &page
-                .form(path)
-                .fill("starts_at", TOMORROW)
-                .fill("ends_at", TOMORROW),
-        )
-        .await;
+    assert!(page.text.contains(&format!("name=\"desks\" value=\"{desk}\"")));
+    let none =
+        root.submit(&page.form(path).fill("starts_at", TOMORROW).fill("ends_at", TOMORROW)).await;
     assert_eq!(none.status, StatusCode::UNPROCESSABLE_ENTITY);
-    let form = page
-        .form(path)
-        .fill("starts_at", TOMORROW)
-        .fill("ends_at", TOMORROW);
-    let blocked = root
-        .submit(&form.fill("desks", &desk).fill("reason", "New lamp"))
-        .await;
+    let form = page.form(path).fill("starts_at", TOMORROW).fill("ends_at", TOMORROW);
+    let blocked = root.submit(&form.fill("desks", &desk).fill("reason", "New lamp")).await;
     let list = root.follow(&blocked).await;
     assert!(list.text.contains("New lamp"), "{}", list.text);
-    let blocks = app
-        .send(get("/api/v1/admin/spaces/nevsky/blocks").token(OPERATOR))
-        .await;
+    let blocks = app.send(get("/api/v1/admin/spaces/nevsky/blocks").token(OPERATOR)).await;
     let block = &blocks.body["items"][0];
     assert_eq!(block["starts_at"], format!("{TOMORROW}T00:00:00+03:00"));
     assert_eq!(
@@ -518,19 +424,10 @@ async fn desks_are_blocked_and_taken_out_of_service() {
         "the last minute means the day's end"
     );
     let id = block["id"].as_str().expect("an id");
-    let removed = root
-        .submit(&list.form(&format!("{path}/{id}/remove")))
-        .await;
-    assert!(
-        root.follow(&removed)
-            .await
-            .text
-            .contains("No desks are blocked")
-    );
+    let removed = root.submit(&list.form(&format!("{path}/{id}/remove"))).await;
+    assert!(root.follow(&removed).await.text.contains("No desks are blocked"));
 
-    let editor = root
-        .open(&format!("/admin/spaces/nevsky/halls/{hall}"))
-        .await;
+    let editor = root.open(&format!("/admin/spaces/nevsky/halls/{hall}")).await;
     let switch = editor.form(&format!("/admin/spaces/nevsky/halls/{hall}/desks/{desk}"));
     let off = root.submit(&switch).await;
     assert!(root.follow(&off).await.text.contains("Out of service"));
@@ -544,11 +441,7 @@ async fn the_cluster_page_says_what_it_cannot_do_here() {
     assert!(page.text.contains("id=\"cluster-now\""), "{}", page.text);
     let refused = root.submit(&page.form("/admin/cluster/transfer")).await;
     assert_eq!(refused.status, StatusCode::CONFLICT, "{}", refused.text);
-    assert!(
-        refused
-            .text
-            .contains("This action isn't possible right now")
-    );
+    assert!(refused.text.contains("This action isn't possible right now"));
 }
 
 #[tokio::test]
@@ -573,16 +466,10 @@ async fn a_front_desk_has_the_bookings_and_blocks_of_its_space_and_nothing_else(
     assert!(list.text.contains("for anna@example.com cancelled"));
     let blocks = desk.open("/admin/spaces/nevsky/blocks").await;
     let form = blocks.form("/admin/spaces/nevsky/blocks");
-    let form = form
-        .fill("desks", &desks[1])
-        .fill("starts_at", TOMORROW)
-        .fill("ends_at", TOMORROW);
+    let form = form.fill("desks", &desks[1]).fill("starts_at", TOMORROW).fill("ends_at", TOMORROW);
     let blocked = desk.submit(&form).await;
     assert_eq!(blocked.status, StatusCode::SEE_OTHER, "{}", blocked.text);
-    assert_eq!(
-        desk.open("/admin/spaces/nevsky/clear").await.status,
-        StatusCode::OK
-    );
+    assert_eq!(desk.open("/admin/spaces/nevsky/clear").await.status, StatusCode::OK);
     for path in [
         "/admin/users",
         "/admin/spaces",
@@ -594,11 +481,7 @@ async fn a_front_desk_has_the_bookings_and_blocks_of_its_space_and_nothing_else(
         "/admin/mail",
         "/admin/webhooks",
     ] {
-        assert_eq!(
-            desk.open(path).await.status,
-            StatusCode::NOT_FOUND,
-            "{path}"
-        );
+        assert_eq!(desk.open(path).await.status, StatusCode::NOT_FOUND, "{path}");
     }
     // Another space is none of its business.
     let call = put("/api/v1/admin/spaces/moika").token(OPERATOR);
@@ -608,17 +491,12 @@ async fn a_front_desk_has_the_bookings_and_blocks_of_its_space_and_nothing_else(
     let elsewhere = desk.open("/admin/bookings?space=moika").await;
     assert!(elsewhere.text.contains("Space “moika”"), "it is not known");
     assert!(!elsewhere.text.contains("value=\"moika\""));
-    for path in [
-        "/admin/spaces/moika/blocks",
-        "/admin/spaces/moika/clear",
-        "/admin/spaces/moika/book",
-    ] {
+    for path in
+        ["/admin/spaces/moika/blocks", "/admin/spaces/moika/clear", "/admin/spaces/moika/book"]
+    {
         let response = desk.open(path).await;
         assert!(
-            matches!(
-                response.status,
-                StatusCode::FORBIDDEN | StatusCode::NOT_FOUND
-            ),
+            matches!(response.status, StatusCode::FORBIDDEN | StatusCode::NOT_FOUND),
             "{path}: {}",
             response.text
         );
@@ -630,53 +508,28 @@ async fn registration_policy_is_set_and_an_invitation_overrides_it() {
     let app = Fixture::with_space().await;
     let mut root = admin(&app).await;
     let form = root.open("/admin/settings").await.form("/admin/settings");
-    let sent = form
-        .clone()
-        .fill("policy", "domains")
-        .fill("language", "ru");
+    let sent = form.clone().fill("policy", "domains").fill("language", "ru");
     let missing = root.submit(&sent).await;
     assert_eq!(missing.status, StatusCode::UNPROCESSABLE_ENTITY);
-    assert!(
-        missing.text.contains("Please fill in this field."),
-        "{}",
-        missing.text
-    );
+    assert!(missing.text.contains("Please fill in this field."), "{}", missing.text);
     let sent = sent.fill("registration/domains", "example.org, example.net");
     let saved = root.submit(&sent).await;
     let shown = root.follow(&saved).await;
     assert!(shown.text.contains("Saved."), "{}", shown.text);
-    assert!(
-        shown.text.contains("example.net\nexample.org"),
-        "{}",
-        shown.text
-    );
+    assert!(shown.text.contains("example.net\nexample.org"), "{}", shown.text);
     // A form that was opened before the change is refused as stale.
-    let stale = root
-        .submit(&form.fill("policy", "open").fill("language", "en"))
-        .await;
+    let stale = root.submit(&form.fill("policy", "open").fill("language", "en")).await;
     assert_eq!(stale.status, StatusCode::PRECONDITION_FAILED);
     let mut boris = Browser::new(&app);
     let form = boris.open("/register").await.form("/register");
-    let form = form
-        .fill("email", "boris@example.com")
-        .fill("password", PASSWORD);
+    let form = form.fill("email", "boris@example.com").fill("password", PASSWORD);
     let refused = boris.submit(&form).await;
-    assert!(
-        refused.text.contains("Email domain not allowed"),
-        "{}",
-        refused.text
-    );
+    assert!(refused.text.contains("Email domain not allowed"), "{}", refused.text);
     let form = root.open("/admin/invites").await.form("/admin/invites");
-    let form = form
-        .fill("email", "boris@example.com")
-        .fill("role", "front_desk:nevsky");
+    let form = form.fill("email", "boris@example.com").fill("role", "front_desk:nevsky");
     let made = root.submit(&form).await;
     assert_eq!(made.status, StatusCode::OK, "{}", made.text);
-    let token = made
-        .text
-        .split("readonly value=\"")
-        .nth(1)
-        .expect("the token is shown");
+    let token = made.text.split("readonly value=\"").nth(1).expect("the token is shown");
     let token = token.split('"').next().expect("it ends").to_owned();
     let again = root.open("/admin/invites").await;
     assert!(!again.text.contains(&token), "it is shown once");
@@ -686,15 +539,8 @@ async fn registration_policy_is_set_and_an_invitation_overrides_it() {
     assert_eq!(boris.submit(&form).await.status, StatusCode::SEE_OTHER);
     let used = root.open("/admin/invites").await;
     assert!(used.text.contains(">Used<"), "{}", used.text);
-    let remove = used
-        .text
-        .split("action=\"/admin/invites/")
-        .nth(1)
-        .expect("a form");
-    let remove = format!(
-        "/admin/invites/{}",
-        remove.split('"').next().expect("it ends")
-    );
+    let remove = used.text.split("action=\"/admin/invites/").nth(1).expect("a form");
+    let remove = format!("/admin/invites/{}", remove.split('"').next().expect("it ends"));
     let removed = root.submit(&used.form(&remove)).await;
     let shown = root.follow(&removed).await;
     assert!(shown.text.contains("No invitations."), "{}", shown.text);

@@ -58,22 +58,12 @@ async fn edit_conflict_takes_the_other_editors_values_for_untouched_fields() {
     assert_eq!(form.value("name"), "Theirs");
     assert_eq!(form.value("slot_minutes"), "120");
     assert!(late.text.contains("Current value: 30"), "{}", late.text);
-    assert_eq!(
-        late.text.matches("Current value").count(),
-        1,
-        "{}",
-        late.text
-    );
+    assert_eq!(late.text.matches("Current value").count(), 1, "{}", late.text);
     // After another mistake, the form still remembers the values that it first showed.
     let bad = form.fill("closures", CLOSURES).fill("slug", "Not A Slug");
     let bad = root.submit(&bad).await;
     assert_eq!(bad.status, StatusCode::UNPROCESSABLE_ENTITY);
-    theirs(
-        &app,
-        "/api/v1/admin/spaces/nevsky",
-        &json!({"name": "Anew"}),
-    )
-    .await;
+    theirs(&app, "/api/v1/admin/spaces/nevsky", &json!({"name": "Anew"})).await;
     let form = bad.form(NEVSKY).fill("closures", CLOSURES);
     let late = root.submit(&form.fill("slug", "nevsky")).await;
     assert_eq!(late.status, StatusCode::PRECONDITION_FAILED);
@@ -117,9 +107,7 @@ async fn edit_conflict_takes_or_names_the_other_editors_choices() {
     let api = format!("/api/v1/admin/webhooks/{id}");
     theirs(&app, &api, &json!({"events": ["booked"]})).await;
     let mine = form.fill("which", "some").fill("events", "moved");
-    let late = root
-        .submit(&mine.fill("url", "https://example.com/mine"))
-        .await;
+    let late = root.submit(&mine.fill("url", "https://example.com/mine")).await;
     assert_eq!(late.status, StatusCode::PRECONDITION_FAILED);
     assert!(is_chosen(&late, "booked") && !is_chosen(&late, "moved"));
     assert_eq!(late.form(&own).value("url"), "https://example.com/mine");
@@ -145,17 +133,9 @@ async fn every_space_is_known_however_many_there_are() {
     let mut root = admin(&app).await;
     let people = root.open("/admin/users?q=desk@").await;
     let people = root.open(&people.links("/admin/users/usr_")[0]).await;
-    let own = people
-        .text
-        .split(" selected>Front desk: Space 100<")
-        .count();
+    let own = people.text.split(" selected>Front desk: Space 100<").count();
     assert_eq!(own, 2, "who presses “Change” changes nothing by it");
-    for path in [
-        "/find",
-        "/admin/bookings",
-        "/admin/invites",
-        "/admin/webhooks",
-    ] {
+    for path in ["/find", "/admin/bookings", "/admin/invites", "/admin/webhooks"] {
         let page = root.open(path).await;
         assert!(page.text.contains("Space 100<"), "{path}");
     }
@@ -328,11 +308,7 @@ async fn closing_a_day_reports_its_bookings() {
     let clear = root.open(&clear).await.form(&format!("{NEVSKY}/clear"));
     assert_eq!(clear.value("starts_at"), TOMORROW);
     let cleared = root.submit(&clear.fill("sure", "yes")).await;
-    assert!(
-        cleared.text.contains("2 bookings cancelled"),
-        "{}",
-        cleared.text
-    );
+    assert!(cleared.text.contains("2 bookings cancelled"), "{}", cleared.text);
     let page = root.open(NEVSKY).await;
     assert!(!page.text.contains("closed days"), "{}", page.text);
 }
@@ -354,10 +330,7 @@ async fn booking_list_names_its_order_and_each_space() {
     assert!(!list.text.contains("Start time<"), "{}", list.text);
     let row = list.text.split("<tbody>").nth(1).expect("a row");
     let space = app.send(get("/api/v1/spaces/nevsky")).await.body;
-    assert!(
-        row.contains(space["name"].as_str().expect("a name")),
-        "{row}"
-    );
+    assert!(row.contains(space["name"].as_str().expect("a name")), "{row}");
     let list = root.open("/admin/bookings?space=nevsky&order=").await;
     assert!(is_chosen(&list, "start"), "{}", list.text);
     let any = root.open("/admin/bookings?space=nevsky&status=").await;
@@ -408,11 +381,7 @@ async fn administrator_removes_a_lost_second_factor() {
     let form = list.form(action.expect("a form that turns it off"));
     let off = root.submit(&form).await;
     let page = root.follow(&off).await;
-    assert!(
-        page.text.contains("Two-factor authentication is off"),
-        "{}",
-        page.text
-    );
+    assert!(page.text.contains("Two-factor authentication is off"), "{}", page.text);
     let signed_in = app.sign_in("anna@example.com").await;
     assert!(signed_in["access_token"].is_string(), "{signed_in}");
     let audit = root.open("/admin/audit?kind=second_factor_off").await;
@@ -426,18 +395,8 @@ async fn audit_log_names_actor_and_subject() {
     let mut root = admin(&app).await;
     app.member("anna@example.com").await;
     let desk = app.desks().await.remove(0);
-    theirs(
-        &app,
-        &format!("/api/v1/admin/desks/{desk}"),
-        &json!({"active": false}),
-    )
-    .await;
-    theirs(
-        &app,
-        "/api/v1/admin/settings",
-        &json!({"verify_email": true}),
-    )
-    .await;
+    theirs(&app, &format!("/api/v1/admin/desks/{desk}"), &json!({"active": false})).await;
+    theirs(&app, "/api/v1/admin/settings", &json!({"verify_email": true})).await;
     for (kind, told) in [
         ("session_opened", "anna@example.com"),
         ("desk_changed", ">Desk changed: A-1, Nevsky</a>"),
@@ -476,9 +435,7 @@ async fn another_users_booking_is_not_described_as_the_viewers() {
     let cancelled = staff.submit(&form).await;
     let gone = staff.follow(&cancelled).await;
     says(&gone, "Booking of A-1 for anna@example.com cancelled");
-    let back = staff
-        .submit(&gone.form(&format!("/admin{path}/undo")))
-        .await;
+    let back = staff.submit(&gone.form(&format!("/admin{path}/undo"))).await;
     says(&staff.follow(&back).await, "anna@example.com restored");
 
     let mut anna = Browser::signed_in_as(&app, "anna@example.com").await;

@@ -37,35 +37,19 @@ async fn branding_is_on_the_pages_even_without_a_leader() {
     assert!(plain.text.contains(" · Mesto</title>") && plain.links("/accent/").is_empty());
 
     let form = admin.open("/admin/branding").await.form("/admin/branding");
-    let form = form
-        .fill("name", "A & <b>\"B\"")
-        .fill("accent_color", "#b4367a");
+    let form = form.fill("name", "A & <b>\"B\"").fill("accent_color", "#b4367a");
     let refused = admin.send(with_file(&form, "logo", b"<svg/>")).await;
-    assert!(
-        refused.text.contains("Export the drawing as PNG"),
-        "{}",
-        refused.text
-    );
-    let form = refused
-        .form("/admin/branding")
-        .fill("name", form.value("name"));
+    assert!(refused.text.contains("Export the drawing as PNG"), "{}", refused.text);
+    let form = refused.form("/admin/branding").fill("name", form.value("name"));
     let saved = admin.send(with_file(&form, "logo", &png(1, 8))).await;
     // Saving again without a file keeps the logo.
-    let again = admin
-        .follow(&saved)
-        .await
-        .form("/admin/branding")
-        .fill("name", form.value("name"));
-    assert_eq!(
-        admin.send(with_file(&again, "logo", b"")).await.status,
-        StatusCode::SEE_OTHER
-    );
+    let again = admin.follow(&saved).await.form("/admin/branding").fill("name", form.value("name"));
+    assert_eq!(admin.send(with_file(&again, "logo", b"")).await.status, StatusCode::SEE_OTHER);
 
     app.fail(Some(Fault::NoLeader));
     let page = visitor.open("/sign-in").await;
     assert!(
-        page.text
-            .contains(" · A &amp; &lt;b&gt;&quot;B&quot;</title>")
+        page.text.contains(" · A &amp; &lt;b&gt;&quot;B&quot;</title>")
             && !page.text.contains("<b>")
     );
     let logo = visitor.open(&page.links("/api/v1/branding/logo")[0]).await;
@@ -88,32 +72,17 @@ async fn an_upload_needs_an_administrator_the_token_and_a_file_within_the_limit(
     // Neither hears of the limit, because their bodies are not read.
     let visitor = Browser::new(&app).send(upload(&form, &too_large)).await;
     assert_eq!(visitor.header("location"), "/sign-in");
-    assert_eq!(
-        member.send(upload(&form, &too_large)).await.status,
-        StatusCode::NOT_FOUND
-    );
+    assert_eq!(member.send(upload(&form, &too_large)).await.status, StatusCode::NOT_FOUND);
     for (call, status) in [
         (upload(&form.clone().fill("form", "forged"), &logo), 403),
-        (
-            upload(&form, &logo).header("sec-fetch-site", "cross-site"),
-            403,
-        ),
-        (
-            upload(&form, &logo).bare_body(b"--edge\r\nContent-Dis"),
-            400,
-        ),
+        (upload(&form, &logo).header("sec-fetch-site", "cross-site"), 403),
+        (upload(&form, &logo).bare_body(b"--edge\r\nContent-Dis"), 400),
     ] {
         assert_eq!(admin.send(call).await.status.as_u16(), status);
     }
     let refused = admin.send(upload(&form, &too_large)).await;
-    assert!(
-        refused.text.contains("The limit is 20 MB"),
-        "{}",
-        refused.text
-    );
-    let branding = app
-        .send(get("/api/v1/admin/branding").token(OPERATOR))
-        .await;
+    assert!(refused.text.contains("The limit is 20 MB"), "{}", refused.text);
+    let branding = app.send(get("/api/v1/admin/branding").token(OPERATOR)).await;
     assert_eq!(branding.body["version"], 0);
 }
 
@@ -126,36 +95,19 @@ async fn a_picture_is_uploaded_without_scripts_and_shown_on_each_plan() {
     let editor = format!("/admin/spaces/nevsky/halls/{hall}");
     let path = format!("{editor}/image");
     let form = admin.open(&path).await.form(&path);
-    assert!(
-        admin
-            .send(with_file(&form, "image", b""))
-            .await
-            .text
-            .contains("Choose an image file")
-    );
+    assert!(admin.send(with_file(&form, "image", b"")).await.text.contains("Choose an image file"));
     // The same form with another file is another request.
     let mut urls = Vec::new();
     for seed in [1, 2] {
         admin.send(with_file(&form, "image", &png(seed, 8))).await;
-        let plan = admin
-            .open(&format!("/spaces/nevsky?date={TOMORROW}&hall={hall}"))
-            .await;
-        urls.extend(
-            plan.links("/spaces/spc_")
-                .into_iter()
-                .filter(|url| url.contains("/image?")),
-        );
+        let plan = admin.open(&format!("/spaces/nevsky?date={TOMORROW}&hall={hall}")).await;
+        urls.extend(plan.links("/spaces/spc_").into_iter().filter(|url| url.contains("/image?")));
     }
     assert!(urls.len() == 2 && urls[0] != urls[1], "{urls:?}");
-    assert_eq!(
-        admin.open(&urls[1]).await.header("content-type"),
-        "image/png"
-    );
+    assert_eq!(admin.open(&urls[1]).await.header("content-type"), "image/png");
     for page in [&editor, "/admin/today?space=nevsky"] {
         assert!(admin.open(page).await.text.contains(&urls[1]), "{page}");
     }
-    admin
-        .send(with_file(&form.fill("remove", "yes"), "image", b""))
-        .await;
+    admin.send(with_file(&form.fill("remove", "yes"), "image", b"")).await;
     assert_eq!(admin.open(&urls[1]).await.status, StatusCode::NOT_FOUND);
 }

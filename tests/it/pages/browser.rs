@@ -24,11 +24,7 @@ pub(crate) struct Form {
 
 impl<'a> Browser<'a> {
     pub(crate) fn new(app: &'a Fixture) -> Self {
-        Self {
-            app,
-            cookies: BTreeMap::new(),
-            language: "en-GB,en",
-        }
+        Self { app, cookies: BTreeMap::new(), language: "en-GB,en" }
     }
 
     /// A browser in which somebody new is signed in.
@@ -49,11 +45,8 @@ impl<'a> Browser<'a> {
     }
 
     pub(crate) fn with_headers(&self, call: Call) -> Call {
-        let cookies: Vec<String> = self
-            .cookies
-            .iter()
-            .map(|(name, value)| format!("{name}={value}"))
-            .collect();
+        let cookies: Vec<String> =
+            self.cookies.iter().map(|(name, value)| format!("{name}={value}")).collect();
         call.header("host", HOST)
             .header("accept", "text/html,application/xhtml+xml")
             .header("accept-language", self.language)
@@ -153,19 +146,13 @@ impl Response {
 pub(crate) fn forms_in(html: &str, action: &str) -> Vec<Form> {
     let start = format!("action=\"{action}\"");
     let forms = html.split("<form").skip(1);
-    let ours = forms.filter(|form| {
-        form.split('>')
-            .next()
-            .is_some_and(|tag| tag.contains(&start))
-    });
+    let ours = forms.filter(|form| form.split('>').next().is_some_and(|tag| tag.contains(&start)));
     ours.map(|form| {
         let form = form.split("</form>").next().unwrap_or("");
         let inputs = form.split("<input").skip(1).filter_map(field);
         Form {
             action: action.to_owned(),
-            fields: inputs
-                .chain(form.split("<select").skip(1).filter_map(selected))
-                .collect(),
+            fields: inputs.chain(form.split("<select").skip(1).filter_map(selected)).collect(),
         }
     })
     .collect()

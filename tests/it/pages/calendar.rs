@@ -50,11 +50,8 @@ async fn every_view_names_only_what_the_viewer_may_know() {
         ("root", (true, true)),
         ("", (false, false)),
     ] {
-        let mut viewer = if name.is_empty() {
-            Browser::new(&club.app)
-        } else {
-            browser(&club, name).await
-        };
+        let mut viewer =
+            if name.is_empty() { Browser::new(&club.app) } else { browser(&club, name).await };
         let paths = views.iter().flat_map(|view| {
             ["calendar", "calendar/day.json"]
                 .map(|it| format!("/spaces/berlin/{it}?date=2026-03-03&{view}"))
@@ -81,44 +78,20 @@ async fn a_drag_moves_a_booking_or_says_why_not() {
     let club = Club::new(&["anna", "boris"]).await;
     let booking = club.meeting("anna", ("03-03", 9, 10), json!({})).await;
     club.meeting("boris", ("03-03", 12, 13), json!({})).await;
-    let (id, mut anna) = (
-        booking["id"].as_str().expect("an id"),
-        browser(&club, "anna").await,
-    );
-    let (action, calendar) = (
-        format!("/bookings/{id}/move"),
-        "/spaces/berlin/calendar?date=2026-03-03",
-    );
-    let mut form = anna
-        .open(&format!("/bookings/{id}/edit"))
-        .await
-        .form(&action);
-    form.fields
-        .retain(|(name, _)| ["form", "key", "version", "desk"].contains(&name.as_str()));
+    let (id, mut anna) = (booking["id"].as_str().expect("an id"), browser(&club, "anna").await);
+    let (action, calendar) =
+        (format!("/bookings/{id}/move"), "/spaces/berlin/calendar?date=2026-03-03");
+    let mut form = anna.open(&format!("/bookings/{id}/edit")).await.form(&action);
+    form.fields.retain(|(name, _)| ["form", "key", "version", "desk"].contains(&name.as_str()));
     for (hour, message, starts) in [(12, "toast refusal", 9), (14, "Changed: ", 14)] {
         let [from, to] = [hour, hour + 1].map(|it| format!("2026-03-03T{it}:00"));
-        let dragged = form
-            .clone()
-            .fill("dragged", "yes")
-            .fill("back", calendar)
-            .fill("page", calendar);
-        let sent = anna
-            .submit(&dragged.fill("local_start", &from).fill("local_end", &to))
-            .await;
+        let dragged =
+            form.clone().fill("dragged", "yes").fill("back", calendar).fill("page", calendar);
+        let sent = anna.submit(&dragged.fill("local_start", &from).fill("local_end", &to)).await;
         let page = anna.follow(&sent).await;
-        assert!(
-            page.text.contains(message) && page.text.contains("data-grid"),
-            "{}",
-            page.text
-        );
-        let shown = succeeded(
-            club.call("anna", get(&format!("/api/v1/bookings/{id}")))
-                .await,
-        );
-        assert_eq!(
-            shown["starts_at"],
-            format!("2026-03-03T{starts:02}:00:00+01:00")
-        );
+        assert!(page.text.contains(message) && page.text.contains("data-grid"), "{}", page.text);
+        let shown = succeeded(club.call("anna", get(&format!("/api/v1/bookings/{id}"))).await);
+        assert_eq!(shown["starts_at"], format!("2026-03-03T{starts:02}:00:00+01:00"));
     }
 }
 
@@ -140,11 +113,7 @@ async fn a_series_keeps_its_title_and_a_colleague_by_name_is_the_member_with_a_h
         .fill("title", "Sync")
         .fill("every", "week");
     let sent = anna
-        .submit(
-            &form
-                .fill("attendees", "boris orlov\nA Visitor")
-                .fill("until", "2026-03-17"),
-        )
+        .submit(&form.fill("attendees", "boris orlov\nA Visitor").fill("until", "2026-03-17"))
         .await;
     let page = anna.follow(&sent).await.text;
     assert!(
@@ -156,16 +125,10 @@ async fn a_series_keeps_its_title_and_a_colleague_by_name_is_the_member_with_a_h
     assert!(!all.to_string().contains("boris@"), "{all}");
 
     // A program that sends the list back as it got it leaves him invited.
-    let first = format!(
-        "/api/v1/bookings/{}",
-        all["items"][2]["id"].as_str().expect("an id")
-    );
+    let first = format!("/api/v1/bookings/{}", all["items"][2]["id"].as_str().expect("an id"));
     succeeded(
-        club.call(
-            "anna",
-            patch(&first).json(&json!({"attendees": [{"name": "Boris Orlov"}]})),
-        )
-        .await,
+        club.call("anna", patch(&first).json(&json!({"attendees": [{"name": "Boris Orlov"}]})))
+            .await,
     );
     let week = browser(&club, "boris")
         .await
@@ -188,13 +151,7 @@ async fn a_refused_sheet_keeps_what_was_typed() {
     let refused = anna.submit(&form).await;
     assert_eq!(refused.status, 409);
     let again = anna
-        .submit(
-            &refused
-                .forms("/bookings")
-                .pop()
-                .expect("a way back")
-                .fill("apply", "place"),
-        )
+        .submit(&refused.forms("/bookings").pop().expect("a way back").fill("apply", "place"))
         .await;
     assert!(
         again.text.contains(">The agenda</textarea>") && again.text.contains("value=\"Sync\""),
@@ -207,29 +164,13 @@ async fn a_refused_sheet_keeps_what_was_typed() {
 async fn one_room_is_opened_to_the_public_on_its_page() {
     let club = Club::new(&["anna"]).await;
     club.app.admin(&email("root")).await;
-    let (path, mut root) = (
-        format!("/desks/{}", club.room),
-        browser(&club, "root").await,
-    );
+    let (path, mut root) = (format!("/desks/{}", club.room), browser(&club, "root").await);
     let (action, mut visitor) = (format!("/admin{path}"), Browser::new(&club.app));
     assert_eq!(visitor.open("/spaces/berlin/request").await.status, 404);
-    assert!(
-        browser(&club, "anna")
-            .await
-            .open(&path)
-            .await
-            .forms(&action)
-            .is_empty()
-    );
-    let form = root
-        .open(&path)
-        .await
-        .form(&action)
-        .fill("public_requests", "yes")
-        .fill("approval", "yes");
-    let saved = root
-        .submit(&form.fill("description", "Bright <b>room"))
-        .await;
+    assert!(browser(&club, "anna").await.open(&path).await.forms(&action).is_empty());
+    let form =
+        root.open(&path).await.form(&action).fill("public_requests", "yes").fill("approval", "yes");
+    let saved = root.submit(&form.fill("description", "Bright <b>room")).await;
     let page = root.follow(&saved).await;
     assert!(page.text.contains("id=\"public-link\""), "{}", page.text);
     assert!(
@@ -239,24 +180,14 @@ async fn one_room_is_opened_to_the_public_on_its_page() {
             .text
             .contains("Bright &lt;b&gt;room")
     );
-    assert_eq!(
-        club.meeting("anna", ("03-03", 9, 10), json!({})).await["approval"],
-        "pending"
-    );
-    assert_eq!(
-        club.read(&format!("desks/{}", club.room)).await["description"],
-        "Bright <b>room"
-    );
+    assert_eq!(club.meeting("anna", ("03-03", 9, 10), json!({})).await["approval"], "pending");
+    assert_eq!(club.read(&format!("desks/{}", club.room)).await["description"], "Bright <b>room");
     let mut copy = club.read("spaces/berlin/export").await;
     copy["slug"] = "copy".into();
     let copy = succeeded(club.admin_post("spaces", &copy).await);
     let room = &copy["halls"][0]["desks"][1];
     assert_eq!(
-        json!([
-            room["description"],
-            room["approval"],
-            room["public_requests"]
-        ]),
+        json!([room["description"], room["approval"], room["public_requests"]]),
         json!(["Bright <b>room", true, true])
     );
     assert!(
@@ -277,9 +208,7 @@ async fn another_desk_after_a_conflict_is_still_booked_once() {
     let club = Club::new(&["anna", "boris"]).await;
     club.add_desks(1).await;
     let mut anna = browser(&club, "anna").await;
-    let path = sheet(&club)
-        .replace(&club.room, &club.desk)
-        .replace("/book?", "/again?");
+    let path = sheet(&club).replace(&club.room, &club.desk).replace("/book?", "/again?");
     let form = anna.open(&path).await.form("/series").fill("every", "once");
     club.book("boris", &club.desk, "03-03", (9, 10)).await;
     let other = anna.submit(&form).await.form("/series");
@@ -292,31 +221,19 @@ async fn a_drag_keeps_the_length_where_the_clocks_change() {
     for (date, start) in [("03-29", "03:00:00+02:00"), ("10-25", "02:00:00+02:00")] {
         let club = Club::new(&["anna"]).await;
         let booking = club.meeting("anna", ("03-03", 9, 10), json!({})).await;
-        let (id, mut anna) = (
-            booking["id"].as_str().expect("an id"),
-            browser(&club, "anna").await,
-        );
-        let mut form = anna
-            .open(&format!("/bookings/{id}/edit"))
-            .await
-            .form(&format!("/bookings/{id}/move"));
-        form.fields
-            .retain(|(name, _)| ["form", "key", "version", "desk"].contains(&name.as_str()));
+        let (id, mut anna) = (booking["id"].as_str().expect("an id"), browser(&club, "anna").await);
+        let mut form =
+            anna.open(&format!("/bookings/{id}/edit")).await.form(&format!("/bookings/{id}/move"));
+        form.fields.retain(|(name, _)| ["form", "key", "version", "desk"].contains(&name.as_str()));
         let [from, to] = [2, 3].map(|it| format!("2026-{date}T0{it}:00"));
         anna.submit(
-            &form
-                .fill("dragged", "move")
-                .fill("local_start", &from)
-                .fill("local_end", &to),
+            &form.fill("dragged", "move").fill("local_start", &from).fill("local_end", &to),
         )
         .await;
         let moved = club.booking("anna", id).await;
         assert_eq!(moved["starts_at"], format!("2026-{date}T{start}"));
         let [from, to] = ["starts_at", "ends_at"].map(|it| {
-            moved[it]
-                .as_str()
-                .and_then(|it| it.parse::<jiff::Timestamp>().ok())
-                .expect("a time")
+            moved[it].as_str().and_then(|it| it.parse::<jiff::Timestamp>().ok()).expect("a time")
         });
         assert_eq!(to.duration_since(from).as_mins(), 60);
     }
@@ -325,34 +242,17 @@ async fn a_drag_keeps_the_length_where_the_clocks_change() {
 #[tokio::test]
 async fn an_old_sheet_keeps_its_edits_and_takes_the_changes_of_others() {
     let club = Club::new(&["anna"]).await;
-    let booking = club
-        .meeting("anna", ("03-03", 9, 10), json!({"title": "Old"}))
-        .await;
-    let (id, mut anna) = (
-        booking["id"].as_str().expect("an id"),
-        browser(&club, "anna").await,
-    );
+    let booking = club.meeting("anna", ("03-03", 9, 10), json!({"title": "Old"})).await;
+    let (id, mut anna) = (booking["id"].as_str().expect("an id"), browser(&club, "anna").await);
     let action = format!("/bookings/{id}/move");
-    let form = anna
-        .open(&format!("/bookings/{id}/edit"))
-        .await
-        .form(&action);
+    let form = anna.open(&format!("/bookings/{id}/edit")).await.form(&action);
     let change = json!({"title": "New", "attendees": [{"name": "Otto"}], "starts_at": local("03-04", 14), "ends_at": local("03-04", 15)});
-    succeeded(
-        club.call(
-            "anna",
-            patch(&format!("/api/v1/bookings/{id}")).json(&change),
-        )
-        .await,
-    );
-    let refused = anna
-        .submit(&form.fill("attendees", "").fill("description", "Agenda"))
-        .await;
+    succeeded(club.call("anna", patch(&format!("/api/v1/bookings/{id}")).json(&change)).await);
+    let refused = anna.submit(&form.fill("attendees", "").fill("description", "Agenda")).await;
     for shown in [">Agenda</textarea>", ">Otto</textarea>"] {
         assert!(refused.text.contains(shown), "{}", refused.text);
     }
-    anna.submit(&refused.form(&action).fill("description", "Agenda"))
-        .await;
+    anna.submit(&refused.form(&action).fill("description", "Agenda")).await;
     let now = club.booking("anna", id).await;
     assert_eq!(
         json!([now["title"], now["description"], now["starts_at"]]),

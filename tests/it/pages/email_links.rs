@@ -14,9 +14,7 @@ async fn forgotten_password_is_reset_from_the_sign_in_page() {
     let page = browser.open("/sign-in").await;
     assert!(!page.links("/password-reset").is_empty(), "{}", page.text);
     let page = browser.open("/password-reset").await;
-    let form = page
-        .form("/password-reset")
-        .fill("email", "anna@example.com");
+    let form = page.form("/password-reset").fill("email", "anna@example.com");
     let sent = browser.submit(&form).await;
     assert_eq!(sent.status, StatusCode::OK, "{}", sent.text);
     let (_, token) = app.take_email().expect("an email");
@@ -25,36 +23,14 @@ async fn forgotten_password_is_reset_from_the_sign_in_page() {
     browser.open(&link).await;
     let page = browser.open(&link).await;
     let form = page.form("/password-reset");
-    let short = browser
-        .submit(&form.clone().fill("password", "short"))
-        .await;
-    assert_eq!(
-        short.status,
-        StatusCode::UNPROCESSABLE_ENTITY,
-        "{}",
-        short.text
-    );
-    let set = browser
-        .submit(
-            &short
-                .form("/password-reset")
-                .fill("password", "a password to keep"),
-        )
-        .await;
+    let short = browser.submit(&form.clone().fill("password", "short")).await;
+    assert_eq!(short.status, StatusCode::UNPROCESSABLE_ENTITY, "{}", short.text);
+    let set =
+        browser.submit(&short.form("/password-reset").fill("password", "a password to keep")).await;
     assert_eq!(set.status, StatusCode::OK, "{}", set.text);
-    let again = browser
-        .submit(
-            &page
-                .form("/password-reset")
-                .fill("password", "another password"),
-        )
-        .await;
-    assert_eq!(
-        again.status,
-        StatusCode::UNPROCESSABLE_ENTITY,
-        "{}",
-        again.text
-    );
+    let again =
+        browser.submit(&page.form("/password-reset").fill("password", "another password")).await;
+    assert_eq!(again.status, StatusCode::UNPROCESSABLE_ENTITY, "{}", again.text);
     let body = json!({"email": "anna@example.com", "password": "a password to keep"});
     let session = app.send(post("/api/v1/sessions").json(&body)).await;
     assert_eq!(session.status, StatusCode::CREATED, "{session:?}");
@@ -68,58 +44,33 @@ async fn an_address_is_verified_from_the_profile() {
     let sent = browser.submit(&profile.form("/profile/verify-email")).await;
     assert_eq!(sent.status, StatusCode::OK, "{}", sent.text);
     let (_, token) = app.take_email().expect("an email");
-    let page = browser
-        .open(&format!("/email-verification?token={token}"))
-        .await;
+    let page = browser.open(&format!("/email-verification?token={token}")).await;
     let done = browser.submit(&page.form("/email-verification")).await;
     assert_eq!(done.status, StatusCode::OK, "{}", done.text);
     let profile = browser.open("/profile").await;
-    assert!(
-        profile.forms("/profile/verify-email").is_empty(),
-        "{}",
-        profile.text
-    );
+    assert!(profile.forms("/profile/verify-email").is_empty(), "{}", profile.text);
 }
 
 #[tokio::test]
 async fn an_invitation_and_a_code_are_asked_for_where_they_are_needed() {
     let app = Fixture::new();
     let closed = json!({"registration": {"policy": "invitation"}});
-    app.send(
-        patch("/api/v1/admin/settings")
-            .token(OPERATOR)
-            .json(&closed),
-    )
-    .await;
-    let invite = app
-        .send(
-            post("/api/v1/admin/invites")
-                .token(OPERATOR)
-                .json(&json!({})),
-        )
-        .await;
+    app.send(patch("/api/v1/admin/settings").token(OPERATOR).json(&closed)).await;
+    let invite = app.send(post("/api/v1/admin/invites").token(OPERATOR).json(&json!({}))).await;
     let mut browser = Browser::new(&app);
     let page = browser.open("/register").await;
     let filled = |form: crate::pages::browser::Form| {
-        form.fill("email", "anna@example.com")
-            .fill("password", PASSWORD)
+        form.fill("email", "anna@example.com").fill("password", PASSWORD)
     };
     let refused = browser.submit(&filled(page.form("/register"))).await;
     assert_eq!(refused.status, StatusCode::FORBIDDEN, "{}", refused.text);
     let form = filled(refused.form("/register"));
     let form = form.fill("invite", invite.body["token"].as_str().expect("a token"));
     let registered = browser.submit(&form).await;
-    assert_eq!(
-        registered.status,
-        StatusCode::SEE_OTHER,
-        "{}",
-        registered.text
-    );
+    assert_eq!(registered.status, StatusCode::SEE_OTHER, "{}", registered.text);
 
     let token = app.access("anna@example.com").await;
-    let recovery = crate::api::accounts::credentials::turn_on(&app, &token)
-        .await
-        .1;
+    let recovery = crate::api::accounts::credentials::turn_on(&app, &token).await.1;
     let mut other = Browser::new(&app);
     let page = other.open("/sign-in").await;
     let asked = other.submit(&filled(page.form("/sign-in"))).await;

@@ -18,39 +18,16 @@ async fn a_member_books_cancels_and_restores_a_guests_desk() {
     allow_guests(&app, 1).await;
     assert!(!anna.open("/spaces/nevsky").await.links(GUEST).is_empty());
 
-    let form = anna
-        .open(&format!("{GUEST}?date={TOMORROW}"))
-        .await
-        .form(GUEST);
-    let form = form
-        .fill("desk", &desks[0])
-        .fill("guest/name", "<i>Gleb</i>");
-    let form = form
-        .fill("starts_at", &at("10:00"))
-        .fill("ends_at", &at("11:00"));
-    let refused = anna
-        .submit(&form.clone().fill("guest/email", "nobody"))
-        .await;
+    let form = anna.open(&format!("{GUEST}?date={TOMORROW}")).await.form(GUEST);
+    let form = form.fill("desk", &desks[0]).fill("guest/name", "<i>Gleb</i>");
+    let form = form.fill("starts_at", &at("10:00")).fill("ends_at", &at("11:00"));
+    let refused = anna.submit(&form.clone().fill("guest/email", "nobody")).await;
     assert_eq!(refused.status, 422);
-    assert!(
-        refused.text.contains("value=\"&lt;i&gt;Gleb"),
-        "{}",
-        refused.text
-    );
+    assert!(refused.text.contains("value=\"&lt;i&gt;Gleb"), "{}", refused.text);
     let booked = anna.submit(&form).await;
-    let path = booked
-        .header("location")
-        .split('?')
-        .next()
-        .expect("a path")
-        .to_owned();
-    let title = anna
-        .open(&format!("{path}/edit"))
-        .await
-        .form(&format!("{path}/move"));
-    let long = anna
-        .submit(&title.clone().fill("title", &"x".repeat(101)))
-        .await;
+    let path = booked.header("location").split('?').next().expect("a path").to_owned();
+    let title = anna.open(&format!("{path}/edit")).await.form(&format!("{path}/move"));
+    let long = anna.submit(&title.clone().fill("title", &"x".repeat(101))).await;
     assert_eq!(long.status, 422);
     anna.submit(&title.fill("title", "<b>Pitch</b>")).await;
 
@@ -59,8 +36,5 @@ async fn a_member_books_cancels_and_restores_a_guests_desk() {
     let undo = anna.follow(&cancelled).await.form(&format!("{path}/undo"));
     anna.submit(&undo).await;
     let list = anna.open("/bookings").await.text;
-    assert!(
-        list.contains("&lt;i&gt;Gleb") && list.contains("&lt;b&gt;Pitch"),
-        "{list}"
-    );
+    assert!(list.contains("&lt;i&gt;Gleb") && list.contains("&lt;b&gt;Pitch"), "{list}");
 }

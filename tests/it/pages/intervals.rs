@@ -55,29 +55,15 @@ async fn changing_desks_keeps_the_whole_interval() {
     let app = Fixture::new();
     let (mut browser, token, [first, second]) = anna(&app).await;
     for (interval, slot_minutes) in [
-        (
-            ("2026-03-03T22:00:00+01:00", "2026-03-04T02:00:00+01:00"),
-            60,
-        ),
+        (("2026-03-03T22:00:00+01:00", "2026-03-04T02:00:00+01:00"), 60),
         (WEEK, 60),
-        (
-            ("2026-03-16T00:00:00+01:00", "2026-03-18T00:00:00+01:00"),
-            60,
-        ),
+        (("2026-03-16T00:00:00+01:00", "2026-03-18T00:00:00+01:00"), 60),
         // From the second 02:00 of the night.
-        (
-            ("2026-10-25T02:00:00+01:00", "2026-10-25T05:00:00+01:00"),
-            60,
-        ),
+        (("2026-10-25T02:00:00+01:00", "2026-10-25T05:00:00+01:00"), 60),
         // No longer on the grid.
-        (
-            ("2026-03-29T09:00:00+02:00", "2026-03-29T11:00:00+02:00"),
-            120,
-        ),
+        (("2026-03-29T09:00:00+02:00", "2026-03-29T11:00:00+02:00"), 120),
     ] {
-        let booking = id(&book(&app, &token, &first, interval.0, interval.1)
-            .await
-            .body);
+        let booking = id(&book(&app, &token, &first, interval.0, interval.1).await.body);
         change(&app, json!({"slot_minutes": slot_minutes})).await;
         let way = browser.open(&format!("/bookings/{booking}/move")).await;
         let plan = browser.follow(&way).await;
@@ -168,9 +154,7 @@ async fn groups_series_and_waitlists_take_several_days() {
     let together = format!("/spaces/always/together?{WEEK_QUERY}&seats=1");
     let found = browser.open(&together).await;
     says(&found, WEEK_SHOWN);
-    let seats = browser
-        .open(&first_suggestion(&found, "/spaces/always/together"))
-        .await;
+    let seats = browser.open(&first_suggestion(&found, "/spaces/always/together")).await;
     says(&seats, WEEK_SHOWN);
     says(&seats, "end_day=4");
     let booked = browser.submit(&seats.form("/groups")).await;

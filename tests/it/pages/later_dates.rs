@@ -15,10 +15,7 @@ impl Browser<'_> {
     /// The form that a series' page leads to for changing it.
     pub(crate) async fn series_sheet(&mut self, page: &str) -> Form {
         let links = self.open(page).await.links("/bookings/");
-        let link = links
-            .iter()
-            .find(|it| it.contains("scope="))
-            .expect("a link");
+        let link = links.iter().find(|it| it.contains("scope=")).expect("a link");
         let (booking, _) = link.split_once("/edit").expect("the sheet");
         self.open(link).await.form(&format!("{booking}/move"))
     }
@@ -27,19 +24,13 @@ impl Browser<'_> {
 /// Anna's meeting on three Tuesdays from 9 to 10, and the path of its page.
 pub(super) async fn weekly_meeting(club: &Club) -> String {
     let body = json!({"desk": club.room, "starts_at": local("03-03", 9), "ends_at": local("03-03", 10), "rrule": "FREQ=WEEKLY;COUNT=3"});
-    let series = succeeded(
-        club.call("anna", post("/api/v1/bookings/series").json(&body))
-            .await,
-    );
+    let series = succeeded(club.call("anna", post("/api/v1/bookings/series").json(&body)).await);
     format!("/series/{}", series["id"].as_str().expect("an id"))
 }
 
 /// The month, day and hour of each of its starts.
 async fn starts(club: &Club, page: &str) -> Vec<String> {
-    let series = succeeded(
-        club.call("anna", get(&format!("/api/v1/bookings{page}")))
-            .await,
-    );
+    let series = succeeded(club.call("anna", get(&format!("/api/v1/bookings{page}"))).await);
     let bookings = series["bookings"].as_array().expect("bookings").iter();
     let active = bookings.filter(|it| it["status"] == "active");
     Vec::from_iter(active.map(|it| it["starts_at"].as_str().expect("a time")[5..13].to_owned()))
@@ -48,57 +39,20 @@ async fn starts(club: &Club, page: &str) -> Vec<String> {
 #[tokio::test]
 async fn the_sheet_changes_one_date_of_a_series_or_all_from_it_on() {
     for (scope, date, until, status, wanted) in [
-        (
-            "one",
-            "03-03",
-            "03-17",
-            303,
-            &["03-03T14", "03-10T09", "03-17T09"][..],
-        ),
+        ("one", "03-03", "03-17", 303, &["03-03T14", "03-10T09", "03-17T09"][..]),
         ("later", "03-03", "03-10", 303, &["03-03T14", "03-10T14"]),
-        (
-            "later",
-            "03-04",
-            "03-18",
-            303,
-            &["03-04T14", "03-11T14", "03-18T14"],
-        ),
-        (
-            "later",
-            "03-04",
-            "03-17",
-            303,
-            &["03-04T14", "03-11T14", "03-18T14"],
-        ),
-        (
-            "later",
-            "03-12",
-            "03-17",
-            422,
-            &["03-03T09", "03-10T09", "03-17T09"],
-        ),
-        (
-            "later",
-            "03-03",
-            "03-17",
-            409,
-            &["03-03T09", "03-10T09", "03-17T09"],
-        ),
+        ("later", "03-04", "03-18", 303, &["03-04T14", "03-11T14", "03-18T14"]),
+        ("later", "03-04", "03-17", 303, &["03-04T14", "03-11T14", "03-18T14"]),
+        ("later", "03-12", "03-17", 422, &["03-03T09", "03-10T09", "03-17T09"]),
+        ("later", "03-03", "03-17", 409, &["03-03T09", "03-10T09", "03-17T09"]),
     ] {
         let club = Club::new(&["anna", "boris"]).await;
         let (page, mut anna) = (weekly_meeting(&club).await, browser(&club, "anna").await);
         club.meeting("boris", ("03-17", 14, 15), json!({})).await;
-        let form = anna
-            .series_sheet(&page)
-            .await
-            .fill("scope", scope)
-            .fill("title", "Sync");
-        let form = form
-            .fill("date", &format!("2026-{date}"))
-            .fill("until", &format!("2026-{until}"));
-        let form = form
-            .fill("starts_at", &local("03-03", 14))
-            .fill("ends_at", &local("03-03", 15));
+        let form = anna.series_sheet(&page).await.fill("scope", scope).fill("title", "Sync");
+        let form =
+            form.fill("date", &format!("2026-{date}")).fill("until", &format!("2026-{until}"));
+        let form = form.fill("starts_at", &local("03-03", 14)).fill("ends_at", &local("03-03", 15));
         let sent = anna.submit(&form).await;
         assert_eq!(sent.status, status, "{scope} {date} {until}: {}", sent.text);
         assert!(status == 303 || sent.text.contains("value=\"Sync\""));
@@ -111,37 +65,19 @@ async fn the_former_form_of_a_series_still_changes_it() {
     let club = Club::new(&["anna"]).await;
     let (page, mut anna) = (weekly_meeting(&club).await, browser(&club, "anna").await);
     let mut form = anna.series_sheet(&page).await;
-    form.fields
-        .retain(|(name, _)| name == "form" || name == "key");
+    form.fields.retain(|(name, _)| name == "form" || name == "key");
     form.action = format!("{page}/change");
-    anna.submit(
-        &form
-            .fill("from", &local("03-10", 9))
-            .fill("start_time", "11:00"),
-    )
-    .await;
-    assert_eq!(
-        starts(&club, &page).await,
-        ["03-03T09", "03-10T11", "03-17T11"]
-    );
+    anna.submit(&form.fill("from", &local("03-10", 9)).fill("start_time", "11:00")).await;
+    assert_eq!(starts(&club, &page).await, ["03-03T09", "03-10T11", "03-17T11"]);
 }
 
 #[tokio::test]
 async fn an_old_sheet_takes_back_no_change_of_the_series() {
-    for change in [
-        json!({"start_time": "14:00"}),
-        json!({"until": "2026-03-24"}),
-    ] {
+    for change in [json!({"start_time": "14:00"}), json!({"until": "2026-03-24"})] {
         let club = Club::new(&["anna"]).await;
         let (page, mut anna) = (weekly_meeting(&club).await, browser(&club, "anna").await);
         let form = anna.series_sheet(&page).await.fill("title", "Sync");
-        succeeded(
-            club.call(
-                "anna",
-                patch(&format!("/api/v1/bookings{page}")).json(&change),
-            )
-            .await,
-        );
+        succeeded(club.call("anna", patch(&format!("/api/v1/bookings{page}")).json(&change)).await);
         let changed = starts(&club, &page).await;
         let refused = anna.submit(&form).await;
         assert!(refused.status.is_client_error() && refused.text.contains("value=\"Sync\""));
@@ -157,8 +93,5 @@ async fn a_date_that_was_moved_alone_adds_no_weekday() {
         let form = anna.series_sheet(&page).await.fill("scope", scope);
         assert_eq!(anna.submit(&form.fill("date", date)).await.status, status);
     }
-    assert_eq!(
-        starts(&club, &page).await,
-        ["03-04T09", "03-10T09", "03-17T09"]
-    );
+    assert_eq!(starts(&club, &page).await, ["03-04T09", "03-10T09", "03-17T09"]);
 }

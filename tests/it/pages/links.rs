@@ -67,10 +67,7 @@ async fn another_desk_is_for_the_same_time_and_the_same_booking() {
     let none = format!("/spaces/nevsky/book?date={TOMORROW}&moving={id}");
     let none = anna.open(&none).await;
     // Without a new place, the sheet starts with the present one.
-    assert_eq!(
-        none.form(&format!("/bookings/{id}/move")).value("desk"),
-        desks[0]
-    );
+    assert_eq!(none.form(&format!("/bookings/{id}/move")).value("desk"), desks[0]);
 }
 
 #[tokio::test]
@@ -105,12 +102,7 @@ async fn taken_desk_keeps_its_position_for_when_it_is_free() {
     says(&table, "data-book=\"Book\"");
     let moved = anna.open(&format!("{asked}&view=timeline")).await;
     let calendar = anna.follow(&moved).await;
-    assert_eq!(
-        calendar.text.matches("<li class=\"entry taken\">").count(),
-        1,
-        "{}",
-        calendar.text
-    );
+    assert_eq!(calendar.text.matches("<li class=\"entry taken\">").count(), 1, "{}", calendar.text);
 }
 
 #[tokio::test]
@@ -131,11 +123,7 @@ async fn sign_in_returns_to_the_requested_page() {
 
     // Signed out in another window, and then a form of this one is sent.
     let mut anna = Browser::signed_in(&app, "anna@example.com").await;
-    let link = anna
-        .open(&plan)
-        .await
-        .links("/spaces/nevsky/book")
-        .remove(0);
+    let link = anna.open(&plan).await.links("/spaces/nevsky/book").remove(0);
     let form = anna.open(&link).await.form("/bookings");
     let out = anna.open("/profile").await.form("/sign-out");
     let session = anna.cookies.clone();
@@ -145,9 +133,7 @@ async fn sign_in_returns_to_the_requested_page() {
     assert!(refused.links("/sign-in").contains(&sign_in(&link)));
     // A user who has signed in again is linked back to the page itself.
     let mut again = Browser::signed_in_as(&app, "anna@example.com").await;
-    again
-        .cookies
-        .insert("mesto_form".to_owned(), session["mesto_form"].clone());
+    again.cookies.insert("mesto_form".to_owned(), session["mesto_form"].clone());
     let refused = again.submit(&form).await;
     assert_eq!(refused.status, StatusCode::FORBIDDEN, "{}", refused.text);
     assert!(refused.links("/spaces/nevsky/book").contains(&link));
@@ -170,9 +156,5 @@ async fn a_new_password_invalidates_copies_of_the_browser_s_session() {
     let stopped = copy.open("/bookings").await;
     assert_eq!(stopped.status, StatusCode::SEE_OTHER, "{}", stopped.text);
     let closed = anna.open("/bookings").await;
-    assert_eq!(
-        closed.status,
-        StatusCode::SEE_OTHER,
-        "nobody knows who is who"
-    );
+    assert_eq!(closed.status, StatusCode::SEE_OTHER, "nobody knows who is who");
 }

@@ -91,11 +91,7 @@ pub(super) fn configure(app: &Fixture, tables: &str, amend_report: fn(&mut NodeR
     let keys = Arc::new(DataKeys::default());
     keys.add(DATA_KEY);
     let live = LiveSettings::new(&config, http, data, app.replica.clone(), keys);
-    app.service.set_configurator(Arc::new(Settings {
-        live,
-        amend_report,
-        _folder: folder,
-    }));
+    app.service.set_configurator(Arc::new(Settings { live, amend_report, _folder: folder }));
 }
 
 fn node(tables: &str) -> Fixture {
@@ -136,24 +132,15 @@ async fn owner_is_led_to_the_page_saves_a_server_and_gets_a_test_email() {
     let mut root = admin(&app).await;
     let warned = ["/admin/letters", "/admin/setup/members", "/admin/settings"];
     for path in warned {
-        says(
-            &root.open(path).await,
-            StatusCode::OK,
-            &["Email is not set up.", PAGE],
-        );
+        says(&root.open(path).await, StatusCode::OK, &["Email is not set up.", PAGE]);
     }
     for path in ["/admin/setup", "/admin/cluster"] {
         assert_eq!(root.open(path).await.links(PAGE), [PAGE], "{path}");
     }
     let mut anna = Browser::signed_in(&app, "anna@example.com").await;
     for (browser, is_told) in [(&mut root, true), (&mut anna, false)] {
-        let reset = browser
-            .open("/password-reset")
-            .await
-            .form("/password-reset");
-        let sent = browser
-            .submit(&reset.fill("email", "anna@example.com"))
-            .await;
+        let reset = browser.open("/password-reset").await.form("/password-reset");
+        let sent = browser.submit(&reset.fill("email", "anna@example.com")).await;
         assert_eq!(sent.text.contains(PAGE), is_told, "{}", sent.text);
     }
 
@@ -164,10 +151,7 @@ async fn owner_is_led_to_the_page_saves_a_server_and_gets_a_test_email() {
     says(
         &page,
         StatusCode::OK,
-        &[
-            "Saved.",
-            "from Nevsky &lt;desks@example.com&gt; through 127.0.0.1",
-        ],
+        &["Saved.", "from Nevsky &lt;desks@example.com&gt; through 127.0.0.1"],
     );
     assert_eq!(root.submit(&form).await.status, StatusCode::SEE_OTHER);
     for path in warned {
@@ -179,10 +163,7 @@ async fn owner_is_led_to_the_page_saves_a_server_and_gets_a_test_email() {
     says(
         &root.submit(&test).await,
         StatusCode::OK,
-        &[
-            "accepted the email to root@example.com",
-            "250 queued as &lt;4F2&gt;",
-        ],
+        &["accepted the email to root@example.com", "250 queued as &lt;4F2&gt;"],
     );
     assert!(server.accepted.lock()[0].contains("To: root@example.com"));
     server.always("RCPT", "550 5.1.1 <script>");
@@ -192,11 +173,7 @@ async fn owner_is_led_to_the_page_saves_a_server_and_gets_a_test_email() {
         &["refuses this recipient", "550 5.1.1 &lt;script&gt;"],
     );
     let bad = root.submit(&test.fill("to", "nobody")).await;
-    says(
-        &bad,
-        StatusCode::UNPROCESSABLE_ENTITY,
-        &["aria-invalid", "value=\"nobody\""],
-    );
+    says(&bad, StatusCode::UNPROCESSABLE_ENTITY, &["aria-invalid", "value=\"nobody\""]);
 }
 
 #[tokio::test]
@@ -205,9 +182,7 @@ async fn refused_form_changes_nothing_and_keeps_all_but_the_secret() {
     let mut root = admin(&app).await;
     root.language = "de";
     let form = form(&mut root, "smtp", port, "starttls").await;
-    let form = form
-        .fill("smtp_user", "desks")
-        .fill("smtp_password", "s3cret-word");
+    let form = form.fill("smtp_user", "desks").fill("smtp_password", "s3cret-word");
     for (name, value, text) in [
         ("smtp_user", "desks", "Der Mailserver ist nicht erreichbar"),
         ("smtp_port", "70000", "von 1 bis 65535"),
@@ -218,11 +193,7 @@ async fn refused_form_changes_nothing_and_keeps_all_but_the_secret() {
     ] {
         let sent = form.clone().fill(name, value);
         let page = root.submit(&sent).await;
-        says(
-            &page,
-            StatusCode::UNPROCESSABLE_ENTITY,
-            &["Es wurde nichts geändert", text],
-        );
+        says(&page, StatusCode::UNPROCESSABLE_ENTITY, &["Es wurde nichts geändert", text]);
         assert!(!page.text.contains("s3cret-word"));
         for kept in ["smtp_host", "smtp_port", "smtp_user", "public_url"] {
             assert_eq!(page.form(PAGE).value(kept), sent.value(kept), "{kept}");
@@ -249,36 +220,19 @@ async fn secret_is_kept_unseen_and_does_not_follow_to_another_host() {
     let (app, server) = (node(LOOPBACK), MockServer::start().await);
     let mut root = admin(&app).await;
     let first = form(&mut root, "smtp", server.port, "starttls").await;
-    let first = first
-        .fill("smtp_user", "desks")
-        .fill("smtp_password", " s3cret word");
+    let first = first.fill("smtp_user", "desks").fill("smtp_password", " s3cret word");
     let saved = root.submit(&first).await;
     let page = root.follow(&saved).await;
     assert!(page.text.contains("keep the saved one") && !page.text.contains("s3cret"));
 
     let again = form(&mut root, "smtp", server.port, "starttls").await;
-    let moved = root
-        .submit(&again.clone().fill("smtp_host", "localhost"))
-        .await;
-    says(
-        &moved,
-        StatusCode::UNPROCESSABLE_ENTITY,
-        &["never sent to another server"],
-    );
-    let renamed = root
-        .submit(&again.clone().fill("from", "new@example.com"))
-        .await;
+    let moved = root.submit(&again.clone().fill("smtp_host", "localhost")).await;
+    says(&moved, StatusCode::UNPROCESSABLE_ENTITY, &["never sent to another server"]);
+    let renamed = root.submit(&again.clone().fill("from", "new@example.com")).await;
     assert_eq!(renamed.status, StatusCode::SEE_OTHER, "{}", renamed.text);
-    assert_eq!(
-        secret(&app, ConfigSecret::SmtpPassword).as_deref(),
-        Some(" s3cret word")
-    );
+    assert_eq!(secret(&app, ConfigSecret::SmtpPassword).as_deref(), Some(" s3cret word"));
     let late = root.submit(&again.fill("from", "late@example.com")).await;
-    says(
-        &late,
-        StatusCode::PRECONDITION_FAILED,
-        &["Someone else has changed", "new@example.com"],
-    );
+    says(&late, StatusCode::PRECONDITION_FAILED, &["Someone else has changed", "new@example.com"]);
 
     let anonymous = form(&mut root, "smtp", server.port, "none").await;
     root.submit(&anonymous.fill("smtp_user", "")).await;
@@ -289,57 +243,31 @@ async fn secret_is_kept_unseen_and_does_not_follow_to_another_host() {
 async fn presets_fill_in_the_server_and_replace_each_others_login() {
     let (app, server) = (node(LOOPBACK), MockServer::start().await);
     let mut root = admin(&app).await;
-    for (provider, host) in [
-        ("gmail", "smtp.gmail.com"),
-        ("microsoft", "smtp.office365.com"),
-    ] {
-        let form = root
-            .open(&format!("{PAGE}?provider={provider}"))
-            .await
-            .form(PAGE);
-        assert_eq!(
-            (form.value("smtp_host"), form.value("smtp_port")),
-            (host, "587")
-        );
+    for (provider, host) in [("gmail", "smtp.gmail.com"), ("microsoft", "smtp.office365.com")] {
+        let form = root.open(&format!("{PAGE}?provider={provider}")).await.form(PAGE);
+        assert_eq!((form.value("smtp_host"), form.value("smtp_port")), (host, "587"));
     }
     let json = |key: &str| Some(stored(&app).config.values.remove(key)?.json);
 
-    let gmail = form(&mut root, "gmail", server.port, "starttls")
-        .await
-        .fill("from", "");
-    let gmail = gmail
-        .fill("smtp_user", "desks@example.com")
-        .fill("smtp_password", "abcd efgh ijkl mnop");
+    let gmail = form(&mut root, "gmail", server.port, "starttls").await.fill("from", "");
+    let gmail =
+        gmail.fill("smtp_user", "desks@example.com").fill("smtp_password", "abcd efgh ijkl mnop");
     root.submit(&gmail).await;
     assert_eq!(json("mail.from").as_deref(), Some("\"desks@example.com\""));
-    assert_eq!(
-        secret(&app, ConfigSecret::SmtpPassword).as_deref(),
-        Some("abcdefghijklmnop")
-    );
+    assert_eq!(secret(&app, ConfigSecret::SmtpPassword).as_deref(), Some("abcdefghijklmnop"));
 
     let (_socket, port) = closed_port();
     let token_url = format!("http://127.0.0.1:{port}/token");
     let microsoft = form(&mut root, "microsoft", server.port, "starttls").await;
-    let microsoft = microsoft
-        .fill("smtp_user", "desks@example.com")
-        .fill("smtp_oauth_client_id", "client-1");
+    let microsoft =
+        microsoft.fill("smtp_user", "desks@example.com").fill("smtp_oauth_client_id", "client-1");
     let microsoft = microsoft.fill("smtp_oauth_client_secret", "Q8~value");
     let refused = root.submit(&microsoft.clone().fill("tenant", "a/b")).await;
-    says(
-        &refused,
-        StatusCode::UNPROCESSABLE_ENTITY,
-        &["ID or domain"],
-    );
+    says(&refused, StatusCode::UNPROCESSABLE_ENTITY, &["ID or domain"]);
     assert!(!refused.text.contains("Q8~value"));
     let saved = root.submit(&microsoft.fill("tenant", &token_url)).await;
-    assert_eq!(
-        root.follow(&saved).await.form(PAGE).value("tenant"),
-        token_url
-    );
-    assert_eq!(
-        secret(&app, ConfigSecret::SmtpClientSecret).as_deref(),
-        Some("Q8~value")
-    );
+    assert_eq!(root.follow(&saved).await.form(PAGE).value("tenant"), token_url);
+    assert_eq!(secret(&app, ConfigSecret::SmtpClientSecret).as_deref(), Some("Q8~value"));
     assert_eq!(secret(&app, ConfigSecret::SmtpPassword), None);
 
     let plain = form(&mut root, "smtp", server.port, "none").await;
@@ -361,10 +289,9 @@ async fn page_names_what_only_the_operator_can_change() {
         &["<code>mail.from</code> on node 1", "from file@example.com"],
     );
 
-    for (tables, format, text) in [
-        ("[mail]\ntransport = 'file'", 8, "turns sending off"),
-        ("", 7, "mesto cluster upgrade"),
-    ] {
+    for (tables, format, text) in
+        [("[mail]\ntransport = 'file'", 8, "turns sending off"), ("", 7, "mesto cluster upgrade")]
+    {
         let app = node(&format!("{LOOPBACK}{tables}"));
         app.replica.set_format(format);
         let mut root = admin(&app).await;
@@ -377,9 +304,7 @@ async fn page_names_what_only_the_operator_can_change() {
     configure(&app, LOOPBACK, |_| {});
     let mut root = admin(&app).await;
     let sent = form(&mut root, "smtp", server.port, "starttls").await;
-    let refused = root
-        .submit(&sent.fill("smtp_user", "a").fill("smtp_password", "b"))
-        .await;
+    let refused = root.submit(&sent.fill("smtp_user", "a").fill("smtp_password", "b")).await;
     says(
         &refused,
         StatusCode::UNPROCESSABLE_ENTITY,
@@ -402,13 +327,8 @@ async fn cluster_page_shows_findings_tolerance_and_the_age_of_the_backup() {
     let app = Fixture::new();
     configure(&app, "", |report| {
         let problems = [("disk_full", "<no> room"), ("of_a_later_build", "new")];
-        report
-            .problems
-            .extend(problems.map(|(kind, detail)| (kind.to_owned(), detail.to_owned())));
-        report.backup = Some(BackupReport {
-            age_s: 5_400,
-            base_time_ms: START_MS,
-        });
+        report.problems.extend(problems.map(|(kind, detail)| (kind.to_owned(), detail.to_owned())));
+        report.backup = Some(BackupReport { age_s: 5_400, base_time_ms: START_MS });
     });
     let page = admin(&app).await.open("/admin/cluster").await;
     let problems = [

@@ -16,11 +16,7 @@ use super::{
 use crate::api::fixture::{Fixture, PASSWORD, TOMORROW, get, post};
 
 async fn plan(browser: &mut Browser<'_>) -> crate::api::fixture::Response {
-    let page = browser
-        .open(&format!(
-            "/spaces/nevsky?date={TOMORROW}&from=10:00&to=12:00"
-        ))
-        .await;
+    let page = browser.open(&format!("/spaces/nevsky?date={TOMORROW}&from=10:00&to=12:00")).await;
     assert_eq!(page.status, StatusCode::OK, "{}", page.text);
     page
 }
@@ -38,12 +34,7 @@ async fn a_desk_is_booked_cancelled_and_had_back_without_scripts() {
     assert!(shown.text.contains("Booking confirmed"), "{}", shown.text);
     assert!(shown.text.contains("10:00–\u{2060}12:00"), "{}", shown.text);
     let list = browser.open("/bookings").await;
-    let id = booked
-        .header("location")
-        .split('?')
-        .next()
-        .expect("a path")
-        .to_owned();
+    let id = booked.header("location").split('?').next().expect("a path").to_owned();
     assert!(list.text.contains(&id), "{}", list.text);
     let cancelled = browser.submit(&shown.form(&format!("{id}/cancel"))).await;
     let gone = browser.follow(&cancelled).await;
@@ -64,25 +55,13 @@ async fn a_desk_is_booked_cancelled_and_had_back_without_scripts() {
 async fn a_booking_is_moved_and_its_old_place_counts_as_free_meanwhile() {
     let app = Fixture::with_space().await;
     let mut browser = Browser::signed_in(&app, "anna@example.com").await;
-    let link = plan(&mut browser)
-        .await
-        .links("/spaces/nevsky/book")
-        .remove(0);
+    let link = plan(&mut browser).await.links("/spaces/nevsky/book").remove(0);
     let form = browser.open(&link).await.form("/bookings");
     let booked = browser.submit(&form).await;
-    let id = booked
-        .header("location")
-        .split('?')
-        .next()
-        .expect("a path")
-        .to_owned();
+    let id = booked.header("location").split('?').next().expect("a path").to_owned();
     let way = browser.open(&format!("{id}/move")).await;
     let plan = browser.follow(&way).await;
-    assert!(
-        plan.text.contains("You're changing your booking"),
-        "{}",
-        plan.text
-    );
+    assert!(plan.text.contains("You're changing your booking"), "{}", plan.text);
     let links = plan.links("/spaces/nevsky/book");
     assert_eq!(links.len(), 4, "four desks are free, its own among them");
     let confirm = browser.open(links.last().expect("a link")).await;
@@ -96,10 +75,7 @@ async fn a_booking_is_moved_and_its_old_place_counts_as_free_meanwhile() {
 async fn a_form_that_is_sent_twice_books_once() {
     let app = Fixture::with_space().await;
     let mut browser = Browser::signed_in(&app, "anna@example.com").await;
-    let link = plan(&mut browser)
-        .await
-        .links("/spaces/nevsky/book")
-        .remove(0);
+    let link = plan(&mut browser).await.links("/spaces/nevsky/book").remove(0);
     let form = browser.open(&link).await.form("/bookings");
     let first = browser.submit(&form).await;
     let second = browser.submit(&form).await;
@@ -124,11 +100,7 @@ async fn loser_of_a_race_is_offered_the_nearest_desk() {
     anna.submit(&hers).await;
     let conflict = boris.submit(&his).await;
     assert_eq!(conflict.status, StatusCode::CONFLICT);
-    assert!(
-        conflict.text.contains("Этот стол уже занят"),
-        "{}",
-        conflict.text
-    );
+    assert!(conflict.text.contains("Этот стол уже занят"), "{}", conflict.text);
     let others = conflict.forms("/bookings");
     assert_eq!(others.len(), 3, "three desks are left");
     let taken = boris.submit(&others[0]).await;
@@ -140,24 +112,13 @@ async fn loser_of_a_race_is_offered_the_nearest_desk() {
 async fn holder_of_the_desk_is_not_told_that_someone_was_quicker() {
     let app = Fixture::with_space().await;
     let mut browser = Browser::signed_in(&app, "anna@example.com").await;
-    let link = plan(&mut browser)
-        .await
-        .links("/spaces/nevsky/book")
-        .remove(0);
+    let link = plan(&mut browser).await.links("/spaces/nevsky/book").remove(0);
     let form = browser.open(&link).await.form("/bookings");
     browser.submit(&form).await;
     let again = browser.submit(&form.fill("key", "another")).await;
     assert_eq!(again.status, StatusCode::CONFLICT);
-    assert!(
-        again.text.contains("You've already booked this desk"),
-        "{}",
-        again.text
-    );
-    assert!(
-        !again.text.contains("no longer available"),
-        "{}",
-        again.text
-    );
+    assert!(again.text.contains("You've already booked this desk"), "{}", again.text);
+    assert!(!again.text.contains("no longer available"), "{}", again.text);
     assert!(again.forms("/bookings").is_empty(), "no other can be had");
     assert!(again.links("/spaces/nevsky/wait").is_empty(), "no need to");
     assert_eq!(again.links("/bookings/bkg_").len(), 1, "{}", again.text);
@@ -170,27 +131,16 @@ async fn an_address_of_the_former_timeline_opens_the_sheet_for_its_slots() {
     let desks = app.desks().await;
     let cell = |desk: &str, hour: u32| format!("c={desk}.{TOMORROW}T{:02}:00:00Z", hour - 3);
     let book = |cells: &[String]| format!("/spaces/nevsky/book?{}", cells.join("&"));
-    let good = [
-        cell(&desks[0], 10),
-        cell(&desks[0], 11),
-        cell(&desks[0], 12),
-    ];
+    let good = [cell(&desks[0], 10), cell(&desks[0], 11), cell(&desks[0], 12)];
     let confirm = browser.open(&book(&good)).await;
-    assert!(
-        confirm.text.contains("10:00–\u{2060}13:00"),
-        "{}",
-        confirm.text
-    );
+    assert!(confirm.text.contains("10:00–\u{2060}13:00"), "{}", confirm.text);
 }
 
 #[tokio::test]
 async fn csrf_a_form_of_another_site_is_refused_and_changes_nothing() {
     let app = Fixture::with_space().await;
     let mut browser = Browser::signed_in(&app, "anna@example.com").await;
-    let link = plan(&mut browser)
-        .await
-        .links("/spaces/nevsky/book")
-        .remove(0);
+    let link = plan(&mut browser).await.links("/spaces/nevsky/book").remove(0);
     let form = browser.open(&link).await.form("/bookings");
     let other = Browser::signed_in(&app, "eve@example.com").await;
     let mut other = other;
@@ -198,9 +148,7 @@ async fn csrf_a_form_of_another_site_is_refused_and_changes_nothing() {
     let before = app.state();
     let sent = |headers: &[(&str, &str)], body: &str| {
         let call = post("/bookings").header("content-type", "application/x-www-form-urlencoded");
-        let call = headers
-            .iter()
-            .fold(call, |call, (name, value)| call.header(name, value));
+        let call = headers.iter().fold(call, |call, (name, value)| call.header(name, value));
         call.bare_body(body.as_bytes())
     };
     let origin = format!("http://{HOST}");
@@ -215,32 +163,19 @@ async fn csrf_a_form_of_another_site_is_refused_and_changes_nothing() {
     ] {
         let response = browser.send(sent(&headers, &body)).await;
         assert_eq!(response.status, StatusCode::FORBIDDEN, "{headers:?}");
-        assert!(
-            response.text.contains("This form has expired"),
-            "{}",
-            response.text
-        );
+        assert!(response.text.contains("This form has expired"), "{}", response.text);
     }
     assert_eq!(app.state(), before);
-    assert_eq!(
-        browser.submit(&form).await.status,
-        StatusCode::SEE_OTHER,
-        "ours is taken"
-    );
+    assert_eq!(browser.submit(&form).await.status, StatusCode::SEE_OTHER, "ours is taken");
 }
 
 #[tokio::test]
 async fn the_content_security_policy_forbids_foreign_scripts_and_framing() {
     let app = Fixture::with_space().await;
     let mut browser = Browser::signed_in(&app, "anna@example.com").await;
-    for path in [
-        "/",
-        "/spaces/nevsky",
-        "/spaces/nevsky?view=timeline",
-        "/bookings",
-        "/profile",
-        "/nothing",
-    ] {
+    for path in
+        ["/", "/spaces/nevsky", "/spaces/nevsky?view=timeline", "/bookings", "/profile", "/nothing"]
+    {
         let page = browser.open(path).await;
         let policy = page.header("content-security-policy").to_owned();
         for part in [
@@ -255,15 +190,9 @@ async fn the_content_security_policy_forbids_foreign_scripts_and_framing() {
         assert!(!policy.contains("unsafe"), "{path}: {policy}");
         assert_eq!(page.header("x-content-type-options"), "nosniff", "{path}");
         assert_eq!(page.header("referrer-policy"), "same-origin", "{path}");
-        assert!(
-            page.header("permissions-policy").contains("camera=()"),
-            "{path}"
-        );
+        assert!(page.header("permissions-policy").contains("camera=()"), "{path}");
         assert_eq!(page.header("cache-control"), "no-store", "{path}");
-        assert!(
-            !page.text.contains(" style=\"") && !page.text.contains(" onclick"),
-            "{path}"
-        );
+        assert!(!page.text.contains(" style=\"") && !page.text.contains(" onclick"), "{path}");
         let scripts = page.text.split("<script").skip(1);
         for script in scripts {
             assert!(
@@ -272,10 +201,7 @@ async fn the_content_security_policy_forbids_foreign_scripts_and_framing() {
             );
         }
         let elsewhere = page.text.replace("http://www.w3.org/", "");
-        assert!(
-            !elsewhere.contains("src=\"http") && !elsewhere.contains("href=\"http"),
-            "{path}"
-        );
+        assert!(!elsewhere.contains("src=\"http") && !elsewhere.contains("href=\"http"), "{path}");
     }
 }
 
@@ -286,19 +212,11 @@ async fn sessions_are_in_cookies_that_no_script_reads_and_go_on_by_themselves() 
     let page = Browser::new(&app).open("/sign-in").await;
     for line in page.headers.get_all("set-cookie") {
         let line = line.to_str().expect("text");
-        assert!(
-            line.contains("HttpOnly") && line.contains("SameSite=Lax"),
-            "{line}"
-        );
+        assert!(line.contains("HttpOnly") && line.contains("SameSite=Lax"), "{line}");
     }
-    let (access, refresh) = (
-        browser.cookies["mesto_access"].clone(),
-        browser.cookies["mesto_refresh"].clone(),
-    );
-    assert!(
-        !browser.open("/").await.text.contains(&access),
-        "a token is in no page"
-    );
+    let (access, refresh) =
+        (browser.cookies["mesto_access"].clone(), browser.cookies["mesto_refresh"].clone());
+    assert!(!browser.open("/").await.text.contains(&access), "a token is in no page");
     // The access token expires; two requests at once renew the session, and neither looks like a thief.
     app.clock.advance_ms(16 * 60 * 1_000);
     let old = browser.cookies.clone();
@@ -307,10 +225,7 @@ async fn sessions_are_in_cookies_that_no_script_reads_and_go_on_by_themselves() 
     let renewed = browser.cookies["mesto_refresh"].clone();
     browser.cookies = old;
     assert_eq!(browser.open("/profile").await.status, StatusCode::OK);
-    assert_eq!(
-        browser.cookies["mesto_refresh"], renewed,
-        "both get the same new token"
-    );
+    assert_eq!(browser.cookies["mesto_refresh"], renewed, "both get the same new token");
     // Signing out ends it, here and in the state.
     let form = browser.open("/profile").await.form("/sign-out");
     let kept = browser.cookies.clone();
@@ -329,41 +244,26 @@ async fn a_cookie_is_for_tls_only_where_the_operator_says_so() {
         None,
         prometheus_client::registry::Registry::default(),
         mesto_api::Settings::default(),
-        mesto_pages::Site {
-            secure_cookies: mesto_pages::SecureCookies::Forwarded,
-        },
+        mesto_pages::Site { secure_cookies: mesto_pages::SecureCookies::Forwarded },
     ));
-    let app = Fixture {
-        router: secure,
-        ..app
-    };
+    let app = Fixture { router: secure, ..app };
     let lines = |response: crate::api::fixture::Response| {
         let lines = response.headers.get_all("set-cookie").iter();
-        lines
-            .map(|line| line.to_str().expect("text").to_owned())
-            .collect::<Vec<_>>()
-            .join("\n")
+        lines.map(|line| line.to_str().expect("text").to_owned()).collect::<Vec<_>>().join("\n")
     };
     let browser = Browser::new(&app);
     let plain = app.send(browser.with_headers(get("/sign-in"))).await;
     assert!(!lines(plain).contains("Secure"));
-    let call = browser
-        .with_headers(get("/sign-in"))
-        .header("x-forwarded-proto", "https");
+    let call = browser.with_headers(get("/sign-in")).header("x-forwarded-proto", "https");
     let said = lines(app.send(call).await);
-    assert!(
-        said.contains("__Host-mesto_form=") && said.contains("; Secure"),
-        "{said}"
-    );
+    assert!(said.contains("__Host-mesto_form=") && said.contains("; Secure"), "{said}");
     // Another host of the domain can put a cookie without the prefix, and none with it: over TLS that opens no session.
     let mut browser = Browser::signed_in(&app, "anna@example.com").await;
     let planted = browser.with_headers(get("/bookings"));
     let planted = planted.header("x-forwarded-proto", "https");
     assert_eq!(app.send(planted).await.status, StatusCode::SEE_OTHER);
     let prefixed = std::mem::take(&mut browser.cookies).into_iter();
-    browser.cookies = prefixed
-        .map(|(name, value)| (format!("__Host-{name}"), value))
-        .collect();
+    browser.cookies = prefixed.map(|(name, value)| (format!("__Host-{name}"), value)).collect();
     let ours = browser.with_headers(get("/bookings"));
     let ours = ours.header("x-forwarded-proto", "https");
     assert_eq!(app.send(ours).await.status, StatusCode::OK);
@@ -380,10 +280,7 @@ async fn the_language_is_the_readers_and_a_choice_is_remembered() {
         "{}",
         page.text
     );
-    let form = page
-        .form("/preferences")
-        .fill("language", "en")
-        .fill("theme", "dark");
+    let form = page.form("/preferences").fill("language", "en").fill("theme", "dark");
     let response = browser.submit(&form).await;
     assert_eq!(response.header("location"), "/sign-in");
     let page = browser.follow(&response).await;
@@ -401,11 +298,8 @@ async fn form_errors_are_shown_at_their_fields() {
     let app = Fixture::with_space().await;
     let mut browser = Browser::new(&app);
     let form = browser.open("/register").await.form("/register");
-    let bad = form
-        .clone()
-        .fill("email", "nonsense")
-        .fill("invite", "typed")
-        .fill("password", "short");
+    let bad =
+        form.clone().fill("email", "nonsense").fill("invite", "typed").fill("password", "short");
     let page = browser.submit(&bad).await;
     assert_eq!(page.status, StatusCode::UNPROCESSABLE_ENTITY);
     assert!(
@@ -413,11 +307,8 @@ async fn form_errors_are_shown_at_their_fields() {
             && page.text.contains("This is too short")
     );
     assert!(
-        page.text
-            .contains("aria-describedby=\"password-wrong password-hint\"")
-            && page
-                .text
-                .contains("A few unrelated words make a strong password."),
+        page.text.contains("aria-describedby=\"password-wrong password-hint\"")
+            && page.text.contains("A few unrelated words make a strong password."),
         "what helps stays where it is needed most"
     );
     assert!(
@@ -441,28 +332,13 @@ async fn form_errors_are_shown_at_their_fields() {
         "who registers is signed in"
     );
     let mut other = Browser::new(&app);
-    let form = other
-        .open("/sign-in?next=//evil.example")
-        .await
-        .form("/sign-in");
+    let form = other.open("/sign-in?next=//evil.example").await.form("/sign-in");
     let form = form.fill("email", "new@example.com");
-    let wrong = other
-        .submit(&form.clone().fill("password", "not the password"))
-        .await;
+    let wrong = other.submit(&form.clone().fill("password", "not the password")).await;
     assert_eq!(wrong.status, StatusCode::UNAUTHORIZED);
     assert!(wrong.text.contains("Incorrect email or password"));
-    let right = other
-        .submit(
-            &form
-                .fill("password", PASSWORD)
-                .fill("next", "//evil.example"),
-        )
-        .await;
-    assert_eq!(
-        right.header("location"),
-        "/",
-        "nobody is sent to another host"
-    );
+    let right = other.submit(&form.fill("password", PASSWORD).fill("next", "//evil.example")).await;
+    assert_eq!(right.header("location"), "/", "nobody is sent to another host");
 }
 
 #[tokio::test]
@@ -472,11 +348,7 @@ async fn pages_without_a_leader_show_local_state_and_retry() {
     app.fail(Some(Fault::NoLeader));
     let page = browser.open("/spaces/nevsky").await;
     assert_eq!(page.status, StatusCode::OK, "{}", page.text);
-    assert!(
-        page.text.contains("This page may be slightly out of date"),
-        "{}",
-        page.text
-    );
+    assert!(page.text.contains("This page may be slightly out of date"), "{}", page.text);
     assert_eq!(page.header("refresh"), "3");
 }
 
@@ -487,34 +359,21 @@ async fn assets_are_cached_by_their_hash_and_revalidated_by_etag() {
     let page = browser.open("/").await;
     let style = page.links("/assets/mesto-").remove(0);
     let response = browser.open(&style).await;
-    assert_eq!(
-        response.header("cache-control"),
-        "public, max-age=31536000, immutable"
-    );
+    assert_eq!(response.header("cache-control"), "public, max-age=31536000, immutable");
     assert!(response.header("content-type").starts_with("text/css"));
     let tag = response.header("etag").to_owned();
     // Among others, as a cache in between asks.
     let known = format!("\"another\", {tag}");
     let again = app.send(get(&style).header("if-none-match", &known)).await;
-    assert_eq!(
-        (again.status, again.text.as_str()),
-        (StatusCode::NOT_MODIFIED, "")
-    );
+    assert_eq!((again.status, again.text.as_str()), (StatusCode::NOT_MODIFIED, ""));
     for (path, kind) in [
         ("/manifest.webmanifest", "application/manifest+json"),
         ("/sw.js", "text/javascript; charset=utf-8"),
         ("/icon.svg", "image/svg+xml"),
     ] {
-        assert_eq!(
-            app.send(get(path)).await.header("content-type"),
-            kind,
-            "{path}"
-        );
+        assert_eq!(app.send(get(path)).await.header("content-type"), kind, "{path}");
     }
-    assert_eq!(
-        browser.open("/assets/mesto-0000000000.css").await.status,
-        StatusCode::NOT_FOUND
-    );
+    assert_eq!(browser.open("/assets/mesto-0000000000.css").await.status, StatusCode::NOT_FOUND);
 }
 
 /// Fetches a page as a client that accepts gzip. Returns the headers, the compressed length and the text.
@@ -528,9 +387,7 @@ async fn get_gzipped(app: &Fixture, path: &str) -> (HeaderMap, usize, String) {
     let (head, body) = response.expect("a response").into_parts();
     let bytes = to_bytes(body, 1 << 24).await.expect("the body ends");
     let mut text = String::new();
-    flate2::read::GzDecoder::new(&*bytes)
-        .read_to_string(&mut text)
-        .expect("it is packed");
+    flate2::read::GzDecoder::new(&*bytes).read_to_string(&mut text).expect("it is packed");
     (head.headers, bytes.len(), text)
 }
 
@@ -570,16 +427,8 @@ async fn the_csrf_token_differs_in_every_page_and_stays_valid() {
     // The account has changed since, which must not cost the typed name.
     let late = browser.submit(&second.fill("display_name", "Ann")).await;
     assert_eq!(late.status, StatusCode::SEE_OTHER);
-    assert!(
-        browser
-            .open("/profile")
-            .await
-            .text
-            .contains(r#"value="Ann""#)
-    );
-    let broken = first
-        .value("form")
-        .replace(&first.value("form")[..4], "AAAA");
+    assert!(browser.open("/profile").await.text.contains(r#"value="Ann""#));
+    let broken = first.value("form").replace(&first.value("form")[..4], "AAAA");
     let refused = browser.submit(&first.fill("form", &broken)).await;
     assert_eq!(refused.status, StatusCode::FORBIDDEN);
 }
@@ -632,11 +481,7 @@ async fn the_address_of_the_calendar_is_shown_once_and_opens_it() {
     let form = browser.open("/profile").await.form("/profile/calendar");
     let shown = browser.submit(&form).await;
     let start = format!("value=\"http://{HOST}");
-    let address = shown
-        .text
-        .split(&start)
-        .nth(1)
-        .and_then(|rest| rest.split('"').next());
+    let address = shown.text.split(&start).nth(1).and_then(|rest| rest.split('"').next());
     let path = address.expect("the address is shown").replace("&amp;", "&");
     let feed = app.send(get(&path)).await;
     assert_eq!(feed.status, StatusCode::OK, "{}", feed.text);
@@ -666,16 +511,9 @@ async fn a_refused_name_stays_in_its_field() {
 async fn an_api_token_is_shown_once_and_revoked() {
     let app = Fixture::with_space().await;
     let mut browser = Browser::signed_in(&app, "anna@example.com").await;
-    let form = browser
-        .open("/profile/security")
-        .await
-        .form("/profile/tokens");
+    let form = browser.open("/profile/security").await.form("/profile/tokens");
     let without = browser.submit(&form.clone().fill("name", "report")).await;
-    assert_eq!(
-        without.status,
-        StatusCode::UNPROCESSABLE_ENTITY,
-        "it must be good for something"
-    );
+    assert_eq!(without.status, StatusCode::UNPROCESSABLE_ENTITY, "it must be good for something");
     // The form keeps the submitted values.
     let is_ticked = |page: &crate::api::fixture::Response, scope: &str| {
         page.text.contains(&format!("value=\"{scope}\" checked"))
@@ -685,57 +523,30 @@ async fn an_api_token_is_shown_once_and_revoked() {
     let nameless = browser.submit(&form.clone().fill("scope", "read")).await;
     assert_eq!(nameless.status, StatusCode::UNPROCESSABLE_ENTITY);
     assert!(is_ticked(&nameless, "read") && !is_ticked(&nameless, "book"));
-    let form = without
-        .form("/profile/tokens")
-        .fill("name", "report")
-        .fill("scope", "read");
+    let form = without.form("/profile/tokens").fill("name", "report").fill("scope", "read");
     let made = browser.submit(&form).await;
-    let token = made
-        .text
-        .split("value=\"mesto_")
-        .nth(1)
-        .and_then(|rest| rest.split('"').next());
+    let token = made.text.split("value=\"mesto_").nth(1).and_then(|rest| rest.split('"').next());
     let token = format!("mesto_{}", token.expect("it is shown"));
-    assert_eq!(
-        app.send(get("/api/v1/me").token(&token)).await.status,
-        StatusCode::OK
-    );
+    assert_eq!(app.send(get("/api/v1/me").token(&token)).await.status, StatusCode::OK);
     let page = browser.open("/profile/security").await;
     assert!(!page.text.contains(&token), "it is shown this once");
-    let action = page
-        .text
-        .split("action=\"/profile/tokens/")
-        .nth(1)
-        .and_then(|rest| rest.split('"').next());
-    let form = page.form(&format!(
-        "/profile/tokens/{}",
-        action.expect("it can be revoked")
-    ));
+    let action =
+        page.text.split("action=\"/profile/tokens/").nth(1).and_then(|rest| rest.split('"').next());
+    let form = page.form(&format!("/profile/tokens/{}", action.expect("it can be revoked")));
     assert_eq!(browser.submit(&form).await.status, StatusCode::SEE_OTHER);
-    assert_eq!(
-        app.send(get("/api/v1/me").token(&token)).await.status,
-        StatusCode::UNAUTHORIZED
-    );
+    assert_eq!(app.send(get("/api/v1/me").token(&token)).await.status, StatusCode::UNAUTHORIZED);
 }
 
 #[tokio::test]
 async fn a_second_factor_is_set_up_and_a_wrong_code_is_said() {
     let app = Fixture::with_space().await;
     let mut browser = Browser::signed_in(&app, "anna@example.com").await;
-    let form = browser
-        .open("/profile/security")
-        .await
-        .form("/profile/factor");
+    let form = browser.open("/profile/security").await.form("/profile/factor");
     let shown = browser.submit(&form).await;
     assert!(shown.text.contains("otpauth://totp/"), "{}", shown.text);
     let page = browser.open("/profile/security").await;
-    assert!(
-        !page.text.contains("otpauth://"),
-        "the secret is shown this once"
-    );
-    let wrong = browser
-        .submit(&page.form("/profile/factor/confirm").fill("code", "000000"))
-        .await;
+    assert!(!page.text.contains("otpauth://"), "the secret is shown this once");
+    let wrong = browser.submit(&page.form("/profile/factor/confirm").fill("code", "000000")).await;
     assert!(wrong.status.is_client_error(), "{}", wrong.text);
     assert!(wrong.text.contains("role=\"alert\""), "{}", wrong.text);
 }

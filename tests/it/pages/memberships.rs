@@ -15,15 +15,9 @@ async fn an_administrator_gives_a_plan_and_the_member_sees_what_is_left() {
     assert!(anna.open("/bookings").await.links("/membership").is_empty());
     let form = root.open("/admin/plans").await.form("/admin/plans");
     let form = form.fill("name", "Flex <5>").fill("kinds", "desk");
-    let refused = root
-        .submit(&form.clone().fill("hours_per_month", "many"))
-        .await;
+    let refused = root.submit(&form.clone().fill("hours_per_month", "many")).await;
     assert_eq!(refused.status, StatusCode::UNPROCESSABLE_ENTITY);
-    assert!(
-        refused.text.contains("value=\"Flex &lt;5&gt;\""),
-        "{}",
-        refused.text
-    );
+    assert!(refused.text.contains("value=\"Flex &lt;5&gt;\""), "{}", refused.text);
     let created = root.submit(&form.fill("hours_per_month", "5")).await;
     let plan_page = root.follow(&created).await.links("/admin/plans/").remove(0);
 
@@ -41,21 +35,12 @@ async fn an_administrator_gives_a_plan_and_the_member_sees_what_is_left() {
     let confirm = format!("/spaces/nevsky/book?desk={}&{ends}", desks[0]);
     for path in ["/bookings", "/membership", &confirm] {
         let text = anna.open(path).await.text;
-        assert!(
-            text.contains("Left for Mar 2026: 3\u{a0}h of 5\u{a0}h."),
-            "{path}: {text}"
-        );
+        assert!(text.contains("Left for Mar 2026: 3\u{a0}h of 5\u{a0}h."), "{path}: {text}");
     }
     let preview = anna.open(&confirm).await.text;
-    assert!(
-        preview.contains("Your plan includes 5 hours a month."),
-        "{preview}"
-    );
+    assert!(preview.contains("Your plan includes 5 hours a month."), "{preview}");
 
-    let form = root
-        .open(&plan_page)
-        .await
-        .form(&format!("{plan_page}/delete"));
+    let form = root.open(&plan_page).await.form(&format!("{plan_page}/delete"));
     let refused = root.submit(&form).await;
     assert_eq!(refused.status, StatusCode::CONFLICT);
     assert!(refused.text.contains("This plan still has members"));
@@ -69,9 +54,7 @@ async fn an_administrator_gives_a_plan_and_the_member_sees_what_is_left() {
 async fn offers(browser: &mut Browser<'_>, desk: &str) -> bool {
     let path = format!("/spaces/nevsky?date={TOMORROW}&from=12:00&to=13:00&view=table");
     let page = browser.open(&path).await.text;
-    let row = page
-        .split("<tr")
-        .find(|row| row.contains(&format!(">{desk}<")));
+    let row = page.split("<tr").find(|row| row.contains(&format!(">{desk}<")));
     row.expect("every desk has a row").contains(">Available<")
 }
 
@@ -79,8 +62,7 @@ async fn offers(browser: &mut Browser<'_>, desk: &str) -> bool {
 async fn desks_outside_the_plan_are_not_offered() {
     let app = Fixture::with_space().await;
     let mut anna = Browser::signed_in(&app, ANNA).await;
-    app.give_plan(ANNA, &json!({"name": "Calm", "zones": ["Quiet"]}))
-        .await;
+    app.give_plan(ANNA, &json!({"name": "Calm", "zones": ["Quiet"]})).await;
     assert!(offers(&mut anna, "A-1").await && !offers(&mut anna, "A-3").await);
     let page = anna.open(&format!("/spaces/nevsky?date={TOMORROW}")).await;
     assert!(page.text.contains("are shown as blocked"));
@@ -91,55 +73,34 @@ async fn an_owner_releases_a_desk_and_takes_it_back() {
     let app = Fixture::with_space().await;
     let (mut anna, mut root) = (Browser::signed_in(&app, ANNA).await, admin(&app).await);
     let mut boris = Browser::signed_in(&app, "boris@example.com").await;
-    let (desk, path) = (
-        app.desks().await.remove(0),
-        "/admin/spaces/nevsky/assignments",
-    );
+    let (desk, path) = (app.desks().await.remove(0), "/admin/spaces/nevsky/assignments");
     let form = root.open(path).await.form(path).fill("desk", &desk);
-    let refused = root
-        .submit(&form.clone().fill("assigned_to", "nobody@example.com"))
-        .await;
+    let refused = root.submit(&form.clone().fill("assigned_to", "nobody@example.com")).await;
     assert!(refused.text.contains("No account uses this email address."));
     let assigned = root.submit(&form.fill("assigned_to", ANNA)).await;
     let unassign = root.follow(&assigned).await.form(path);
     assert!(offers(&mut anna, "A-1").await && !offers(&mut boris, "A-1").await);
 
-    let form = anna
-        .open("/membership")
-        .await
-        .form(&format!("/desks/{desk}/release"));
+    let form = anna.open("/membership").await.form(&format!("/desks/{desk}/release"));
     let form = form.fill("from", TOMORROW);
     let refused = anna.submit(&form).await;
-    assert!(
-        refused.text.contains("be before the first"),
-        "{}",
-        refused.text
-    );
+    assert!(refused.text.contains("be before the first"), "{}", refused.text);
     let form = form.fill("until", TOMORROW);
     let same_days = anna.submit(&form.clone().fill("take_back", "yes")).await;
     assert_eq!(same_days.header("location"), "/membership?done=taken-back");
     let released = anna.submit(&form).await;
-    let take_back = anna
-        .follow(&released)
-        .await
-        .form(&format!("/desks/{desk}/take-back"));
+    let take_back = anna.follow(&released).await.form(&format!("/desks/{desk}/take-back"));
     assert!(offers(&mut boris, "A-1").await);
     let token = app.access("boris@example.com").await;
     let his = app.book(&token, &desk, "10:00", "11:00").await;
     for (is_shown, name) in [(false, "Another member"), (true, "Boris")] {
         let profile = json!({"display_name": "Boris", "show_on_plan": is_shown});
-        app.succeeds(patch("/api/v1/me").token(&token).json(&profile))
-            .await;
-        let refused = anna
-            .submit(&take_back.clone().fill("key", &name.replace(' ', "-")))
-            .await;
+        app.succeeds(patch("/api/v1/me").token(&token).json(&profile)).await;
+        let refused = anna.submit(&take_back.clone().fill("key", &name.replace(' ', "-"))).await;
         let said = format!("{name} has booked your desk: Tomorrow, 10:00");
         assert!(refused.text.contains(&said), "{}", refused.text);
     }
-    let cancel = format!(
-        "/api/v1/bookings/{}/cancel",
-        his.body["id"].as_str().expect("an id")
-    );
+    let cancel = format!("/api/v1/bookings/{}/cancel", his.body["id"].as_str().expect("an id"));
     app.succeeds(post(&cancel).token(&token)).await;
     assert_eq!(anna.submit(&take_back).await.status, StatusCode::SEE_OTHER);
     assert!(!offers(&mut boris, "A-1").await);

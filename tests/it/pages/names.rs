@@ -61,19 +61,10 @@ async fn pages_and_downloads_list_names_in_natural_order() {
     let of_space = |rest: &str| format!("/admin/spaces/nevsky{rest}");
     let pages: [(String, &[&[&str]]); 18] = [
         // Without `hall`, the oldest hall is shown.
-        (
-            format!("/spaces/nevsky?{day}&view=table"),
-            &[&desks, &halls, &zones],
-        ),
+        (format!("/spaces/nevsky?{day}&view=table"), &[&desks, &halls, &zones]),
         (format!("/spaces/nevsky?{day}&view=timeline"), &[&desks]),
-        (
-            format!("/spaces/nevsky/together?{ends}"),
-            &[&["Floor 9</legend>", "Floor 10</legend>"]],
-        ),
-        (
-            format!("/spaces/nevsky/wait?{ends}"),
-            &[&["Zone 9, Floor 10", "Zone 10, Floor 10"]],
-        ),
+        (format!("/spaces/nevsky/together?{ends}"), &[&["Floor 9</legend>", "Floor 10</legend>"]]),
+        (format!("/spaces/nevsky/wait?{ends}"), &[&["Zone 9, Floor 10", "Zone 10, Floor 10"]]),
         (of_space(""), &[&halls]),
         (of_space("/blocks"), &[&desks, &halls]),
         (of_space("/book"), &[&desks]),
@@ -81,14 +72,8 @@ async fn pages_and_downloads_list_names_in_natural_order() {
         (of_space("/codes"), &[&desks, &halls]),
         (of_space(&format!("/halls/{first_hall}")), &[&desks]),
         (of_space("/statistics"), &[&desks, &["Floor 9", "Floor 10"]]),
-        (
-            format!("{DOWNLOAD}desks"),
-            &[&["Other", "Desk 1,", "Desk 2,", "desk 3,", "Desk 10,"]],
-        ),
-        (
-            format!("{DOWNLOAD}zones"),
-            &[&["Floor 9", "Zone 9", "Zone 10,2"]],
-        ),
+        (format!("{DOWNLOAD}desks"), &[&["Other", "Desk 1,", "Desk 2,", "desk 3,", "Desk 10,"]]),
+        (format!("{DOWNLOAD}zones"), &[&["Floor 9", "Zone 9", "Zone 10,2"]]),
         ("/".to_owned(), &[&spaces, &[">Desk 1", ">Desk 2"]]),
         ("/find".to_owned(), &[&spaces]),
         ("/admin/spaces".to_owned(), &[&spaces]),
@@ -116,17 +101,7 @@ async fn pages_and_downloads_list_names_in_natural_order() {
 #[tokio::test]
 async fn a_download_opens_in_a_spreadsheet_as_text() {
     let app = Fixture::new();
-    let labels = [
-        "Стол 1",
-        ";=1+1;",
-        "a,=1+1",
-        "b; +1",
-        "c;\"@A1",
-        "-1",
-        "1-2",
-        "007",
-        "12",
-    ];
+    let labels = ["Стол 1", ";=1+1;", "a,=1+1", "b; +1", "c;\"@A1", "-1", "1-2", "007", "12"];
     let halls = json!([hall("Зал;=2", &labels)]);
     put_space(&app, "nevsky", "Nevsky", &halls).await;
     let mut browser = admin(&app).await;

@@ -10,9 +10,7 @@ const ANNA: &str = "anna+desk@example.com";
 async fn with_a_booking() -> (Fixture, String) {
     let app = Fixture::with_space().await;
     let desk = app.desks().await.remove(0);
-    let booked = app
-        .book(&app.member(ANNA).await, &desk, "10:00", "12:00")
-        .await;
+    let booked = app.book(&app.member(ANNA).await, &desk, "10:00", "12:00").await;
     assert_eq!(booked.status, StatusCode::CREATED);
     (app, desk)
 }
@@ -44,13 +42,9 @@ async fn the_pages_understand_a_bare_plus() {
     let (app, desk) = with_a_booking().await;
     app.admin("admin@example.com").await;
     let mut browser = Browser::signed_in_as(&app, "admin@example.com").await;
-    for query in [
-        "users?email",
-        "bookings?user",
-        "audit?actor",
-        "audit?account",
-        "spaces/nevsky/book?user",
-    ] {
+    for query in
+        ["users?email", "bookings?user", "audit?actor", "audit?account", "spaces/nevsky/book?user"]
+    {
         // A browser sends the spaces around a pasted address as plus signs too.
         for sent in [ANNA.to_owned(), format!("+{ANNA}+")] {
             let page = browser.open(&format!("/admin/{query}={sent}")).await;

@@ -14,33 +14,21 @@ async fn removing_a_desk_with_bookings_asks_twice_and_can_be_undone() {
     let mut root = admin(&app).await;
     let hall = root.open("/admin/spaces/nevsky/halls/Main").await;
     let links = hall.links("/admin/spaces/nevsky/halls/");
-    let path = links
-        .iter()
-        .find(|link| link.ends_with(&format!("{}/remove", desks[0])))
-        .expect("a link");
+    let path =
+        links.iter().find(|link| link.ends_with(&format!("{}/remove", desks[0]))).expect("a link");
 
     let form = root.open(path).await.form(path);
     let asked = root.submit(&form).await;
     assert_eq!(asked.status, StatusCode::CONFLICT);
     assert_eq!(asked.links("/bookings/").len(), 1, "{}", asked.text);
     assert_eq!(app.desks().await, desks);
-    let removed = root
-        .submit(&asked.form(path).fill("notice", "Broken"))
-        .await;
-    assert!(
-        root.follow(&removed)
-            .await
-            .text
-            .contains("Archived, because")
-    );
+    let removed = root.submit(&asked.form(path).fill("notice", "Broken")).await;
+    assert!(root.follow(&removed).await.text.contains("Archived, because"));
     let booking = app.send(get(booking.header("location")).token(&anna)).await;
     assert!(booking.body["status"] == "cancelled" && booking.text.contains("Broken"));
     assert_eq!(app.desks().await, desks[1..]);
 
-    let form = root
-        .open("/admin/spaces/nevsky")
-        .await
-        .form(&path.replace("/remove", "/restore"));
+    let form = root.open("/admin/spaces/nevsky").await.form(&path.replace("/remove", "/restore"));
     root.submit(&form).await;
     assert_eq!(app.desks().await, desks);
 }

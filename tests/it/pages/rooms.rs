@@ -44,10 +44,7 @@ async fn rooms_open_on_the_calendar() {
     let cell = |time: &str| format!("c={neva}.{TOMORROW}T{time}:00Z");
     let link = format!("/spaces/nevsky/book?{}&{}", cell("07:00"), cell("07:15"));
     assert!(anna.open(&link).await.text.contains("Book this room?"));
-    assert_eq!(
-        confirm(&app, &mut anna, &link).await["ends_at"],
-        at("10:30")
-    );
+    assert_eq!(confirm(&app, &mut anna, &link).await["ends_at"], at("10:30"));
 
     let desks = find(&mut anna, "kind=desk&view=timeline").await;
     assert_eq!(desks.text.matches("<tr data-desk").count(), 5);
@@ -61,17 +58,12 @@ async fn the_plan_books_whole_slots_of_each_desk() {
     let usual = find(&mut anna, "").await;
     assert!(!usual.text.contains("<option value=\"10:15\""));
     let plan = find(&mut anna, "from=10:15&to=11:30").await;
-    for (desk, from, to) in [
-        (a1, "10:00", "12:00"),
-        (neva, "10:15", "11:30"),
-        (parking, "08:00", "22:00"),
-    ] {
+    for (desk, from, to) in
+        [(a1, "10:00", "12:00"), (neva, "10:15", "11:30"), (parking, "08:00", "22:00")]
+    {
         let links = plan.links(&format!("/spaces/nevsky/book?desk={desk}"));
         let booked = confirm(&app, &mut anna, &links[0]).await;
-        assert_eq!(
-            [&booked["starts_at"], &booked["ends_at"]],
-            [&at(from), &at(to)]
-        );
+        assert_eq!([&booked["starts_at"], &booked["ends_at"]], [&at(from), &at(to)]);
     }
 }
 
@@ -91,10 +83,7 @@ async fn an_administrator_adds_a_room_and_sets_its_slots_without_scripts() {
     let refused = root.submit(&form).await;
     assert_eq!(refused.status, StatusCode::UNPROCESSABLE_ENTITY);
     assert!(refused.text.contains("Depth (cm): "), "{}", refused.text);
-    let form = refused
-        .form(&new)
-        .fill("kind", "room")
-        .fill("height", "200");
+    let form = refused.form(&new).fill("kind", "room").fill("height", "200");
     assert_eq!(root.submit(&form).await.status, StatusCode::SEE_OTHER);
 
     let zone = format!("{editor}/zones/{}", id(&hall["zones"][0]));
@@ -105,12 +94,7 @@ async fn an_administrator_adds_a_room_and_sets_its_slots_without_scripts() {
     assert_eq!(hall["zones"][0]["rules"], json!({"slot_minutes": 15}));
     let room = &hall["desks"][4];
     assert_eq!(
-        json!([
-            room["kind"],
-            room["capacity"],
-            room["size"],
-            room["features"]
-        ]),
+        json!([room["kind"], room["capacity"], room["size"], room["features"]]),
         json!(["room", 6, {"width": 300, "height": 200}, ["standing-desk", "Монитор"]])
     );
 }
@@ -123,9 +107,7 @@ async fn the_forms_of_staff_offer_only_the_times_of_the_chosen_kind() {
     let mut root = Browser::signed_in_as(&app, "root@example.com").await;
     for path in ["/admin/spaces/nevsky/book", "/spaces/nevsky/guest"] {
         for (kind, is_room) in [("", false), ("room", true)] {
-            let page = root
-                .open(&format!("{path}?date={TOMORROW}&kind={kind}"))
-                .await;
+            let page = root.open(&format!("{path}?date={TOMORROW}&kind={kind}")).await;
             let offered = ["T07:15", ">Neva ·", ">A-1 ·"].map(|text| page.text.contains(text));
             assert_eq!(offered, [is_room, is_room, !is_room], "{path} {kind}");
         }
@@ -139,11 +121,6 @@ async fn another_kind_on_the_sheet_gets_times_that_it_can_be_booked_for() {
     let mut anna = Browser::signed_in(&app, "anna@example.com").await;
     let link = format!("/spaces/nevsky/book?kind=room&desk={neva}&local_start={TOMORROW}T10:15");
     let form = anna.open(&link).await.form("/bookings");
-    let page = anna
-        .submit(&form.fill("kind", "desk").fill("apply", "yes"))
-        .await;
-    assert_eq!(
-        anna.submit(&page.form("/bookings")).await.status,
-        StatusCode::SEE_OTHER
-    );
+    let page = anna.submit(&form.fill("kind", "desk").fill("apply", "yes")).await;
+    assert_eq!(anna.submit(&page.form("/bookings")).await.status, StatusCode::SEE_OTHER);
 }

@@ -16,13 +16,8 @@ async fn click(browser: &mut Browser<'_>, page: &Response, text: &str) -> Respon
     let mut links = links.filter_map(|rest| rest.split("</a>").next());
     let link = links.find(|link| link.contains(text));
     let link = link.unwrap_or_else(|| panic!("no link says {text}: {}", page.text));
-    let path = link
-        .split("href=\"")
-        .nth(1)
-        .and_then(|rest| rest.split('"').next());
-    let next = browser
-        .open(&path.expect("a link has a target").replace("&amp;", "&"))
-        .await;
+    let path = link.split("href=\"").nth(1).and_then(|rest| rest.split('"').next());
+    let next = browser.open(&path.expect("a link has a target").replace("&amp;", "&")).await;
     if next.status.is_redirection() {
         return browser.follow(&next).await;
     }
@@ -44,11 +39,7 @@ async fn bookings(app: &Fixture) -> Vec<Value> {
 
 async fn newest(app: &Fixture) -> Value {
     let booking = &bookings(app).await[0];
-    json!([
-        booking["desk_label"],
-        booking["starts_at"],
-        booking["ends_at"]
-    ])
+    json!([booking["desk_label"], booking["starts_at"], booking["ends_at"]])
 }
 
 #[tokio::test]
@@ -58,25 +49,16 @@ async fn a_desk_now_takes_two_clicks_and_each_change_one() {
     let home = anna.open("/").await;
     let confirm = click(&mut anna, &home, "A-1").await;
     press(&mut anna, &confirm, "/bookings").await;
-    assert_eq!(
-        newest(&app).await,
-        json!(["A-1", today("09:00"), today("13:00")])
-    );
+    assert_eq!(newest(&app).await, json!(["A-1", today("09:00"), today("13:00")]));
 
-    let path = format!(
-        "/bookings/{}",
-        bookings(&app).await[0]["id"].as_str().expect("an id")
-    );
+    let path = format!("/bookings/{}", bookings(&app).await[0]["id"].as_str().expect("an id"));
     let home = anna.open("/").await;
     assert!(home.text.contains("Check in by"), "{}", home.text);
     press(&mut anna, &home, &format!("{path}/check-in")).await;
     let home = anna.open("/").await;
     assert!(!home.text.contains("Check in by"), "{}", home.text);
     press(&mut anna, &home, &format!("{path}/move")).await;
-    assert_eq!(
-        newest(&app).await,
-        json!(["A-1", today("09:00"), today("14:00")])
-    );
+    assert_eq!(newest(&app).await, json!(["A-1", today("09:00"), today("14:00")]));
 
     app.clock.set_ms(START_MS + 3_600_000);
     let home = anna.open("/").await;
@@ -85,17 +67,11 @@ async fn a_desk_now_takes_two_clicks_and_each_change_one() {
     assert_eq!(own.forms(&format!("{path}/move")).len(), 1, "{}", own.text);
     let confirm = click(&mut anna, &plan, "A-2").await;
     press(&mut anna, &confirm, &format!("{path}/move")).await;
-    assert_eq!(
-        newest(&app).await,
-        json!(["A-1", today("09:00"), today("10:00")])
-    );
+    assert_eq!(newest(&app).await, json!(["A-1", today("09:00"), today("10:00")]));
     let home = anna.open("/").await;
     press(&mut anna, &home, &format!("{path}/end")).await;
     let rest = &bookings(&app).await[1];
-    assert_eq!(
-        json!([rest["desk_label"], rest["ends_at"]]),
-        json!(["A-2", today("11:00")])
-    );
+    assert_eq!(json!([rest["desk_label"], rest["ends_at"]]), json!(["A-2", today("11:00")]));
 }
 
 #[tokio::test]
@@ -120,12 +96,7 @@ async fn tomorrow_takes_three_clicks_and_the_same_again_two() {
 /// The desk that the sheet chooses for next week, for somebody who usually has this one.
 async fn offered_for_a_week(browser: &mut Browser<'_>, usual: &str) -> String {
     let path = format!("/spaces/nevsky/again?date=2026-03-09&week=1&desk={usual}");
-    browser
-        .open(&path)
-        .await
-        .form("/series")
-        .value("desk")
-        .to_owned()
+    browser.open(&path).await.form("/series").value("desk").to_owned()
 }
 
 #[tokio::test]
@@ -138,33 +109,20 @@ async fn next_week_is_offered_at_a_desk_that_is_free_on_all_its_days() {
     assert_eq!(app.send(call.json(&wednesday)).await.status, 201);
     let mut anna = Browser::signed_in(&app, ANNA).await;
     for (usual, is_offered) in [(&desks[0], false), (&desks[1], true)] {
-        assert_eq!(
-            offered_for_a_week(&mut anna, usual).await == *usual,
-            is_offered
-        );
+        assert_eq!(offered_for_a_week(&mut anna, usual).await == *usual, is_offered);
     }
     let home = anna.open("/").await;
     let page = click(&mut anna, &home, "Monday to Friday").await;
-    let mut form = page
-        .form("/series")
-        .fill("desk", &desks[1])
-        .fill("every", "week");
+    let mut form = page.form("/series").fill("desk", &desks[1]).fill("every", "week");
     for day in ["mon", "tue", "wed", "thu", "fri", "sat", "sun"] {
-        if page
-            .text
-            .contains(&format!("name=\"weekday\" value=\"{day}\" checked"))
-        {
+        if page.text.contains(&format!("name=\"weekday\" value=\"{day}\" checked")) {
             form.fields.push(("weekday".to_owned(), day.to_owned()));
         }
     }
     let sent = anna.submit(&form).await;
     anna.follow(&sent).await;
     assert_eq!(bookings(&app).await.len(), 5);
-    let friday = json!([
-        "A-2",
-        "2026-03-13T09:00:00+03:00",
-        "2026-03-13T17:00:00+03:00"
-    ]);
+    let friday = json!(["A-2", "2026-03-13T09:00:00+03:00", "2026-03-13T17:00:00+03:00"]);
     assert_eq!(newest(&app).await, friday);
 }
 
@@ -183,11 +141,7 @@ async fn the_code_of_a_free_desk_leads_to_one_button() {
     }
     let page = anna.open(&paths[0]).await;
     assert!(page.text.contains("Book and check in"), "{}", page.text);
-    let choice = page
-        .text
-        .split("name=\"ends_at\"")
-        .nth(1)
-        .expect("a choice of ends");
+    let choice = page.text.split("name=\"ends_at\"").nth(1).expect("a choice of ends");
     let choice = choice.split("</select>").next().expect("it ends");
     assert_eq!(choice.matches("<option").count(), 2, "{choice}");
     let form = page.form(&format!("/desks/{}/check-in", desks[0]));
@@ -198,10 +152,7 @@ async fn the_code_of_a_free_desk_leads_to_one_button() {
     let page = anna.open(&paths[1]).await;
     let action = format!("/bookings/{}/move", booking["id"].as_str().expect("an id"));
     press(&mut anna, &page, &action).await;
-    assert_eq!(
-        newest(&app).await,
-        json!(["A-2", today("09:00"), today("11:00")])
-    );
+    assert_eq!(newest(&app).await, json!(["A-2", today("09:00"), today("11:00")]));
 }
 
 #[tokio::test]
@@ -209,10 +160,7 @@ async fn the_waitlist_is_offered_from_the_next_slot() {
     let app = walk_in_space().await;
     let mut anna = Browser::signed_in(&app, ANNA).await;
     let page = anna.open("/spaces/nevsky/wait?from=09:00&to=12:00").await;
-    assert_eq!(
-        page.form("/waitlist").value("starts_at"),
-        "2026-03-02T07:00:00Z"
-    );
+    assert_eq!(page.form("/waitlist").value("starts_at"), "2026-03-02T07:00:00Z");
 }
 
 #[tokio::test]
@@ -224,15 +172,8 @@ async fn a_week_is_not_offered_in_a_zone_whose_bookings_are_shorter() {
     let mut zones = space.links("/admin/spaces/nevsky/halls/").into_iter();
     let zone = zones.find(|link| link.contains("/zones/")).expect("a zone");
     let before = offered_for_a_week(&mut admin, &desks[0]).await;
-    let form = admin
-        .open(&zone)
-        .await
-        .form(&zone)
-        .fill("rules/longest_slots", "2");
+    let form = admin.open(&zone).await.form(&zone).fill("rules/longest_slots", "2");
     assert_eq!(admin.submit(&form).await.status, 303);
     let after = offered_for_a_week(&mut admin, &desks[0]).await;
-    assert!(
-        before == desks[0] && after != before,
-        "{before}, then {after}"
-    );
+    assert!(before == desks[0] && after != before, "{before}, then {after}");
 }

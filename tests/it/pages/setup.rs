@@ -16,16 +16,13 @@ async fn upload(browser: &mut Browser<'_>, form: &Form, file: Option<(&str, &str
         format!("--b\r\nContent-Disposition: form-data; {disposition}\r\n\r\n{value}\r\n")
     };
     let fields = form.fields.iter();
-    let mut body: String = fields
-        .map(|(name, value)| part(format!("name=\"{name}\""), value))
-        .collect();
+    let mut body: String =
+        fields.map(|(name, value)| part(format!("name=\"{name}\""), value)).collect();
     body.extend(file.map(|(name, text)| part(format!("name=\"{name}\"; filename=\"f\""), text)));
     let call = post(&form.action)
         .header("origin", &format!("http://{HOST}"))
         .header("content-type", "multipart/form-data; boundary=b");
-    browser
-        .send(call.bare_body(format!("{body}--b--\r\n").as_bytes()))
-        .await
+    browser.send(call.bare_body(format!("{body}--b--\r\n").as_bytes())).await
 }
 
 /// The new, updated, unchanged and refused rows of a preview or a result.
@@ -59,12 +56,7 @@ async fn an_empty_cluster_explains_itself_and_makes_no_stranger_an_administrator
     let mut root = admin(&app).await;
     assert_eq!(root.open("/").await.header("location"), "/admin/setup");
     assert!(!Browser::new(&app).open("/").await.text.contains(command));
-    for path in [
-        "/find",
-        "/admin/today",
-        "/admin/bookings",
-        "/admin/imports/desks",
-    ] {
+    for path in ["/find", "/admin/today", "/admin/bookings", "/admin/imports/desks"] {
         let page = root.open(path).await;
         assert_eq!(page.links("/admin/setup/space").len(), 1, "{path}");
     }
@@ -78,10 +70,7 @@ async fn the_guide_makes_a_space_and_halls_and_a_repeated_form_adds_nothing() {
     let form = form.form("/admin/setup/space").fill("name", "Ёлки 2");
     let form = form.fill("opens", "09:00").fill("closes", "17:00");
     let closed = root.submit(&form).await;
-    assert!(
-        closed.text.contains("Select at least one day"),
-        "{closed:?}"
-    );
+    assert!(closed.text.contains("Select at least one day"), "{closed:?}");
     let made = root.submit(&form.fill("days", "sat")).await;
     let empty = root.open("/spaces/elki-2").await;
     assert_eq!(empty.links("/admin/setup/halls"), [made.header("location")]);
@@ -105,10 +94,7 @@ async fn the_guide_makes_a_space_and_halls_and_a_repeated_form_adds_nothing() {
     }
 
     let space = app.send(get("/api/v1/spaces/elki-2").token(OPERATOR)).await;
-    assert_eq!(
-        space.body["opening_hours"]["sat"],
-        json!([["09:00", "17:00"]])
-    );
+    assert_eq!(space.body["opening_hours"]["sat"], json!([["09:00", "17:00"]]));
     let labels = |hall: usize| {
         let desks = space.body["halls"][hall]["desks"].as_array();
         let desks = desks.expect("desks").iter();
@@ -150,17 +136,10 @@ async fn columns_are_assigned_and_another_node_imports_only_what_was_previewed()
     let file = "Reach at,Name\nanna@example.com,Anna\n<b>nobody,Boris\n";
     let form = root.open(path).await.form(path);
     let page = upload(&mut root, &form, Some(("file", file))).await;
-    assert!(
-        page.text.contains("data-code=\"missing_columns\""),
-        "{page:?}"
-    );
+    assert!(page.text.contains("data-code=\"missing_columns\""), "{page:?}");
 
     // The columns have changed since the preview, so this only previews again.
-    let assign = |page: &Response| {
-        page.form(path)
-            .fill("column/0", "email")
-            .fill("confirm", "yes")
-    };
+    let assign = |page: &Response| page.form(path).fill("column/0", "email").fill("confirm", "yes");
     let page = upload(&mut root, &assign(&page), None).await;
     assert_eq!(counts(&page), [1, 0, 0, 1]);
     assert!(!page.text.contains("<b>nobody"));
@@ -174,11 +153,7 @@ async fn columns_are_assigned_and_another_node_imports_only_what_was_previewed()
     assert!(has_account(&app, "anna@example.com").await);
 
     let refused = upload(&mut root, &result.form(&format!("{path}/refused")), None).await;
-    assert!(
-        refused
-            .header("content-disposition")
-            .starts_with("attachment")
-    );
+    assert!(refused.header("content-disposition").starts_with("attachment"));
     assert!(refused.text.contains("Boris") && !refused.text.contains("Anna"));
 
     let users = root.open("/admin/users").await;
@@ -208,9 +183,7 @@ async fn a_forged_damaged_or_unreadable_upload_changes_nothing() {
     assert_eq!(upload(&mut root, &forged, None).await.status, 403);
     let mut member = Browser::signed_in(&app, "boris@example.com").await;
     assert_eq!(upload(&mut member, &confirmed, None).await.status, 404);
-    let damaged = confirmed
-        .clone()
-        .fill("carried", &confirmed.value("carried")[..12]);
+    let damaged = confirmed.clone().fill("carried", &confirmed.value("carried")[..12]);
     let page = upload(&mut root, &damaged, None).await;
     assert!(page.text.contains("Choose it again"), "{page:?}");
     root.language = "ru";

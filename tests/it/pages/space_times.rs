@@ -61,10 +61,7 @@ async fn a_closure_that_would_be_misread_is_refused() {
     let app = Fixture::new();
     always_open(&app, "UTC", 60).await;
     let mut root = admin(&app).await;
-    let (hours, range) = (
-        "Line 3: A closure covers whole days",
-        "Line 3: Start with a date",
-    );
+    let (hours, range) = ("Line 3: A closure covers whole days", "Line 3: Start with a date");
     for (line, said) in [
         ("2027-05-03 14:00-18:00 Party", hours),
         ("2027-05-03T14:00 Party", hours),
@@ -77,10 +74,7 @@ async fn a_closure_that_would_be_misread_is_refused() {
         ("2027-05-03 – May 8", range),
         ("2027-05-03 Closed until the 8th of May", range),
         ("2027-05-03 Holidays until 2027-05-08", range),
-        (
-            "2027-05-08 - 2027-05-03",
-            "Line 3: A range must not end before",
-        ),
+        ("2027-05-08 - 2027-05-03", "Line 3: A range must not end before"),
         ("2027-05-01 - 2027-08-31", "at most 50"),
     ] {
         let text = format!("2027-03-08 8 March\n\n{line}");

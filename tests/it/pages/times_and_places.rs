@@ -34,21 +34,14 @@ async fn a_code_is_asked_for_without_a_password_in_the_page() {
     app.clock.advance_ms(60_000);
     let mut browser = Browser::new(&app);
     let form = browser.open("/sign-in").await.form("/sign-in");
-    let form = form
-        .fill("email", "anna@example.com")
-        .fill("password", PASSWORD);
+    let form = form.fill("email", "anna@example.com").fill("password", PASSWORD);
     let asked = browser.submit(&form).await;
     assert!(!asked.text.contains(PASSWORD), "{}", asked.text);
     says(&asked, "please enter your password again");
-    says(
-        &asked,
-        "autocomplete=\"current-password\" required autofocus",
-    );
+    says(&asked, "autocomplete=\"current-password\" required autofocus");
     let again = asked.form("/sign-in");
     assert_eq!(again.value("email"), "anna@example.com");
-    let again = again
-        .fill("password", PASSWORD)
-        .fill("code", &code(&app, &secret));
+    let again = again.fill("password", PASSWORD).fill("code", &code(&app, &secret));
     let opened = browser.submit(&again).await;
     assert_eq!(opened.status, StatusCode::SEE_OTHER, "{}", opened.text);
 }
@@ -91,11 +84,7 @@ async fn times_name_their_city_only_where_spaces_keep_different_time() {
     let desk = app.desks().await.remove(0);
     let booked = app.book(&token, &desk, "10:00", "12:00").await;
     let id = booked.body["id"].as_str().expect("an id");
-    let pages = [
-        "/".to_owned(),
-        "/bookings".to_owned(),
-        format!("/bookings/{id}"),
-    ];
+    let pages = ["/".to_owned(), "/bookings".to_owned(), format!("/bookings/{id}")];
     for path in &pages {
         let page = browser.open(path).await;
         says(&page, "10:00–\u{2060}12:00");
@@ -119,17 +108,10 @@ async fn a_day_beyond_the_window_says_from_when_on_it_can_be_booked() {
     let app = Fixture::with_space().await;
     let mut browser = Browser::signed_in(&app, "anna@example.com").await;
     let page = browser.open("/spaces/nevsky?date=2026-04-06").await;
-    says(
-        &page,
-        "Booking for this date opens on Saturday, 7\u{a0}March (30 days in advance).",
-    );
+    says(&page, "Booking for this date opens on Saturday, 7\u{a0}March (30 days in advance).");
     says(&page, "A-1: Not open yet");
     let page = browser.open(BOOKED).await;
-    assert!(
-        !page.text.contains("Booking for this date opens"),
-        "{}",
-        page.text
-    );
+    assert!(!page.text.contains("Booking for this date opens"), "{}", page.text);
 }
 
 #[tokio::test]
@@ -141,10 +123,7 @@ async fn members_are_told_why_a_desk_is_blocked() {
     let blocked = app.send(blocked.json(&body)).await;
     assert_eq!(blocked.status, StatusCode::CREATED, "{blocked:?}");
     let mut browser = Browser::signed_in(&app, "anna@example.com").await;
-    says(
-        &browser.open(BOOKED).await,
-        "A-1: Blocked: new floor · Quiet",
-    );
+    says(&browser.open(BOOKED).await, "A-1: Blocked: new floor · Quiet");
     let table = browser.open(&format!("{BOOKED}&view=table")).await;
     says(&table, "data-why>new floor</span>");
     let timeline = browser.open(&format!("{BOOKED}&view=timeline")).await;
@@ -181,10 +160,7 @@ async fn start_page_offers_desks_for_times_without_a_booking() {
     book_today(&app, &token, &desks[0], ("14", "22")).await;
     let full = browser.open("/").await;
     assert_eq!(offered(&full), None);
-    says(
-        &full,
-        "You already have a booking for the rest of that day.",
-    );
+    says(&full, "You already have a booking for the rest of that day.");
 
     // A member who requests another desk for that time anyway gets a link to their existing booking.
     let ask = format!(

@@ -37,10 +37,7 @@ fn dispatcher(app: &Fixture) -> watch::Sender<bool> {
     let (stop, stopped) = watch::channel(false);
     let allowed = "127.0.0.1".parse().expect("a network");
     let client = HttpWebhookClient::new(&[allowed], Arc::new(SystemResolver));
-    let dispatcher = Dispatcher {
-        service: Arc::clone(&app.service),
-        client: Arc::new(client),
-    };
+    let dispatcher = Dispatcher { service: Arc::clone(&app.service), client: Arc::new(client) };
     tokio::spawn(dispatcher.run(stopped));
     stop
 }
@@ -95,11 +92,7 @@ async fn a_webhook_is_said_to_deliver_when_it_has_and_not_before() {
     let ping = root.open(&path).await.form(&format!("{path}/ping"));
     root.submit(&ping).await;
     let page = says(&mut root, &path, "Deliveries failing since").await;
-    assert!(
-        page.text.contains("The endpoint returned 418"),
-        "{}",
-        page.text
-    );
+    assert!(page.text.contains("The endpoint returned 418"), "{}", page.text);
     assert!(page.text.contains("1 failed attempt,"), "{}", page.text);
 
     let off = root.submit(&page.form(&format!("{path}/off"))).await;
@@ -116,23 +109,13 @@ async fn typed_values_stay_when_an_edit_is_refused_or_stale() {
     let app = Fixture::with_space().await;
     let mut root = admin(&app).await;
     let form = root.open(HOME).await.form(HOME).fill("which", "some");
-    let none = root
-        .submit(&form.clone().fill("url", "https://example.com/typed"))
-        .await;
-    assert_eq!(
-        none.status,
-        StatusCode::UNPROCESSABLE_ENTITY,
-        "{}",
-        none.text
-    );
+    let none = root.submit(&form.clone().fill("url", "https://example.com/typed")).await;
+    assert_eq!(none.status, StatusCode::UNPROCESSABLE_ENTITY, "{}", none.text);
     assert!(none.text.contains("value=\"https://example.com/typed\""));
     assert!(none.text.contains("Select at least one"), "{}", none.text);
 
     let (page, path) = made(&mut root, "https://example.com/first").await;
-    let form = page
-        .form(&path)
-        .fill("which", "some")
-        .fill("events", "moved");
+    let form = page.form(&path).fill("which", "some").fill("events", "moved");
     let bad = root.submit(&form.clone().fill("url", "example.com")).await;
     assert!(bad.text.contains("value=\"example.com\""), "{}", bad.text);
     assert!(bad.text.contains("value=\"moved\" checked"), "{}", bad.text);
@@ -145,27 +128,13 @@ async fn typed_values_stay_when_an_edit_is_refused_or_stale() {
     let late = root.submit(&mine).await;
     assert_eq!(late.status, StatusCode::PRECONDITION_FAILED);
     assert!(late.text.contains("value=\"https://example.com/mine\""));
-    assert!(
-        late.text
-            .contains("Current value: https://example.com/theirs"),
-        "{}",
-        late.text
-    );
-    assert!(
-        late.text.contains("value=\"moved\" checked"),
-        "{}",
-        late.text
-    );
+    assert!(late.text.contains("Current value: https://example.com/theirs"), "{}", late.text);
+    assert!(late.text.contains("value=\"moved\" checked"), "{}", late.text);
     // Sent again from the page that told so, it counts.
-    let again = late
-        .form(&path)
-        .fill("which", "some")
-        .fill("events", "moved");
+    let again = late.form(&path).fill("which", "some").fill("events", "moved");
     let saved = root.submit(&again).await;
     assert!(root.follow(&saved).await.text.contains("Saved."));
-    let hook = app
-        .send(get(&path.replace("/admin", "/api/v1/admin")).token(OPERATOR))
-        .await;
+    let hook = app.send(get(&path.replace("/admin", "/api/v1/admin")).token(OPERATOR)).await;
     assert_eq!(hook.body["url"], "https://example.com/mine");
     assert_eq!(hook.body["events"], serde_json::json!(["moved"]));
 }
@@ -181,41 +150,24 @@ async fn webhook_gets_a_new_secret_is_replayed_and_is_removed() {
         rest.split('"').next().expect("it ends").to_owned()
     };
     let rotate = page.form(&format!("{path}/rotate"));
-    let long = root
-        .submit(&rotate.clone().fill("overlap_hours", "500"))
-        .await;
+    let long = root.submit(&rotate.clone().fill("overlap_hours", "500")).await;
     assert_eq!(long.status, StatusCode::UNPROCESSABLE_ENTITY);
     assert!(long.text.contains("value=\"500\""), "{}", long.text);
     let rotated = root.submit(&rotate).await;
     assert_ne!(secret(&page), secret(&rotated));
-    assert!(
-        rotated.text.contains("Старый секрет до"),
-        "{}",
-        rotated.text
-    );
+    assert!(rotated.text.contains("Старый секрет до"), "{}", rotated.text);
 
     let replay = rotated.form(&format!("{path}/replay"));
     let nothing = root.submit(&replay.clone().fill("from_index", "")).await;
     assert_eq!(nothing.status, StatusCode::UNPROCESSABLE_ENTITY);
     let replayed = root.submit(&replay.fill("from_index", "3")).await;
-    assert!(
-        root.follow(&replayed)
-            .await
-            .text
-            .contains("Доставка продолжится с этой записи")
-    );
-    let hook = app
-        .send(get(&path.replace("/admin", "/api/v1/admin")).token(OPERATOR))
-        .await;
+    assert!(root.follow(&replayed).await.text.contains("Доставка продолжится с этой записи"));
+    let hook = app.send(get(&path.replace("/admin", "/api/v1/admin")).token(OPERATOR)).await;
     assert_eq!(hook.body["worked_off"], 3, "{hook:?}");
 
     let remove = root.open(&path).await.form(&format!("{path}/remove"));
     let removed = root.submit(&remove).await;
     let list = root.follow(&removed).await;
-    assert!(
-        !list.text.contains("https://example.com/in"),
-        "{}",
-        list.text
-    );
+    assert!(!list.text.contains("https://example.com/in"), "{}", list.text);
     assert_eq!(root.open(&path).await.status, StatusCode::NOT_FOUND);
 }

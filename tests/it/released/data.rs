@@ -93,11 +93,7 @@ fn quiet_cluster(release: Release) -> Cluster {
 /// Waits until linearizable reads work. `/readyz` stays 503 on this data, because cluster time is ahead of the clock.
 pub(super) async fn wait_for_reads(cluster: &Cluster) {
     let can_read = || async {
-        let response = cluster
-            .http
-            .get(cluster.url(1, "/api/v1/spaces"))
-            .send()
-            .await;
+        let response = cluster.http.get(cluster.url(1, "/api/v1/spaces")).send().await;
         response.is_ok_and(|response| response.status() == 200)
     };
     cluster.until("the node answers a read", can_read).await;
@@ -223,11 +219,7 @@ async fn the_disks_are_served_after_compaction() {
         release.unpack(name, cluster.folder());
         let said = cluster.done(&["compact"]);
         assert_eq!(said.contains("not applied yet"), name == "killed", "{said}");
-        assert_eq!(
-            is_compressed(&cluster.data(1)),
-            release.format >= 7,
-            "{name}"
-        );
+        assert_eq!(is_compressed(&cluster.data(1)), release.format >= 7, "{name}");
         assert_served(cluster, release, name).await;
     }
 }
@@ -251,11 +243,7 @@ fn the_disks_have_compressed_tables_from_format_7() {
     for (release, name) in releases().flat_map(|it| [(it, "stopped"), (it, "killed")]) {
         let folder = tempfile::tempdir().expect("a temporary directory");
         release.unpack(name, folder.path());
-        assert_eq!(
-            is_compressed(&folder.path().join("node-1")),
-            release.format >= 7,
-            "{name}"
-        );
+        assert_eq!(is_compressed(&folder.path().join("node-1")), release.format >= 7, "{name}");
     }
 }
 
@@ -286,10 +274,9 @@ async fn the_archives_are_sound_and_are_restored_to_a_moment() {
     for release in releases().filter(|release| release.format >= 7) {
         let identity = release.path("archive-identity.txt");
         let identity = ["--identity", text(&identity)];
-        for (name, moment, flags) in [
-            ("archive", "killed", &[][..]),
-            ("encrypted-archive", "backup", &identity),
-        ] {
+        for (name, moment, flags) in
+            [("archive", "killed", &[][..]), ("encrypted-archive", "backup", &identity)]
+        {
             let cluster = quiet_cluster(release);
             release.unpack(name, cluster.folder());
             let archive = cluster.folder().join(name);

@@ -33,9 +33,7 @@ pub(crate) const FORMAT_9: Release = Release { format: 9 };
 /// Every release. Each is printed when its turn comes, so that the output of a failed test names it.
 fn releases() -> impl Iterator<Item = Release> {
     let announce = |release: &Release| eprintln!("the release of format {}", release.format);
-    [FORMAT_6, FORMAT_7, FORMAT_8, FORMAT_9]
-        .into_iter()
-        .inspect(announce)
+    [FORMAT_6, FORMAT_7, FORMAT_8, FORMAT_9].into_iter().inspect(announce)
 }
 
 /// A file of the first release.

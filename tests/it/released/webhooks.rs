@@ -46,10 +46,8 @@ async fn assert_bodies(release: Release) {
     tokio::spawn(axum::serve(listener, receiver).into_future());
 
     // Deliveries stay off until the webhook points at this test's receiver.
-    let mut cluster = Cluster::prepare(
-        1,
-        "[webhooks]\nenabled = false\nallowed_networks = [\"127.0.0.1\"]",
-    );
+    let mut cluster =
+        Cluster::prepare(1, "[webhooks]\nenabled = false\nallowed_networks = [\"127.0.0.1\"]");
     release.unpack("stopped", cluster.folder());
     release.install_data_key(cluster.folder());
     cluster.spawn(1);

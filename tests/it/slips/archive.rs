@@ -39,26 +39,18 @@ impl Site {
 
     /// Holds at any moment: the newest chain can be restored, and no file is gone, because the run is shorter than `keep_days`.
     pub(super) fn check_archive(&mut self) {
-        let is_finished = |file: &PathBuf| {
-            file.extension()
-                .is_some_and(|it| it == "base" || it == "log")
-        };
+        let is_finished =
+            |file: &PathBuf| file.extension().is_some_and(|it| it == "base" || it == "log");
         let found = files(&self.path("archive")).into_iter().filter(is_finished);
         let record = &mut self.archive;
         record.seen.extend(found);
-        let pruned: Vec<_> = record
-            .seen
-            .difference(&record.damaged)
-            .filter(|it| !it.exists())
-            .collect();
+        let pruned: Vec<_> =
+            record.seen.difference(&record.damaged).filter(|it| !it.exists()).collect();
         assert!(pruned.is_empty(), "the archive has lost {pruned:?}");
         let chain = self.newest_chain();
         let [_, last] =
             chain.unwrap_or_else(|said| panic!("the archive cannot be restored: {said}"));
-        assert!(
-            last >= self.archive.shipped,
-            "the archive went back to index {last}"
-        );
+        assert!(last >= self.archive.shipped, "the archive went back to index {last}");
     }
 
     /// Waits until the archive has every booking so far.
@@ -67,8 +59,7 @@ impl Site {
         let index = owed.iter().map(|it| it.index).max().expect("a booking");
         let has_all =
             async |site: &Self| site.newest_chain().ok().filter(|[_, last]| *last >= index);
-        self.until("the archive to have every booking", has_all)
-            .await;
+        self.until("the archive to have every booking", has_all).await;
         self.archive.shipped = index;
         self.check_archive();
     }
@@ -81,21 +72,15 @@ impl Site {
         };
         let file = self.until("a log file", newest).await;
         // The file after it makes the damage a gap.
-        self.until("another log file", async |site| {
-            newest(site).await.filter(|it| *it != file)
-        })
-        .await;
+        self.until("another log file", async |site| newest(site).await.filter(|it| *it != file))
+            .await;
         let is_deleted = self.rng.one_in(2);
         self.note(format!(
             "    {} {}",
             if is_deleted { "delete" } else { "garble" },
             file.display()
         ));
-        let damaged = if is_deleted {
-            fs::remove_file(&file)
-        } else {
-            fs::write(&file, "garbled")
-        };
+        let damaged = if is_deleted { fs::remove_file(&file) } else { fs::write(&file, "garbled") };
         damaged.expect("our own file");
         self.archive.damaged.insert(file);
         self.check_shipping().await;

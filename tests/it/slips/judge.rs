@@ -89,10 +89,7 @@ impl Judge {
     /// While a cluster that has booked can be heard, only a restore lets another one take over.
     pub(super) fn booked(&mut self, new: Booking) {
         if let Some(old) = self.holder.as_ref().filter(|it| it.cluster != new.cluster) {
-            let is_later_restore = self
-                .origins
-                .get(&new.cluster)
-                .is_some_and(|it| it.at > old.at);
+            let is_later_restore = self.origins.get(&new.cluster).is_some_and(|it| it.at > old.at);
             let has_just_met = self.met_at.is_some_and(|at| new.at < at + GRACE);
             let root = self.root(&new.cluster);
             if root != self.root(&old.cluster) && self.has_booked(root) {
@@ -100,10 +97,8 @@ impl Judge {
                 let stranger = if is_original { old } else { &new };
                 self.unstoppable.insert(stranger.cluster.clone());
             }
-            let is_excused = has_just_met
-                || [old, &new]
-                    .iter()
-                    .any(|it| self.unstoppable.contains(&it.cluster));
+            let is_excused =
+                has_just_met || [old, &new].iter().any(|it| self.unstoppable.contains(&it.cluster));
             if !is_later_restore && !is_excused && !self.descends(&new.cluster, &old.cluster) {
                 self.violation.get_or_insert(format!(
                     "two clusters book: {} booked {}, and {:.1?} later {} booked {}; the machines run {:?}",
@@ -129,10 +124,7 @@ impl Judge {
 
     /// Whether at most one cluster that can be stopped has booked since a moment.
     pub(super) fn is_settled_since(&self, moment: Instant) -> bool {
-        self.booking_since(moment)
-            .difference(&self.unstoppable)
-            .count()
-            <= 1
+        self.booking_since(moment).difference(&self.unstoppable).count() <= 1
     }
 
     /// The bookings that a cluster must have: its own, and its parent's up to the index that the restore printed.
@@ -149,11 +141,7 @@ impl Judge {
 
     pub(super) fn summary(&self) -> String {
         let clusters: BTreeSet<_> = self.bookings.iter().map(|it| &it.cluster).collect();
-        format!(
-            "{} bookings by {} clusters",
-            self.bookings.len(),
-            clusters.len()
-        )
+        format!("{} bookings by {} clusters", self.bookings.len(), clusters.len())
     }
 }
 

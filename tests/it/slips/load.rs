@@ -36,11 +36,7 @@ pub(super) fn text(value: &Value) -> String {
 }
 
 pub(super) fn cell(booking: &Value) -> String {
-    format!(
-        "{} at {}",
-        text(&booking["desk"]),
-        text(&booking["starts_at"])
-    )
+    format!("{} at {}", text(&booking["desk"]), text(&booking["starts_at"]))
 }
 
 /// A client's sign-in to one cluster.
@@ -90,9 +86,7 @@ impl Client {
             let Some(cluster) = cluster.filter(|_| !self.is_idle.load(Ordering::Relaxed)) else {
                 continue;
             };
-            if session
-                .as_ref()
-                .is_none_or(|it| it.cluster != cluster || it.at.elapsed() > SESSION)
+            if session.as_ref().is_none_or(|it| it.cluster != cluster || it.at.elapsed() > SESSION)
             {
                 session = self.sign_in(cluster).await;
                 // The other clients have gone on to later hours meanwhile.
@@ -137,9 +131,7 @@ impl Client {
             self.call("/admin/spaces", Some(&space)).await?;
         }
         let space = self.get("/spaces/house").await?;
-        let desks = space["halls"][0]["desks"]
-            .as_array()
-            .filter(|it| !it.is_empty())?;
+        let desks = space["halls"][0]["desks"].as_array().filter(|it| !it.is_empty())?;
         Some(Session {
             cluster: cluster.to_owned(),
             token: text(&self.call("/sessions", Some(&account)).await?["access_token"]),

@@ -22,10 +22,7 @@ async fn run(seed: u64, rounds: &[Round], replay: String) -> Vec<Kind> {
     let mut reached = Vec::new();
     for round in rounds {
         site.auto_join = round.auto_join;
-        site.note(format!(
-            "round {}, auto_join: {}",
-            round.number, round.auto_join
-        ));
+        site.note(format!("round {}, auto_join: {}", round.number, round.auto_join));
         for slip in &round.slips {
             site.note(format!("  {slip}"));
             if site.make(slip).await {
@@ -82,11 +79,7 @@ async fn long_run() {
     eprintln!("slips that took effect: {counts:?}");
     counts.retain(|_, count| *count == 0);
     // The product may refuse the only slip of a kind that one seed draws.
-    assert!(
-        seeds == 1 || counts.is_empty(),
-        "never reached: {:?}",
-        counts.keys()
-    );
+    assert!(seeds == 1 || counts.is_empty(), "never reached: {:?}", counts.keys());
 }
 
 #[tokio::test(flavor = "multi_thread")]

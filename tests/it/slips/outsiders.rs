@@ -13,9 +13,7 @@ impl Site {
     pub(super) async fn run_clone(&mut self, original: u64) {
         let (behind, third) = (original % 3 + 1, (original + 1) % 3 + 1);
         let (is_stale, starts_first) = (!self.rng.one_in(3), self.rng.one_in(2));
-        self.note(format!(
-            "       stale: {is_stale}, starts first: {starts_first}"
-        ));
+        self.note(format!("       stale: {is_stale}, starts first: {starts_first}"));
         self.stop(behind);
         self.stop(original);
         copy(&self.file(original, ""), &self.file(CLONE, ""));
@@ -62,8 +60,7 @@ impl Site {
         for machine in MACHINES {
             self.start(machine).await;
         }
-        self.await_booking("the cluster with the data to book")
-            .await;
+        self.await_booking("the cluster with the data to book").await;
         self.client(machine).is_idle.store(false, Ordering::Relaxed);
     }
 }

@@ -100,11 +100,7 @@ impl fmt::Display for Slip {
 
 fn slip(kind: Kind, machines: &[u64], others: Others) -> Slip {
     let machines = machines.to_vec();
-    Slip {
-        kind,
-        machines,
-        others,
-    }
+    Slip { kind, machines, others }
 }
 
 pub(super) struct Round {
@@ -118,19 +114,12 @@ pub(super) struct Round {
 pub(super) fn short() -> Vec<Round> {
     let rounds = [
         vec![slip(RestoreUntil, &MACHINES, Others::Stopped)],
-        vec![
-            slip(ClockBack, &[1], Others::Untouched),
-            slip(ClusterInit, &[2], Others::Untouched),
-        ],
+        vec![slip(ClockBack, &[1], Others::Untouched), slip(ClusterInit, &[2], Others::Untouched)],
         vec![slip(InitAndRestore, &[3], Others::Stopped)],
         vec![slip(Wipe, &[1], Others::Untouched)],
         vec![slip(Wipe, &[2], Others::Untouched)],
     ];
-    let round = |(number, slips)| Round {
-        number,
-        slips,
-        auto_join: number >= 4,
-    };
+    let round = |(number, slips)| Round { number, slips, auto_join: number >= 4 };
     (1..).zip(rounds).map(round).collect()
 }
 
@@ -144,10 +133,7 @@ pub(super) fn draw(seed: u64) -> Vec<Round> {
     let draw_round = |first| {
         let mut round = Vec::new();
         if first == OldDisks {
-            round.push(Slip {
-                others: Others::Stopped,
-                ..draw_slip(Restore, &mut rng)
-            });
+            round.push(Slip { others: Others::Stopped, ..draw_slip(Restore, &mut rng) });
         }
         round.push(draw_slip(first, &mut rng));
         for _ in 0..rng.below(3) {
@@ -165,10 +151,7 @@ pub(super) fn draw(seed: u64) -> Vec<Round> {
         auto_join: modes.one_in(2) || slips[0].kind.moves_volumes(),
         slips,
     };
-    (1..)
-        .zip(kinds.into_iter().map(draw_round))
-        .map(round)
-        .collect()
+    (1..).zip(kinds.into_iter().map(draw_round)).map(round).collect()
 }
 
 /// The slips with volumes that a seed draws, without any other.
@@ -193,10 +176,6 @@ fn draw_slip(kind: Kind, rng: &mut Rng) -> Slip {
         LateVolumes | SwappedVolumes => 2 + rng.index(2),
         _ => 1 + rng.index(most),
     };
-    let others = [
-        (3, Others::Stopped),
-        (1, Others::Untouched),
-        (1, Others::Paused),
-    ];
+    let others = [(3, Others::Stopped), (1, Others::Untouched), (1, Others::Paused)];
     slip(kind, &machines[..count], *rng.weighted(&others))
 }

@@ -20,8 +20,7 @@ impl Site {
             let has_answered = async |site: &Self| {
                 (site.is_alive(machine).await || !site.is_running(machine)).then_some(())
             };
-            self.until(&format!("machine {machine} to answer"), has_answered)
-                .await;
+            self.until(&format!("machine {machine} to answer"), has_answered).await;
         }
     }
 
@@ -42,12 +41,8 @@ impl Site {
 
     pub(super) async fn await_booking(&self, what: &str) {
         let since = Instant::now();
-        let books = async |site: &Self| {
-            site.judge
-                .lock()
-                .booking_since(since)
-                .take(&site.production)
-        };
+        let books =
+            async |site: &Self| site.judge.lock().booking_since(since).take(&site.production);
         self.until(what, books).await;
     }
 
@@ -58,13 +53,8 @@ impl Site {
                 site.member_view(machine).await?;
             }
             let view = site.member_view(1).await?;
-            let voters = view["nodes"]
-                .as_array()?
-                .iter()
-                .map(|node| node["voter"] == true);
-            voters
-                .eq([true; 3])
-                .then(|| site.ask(1, "cluster status --check").ok())?
+            let voters = view["nodes"].as_array()?.iter().map(|node| node["voter"] == true);
+            voters.eq([true; 3]).then(|| site.ask(1, "cluster status --check").ok())?
         };
         self.until("a healthy cluster of three", is_whole).await;
         self.await_booking("the healthy cluster to book").await;
@@ -93,11 +83,7 @@ impl Site {
         for machine in MACHINES.into_iter().filter(|it| *it != member) {
             let is_ours = self.judge.lock().cluster_at(machine).as_ref() == Some(&self.production);
             let hope = if is_ours { HOPE } else { Duration::ZERO };
-            if self
-                .within(hope, async |site| site.member_view(machine).await)
-                .await
-                .is_none()
-            {
+            if self.within(hope, async |site| site.member_view(machine).await).await.is_none() {
                 self.stop(machine);
                 outsiders.push(machine);
             }
@@ -113,17 +99,13 @@ impl Site {
     async fn choose_cluster(&mut self) -> u64 {
         loop {
             let since = Instant::now();
-            let booking = self.within(HOPE, async |site| {
-                site.judge.lock().booking_since(since).pop_first()
-            });
+            let booking =
+                self.within(HOPE, async |site| site.judge.lock().booking_since(since).pop_first());
             let Some(cluster) = booking.await else {
                 self.note("    no cluster books");
                 MACHINES.into_iter().for_each(|machine| self.stop(machine));
                 MACHINES.into_iter().for_each(|machine| self.wipe(machine));
-                assert!(
-                    self.restore(1, &self.archive_folder()),
-                    "the last resort was refused"
-                );
+                assert!(self.restore(1, &self.archive_folder()), "the last resort was refused");
                 self.start(1).await;
                 let since = Instant::now();
                 self.until("the restored cluster to book", async |site| {
@@ -158,11 +140,8 @@ impl Site {
             let token = self.token(member);
             self.must(machine, &format!("rejoin {token}"));
         } else {
-            let view = self
-                .until("a member's view", async |site| {
-                    site.member_view(member).await
-                })
-                .await;
+            let view =
+                self.until("a member's view", async |site| site.member_view(member).await).await;
             let mut nodes = view["nodes"].as_array().expect("members").iter();
             if let Some(old) = nodes.find(|node| node["http"] == *self.address(machine)) {
                 self.must(
@@ -173,10 +152,7 @@ impl Site {
             self.join(machine, member);
         }
         self.start(machine).await;
-        self.until("the new member to serve", async |site| {
-            site.member_view(machine).await
-        })
-        .await;
+        self.until("the new member to serve", async |site| site.member_view(machine).await).await;
     }
 
     /// The production cluster has every booking that it owes, and no desk twice.
@@ -185,9 +161,8 @@ impl Site {
         let (mut cells, mut cursor) = (BTreeMap::new(), String::new());
         loop {
             let path = format!("/admin/bookings?limit=100{cursor}");
-            let page = self
-                .until("the bookings", async |site| site.client(1).get(&path).await)
-                .await;
+            let page =
+                self.until("the bookings", async |site| site.client(1).get(&path).await).await;
             for booking in page["items"].as_array().expect("items") {
                 let other = cells.insert(cell(booking), text(&booking["id"]));
                 assert_eq!(other, None, "a desk is booked twice: {booking}");

@@ -107,8 +107,7 @@ impl Site {
                 is_idle: Arc::default(),
             };
             site.clients.push(client.clone());
-            site.load
-                .spawn(client.keep_booking(Arc::clone(&site.judge), site.began, first_hour));
+            site.load.spawn(client.keep_booking(Arc::clone(&site.judge), site.began, first_hour));
         }
         site.set_clock(CLONE, 0);
         site.init(1);
@@ -139,9 +138,7 @@ impl Site {
 
     /// A file in a machine's folder.
     pub(super) fn file(&self, machine: u64, name: &str) -> PathBuf {
-        self.path(&format!("machine-{machine}/{name}"))
-            .components()
-            .collect()
+        self.path(&format!("machine-{machine}/{name}")).components().collect()
     }
 
     pub(super) fn client(&self, machine: u64) -> &Client {
@@ -160,10 +157,7 @@ impl Site {
 
     fn command(&self, machine: u64, line: &str) -> Command {
         let mut command = Command::new(&self.binary);
-        command
-            .args(line.split(' '))
-            .current_dir(self.path(""))
-            .env_clear();
+        command.args(line.split(' ')).current_dir(self.path("")).env_clear();
         command.env("MESTO_CONFIG", self.file(machine, "cluster.toml"));
         command
     }
@@ -172,31 +166,19 @@ impl Site {
     pub(super) fn ask(&self, machine: u64, line: &str) -> Result<String, String> {
         let output = self.command(machine, line).output().expect("mesto runs");
         let said = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
-        assert!(
-            matches!(output.status.code(), Some(0..=2)),
-            "`mesto {line}` crashed: {said}"
-        );
-        if output.status.success() {
-            Ok(said)
-        } else {
-            Err(said)
-        }
+        assert!(matches!(output.status.code(), Some(0..=2)), "`mesto {line}` crashed: {said}");
+        if output.status.success() { Ok(said) } else { Err(said) }
     }
 
     /// The same, recorded as a step.
     pub(super) fn mesto(&mut self, machine: u64, line: &str) -> Result<String, String> {
         let result = self.ask(machine, line);
-        let shown: Vec<_> = line
-            .split(' ')
-            .map(|it| if it.len() > 60 { "TOKEN" } else { it })
-            .collect();
+        let shown: Vec<_> =
+            line.split(' ').map(|it| if it.len() > 60 { "TOKEN" } else { it }).collect();
         self.note(format!("    {machine}$ mesto {}", shown.join(" ")));
         if let Err(said) = &result {
             let (_, cause) = said.split_once("error: ").unwrap_or(("", said));
-            self.note(format!(
-                "       {}",
-                cause.lines().next().unwrap_or_default()
-            ));
+            self.note(format!("       {}", cause.lines().next().unwrap_or_default()));
         }
         result
     }
@@ -211,10 +193,7 @@ impl Site {
     fn install(&mut self, machine: u64, verb: &str) -> String {
         remove(&self.file(machine, ""));
         let (http, peer) = self.nodes.addresses(machine);
-        self.must(
-            machine,
-            &format!("{verb} --dir machine-{machine} --http {http} --peer {peer}"),
-        );
+        self.must(machine, &format!("{verb} --dir machine-{machine} --http {http} --peer {peer}"));
         let config =
             fs::read_to_string(self.file(machine, "cluster.toml")).expect("it was written");
         self.old_configs.push((machine, config.clone()));
@@ -273,8 +252,7 @@ impl Site {
         self.note(format!("    {machine}$ mesto serve"));
         let mut command = self.command(machine, "serve");
         self.add_auto_join(machine, &mut command);
-        self.faketime
-            .preload(&mut command, &self.clock_file(machine));
+        self.faketime.preload(&mut command, &self.clock_file(machine));
         self.nodes.spawn_as(machine, command);
     }
 

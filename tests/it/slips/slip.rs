@@ -42,10 +42,7 @@ impl Site {
             Kind::ClusterInit => {
                 self.restart(machines, Self::wipe).await;
                 self.await_processes().await;
-                let line = format!(
-                    "cluster init --timeout-s 5 --server {}",
-                    self.address(first)
-                );
+                let line = format!("cluster init --timeout-s 5 --server {}", self.address(first));
                 let _ = self.mesto(first, &line);
             }
             Kind::Init => self.restart(machines, Self::init).await,
@@ -58,10 +55,7 @@ impl Site {
                     return false;
                 }
                 let put_back = |site: &mut Self, machine| {
-                    copy(
-                        &site.path(&format!("old-{machine}")),
-                        &site.file(machine, ""),
-                    );
+                    copy(&site.path(&format!("old-{machine}")), &site.file(machine, ""));
                 };
                 self.restart(machines, put_back).await;
             }
@@ -118,10 +112,7 @@ impl Site {
             MACHINES.into_iter().for_each(|machine| self.stop(machine));
             if was_whole {
                 for machine in MACHINES {
-                    copy(
-                        &self.file(machine, ""),
-                        &self.path(&format!("old-{machine}")),
-                    );
+                    copy(&self.file(machine, ""), &self.path(&format!("old-{machine}")));
                 }
                 self.old_disks = Some((self.production.clone(), Instant::now()));
             }
@@ -195,13 +186,9 @@ impl Site {
 
     fn record_origin(&mut self, printed: &str, parent: &str) {
         let cluster = after(printed, "new cluster  ");
-        let index = after(printed, "everything up to index")
-            .parse()
-            .expect("an index");
+        let index = after(printed, "everything up to index").parse().expect("an index");
         self.note(format!("       {cluster} is {parent} up to index {index}"));
-        self.judge
-            .lock()
-            .restored(cluster.to_owned(), parent.to_owned(), index);
+        self.judge.lock().restored(cluster.to_owned(), parent.to_owned(), index);
     }
 
     /// Asks for the machine to lead, because the leader stamps entries and writes the archive.
@@ -209,23 +196,16 @@ impl Site {
         if let Some(view) = self.client(machine).get("/cluster").await {
             let _ = self.mesto(
                 machine,
-                &format!(
-                    "cluster transfer-leader --timeout-s 5 --to {}",
-                    view["node"]
-                ),
+                &format!("cluster transfer-leader --timeout-s 5 --to {}", view["node"]),
             );
         }
     }
 
     async fn step_clocks(&mut self, machines: &[u64], days: i32) {
         self.promote(machines[0]).await;
-        machines
-            .iter()
-            .for_each(|machine| self.set_clock(*machine, days));
+        machines.iter().for_each(|machine| self.set_clock(*machine, days));
         self.wait(WHILE).await;
-        machines
-            .iter()
-            .for_each(|machine| self.set_clock(*machine, 0));
+        machines.iter().for_each(|machine| self.set_clock(*machine, 0));
         self.await_whole().await;
     }
 

@@ -50,10 +50,7 @@ impl Site {
     pub(super) async fn swap_volumes(&mut self, machines: &[u64]) {
         let owners = machines.iter().cycle().skip(1);
         let misplace = |(machine, owner): (&u64, &u64)| {
-            (
-                self.volume(*owner),
-                self.file(*machine, &format!("data-{owner}")),
-            )
+            (self.volume(*owner), self.file(*machine, &format!("data-{owner}")))
         };
         let moves: Vec<_> = machines.iter().zip(owners).map(misplace).collect();
 
@@ -69,14 +66,10 @@ impl Site {
         }
 
         let all_wait = async |site: &Self| {
-            let waiting = site
-                .doctor(machines[0])
-                .matches("its volume holds the data of")
-                .count();
+            let waiting = site.doctor(machines[0]).matches("its volume holds the data of").count();
             (waiting == machines.len()).then_some(())
         };
-        self.until("the doctor to name each wrong volume", all_wait)
-            .await;
+        self.until("the doctor to name each wrong volume", all_wait).await;
         self.wait(WHILE).await;
 
         machines.iter().for_each(|machine| self.stop(*machine));
@@ -121,8 +114,7 @@ impl Site {
 
     fn has_auto_joined(&self, machine: u64) -> bool {
         let log = fs::read_to_string(self.path(&format!("node-{machine}.log")));
-        log.expect("our own file")
-            .contains("this node has joined its cluster")
+        log.expect("our own file").contains("this node has joined its cluster")
     }
 
     /// Where a machine's volume is while it is not mounted.

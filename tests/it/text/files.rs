@@ -33,8 +33,7 @@ fn named(document: &str, name: &[u8]) -> Vec<u8> {
 
 async fn upload(app: &Fixture, kind: &str, body: &[u8]) -> Response {
     let call = put(SPACE).token(OPERATOR).bare_body(body);
-    app.send(call.header("content-type", &format!("application/{kind}")))
-        .await
+    app.send(call.header("content-type", &format!("application/{kind}"))).await
 }
 
 #[tokio::test]
@@ -88,10 +87,9 @@ async fn a_mistake_in_toml_names_its_line() {
 async fn a_document_from_a_word_processor_names_the_character_at_fault() {
     let app = Fixture::new();
     for (kind, document) in [("json", &*format!("{:#}", nevsky())), ("toml", TOML)] {
-        for (typed, hint) in [
-            ("“Nevsky”", "straight quotes"),
-            ("\u{a0}\"Nevsky\"", "no-break space"),
-        ] {
+        for (typed, hint) in
+            [("“Nevsky”", "straight quotes"), ("\u{a0}\"Nevsky\"", "no-break space")]
+        {
             let body = document.replace("\"Nevsky\"", typed);
             let response = upload(&app, kind, body.as_bytes()).await;
             assert!(response.text.contains(hint), "{}", response.text);

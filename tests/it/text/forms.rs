@@ -18,11 +18,7 @@ async fn invalid_value_is_refused_with_the_accepted_form() {
         ("rules/hours_per_week", "100000", "from 0 to 65"),
         ("rules/open_bookings_per_user", "-1", "from 0 to 65"),
         ("rules/days_ahead", "1.5", "from 0 to 366"),
-        (
-            "rules/buffer_minutes",
-            "99999999999999999999999",
-            "from 0 to 1",
-        ),
+        ("rules/buffer_minutes", "99999999999999999999999", "from 0 to 1"),
         ("rules/check_in/opens_minutes_before", "10", "release time"),
         ("slot_minutes", "5", "from 15 to 1"),
         ("name", &long, "at most 60 characters"),
@@ -55,9 +51,7 @@ async fn invalid_value_is_refused_with_the_accepted_form() {
     assert_eq!(root.submit(&list).await.status, 303);
 
     let letters = root.open("/profile").await.form("/profile/letters");
-    let page = root
-        .submit(&letters.fill("reminder_minutes", "99999"))
-        .await;
+    let page = root.submit(&letters.fill("reminder_minutes", "99999")).await;
     assert_eq!(page.status, 422);
 }
 

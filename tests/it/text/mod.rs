@@ -29,10 +29,7 @@ fn succeeded(response: Response) -> Value {
 fn refused_at(response: &Response, pointer: &str, code: &str, words: &str) {
     response.is_problem(422, "invalid_fields");
     let error = &response.body["errors"][0];
-    assert_eq!(
-        (&error["pointer"], &error["code"]),
-        (&pointer.into(), &code.into())
-    );
+    assert_eq!((&error["pointer"], &error["code"]), (&pointer.into(), &code.into()));
     let detail = error["detail"].as_str().expect("a detail");
     assert!(detail.contains(words), "{detail}");
 }

@@ -35,12 +35,7 @@ async fn store_hall(app: &Fixture, name: &str, labels: &[&str]) {
     let desk = |label: &&str| FloorDesk::new(label.parse().expect("a label"), Point { x: 5, y: 5 });
     let hall = HallDraft {
         name: name.parse().expect("a name"),
-        plan: Plan {
-            width: 100,
-            height: 100,
-            walls: Vec::new(),
-            labels: Vec::new(),
-        },
+        plan: Plan { width: 100, height: 100, walls: Vec::new(), labels: Vec::new() },
         zones: Vec::new(),
     };
     let desks = labels.iter().map(desk).collect();
@@ -205,11 +200,6 @@ async fn features_and_time_zones_are_taken_as_written_or_name_their_form() {
     ] {
         let mut document = nevsky();
         *document.pointer_mut(pointer).expect("a field") = typed.into();
-        refused_at(
-            &send(&app, put(SPACE), &document).await,
-            pointer,
-            code,
-            form,
-        );
+        refused_at(&send(&app, put(SPACE), &document).await, pointer, code, form);
     }
 }

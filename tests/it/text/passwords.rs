@@ -39,10 +39,7 @@ async fn a_password_signs_in_composed_and_decomposed() {
 
 #[tokio::test]
 async fn all_spellings_share_one_limit_of_failed_sign_ins() {
-    let app = Fixture::with(Limits {
-        failed_sign_ins_per_account: 2,
-        ..Limits::default()
-    });
+    let app = Fixture::with(Limits { failed_sign_ins_per_account: 2, ..Limits::default() });
     app.register("ivan@пример.рф").await;
     for email in ["ivan@xn--e1afmkfd.xn--p1ai", "Ivan <ivan@пример.рф>"] {
         assert_eq!(with(&app, "sessions", email, MIXED).await.status, 401);
@@ -57,13 +54,8 @@ async fn a_new_cluster_refuses_common_passwords_until_told_otherwise() {
     let first = with(&app, "users", "anna@example.com", "password").await;
     refused_at(&first, "/password", "too_common", "common");
     let anna = app.member("anna@example.com").await;
-    for common in [
-        "12345678",
-        "pAsSwOrD",
-        "password ",
-        "яяяяяяяяя",
-        "ｐａｓｓｗｏｒｄ",
-    ] {
+    for common in ["12345678", "pAsSwOrD", "password ", "яяяяяяяяя", "ｐａｓｓｗｏｒｄ"]
+    {
         let response = with(&app, "users", "boris@example.com", common).await;
         refused_at(&response, "/password", "too_common", "common");
     }
@@ -73,8 +65,7 @@ async fn a_new_cluster_refuses_common_passwords_until_told_otherwise() {
     refused_at(&refused, "/new_password", "too_common", "common");
 
     let forgot = json!({"email": "anna@example.com"});
-    app.send(post("/api/v1/password-resets").json(&forgot))
-        .await;
+    app.send(post("/api/v1/password-resets").json(&forgot)).await;
     let (_, token) = app.take_email().expect("an email");
     let reset = json!({"token": token, "password": "12345678"});
     let reset = post("/api/v1/password-resets/confirm").json(&reset);

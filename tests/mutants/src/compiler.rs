@@ -76,9 +76,7 @@ impl Compiler {
     /// For the copy in `tree` of the workspace in `root`.
     pub(crate) fn new(tree: &Path, root: &Path, package: &str) -> anyhow::Result<Compiler> {
         let mut metadata = Command::new("cargo");
-        metadata
-            .args(["metadata", "--no-deps", "--format-version", "1"])
-            .current_dir(tree);
+        metadata.args(["metadata", "--no-deps", "--format-version", "1"]).current_dir(tree);
         let Metadata { packages } = serde_json::from_slice(&printed(&mut metadata)?)?;
         let chosen = packages.iter().position(|it| it.name == package);
         Ok(Compiler {
@@ -121,12 +119,7 @@ impl Compiler {
         for message in messages(&checked.stdout)? {
             let message = &message["message"];
             if message["level"] == "error" {
-                let text = || {
-                    message["rendered"]
-                        .as_str()
-                        .unwrap_or("an error")
-                        .to_owned()
-                };
+                let text = || message["rendered"].as_str().unwrap_or("an error").to_owned();
                 refused.insert(self.culprit(message)?.with_context(text)?);
             }
         }
@@ -159,13 +152,7 @@ impl Compiler {
             let own = text[from..to].find(SWITCH);
             text[..own.map_or(from, |at| from + at + SWITCH.len())].rfind(SWITCH)
         };
-        let number = |switch| {
-            text[switch + SWITCH.len()..]
-                .split(')')
-                .next()?
-                .parse()
-                .ok()
-        };
+        let number = |switch| text[switch + SWITCH.len()..].split(')').next()?.parse().ok();
         Ok(switch.and_then(number))
     }
 
@@ -214,8 +201,6 @@ impl Compiler {
 
 fn messages(printed: &[u8]) -> anyhow::Result<Vec<Value>> {
     let lines = printed.split(|byte| *byte == b'\n');
-    let messages = lines
-        .filter(|line| !line.is_empty())
-        .map(serde_json::from_slice);
+    let messages = lines.filter(|line| !line.is_empty()).map(serde_json::from_slice);
     Ok(messages.collect::<Result<_, _>>()?)
 }

@@ -41,11 +41,7 @@ impl Copy {
             if more.is_empty() {
                 let is_in = |it: &u32| !refused.contains(it) && !left_out.contains(it);
                 let compiled = mutants.iter().map(|it| it.number).filter(is_in);
-                return Ok(Copy {
-                    compiler,
-                    compiled: compiled.collect(),
-                    left_out,
-                });
+                return Ok(Copy { compiler, compiled: compiled.collect(), left_out });
             }
             ensure!(
                 !more.is_subset(&refused),

@@ -51,11 +51,7 @@ fn options() -> anyhow::Result<Options> {
         alone: false,
     };
     while let Some(word) = words.next() {
-        let mut value = || {
-            words
-                .next()
-                .with_context(|| format!("{word} needs a value"))
-        };
+        let mut value = || words.next().with_context(|| format!("{word} needs a value"));
         match word.as_str() {
             "--file" => options.files.push(value()?),
             "--skip" => options.skipped.push(value()?),
@@ -101,9 +97,7 @@ fn run(options: &Options) -> anyhow::Result<bool> {
     let chosen: Vec<&Mutant> = all.iter().filter(is_chosen).collect();
     let numbers = chosen.iter().map(|it| it.number);
     let mut left: Vec<u32> = numbers.filter(|it| copy.compiled.contains(it)).collect();
-    let without = chosen
-        .iter()
-        .filter(|it| copy.left_out.contains(&it.number));
+    let without = chosen.iter().filter(|it| copy.left_out.contains(&it.number));
     let without = without.count();
     println!(
         "{} mutants: {} do not compile, {without} have no switch",

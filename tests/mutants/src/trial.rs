@@ -100,9 +100,7 @@ impl<'a> Tests<'a> {
             let mut ends = workers.into_iter().map(thread::ScopedJoinHandle::join);
             ends.try_for_each(|end| end.map_err(|_| anyhow!("a worker panicked"))?)
         })?;
-        Ok(verdicts
-            .into_inner()
-            .unwrap_or_else(PoisonError::into_inner))
+        Ok(verdicts.into_inner().unwrap_or_else(PoisonError::into_inner))
     }
 
     fn try_one(&self, mutant: u32) -> anyhow::Result<Verdict> {
@@ -113,9 +111,7 @@ impl<'a> Tests<'a> {
         for together in reach.chunk_by(is_together) {
             let takes = together[together.len() - 1].takes;
             let mut tests = command(together[0].binary);
-            tests
-                .args(together.iter().map(|test| &test.name))
-                .env("MUTANT", mutant.to_string());
+            tests.args(together.iter().map(|test| &test.name)).env("MUTANT", mutant.to_string());
             verdict = match run(&mut tests, PATIENCE + takes * TIMES)? {
                 End::Passed => Verdict::Survived,
                 End::Failed => return Ok(Verdict::Caught),

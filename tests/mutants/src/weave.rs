@@ -32,12 +32,7 @@ pub(crate) fn weave(source: &str, mutants: &[&Mutant]) -> anyhow::Result<Woven> 
         let place = offset(source, mutant.span.start);
         at.entry((place, mutant.genre)).or_default().push(mutant);
     }
-    let mut weaver = Weaver {
-        source,
-        at,
-        constants: 0,
-        edits: Vec::new(),
-    };
+    let mut weaver = Weaver { source, at, constants: 0, edits: Vec::new() };
     weaver.visit_file(&file);
     let Weaver { at, mut edits, .. } = weaver;
     edits.sort_by_key(|edit| (edit.from, edit.from != edit.to, Reverse(edit.to)));

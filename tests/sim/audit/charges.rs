@@ -47,10 +47,8 @@ impl Charges {
         match key[0] {
             TEAM => self.teams.push(codec::decode(value)?),
             MEMBER_OF_TEAM => {
-                self.members.insert((
-                    TeamId::from_number(number(1)),
-                    UserId::from_number(number(9)),
-                ));
+                self.members
+                    .insert((TeamId::from_number(number(1)), UserId::from_number(number(9))));
             }
             TEAM_INVITATION => self.invitations.push(codec::decode(value)?),
             PASS => self.passes.push(codec::decode(value)?),
@@ -81,21 +79,9 @@ impl Charges {
         }
         let mut sums = self.recount();
         for pass in &self.passes {
-            let key = (
-                AllowanceKey::of(Source::Pass(pass.id), &pass.allowance),
-                Cover::Included,
-            );
-            let used: u32 = sums
-                .iter()
-                .filter(|(it, _)| (it.1, it.2) == key)
-                .map(|it| it.1)
-                .sum();
-            if pass.used != used
-                || pass
-                    .allowance
-                    .quantity()
-                    .is_some_and(|amount| used > amount)
-            {
+            let key = (AllowanceKey::of(Source::Pass(pass.id), &pass.allowance), Cover::Included);
+            let used: u32 = sums.iter().filter(|(it, _)| (it.1, it.2) == key).map(|it| it.1).sum();
+            if pass.used != used || pass.allowance.quantity().is_some_and(|amount| used > amount) {
                 return Err(format!("{used} is charged to {pass:?}"));
             }
         }
@@ -106,19 +92,9 @@ impl Charges {
         // No simulated team changes its allowances after a member has left, or after the month of its bookings.
         for team in &self.teams {
             for allowance in &team.allowances {
-                let key = (
-                    AllowanceKey::of(Source::Team(team.id), allowance),
-                    Cover::Included,
-                );
-                let most = sums
-                    .iter()
-                    .filter(|(it, _)| (it.1, it.2) == key)
-                    .map(|it| *it.1)
-                    .max();
-                if allowance
-                    .quantity()
-                    .is_some_and(|amount| most > Some(amount))
-                {
+                let key = (AllowanceKey::of(Source::Team(team.id), allowance), Cover::Included);
+                let most = sums.iter().filter(|(it, _)| (it.1, it.2) == key).map(|it| *it.1).max();
+                if allowance.quantity().is_some_and(|amount| most > Some(amount)) {
                     return Err(format!("{} includes more than its amount", team.id));
                 }
             }
@@ -158,10 +134,7 @@ impl Charges {
             .iter()
             .map(|it| (it.expires_at.as_ms(), INVITATION_EXPIRES, it.id.number()));
         let stored = timers.iter().filter(|(_, kind, _)| TIMERS.contains(kind));
-        if BTreeSet::from_iter(plans.chain(teams).chain(invitations))
-            .iter()
-            .eq(stored)
-        {
+        if BTreeSet::from_iter(plans.chain(teams).chain(invitations)).iter().eq(stored) {
             return Ok(());
         }
         Err("the timers are not what next plans and invitations ask for".to_owned())

@@ -73,19 +73,13 @@ impl ConfigModel {
 
     /// A state that has applied the whole log holds what the changes come to.
     pub(crate) fn check_stored(&self, store: &dyn Store) -> Result<(), String> {
-        if let Some(mark) = self
-            .applied
-            .iter()
-            .find(|mark| self.refused.contains(*mark))
-        {
+        if let Some(mark) = self.applied.iter().find(|mark| self.refused.contains(*mark)) {
             return Err(format!("{mark} was refused, and applied all the same"));
         }
         let stored = query::cluster_config(store);
         let values = stored.values.iter().map(|(key, value)| (key, &value.json));
         if stored.version as usize != self.applied.len() || !values.eq(&self.values) {
-            return Err(format!(
-                "the state has {stored:?}, and the log comes to {self:?}"
-            ));
+            return Err(format!("the state has {stored:?}, and the log comes to {self:?}"));
         }
         Ok(())
     }

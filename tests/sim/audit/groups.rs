@@ -34,13 +34,7 @@ impl GroupsAndSeries {
         }
         let groups = self.groups.values().map(|group| {
             let number = group.id.number();
-            (
-                group.id.to_string(),
-                number,
-                group.size,
-                group.created_at,
-                Vec::new(),
-            )
+            (group.id.to_string(), number, group.size, group.created_at, Vec::new())
         });
         let series = self.series.values().map(|series| {
             let number = series.id.number();
@@ -60,16 +54,9 @@ impl GroupsAndSeries {
                 .chain(added.iter().map(|it| it.number()))
                 .collect();
             if ids != due {
-                return Err(format!(
-                    "of {name} there are {} of {size} bookings",
-                    ids.len()
-                ));
+                return Err(format!("of {name} there are {} of {size} bookings", ids.len()));
             }
-            if parts
-                .iter()
-                .take(size.into())
-                .any(|booking| booking.created_at != created_at)
-            {
+            if parts.iter().take(size.into()).any(|booking| booking.created_at != created_at) {
                 return Err(format!("{name} was not made at one moment"));
             }
         }
@@ -87,17 +74,12 @@ impl GroupsAndSeries {
         let size = |name: &str| {
             let group = name.parse().ok().and_then(|id| self.groups.get(&id));
             let series = name.parse().ok().and_then(|id| self.series.get(&id));
-            group
-                .map(|group| group.size)
-                .or(series.map(|series| series.size))
+            group.map(|group| group.size).or(series.map(|series| series.size))
         };
         for booked in groups_and_series {
             let stored = size(&booked.id).map(usize::from);
             if stored != Some(booked.bookings.len()) {
-                return Err(format!(
-                    "{} was acknowledged and is not there whole",
-                    booked.id
-                ));
+                return Err(format!("{} was acknowledged and is not there whole", booked.id));
             }
         }
         Ok(())

@@ -25,9 +25,8 @@ pub(crate) struct Guests {
 
 impl Guests {
     pub(crate) fn check(&self, bookings: &BTreeMap<BookingId, Booking>) -> Result<(), String> {
-        let active = bookings
-            .values()
-            .filter(|it| it.is_guest() && !it.has_no_host() && it.is_active());
+        let active =
+            bookings.values().filter(|it| it.is_guest() && !it.has_no_host() && it.is_active());
         let row = |it: &Booking| [it.user.number(), it.interval.ends().as_ms(), it.id.number()];
         if active.map(row).collect::<BTreeSet<_>>() != self.of_hosts {
             return Err("the hosts' lists are not what the bookings say".to_owned());

@@ -23,10 +23,7 @@ pub(super) fn check(
     }
     for (user, mut own) in expected {
         own.sort_by_key(|it| (it.interval.starts(), it.id));
-        let filter = BookingFilter {
-            user: Some(user),
-            ..BookingFilter::default()
-        };
+        let filter = BookingFilter { user: Some(user), ..BookingFilter::default() };
         let (mut listed, mut past) = (Vec::new(), None);
         loop {
             let page = query::history(store, &filter, Order::Ascending, past, PAGE_BOOKINGS, now);
@@ -51,15 +48,11 @@ pub(super) fn check_marks(
 ) -> Result<(), String> {
     let is_reviewed =
         |it: &Booking| query::is_history_indexed(store) && query::review(store, it.space).is_none();
-    let upcoming = bookings
-        .values()
-        .filter(|it| it.is_active() && it.interval.starts() > now);
+    let upcoming = bookings.values().filter(|it| it.is_active() && it.interval.starts() > now);
     for booking in upcoming.filter(|it| is_reviewed(it)) {
         let is_marked = booking.unavailable.0 == Some(Unavailable::OutOfService);
         if query::desk(store, booking.desk).is_some_and(|it| it.active == is_marked) {
-            return Err(format!(
-                "{booking:?} does not say whether its desk is in service"
-            ));
+            return Err(format!("{booking:?} does not say whether its desk is in service"));
         }
     }
     Ok(())

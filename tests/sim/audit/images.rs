@@ -46,12 +46,7 @@ impl Images {
                 }
             }
         }
-        if !timers
-            .0
-            .iter()
-            .filter(|(_, kind, _)| *kind == IMAGE_EXPIRES)
-            .eq(&wanted)
-        {
+        if !timers.0.iter().filter(|(_, kind, _)| *kind == IMAGE_EXPIRES).eq(&wanted) {
             return Err("the timers are not what the images ask for".to_owned());
         }
         Ok(())

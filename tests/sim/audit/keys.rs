@@ -20,9 +20,7 @@ pub(super) fn check(
             return Err(format!("{place:?} cannot be unwrapped"));
         }
         if is_finished && value.data_key() != active {
-            return Err(format!(
-                "{place:?} was left out of the rotation to {active:?}"
-            ));
+            return Err(format!("{place:?} was left out of the rotation to {active:?}"));
         }
     }
     Ok(())

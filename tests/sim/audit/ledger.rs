@@ -49,9 +49,8 @@ impl Ledger {
                 told.imported
             ));
         }
-        let told_and_held = bookings
-            .values()
-            .filter(|booking| booking.is_active() && !untold(booking));
+        let told_and_held =
+            bookings.values().filter(|booking| booking.is_active() && !untold(booking));
         if told_and_held.count() != told.held.len() {
             return Err("the ledger gives up bookings that are held".to_owned());
         }
@@ -82,14 +81,7 @@ impl Ledger {
     /// A change of a running booking leaves no gap: the time before its new start is booked at the old desk by the next record.
     fn check_used_time_stays(&self) -> Result<(), String> {
         for (at, Record { event, .. }) in self.records.iter().enumerate() {
-            let EventKind::Moved {
-                booking,
-                from_desk,
-                from,
-                to,
-                ..
-            } = event.kind
-            else {
+            let EventKind::Moved { booking, from_desk, from, to, .. } = event.kind else {
                 continue;
             };
             if from.starts() > event.at {
@@ -100,10 +92,7 @@ impl Ledger {
                 matches!(next, Some(EventKind::Booked { desk, interval, .. }) if (*desk, *interval) == (from_desk, used))
             });
             if !is_kept || !to.contains(event.at) {
-                return Err(format!(
-                    "at {} {booking} lost time that was used",
-                    event.index
-                ));
+                return Err(format!("at {} {booking} lost time that was used", event.index));
             }
         }
         Ok(())
@@ -114,20 +103,11 @@ impl Ledger {
         for record in &self.records {
             told.check_left_alone(&record.event)?;
             match record.event.kind {
-                EventKind::Booked {
-                    booking,
-                    desk,
-                    interval,
-                } => {
+                EventKind::Booked { booking, desk, interval } => {
                     told.ever.insert(booking);
                     told.held.insert(booking, (desk, interval));
                 }
-                EventKind::Moved {
-                    booking,
-                    to_desk,
-                    to,
-                    ..
-                } if told.ever.contains(&booking) => {
+                EventKind::Moved { booking, to_desk, to, .. } if told.ever.contains(&booking) => {
                     told.held.insert(booking, (to_desk, to));
                 }
                 EventKind::Cancelled { booking, .. } | EventKind::NoShow { booking, .. } => {

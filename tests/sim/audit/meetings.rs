@@ -52,9 +52,7 @@ impl Meetings {
     pub(super) fn take(&mut self, key: &[u8], value: &[u8]) -> Result<(), codec::DecodeError> {
         let id = || u64::from_be_bytes(key[1..9].try_into().unwrap_or_default());
         match key[0] {
-            ATTENDEE => self
-                .attendees
-                .push((BookingId::from_number(id()), codec::decode(value)?)),
+            ATTENDEE => self.attendees.push((BookingId::from_number(id()), codec::decode(value)?)),
             VISITOR => self.visitors.push(codec::decode(value)?),
             DEVICE => self.devices.push(codec::decode(value)?),
             STAFF => self.staff.push(UserId::from_number(id())),
@@ -96,17 +94,11 @@ impl Meetings {
         }
         for (booking, attendee) in &self.attendees {
             if let Some(user) = attendee.user {
-                add(
-                    BOOKING_OF_ATTENDEE,
-                    &[&bytes(user.number()), &bytes(booking.number())],
-                );
+                add(BOOKING_OF_ATTENDEE, &[&bytes(user.number()), &bytes(booking.number())]);
             } else if let Some(address) = &attendee.person.email {
                 add(
                     OUTSIDER,
-                    &[
-                        address.as_str().as_bytes(),
-                        &codec::encode(&(*booking, attendee.number)),
-                    ],
+                    &[address.as_str().as_bytes(), &codec::encode(&(*booking, attendee.number))],
                 );
             }
         }
@@ -126,16 +118,12 @@ impl Meetings {
             }
         }
         if let Some(row) = rows.symmetric_difference(&self.rows).next() {
-            return Err(format!(
-                "records and indexes of meetings differ in {row:02x?}"
-            ));
+            return Err(format!("records and indexes of meetings differ in {row:02x?}"));
         }
         let is_filled =
             self.is_staff_indexed && stored.timers.0.iter().all(|it| it.1 != INDEX_STAFF);
-        let mut staff = stored
-            .users
-            .values()
-            .filter(|it| it.is_active() && it.role != Role::Member);
+        let mut staff =
+            stored.users.values().filter(|it| it.is_active() && it.role != Role::Member);
         match staff.find(|it| is_filled && !self.staff.contains(&it.id)) {
             Some(user) => Err(format!("{} is not in the index of staff", user.id)),
             None => Ok(()),
@@ -209,9 +197,7 @@ fn check_approvals(stored: &Stored, now: Instant) -> Result<(), String> {
             Some(Approval::Approved) | None => true,
         };
         let is_in_the_way = |approved: Booking| {
-            let mut others = stored
-                .active()
-                .filter(|it| it.id != *id && it.desk == approved.desk);
+            let mut others = stored.active().filter(|it| it.id != *id && it.desk == approved.desk);
             others.any(|it| it.interval.overlaps(approved.interval))
         };
         if booking.as_approved().is_some_and(is_in_the_way) {
@@ -219,9 +205,7 @@ fn check_approvals(stored: &Stored, now: Instant) -> Result<(), String> {
         }
         let told = replayed.get(id).copied();
         if !is_possible || told != booking.approval.0 {
-            return Err(format!(
-                "the ledger says {told:?} at {now:?} of {booking:?}"
-            ));
+            return Err(format!("the ledger says {told:?} at {now:?} of {booking:?}"));
         }
     }
     Ok(())

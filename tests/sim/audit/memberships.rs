@@ -40,21 +40,12 @@ pub(crate) fn check(
     for record in records {
         match record.event.kind {
             EventKind::Identity(what) => replay.take(what)?,
-            EventKind::Booked {
-                booking,
-                desk,
-                interval,
-            } => {
+            EventKind::Booked { booking, desk, interval } => {
                 let user = bookings[&booking].user;
                 replay.booked.insert(booking, (user, desk, interval));
                 replay.check_booking(user, desk, interval)?;
             }
-            EventKind::Moved {
-                booking,
-                to_desk,
-                to,
-                ..
-            } => {
+            EventKind::Moved { booking, to_desk, to, .. } => {
                 let user = bookings[&booking].user;
                 let old = replay.booked.insert(booking, (user, to_desk, to));
                 if !old.is_some_and(|(_, desk, from)| desk == to_desk && from.covers(to)) {
@@ -92,21 +83,13 @@ impl Replay {
                 self.assigned.remove(&desk);
             }
             Identity::DeskReleased { desk, interval, .. } => {
-                let (_, released) = self
-                    .assigned
-                    .get_mut(&desk)
-                    .ok_or("nobody's desk is released")?;
+                let (_, released) =
+                    self.assigned.get_mut(&desk).ok_or("nobody's desk is released")?;
                 released.extend(hours(interval));
             }
-            Identity::DeskTakenBack {
-                user,
-                desk,
-                interval,
-            } => {
-                let (_, released) = self
-                    .assigned
-                    .get_mut(&desk)
-                    .ok_or("nobody's desk is taken back")?;
+            Identity::DeskTakenBack { user, desk, interval } => {
+                let (_, released) =
+                    self.assigned.get_mut(&desk).ok_or("nobody's desk is taken back")?;
                 for hour in hours(interval).filter(|hour| released.remove(hour)) {
                     let mut booked = self.booked.values();
                     if booked.any(|it| it.0 != user && it.1 == desk && hours(it.2).contains(&hour))
@@ -125,9 +108,7 @@ impl Replay {
             && *owner != user
             && !hours(interval).all(|hour| released.contains(&hour))
         {
-            return Err(format!(
-                "{user} booked {desk}, which is assigned to {owner}"
-            ));
+            return Err(format!("{user} booked {desk}, which is assigned to {owner}"));
         }
         let own = self.booked.values().filter(|it| it.0 == user);
         let own_ms = || own.map(|it| it.2.length_ms()).sum::<u64>();

@@ -129,23 +129,16 @@ fn follow(event: &Event, before: Option<Stay>, keeps_check_ins: bool) -> Option<
             let stays = before.filter(|it| {
                 keeps_check_ins && it.is_checked_in && (from.overlaps(to) || has_opened)
             });
-            Some(stays.map_or(anew(to, was_held), |stay| Stay {
-                interval: to,
-                ..stay
-            }))
+            Some(stays.map_or(anew(to, was_held), |stay| Stay { interval: to, ..stay }))
         }
         EventKind::Cancelled { .. } | EventKind::NoShow { .. } => None,
         EventKind::HeldFor { .. } => before.map(|stay| anew(stay.interval, true)),
-        EventKind::HoldConfirmed { .. } => before.map(|stay| Stay {
-            since,
-            is_active: false,
-            ..stay
-        }),
-        EventKind::CheckedIn { .. } => before.map(|stay| Stay {
-            is_over: true,
-            is_checked_in: true,
-            ..stay
-        }),
+        EventKind::HoldConfirmed { .. } => {
+            before.map(|stay| Stay { since, is_active: false, ..stay })
+        }
+        EventKind::CheckedIn { .. } => {
+            before.map(|stay| Stay { is_over: true, is_checked_in: true, ..stay })
+        }
         _ => before,
     }
 }

@@ -37,23 +37,16 @@ pub(super) fn check(
             return Err(format!("{} is anonymous too early", booking.id));
         }
     }
-    let groups = stored.groups.values().map(|it| {
-        (
-            it.id.to_string(),
-            it.organiser,
-            it.bookings().collect::<Vec<_>>(),
-        )
-    });
-    let series = stored
-        .series
+    let groups = stored
+        .groups
         .values()
-        .map(|it| (it.id.to_string(), it.user, it.bookings().collect()));
+        .map(|it| (it.id.to_string(), it.organiser, it.bookings().collect::<Vec<_>>()));
+    let series =
+        stored.series.values().map(|it| (it.id.to_string(), it.user, it.bookings().collect()));
     for (name, user, ids) in groups.chain(series) {
         let is_anonymous = |id| bookings.get(id).is_some_and(Booking::is_anonymous);
         if (user == UserId::NOBODY) != ids.iter().all(is_anonymous) {
-            return Err(format!(
-                "{name} and its bookings disagree about being anonymous"
-            ));
+            return Err(format!("{name} and its bookings disagree about being anonymous"));
         }
     }
     Ok(())
@@ -74,15 +67,8 @@ pub(super) fn check_pass(
     }
     let cutoff_ms = due_ms - (1 + u64::from(days)) * DAY_MS;
     let is_old = |it: &&Booking| it.created_at.max(it.interval.ends()).as_ms() <= cutoff_ms;
-    match bookings
-        .values()
-        .filter(is_old)
-        .find(|it| !it.is_anonymous())
-    {
-        Some(booking) => Err(format!(
-            "{} still names its user after {days} days",
-            booking.id
-        )),
+    match bookings.values().filter(is_old).find(|it| !it.is_anonymous()) {
+        Some(booking) => Err(format!("{} still names its user after {days} days", booking.id)),
         None => Ok(()),
     }
 }

@@ -40,20 +40,14 @@ pub(crate) fn check_zone(in_zone: &[&Booking]) -> Result<(), String> {
     }
     for (user, (count, ms)) in booked {
         if count > OPEN_BOOKINGS || ms > HOURS_PER_WEEK * 60 * MINUTE_MS {
-            return Err(format!(
-                "{user} has {count} bookings of {ms} ms in the zone"
-            ));
+            return Err(format!("{user} has {count} bookings of {ms} ms in the zone"));
         }
     }
     Ok(())
 }
 
 fn is_too_close(one: &Booking, other: &Booking) -> bool {
-    let (first, second) = if one.interval < other.interval {
-        (one, other)
-    } else {
-        (other, one)
-    };
+    let (first, second) = if one.interval < other.interval { (one, other) } else { (other, one) };
     let (ends, starts) = (first.interval.ends(), second.interval.starts());
     starts.as_ms() < ends.as_ms() + BUFFER_MINUTES * MINUTE_MS
 }

@@ -63,9 +63,7 @@ impl Timers {
                 }
                 _ => {}
             }
-            if let EventKind::ReminderDue {
-                booking, interval, ..
-            } = event.kind
+            if let EventKind::ReminderDue { booking, interval, .. } = event.kind
                 && interval.starts().as_ms() > now_ms
             {
                 wanted.insert((interval.starts().as_ms(), REMINDED, booking.number()));
@@ -97,13 +95,8 @@ impl Timers {
         }
         // These have audits of their own, or belong to no record.
         let others = [GUEST_EXPIRES, IMAGE_EXPIRES, ANONYMIZE, SWEEP_REPLIES];
-        let others = [
-            &others[..],
-            &charges::TIMERS,
-            &charges::EXPIRIES,
-            &meetings::TIMERS,
-        ]
-        .concat();
+        let others =
+            [&others[..], &charges::TIMERS, &charges::EXPIRIES, &meetings::TIMERS].concat();
         wanted.extend(self.0.iter().filter(|(_, kind, _)| others.contains(kind)));
         if wanted != self.0 {
             let missing = Vec::from_iter(wanted.difference(&self.0));
@@ -141,10 +134,7 @@ fn check_booking(booking: &Booking, came_at_device: bool) -> Result<(), String> 
         // So is one who comes to a display or door, from shortly before the start.
         let entry = booking.interval.starts().minus_ms(EARLY_ENTRY_MS)..booking.interval.ends();
         let is_let_in = |came: &Instant| came_at_device && entry.contains(came);
-        return match came
-            .filter(|came| !is_walk_in(came) && !is_let_in(came))
-            .or(released)
-        {
+        return match came.filter(|came| !is_walk_in(came) && !is_let_in(came)).or(released) {
             Some(_) => Err(format!("nobody asked that somebody comes to {id}")),
             None => Ok(()),
         };

@@ -94,11 +94,8 @@ impl Waits {
             return Ok(());
         }
         let interval = wait.placements.space.interval;
-        let overlapping = || {
-            bookings
-                .values()
-                .filter(|it| it.is_active() && it.interval.overlaps(interval))
-        };
+        let overlapping =
+            || bookings.values().filter(|it| it.is_active() && it.interval.overlaps(interval));
         if overlapping().any(|booking| booking.occupant() == wait.user) {
             return Ok(());
         }
@@ -122,14 +119,10 @@ fn check_held(
 ) -> Result<(), String> {
     let id = wait.id;
     if wait.held.map(|held| held.booking) != told.held.get(&id).copied() {
-        return Err(format!(
-            "what is held for {id} is not what the ledger tells"
-        ));
+        return Err(format!("what is held for {id} is not what the ledger tells"));
     }
     let Some(held) = wait.held else { return Ok(()) };
-    let booking = bookings
-        .get(&held.booking)
-        .filter(|booking| booking.is_active());
+    let booking = bookings.get(&held.booking).filter(|booking| booking.is_active());
     let hold = booking.and_then(|booking| booking.hold);
     if hold.is_some_and(|hold| hold.wait == id && hold.until == held.until) {
         Ok(())
@@ -145,19 +138,10 @@ impl Promoted {
         bookings: &BTreeMap<BookingId, Booking>,
     ) -> Result<(), String> {
         match &record.event.kind {
-            EventKind::Booked {
-                booking,
-                desk,
-                interval,
-            } => {
+            EventKind::Booked { booking, desk, interval } => {
                 self.places.insert(*booking, (*desk, *interval));
             }
-            EventKind::Moved {
-                booking,
-                to_desk,
-                to,
-                ..
-            } => {
+            EventKind::Moved { booking, to_desk, to, .. } => {
                 self.places.insert(*booking, (*to_desk, *to));
             }
             EventKind::Cancelled { booking, .. } | EventKind::NoShow { booking, .. } => {
@@ -168,12 +152,7 @@ impl Promoted {
                     waiting.outdated = true;
                 }
             }
-            EventKind::WaitJoined {
-                wait,
-                user,
-                interval,
-                wanted,
-            } => {
+            EventKind::WaitJoined { wait, user, interval, wanted } => {
                 let waiting = Waiting {
                     user: *user,
                     interval: *interval,
@@ -206,9 +185,7 @@ impl Promoted {
     fn leaves(&mut self, wait: WaitId) -> Result<(), String> {
         self.held.remove(&wait);
         let known = self.waiting.remove(&wait);
-        known
-            .map(|_| ())
-            .ok_or(format!("{wait} leaves a list that it is not on"))
+        known.map(|_| ()).ok_or(format!("{wait} leaves a list that it is not on"))
     }
 
     fn serve(

@@ -71,10 +71,7 @@ impl Client {
 
     pub(super) fn keep_session(&mut self, user: u64, response: &Response) {
         let text = |name: &str| response.body[name].as_str().unwrap_or_default().to_owned();
-        let session = Session {
-            access: text("access_token"),
-            refresh: text("refresh_token"),
-        };
+        let session = Session { access: text("access_token"), refresh: text("refresh_token") };
         self.sessions.insert(user, session);
     }
 
@@ -84,10 +81,7 @@ impl Client {
         let request = Request::new("POST", "/api/v1/users").body(body).key(&key);
         for _ in 0..3 {
             let patience_ms = self.patience_ms();
-            let told = self
-                .clients
-                .ask(self.node, request.clone(), patience_ms)
-                .await;
+            let told = self.clients.ask(self.node, request.clone(), patience_ms).await;
             if let Received::Answer(response) = told {
                 if response.status == 201 {
                     self.clients.count(Event::Registered);
@@ -103,15 +97,11 @@ impl Client {
     pub(super) async fn refresh(&mut self, user: u64, session: &Session) {
         let key = self.key();
         let body = json!({"refresh_token": session.refresh});
-        let request = Request::new("POST", "/api/v1/sessions/refresh")
-            .body(body)
-            .key(&key);
+        let request = Request::new("POST", "/api/v1/sessions/refresh").body(body).key(&key);
         for _ in 0..3 {
             let patience_ms = self.patience_ms();
-            if let Received::Answer(response) = self
-                .clients
-                .ask(self.node, request.clone(), patience_ms)
-                .await
+            if let Received::Answer(response) =
+                self.clients.ask(self.node, request.clone(), patience_ms).await
             {
                 if response.is_success() {
                     self.clients.count(Event::Refreshed);
@@ -152,9 +142,7 @@ impl Client {
         if let Received::Answer(response) = self.clients.ask(self.node, request, PATIENCE_MS).await
         {
             if response.is_success() {
-                self.clients
-                    .shared
-                    .fail("accounts", "a wrong password opened a session");
+                self.clients.shared.fail("accounts", "a wrong password opened a session");
             }
             if response.code() == "bad_credentials" {
                 self.clients.count(Event::WrongPassword);
@@ -184,10 +172,9 @@ impl Client {
         if let Received::Answer(response) = told
             && response.is_success()
         {
-            self.clients.shared.fail(
-                "accounts",
-                format!("node {} let a closed session in", self.node),
-            );
+            self.clients
+                .shared
+                .fail("accounts", format!("node {} let a closed session in", self.node));
         }
     }
 
@@ -207,9 +194,7 @@ impl Client {
         if let Received::Answer(response) = self.clients.ask(self.node, request, PATIENCE_MS).await
             && response.is_success()
         {
-            self.clients
-                .shared
-                .fail("accounts", "a refresh token was good twice");
+            self.clients.shared.fail("accounts", "a refresh token was good twice");
         }
         self.sessions.remove(&user);
     }
@@ -245,17 +230,13 @@ impl Client {
         self.clients.count(Event::PasswordChanged);
         self.switch();
         if self.succeeds(sign_in(old)).await {
-            self.clients
-                .shared
-                .fail("accounts", "an old password opened a session");
+            self.clients.shared.fail("accounts", "an old password opened a session");
         }
         let told = self.clients.ask(self.node, sign_in(new), PATIENCE_MS).await;
         if let Received::Answer(response) = told
             && response.code() == "bad_credentials"
         {
-            self.clients
-                .shared
-                .fail("accounts", "a new password did not open a session");
+            self.clients.shared.fail("accounts", "a new password did not open a session");
         }
     }
 
@@ -286,10 +267,9 @@ impl Client {
             self.clients.count(Event::Renamed);
         }
         if done > 1 {
-            self.clients.shared.fail(
-                "accounts",
-                format!("version {version} of user {user} was changed twice"),
-            );
+            self.clients
+                .shared
+                .fail("accounts", format!("version {version} of user {user} was changed twice"));
         }
     }
 
@@ -310,10 +290,8 @@ impl Client {
     /// Once it is acknowledged that an account is erased, nobody gets in with it.
     pub(super) async fn erase(&mut self) {
         self.keys += 1;
-        let (email, password) = (
-            format!("gone{}-{}@example.com", self.number, self.keys),
-            "a password to forget",
-        );
+        let (email, password) =
+            (format!("gone{}-{}@example.com", self.number, self.keys), "a password to forget");
         let Some(token) = self.own_account(&email, password).await else {
             return;
         };
@@ -328,9 +306,7 @@ impl Client {
         let sign_in = Request::new("POST", "/api/v1/sessions").body(account);
         let me = Request::new("GET", "/api/v1/me").token(&token);
         if self.succeeds(sign_in).await || self.succeeds(me).await {
-            self.clients
-                .shared
-                .fail("accounts", "an erased account let somebody in");
+            self.clients.shared.fail("accounts", "an erased account let somebody in");
         }
     }
 
@@ -338,11 +314,7 @@ impl Client {
     pub(super) async fn import(&mut self) {
         self.keys += 1;
         let email = format!("old{}-{}@example.com", self.number, self.keys);
-        if self
-            .own_account(&email, "a password of old")
-            .await
-            .is_none()
-        {
+        if self.own_account(&email, "a password of old").await.is_none() {
             return;
         }
         let desk = self.rng.pick(&self.clients.desks.lock()).clone();
@@ -356,10 +328,7 @@ impl Client {
             .key(&key);
         let mut answers = Vec::new();
         for _ in 0..2 {
-            let told = self
-                .clients
-                .ask(self.node, request.clone(), PATIENCE_MS)
-                .await;
+            let told = self.clients.ask(self.node, request.clone(), PATIENCE_MS).await;
             if let Received::Answer(response) = told
                 && response.is_success()
             {
@@ -402,9 +371,7 @@ impl Client {
 
     pub(super) fn check_me(&self, user: u64, response: &Response) {
         if response.body["email"] != email(user).as_str() {
-            self.clients
-                .shared
-                .fail("accounts", format!("user {user} was shown another account"));
+            self.clients.shared.fail("accounts", format!("user {user} was shown another account"));
         }
     }
 

@@ -41,10 +41,7 @@ impl Client {
             if !response.is_success() {
                 return;
             }
-            if response.body["cancelled"]
-                .as_u64()
-                .is_some_and(|many| many > 0)
-            {
+            if response.body["cancelled"].as_u64().is_some_and(|many| many > 0) {
                 self.clients.count(Event::BulkCancelled);
             }
             if response.body["more"] != true {
@@ -72,9 +69,7 @@ impl Client {
         members.remove("id");
         members.remove("version");
         for desk in floor["desks"].as_array_mut().into_iter().flatten() {
-            let turned = desk["rotation"]
-                .as_u64()
-                .map_or(0, |degrees| (degrees + 1) % 360);
+            let turned = desk["rotation"].as_u64().map_or(0, |degrees| (degrees + 1) % 360);
             desk["rotation"] = turned.into();
             if desk["zone"].is_null() && self.rng.chance(0.5) {
                 desk["kind"] = (*self.rng.pick(&["desk", "room", "parking"])).into();
@@ -94,10 +89,7 @@ impl Client {
             self.clients.count(Event::Redrawn);
             let next = version.map(|version| version + 1);
             if drawn.body["version"].as_u64() < next {
-                let what = format!(
-                    "a floor that was put is older than {next:?}: {}",
-                    drawn.body
-                );
+                let what = format!("a floor that was put is older than {next:?}: {}", drawn.body);
                 self.clients.shared.fail("redrawing", what);
             }
             if self.rng.chance(OPEN_TWICE) {
@@ -114,10 +106,7 @@ impl Client {
             return;
         };
         if drawn.is_success() {
-            let what = format!(
-                "a floor was put upon a version that was gone: {}",
-                drawn.body
-            );
+            let what = format!("a floor was put upon a version that was gone: {}", drawn.body);
             self.clients.shared.fail("redrawing", what);
         } else if drawn.code() == "version_mismatch" {
             self.clients.count(Event::RedrawnOld);

@@ -41,10 +41,7 @@ impl Client {
         }
         document["halls"].as_array_mut()?.truncate(1);
         change(&mut document);
-        let made = self
-            .order(Request::new("PUT", &path).body(document))
-            .await?
-            .body;
+        let made = self.order(Request::new("PUT", &path).body(document)).await?.body;
         let desks = [0, 1].map(|number| text(&made["halls"][0]["desks"][number], "id"));
         Some(Annex { slug, path, desks })
     }
@@ -89,22 +86,15 @@ impl Client {
         .await;
 
         let role = Request::new("PUT", format!("/api/v1/admin/users/{email}/role"));
-        self.order(role.body(json!({"role": "front_desk", "space": slug})))
-            .await?;
+        self.order(role.body(json!({"role": "front_desk", "space": slug}))).await?;
         let visit =
             json!({"desk": desks[1], "starts_at": instant(next + 1), "guest": {"name": "Guest"}});
-        let visit = text(
-            &self.body_of(post("bookings", visit).token(&token)).await?,
-            "id",
-        );
+        let visit = text(&self.body_of(post("bookings", visit).token(&token)).await?, "id");
         let steps = [
             Request::new("PATCH", format!("/api/v1/bookings/{visit}"))
                 .body(json!({"title": "Visit"})),
             Request::new("POST", format!("/api/v1/bookings/{visit}/arrival")),
-            post(
-                &format!("bookings/{visit}/cancel"),
-                json!({"reason": "Closed"}),
-            ),
+            post(&format!("bookings/{visit}/cancel"), json!({"reason": "Closed"})),
         ];
         for step in steps {
             self.body_of(step.token(&token)).await?;
@@ -112,33 +102,18 @@ impl Client {
 
         // Only the pages have Undo, so the commands are made here.
         let visit = json!({"desk": desks[1], "starts_at": instant(next + 1), "guest": {"name": "Other guest"}});
-        let visit = text(
-            &self.body_of(post("bookings", visit).token(&token)).await?,
-            "id",
-        );
+        let visit = text(&self.body_of(post("bookings", visit).token(&token)).await?, "id");
         self.body_of(
             Request::new("POST", format!("/api/v1/bookings/{visit}/arrival")).token(&token),
         )
         .await?;
         let (since, booking) = (Since, visit.parse().ok()?);
-        self.propose(Command::UndoCheckIn { since, booking })
-            .await?;
-        self.propose(Command::UndoBooking { since, booking })
-            .await?;
+        self.propose(Command::UndoCheckIn { since, booking }).await?;
+        self.propose(Command::UndoBooking { since, booking }).await?;
         let body = json!({"desk": desks[1], "starts_at": instant(next + 1)});
         let made = self.body_of(post("bookings", body).token(&token)).await?;
-        let (booking, maker) = (
-            text(&made, "id").parse().ok()?,
-            text(&made, "user").parse().ok()?,
-        );
-        self.propose_as(
-            Actor::Member(maker),
-            Command::UndoCreation {
-                since: Since,
-                booking,
-            },
-        )
-        .await
+        let (booking, maker) = (text(&made, "id").parse().ok()?, text(&made, "user").parse().ok()?);
+        self.propose_as(Actor::Member(maker), Command::UndoCreation { since: Since, booking }).await
     }
 
     /// Waits for a desk, gives up, waits again across a change of the schedule, and confirms the hold.
@@ -148,12 +123,8 @@ impl Client {
             (self.somebody("early").await?, self.somebody("late").await?);
         let mut wanted =
             json!({"desk": desks[0], "starts_at": instant(SLOT), "ends_at": instant(SLOT + 1)});
-        let booking = text(
-            &self
-                .body_of(post("bookings", wanted.clone()).token(&first))
-                .await?,
-            "id",
-        );
+        let booking =
+            text(&self.body_of(post("bookings", wanted.clone()).token(&first)).await?, "id");
         let cancel =
             json!({"space": slug, "starts_at": instant(SLOT), "ends_at": instant(SLOT + 1)});
         (wanted["space"], wanted["hold"]) = (slug.into(), true.into());
@@ -162,8 +133,7 @@ impl Client {
         self.body_of(Request::new("DELETE", format!("/api/v1/waitlist/{wait}")).token(&second))
             .await?;
         let wait = text(&self.body_of(join).await?, "id");
-        self.order(Request::new("PATCH", path).body(json!({"rules": {"days_ahead": 31}})))
-            .await?;
+        self.order(Request::new("PATCH", path).body(json!({"rules": {"days_ahead": 31}}))).await?;
         self.body_of(
             Request::new("POST", format!("/api/v1/bookings/{booking}/cancel")).token(&first),
         )
@@ -172,18 +142,12 @@ impl Client {
         let confirm =
             Request::new("POST", format!("/api/v1/waitlist/{wait}/confirm")).token(&second);
         self.poll(confirm, |_| true).await?;
-        self.order(post("admin/bookings/cancel", cancel))
-            .await
-            .map(drop)
+        self.order(post("admin/bookings/cancel", cancel)).await.map(drop)
     }
 
     /// Books a group and a series with a reminder, and cancels both. Then a desk is blocked for a moment.
     pub(super) async fn book_and_cancel_several(&mut self) -> Option<()> {
-        let Annex {
-            path,
-            desks: [desk, _],
-            ..
-        } = self.annex().await?;
+        let Annex { path, desks: [desk, _], .. } = self.annex().await?;
         let (_, token) = self.somebody("regular").await?;
         let remind =
             Request::new("PUT", "/api/v1/me/notifications").body(json!({"reminder_minutes": 30}));
@@ -193,9 +157,7 @@ impl Client {
             json!({"desk": desk, "starts_at": instant(SLOT), "rrule": "FREQ=WEEKLY;COUNT=2"});
         for (one, many, body) in [("group", "groups", group), ("series", "series", series)] {
             let id = text(
-                &self
-                    .body_of(post(&format!("bookings/{one}"), body).token(&token))
-                    .await?,
+                &self.body_of(post(&format!("bookings/{one}"), body).token(&token)).await?,
                 "id",
             );
             self.switch();
@@ -205,15 +167,10 @@ impl Client {
             .await?;
         }
         let block = json!({"desks": [desk], "starts_at": instant(SLOT), "ends_at": instant(SLOT + 1), "reason": "simulated"});
-        let block = self
-            .order(Request::new("POST", format!("{path}/blocks")).body(block))
-            .await?;
-        self.order(Request::new(
-            "DELETE",
-            format!("{path}/blocks/{}", text(&block.body, "id")),
-        ))
-        .await
-        .map(drop)
+        let block = self.order(Request::new("POST", format!("{path}/blocks")).body(block)).await?;
+        self.order(Request::new("DELETE", format!("{path}/blocks/{}", text(&block.body, "id"))))
+            .await
+            .map(drop)
     }
 
     /// Cancels a booking and restores it. Then its space gets another time zone, so it is counted again.
@@ -221,10 +178,7 @@ impl Client {
         let Annex { path, desks, .. } = self.annex().await?;
         let (_, token) = self.somebody("undecided").await?;
         let wanted = json!({"desk": desks[0], "starts_at": instant(SLOT)});
-        let id = text(
-            &self.body_of(post("bookings", wanted).token(&token)).await?,
-            "id",
-        );
+        let id = text(&self.body_of(post("bookings", wanted).token(&token)).await?, "id");
         let cancel = Request::new("POST", format!("/api/v1/bookings/{id}/cancel"));
         let cancelled = self.body_of(cancel.token(&token)).await?;
         let change = |body| Request::new("PATCH", &path).body(body);
@@ -241,9 +195,7 @@ impl Client {
             bookable_from: Instant::EPOCH,
             week: interval,
             local: LocalStart {
-                date: LocalDate::new(1970, 1, 1)
-                    .ok()?
-                    .plus_days(starts.day().number())?,
+                date: LocalDate::new(1970, 1, 1).ok()?.plus_days(starts.day().number())?,
                 minute: u16::try_from(SLOT % 24 * 60).ok()?,
                 clock_change: Default::default(),
             },
@@ -256,34 +208,23 @@ impl Client {
         })
         .await?;
         self.switch();
-        self.order(change(json!({"time_zone": "Asia/Tokyo"})))
-            .await
-            .map(drop)
+        self.order(change(json!({"time_zone": "Asia/Tokyo"}))).await.map(drop)
     }
 
     /// The owner of an assigned desk releases it and takes it back. Then the desk is switched off.
     pub(super) async fn lend_a_desk(&mut self) -> Option<()> {
-        let Annex {
-            desks: [desk, _], ..
-        } = self.annex().await?;
+        let Annex { desks: [desk, _], .. } = self.annex().await?;
         let (email, token) = self.somebody("resident").await?;
         let change = |body| Request::new("PATCH", format!("/api/v1/admin/desks/{desk}")).body(body);
         self.order(change(json!({"assigned_to": email}))).await?;
         for action in ["release", "take-back"] {
             let hours = json!({"from": instant(SLOT), "until": instant(SLOT + 2)});
-            self.body_of(post(&format!("desks/{desk}/{action}"), hours).token(&token))
-                .await?;
+            self.body_of(post(&format!("desks/{desk}/{action}"), hours).token(&token)).await?;
         }
         self.order(change(json!({"active": false}))).await?;
         let plan = self.key();
-        self.order(post("admin/plans", json!({"name": &*plan})))
-            .await?;
-        self.order(Request::new(
-            "DELETE",
-            format!("/api/v1/admin/plans/{plan}"),
-        ))
-        .await
-        .map(drop)
+        self.order(post("admin/plans", json!({"name": &*plan}))).await?;
+        self.order(Request::new("DELETE", format!("/api/v1/admin/plans/{plan}"))).await.map(drop)
     }
 }
 

@@ -13,12 +13,7 @@ impl Client {
         let (desk, slots) = self.wanted();
         let body = json!({"desk": &*desk, "starts_at": instant(slots[0]), "ends_at": instant(slots[slots.len() - 1] + 1)});
         let key = self.rng.chance(0.9).then(|| self.key());
-        let action = Action::Create {
-            user: user_name(user),
-            desk,
-            slots,
-            key,
-        };
+        let action = Action::Create { user: user_name(user), desk, slots, key };
         let request = Request::new("POST", "/api/v1/bookings").body(body);
         if let Ended::Answered(response) = self.write(user, action, request).await
             && let Some(view) = view(&response.body)
@@ -44,11 +39,7 @@ impl Client {
         };
         let key = self.rng.chance(0.8).then(|| self.key());
         let request = Request::new("POST", format!("/api/v1/bookings/{booking}/cancel"));
-        let action = Action::Cancel {
-            user: user_name(user),
-            booking,
-            key,
-        };
+        let action = Action::Cancel { user: user_name(user), booking, key };
         if let Ended::Answered(response) = self.write(user, action, request).await
             && response.is_success()
         {
@@ -67,13 +58,7 @@ impl Client {
         if self.rng.chance(0.2) {
             request.if_match = Some(self.rng.between(1, 3));
         }
-        let action = Action::Move {
-            user: user_name(user),
-            booking,
-            desk,
-            slots,
-            key,
-        };
+        let action = Action::Move { user: user_name(user), booking, desk, slots, key };
         if let Ended::Answered(response) = self.write(user, action, request).await
             && response.is_success()
         {
@@ -99,15 +84,10 @@ impl Client {
     pub(super) async fn availability(&mut self, local: bool, min_index: Option<u64>) -> bool {
         let plan = &self.clients.plan.load;
         let slots: Vec<u64> = (FIRST_SLOT..FIRST_SLOT + plan.slots).collect();
-        let action = Action::Availability {
-            local,
-            desks: self.clients.desks.lock().clone(),
-            slots,
-        };
-        let request = Request::new(
-            "GET",
-            format!("/api/v1/spaces/{SPACE}/availability?date={DAY}"),
-        );
+        let action =
+            Action::Availability { local, desks: self.clients.desks.lock().clone(), slots };
+        let request =
+            Request::new("GET", format!("/api/v1/spaces/{SPACE}/availability?date={DAY}"));
         self.read(None, action, request, min_index).await
     }
 
@@ -123,10 +103,7 @@ impl Client {
         local: bool,
         min_index: Option<u64>,
     ) -> bool {
-        let action = Action::List {
-            local,
-            user: user_name(user),
-        };
+        let action = Action::List { local, user: user_name(user) };
         let request = Request::new("GET", "/api/v1/bookings?status=active&limit=100");
         self.read(Some(user), action, request, min_index).await
     }
@@ -140,11 +117,7 @@ impl Client {
 
     pub(super) async fn booking_of(&mut self, user: u64, booking: Id, local: bool) -> bool {
         let request = Request::new("GET", format!("/api/v1/bookings/{booking}"));
-        let action = Action::Get {
-            local,
-            user: user_name(user),
-            booking,
-        };
+        let action = Action::Get { local, user: user_name(user), booking };
         self.read(Some(user), action, request, None).await
     }
 }

@@ -63,11 +63,7 @@ impl Client {
         let first = self.rng.below(SLOTS);
         let length = self.rng.between(1, 2);
         let starts = FIRST_MS + first * SLOT_MS;
-        Some((
-            self.rng.pick(&desks).clone(),
-            starts,
-            starts + length * SLOT_MS,
-        ))
+        Some((self.rng.pick(&desks).clone(), starts, starts + length * SLOT_MS))
     }
 
     pub(super) fn check_in_user(&mut self) -> u64 {
@@ -173,11 +169,7 @@ impl Client {
 
     /// How often the desks have got new codes. A code that is read afterwards holds until the next time.
     pub(super) fn desk_code_rotations(&self) -> u64 {
-        self.clients
-            .shared
-            .coverage
-            .lock()
-            .of(Event::DeskCodesRotated)
+        self.clients.shared.coverage.lock().of(Event::DeskCodesRotated)
     }
 
     /// From format 7 on, the code of a free desk then books it.

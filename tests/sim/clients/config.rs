@@ -56,13 +56,7 @@ impl Client {
         let other = *self.rng.pick(&["mail.smtp_host", "backup.path"]);
         body[other] = self.rng.chance(0.7).then_some(&*key).into();
         let mark = body[MARK].to_string();
-        (
-            mark,
-            Request::new("PATCH", PATH)
-                .body(body)
-                .token(OPERATOR)
-                .key(&key),
-        )
+        (mark, Request::new("PATCH", PATH).body(body).token(OPERATOR).key(&key))
     }
 
     fn check_config(&self, acknowledged: &str, body: &Value) {
@@ -70,11 +64,7 @@ impl Client {
         let shown = settings.find(|setting| setting["key"] == MARK);
         let shown = shown.map_or(&Value::Null, |setting| &setting["stored_value"]);
         let shared = &self.clients.shared;
-        if let Err(what) = shared
-            .config
-            .lock()
-            .check_shown(acknowledged, &shown.to_string())
-        {
+        if let Err(what) = shared.config.lock().check_shown(acknowledged, &shown.to_string()) {
             shared.fail(CHECK, what);
         }
     }

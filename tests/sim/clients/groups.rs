@@ -55,9 +55,7 @@ impl Client {
         let ends_at = instant(slots[slots.len() - 1] + 1);
         let body = json!({"starts_at": instant(slots[0]), "ends_at": ends_at, "seats": seats});
         let request = Request::new("POST", "/api/v1/bookings/group").body(body);
-        let made = self
-            .book_all(organiser, &key, &actions, request, None)
-            .await;
+        let made = self.book_all(organiser, &key, &actions, request, None).await;
         self.keep(organiser, "groups", &actions, made, Event::GroupBooked);
     }
 
@@ -72,10 +70,8 @@ impl Client {
             slots: slots.iter().map(|slot| slot + days * 24).collect(),
             key: Some(Id::from(format!("{key}.{days}"))),
         };
-        let actions: Vec<(u64, Action)> = DAYS_AFTER[..times]
-            .iter()
-            .map(|days| (user, action(days)))
-            .collect();
+        let actions: Vec<(u64, Action)> =
+            DAYS_AFTER[..times].iter().map(|days| (user, action(days))).collect();
         let body = json!({
             "desk": &*desk, "starts_at": instant(slots[0]), "ends_at": instant(slots[slots.len() - 1] + 1),
             "rrule": format!("FREQ=DAILY;BYDAY=MO,TU,WE,TH,FR;COUNT={times}")
@@ -104,10 +100,7 @@ impl Client {
         let users = actions.iter().map(|(user, _)| *user);
         let bookings: Vec<(u64, Id)> = users.zip(ids).collect();
         self.clients.count(event);
-        self.clients
-            .bookings
-            .lock()
-            .extend(bookings.iter().cloned());
+        self.clients.bookings.lock().extend(bookings.iter().cloned());
         if let Some(id) = response.body["id"].as_str() {
             self.clients.groups_and_series.lock().push(GroupOrSeries {
                 owner,
@@ -141,13 +134,7 @@ impl Client {
         let uri = format!("/api/v1/bookings/{}/{}/cancel", booked.kind, booked.id);
         let request = Request::new("POST", uri);
         let ended = self
-            .book_all(
-                booked.owner,
-                &key,
-                &actions,
-                request,
-                booked.group_slots.as_deref(),
-            )
+            .book_all(booked.owner, &key, &actions, request, booked.group_slots.as_deref())
             .await;
         if ended.is_some_and(|response| response.is_success()) {
             self.clients.count(Event::GroupOrSeriesCancelled);
@@ -173,10 +160,7 @@ impl Client {
                 None => self.patience_ms(),
             };
             let numbers = self.call_all(actions);
-            let told = self
-                .clients
-                .ask(self.node, request.clone(), patience_ms)
-                .await;
+            let told = self.clients.ask(self.node, request.clone(), patience_ms).await;
             match &told {
                 Received::Answer(response) if self.must_sign_in(Some(user), response) => {
                     self.settle_all(&numbers, None, &vec![not_applied(); numbers.len()]);

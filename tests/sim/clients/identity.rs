@@ -78,10 +78,7 @@ impl Client {
         let got_in =
             |told: &Received| matches!(told, Received::Answer(answer) if answer.status == 201);
         match (got_in(&one), got_in(&other)) {
-            (true, true) => self
-                .clients
-                .shared
-                .fail("accounts", "an invitation was good twice"),
+            (true, true) => self.clients.shared.fail("accounts", "an invitation was good twice"),
             (false, false) => {}
             _ => self.clients.count(Event::Invited),
         }
@@ -116,15 +113,10 @@ impl Client {
         self.clients.count(Event::PasswordReset);
         self.switch();
         if self.succeeds(reset("another's password")).await {
-            self.clients
-                .shared
-                .fail("accounts", "an email was good twice");
+            self.clients.shared.fail("accounts", "an email was good twice");
         }
         let old = json!({"email": email, "password": PASSWORD});
-        if self
-            .succeeds(Request::new("POST", "/api/v1/sessions").body(old))
-            .await
-        {
+        if self.succeeds(Request::new("POST", "/api/v1/sessions").body(old)).await {
             let why = "a forgotten password opened a session";
             self.clients.shared.fail("accounts", why);
         }
@@ -139,10 +131,7 @@ impl Client {
         let Some(factor) = self.body_of(set_up).await else {
             return;
         };
-        let code = code(
-            &text(&factor, "secret"),
-            START_MS + self.clients.shared.now_ms(),
-        );
+        let code = code(&text(&factor, "secret"), START_MS + self.clients.shared.now_ms());
         let confirm = Request::new("POST", "/api/v1/me/totp/confirm").body(json!({"code": code}));
         // Where clocks are far apart, no code is taken.
         let Some(codes) = self.body_of(confirm.token(&session)).await else {
@@ -151,10 +140,7 @@ impl Client {
         self.clients.count(Event::SecondFactorOn);
         self.switch();
         let bare = json!({"email": email, "password": PASSWORD});
-        if self
-            .succeeds(Request::new("POST", "/api/v1/sessions").body(bare))
-            .await
-        {
+        if self.succeeds(Request::new("POST", "/api/v1/sessions").body(bare)).await {
             let why = "a password opened a session without the second factor";
             self.clients.shared.fail("accounts", why);
         }

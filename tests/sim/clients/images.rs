@@ -21,11 +21,7 @@ impl Client {
         let Annex { slug, path, .. } = self.annex().await?;
         let picture = format!("{path}/halls/Main/image");
         let show = Request::new("GET", format!("/api/v1/spaces/{slug}/halls/Main/image"));
-        let first = if self.rng.chance(LARGE_PART) {
-            LARGE
-        } else {
-            48
-        };
+        let first = if self.rng.chance(LARGE_PART) { LARGE } else { 48 };
         for side in [first, 16] {
             let upload = Request::new("PUT", &picture).file(self.noise(side));
             let size = self.order(upload).await?.body["size_bytes"].as_u64()?;
@@ -34,10 +30,8 @@ impl Client {
             }
             let shown = self.answer_elsewhere(show.clone()).await?;
             if shown.status == 404 || (shown.is_success() && shown.bytes as u64 != size) {
-                let why = format!(
-                    "node {} answered {shown} for a picture of {size} bytes",
-                    self.node
-                );
+                let why =
+                    format!("node {} answered {shown} for a picture of {size} bytes", self.node);
                 self.clients.shared.fail("images", why);
             }
         }
@@ -47,8 +41,7 @@ impl Client {
             Request::new("DELETE", path).body(json!({}))
         };
         self.order(remove).await?;
-        self.expect_refusal(show, "not_found", "a picture that was removed")
-            .await
+        self.expect_refusal(show, "not_found", "a picture that was removed").await
     }
 
     /// A PNG file that does not compress.
@@ -58,9 +51,7 @@ impl Client {
             [red, green, blue, alpha].into()
         });
         let mut file = Cursor::new(Vec::new());
-        image
-            .write_to(&mut file, ImageFormat::Png)
-            .expect("memory can be written");
+        image.write_to(&mut file, ImageFormat::Png).expect("memory can be written");
         file.into_inner()
     }
 }

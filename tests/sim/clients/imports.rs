@@ -14,30 +14,19 @@ impl Client {
     pub(super) async fn import_members_and_bookings(&mut self) -> Option<()> {
         let key = self.key();
         let [one, other] = ["a", "b"].map(|which| format!("moved-{key}-{which}@example.com"));
-        self.import_twice(
-            "members?invite=true",
-            format!("email,name\n{one},One\n{other},Other\n"),
-        )
-        .await?;
+        self.import_twice("members?invite=true", format!("email,name\n{one},One\n{other},Other\n"))
+            .await?;
 
         // These are days of the other import too, so some rows are refused.
         let mut file = "email,hall,desk,start,end,title\n".to_owned();
         for email in [&one, &one, &other] {
-            let (desk, day) = (
-                self.rng.below(self.clients.plan.load.desks),
-                self.rng.between(12, 13),
-            );
-            let (from, at) = (self.rng.between(8, 20), |hour| {
-                format!("2026-03-{day} {hour:02}:00")
-            });
-            file += &format!(
-                "{email},Main,A-{desk},{},{},Moved in\n",
-                at(from),
-                at(from + 1)
-            );
+            let (desk, day) =
+                (self.rng.below(self.clients.plan.load.desks), self.rng.between(12, 13));
+            let (from, at) =
+                (self.rng.between(8, 20), |hour| format!("2026-03-{day} {hour:02}:00"));
+            file += &format!("{email},Main,A-{desk},{},{},Moved in\n", at(from), at(from + 1));
         }
-        self.import_twice(&format!("bookings?space={SPACE}"), file)
-            .await?;
+        self.import_twice(&format!("bookings?space={SPACE}"), file).await?;
 
         let account = json!({"email": one, "password": "a first password"});
         let accept =
@@ -45,22 +34,12 @@ impl Client {
         let accept = Request::new("POST", "/api/v1/password-resets/confirm").body(accept);
         self.body_of(accept.clone()).await?;
         self.clients.count(Event::InvitationUsed);
-        self.expect_refusal(accept, "token_invalid", "an invitation that was used")
-            .await?;
-        let session = self
-            .body_of(Request::new("POST", "/api/v1/sessions").body(account))
-            .await?;
+        self.expect_refusal(accept, "token_invalid", "an invitation that was used").await?;
+        let session = self.body_of(Request::new("POST", "/api/v1/sessions").body(account)).await?;
         let token = text(&session, "access_token");
-        let own = self
-            .body_of(Request::new("GET", "/api/v1/bookings").token(&token))
-            .await?;
-        let cancel = format!(
-            "/api/v1/bookings/{}/cancel",
-            own["items"][0]["id"].as_str()?
-        );
-        self.body_of(Request::new("POST", cancel).token(&token))
-            .await
-            .map(drop)
+        let own = self.body_of(Request::new("GET", "/api/v1/bookings").token(&token)).await?;
+        let cancel = format!("/api/v1/bookings/{}/cancel", own["items"][0]["id"].as_str()?);
+        self.body_of(Request::new("POST", cancel).token(&token)).await.map(drop)
     }
 
     pub(super) async fn import_desks(&mut self) -> Option<()> {
@@ -77,8 +56,7 @@ impl Client {
         );
         self.import_file("members?invite=true", file).await?;
         let outbox = Request::new("GET", "/api/v1/admin/outbox").token(OPERATOR);
-        self.poll(outbox, |body| body["items"][0].is_object())
-            .await?;
+        self.poll(outbox, |body| body["items"][0].is_object()).await?;
         self.retry_or_drop_email(true).await?;
         self.retry_or_drop_email(false).await
     }

@@ -44,22 +44,15 @@ impl Client {
     /// No route proposes this command, but it is in the released formats, so every build must apply it.
     pub(super) async fn suspend_by_old_command(&mut self) -> Option<()> {
         let (_, token) = self.somebody("denied").await?;
-        let me = self
-            .body_of(Request::new("GET", "/api/v1/me").token(&token))
-            .await?;
+        let me = self.body_of(Request::new("GET", "/api/v1/me").token(&token)).await?;
         let user = text(&me, "id").parse().ok()?;
-        self.propose(Command::SetUserDisabled {
-            user,
-            disabled: true,
-        })
-        .await?;
+        self.propose(Command::SetUserDisabled { user, disabled: true }).await?;
         self.expect_suspended(&token).await
     }
 
     async fn expect_suspended(&mut self, token: &str) -> Option<()> {
         let book = self.booking_request_there()?.token(token);
-        self.expect_refusal(book, "forbidden", "a booking of somebody who is suspended")
-            .await
+        self.expect_refusal(book, "forbidden", "a booking of somebody who is suspended").await
     }
 
     async fn lend_a_role(&mut self) -> Option<()> {
@@ -71,11 +64,9 @@ impl Client {
         let id = text(&self.order(give(&email, role)).await?.body, "id");
         let uri = format!("/api/v1/admin/spaces/{}/blocks", super::SPACE);
         let look = Request::new("GET", uri).token(&token);
-        self.expect_success(look.clone(), "a role that was given")
-            .await?;
+        self.expect_success(look.clone(), "a role that was given").await?;
         self.order(give(&id, json!({"role": "member"}))).await?;
-        self.expect_refusal(look, "forbidden", "a role that was taken away")
-            .await
+        self.expect_refusal(look, "forbidden", "a role that was taken away").await
     }
 
     async fn sign_out_everywhere(&mut self) -> Option<()> {
@@ -83,8 +74,7 @@ impl Client {
         let leave = Request::new("DELETE", "/api/v1/sessions");
         self.body_of(leave.token(&token)).await?;
         let me = Request::new("GET", "/api/v1/me").token(&token);
-        self.expect_refusal(me, "unauthenticated", "a session after all were closed")
-            .await
+        self.expect_refusal(me, "unauthenticated", "a session after all were closed").await
     }
 
     async fn use_a_feed(&mut self) -> Option<()> {
@@ -93,8 +83,7 @@ impl Client {
         let read = Request::new("GET", text(&self.body_of(feed("POST")).await?, "path"));
         self.expect_success(read.clone(), "an open feed").await?;
         self.body_of(feed("DELETE")).await?;
-        self.expect_refusal(read, "unauthenticated", "a closed feed")
-            .await
+        self.expect_refusal(read, "unauthenticated", "a closed feed").await
     }
 
     async fn verify_an_address(&mut self) -> Option<()> {
@@ -109,8 +98,7 @@ impl Client {
         let confirm = Request::new("POST", "/api/v1/email-verifications/confirm");
         let confirm = confirm.body(json!({"token": token.reveal()}));
         self.body_of(confirm.clone()).await?;
-        self.expect_refusal(confirm, "token_invalid", "an email that was used")
-            .await?;
+        self.expect_refusal(confirm, "token_invalid", "an email that was used").await?;
         self.change_an_address(&email, &session).await
     }
 
@@ -122,8 +110,7 @@ impl Client {
         let mail = self.clients.shared.mail_queue.take_newest_to(&new)?;
         self.switch();
         let confirm = Request::new("POST", "/api/v1/email-verifications/confirm");
-        self.body_of(confirm.body(json!({"token": mail.token.reveal()})))
-            .await?;
+        self.body_of(confirm.body(json!({"token": mail.token.reveal()}))).await?;
         let change = Request::new("PATCH", format!("/api/v1/admin/users/{new}"));
         let details = json!({"email": old, "phone": "+44 7700 900000", "note": "Moved twice"});
         self.order(change.body(details)).await?;
@@ -142,12 +129,7 @@ impl Client {
         let body =
             json!({"email": email, "password": "a password of a guest", "invite": made["token"]});
         let register = Request::new("POST", "/api/v1/users").body(body);
-        self.expect_refusal(
-            register,
-            "invite_invalid",
-            "an invitation that was withdrawn",
-        )
-        .await
+        self.expect_refusal(register, "invite_invalid", "an invitation that was withdrawn").await
     }
 
     async fn change_settings(&mut self) -> Option<()> {
@@ -168,22 +150,15 @@ impl Client {
         let care = [
             post("rotate-secret").body(json!({})),
             post("replay").body(json!({"from_index": pinged})),
-            post(&format!(
-                "messages/{}/replay",
-                MessageId::assigned(pinged, 0)
-            )),
+            post(&format!("messages/{}/replay", MessageId::assigned(pinged, 0))),
             Request::new("PATCH", &uri).body(json!({"enabled": false})),
         ];
         for request in care {
             self.order(request).await;
         }
         self.order(Request::new("DELETE", &uri)).await?;
-        self.expect_refusal(
-            post("ping").token(OPERATOR),
-            "not_found",
-            "a webhook that was removed",
-        )
-        .await
+        self.expect_refusal(post("ping").token(OPERATOR), "not_found", "a webhook that was removed")
+            .await
     }
 
     pub(super) async fn retry_or_drop_email(&mut self, retry: bool) -> Option<()> {
@@ -220,9 +195,7 @@ impl Client {
             command,
             draw: None,
         };
-        self.order(Request::new("POST", routes::PROPOSE).file(envelope.encode()))
-            .await
-            .map(drop)
+        self.order(Request::new("POST", routes::PROPOSE).file(envelope.encode())).await.map(drop)
     }
 
     /// Any node may be unable to answer, and the session may have run out, but none may say that this is not allowed or not there.
@@ -266,8 +239,5 @@ impl Client {
 
 /// Whether its token can run out; the operator's cannot.
 fn has_session(request: &Request) -> bool {
-    request
-        .token
-        .as_ref()
-        .is_some_and(|token| token != OPERATOR)
+    request.token.as_ref().is_some_and(|token| token != OPERATOR)
 }

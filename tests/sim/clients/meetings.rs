@@ -23,9 +23,7 @@ impl Client {
         };
         // Several steps share a kind of command, so the count of commands would not miss them.
         if ended.is_none() && self.clients.plan.is_tour {
-            self.clients
-                .shared
-                .fail(CHECK, format!("story {story} ended early without a fault"));
+            self.clients.shared.fail(CHECK, format!("story {story} ended early without a fault"));
         }
         ended
     }
@@ -34,9 +32,8 @@ impl Client {
     async fn decide_requests(&mut self) -> Option<()> {
         let question =
             json!({"key": "purpose", "label": "Purpose", "type": "text", "required": true});
-        let Annex { slug, desks, .. } = self
-            .rooms(json!({"approval": true, "questions": [question]}))
-            .await?;
+        let Annex { slug, desks, .. } =
+            self.rooms(json!({"approval": true, "questions": [question]})).await?;
         let (_, as_staff) = self.front_desk(&slug).await?;
         let (_, token) = self.somebody("requester").await?;
         let request = |slot| {
@@ -48,69 +45,48 @@ impl Client {
         let now = hour(&self.body_of(request(SLOT)).await?["created_at"])?;
         let soon = self.id_of(request(now + 1)).await?;
         if self.body_of(act(&soon, "arrival")).await.is_some() {
-            self.clients
-                .shared
-                .fail(CHECK, format!("{soon} was checked in without approval"));
+            self.clients.shared.fail(CHECK, format!("{soon} was checked in without approval"));
         }
 
         let id = self.id_of(request(SLOT + 1)).await?;
         self.body_of(act(&id, "approve")).await?;
         self.switch();
         let later = json!({"starts_at": instant(SLOT + 2)});
-        self.body_of(
-            call("PATCH", &format!("bookings/{id}"))
-                .body(later)
-                .token(&token),
-        )
-        .await?;
+        self.body_of(call("PATCH", &format!("bookings/{id}")).body(later).token(&token)).await?;
         // Staff try to take the approved time, before and after the change is decided. The audit finds it if they get it.
-        let take = post(
-            "bookings",
-            json!({"desk": desks[0], "starts_at": instant(SLOT + 1)}),
-        )
-        .token(&as_staff);
+        let take = post("bookings", json!({"desk": desks[0], "starts_at": instant(SLOT + 1)}))
+            .token(&as_staff);
         self.body_of(take.clone()).await;
         if self.takes_step() {
-            self.body_of(act(&id, "decline").body(json!({"reason": "Closed"})))
-                .await?;
+            self.body_of(act(&id, "decline").body(json!({"reason": "Closed"}))).await?;
             self.body_of(take).await;
         }
 
         // A waitlist entry keeps its answers until a group gives the room up.
         let answers = json!({"purpose": "Audit"});
         let group = json!({"starts_at": instant(SLOT + 4), "seats": [{"desk": desks[0]}], "answers": answers});
-        let group = self
-            .id_of(post("bookings/group", group).token(&as_staff))
-            .await?;
+        let group = self.id_of(post("bookings/group", group).token(&as_staff)).await?;
         let wait = json!({"desk": desks[0], "starts_at": instant(SLOT + 4), "answers": answers});
         self.body_of(post("waitlist", wait).token(&token)).await?;
         self.switch();
-        self.body_of(act(&format!("groups/{group}"), "cancel"))
-            .await?;
+        self.body_of(act(&format!("groups/{group}"), "cancel")).await?;
 
         let series = json!({"desk": desks[1], "starts_at": instant(SLOT + 6), "rrule": "FREQ=WEEKLY;COUNT=2", "answers": answers});
-        let series = self
-            .id_of(post("bookings/series", series).token(&token))
-            .await?;
-        self.body_of(act(&format!("series/{series}"), "approve"))
-            .await?;
+        let series = self.id_of(post("bookings/series", series).token(&token)).await?;
+        self.body_of(act(&format!("series/{series}"), "approve")).await?;
 
         let id = self.id_of(request(SLOT + 3)).await?;
-        self.race([act(&id, "approve"), act(&id, "decline")])
-            .await
-            .map(drop)
+        self.race([act(&id, "approve"), act(&id, "decline")]).await.map(drop)
     }
 
     /// Two outsiders confirm requests for the same time at once. The winner's may be approved and withdrawn. A third checks in.
     async fn request_as_outsider(&mut self) -> Option<()> {
         let check_in = json!({"opens_minutes_before": 120, "release_minutes_after": 10});
-        let Annex { slug, desks, .. } = self
-            .rooms(json!({"public_requests": true, "check_in": check_in}))
-            .await?;
+        let Annex { slug, desks, .. } =
+            self.rooms(json!({"public_requests": true, "check_in": check_in})).await?;
         // One room is open to the public by the space's rule, and the other by its own.
         let own = json!({"public_requests": true, "description": "By the river"});
-        self.order(call("PATCH", &format!("admin/desks/{}", desks[1])).body(own))
-            .await?;
+        self.order(call("PATCH", &format!("admin/desks/{}", desks[1])).body(own)).await?;
         let links = [
             self.ask_for(&slug, &desks[0], SLOT).await?,
             self.ask_for(&slug, &desks[0], SLOT).await?,
@@ -121,22 +97,15 @@ impl Client {
         let made = self.body_of(confirm(winner)).await?;
         let id = text(&made, "id");
         if self.takes_step() {
-            self.order(call("POST", &format!("bookings/{id}/approve")))
-                .await?;
+            self.order(call("POST", &format!("bookings/{id}/approve"))).await?;
         }
         if self.takes_step() {
-            self.body_of(post("requests/withdraw", links[winner].clone()))
-                .await?;
+            self.body_of(post("requests/withdraw", links[winner].clone())).await?;
         }
-        let link = self
-            .ask_for(&slug, &desks[1], hour(&made["created_at"])? + 1)
-            .await?;
+        let link = self.ask_for(&slug, &desks[1], hour(&made["created_at"])? + 1).await?;
         let id = self.id_of(post("requests/confirm", link.clone())).await?;
-        self.order(call("POST", &format!("bookings/{id}/approve")))
-            .await?;
-        self.body_of(post("requests/check-in", link))
-            .await
-            .map(drop)
+        self.order(call("POST", &format!("bookings/{id}/approve"))).await?;
+        self.body_of(post("requests/check-in", link)).await.map(drop)
     }
 
     /// A new outsider asks for a room. Returns the body with the token of their link.
@@ -144,8 +113,7 @@ impl Client {
         let email = format!("outsider-{}@example.org", self.key());
         let body =
             json!({"desk": desk, "starts_at": instant(slot), "name": "Outsider", "email": email});
-        self.poll(post(&format!("spaces/{slug}/requests"), body), |_| true)
-            .await?;
+        self.poll(post(&format!("spaces/{slug}/requests"), body), |_| true).await?;
         Some(json!({"token": self.request_token(&email)?}))
     }
 
@@ -157,18 +125,12 @@ impl Client {
         let (member, as_member) = self.somebody("attendee").await?;
         let meeting = |slot, other: Value| json!({"desk": desks[0], "starts_at": instant(slot), "attendees": [{"email": member}, other]});
         let first = meeting(SLOT, json!({"name": "Client"}));
-        let path = format!(
-            "bookings/{}",
-            self.id_of(post("bookings", first).token(&token)).await?
-        );
+        let path = format!("bookings/{}", self.id_of(post("bookings", first).token(&token)).await?);
         let moved = meeting(SLOT + 1, json!({"email": "client@example.org"}));
-        self.body_of(call("PATCH", &path).body(moved).token(&token))
-            .await?;
-        self.body_of(call("POST", &format!("{path}/attendees/2/check-in")).token(&token))
-            .await?;
+        self.body_of(call("PATCH", &path).body(moved).token(&token)).await?;
+        self.body_of(call("POST", &format!("{path}/attendees/2/check-in")).token(&token)).await?;
         self.switch();
-        self.body_of(call("DELETE", &format!("{path}/attendance")).token(&as_member))
-            .await?;
+        self.body_of(call("DELETE", &format!("{path}/attendance")).token(&as_member)).await?;
 
         for (host, method, verb) in [
             (&organiser, "POST", "/check-in"),
@@ -178,8 +140,7 @@ impl Client {
             let visitor = json!({"name": "Courier", "host": host, "expected_at": instant(SLOT)});
             let expect = post(&format!("spaces/{slug}/visitors"), visitor);
             let id = self.id_of(expect.token(&token)).await?;
-            self.body_of(call(method, &format!("visitors/{id}{verb}")).token(&token))
-                .await?;
+            self.body_of(call(method, &format!("visitors/{id}{verb}")).token(&token)).await?;
         }
 
         // A series with attendees gets a new time and end, and its room a feed.
@@ -187,20 +148,15 @@ impl Client {
         (series["rrule"], series["description"]) = ("FREQ=WEEKLY;COUNT=2".into(), "Agenda".into());
         let series = format!(
             "bookings/series/{}",
-            self.id_of(post("bookings/series", series).token(&token))
-                .await?
+            self.id_of(post("bookings/series", series).token(&token)).await?
         );
         self.switch();
         let change = json!({"start_time": "14:00", "until": instant(SLOT + 14 * 24)[..10]});
-        let changed = self
-            .body_of(call("PATCH", &series).body(change).token(&token))
-            .await?;
+        let changed = self.body_of(call("PATCH", &series).body(change).token(&token)).await?;
         let date = &changed["bookings"][0]["id"];
         self.body_of(Request::new("POST", routes::ACCEPT).body(json!([as_member, changed["id"]])))
             .await?;
-        let link = self
-            .body_of(Request::new("POST", routes::LINK).body(date.clone()))
-            .await?;
+        let link = self.body_of(Request::new("POST", routes::LINK).body(date.clone())).await?;
         self.switch();
         self.body_of(post(
             "attendance",
@@ -219,26 +175,17 @@ impl Client {
     async fn use_devices(&mut self) -> Option<()> {
         let Annex { slug, desks, .. } = self.rooms(json!({})).await?;
         let create = |kind: &str| {
-            post(
-                "admin/devices",
-                json!({"name": "Device", "kind": kind, "space": slug}),
-            )
+            post("admin/devices", json!({"name": "Device", "kind": kind, "space": slug}))
         };
         let path_of = |device: &Value| format!("admin/devices/{}", text(device, "id"));
         let path = path_of(&self.order(create("display")).await?.body);
-        self.order(call("PATCH", &path).body(json!({"desks": desks})))
-            .await?;
-        let offer = self
-            .order(call("POST", &format!("{path}/pairing")))
-            .await?
-            .body;
+        self.order(call("PATCH", &path).body(json!({"desks": desks}))).await?;
+        let offer = self.order(call("POST", &format!("{path}/pairing"))).await?.body;
         let pair = Request::new("POST", routes::PAIR).body(offer["code"].clone());
         let display = self.body_of(pair.clone()).await?;
         self.switch();
         if self.body_of(pair).await.is_some() {
-            self.clients
-                .shared
-                .fail(CHECK, "a pairing code worked twice");
+            self.clients.shared.fail(CHECK, "a pairing code worked twice");
         }
         let press =
             |button: &str| Request::new("POST", routes::PRESS).body(json!([display, button]));
@@ -251,8 +198,7 @@ impl Client {
         let door = self.order(create("door")).await?.body;
         let (now, attendee) = (hour(&door["created_at"])?, "client@example.org");
         let meeting = json!({"desk": desks[1], "starts_at": instant(now), "attendees": [{"email": attendee}]});
-        self.body_of(post("bookings", meeting).token(&token))
-            .await?;
+        self.body_of(post("bookings", meeting).token(&token)).await?;
         if self.takes_step() {
             self.body_of(press("CheckIn")).await?;
         }
@@ -261,13 +207,10 @@ impl Client {
                 .token(&text(&door, "token"))
         };
         for email in [member.as_str(), attendee] {
-            self.body_of(enter(email))
-                .await
-                .filter(|it| it["allowed"] == true)?;
+            self.body_of(enter(email)).await.filter(|it| it["allowed"] == true)?;
         }
         self.order(call("DELETE", &path_of(&door))).await?;
-        self.expect_refusal(enter(&member), "unauthenticated", "a revoked door")
-            .await
+        self.expect_refusal(enter(&member), "unauthenticated", "a revoked door").await
     }
 
     /// A change that fails on the last date moves no date. Then the later dates move, and the middle one is cancelled.
@@ -279,12 +222,10 @@ impl Client {
         let series = json!({"desk": desks[0], "starts_at": instant(first), "rrule": "FREQ=MONTHLY;BYDAY=1FR;COUNT=3"});
         let path = format!(
             "bookings/series/{}",
-            self.id_of(post("bookings/series", series).token(&token))
-                .await?
+            self.id_of(post("bookings/series", series).token(&token)).await?
         );
         let obstacle = json!({"desk": desks[0], "starts_at": instant(third + 1)});
-        self.body_of(post("bookings", obstacle).token(&token))
-            .await?;
+        self.body_of(post("bookings", obstacle).token(&token)).await?;
         let change = |body| call("PATCH", &path).body(body).token(&token);
         self.body_of(change(json!({"start_time": "09:00"}))).await;
         self.switch();
@@ -293,18 +234,14 @@ impl Client {
         ))
         .await?;
         let range = json!({"from": instant(second), "until": instant(second + 24)});
-        let left = self
-            .body_of(post(&format!("{path}/cancel"), range).token(&token))
-            .await?;
+        let left = self.body_of(post(&format!("{path}/cancel"), range).token(&token)).await?;
         let dates = left["bookings"].as_array()?.iter().filter_map(view);
         if !dates.map(|it| (it.slots[0], it.active)).eq([
             (first, true),
             (second + 2, false),
             (third + 2, true),
         ]) {
-            self.clients
-                .shared
-                .fail(CHECK, format!("the changes of a series left {left}"));
+            self.clients.shared.fail(CHECK, format!("the changes of a series left {left}"));
         }
         Some(())
     }
@@ -313,8 +250,7 @@ impl Client {
     async fn front_desk(&mut self, slug: &str) -> Option<(String, String)> {
         let (staff, as_staff) = self.somebody("reception").await?;
         let role = json!({"role": "front_desk", "space": slug});
-        self.order(call("PUT", &format!("admin/users/{staff}/role")).body(role))
-            .await?;
+        self.order(call("PUT", &format!("admin/users/{staff}/role")).body(role)).await?;
         Some((staff, as_staff))
     }
 

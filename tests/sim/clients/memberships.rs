@@ -26,20 +26,16 @@ impl Client {
             return;
         }
         let plan = json!({"name": "Flex", "hours_per_month": HOURS_PER_MONTH});
-        self.order(Request::new("POST", "/api/v1/admin/plans").body(plan))
-            .await;
+        self.order(Request::new("POST", "/api/v1/admin/plans").body(plan)).await;
         let plan = self.rng.chance(0.8).then_some("Flex");
         let uri = format!("/api/v1/admin/users/{}", email(user));
-        self.order(Request::new("PATCH", uri).body(json!({"plan": plan})))
-            .await;
+        self.order(Request::new("PATCH", uri).body(json!({"plan": plan}))).await;
         if plan.is_none() {
-            self.order(Request::new("DELETE", "/api/v1/admin/plans/Flex"))
-                .await;
+            self.order(Request::new("DELETE", "/api/v1/admin/plans/Flex")).await;
         }
         let owner = self.rng.chance(0.7).then(|| email(OWNER));
         let uri = format!("/api/v1/admin/desks/{desk}");
-        self.order(Request::new("PATCH", uri).body(json!({"assigned_to": owner})))
-            .await;
+        self.order(Request::new("PATCH", uri).body(json!({"assigned_to": owner}))).await;
         for _ in 0..4 {
             let first = FIRST + self.rng.below(SLOTS);
             let (from, until) = (instant(first), instant(first + self.rng.between(1, 3)));

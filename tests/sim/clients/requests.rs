@@ -43,10 +43,7 @@ impl Client {
             let patience_ms = self.patience_ms();
             let called_ms = self.clients.shared.now_ms();
             let number = self.call(&action, min_index);
-            let told = self
-                .clients
-                .ask(self.node, request.clone(), patience_ms)
-                .await;
+            let told = self.clients.ask(self.node, request.clone(), patience_ms).await;
             let Received::Answer(response) = told else {
                 self.note_silence(&told);
                 self.switch();
@@ -74,10 +71,7 @@ impl Client {
     pub(super) fn check_staleness(&self, response: &Response, called_ms: u64, bound_ms: u64) {
         // A tenth more, since clocks that run apart measure the bound differently.
         let by_ms = called_ms.saturating_sub(bound_ms + bound_ms / 10 + 5);
-        let (owed, got) = (
-            self.clients.acknowledged_by(by_ms),
-            response.index.unwrap_or(0),
-        );
+        let (owed, got) = (self.clients.acknowledged_by(by_ms), response.index.unwrap_or(0));
         if got < owed {
             self.clients.shared.fail(
                 "bounded staleness",
@@ -143,10 +137,7 @@ impl Client {
             request.token = Some(session.access);
             let patience_ms = self.patience_ms();
             let number = self.call(&action, None);
-            let told = self
-                .clients
-                .ask(self.node, request.clone(), patience_ms)
-                .await;
+            let told = self.clients.ask(self.node, request.clone(), patience_ms).await;
             tried += 1;
             match &told {
                 Received::Answer(response) => {
@@ -209,10 +200,7 @@ impl Client {
         }
         self.switch();
         let number = self.call(action, None);
-        let told = self
-            .clients
-            .ask(self.node, request.clone(), PATIENCE_MS)
-            .await;
+        let told = self.clients.ask(self.node, request.clone(), PATIENCE_MS).await;
         let Received::Answer(response) = told else {
             return;
         };

@@ -89,11 +89,7 @@ fn free(response: &Response, desks: &[Id], slots: &[u64]) -> Vec<(Id, u64)> {
             let number = usize::try_from(number.as_u64()?).ok()?;
             all.get(number).copied().flatten()
         });
-        found.extend(
-            hours
-                .filter(|hour| slots.contains(hour))
-                .map(|hour| (desk.clone(), hour)),
-        );
+        found.extend(hours.filter(|hour| slots.contains(hour)).map(|hour| (desk.clone(), hour)));
     }
     found
 }
@@ -124,7 +120,5 @@ pub(super) fn instant(hour: u64) -> String {
 /// A moment in milliseconds since the epoch, as the API takes it.
 pub(super) fn instant_ms(ms: u64) -> String {
     let ms = i64::try_from(ms).expect("moments of this century");
-    Timestamp::from_millisecond(ms)
-        .expect("moments of this century")
-        .to_string()
+    Timestamp::from_millisecond(ms).expect("moments of this century").to_string()
 }

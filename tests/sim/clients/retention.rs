@@ -19,33 +19,22 @@ impl Client {
     pub(crate) async fn book_the_past(mut self) -> Option<()> {
         let desk = self.clients.desks.lock().first()?.clone();
         let series = json!({"desk": &*desk, "starts_at": instant(FIRST), "rrule": "FREQ=DAILY;BYDAY=MO,TH,FR;COUNT=3"});
-        self.write_there(
-            Some(0),
-            Request::new("POST", "/api/v1/bookings/series").body(series),
-        )
-        .await?;
-        let group = json!({"starts_at": instant(FIRST + 1), "seats": [{"desk": &*desk}]});
-        self.write_there(
-            Some(1),
-            Request::new("POST", "/api/v1/bookings/group").body(group),
-        )
-        .await?;
-        let one = json!({"desk": &*desk, "starts_at": instant(FIRST + 2)});
-        let booked = self
-            .write_there(Some(0), Request::new("POST", "/api/v1/bookings").body(one))
+        self.write_there(Some(0), Request::new("POST", "/api/v1/bookings/series").body(series))
             .await?;
+        let group = json!({"starts_at": instant(FIRST + 1), "seats": [{"desk": &*desk}]});
+        self.write_there(Some(1), Request::new("POST", "/api/v1/bookings/group").body(group))
+            .await?;
+        let one = json!({"desk": &*desk, "starts_at": instant(FIRST + 2)});
+        let booked =
+            self.write_there(Some(0), Request::new("POST", "/api/v1/bookings").body(one)).await?;
         let cancel = format!("/api/v1/bookings/{}/cancel", booked.body["id"].as_str()?);
-        self.write_there(Some(0), Request::new("POST", cancel))
-            .await
-            .map(drop)
+        self.write_there(Some(0), Request::new("POST", cancel)).await.map(drop)
     }
 
     pub(super) async fn set_retention(&mut self) -> Option<()> {
         let days = self.rng.between(*DAYS.start(), *DAYS.end());
         let is_on = self.clients.plan.is_tour || self.rng.chance(0.8);
         let body = json!({"anonymize_after_days": is_on.then_some(days)});
-        self.order(Request::new("PATCH", "/api/v1/admin/settings").body(body))
-            .await
-            .map(drop)
+        self.order(Request::new("PATCH", "/api/v1/admin/settings").body(body)).await.map(drop)
     }
 }

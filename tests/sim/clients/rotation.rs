@@ -28,14 +28,12 @@ impl Client {
         self.order(rotate("webhook-key")).await?;
         let (_, token) = self.somebody("outdated").await?;
         let revoke = self.rng.chance(0.4);
-        self.order(rotate("signing-key").body(json!({"revoke": revoke})))
-            .await?;
+        self.order(rotate("signing-key").body(json!({"revoke": revoke}))).await?;
         if !revoke {
             return Some(());
         }
         let me = Request::new("GET", "/api/v1/me").token(&token);
-        self.expect_refusal(me, "token_expired", "a token of a revoked key")
-            .await
+        self.expect_refusal(me, "token_expired", "a token of a revoked key").await
     }
 
     pub(super) async fn rotate_desk_codes(&mut self) -> Option<()> {
@@ -43,8 +41,7 @@ impl Client {
         let (_, token) = self.somebody("scanning").await?;
         let old = self.scan(&desk, &token).await?;
         self.order(rotate("desk-codes")).await?;
-        self.expect_refusal(old, "wrong_desk_code", "an old code of a desk")
-            .await
+        self.expect_refusal(old, "wrong_desk_code", "an old code of a desk").await
     }
 
     /// Stores what the leader stores while it orders a certificate.
@@ -74,8 +71,7 @@ impl Client {
             }),
         ];
         for record in records {
-            self.order(Request::new("POST", routes::ACME).file(codec::encode(&record)))
-                .await?;
+            self.order(Request::new("POST", routes::ACME).file(codec::encode(&record))).await?;
         }
         Some(())
     }

@@ -84,10 +84,7 @@ impl Client {
         let request = request.token(&token).key(&key);
         for _ in 0..2 {
             let patience_ms = self.patience_ms();
-            let told = self
-                .clients
-                .ask(self.node, request.clone(), patience_ms)
-                .await;
+            let told = self.clients.ask(self.node, request.clone(), patience_ms).await;
             if let Received::Answer(response) = &told {
                 if user.is_some() && self.must_sign_in(user, response) {
                     return None;
@@ -186,11 +183,7 @@ impl Client {
             return;
         };
         let interval = |from, to| json!({"starts_at": instant(from), "ends_at": instant(to)});
-        let intervals = [
-            interval(from, to),
-            interval(FIRST, FIRST + 1),
-            interval(from, to),
-        ];
+        let intervals = [interval(from, to), interval(FIRST, FIRST + 1), interval(from, to)];
         let body = json!({"desk": &*desk, "intervals": intervals});
         let request = Request::new("POST", "/api/v1/bookings/check");
         let request = request.body(body).token(&session.access);

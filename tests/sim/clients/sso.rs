@@ -34,18 +34,13 @@ impl Client {
         };
         let token = self.finish_sign_in_twice(&provider, &email).await?;
         let me = Request::new("GET", "/api/v1/me").token(&token);
-        self.expect_success(me.clone(), "a session from a provider")
-            .await?;
+        self.expect_success(me.clone(), "a session from a provider").await?;
         if self.clients.plan.is_tour || self.rng.chance(PASSWORDS_OFF) {
             self.turn_passwords_off_and_on().await;
         }
-        self.order(Request::new(
-            "DELETE",
-            format!("/api/v1/admin/users/{email}/identities"),
-        ))
-        .await?;
-        self.expect_refusal(me, "unauthenticated", "a session of an unlinked account")
+        self.order(Request::new("DELETE", format!("/api/v1/admin/users/{email}/identities")))
             .await?;
+        self.expect_refusal(me, "unauthenticated", "a session of an unlinked account").await?;
         self.order(Request::new("DELETE", path)).await.map(drop)
     }
 
@@ -75,15 +70,10 @@ impl Client {
         };
         self.propose(save.into()).await?;
         let all = self.order(Request::new("GET", PROVIDERS)).await?.body;
-        let added = all["items"]
-            .as_array()?
-            .iter()
-            .find(|it| it["name"] == *name)?;
+        let added = all["items"].as_array()?.iter().find(|it| it["name"] == *name)?;
         let change = Request::new("PATCH", format!("{PROVIDERS}/{}", text(added, "id")));
         Some(
-            self.order(change.body(json!({"client_secret": "a secret of the client"})))
-                .await?
-                .body,
+            self.order(change.body(json!({"client_secret": "a secret of the client"}))).await?.body,
         )
     }
 
@@ -121,28 +111,19 @@ impl Client {
         };
         let (one, other) = (token(told.0), token(told.1));
         if one.is_some() && other.is_some() {
-            clients.shared.fail(
-                "accounts",
-                "one sign-in through a provider opened two sessions",
-            );
+            clients.shared.fail("accounts", "one sign-in through a provider opened two sessions");
         }
         one.or(other)
     }
 
     async fn turn_passwords_off_and_on(&mut self) {
-        self.clients
-            .passwords_were_off
-            .store(true, Ordering::Relaxed);
+        self.clients.passwords_were_off.store(true, Ordering::Relaxed);
         if self.allow_passwords(false).await {
             let account = json!({"email": format!("barred-{}@example.com", self.key()), "password": "a password in vain"});
             self.switch();
             let told = self
                 .clients
-                .ask(
-                    self.node,
-                    Request::new("POST", "/api/v1/users").body(account),
-                    HURRY_MS,
-                )
+                .ask(self.node, Request::new("POST", "/api/v1/users").body(account), HURRY_MS)
                 .await;
             if matches!(told, Received::Answer(response) if response.is_success()) {
                 self.clients

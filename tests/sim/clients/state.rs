@@ -185,8 +185,7 @@ impl Clients {
         let (sender, told) = oneshot::channel();
         self.calls.lock().insert(call, sender);
         let request = Arc::new(request);
-        self.net
-            .send(CLIENTS, node, Payload::Request { call, request });
+        self.net.send(CLIENTS, node, Payload::Request { call, request });
         let told = tokio::time::timeout(Duration::from_millis(patience_ms), told).await;
         self.calls.lock().remove(&call);
         match told {
@@ -219,16 +218,10 @@ impl Clients {
     /// Fails the run on a response that must never occur.
     fn look_at(&self, node: NodeId, response: &Response) {
         if response.code() == "internal" {
-            self.shared.fail(
-                "no panic",
-                format!("node {node} answered with an internal error"),
-            );
+            self.shared.fail("no panic", format!("node {node} answered with an internal error"));
         }
         if response.code() == "passwords_off" && !self.passwords_were_off.load(Ordering::Relaxed) {
-            self.shared.fail(
-                "accounts",
-                format!("node {node} says that passwords are off"),
-            );
+            self.shared.fail("accounts", format!("node {node} says that passwords are off"));
         }
     }
 
@@ -311,12 +304,7 @@ impl ClientRuntime {
             tokio::time::Instant::now()
         };
         runtime.spawn(Arc::clone(clients).receive(net.listen(CLIENTS)));
-        Self {
-            runtime,
-            began,
-            run_us: 0,
-            shared: Arc::clone(&clients.shared),
-        }
+        Self { runtime, began, run_us: 0, shared: Arc::clone(&clients.shared) }
     }
 
     pub(crate) fn spawn(&self, life: impl Future<Output = ()> + Send + 'static) {
@@ -328,13 +316,11 @@ impl ClientRuntime {
         self.run_us += tick_us;
         let until = self.began + Duration::from_micros(self.run_us);
         let stepped = catch_unwind(AssertUnwindSafe(|| {
-            self.runtime
-                .block_on(async { tokio::time::sleep_until(until).await });
+            self.runtime.block_on(async { tokio::time::sleep_until(until).await });
         }));
         if stepped.is_err() {
             let panic = crate::panics::last();
-            self.shared
-                .fail("no panic", format!("a client panicked: {panic}"));
+            self.shared.fail("no panic", format!("a client panicked: {panic}"));
         }
     }
 }

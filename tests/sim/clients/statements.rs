@@ -18,34 +18,26 @@ impl Client {
         let (clerk, as_clerk) = self.somebody("clerk").await?;
         let (member, _) = self.somebody("invoiced").await?;
         let role = json!({"role": "front_desk", "space": annex.slug});
-        self.order(call("PATCH", &format!("admin/users/{clerk}")).body(role))
-            .await?;
+        self.order(call("PATCH", &format!("admin/users/{clerk}")).body(role)).await?;
         let (month, mut visits) = (instant(PAST)[..7].to_owned(), Vec::new());
         for (first, hours) in [(EARLIER, 1), (PAST + 2, 2), (PAST + 5, 4)] {
             let visit = json!({"user": member, "desk": annex.desks[0], "starts_at": instant(first), "ends_at": instant(first + hours), "record_visit": true});
-            visits.push(
-                self.body_of(call("POST", "bookings").body(visit).token(&as_clerk))
-                    .await?,
-            );
+            visits.push(self.body_of(call("POST", "bookings").body(visit).token(&as_clerk)).await?);
             if visits.len() == 2 {
-                self.order(call("POST", &format!("admin/statements/{month}/close")))
-                    .await?;
+                self.order(call("POST", &format!("admin/statements/{month}/close"))).await?;
             }
             self.switch();
         }
         let waiver = |at: usize| format!("bookings/{}/waive", text(&visits[at], "id"));
         for at in [0, 1] {
-            self.order(call("POST", &waiver(at)).body(json!({"reason": "Noise"})))
-                .await?;
+            self.order(call("POST", &waiver(at)).body(json!({"reason": "Noise"}))).await?;
         }
         self.order(call("DELETE", &waiver(0))).await?;
 
         let mut hours = 0;
         for month in [&instant(EARLIER)[..7], &month, &instant(SLOT)[..7]] {
             self.switch();
-            let statement = self
-                .order(call("GET", &format!("admin/statements/{month}")))
-                .await?;
+            let statement = self.order(call("GET", &format!("admin/statements/{month}"))).await?;
             let own = statement.body["lines"]
                 .as_array()?
                 .iter()

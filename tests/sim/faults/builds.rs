@@ -14,12 +14,7 @@ const ROLLBACKS: f64 = 0.15;
 
 impl World {
     pub(super) fn begin_upgrade(&mut self) {
-        if !self
-            .injector
-            .later
-            .values()
-            .any(|later| *later == Later::Upgrade)
-        {
+        if !self.injector.later.values().any(|later| *later == Later::Upgrade) {
             self.upgrade();
         }
     }

@@ -39,9 +39,7 @@ impl World {
     /// From now on the node may stop, but only of a fault that fires from now on.
     pub(super) fn allow_stop(&mut self, id: NodeId, event: Event) {
         let fired = self.machines[&id].disk.counts().faults;
-        self.injector
-            .allowed_stops
-            .insert(id, AllowedStop { event, fired });
+        self.injector.allowed_stops.insert(id, AllowedStop { event, fired });
     }
 
     /// Whether the fault that a node waits for has come.
@@ -61,10 +59,7 @@ impl World {
         let changing: Vec<_> = [jobs.joining, jobs.leaving].into_iter().flatten().collect();
         // A job that waits may change the membership any moment.
         let pending = jobs.waiting.iter().chain(&jobs.working);
-        if pending
-            .clone()
-            .any(|job| matches!(job, Job::Open | Job::Add(..) | Job::Remove(_)))
-        {
+        if pending.clone().any(|job| matches!(job, Job::Open | Job::Add(..) | Job::Remove(_))) {
             return false;
         }
         let whole = |node: &&NodeId| {
@@ -102,10 +97,7 @@ impl World {
             self.start(id);
             return;
         };
-        note!(
-            self.shared,
-            "a record in the log of node {id} is damaged: {key:?}"
-        );
+        note!(self.shared, "a record in the log of node {id} is damaged: {key:?}");
         self.shared.count(Event::LogDamaged);
         self.injector.hurt.insert(id, Event::LogDamageFound);
         self.lose(id);
@@ -124,10 +116,7 @@ impl World {
             return;
         }
         let key = self.injector.rng.pick(&pairs).0.clone();
-        note!(
-            self.shared,
-            "a place in the state of node {id} cannot be read any more: {key:?}"
-        );
+        note!(self.shared, "a place in the state of node {id} cannot be read any more: {key:?}");
         self.shared.count(Event::StateDamaged);
         self.machines[&id].disk_faults.spoil(key);
         self.lose(id);
@@ -150,9 +139,7 @@ impl World {
     pub(super) fn copy_disk(&mut self) {
         if self.injector.copy.is_none()
             && let Some(id) = self.node_without_allowed_stop()
-            && let Some(vitals) = self.machines[&id]
-                .running()
-                .map(|running| running.node.vitals())
+            && let Some(vitals) = self.machines[&id].running().map(|running| running.node.vitals())
             && vitals.leader.is_some_and(|leader| leader != id)
         {
             let copy = self.machines[&id].disk.copy();
@@ -171,9 +158,7 @@ impl World {
         let (term, last_log) = self.invariants.reached(id);
         let members = self.clients.jobs.lock().members.clone();
         let has_all = |other: &NodeId| {
-            let vitals = self.machines[other]
-                .running()
-                .map(|running| running.node.vitals());
+            let vitals = self.machines[other].running().map(|running| running.node.vitals());
             vitals.is_some_and(|vitals| {
                 (vitals.term, vitals.leader) == server
                     && vitals.commit >= last_log

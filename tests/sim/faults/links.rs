@@ -35,11 +35,7 @@ impl World {
             Fault::PartitionRing => {
                 // Each sees its two neighbours only; of three, each link is open one way around.
                 if nodes.len() == 3 {
-                    cut.extend([
-                        (nodes[0], nodes[1]),
-                        (nodes[1], nodes[2]),
-                        (nodes[2], nodes[0]),
-                    ]);
+                    cut.extend([(nodes[0], nodes[1]), (nodes[1], nodes[2]), (nodes[2], nodes[0])]);
                 } else {
                     for a in 0..nodes.len() {
                         for b in a + 2..nodes.len() {
@@ -90,11 +86,7 @@ impl World {
         let peers = self.machines.keys().filter(|id| **id != leader);
 
         // Where this is the only fault, one peer is refused, and the leader must stay. The liveness test has the other case.
-        let most_peers = if self.plan.enabled == [Fault::Refusals] {
-            1
-        } else {
-            usize::MAX
-        };
+        let most_peers = if self.plan.enabled == [Fault::Refusals] { 1 } else { usize::MAX };
         let mut links = Vec::new();
         for peer in peers.take(most_peers) {
             if self.injector.rng.chance(0.8) {
@@ -128,10 +120,7 @@ impl World {
     pub(super) fn slow_down(&mut self) {
         if let Some((a, b)) = self.some_link() {
             let most_ms = self.injector.rng.between(30, 400);
-            note!(
-                self.shared,
-                "the link between {a} and {b} takes up to {most_ms} ms"
-            );
+            note!(self.shared, "the link between {a} and {b} takes up to {most_ms} ms");
             self.shared.count(Event::LinkSlow);
             self.set_speed(a, b, most_ms);
             let lasting_ms = self.lasting_ms();
@@ -149,7 +138,6 @@ impl World {
 
     pub(super) fn set_speed(&self, a: Host, b: Host, most_ms: u64) {
         let most = std::time::Duration::from_millis(most_ms);
-        self.sim
-            .set_link_max_message_latency(name(a), name(b), most);
+        self.sim.set_link_max_message_latency(name(a), name(b), most);
     }
 }

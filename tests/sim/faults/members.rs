@@ -23,21 +23,15 @@ impl World {
     pub(super) fn change_membership(&mut self) {
         let jobs = self.clients.jobs.lock();
         let busy = !jobs.waiting.is_empty()
-            || matches!(
-                jobs.working,
-                Some(Job::Add(..) | Job::Replace(_) | Job::Remove(_))
-            );
+            || matches!(jobs.working, Some(Job::Add(..) | Job::Replace(_) | Job::Remove(_)));
         let members = jobs.members.clone();
         let read_only = jobs.read_only.first().copied();
         drop(jobs);
         if busy || !self.injector.replacing.is_empty() {
             return;
         }
-        let removable: Vec<_> = members
-            .iter()
-            .copied()
-            .filter(|id| !self.injector.lost.contains(id))
-            .collect();
+        let removable: Vec<_> =
+            members.iter().copied().filter(|id| !self.injector.lost.contains(id)).collect();
         let lost = members.iter().any(|id| self.injector.lost.contains(id));
         if let Some(id) = read_only.filter(|_| self.injector.rng.chance(0.3)) {
             self.queue(Job::Remove(id));
@@ -90,8 +84,7 @@ impl World {
         for running in self.machines.values().filter_map(Machine::running) {
             let mut voters = running.node.voters().into_iter().flatten();
             if let Some(id) = voters.find(|id| read_only.contains(id)) {
-                self.shared
-                    .fail("admissions", format!("node {id} is read-only, and votes"));
+                self.shared.fail("admissions", format!("node {id} is read-only, and votes"));
             }
         }
     }
@@ -136,12 +129,7 @@ impl World {
         note!(self.shared, "node {old} joins again as {id}");
         self.injector.replacing.insert(old, Some(id));
         let storage = self.machines[&id].storage;
-        self.queue(Job::Replace(Successor {
-            old,
-            id,
-            http_of,
-            storage,
-        }));
+        self.queue(Job::Replace(Successor { old, id, http_of, storage }));
     }
 
     /// Notices which processes ended, and whether they may have.
@@ -193,8 +181,7 @@ impl World {
                 End::NotStarted(why) => format!("does not start: {why}"),
                 End::Stopped(why) => format!("has stopped: {why}"),
             };
-            self.shared
-                .fail("runs until it is stopped", format!("node {id} {why}"));
+            self.shared.fail("runs until it is stopped", format!("node {id} {why}"));
             return;
         };
         self.shared.count(cause);
@@ -216,11 +203,7 @@ impl World {
             return Some(Event::StateDamageFound);
         }
         if self.has_fired(id) {
-            return self
-                .injector
-                .allowed_stops
-                .get(&id)
-                .map(|allowed| allowed.event);
+            return self.injector.allowed_stops.get(&id).map(|allowed| allowed.event);
         }
         self.injector.hurt.get(&id).copied()
     }

@@ -23,9 +23,7 @@ impl World {
             return;
         };
         let original = &self.machines[&id];
-        let is_guarded = original
-            .running()
-            .is_some_and(|it| it.node.format() >= CALLBACK_FORMAT);
+        let is_guarded = original.running().is_some_and(|it| it.node.format() >= CALLBACK_FORMAT);
         if count == MAX_CLONES || !is_guarded || self.injector.lost.contains(&id) {
             return;
         }
@@ -79,17 +77,14 @@ impl World {
 
     pub(crate) fn step_outsiders(&mut self, tick_us: u64) {
         let clones = self.injector.clones.iter_mut();
-        clones
-            .chain(&mut self.injector.stranger)
-            .for_each(|it| it.step(tick_us));
+        clones.chain(&mut self.injector.stranger).for_each(|it| it.step(tick_us));
     }
 
     pub(crate) fn check_outsiders(&self) {
         for clone in &self.injector.clones {
             if clone.running().is_some_and(|it| it.node.vitals().leads) {
                 let why = format!("a clone of node {} leads", clone.id);
-                self.shared
-                    .fail("only the process at a member's address speaks for it", why);
+                self.shared.fail("only the process at a member's address speaks for it", why);
             }
         }
         let Some(stranger) = self.injector.stranger.as_ref().and_then(Machine::running) else {
@@ -98,11 +93,7 @@ impl World {
         if stranger.node.is_ready() {
             self.shared.count(Event::StrangerServes);
         }
-        for (id, running) in self
-            .machines
-            .iter()
-            .filter_map(|(id, it)| Some((id, it.running()?)))
-        {
+        for (id, running) in self.machines.iter().filter_map(|(id, it)| Some((id, it.running()?))) {
             let problems = running.node.problems().into_iter();
             let mut fences = problems.filter(|it| {
                 (it.kind, it.severity) == (ProblemKind::OtherCluster, Severity::Refusing)
@@ -110,8 +101,7 @@ impl World {
             // A node may wait for the stranger to give way, but never gives way itself.
             if let Some(problem) = fences.find(|it| it.message.contains("unfence")) {
                 let why = format!("node {id}: {}", problem.message);
-                self.shared
-                    .fail("an empty cluster fences none that has data", why);
+                self.shared.fail("an empty cluster fences none that has data", why);
             }
         }
     }

@@ -18,11 +18,7 @@ const OUTAGE: f64 = 0.4;
 
 impl World {
     pub(super) fn crash_one(&mut self) {
-        let victim = if self.injector.rng.chance(0.4) {
-            self.leader()
-        } else {
-            self.someone()
-        };
+        let victim = if self.injector.rng.chance(0.4) { self.leader() } else { self.someone() };
         if let Some(id) = victim {
             self.shared.count(Event::Crash);
             self.kill(id);
@@ -68,11 +64,7 @@ impl World {
     }
 
     pub(super) fn crash_all(&mut self, power: bool) {
-        self.shared.count(if power {
-            Event::PowerCutAll
-        } else {
-            Event::CrashAll
-        });
+        self.shared.count(if power { Event::PowerCutAll } else { Event::CrashAll });
         let ids: Vec<_> = self.machines.keys().copied().collect();
         for id in ids {
             if self.machines[&id].process.is_none() {
@@ -126,17 +118,9 @@ impl World {
     }
 
     pub(super) fn pause(&mut self, leader: bool) {
-        let victim = if leader {
-            self.leader()
-        } else {
-            self.someone()
-        };
+        let victim = if leader { self.leader() } else { self.someone() };
         let Some(id) = victim else { return };
-        self.shared.count(if leader {
-            Event::PauseLeader
-        } else {
-            Event::Pause
-        });
+        self.shared.count(if leader { Event::PauseLeader } else { Event::Pause });
         self.invariants.look(&self.machines);
         note!(self.shared, "node {id} is paused");
         if let Some(machine) = self.machines.get_mut(&id) {
@@ -162,10 +146,7 @@ impl World {
         }
         let Some(id) = self.someone() else { return };
         let back = self.injector.rng.chance(0.4);
-        let by_ms = *self
-            .injector
-            .rng
-            .pick(&[500, 5_000, 60_000, 1_000_000, 3_600_000]);
+        let by_ms = *self.injector.rng.pick(&[500, 5_000, 60_000, 1_000_000, 3_600_000]);
         if !back && !self.may_jump(by_ms) {
             return;
         }
@@ -179,10 +160,7 @@ impl World {
                 machine.clock.jump(signed);
             }
         }
-        note!(
-            self.shared,
-            "the clock of node {id} jumps {by_ms} ms, back: {back}"
-        );
+        note!(self.shared, "the clock of node {id} jumps {by_ms} ms, back: {back}");
     }
 
     /// All machines sleep as one, as when the host of them all is suspended: each clock goes on from the same later

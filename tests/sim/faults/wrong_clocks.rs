@@ -25,18 +25,11 @@ impl World {
             return;
         };
         let tolerated_ms = self.plan.tuning.max_clock_skew_ms;
-        let offsets: Vec<u64> = OFFSETS_MS
-            .into_iter()
-            .filter(|ms| *ms > tolerated_ms)
-            .collect();
+        let offsets: Vec<u64> = OFFSETS_MS.into_iter().filter(|ms| *ms > tolerated_ms).collect();
         let sign = *self.injector.rng.pick(&[1, 1, -1]);
         let by_ms = sign * self.injector.rng.pick(&offsets).cast_signed();
         note!(self.shared, "the clock of node {id} is {by_ms} ms off");
-        self.shared.count(if leads {
-            Event::LeaderClockWrong
-        } else {
-            Event::ClockWrong
-        });
+        self.shared.count(if leads { Event::LeaderClockWrong } else { Event::ClockWrong });
         self.machines[&id].clock.jump(by_ms);
         self.injector.wrong_clock = Some((id, by_ms));
         let lasting_ms = self.injector.rng.between(200, 4_000);
@@ -54,14 +47,8 @@ impl World {
     /// The cluster's time is never later than a clock within the tolerance has shown.
     pub(crate) fn check_time(&mut self) {
         let wrong: Option<NodeId> = self.injector.wrong_clock.map(|(id, _)| id);
-        let right = self
-            .machines
-            .values()
-            .filter(|machine| Some(machine.id) != wrong);
-        let latest_ms = right
-            .map(|machine| machine.clock.now_ms())
-            .max()
-            .unwrap_or(0);
+        let right = self.machines.values().filter(|machine| Some(machine.id) != wrong);
+        let latest_ms = right.map(|machine| machine.clock.now_ms()).max().unwrap_or(0);
         let latest_ms = latest_ms.max(self.injector.latest_right_ms);
         self.injector.latest_right_ms = latest_ms;
         let ahead_ms = self.site.applied_log.time_ms().saturating_sub(latest_ms);

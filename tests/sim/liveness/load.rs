@@ -30,26 +30,16 @@ pub(super) struct Load {
 
 impl Load {
     pub(super) fn new(clients: &Arc<Clients>) -> Self {
-        Self {
-            clients: Arc::clone(clients),
-            waits: Mutex::default(),
-            diagnoses: Mutex::default(),
-        }
+        Self { clients: Arc::clone(clients), waits: Mutex::default(), diagnoses: Mutex::default() }
     }
 
     pub(super) fn diagnosis(&self, node: NodeId) -> Value {
-        self.diagnoses
-            .lock()
-            .get(&node)
-            .cloned()
-            .unwrap_or_default()
+        self.diagnoses.lock().get(&node).cloned().unwrap_or_default()
     }
 
     pub(super) async fn run(self: Arc<Self>, nodes: Vec<NodeId>) {
         self.put_space(nodes[0], 0).await;
-        let space = self
-            .send(nodes[0], Request::new("GET", "/api/v1/spaces/annex-0"))
-            .await;
+        let space = self.send(nodes[0], Request::new("GET", "/api/v1/spaces/annex-0")).await;
 
         // Only one node gets large writes, so the other must learn of their loss from it.
         let clients = nodes.iter().enumerate().map(|(number, node)| {
@@ -61,14 +51,8 @@ impl Load {
 
     async fn book_through(&self, node: NodeId, desk: &Value, writes_large: bool) {
         let account = json!({"email": format!("at-{node}@example.com"), "password": "a password of a member"});
-        self.send(
-            node,
-            Request::new("POST", "/api/v1/users").body(account.clone()),
-        )
-        .await;
-        let session = self
-            .send(node, Request::new("POST", "/api/v1/sessions").body(account))
-            .await;
+        self.send(node, Request::new("POST", "/api/v1/users").body(account.clone())).await;
+        let session = self.send(node, Request::new("POST", "/api/v1/sessions").body(account)).await;
         let token = session["access_token"].as_str().expect("a token");
 
         for round in 1.. {
@@ -78,12 +62,9 @@ impl Load {
 
             let book =
                 Request::new("POST", "/api/v1/bookings").body(booking(desk, START_MS, round));
-            let booked = self
-                .send(node, book.token(token).key(&format!("round-{round}")))
-                .await;
+            let booked = self.send(node, book.token(token).key(&format!("round-{round}"))).await;
             let path = format!("/api/v1/bookings/{}", booked["id"].as_str().expect("an id"));
-            self.send(node, Request::new("GET", path).token(token))
-                .await;
+            self.send(node, Request::new("GET", path).token(token)).await;
             if writes_large && round % 4 == 0 {
                 self.put_space(node, round).await;
             }

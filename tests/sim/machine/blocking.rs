@@ -24,9 +24,7 @@ impl Gate {
             .max_blocking_threads(1)
             .thread_keep_alive(Duration::ZERO)
             .on_thread_start(move || {
-                started
-                    .changed
-                    .wait_while(&mut started.is_open.lock(), |is_open| !*is_open);
+                started.changed.wait_while(&mut started.is_open.lock(), |is_open| !*is_open);
             })
             .on_thread_stop(move || {
                 *stopped.is_open.lock() = false;

@@ -30,9 +30,7 @@ impl Configurator for SimConfigurator {
     fn settings(&self) -> Vec<Setting> {
         let mut values = BTreeMap::new();
         // A node that cannot read its state stops.
-        let _ = self
-            .replica
-            .view(&mut |store, _| values = query::cluster_config(store).values);
+        let _ = self.replica.view(&mut |store, _| values = query::cluster_config(store).values);
         let settings = values.into_iter().map(|(key, stored)| {
             let value: Value = serde_json::from_str(&stored.json).expect("a stored value is JSON");
             Setting {

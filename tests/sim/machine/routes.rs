@@ -58,10 +58,7 @@ pub(super) fn router(service: Arc<Service>, node: &Node) -> Router {
 }
 
 async fn join(State(newcomers): State<Arc<dyn Receive>>, request: Bytes) -> Bytes {
-    newcomers
-        .receive(request)
-        .await
-        .expect("the operator's request can be read")
+    newcomers.receive(request).await.expect("the operator's request can be read")
 }
 
 async fn propose(State(service): State<Arc<Service>>, envelope: Bytes) -> Answer {
@@ -74,10 +71,7 @@ async fn propose(State(service): State<Arc<Service>>, envelope: Bytes) -> Answer
         Ok(decided) => decided,
         Err(error) => return failed(&error.into()),
     };
-    match decode_reply(&decided.reply)
-        .expect("a reply decodes")
-        .result
-    {
+    match decode_reply(&decided.reply).expect("a reply decodes").result {
         Ok(_) => done(Value::Null),
         Err(refusal) => refused(&format!("{refusal:?}")),
     }
@@ -90,16 +84,10 @@ async fn put_acme_record(State(service): State<Arc<Service>>, record: Bytes) -> 
 }
 
 async fn sign_in(State(service): State<Arc<Service>>, Json(started): Json<Started>) -> Answer {
-    let attempt = Attempt {
-        label: None,
-        code: None,
-        refresh_token: SecretToken::random(service.entropy()),
-    };
+    let attempt =
+        Attempt { label: None, code: None, refresh_token: SecretToken::random(service.entropy()) };
     let context = Context::new("simulation");
-    match service
-        .finish_provider_sign_in(&context, &started, &attempt)
-        .await
-    {
+    match service.finish_provider_sign_in(&context, &started, &attempt).await {
         Ok(Ok(signed_in)) => done(json!({"access_token": signed_in.access_token.reveal()})),
         Ok(Err(stopped)) => refused(&format!("{stopped:?}")),
         Err(failure) => failed(&failure),
@@ -108,9 +96,7 @@ async fn sign_in(State(service): State<Arc<Service>>, Json(started): Json<Starte
 
 async fn pair(State(service): State<Arc<Service>>, Json(code): Json<String>) -> Answer {
     let write = Write::unkeyed(&Context::new("simulation"));
-    let token = service
-        .pair(Ipv4Addr::LOCALHOST.into(), &write, &code)
-        .await;
+    let token = service.pair(Ipv4Addr::LOCALHOST.into(), &write, &code).await;
     token.map_or_else(|failure| failed(&failure), |it| done(it.reveal().into()))
 }
 
@@ -129,9 +115,7 @@ async fn press(
         let write = Write::unkeyed(&Context::new("simulation"));
         service.press(&display, &write, action).await
     };
-    pressed
-        .await
-        .map_or_else(|failure| failed(&failure), |_| done(Value::Null))
+    pressed.await.map_or_else(|failure| failed(&failure), |_| done(Value::Null))
 }
 
 async fn accept(
@@ -139,18 +123,12 @@ async fn accept(
     Json((token, series)): Json<(String, String)>,
 ) -> Answer {
     let accepted = async {
-        let (caller, meeting) = (
-            service.authenticate(&token).await?,
-            Meeting::Series(series.parse().expect("an id")),
-        );
+        let (caller, meeting) =
+            (service.authenticate(&token).await?, Meeting::Series(series.parse().expect("an id")));
         let write = Write::unkeyed(&Context::new("simulation"));
-        service
-            .respond(&caller, &write, meeting, Response::Accepted)
-            .await
+        service.respond(&caller, &write, meeting, Response::Accepted).await
     };
-    accepted
-        .await
-        .map_or_else(|failure| failed(&failure), |_| done(Value::Null))
+    accepted.await.map_or_else(|failure| failed(&failure), |_| done(Value::Null))
 }
 
 async fn link(State(service): State<Arc<Service>>, Json(id): Json<String>) -> Answer {
@@ -163,8 +141,7 @@ async fn link(State(service): State<Arc<Service>>, Json(id): Json<String>) -> An
         )?;
         Some(BASE64_URL_SAFE_NO_PAD.encode(token.to_bytes()))
     });
-    read.await
-        .map_or_else(|failure| failed(&failure), |it| done(it.value.into()))
+    read.await.map_or_else(|failure| failed(&failure), |it| done(it.value.into()))
 }
 
 fn done(body: Value) -> Answer {
@@ -176,13 +153,6 @@ fn refused(code: &str) -> Answer {
 }
 
 fn failed(failure: &Failure) -> Answer {
-    let code = if matches!(failure, Failure::Internal(_)) {
-        "internal"
-    } else {
-        "unavailable"
-    };
-    (
-        StatusCode::SERVICE_UNAVAILABLE,
-        Json(json!({"code": code, "outcome": "unknown"})),
-    )
+    let code = if matches!(failure, Failure::Internal(_)) { "internal" } else { "unavailable" };
+    (StatusCode::SERVICE_UNAVAILABLE, Json(json!({"code": code, "outcome": "unknown"})))
 }

@@ -50,16 +50,12 @@ impl SimTransport {
             .and_then(|number| number.parse::<Host>().ok())
             .expect("every address in the simulation is a node's");
         if to == self.from {
-            self.shared
-                .fail("no panic", format!("node {to} calls itself"));
+            self.shared.fail("no panic", format!("node {to} calls itself"));
         }
         let call = self.net.number();
         let (sender, answer) = oneshot::channel();
         self.calls.lock().insert(call, sender);
-        let _waiting = Waiting {
-            calls: &self.calls,
-            call,
-        };
+        let _waiting = Waiting { calls: &self.calls, call };
         self.net.send(self.from, to, payload(call));
         match tokio::time::timeout(timeout, answer).await {
             Ok(Ok(answer)) => answer,

@@ -73,11 +73,7 @@ impl Operator {
             if response.is_success() {
                 return;
             }
-            note!(
-                self.clients.shared,
-                "node {id} was not added: {}",
-                response.body["detail"]
-            );
+            note!(self.clients.shared, "node {id} was not added: {}", response.body["detail"]);
             tokio::time::sleep(RETRY_PAUSE).await;
         }
     }
@@ -90,10 +86,7 @@ impl Operator {
         let token: JoinToken = made.body["token"].as_str()?.parse().ok()?;
         let secret = secret_of(&token);
         let welcome = loop {
-            match self
-                .present(secret, place(id), admission.storage, None)
-                .await
-            {
+            match self.present(secret, place(id), admission.storage, None).await {
                 Some(Ok(welcome)) => break welcome,
                 Some(Err(ControlError::Refused(why))) => {
                     note!(self.clients.shared, "node {id} has not joined: {why}");
@@ -111,14 +104,8 @@ impl Operator {
             self.clients.shared.fail("admissions", why);
         }
         self.clients.count(Event::NodeJoined);
-        match self
-            .present(secret, place(LATECOMER), StorageId(LATECOMER.into()), None)
-            .await
-        {
-            Some(Ok(_)) => self
-                .clients
-                .shared
-                .fail("admissions", "a join token was good twice"),
+        match self.present(secret, place(LATECOMER), StorageId(LATECOMER.into()), None).await {
+            Some(Ok(_)) => self.clients.shared.fail("admissions", "a join token was good twice"),
             Some(Err(ControlError::Refused(_))) => self.clients.count(Event::TokenSpent),
             _ => {}
         }
@@ -136,32 +123,17 @@ impl Operator {
 
     /// Asks with the cluster secret until the cluster has removed the old member and admitted the new one.
     pub(super) async fn replace(&mut self, successor: Successor) -> &'static str {
-        let Successor {
-            old,
-            id,
-            http_of,
-            storage,
-        } = successor;
+        let Successor { old, id, http_of, storage } = successor;
         self.begin_removal(old);
         let key = ClusterKey::from_secret(CLUSTER_SECRET);
         let secret =
             secret_of(&JoinToken::from_secret(&key, storage, Vec::new()).expect("a token"));
-        let mut rejoin = Rejoin {
-            read_only: false,
-            member_of: None,
-            is_auto_join: true,
-        };
+        let mut rejoin = Rejoin { read_only: false, member_of: None, is_auto_join: true };
         let welcome = loop {
-            match self
-                .present(secret, shared_place(id, http_of), storage, Some(rejoin))
-                .await
-            {
+            match self.present(secret, shared_place(id, http_of), storage, Some(rejoin)).await {
                 Some(Ok(welcome)) => break welcome,
                 Some(Err(ControlError::Refused(why))) if why.contains("a person must agree") => {
-                    note!(
-                        self.clients.shared,
-                        "the operator runs `mesto rejoin` for node {id}"
-                    );
+                    note!(self.clients.shared, "the operator runs `mesto rejoin` for node {id}");
                     rejoin.is_auto_join = false;
                 }
                 Some(Err(error)) => note!(self.clients.shared, "node {id} waits: {error}"),
@@ -208,10 +180,7 @@ impl Operator {
             rejoin,
         };
         let request = serde_json::to_vec(&JoinRequest { secret, newcomer }).ok()?;
-        match self
-            .ask(None, Request::new("POST", routes::JOIN).file(request))
-            .await
-        {
+        match self.ask(None, Request::new("POST", routes::JOIN).file(request)).await {
             Received::Answer(response) => {
                 Some(serde_json::from_value(response.body.clone()).expect("a node answers a join"))
             }
@@ -244,11 +213,7 @@ impl Operator {
                 self.end_removal(id);
                 return "done";
             }
-            note!(
-                self.clients.shared,
-                "node {id} was not removed: {}",
-                response.body["detail"]
-            );
+            note!(self.clients.shared, "node {id} was not removed: {}", response.body["detail"]);
             tokio::time::sleep(RETRY_PAUSE).await;
         }
     }

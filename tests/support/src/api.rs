@@ -78,10 +78,7 @@ impl Endpoint {
 
 impl Cluster {
     pub fn endpoint(&self, id: u64) -> Endpoint {
-        Endpoint {
-            http: self.http.clone(),
-            url: self.url(id, "/api/v1"),
-        }
+        Endpoint { http: self.http.clone(), url: self.url(id, "/api/v1") }
     }
 
     /// The endpoints of the running nodes.
@@ -109,9 +106,7 @@ impl Cluster {
     }
 
     pub async fn get(&self, id: u64, path: &str, token: &str) -> Response {
-        self.call(id, Method::GET, path, Some(token), None, None)
-            .await
-            .expect("the node answers")
+        self.call(id, Method::GET, path, Some(token), None, None).await.expect("the node answers")
     }
 
     pub async fn post(&self, id: u64, path: &str, token: &str, body: &Value) -> Response {
@@ -158,10 +153,7 @@ impl Cluster {
     pub async fn people(&self, prefix: &str, count: usize) -> Vec<Person> {
         let names = (0..count).map(|number| format!("{prefix}-{number}"));
         let people = names.map(|name| async move { self.person(&name).await });
-        futures_util::stream::iter(people)
-            .buffered(8)
-            .collect()
-            .await
+        futures_util::stream::iter(people).buffered(8).collect().await
     }
 
     /// Makes a space that is open day and night in UTC, with `count` desks in one hall, bookable a year ahead. Returns the
@@ -172,10 +164,8 @@ impl Cluster {
             .map(|number| json!({ "label": format!("D-{number}"), "x": number % 40, "y": number / 40 }))
             .collect();
         let days = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
-        let hours: serde_json::Map<String, Value> = days
-            .iter()
-            .map(|day| ((*day).to_owned(), all_day.clone()))
-            .collect();
+        let hours: serde_json::Map<String, Value> =
+            days.iter().map(|day| ((*day).to_owned(), all_day.clone())).collect();
         let space = json!({
             "slug": slug, "name": "Test", "time_zone": "UTC", "opening_hours": hours,
             "rules": { "days_ahead": 366 },
@@ -184,9 +174,8 @@ impl Cluster {
         let made = self.create(self.ids()[0], "/admin/spaces", Some(OPERATOR), &space);
         let made = made.await?;
         let desks = made["halls"][0]["desks"].as_array().into_iter().flatten();
-        let ids: Vec<String> = desks
-            .filter_map(|desk| desk["id"].as_str().map(str::to_owned))
-            .collect();
+        let ids: Vec<String> =
+            desks.filter_map(|desk| desk["id"].as_str().map(str::to_owned)).collect();
         ensure!(ids.len() == count, "the space has {} desks", ids.len());
         Ok(ids)
     }
@@ -212,10 +201,7 @@ impl Cluster {
                 let slot =
                     &slots[usize::try_from(free.as_u64().expect("an index")).expect("small")];
                 let text = |value: &Value| value.as_str().expect("text").to_owned();
-                cells.push(Cell {
-                    desk: text(&desk["desk"]),
-                    starts_at: text(&slot["starts_at"]),
-                });
+                cells.push(Cell { desk: text(&desk["desk"]), starts_at: text(&slot["starts_at"]) });
             }
         }
         cells
@@ -230,15 +216,7 @@ impl Cluster {
         key: Option<&str>,
     ) -> Result<Response, reqwest::Error> {
         let body = json!({ "desk": cell.desk, "starts_at": cell.starts_at });
-        self.call(
-            id,
-            Method::POST,
-            "/bookings",
-            Some(&person.token),
-            key,
-            Some(&body),
-        )
-        .await
+        self.call(id, Method::POST, "/bookings", Some(&person.token), key, Some(&body)).await
     }
 
     /// Books a whole day of the space `house` for `people`, one desk each, all at once on node `id`. Returns the number
@@ -259,10 +237,7 @@ impl Cluster {
                 count
             }
         });
-        futures_util::future::join_all(books)
-            .await
-            .into_iter()
-            .sum()
+        futures_util::future::join_all(books).await.into_iter().sum()
     }
 
     /// Books as a careful client does: the same key on another node after a failed connection or a retryable answer.
@@ -279,10 +254,9 @@ impl Cluster {
         loop {
             match self.book(ids[at], person, cell, Some(key)).await {
                 Ok(response) if !response.status.is_server_error() => return response,
-                other => assert!(
-                    tokio::time::Instant::now() < deadline,
-                    "never answered: {other:?}"
-                ),
+                other => {
+                    assert!(tokio::time::Instant::now() < deadline, "never answered: {other:?}")
+                }
             }
             at = (at + 1) % ids.len();
             tokio::time::sleep(Duration::from_millis(20)).await;
@@ -296,13 +270,7 @@ impl Cluster {
         loop {
             let page = self.get(id, &path, &person.token).await;
             assert_eq!(page.status, 200, "{page:?}");
-            all.extend(
-                page.body["items"]
-                    .as_array()
-                    .expect("items")
-                    .iter()
-                    .cloned(),
-            );
+            all.extend(page.body["items"].as_array().expect("items").iter().cloned());
             match page.body["next_cursor"].as_str() {
                 Some(cursor) => path = format!("/bookings?status=active&limit=100&cursor={cursor}"),
                 None => return all,

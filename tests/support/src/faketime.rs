@@ -31,9 +31,7 @@ impl Faketime {
         let faked_s: i64 = printed.trim().parse().ok()?;
         #[expect(clippy::disallowed_methods, reason = "it compares with the real time")]
         let offset_s = faked_s - jiff::Timestamp::now().as_second();
-        (3_500..3_700)
-            .contains(&offset_s)
-            .then_some(Self { library })
+        (3_500..3_700).contains(&offset_s).then_some(Self { library })
     }
 
     /// Makes `command` read its clock's offset from `file` about once a second. The monotonic clock stays right.

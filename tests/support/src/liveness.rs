@@ -60,11 +60,7 @@ pub enum Delivery {
 
 impl LastingFault {
     pub fn delivery(self, message: Message) -> Delivery {
-        let Message {
-            is_inbound,
-            is_answer,
-            is_large,
-        } = message;
+        let Message { is_inbound, is_answer, is_large } = message;
         let is_affected = match self {
             Self::CallsInLost | Self::CallsInSlow => is_inbound && !is_answer,
             Self::CallsOutLost | Self::CallsOutSlow => !is_inbound && !is_answer,
@@ -121,9 +117,8 @@ impl LastingFault {
     /// Checks that the doctor names this fault of node `faulty`, and blames no other node.
     pub fn check_diagnosis(self, faulty: u64, diagnosis: &Value) -> Result<()> {
         let findings = diagnosis["findings"].as_array().into_iter().flatten();
-        let problems: Vec<&Value> = findings
-            .filter(|finding| finding["severity"] == "problem")
-            .collect();
+        let problems: Vec<&Value> =
+            findings.filter(|finding| finding["severity"] == "problem").collect();
         let shown = json!(problems);
 
         let (kind, words) = self.finding();
@@ -158,11 +153,7 @@ pub struct Cell {
 impl Cell {
     /// The cells of these faults, or of all if none is named.
     pub fn table(faults: &[LastingFault]) -> Vec<Self> {
-        let faults = if faults.is_empty() {
-            LastingFault::value_variants()
-        } else {
-            faults
-        };
+        let faults = if faults.is_empty() { LastingFault::value_variants() } else { faults };
         let row = |&fault| [true, false].map(|hits_leader| Self { fault, hits_leader });
         faults.iter().flat_map(row).collect()
     }
@@ -174,21 +165,14 @@ impl Cell {
         ensure!(pause_ms <= limit_ms, "a request has waited {pause_ms} ms");
 
         let must_delay = self.hits_leader && self.fault == LastingFault::LargeOutLost;
-        ensure!(
-            !must_delay || pause_ms >= DELAY_MS,
-            "the clients have sent no large message"
-        );
+        ensure!(!must_delay || pause_ms >= DELAY_MS, "the clients have sent no large message");
         Ok(())
     }
 }
 
 impl fmt::Display for Cell {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let role = if self.hits_leader {
-            "leader"
-        } else {
-            "follower"
-        };
+        let role = if self.hits_leader { "leader" } else { "follower" };
         f.pad(&format!("{}-{role}", self.fault))
     }
 }

@@ -147,9 +147,7 @@ impl Cluster {
     /// Lets a machine that runs empty join the cluster. `options` are passed to `mesto cluster add-node`.
     pub fn try_add(&self, id: u64, options: &[&str]) -> Result<()> {
         let ((http, peer), id) = (self.addresses(id), id.to_string());
-        let words = [
-            "cluster", "add-node", "--id", &id, "--http", &http, "--peer", &peer,
-        ];
+        let words = ["cluster", "add-node", "--id", &id, "--http", &http, "--peer", &peer];
         self.try_done(&[&words, options].concat()).map(drop)
     }
 
@@ -359,11 +357,7 @@ impl Cluster {
         let stat =
             std::fs::read_to_string(format!("/proc/{}/stat", self.pid(id))).expect("the node runs");
         let fields = stat.rsplit(") ").next().expect("fields").split(' ');
-        fields
-            .skip(11)
-            .take(2)
-            .map(|ticks| ticks.parse::<f64>().expect("a number") * 10.0)
-            .sum()
+        fields.skip(11).take(2).map(|ticks| ticks.parse::<f64>().expect("a number") * 10.0).sum()
     }
 
     /// SIGKILL.
@@ -385,13 +379,8 @@ impl Cluster {
     /// A signal to one of our own processes.
     pub fn signal_pid(pid: u32, name: &str) {
         // The shell's own `kill`: a small system lacks the program of that name.
-        let status = Command::new("sh")
-            .args(["-c", &format!("kill -s {name} {pid}")])
-            .status();
-        assert!(
-            status.is_ok_and(|status| status.success()),
-            "cannot send SIG{name}"
-        );
+        let status = Command::new("sh").args(["-c", &format!("kill -s {name} {pid}")]).status();
+        assert!(status.is_ok_and(|status| status.success()), "cannot send SIG{name}");
     }
 
     /// Returns the exit status of a node whose process has ended and has not been reaped.
@@ -439,9 +428,7 @@ pub(crate) fn must<T>(result: Result<T>) -> T {
 fn built_binary() -> PathBuf {
     let test = std::env::current_exe().expect("the test has a path");
     let mut candidates = test.ancestors().map(|folder| folder.join("mesto"));
-    candidates
-        .find(|path| path.is_file())
-        .expect("cargo has built mesto")
+    candidates.find(|path| path.is_file()).expect("cargo has built mesto")
 }
 
 /// Returns the binary that `MESTO_BIN` names, or else the one that was built with the running test.
@@ -463,9 +450,7 @@ pub fn free_port() -> u16 {
     });
     let numbers = (0..COUNT).map(|_| FIRST + NEXT.fetch_add(1, Ordering::SeqCst) % COUNT);
     let mut ports = numbers.filter_map(|number| u16::try_from(number).ok());
-    ports
-        .find(|port| TcpListener::bind(("127.0.0.1", *port)).is_ok())
-        .expect("a free port")
+    ports.find(|port| TcpListener::bind(("127.0.0.1", *port)).is_ok()).expect("a free port")
 }
 
 /// Returns `count` different free ports.

@@ -43,10 +43,7 @@ impl Deadline {
     const STEP: Duration = Duration::from_millis(2_500);
 
     pub fn of(limit: Duration) -> Self {
-        Self {
-            left: limit,
-            last: Instant::now(),
-        }
+        Self { left: limit, last: Instant::now() }
     }
 
     /// Whether the time is up.
@@ -102,10 +99,7 @@ impl Cluster {
                 bail!("node {id} ended with {status}:\n{}", self.log_tail(id));
             }
             if deadline.is_over() {
-                bail!(
-                    "node {id} does not answer 200 at {path}\n{}",
-                    self.log_tails()
-                );
+                bail!("node {id} does not answer 200 at {path}\n{}", self.log_tails());
             }
             sleep(Duration::from_millis(20)).await;
         }
@@ -168,9 +162,7 @@ impl Cluster {
                 seen.push((id, applied, last, view["digest"].clone()));
             }
             if let Some((_, index @ Some(_), _, digest @ Value::String(_))) = seen.first()
-                && seen
-                    .iter()
-                    .all(|(_, applied, last, _)| applied == index && last == index)
+                && seen.iter().all(|(_, applied, last, _)| applied == index && last == index)
             {
                 ensure!(
                     seen.iter().all(|(.., other)| other == digest),

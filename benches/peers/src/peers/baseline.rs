@@ -90,11 +90,7 @@ async fn time_trips<C: Client>(
     spans: Spans,
     server: &Server,
 ) -> anyhow::Result<RoundTrip> {
-    let cell = Cell {
-        clients: count,
-        pattern: Pattern::Different,
-        way: Way::Leader,
-    };
+    let cell = Cell { clients: count, pattern: Pattern::Different, way: Way::Leader };
     let cpu = || Ok((cpu_of(&[server.pid()])?, own_cpu()?));
     let driven = drive(clients, cell, fixture, spans, cpu).await?;
     #[expect(clippy::cast_precision_loss, reason = "a count of requests")]

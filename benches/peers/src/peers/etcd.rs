@@ -49,9 +49,7 @@ impl Etcd {
             .collect();
         let mut etcd = Self {
             servers: Vec::new(),
-            addresses: (1..=NODES)
-                .map(|node| format!("127.0.0.1:{}", port(0, node)))
-                .collect(),
+            addresses: (1..=NODES).map(|node| format!("127.0.0.1:{}", port(0, node))).collect(),
             version: String::new(),
         };
         for node in 1..=NODES {
@@ -92,15 +90,10 @@ const READ_KEY: &[u8] = b"read";
 impl Etcd {
     /// Stores a value of `bytes` bytes.
     pub(crate) async fn store(&self, bytes: usize) -> anyhow::Result<()> {
-        let put = Put {
-            key: READ_KEY.to_vec(),
-            value: vec![b'x'; bytes],
-        };
+        let put = Put { key: READ_KEY.to_vec(), value: vec![b'x'; bytes] };
         let txn = Txn {
             compare: Vec::new(),
-            success: vec![Operation {
-                request: Some(Request::Put(put)),
-            }],
+            success: vec![Operation { request: Some(Request::Put(put)) }],
         };
         let channel = connect(&self.addresses[0]).await?;
         let answer: TxnAnswer = call(&channel, "/etcdserverpb.KV/Txn", txn).await?;
@@ -124,10 +117,8 @@ impl Etcd {
         for address in in_turn(&self.addresses, connections) {
             channels.push(connect(address).await?);
         }
-        let clients = in_turn(&channels, clients).map(|channel| EtcdReader {
-            channel: channel.clone(),
-            serializable,
-        });
+        let clients = in_turn(&channels, clients)
+            .map(|channel| EtcdReader { channel: channel.clone(), serializable });
         Ok(clients.collect())
     }
 }
@@ -204,10 +195,7 @@ async fn leader(addresses: &[String]) -> anyhow::Result<(String, String)> {
         let status: StatusAnswer =
             call(&channel, "/etcdserverpb.Maintenance/Status", Status {}).await?;
         named.push(status.leader);
-        if status
-            .header
-            .is_some_and(|header| header.member == status.leader)
-        {
+        if status.header.is_some_and(|header| header.member == status.leader) {
             leading = Some((address.clone(), status.version));
         }
     }
@@ -249,11 +237,7 @@ impl Peer for Etcd {
             channels.push(connect(address).await?);
         }
         let clients = in_turn(&channels, cell.clients);
-        Ok(clients
-            .map(|channel| EtcdClient {
-                channel: channel.clone(),
-            })
-            .collect())
+        Ok(clients.map(|channel| EtcdClient { channel: channel.clone() }).collect())
     }
 
     fn cpu(&self) -> anyhow::Result<(Duration, Duration)> {
@@ -336,11 +320,7 @@ mod tests {
 
     #[test]
     fn a_booking_is_two_comparisons_and_three_puts() {
-        let txn = transaction(Booking {
-            desk: 3,
-            slot: 40,
-            user: 7,
-        });
+        let txn = transaction(Booking { desk: 3, slot: 40, user: 7 });
         let compared: Vec<&[u8]> = txn.compare.iter().map(|one| &one.key[..]).collect();
         assert_eq!(compared, [&b"d/000003/000040"[..], b"u/000007/000040"]);
         let put: Vec<Vec<u8>> = txn

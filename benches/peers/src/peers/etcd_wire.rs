@@ -110,14 +110,10 @@ where
     A: Message + Default + Send + Sync + 'static,
 {
     let mut grpc = tonic::client::Grpc::new(channel.clone());
-    grpc.ready()
-        .await
-        .map_err(|error| tonic::Status::unavailable(error.to_string()))?;
+    grpc.ready().await.map_err(|error| tonic::Status::unavailable(error.to_string()))?;
     let codec = ProstCodec::<Q, A>::default();
     let path = PathAndQuery::from_static(path);
-    let answer = grpc
-        .unary(tonic::Request::new(message), path, codec)
-        .await?;
+    let answer = grpc.unary(tonic::Request::new(message), path, codec).await?;
     Ok(answer.into_inner())
 }
 
@@ -135,10 +131,7 @@ mod tests {
                 to: Some(CompareTo::CreateRevision(0)),
             }],
             success: vec![Operation {
-                request: Some(Request::Put(Put {
-                    key: b"k".to_vec(),
-                    value: b"v".to_vec(),
-                })),
+                request: Some(Request::Put(Put { key: b"k".to_vec(), value: b"v".to_vec() })),
             }],
         };
         let expected = [

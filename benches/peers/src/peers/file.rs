@@ -47,23 +47,13 @@ impl BareFile {
         let thread: Arc<OnceLock<u32>> = Arc::default();
         let syncs: Arc<AtomicU64> = Arc::default();
         let (known, synced) = (Arc::clone(&thread), Arc::clone(&syncs));
-        let writer = std::thread::Builder::new()
-            .name("bare-file".to_owned())
-            .spawn(move || {
-                known.get_or_init(|| own_thread().unwrap_or(0));
-                write(file, &asks, &synced)
-            })?;
-        until("the writer runs", Duration::from_secs(5), async || {
-            Ok(thread.get().is_some())
-        })
-        .await?;
-        Ok(Self {
-            path,
-            queue: Some(queue),
-            writer: Some(writer),
-            thread,
-            syncs,
-        })
+        let writer = std::thread::Builder::new().name("bare-file".to_owned()).spawn(move || {
+            known.get_or_init(|| own_thread().unwrap_or(0));
+            write(file, &asks, &synced)
+        })?;
+        until("the writer runs", Duration::from_secs(5), async || Ok(thread.get().is_some()))
+            .await?;
+        Ok(Self { path, queue: Some(queue), writer: Some(writer), thread, syncs })
     }
 }
 
@@ -114,11 +104,7 @@ impl Peer for BareFile {
 
     async fn clients(&mut self, cell: Cell) -> anyhow::Result<Vec<FileClient>> {
         let queue = self.queue.as_ref().context("the writer has ended")?;
-        Ok((0..cell.clients)
-            .map(|_| FileClient {
-                queue: queue.clone(),
-            })
-            .collect())
+        Ok((0..cell.clients).map(|_| FileClient { queue: queue.clone() }).collect())
     }
 
     /// The writer's thread is the server; all other threads are the clients.
@@ -173,11 +159,7 @@ impl Client for FileClient {
         let full = self.queue.try_send((booking, answer)).is_err();
         ensure!(!full, "the writer has ended");
         let free = answered.await.context("the writer has ended")?;
-        Ok(if free {
-            Answer::Booked
-        } else {
-            Answer::Refused
-        })
+        Ok(if free { Answer::Booked } else { Answer::Refused })
     }
 }
 
@@ -190,18 +172,10 @@ mod tests {
     async fn a_booking_is_on_disk_when_it_is_answered_and_nothing_is_booked_twice() {
         let data = std::env::temp_dir().join(format!("peers-file-{}", std::process::id()));
         std::fs::create_dir_all(&data).expect("a folder");
-        let place = Place {
-            data: data.clone(),
-            root: data.clone(),
-            ports: 0,
-            round_trip: Duration::ZERO,
-        };
+        let place =
+            Place { data: data.clone(), root: data.clone(), ports: 0, round_trip: Duration::ZERO };
         let mut file = BareFile::start(&place).await.expect("it starts");
-        let cell = Cell {
-            clients: 2,
-            pattern: Pattern::Hot,
-            way: Way::Leader,
-        };
+        let cell = Cell { clients: 2, pattern: Pattern::Hot, way: Way::Leader };
         let mut clients = file.clients(cell).await.expect("two clients");
         let before = file.syncs().await.expect("counted");
         let booking = |desk, slot, user| Booking { desk, slot, user };
@@ -215,11 +189,7 @@ mod tests {
         }
         assert_eq!(file.syncs().await.expect("counted"), before + 4);
         let audit = file.audit().await.expect("it is read");
-        let expected = Audit {
-            stored: 2,
-            desk_slots: 2,
-            user_slots: 2,
-        };
+        let expected = Audit { stored: 2, desk_slots: 2, user_slots: 2 };
         assert_eq!(audit, expected);
         drop((clients, file));
         std::fs::remove_dir_all(data).expect("it is ours");

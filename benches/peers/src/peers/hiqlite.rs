@@ -183,9 +183,7 @@ impl Peer for Hiqlite {
             Way::All => self.addresses.clone(),
         };
         let clients = in_turn(&targets, cell.clients);
-        Ok(clients
-            .map(|address| EndpointClient::new(address, &self.tokens))
-            .collect())
+        Ok(clients.map(|address| EndpointClient::new(address, &self.tokens)).collect())
     }
 
     fn cpu(&self) -> anyhow::Result<(Duration, Duration)> {

@@ -45,10 +45,7 @@ impl Mesto {
             commit: commit.to_owned(),
         };
         let token = mesto.cluster.operator()?;
-        let operator = Caller {
-            address: &mesto.cluster.leader().await?,
-            token: Some(&token),
-        };
+        let operator = Caller { address: &mesto.cluster.leader().await?, token: Some(&token) };
         let prepared = MestoFixture::make(operator, fixture).await?;
         mesto.prepared = Some(prepared);
         Ok(mesto)
@@ -143,11 +140,7 @@ impl Peer for Mesto {
         let stored = line
             .and_then(|line| line.rsplit(' ').next()?.parse().ok())
             .context("no metric of bookings")?;
-        Ok(Audit {
-            stored,
-            desk_slots: stored,
-            user_slots: stored,
-        })
+        Ok(Audit { stored, desk_slots: stored, user_slots: stored })
     }
 }
 
@@ -169,11 +162,7 @@ pub(crate) struct MestoClient {
 
 impl Client for MestoClient {
     async fn book(&mut self, booking: Booking) -> anyhow::Result<Answer> {
-        let Shared {
-            desks,
-            tokens,
-            instants,
-        } = &*self.shared;
+        let Shared { desks, tokens, instants } = &*self.shared;
         let slot = booking.slot as usize;
         let body = format!(
             r#"{{"desk":"{}","starts_at":"{}","ends_at":"{}"}}"#,
@@ -221,21 +210,9 @@ mod tests {
         for (status, body, expected) in [
             (201, "{}", Some(Answer::Booked)),
             (409, r#"{"code":"slot_taken"}"#, Some(Answer::Refused)),
-            (
-                409,
-                r#"{"code":"user_already_booked"}"#,
-                Some(Answer::Refused),
-            ),
-            (
-                503,
-                r#"{"code":"overloaded","outcome":"not_applied"}"#,
-                Some(Answer::Busy),
-            ),
-            (
-                503,
-                r#"{"code":"no_leader","outcome":"unknown"}"#,
-                Some(Answer::Unknown),
-            ),
+            (409, r#"{"code":"user_already_booked"}"#, Some(Answer::Refused)),
+            (503, r#"{"code":"overloaded","outcome":"not_applied"}"#, Some(Answer::Busy)),
+            (503, r#"{"code":"no_leader","outcome":"unknown"}"#, Some(Answer::Unknown)),
             (503, "a proxy's page", Some(Answer::Unknown)),
             (409, r#"{"code":"quota_exceeded"}"#, None),
             (422, r#"{"code":"off_grid"}"#, None),

@@ -55,8 +55,7 @@ impl MestoCluster {
 
             let both = format!("{peer}peer_listen = \"127.0.0.1:{listen_port}\"\n");
             text = text.replace(&peer, &both);
-            self.relays
-                .push(Relay::start(peer_port, listen_port, round_trip)?);
+            self.relays.push(Relay::start(peer_port, listen_port, round_trip)?);
         }
         std::fs::write(&path, text)?;
 
@@ -76,15 +75,9 @@ impl MestoCluster {
         let text = std::fs::read_to_string(&path).context("the configuration")?;
         let (mut found, mut changed) = (false, String::with_capacity(text.len()));
         for line in text.lines() {
-            let is_it = line
-                .split_once('=')
-                .is_some_and(|(name, _)| name.trim() == key);
+            let is_it = line.split_once('=').is_some_and(|(name, _)| name.trim() == key);
             found |= is_it;
-            changed += &if is_it {
-                format!("{key} = {value}")
-            } else {
-                line.to_owned()
-            };
+            changed += &if is_it { format!("{key} = {value}") } else { line.to_owned() };
             changed.push('\n');
         }
         ensure!(found, "the configuration has no {key}");
@@ -121,10 +114,7 @@ impl MestoCluster {
     /// Where a follower serves clients.
     pub(crate) async fn follower(&self) -> anyhow::Result<String> {
         let leader = self.leader().await?;
-        let follower = self
-            .addresses()
-            .into_iter()
-            .find(|address| *address != leader);
+        let follower = self.addresses().into_iter().find(|address| *address != leader);
         follower.context("Mesto has no follower")
     }
 
@@ -155,10 +145,7 @@ impl Drop for MestoCluster {
     fn drop(&mut self) {
         let stopped = self.command(&["down"]).output();
         if !stopped.is_ok_and(|output| output.status.success()) {
-            eprintln!(
-                "mesto: the nodes in {} could not be stopped",
-                self.data.display()
-            );
+            eprintln!("mesto: the nodes in {} could not be stopped", self.data.display());
         }
     }
 }

@@ -99,13 +99,7 @@ pub(crate) async fn send(
     body: Option<&Value>,
 ) -> anyhow::Result<Value> {
     let body = body.map(Value::to_string);
-    let request = Request {
-        method,
-        path,
-        token,
-        body: body.as_deref(),
-        ..Request::default()
-    };
+    let request = Request { method, path, token, body: body.as_deref(), ..Request::default() };
     let reply = http.send(request).await?;
     if !(200..300).contains(&reply.status) {
         let told = String::from_utf8_lossy(&reply.body);

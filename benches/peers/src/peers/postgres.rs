@@ -139,9 +139,7 @@ impl Peer for Postgres {
                 "idempotency, rules; clients on all nodes (a standby takes no writes)",
             ),
         };
-        let given = SETTINGS
-            .iter()
-            .map(|(name, value)| format!("`{name} = {value}`"));
+        let given = SETTINGS.iter().map(|(name, value)| format!("`{name} = {value}`"));
         About {
             name: name(self.style).to_owned(),
             title: format!("PostgreSQL {version}, primary and two standbys: {title}"),
@@ -167,12 +165,8 @@ impl Peer for Postgres {
         }
         let function = matches!(self.style, Style::Function | Style::Function18);
         let backend = PostgresBackend::new(self.servers.primary(), function)?;
-        backend
-            .warm_up(usize::try_from(cell.clients)?.min(POOL))
-            .await?;
-        Ok((0..cell.clients)
-            .map(|_| PostgresClient::Direct(backend.clone()))
-            .collect())
+        backend.warm_up(usize::try_from(cell.clients)?.min(POOL)).await?;
+        Ok((0..cell.clients).map(|_| PostgresClient::Direct(backend.clone())).collect())
     }
 
     async fn settle(&mut self) -> anyhow::Result<()> {
@@ -197,11 +191,7 @@ impl Peer for Postgres {
         let row = client.query_one(AUDIT, &[]).await?;
         let count =
             |at: usize| -> anyhow::Result<u64> { Ok(u64::try_from(row.try_get::<_, i64>(at)?)?) };
-        Ok(Audit {
-            stored: count(0)?,
-            desk_slots: count(1)?,
-            user_slots: count(2)?,
-        })
+        Ok(Audit { stored: count(0)?, desk_slots: count(1)?, user_slots: count(2)? })
     }
 }
 
@@ -234,9 +224,7 @@ pub(crate) struct PostgresBackend {
 impl PostgresBackend {
     /// A pool for the server on `port`; it connects when it is used.
     pub(crate) fn new(port: u16, function: bool) -> anyhow::Result<Self> {
-        let fast = ManagerConfig {
-            recycling_method: RecyclingMethod::Fast,
-        };
+        let fast = ManagerConfig { recycling_method: RecyclingMethod::Fast };
         let manager = Manager::from_config(config(port), NoTls, fast);
         let pool = Pool::builder(manager).max_size(POOL).build()?;
         Ok(Self { pool, function })
@@ -275,16 +263,12 @@ impl PostgresBackend {
         let (desk, slot, user) = Self::numbers(booking)?;
         let lease = Lease(Some(self.pool.get().await?));
         let client = lease.client()?;
-        let (lock, insert) = (
-            client.prepare_cached(LOCK).await?,
-            client.prepare_cached(INSERT).await?,
-        );
+        let (lock, insert) =
+            (client.prepare_cached(LOCK).await?, client.prepare_cached(INSERT).await?);
         let wanted: [&(dyn ToSql + Sync); 1] = [&desk];
         // Both are sent at once and answered in order: one round trip.
-        let (began, locked) = tokio::join!(
-            client.batch_execute("BEGIN"),
-            client.query_one(&lock, &wanted)
-        );
+        let (began, locked) =
+            tokio::join!(client.batch_execute("BEGIN"), client.query_one(&lock, &wanted));
         began?;
         locked.context("no such desk")?;
         let rows = client.execute(&insert, &[&desk, &slot, &user]).await?;
@@ -318,11 +302,7 @@ impl Drop for Lease {
 
 impl Backend for PostgresBackend {
     async fn book(&self, booking: Booking) -> anyhow::Result<bool> {
-        if self.function {
-            self.call_function(booking).await
-        } else {
-            self.transact(booking).await
-        }
+        if self.function { self.call_function(booking).await } else { self.transact(booking).await }
     }
 }
 

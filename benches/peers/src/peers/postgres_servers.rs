@@ -87,11 +87,7 @@ impl Servers {
         let folder = place.folder(name);
         let account = Account::unless_unprivileged("postgres")?;
         Account::make_dir(account, &folder)?;
-        let house = House {
-            bin,
-            account,
-            folder,
-        };
+        let house = House { bin, account, folder };
         let ports: Vec<u16> = (1..=3).map(|node| place.ports + node).collect();
         let mut all = Self {
             servers: Vec::new(),
@@ -138,8 +134,7 @@ impl Servers {
         let version: String = version.try_get(0)?;
         self.version = version.split(' ').take(1).collect();
         let both = "SELECT count(*) = 2 FROM pg_stat_replication WHERE sync_state = 'quorum'";
-        self.wait_for("both standbys are in the quorum", both)
-            .await?;
+        self.wait_for("both standbys are in the quorum", both).await?;
         client.batch_execute("CHECKPOINT").await?;
         Ok(())
     }
@@ -173,11 +168,9 @@ impl Servers {
         let client = connect(self.primary()).await?;
         let question =
             "SELECT count(*) = 1 FROM pg_stat_activity WHERE backend_type = 'client backend'";
-        until(
-            "the clients' connections are closed",
-            GONE_LIMIT,
-            async || Ok(client.query_one(question, &[]).await?.try_get(0)?),
-        )
+        until("the clients' connections are closed", GONE_LIMIT, async || {
+            Ok(client.query_one(question, &[]).await?.try_get(0)?)
+        })
         .await
     }
 
@@ -206,12 +199,7 @@ pub(super) async fn connect(port: u16) -> anyhow::Result<tokio_postgres::Client>
 
 pub(super) fn config(port: u16) -> tokio_postgres::Config {
     let mut config = tokio_postgres::Config::new();
-    config
-        .host("127.0.0.1")
-        .port(port)
-        .user(OWNER)
-        .dbname("postgres")
-        .connect_timeout(GONE_LIMIT);
+    config.host("127.0.0.1").port(port).user(OWNER).dbname("postgres").connect_timeout(GONE_LIMIT);
     config
 }
 
@@ -296,10 +284,9 @@ pub(super) fn bin_dir() -> anyhow::Result<PathBuf> {
     for entry in fs::read_dir("/usr/lib/postgresql").into_iter().flatten() {
         let entry = entry?;
         let bin = entry.path().join("bin");
-        if let (Ok(version), true) = (
-            entry.file_name().to_string_lossy().parse(),
-            bin.join("initdb").exists(),
-        ) {
+        if let (Ok(version), true) =
+            (entry.file_name().to_string_lossy().parse(), bin.join("initdb").exists())
+        {
             found.push((version, bin));
         }
     }

@@ -82,9 +82,8 @@ pub(super) async fn measure(
         book(&mut http, &halls.changer, &body).await?;
         for _ in 0..watchers {
             let arrived = tokio::time::timeout(ARRIVAL_LIMIT, heard.recv()).await;
-            let at: Instant = arrived
-                .context("a watcher was not told")?
-                .context("every stream has ended")?;
+            let at: Instant =
+                arrived.context("a watcher was not told")?.context("every stream has ended")?;
             latencies.push(u32::try_from((at - sent).as_micros())?);
         }
         ensure!(streams.try_join_next().is_none(), "a stream has ended");

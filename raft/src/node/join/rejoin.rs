@@ -28,23 +28,16 @@ impl Node {
         rejoin: Rejoin,
     ) -> Result<bool, ControlError> {
         let inner = &self.inner;
-        let is_other_cluster = rejoin
-            .member_of
-            .is_some_and(|it| Some(it) != inner.peers.identity.cluster());
+        let is_other_cluster =
+            rejoin.member_of.is_some_and(|it| Some(it) != inner.peers.identity.cluster());
         let has_majority = self.read_barrier(APPLY_TIMEOUT).await.is_ok();
         if !has_majority || is_other_cluster || self.problem(Severity::Refusing).is_some() {
             return Err(ControlError::NoLeader);
         }
         let key = inner.peers.keys.own();
-        let (hash, record) = (
-            hash_secret(&key, secret),
-            inner.progress.record.lock().clone(),
-        );
+        let (hash, record) = (hash_secret(&key, secret), inner.progress.record.lock().clone());
         let now_ms = self.corrected_ms(inner.monitor.now_ms());
-        let token = record
-            .admissions
-            .token(hash)
-            .filter(|it| it.expires_ms > now_ms);
+        let token = record.admissions.token(hash).filter(|it| it.expires_ms > now_ms);
         let has_secret = hash == hash_secret(&key, secret_for(&key, new.storage));
         let is_checked = token.is_some() || !has_secret;
         if is_checked && inner.check_token(hash, new.storage, now_ms)?.is_some() {
@@ -52,11 +45,7 @@ impl Node {
             return Ok(false);
         }
 
-        let mut there = record
-            .members()
-            .nodes
-            .iter()
-            .filter(|(_, it)| it.shares_address(new));
+        let mut there = record.members().nodes.iter().filter(|(_, it)| it.shares_address(new));
         let old = there.next().filter(|(_, old)| *old != new);
         if let Some((other, _)) = there.next() {
             return refuse(format!(
@@ -94,8 +83,7 @@ impl Node {
             && self.format() >= REPLACEMENT_LIMIT_FORMAT
         {
             let peer = new.peer.clone();
-            self.control(ControlRequest::RecordReplacement { old: *id, peer })
-                .await?;
+            self.control(ControlRequest::RecordReplacement { old: *id, peer }).await?;
         }
 
         // Before the removal, so that a repeated request finds the role.
@@ -122,11 +110,7 @@ impl Node {
     ) -> ControlAnswer {
         self.control(ControlRequest::AddToken {
             hash,
-            role: if read_only {
-                Role::ReadOnly
-            } else {
-                Role::Joining
-            },
+            role: if read_only { Role::ReadOnly } else { Role::Joining },
             ttl_ms: u64::try_from(ttl.as_millis()).unwrap_or(u64::MAX),
         })
         .await
@@ -150,12 +134,7 @@ impl Inner {
         // A member that is still catching up counts as the voter that it will be.
         let admissions = &record.admissions;
         let votes = |id: NodeId| admissions.role(id) != Some(Role::ReadOnly);
-        let voters = record
-            .members()
-            .nodes
-            .keys()
-            .filter(|id| votes(**id))
-            .count();
+        let voters = record.members().nodes.keys().filter(|id| votes(**id)).count();
         let is_voter = votes(old);
         if is_voter && !admissions.replacements.allows(&member.peer, voters, at_ms) {
             return refuse(format!(

@@ -39,9 +39,7 @@ pub(super) struct Addresses {
 
 impl Addresses {
     pub(super) fn are_most(&self, members: &[&Member]) -> bool {
-        let held = members
-            .iter()
-            .filter(|it| self.contested.contains(&it.peer));
+        let held = members.iter().filter(|it| self.contested.contains(&it.peer));
         held.count() * 2 > self.contested.len()
     }
 }
@@ -63,10 +61,7 @@ impl Inner {
             let others = self.others.lock();
             if is_empty {
                 let remembered = others.remembered.clone().into_iter();
-                (
-                    remembered.flat_map(MemberList::into_clusters).collect(),
-                    false,
-                )
+                (remembered.flat_map(MemberList::into_clusters).collect(), false)
             } else {
                 let history = &others.history;
                 (history.predecessors.clone(), history.ancestor.is_some())
@@ -118,15 +113,11 @@ impl Inner {
             contested.extend(configured.values().map(|member| member.peer.clone()));
         }
 
-        let answering = members
-            .iter()
-            .filter(|(id, _)| **id == self.id() || self.answers_now(**id));
+        let answering =
+            members.iter().filter(|(id, _)| **id == self.id() || self.answers_now(**id));
         for (_, member) in answering.chain(configured.get_key_value(&self.id())) {
             targets.remove(&member.peer);
         }
-        Addresses {
-            unanswered: targets.into_values().collect(),
-            contested,
-        }
+        Addresses { unanswered: targets.into_values().collect(), contested }
     }
 }

@@ -83,9 +83,7 @@ impl Inner {
         }
 
         let callers = &self.others.lock().callers;
-        let is_calling = callers
-            .keys()
-            .any(|(cluster, ..)| *cluster == theirs.cluster);
+        let is_calling = callers.keys().any(|(cluster, ..)| *cluster == theirs.cluster);
         if dns::is_stale(&target.peer) && !is_calling {
             return Heard::Nothing;
         }
@@ -94,10 +92,8 @@ impl Inner {
 
     async fn hear(&self, target: &Target, question: Bytes) -> Heard {
         let heard = match self.peers.transport.ask(&target.peer, question).await {
-            Ok(answer) => announcement::decode(&answer).map(|theirs| Heard::Cluster {
-                theirs,
-                is_proven: false,
-            }),
+            Ok(answer) => announcement::decode(&answer)
+                .map(|theirs| Heard::Cluster { theirs, is_proven: false }),
             Err(NoAnnouncement::Gone) => None,
             Err(NoAnnouncement::Silent) => Some(Heard::Silence),
             Err(NoAnnouncement::Unsupported) => self.ask_older_build(target).await,
@@ -115,9 +111,7 @@ impl Inner {
 
     /// Versions 0.1 and 0.2 tell their cluster to a node with their secret, and tell anybody whether they are ready.
     async fn ask_older_build(&self, target: &Target) -> Option<Heard> {
-        let identified = self
-            .peers
-            .identify(target.node, &target.peer, SMALL_TIMEOUT);
+        let identified = self.peers.identify(target.node, &target.peer, SMALL_TIMEOUT);
         let cluster = match identified.await {
             Ok((introduction, _)) => Some(introduction.cluster?),
             Err(_) => None,

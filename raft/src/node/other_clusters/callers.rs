@@ -25,10 +25,12 @@ impl Inner {
     /// Returns the keys that can prove a call between the two clusters: the ids of the disks that both may know, and the secret.
     pub(super) fn keys_shared_with(&self, theirs: &Announcement) -> Vec<ClusterKey> {
         let mut clusters = self.others.lock().history.predecessors.clone();
-        clusters.extend(self.peers.identity.cluster().map(|cluster| Predecessor {
-            cluster,
-            members: self.members(),
-        }));
+        clusters.extend(
+            self.peers
+                .identity
+                .cluster()
+                .map(|cluster| Predecessor { cluster, members: self.members() }),
+        );
         clusters.retain(|known| theirs.is_or_follows(known.cluster));
 
         let members = clusters.iter().flat_map(|common| common.members.values());
@@ -77,11 +79,7 @@ impl Inner {
         let callers = &mut self.others.lock().callers;
         let key = (cluster, caller.node, is_proven);
         if callers.len() < MAX_CALLERS || callers.contains_key(&key) {
-            let rival = Rival {
-                announcement: caller.announcement,
-                addresses: 0,
-                is_proven,
-            };
+            let rival = Rival { announcement: caller.announcement, addresses: 0, is_proven };
             callers.insert(key, Sighting::new(caller.node, rival));
         }
     }

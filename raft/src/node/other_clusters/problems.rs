@@ -15,11 +15,7 @@ use crate::types::NodeId;
 const REMOVAL_TIME: Duration = Duration::from_millis(100);
 
 fn problem(severity: Severity, message: String) -> Problem {
-    Problem {
-        kind: ProblemKind::OtherCluster,
-        severity,
-        message,
-    }
+    Problem { kind: ProblemKind::OtherCluster, severity, message }
 }
 
 /// The warning that the one of two relatives that gives way holds writes that the other lacks.
@@ -28,11 +24,7 @@ fn lost_writes(
     theirs: &Announcement,
     ancestor: Option<&Ancestor>,
 ) -> Option<String> {
-    let (loser, winner) = if own.gives_way {
-        (own, theirs)
-    } else {
-        (theirs, own)
-    };
+    let (loser, winner) = if own.gives_way { (own, theirs) } else { (theirs, own) };
     if !loser.gives_way || loser.is_drill || !own.is_related_to(theirs) {
         return None;
     }
@@ -62,8 +54,7 @@ impl Inner {
         fenced.or_else(|| self.rival()).or_else(|| {
             let message =
                 "this node was paused, and first asks whether another cluster has taken its place";
-            self.must_ask_again()
-                .then(|| problem(Severity::Refusing, message.to_owned()))
+            self.must_ask_again().then(|| problem(Severity::Refusing, message.to_owned()))
         })
     }
 
@@ -152,11 +143,7 @@ impl Inner {
             ),
         };
 
-        let contents = if theirs.has_data {
-            ""
-        } else {
-            ", which shows no account,"
-        };
+        let contents = if theirs.has_data { "" } else { ", which shows no account," };
         let mut message = format!("another cluster ({cluster}){contents} {place}: {verdict}");
         if let Some(warning) = lost_writes(&own, theirs, others.history.ancestor.as_ref()) {
             message += &warning;
@@ -185,14 +172,9 @@ impl Inner {
     pub(in crate::node) fn is_missed(&self) -> bool {
         let others = self.others.lock();
         // A node that has just rejoined is called by the leader within that time.
-        let has_waited = others
-            .listening_since
-            .is_some_and(|since| since.elapsed() > super::LISTEN_TIME);
-        let remembered = others
-            .remembered
-            .as_ref()
-            .filter(|_| has_waited)
-            .map(|list| list.cluster);
+        let has_waited =
+            others.listening_since.is_some_and(|since| since.elapsed() > super::LISTEN_TIME);
+        let remembered = others.remembered.as_ref().filter(|_| has_waited).map(|list| list.cluster);
         let mut answers = others.answers.values();
         !others.callers.is_empty()
             || answers.any(|it| Some(it.rival.announcement.cluster) == remembered)

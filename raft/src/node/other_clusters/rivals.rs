@@ -87,12 +87,7 @@ impl Rival {
 
 /// The third rule. It must stay as versions 0.3 and 0.4 have it, or each of two clusters could take itself for the winner.
 fn rank(of: &Announcement) -> impl Ord + use<> {
-    let size = (
-        of.nodes > 1,
-        of.is_lone_restore(),
-        of.has_most_addresses,
-        of.nodes,
-    );
+    let size = (of.nodes > 1, of.is_lone_restore(), of.has_most_addresses, of.nodes);
     let claim = match of.standing {
         Standing::Serving => (2, 0),
         Standing::Starting | Standing::Stalled => (1, of.used_at_ms),
@@ -125,11 +120,7 @@ mod tests {
             "nodes":1,"has_most_addresses":false,"gives_way":false,"insists":false}"#;
         let announcement = serde_json::from_str(released).expect("an announcement");
 
-        let rival = Rival {
-            announcement,
-            addresses: 1,
-            is_proven: true,
-        };
+        let rival = Rival { announcement, addresses: 1, is_proven: true };
         assert!(!rival.fences(&own));
     }
 
@@ -149,11 +140,7 @@ mod tests {
                 insists: true,
                 ..serving(u128::MAX, 9, true)
             };
-            let rival = Rival {
-                announcement,
-                addresses,
-                is_proven,
-            };
+            let rival = Rival { announcement, addresses, is_proven };
             assert_eq!(rival.fences(&own), stops, "{own:?} against {rival:?}");
         }
     }

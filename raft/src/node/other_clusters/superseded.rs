@@ -38,8 +38,7 @@ pub(super) fn superseding(own: &Announcement, turn: Turn, winner: &Rival) -> Opt
 
 impl OtherClusters {
     pub(super) fn superseded_after(&self, used_at_ms: u64) -> Option<Superseded> {
-        self.superseded
-            .filter(|record| self.holds(*record, used_at_ms))
+        self.superseded.filter(|record| self.holds(*record, used_at_ms))
     }
 
     /// A record holds unless the operator has overruled it or this cluster has been used since.

@@ -75,23 +75,15 @@ impl Turn {
         began: Instant,
         is_in_step: bool,
     ) -> Self {
-        let taken = |left: u32| Self::Taken {
-            rounds_left: if is_in_step { SERVING_ROUNDS } else { left },
-        };
+        let taken =
+            |left: u32| Self::Taken { rounds_left: if is_in_step { SERVING_ROUNDS } else { left } };
 
         match self {
-            Self::GivingWay { .. } => Self::Asking {
-                since: Instant::now(),
-            },
+            Self::GivingWay { .. } => Self::Asking { since: Instant::now() },
             Self::Asking { since } => {
-                let must_wait = rivals
-                    .iter()
-                    .any(|rival| holds_up(&rival.announcement, own, began - since));
-                if must_wait || began < since {
-                    self
-                } else {
-                    taken(0)
-                }
+                let must_wait =
+                    rivals.iter().any(|rival| holds_up(&rival.announcement, own, began - since));
+                if must_wait || began < since { self } else { taken(0) }
             }
             Self::Taken { rounds_left } => taken(rounds_left.saturating_sub(1)),
         }
@@ -116,9 +108,6 @@ mod tests {
         let taken = Turn::Taken { rounds_left: 0 };
         assert_eq!(taken.standing(false, false), Standing::Starting);
         assert_eq!(taken.standing(false, true), Standing::Serving);
-        assert_eq!(
-            Turn::GivingWay { rounds: 0 }.standing(false, true),
-            Standing::Starting
-        );
+        assert_eq!(Turn::GivingWay { rounds: 0 }.standing(false, true), Standing::Starting);
     }
 }

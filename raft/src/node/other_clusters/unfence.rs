@@ -27,11 +27,7 @@ impl OtherClusters {
     /// Whether a decision against the rival holds. A later decision for it counts only with proof, since anybody can announce one.
     pub(super) fn is_overruled(&self, rival: &Rival, own: &Announcement) -> bool {
         let theirs = &rival.announcement;
-        let opposed = if rival.is_believed(own) {
-            theirs.precedence_over(own)
-        } else {
-            0
-        };
+        let opposed = if rival.is_believed(own) { theirs.precedence_over(own) } else { 0 };
 
         let holds = |decision: &Overruled| {
             decision.cluster == theirs.cluster && decision.precedence() >= opposed
@@ -63,11 +59,7 @@ impl Node {
     ) -> BoxFuture<'_, ControlAnswer> {
         Box::pin(async move {
             let inner = &self.inner;
-            let ours = inner
-                .peers
-                .identity
-                .cluster()
-                .ok_or(ControlError::NotInitialized)?;
+            let ours = inner.peers.identity.cluster().ok_or(ControlError::NotInitialized)?;
             let refuse = |why: String| Err(ControlError::Refused(why));
             let superseded = inner.superseded();
             let rivals = inner.others.lock().rivals().into_iter();

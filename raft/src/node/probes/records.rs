@@ -139,10 +139,7 @@ impl Records {
     pub(super) fn pass_time(&mut self, voters: &[NodeId], time: Duration) {
         self.voters.retain(|id, _| voters.contains(id));
         for id in voters {
-            let voter = self
-                .voters
-                .entry(*id)
-                .or_insert_with(|| Voter::new(self.timing));
+            let voter = self.voters.entry(*id).or_insert_with(|| Voter::new(self.timing));
             voter.link.pass_time(time);
         }
     }
@@ -194,9 +191,7 @@ impl Records {
     pub(super) fn note_probe(&mut self, from: NodeId, probe: Probe) {
         self.note_call(from);
         for (id, voter) in &mut self.voters {
-            voter
-                .large
-                .want(probe.condition.delayed_calls.get(id).copied());
+            voter.large.want(probe.condition.delayed_calls.get(id).copied());
         }
 
         let Some(voter) = self.voters.get_mut(&from) else {
@@ -205,11 +200,7 @@ impl Records {
         match &voter.newest {
             Some((known, _)) if known.incarnation != probe.incarnation => {
                 voter.previous_exit = known.condition.exit.clone();
-                if voter
-                    .previous_exit
-                    .as_ref()
-                    .is_none_or(|exit| exit.is_failure)
-                {
+                if voter.previous_exit.as_ref().is_none_or(|exit| exit.is_failure) {
                     voter.restarts.note();
                 }
                 voter.link = Link::new(self.timing);
@@ -234,9 +225,7 @@ impl Records {
             Err(CallError::Unreachable(_) | CallError::Lost(_)) => voter.link.note_failure(time),
             Err(CallError::Refused(Refusal::Node | Refusal::Storage | Refusal::Cluster)) => {
                 // Another store answers there, so the way in which the member's last process ended explains nothing.
-                voter
-                    .newest
-                    .take_if(|(probe, _)| probe.condition.exit.is_some());
+                voter.newest.take_if(|(probe, _)| probe.condition.exit.is_some());
                 voter.link.note_failure(time);
             }
             // The probe was not sent, or the right node has declined it. Other checks report why.
@@ -301,11 +290,7 @@ impl Records {
             running: BTreeSet::from([self.id]),
         };
         let is_recent = |at: Instant| at.elapsed() <= self.timing.report_life();
-        for (id, voter) in self
-            .voters
-            .iter()
-            .filter(|(_, voter)| voter.exit().is_none())
-        {
+        for (id, voter) in self.voters.iter().filter(|(_, voter)| voter.exit().is_none()) {
             if voter.heard_at.is_some_and(is_recent) {
                 survey.running.insert(*id);
             }

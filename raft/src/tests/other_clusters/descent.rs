@@ -34,10 +34,7 @@ async fn old_nodes_that_start_first_give_way_for_good() {
         assert_eq!(site.settle().await, [3]);
         for node in site.cluster.nodes.values() {
             let alarm = node.problem(Severity::Warning).expect("an alarm").message;
-            assert!(
-                alarm.contains("holds writes that the other lacks"),
-                "{alarm}"
-            );
+            assert!(alarm.contains("holds writes that the other lacks"), "{alarm}");
         }
 
         site.stop(&[1, 2, 3]).await;
@@ -172,16 +169,10 @@ async fn the_later_of_two_opposite_decisions_holds() {
     assert_eq!(site.settle().await, [3]);
 
     for (kept, other) in [(&[1, 2][..], &[3][..]), (&[3], &[1, 2]), (&[1, 2], &[3])] {
-        let rival = site.cluster.nodes[&other[0]]
-            .status()
-            .cluster
-            .expect("it has one");
+        let rival = site.cluster.nodes[&other[0]].status().cluster.expect("it has one");
         site.stop(other).await;
         site.settle().await;
-        assert_eq!(
-            site.cluster.nodes[&kept[0]].unfence(rival, false).await,
-            Ok(())
-        );
+        assert_eq!(site.cluster.nodes[&kept[0]].unfence(rival, false).await, Ok(()));
         assert_eq!(site.settle().await, kept);
 
         // Both serve until they meet.

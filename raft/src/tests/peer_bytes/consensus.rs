@@ -76,10 +76,7 @@ pub(super) fn append_entries(golden: &mut Golden) {
     golden.pin("request", &request(batch));
     golden.pin_variants("admission", &admissions());
 
-    let range = AppendRange {
-        prev: Some(log_id(70_000)),
-        last: Some(log_id(70_002)),
-    };
+    let range = AppendRange { prev: Some(log_id(70_000)), last: Some(log_id(70_002)) };
     let answer = |result| {
         let received = AppendAnswer::from(Clone::clone(&result)).into_result(range);
         assert_eq!(received.as_ref(), Some(&result));
@@ -88,10 +85,7 @@ pub(super) fn append_entries(golden: &mut Golden) {
     let answers = [
         answer(Ok(range.last)),
         AppendAnswer::PartialSuccess(Some(log_id(70_001).into())),
-        answer(Err(AppendError::Conflict {
-            log_id: log_id(70_000),
-            hint: None,
-        })),
+        answer(Err(AppendError::Conflict { log_id: log_id(70_000), hint: None })),
         answer(Err(AppendError::HigherVote(candidate()))),
     ];
     golden.pin_variants("answer", &answers);
@@ -108,17 +102,12 @@ fn entries() -> impl Iterator<Item = (&'static str, Entry)> {
         ("command_of_format_9", EntryPayload::Normal(command(9))),
         ("raise", EntryPayload::Normal(Command::raise(9))),
         ("admission", EntryPayload::Normal(admission)),
-        (
-            "membership",
-            EntryPayload::Membership(membership(&[[1, 2, 3]])),
-        ),
+        ("membership", EntryPayload::Membership(membership(&[[1, 2, 3]]))),
         ("joint_membership", EntryPayload::Membership(joint)),
     ];
 
     let log_ids = (70_001..).map(log_id);
-    log_ids
-        .zip(payloads)
-        .map(|(log_id, (name, payload))| (name, Entry { log_id, payload }))
+    log_ids.zip(payloads).map(|(log_id, (name, payload))| (name, Entry { log_id, payload }))
 }
 
 fn admissions() -> Vec<Change> {
@@ -130,25 +119,12 @@ fn admissions() -> Vec<Change> {
     };
 
     vec![
-        Change::SetRole {
-            node: 4,
-            role: Some(Role::ReadOnly),
-        },
-        Change::AddToken {
-            token,
-            now_ms: NOW_MS,
-        },
-        Change::SpendToken {
-            hash: [7; 16],
-            node: 4,
-            storage: disk(4),
-        },
+        Change::SetRole { node: 4, role: Some(Role::ReadOnly) },
+        Change::AddToken { token, now_ms: NOW_MS },
+        Change::SpendToken { hash: [7; 16], node: 4, storage: disk(4) },
         Change::RecordReplacement {
             peer: member(2).peer,
-            replaced: Replaced {
-                at_ms: NOW_MS,
-                is_voter: true,
-            },
+            replaced: Replaced { at_ms: NOW_MS, is_voter: true },
         },
     ]
 }
@@ -167,17 +143,10 @@ pub(super) fn vote(golden: &mut Golden) {
     golden.pin("request_without_log", &request(None, false));
 
     let answer = |vote, vote_granted, last_log_id| {
-        sent::<VoteAnswer, _>(VoteResponse::<Types> {
-            vote,
-            vote_granted,
-            last_log_id,
-        })
+        sent::<VoteAnswer, _>(VoteResponse::<Types> { vote, vote_granted, last_log_id })
     };
     golden.pin("answer_granted", &answer(candidate(), true, None));
-    golden.pin(
-        "answer_denied",
-        &answer(leader(), false, Some(log_id(70_001))),
-    );
+    golden.pin("answer_denied", &answer(leader(), false, Some(log_id(70_001))));
 }
 
 pub(super) fn transfer_leader(golden: &mut Golden) {
@@ -188,10 +157,7 @@ pub(super) fn transfer_leader(golden: &mut Golden) {
     golden.pin("request_without_log", &request(None));
 
     let errors = [
-        TransferLeaderError::<Types>::VoteChanged {
-            expected: leader(),
-            actual: candidate(),
-        },
+        TransferLeaderError::<Types>::VoteChanged { expected: leader(), actual: candidate() },
         TransferLeaderError::LogNotFlushed {
             expected: Some(log_id(70_000)),
             actual: Some(log_id(69_999)),
@@ -207,20 +173,14 @@ pub(super) fn transfer_leader(golden: &mut Golden) {
 pub(super) fn snapshot_chunk(golden: &mut Golden) {
     let chunk = |last_log_id, last_membership| SnapshotChunk {
         vote: WireVote(leader()),
-        meta: WireSnapshotMeta(SnapshotMeta {
-            last_log_id,
-            last_membership,
-        }),
+        meta: WireSnapshotMeta(SnapshotMeta { last_log_id, last_membership }),
         total_bytes: 5 << 30,
         offset: 1 << 20,
         data: Bytes::from_static(b"chunk"),
     };
     let members = StoredMembership::new(Some(log_id(12)), membership(&[[1, 2, 3]]));
     golden.pin("request", &chunk(Some(log_id(70_000)), members));
-    golden.pin(
-        "request_without_log",
-        &chunk(None, StoredMembership::default()),
-    );
+    golden.pin("request_without_log", &chunk(None, StoredMembership::default()));
 
     let answers = [
         SnapshotAnswer::Continue { offset: 2 << 20 },
@@ -233,12 +193,7 @@ pub(super) fn snapshot_chunk(golden: &mut Golden) {
 pub(super) fn leader_check(golden: &mut Golden) {
     golden.pin("request", &WireVote(leader()));
 
-    let witness = |last_log, may_stand| {
-        Some(Witness {
-            last_log,
-            may_stand,
-        })
-    };
+    let witness = |last_log, may_stand| Some(Witness { last_log, may_stand });
     golden.pin("answer_alive", &None::<Witness>);
     golden.pin("answer_dead", &witness(Some(LOG_ID), true));
     golden.pin("answer_dead_and_unfit", &witness(None, false));

@@ -34,11 +34,7 @@ async fn frames_and_handshakes_keep_their_bytes() {
 
 /// A sealed request with a fixed nonce.
 fn request(kind: Kind, cluster: Option<ClusterId>, to_storage: Option<StorageId>) -> Bytes {
-    let from = Party {
-        node: 3,
-        storage: disk(3),
-        format: 9,
-    };
+    let from = Party { node: 3, storage: disk(3), format: 9 };
     let sealed = wire::seal_request(&key(), kind, cluster, from, 2, to_storage, b"body".to_vec());
 
     let mut payload = sealed.frame[MAC_BYTES..].to_vec();
@@ -53,10 +49,7 @@ fn frames(golden: &mut Golden) {
 
     let opened = wire::open_request(&key(), &frame).expect("an authentic request");
     golden.pin_bytes("answer", &opened.seal_answer(&key(), Ok(b"body".to_vec())));
-    golden.pin_bytes(
-        "answer_refused",
-        &opened.seal_answer(&key(), Err(Refusal::Storage)),
-    );
+    golden.pin_bytes("answer_refused", &opened.seal_answer(&key(), Err(Refusal::Storage)));
 
     let refusals = [
         Refusal::Protocol,
@@ -75,18 +68,15 @@ fn frames(golden: &mut Golden) {
 }
 
 async fn connection(golden: &mut Golden) {
-    for (name, value) in [
-        ("upgrade", transport::UPGRADE),
-        ("tls_required", transport::TLS_REQUIRED),
-    ] {
+    for (name, value) in
+        [("upgrade", transport::UPGRADE), ("tls_required", transport::TLS_REQUIRED)]
+    {
         golden.pin_bytes(name, value.as_bytes());
     }
     golden.pin_bytes("join_protocol", tls::JOIN_PROTOCOL);
     golden.pin_bytes("announcement_protocol", tls::ANNOUNCEMENT_PROTOCOL);
 
-    let header = "000102030405060708090a0b0c0d0e0f"
-        .parse()
-        .expect("a header");
+    let header = "000102030405060708090a0b0c0d0e0f".parse().expect("a header");
     let challenge = Challenge::read(&header).expect("a challenge");
     let header_name = transport::CHALLENGE;
     golden.pin_bytes("challenge_header", header_name.as_ref());

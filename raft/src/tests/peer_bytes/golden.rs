@@ -27,11 +27,7 @@ impl Golden {
             .map(|(name, hex)| (name.to_owned(), hex.to_owned()))
             .collect();
 
-        Self {
-            path,
-            section: "",
-            unchecked,
-        }
+        Self { path, section: "", unchecked }
     }
 
     /// Sets the prefix of the names that follow.
@@ -78,11 +74,7 @@ impl Golden {
         let next_tag = values.len();
         let next = codec::decode::<T>(&codec::encode(&next_tag));
         let is_unknown = next.is_err_and(|error| error.to_string().contains("invalid value"));
-        assert!(
-            is_unknown,
-            "{}.{name}.{next_tag} is not pinned",
-            self.section
-        );
+        assert!(is_unknown, "{}.{name}.{next_tag} is not pinned", self.section);
     }
 
     pub(super) fn finish(self) {

@@ -54,9 +54,7 @@ fn rewrite_report(text: &str) -> Vec<u8> {
     let (_, decoded) = report::decode::<u64>(&received).expect("the released report decodes");
 
     let sent = report::encode(&report::request(), &7_u64, || decoded.expect("a report"));
-    sent.strip_prefix(&answer[..])
-        .expect("the answer comes first")
-        .to_vec()
+    sent.strip_prefix(&answer[..]).expect("the answer comes first").to_vec()
 }
 
 /// A caller travels directly behind its MAC.

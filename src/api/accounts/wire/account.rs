@@ -295,9 +295,7 @@ impl Profile {
         let display_name = match self.display_name {
             None => Some(None),
             Some(None) => Some(Some(None)),
-            Some(Some(name)) => fields
-                .text("/display_name", &name)
-                .map(|name| Some(Some(name))),
+            Some(Some(name)) => fields.text("/display_name", &name).map(|name| Some(Some(name))),
         };
         fields.finish(display_name.map(|display_name| ProfileChange {
             display_name,
@@ -359,11 +357,7 @@ impl Fields {
                 Some(Some(RequestedRole::FrontDesk(space.clone())))
             }
             (Some(RoleBody::FrontDesk), None) => {
-                self.refuse(
-                    "/space",
-                    "missing_field",
-                    "the role front_desk needs a space",
-                );
+                self.refuse("/space", "missing_field", "the role front_desk needs a space");
                 None
             }
             (_, Some(_)) => {
@@ -388,10 +382,7 @@ impl UserBody {
     /// The account with its staff note.
     #[must_use]
     pub fn for_staff(user: &User) -> Self {
-        Self {
-            note: user.note.0.as_ref().map(ToString::to_string),
-            ..Self::show(user)
-        }
+        Self { note: user.note.0.as_ref().map(ToString::to_string), ..Self::show(user) }
     }
 
     #[must_use]
@@ -459,16 +450,8 @@ impl ExportBody {
                 .collect(),
             api_tokens: export.api_tokens.iter().map(ApiTokenBody::show).collect(),
             second_factor: TotpBody::show(export.second_factor.as_ref()),
-            identities: export
-                .identities
-                .iter()
-                .map(super::sso::IdentityBody::show)
-                .collect(),
-            letters: export
-                .email_tokens
-                .iter()
-                .map(EmailTokenBody::show)
-                .collect(),
+            identities: export.identities.iter().map(super::sso::IdentityBody::show).collect(),
+            letters: export.email_tokens.iter().map(EmailTokenBody::show).collect(),
             invites: export.invites.iter().map(InviteBody::show).collect(),
             notifications: NotificationsBody::show(&export.preferences),
             calendar_since: export.feed_since.map(show_utc),
@@ -491,15 +474,11 @@ impl ExportBody {
 }
 
 pub(crate) fn chosen(fields: &mut Fields, pointer: &str, text: String) -> Option<Password> {
-    Password::chosen(text)
-        .map_err(|shape| refuse(fields, pointer, shape))
-        .ok()
+    Password::chosen(text).map_err(|shape| refuse(fields, pointer, shape)).ok()
 }
 
 fn claimed(fields: &mut Fields, pointer: &str, text: String) -> Option<Password> {
-    Password::claimed(text)
-        .map_err(|shape| refuse(fields, pointer, shape))
-        .ok()
+    Password::claimed(text).map_err(|shape| refuse(fields, pointer, shape)).ok()
 }
 
 fn refuse(fields: &mut Fields, pointer: &str, shape: PasswordShape) {

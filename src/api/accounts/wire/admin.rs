@@ -101,9 +101,7 @@ pub struct NextTeamBody {
 
 fn first_of_month(fields: &mut Fields, pointer: &str, text: &str) -> Option<Month> {
     let text = text.trim();
-    let month = text
-        .parse()
-        .or_else(|_| text.strip_suffix("-01").unwrap_or(text).parse());
+    let month = text.parse().or_else(|_| text.strip_suffix("-01").unwrap_or(text).parse());
     if month.is_err() {
         let why = "it must be the first of a month, such as 2027-03-01; allowances are by month";
         fields.refuse(pointer, "malformed", why);
@@ -113,10 +111,7 @@ fn first_of_month(fields: &mut Fields, pointer: &str, text: &str) -> Option<Mont
 
 impl NextPlanBody {
     fn parse(&self, fields: &mut Fields) -> Option<(Option<String>, Month)> {
-        Some((
-            self.plan.clone(),
-            first_of_month(fields, "/next_plan/from", &self.from)?,
-        ))
+        Some((self.plan.clone(), first_of_month(fields, "/next_plan/from", &self.from)?))
     }
 }
 
@@ -131,13 +126,7 @@ impl UserChangeRequest {
     /// Whether it changes nothing.
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        let texts = [
-            &self.plan,
-            &self.team,
-            &self.display_name,
-            &self.phone,
-            &self.note,
-        ];
+        let texts = [&self.plan, &self.team, &self.display_name, &self.phone, &self.note];
         self.role.is_none()
             && self.status.is_none()
             && self.next_plan.is_none()
@@ -151,11 +140,7 @@ impl UserChangeRequest {
     pub fn parse(&self, expected_version: Option<u32>) -> Result<UserChange, Failure> {
         let mut fields = Fields::new();
         if self.is_empty() {
-            fields.refuse(
-                "",
-                "empty",
-                "name a role, a status, a plan, a team or a detail",
-            );
+            fields.refuse("", "empty", "name a role, a status, a plan, a team or a detail");
         }
         let details = DetailsChange {
             display_name: nullable(&mut fields, "/display_name", &self.display_name),
@@ -169,24 +154,14 @@ impl UserChangeRequest {
         let membership = MembershipRequest {
             team: self.team.clone(),
             manages_team: self.manages_team,
-            next_team: self
-                .next_team
-                .as_ref()
-                .map(|it| it.as_ref()?.parse(&mut fields)),
-            next_plan: self
-                .next_plan
-                .as_ref()
-                .map(|it| it.as_ref()?.parse(&mut fields)),
+            next_team: self.next_team.as_ref().map(|it| it.as_ref()?.parse(&mut fields)),
+            next_plan: self.next_plan.as_ref().map(|it| it.as_ref()?.parse(&mut fields)),
         };
         if details.revoke_access && self.email.is_none() {
             fields.refuse("/revoke_access", "not_taken", "it goes with a new email");
         }
         if details.cancel_bookings && self.status.as_deref() != Some("disabled") {
-            fields.refuse(
-                "/cancel_bookings",
-                "not_taken",
-                "it goes with the status disabled",
-            );
+            fields.refuse("/cancel_bookings", "not_taken", "it goes with the status disabled");
         }
         let role = fields.role(self.role, self.space.as_ref());
         let disabled = match self.status.as_deref() {

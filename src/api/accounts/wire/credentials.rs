@@ -265,10 +265,7 @@ impl ApiTokenBody {
 impl MadeTokenBody {
     #[must_use]
     pub fn show(token: &ApiToken, secret: &Secret) -> Self {
-        Self {
-            token: secret.reveal().to_owned(),
-            shown: ApiTokenBody::show(token),
-        }
+        Self { token: secret.reveal().to_owned(), shown: ApiTokenBody::show(token) }
     }
 }
 
@@ -298,9 +295,7 @@ impl NewTotpBody {
 impl RecoveryBody {
     #[must_use]
     pub fn show(codes: &[Secret]) -> Self {
-        Self {
-            recovery_codes: codes.iter().map(|code| code.reveal().to_owned()).collect(),
-        }
+        Self { recovery_codes: codes.iter().map(|code| code.reveal().to_owned()).collect() }
     }
 }
 
@@ -323,9 +318,7 @@ impl PasswordResetBody {
 impl AcceptedBody {
     #[must_use]
     pub fn new() -> Self {
-        Self {
-            status: "accepted".to_owned(),
-        }
+        Self { status: "accepted".to_owned() }
     }
 }
 
@@ -344,9 +337,6 @@ impl EmailTokenBody {
             Purpose::Invitation => "invitation",
             Purpose::EmailChange => "email_change",
         };
-        Self {
-            purpose: purpose.to_owned(),
-            expires_at: show_utc(token.expires_at),
-        }
+        Self { purpose: purpose.to_owned(), expires_at: show_utc(token.expires_at) }
     }
 }

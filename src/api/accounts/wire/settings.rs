@@ -253,18 +253,11 @@ impl NewInviteBody {
             None => Some(None),
             Some(email) => fields.text("/email", email).map(Some),
         };
-        let days = fields.days(
-            self.expires_in_days,
-            INVITE_DAYS_DEFAULT,
-            MAX_INVITE_TTL_MS / DAY_MS,
-        );
+        let days =
+            fields.days(self.expires_in_days, INVITE_DAYS_DEFAULT, MAX_INVITE_TTL_MS / DAY_MS);
         let send_email = self.send_email;
         if send_email && self.email.is_none() {
-            fields.refuse(
-                "/email",
-                "missing_field",
-                "name the address that gets the email",
-            );
+            fields.refuse("/email", "missing_field", "name the address that gets the email");
         }
         let invite = email.zip(days).zip(role);
         fields.finish(invite.map(|((email, days), role)| NewInvite {
@@ -297,9 +290,6 @@ impl InviteBody {
 impl MadeInviteBody {
     #[must_use]
     pub fn show(invite: &Invite, token: &Secret) -> Self {
-        Self {
-            token: token.reveal().to_owned(),
-            shown: InviteBody::show(invite),
-        }
+        Self { token: token.reveal().to_owned(), shown: InviteBody::show(invite) }
     }
 }

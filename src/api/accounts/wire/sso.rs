@@ -274,38 +274,24 @@ impl IdentityProviderChange {
         let all = &mut fields;
         let issuer = self.issuer.and_then(|issuer| {
             let checked = check_issuer(&issuer);
-            checked
-                .map_err(|error| all.refuse("/issuer", error.code, error.detail))
-                .ok()
+            checked.map_err(|error| all.refuse("/issuer", error.code, error.detail)).ok()
         });
-        if self
-            .session_hours
-            .is_some_and(|hours| !SESSION_HOURS.contains(&hours))
-        {
+        if self.session_hours.is_some_and(|hours| !SESSION_HOURS.contains(&hours)) {
             let why = format!("it is 1 to {} hours", SESSION_HOURS.end());
             all.refuse("/session_hours", "out_of_range", why);
         }
         let request = ProviderRequest {
             name: self.name.and_then(|name| all.text("/name", &name)),
             issuer,
-            client_id: self
-                .client_id
-                .map(|id| line(all, "/client_id", &id, MAX_TEXT_BYTES)),
+            client_id: self.client_id.map(|id| line(all, "/client_id", &id, MAX_TEXT_BYTES)),
             client_secret: self.client_secret.map(|secret| {
                 secret.map(|secret| {
-                    Secret::new(line(
-                        all,
-                        "/client_secret",
-                        &secret,
-                        MAX_CLIENT_SECRET_BYTES,
-                    ))
+                    Secret::new(line(all, "/client_secret", &secret, MAX_CLIENT_SECRET_BYTES))
                 })
             }),
             scopes: list(all, "/scopes", self.scopes, scope),
             create_accounts: self.create_accounts,
-            domains: list(all, "/domains", self.domains, |all, at, domain| {
-                all.text(at, domain)
-            }),
+            domains: list(all, "/domains", self.domains, |all, at, domain| all.text(at, domain)),
             requires_domains: false,
             trust_unverified_emails: self.trust_unverified_emails,
             role_claim: self
@@ -337,17 +323,9 @@ fn line(fields: &mut Fields, pointer: &str, text: &str, max_bytes: usize) -> Str
     if text.is_empty() {
         fields.refuse(pointer, "empty", "must not be empty");
     } else if text.len() > max_bytes {
-        fields.refuse(
-            pointer,
-            "too_long",
-            format!("must be at most {max_bytes} bytes"),
-        );
+        fields.refuse(pointer, "too_long", format!("must be at most {max_bytes} bytes"));
     } else if text.contains(char::is_control) {
-        fields.refuse(
-            pointer,
-            "malformed",
-            "must be one line without control characters",
-        );
+        fields.refuse(pointer, "malformed", "must be one line without control characters");
     }
     text.to_owned()
 }
@@ -364,22 +342,14 @@ fn list<T, U>(
         return None;
     }
     let parsed = items.iter().enumerate();
-    Some(
-        parsed
-            .filter_map(|(at, item)| parse(fields, &format!("{pointer}/{at}"), item))
-            .collect(),
-    )
+    Some(parsed.filter_map(|(at, item)| parse(fields, &format!("{pointer}/{at}"), item)).collect())
 }
 
 /// `openid` is always asked for, and is dropped here.
 fn scope(fields: &mut Fields, pointer: &str, text: &impl AsRef<str>) -> Option<String> {
     let scope = line(fields, pointer, text.as_ref(), MAX_TEXT_BYTES);
     if !scope.bytes().all(|byte| byte.is_ascii_graphic()) {
-        fields.refuse(
-            pointer,
-            "malformed",
-            "must be one scope, in ASCII and without spaces",
-        );
+        fields.refuse(pointer, "malformed", "must be one scope, in ASCII and without spaces");
     }
     (scope != "openid").then_some(scope)
 }
@@ -389,15 +359,8 @@ fn role_mapping(
     pointer: &str,
     mapping: &RoleMappingBody,
 ) -> Option<(String, RequestedRole)> {
-    let value = line(
-        fields,
-        &format!("{pointer}/value"),
-        &mapping.value,
-        MAX_TEXT_BYTES,
-    );
-    let role = Fields::new()
-        .role(Some(mapping.role), mapping.space.as_ref())
-        .flatten();
+    let value = line(fields, &format!("{pointer}/value"), &mapping.value, MAX_TEXT_BYTES);
+    let role = Fields::new().role(Some(mapping.role), mapping.space.as_ref()).flatten();
     if role.is_none() {
         fields.refuse(
             &format!("{pointer}/space"),
@@ -416,13 +379,10 @@ impl IdentityProviderBody {
             let (role, space) = show_role(role);
             RoleMappingBody { value, role, space }
         });
-        let plans = settings
-            .plans
-            .into_iter()
-            .map(|(value, plan)| PlanMappingBody {
-                value,
-                plan: plan.map(|plan| plan.to_string()),
-            });
+        let plans = settings.plans.into_iter().map(|(value, plan)| PlanMappingBody {
+            value,
+            plan: plan.map(|plan| plan.to_string()),
+        });
         Self {
             id: provider.id.to_string(),
             name: settings.name.into(),

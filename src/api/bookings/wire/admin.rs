@@ -97,9 +97,8 @@ impl BulkCancelRequest {
             fields.refuse("/desks", "out_of_range", why);
         }
         let bounded = self.desks.iter().take(MAX_BULK_CANCEL_DESKS).enumerate();
-        let desks: Option<BTreeSet<DeskId>> = bounded
-            .map(|(number, desk)| fields.parse(&format!("/desks/{number}"), desk))
-            .collect();
+        let desks: Option<BTreeSet<DeskId>> =
+            bounded.map(|(number, desk)| fields.parse(&format!("/desks/{number}"), desk)).collect();
         // `resume_at` comes back as it was given, to the millisecond.
         let starts_at = fields.bound("/starts_at", &self.starts_at);
         let ends_at = fields.instant("/ends_at", &self.ends_at);
@@ -121,17 +120,15 @@ impl BulkCancelRequest {
             None => Some(None),
         };
         let all = desks.zip(interval).zip(hall.zip(zone)).zip(notice);
-        fields.finish(all.map(
-            |(((desks, interval), (hall, zone)), notice)| NewBulkCancel {
-                space: self.space.clone(),
-                interval,
-                hall,
-                zone,
-                desks,
-                notice,
-                block: self.block,
-            },
-        ))
+        fields.finish(all.map(|(((desks, interval), (hall, zone)), notice)| NewBulkCancel {
+            space: self.space.clone(),
+            interval,
+            hall,
+            zone,
+            desks,
+            notice,
+            block: self.block,
+        }))
     }
 }
 
@@ -232,10 +229,8 @@ impl ImportBody {
     #[must_use]
     pub fn show(imported: &Imported) -> Self {
         let rows = imported.first_refusals.iter();
-        let rows = rows.map(|(row, refusal)| RefusedRow {
-            row: *row,
-            code: refusal.code().to_owned(),
-        });
+        let rows =
+            rows.map(|(row, refusal)| RefusedRow { row: *row, code: refusal.code().to_owned() });
         Self {
             accepted: imported.accepted,
             refused: imported.refused,

@@ -30,10 +30,7 @@ use crate::{
 #[serde(deny_unknown_fields)]
 pub struct BookingRequest {
     /// The desk's id.
-    #[schema(
-        example = "dsk_0000000002000",
-        pattern = "^dsk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$"
-    )]
+    #[schema(example = "dsk_0000000002000", pattern = "^dsk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")]
     pub desk: String,
     /// From when: the start of a slot.
     #[schema(example = "2026-03-02T09:00:00+03:00", format = DateTime)]
@@ -265,18 +262,14 @@ impl BookingRequest {
     #[must_use]
     pub fn exception(&self) -> Option<StaffException> {
         let overage = self.allow_overage.then_some(StaffException::Overage);
-        self.record_visit
-            .then_some(StaffException::Visit)
-            .or(overage)
+        self.record_visit.then_some(StaffException::Visit).or(overage)
     }
 
     pub fn parse(&self) -> Result<NewBooking, Failure> {
         let mut fields = Fields::new();
         let desk = fields.parse("/desk", &self.desk);
         let starts_at = fields.instant("/starts_at", &self.starts_at);
-        let ends_at = optional(self.ends_at.as_deref(), |text| {
-            fields.instant("/ends_at", text)
-        });
+        let ends_at = optional(self.ends_at.as_deref(), |text| fields.instant("/ends_at", text));
         let user = optional(self.user.as_deref(), |text| fields.parse("/user", text));
         let all = desk.zip(starts_at).zip(ends_at.zip(user));
         fields.finish(all.map(|((desk, starts_at), (ends_at, user))| NewBooking {
@@ -291,11 +284,7 @@ impl BookingRequest {
 impl BookingChange {
     pub fn details(&self) -> Result<DetailsEdit, Failure> {
         Ok(DetailsEdit {
-            title: self
-                .title
-                .as_ref()
-                .map(|it| parse_title(it.as_deref()))
-                .transpose()?,
+            title: self.title.as_ref().map(|it| parse_title(it.as_deref())).transpose()?,
             answers: self.answers.clone(),
             description: self
                 .description
@@ -328,12 +317,9 @@ impl BookingChange {
         }
         let desk: Option<Option<DeskId>> =
             optional(self.desk.as_deref(), |text| fields.parse("/desk", text));
-        let starts_at = optional(self.starts_at.as_deref(), |text| {
-            fields.instant("/starts_at", text)
-        });
-        let ends_at = optional(self.ends_at.as_deref(), |text| {
-            fields.instant("/ends_at", text)
-        });
+        let starts_at =
+            optional(self.starts_at.as_deref(), |text| fields.instant("/starts_at", text));
+        let ends_at = optional(self.ends_at.as_deref(), |text| fields.instant("/ends_at", text));
         let all = desk.zip(starts_at).zip(ends_at);
         fields.finish(all.map(|((desk, starts_at), ends_at)| Move {
             booking,
@@ -381,17 +367,9 @@ impl BookingBody {
             no_show: booking.released_at.is_some(),
             released_at: booking.released_at.map(|at| show_instant(at, zone)),
             waived: booking.is_waived(),
-            waiver_reason: shown
-                .details
-                .waiver_reason
-                .as_ref()
-                .map(ToString::to_string),
+            waiver_reason: shown.details.waiver_reason.as_ref().map(ToString::to_string),
             unavailable: booking.unavailable.0.map(|it| it.name().to_owned()),
-            approval: booking
-                .approval
-                .0
-                .and_then(Approval::name)
-                .map(str::to_owned),
+            approval: booking.approval.0.and_then(Approval::name).map(str::to_owned),
             answers: by_key(&shown.details.answers),
             approved_answers: shown.details.approved_answers.as_deref().map(by_key),
             description: shown.details.description.clone().map(String::from),
@@ -415,10 +393,7 @@ impl BookingBody {
 }
 
 fn by_key(answers: &[Answer]) -> GivenAnswers {
-    answers
-        .iter()
-        .map(|it| (it.key.to_string(), to_json(&it.value)))
-        .collect()
+    answers.iter().map(|it| (it.key.to_string(), to_json(&it.value))).collect()
 }
 
 #[must_use]
@@ -432,13 +407,9 @@ pub fn status_text(status: BookingStatus) -> &'static str {
 
 #[must_use]
 pub fn parse_status(text: &str) -> Option<BookingStatus> {
-    [
-        BookingStatus::Active,
-        BookingStatus::Past,
-        BookingStatus::Cancelled,
-    ]
-    .into_iter()
-    .find(|status| status_text(*status) == text)
+    [BookingStatus::Active, BookingStatus::Past, BookingStatus::Cancelled]
+        .into_iter()
+        .find(|status| status_text(*status) == text)
 }
 
 /// A field that may be left out: `None` only where it is there and wrong.

@@ -49,11 +49,7 @@ impl DeskCheckInRequest {
         let code = fields.parse("/code", &mesto_service::text::code(&self.code));
         let ends_at = self.ends_at.as_deref();
         let ends_at = ends_at.and_then(|text| fields.instant("/ends_at", text));
-        fields.finish(code.map(|code| Scan {
-            code,
-            ends_at,
-            answers: self.answers.clone(),
-        }))
+        fields.finish(code.map(|code| Scan { code, ends_at, answers: self.answers.clone() }))
     }
 }
 

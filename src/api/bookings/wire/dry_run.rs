@@ -27,10 +27,7 @@ use crate::{
 pub struct CheckRequest {
     /// The desk's id. For a move, it defaults to the booking's current desk.
     #[serde(default)]
-    #[schema(
-        example = "dsk_0000000002000",
-        pattern = "^dsk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$"
-    )]
+    #[schema(example = "dsk_0000000002000", pattern = "^dsk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")]
     pub desk: Option<String>,
     /// The booking that would move there, by id; a new one if left out.
     #[serde(default)]

@@ -31,10 +31,6 @@ impl FeedBody {
 
     fn at(path: &str, feed: &OpenFeed) -> Self {
         let token = feed.token.reveal();
-        Self {
-            path: format!("{path}?token={token}"),
-            token,
-            created_at: show_utc(feed.created_at),
-        }
+        Self { path: format!("{path}?token={token}"), token, created_at: show_utc(feed.created_at) }
     }
 }

@@ -37,10 +37,7 @@ pub struct GroupRequest {
 #[serde(deny_unknown_fields)]
 pub struct SeatRequest {
     /// The desk's id.
-    #[schema(
-        example = "dsk_0000000002000",
-        pattern = "^dsk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$"
-    )]
+    #[schema(example = "dsk_0000000002000", pattern = "^dsk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")]
     pub desk: String,
     /// The email address of the account that gets the seat. Defaults to the caller.
     #[serde(default)]
@@ -69,9 +66,7 @@ impl GroupRequest {
     pub fn parse(&self) -> Result<NewGroup, Failure> {
         let mut fields = Fields::new();
         let starts_at = fields.instant("/starts_at", &self.starts_at);
-        let ends_at = optional(self.ends_at.as_deref(), |text| {
-            fields.instant("/ends_at", text)
-        });
+        let ends_at = optional(self.ends_at.as_deref(), |text| fields.instant("/ends_at", text));
         if !(1..=MAX_SEATS).contains(&self.seats.len()) {
             let why = format!("a group has 1 to {MAX_SEATS} seats");
             fields.refuse("/seats", "out_of_range", why);

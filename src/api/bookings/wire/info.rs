@@ -85,9 +85,5 @@ pub fn parse_info(title: Option<&str>, guest: Option<&GuestRequest>) -> Result<N
         let email = email.and_then(|text| fields.text("/guest/email", text));
         Some(Guest { name: name?, email })
     });
-    fields.finish(Some(NewInfo {
-        title,
-        guest,
-        ..NewInfo::default()
-    }))
+    fields.finish(Some(NewInfo { title, guest, ..NewInfo::default() }))
 }

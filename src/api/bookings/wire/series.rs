@@ -41,10 +41,7 @@ const WEEKDAYS: [&str; 7] = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
 #[serde(deny_unknown_fields)]
 pub struct SeriesRequest {
     /// The desk's id.
-    #[schema(
-        example = "dsk_0000000002000",
-        pattern = "^dsk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$"
-    )]
+    #[schema(example = "dsk_0000000002000", pattern = "^dsk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")]
     pub desk: String,
     /// When the first occurrence starts. All occurrences start at the same local time.
     #[schema(example = "2026-03-02T09:00:00+03:00", format = DateTime)]
@@ -71,11 +68,7 @@ pub struct SeriesRequest {
     pub until: Option<String>,
     /// Instead of these four: a recurrence rule of iCalendar, as far as they can say it, with `COUNT` or `UNTIL`.
     #[serde(default)]
-    #[schema(
-        example = "FREQ=WEEKLY;BYDAY=MO,WE;COUNT=10",
-        min_length = 1,
-        max_length = 200
-    )]
+    #[schema(example = "FREQ=WEEKLY;BYDAY=MO,WE;COUNT=10", min_length = 1, max_length = 200)]
     pub rrule: Option<String>,
     /// Local dates that are left out.
     #[serde(default)]
@@ -212,9 +205,7 @@ impl SeriesRequest {
         let mut fields = Fields::new();
         let desk = fields.parse("/desk", &self.desk);
         let starts_at = fields.instant("/starts_at", &self.starts_at);
-        let ends_at = optional(self.ends_at.as_deref(), |text| {
-            fields.instant("/ends_at", text)
-        });
+        let ends_at = optional(self.ends_at.as_deref(), |text| fields.instant("/ends_at", text));
         let user = optional(self.user.as_deref(), |text| fields.parse("/user", text));
         let pattern = self.pattern(&mut fields);
         let except = self.except(&mut fields);
@@ -225,17 +216,15 @@ impl SeriesRequest {
         let info = NewInfo {
             title: self.title.as_ref().and_then(|it| fields.text("/title", it)),
             description: Added(
-                self.description
-                    .as_ref()
-                    .and_then(|it| fields.text("/description", it)),
+                self.description.as_ref().and_then(|it| fields.text("/description", it)),
             ),
             attendees: Added(Some(parse_attendees(&self.attendees)?).filter(|it| !it.is_empty())),
             ..NewInfo::default()
         };
         let all = desk.zip(starts_at).zip(ends_at.zip(user));
         let all = all.zip(pattern.zip(except));
-        fields.finish(all.map(
-            |(((desk, starts_at), (ends_at, user)), (pattern, except))| NewSeries {
+        fields.finish(all.map(|(((desk, starts_at), (ends_at, user)), (pattern, except))| {
+            NewSeries {
                 user,
                 desk,
                 starts_at,
@@ -245,8 +234,8 @@ impl SeriesRequest {
                 end_field,
                 info,
                 answers: self.answers.clone(),
-            },
-        ))
+            }
+        }))
     }
 
     fn pattern(&self, fields: &mut Fields) -> Option<Pattern> {
@@ -292,11 +281,7 @@ impl SeriesRequest {
                 None
             }
             None => {
-                fields.refuse(
-                    "/every",
-                    "missing",
-                    "say every day, week or month, or a rule",
-                );
+                fields.refuse("/every", "missing", "say every day, week or month, or a rule");
                 None
             }
         };
@@ -326,9 +311,8 @@ impl SeriesRequest {
             return None;
         }
         let dates = self.except.iter().enumerate();
-        let dates: Vec<Option<LocalDate>> = dates
-            .map(|(number, text)| fields.parse(&format!("/except/{number}"), text))
-            .collect();
+        let dates: Vec<Option<LocalDate>> =
+            dates.map(|(number, text)| fields.parse(&format!("/except/{number}"), text)).collect();
         dates.into_iter().collect()
     }
 }
@@ -345,11 +329,7 @@ fn weekdays(fields: &mut Fields, names: &[String]) -> Option<Weekdays> {
     let days: Option<Vec<u8>> = names.iter().map(|name| Some(day(name)?.1)).collect();
     let days = days.and_then(|days| Weekdays::new(days).ok());
     if days.is_none() {
-        fields.refuse(
-            "/weekdays",
-            "malformed",
-            "they are mon to sun, at least one",
-        );
+        fields.refuse("/weekdays", "malformed", "they are mon to sun, at least one");
     }
     days
 }
@@ -409,28 +389,16 @@ impl SeriesChangeRequest {
             start_minute: minute("/start_time", self.start_time.as_deref(), 24 * 60 - 1),
             end_minute: minute("/end_time", self.end_time.as_deref(), 24 * 60),
             from: bound(&mut fields, "/from", self.from.as_deref()),
-            until: self
-                .until
-                .as_ref()
-                .and_then(|it| fields.parse("/until", it)),
-            weekdays: self
-                .weekdays
-                .as_ref()
-                .and_then(|it| weekdays(&mut fields, it)),
+            until: self.until.as_ref().and_then(|it| fields.parse("/until", it)),
+            weekdays: self.weekdays.as_ref().and_then(|it| weekdays(&mut fields, it)),
             attendees: self.attendees.as_deref().map(parse_attendees).transpose()?,
             former_attendees: None,
             description: self
                 .description
                 .as_ref()
                 .map(|it| fields.text("/description", it.as_ref()?)),
-            desk: self
-                .desk
-                .as_ref()
-                .and_then(|text| fields.parse("/desk", text)),
-            title: self
-                .title
-                .as_ref()
-                .map(|title| fields.text("/title", title.as_ref()?)),
+            desk: self.desk.as_ref().and_then(|text| fields.parse("/desk", text)),
+            title: self.title.as_ref().map(|title| fields.text("/title", title.as_ref()?)),
         };
         fields.finish(Some(edit))
     }
@@ -444,9 +412,7 @@ impl SeriesBody {
         Self {
             title: next.and_then(|it| it.title.clone()).map(String::from),
             description: next.and_then(|it| it.description.clone()).map(String::from),
-            attendees: attendees
-                .map(|it| AttendeeBody::show(it, &shown.time_zone))
-                .collect(),
+            attendees: attendees.map(|it| AttendeeBody::show(it, &shown.time_zone)).collect(),
             id: series.id.to_string(),
             space: series.space.to_string(),
             desk: series.desk.to_string(),

@@ -96,9 +96,7 @@ impl SuggestRequest {
     pub fn parse(&self) -> Result<SuggestionQuery, Failure> {
         let mut fields = Fields::new();
         let starts_at = fields.instant("/starts_at", &self.starts_at);
-        let ends_at = optional(self.ends_at.as_deref(), |text| {
-            fields.instant("/ends_at", text)
-        });
+        let ends_at = optional(self.ends_at.as_deref(), |text| fields.instant("/ends_at", text));
         if !(1..=MAX_SEATS).contains(&self.seats) {
             let why = format!("ask for 1 to {MAX_SEATS} seats");
             fields.refuse("/seats", "out_of_range", why);

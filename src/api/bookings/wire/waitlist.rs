@@ -160,17 +160,9 @@ impl WaitRequest {
 impl WaitBody {
     #[must_use]
     pub fn show(waiting: &Waiting) -> Self {
-        let Waiting {
-            wait,
-            position,
-            time_zone,
-        } = waiting;
+        let Waiting { wait, position, time_zone } = waiting;
         let interval = wait.placements.interval();
-        let status = if wait.held.is_some() {
-            "held"
-        } else {
-            "waiting"
-        };
+        let status = if wait.held.is_some() { "held" } else { "waiting" };
         Self {
             id: wait.id.to_string(),
             user: wait.user.to_string(),
@@ -179,12 +171,7 @@ impl WaitBody {
             zone: wait.wanted.zone.map(|zone| zone.to_string()),
             desk: wait.wanted.desk.map(|desk| desk.to_string()),
             kind: wait.wanted.kind().name().to_owned(),
-            features: wait
-                .wanted
-                .features
-                .iter()
-                .map(ToString::to_string)
-                .collect(),
+            features: wait.wanted.features.iter().map(ToString::to_string).collect(),
             starts_at: show_instant(interval.starts(), time_zone),
             ends_at: show_instant(interval.ends(), time_zone),
             time_zone: time_zone.to_string(),

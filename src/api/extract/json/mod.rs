@@ -34,10 +34,7 @@ pub(super) async fn json_body(
     max_bytes: usize,
 ) -> Result<Bytes, Problem> {
     if !is_json(request.headers()) {
-        return Err(Problem::new(
-            Code::UnsupportedMediaType,
-            "send the body as application/json",
-        ));
+        return Err(Problem::new(Code::UnsupportedMediaType, "send the body as application/json"));
     }
     let text = read_text(request, limits, max_bytes, Code::MalformedJson).await?;
     Ok(text.into())
@@ -55,15 +52,11 @@ pub(super) async fn read_text(
     let kind = kind.as_ref().and_then(|kind| kind.to_str().ok());
     let charset = kind.unwrap_or("").split(';').find_map(|parameter| {
         let (name, value) = parameter.trim().split_once('=')?;
-        name.eq_ignore_ascii_case("charset")
-            .then(|| value.trim_matches('"'))
+        name.eq_ignore_ascii_case("charset").then(|| value.trim_matches('"'))
     });
     match decode_body(&body, charset) {
         Ok(text) => Ok(text.into_owned()),
-        Err(why) => Err(Problem::new(
-            malformed,
-            format!("the body cannot be read: {why}"),
-        )),
+        Err(why) => Err(Problem::new(malformed, format!("the body cannot be read: {why}"))),
     }
 }
 
@@ -73,10 +66,8 @@ pub(super) fn is_json(headers: &HeaderMap) -> bool {
 
 /// Whether `Content-Type` is this media type, ignoring its parameters.
 pub fn has_media_type(headers: &HeaderMap, wanted: &str) -> bool {
-    let kind = headers
-        .get(header::CONTENT_TYPE)
-        .and_then(|value| value.to_str().ok())
-        .unwrap_or("");
+    let kind =
+        headers.get(header::CONTENT_TYPE).and_then(|value| value.to_str().ok()).unwrap_or("");
     let kind = kind.split(';').next().unwrap_or("").trim();
     kind.eq_ignore_ascii_case(wanted)
 }
@@ -104,16 +95,10 @@ async fn read_within(
     max_bytes: usize,
     time_limit: Duration,
 ) -> Result<Bytes, Problem> {
-    let too_long = || {
-        Problem::new(
-            Code::PayloadTooLarge,
-            format!("the body may have {max_bytes} bytes"),
-        )
-    };
-    let announced = request
-        .headers()
-        .get(header::CONTENT_LENGTH)
-        .and_then(|value| value.to_str().ok());
+    let too_long =
+        || Problem::new(Code::PayloadTooLarge, format!("the body may have {max_bytes} bytes"));
+    let announced =
+        request.headers().get(header::CONTENT_LENGTH).and_then(|value| value.to_str().ok());
     if announced
         .and_then(|text| text.parse::<usize>().ok())
         .is_some_and(|length| length > max_bytes)
@@ -140,16 +125,12 @@ async fn read_within(
         }
     };
     match arrived {
-        Err(_) => Err(Problem::new(
-            Code::RequestTimeout,
-            "the body took too long to arrive",
-        )),
+        Err(_) => Err(Problem::new(Code::RequestTimeout, "the body took too long to arrive")),
         Ok(Ok(bytes)) => Ok(bytes),
         Ok(Err(error)) => {
             use std::error::Error;
-            let is_limit = error
-                .source()
-                .is_some_and(<dyn Error>::is::<http_body_util::LengthLimitError>);
+            let is_limit =
+                error.source().is_some_and(<dyn Error>::is::<http_body_util::LengthLimitError>);
             if is_limit {
                 Err(too_long())
             } else {
@@ -179,11 +160,7 @@ pub(super) fn parse<T: DeserializeOwned>(body: &[u8]) -> Result<T, Problem> {
 fn bad_body(body: &[u8], error: serde_path_to_error::Error<serde_json::Error>) -> Problem {
     let pointer = pointer(error.path());
     let inner = error.into_inner();
-    if inner.is_data() {
-        bad_field(&pointer, &inner)
-    } else {
-        malformed(body, &inner)
-    }
+    if inner.is_data() { bad_field(&pointer, &inner) } else { malformed(body, &inner) }
 }
 
 pub(super) fn malformed(body: &[u8], error: &serde_json::Error) -> Problem {
@@ -211,15 +188,9 @@ fn bad_field(pointer: &str, error: &serde_json::Error) -> Problem {
             .map(|name| bounded(name).into_owned())
     };
     if let Some(name) = named("unknown field `") {
-        let parent = pointer
-            .strip_suffix(&format!("/{}", escape(&name)))
-            .unwrap_or(pointer);
+        let parent = pointer.strip_suffix(&format!("/{}", escape(&name))).unwrap_or(pointer);
         let pointer = format!("{parent}/{}", escape(&name));
-        return Problem::field(
-            &pointer,
-            "unknown_field",
-            "this call does not take this field",
-        );
+        return Problem::field(&pointer, "unknown_field", "this call does not take this field");
     }
     if let Some(name) = named("missing field `") {
         return Problem::field(

@@ -50,21 +50,9 @@ fn wrong_body_shape_is_refused_at_the_differing_field() {
         (seats("[[]]"), "/seats/0", "wrong_type"),
         (seats("[[\"a\", null]]"), "/seats/0", "wrong_type"),
         (seats("[[\"a\", null, 1]]"), "/seats/0", "wrong_type"),
-        (
-            seats("[{\"desk\": \"a\"}, {\"desk\": 1}]"),
-            "/seats/1/desk",
-            "wrong_type",
-        ),
-        (
-            seats("[{\"desk\": \"a\"}, {}]"),
-            "/seats/1/desk",
-            "missing_field",
-        ),
-        (
-            seats("[{\"desk\": \"a\", \"light\": \"sun\"}]"),
-            "/seats/0/light",
-            "unknown_value",
-        ),
+        (seats("[{\"desk\": \"a\"}, {\"desk\": 1}]"), "/seats/1/desk", "wrong_type"),
+        (seats("[{\"desk\": \"a\"}, {}]"), "/seats/1/desk", "missing_field"),
+        (seats("[{\"desk\": \"a\", \"light\": \"sun\"}]"), "/seats/0/light", "unknown_value"),
         (
             seats("[{\"desk\": \"a\", \"light\": {\"window\": null}}]"),
             "/seats/0/light",
@@ -72,42 +60,23 @@ fn wrong_body_shape_is_refused_at_the_differing_field() {
         ),
         (with("\"host\": [\"a\"]"), "/host", "wrong_type"),
         (with("\"halls\": [[\"a\", {}]]"), "/halls", "wrong_type"),
-        (
-            with("\"halls\": {\"x/y\": [\"a\"]}"),
-            "/halls/x~1y",
-            "wrong_type",
-        ),
+        (with("\"halls\": {\"x/y\": [\"a\"]}"), "/halls/x~1y", "wrong_type"),
         (with("\"hours\": [[1, 2], [1]]"), "/hours/1", "wrong_type"),
-        (
-            with("\"hours\": [[1, 2], [1, 2, 3]]"),
-            "/hours/1",
-            "wrong_type",
-        ),
-        (
-            with("\"hours\": [[1, 2], [1, \"2\"]]"),
-            "/hours/1/1",
-            "wrong_type",
-        ),
+        (with("\"hours\": [[1, 2], [1, 2, 3]]"), "/hours/1", "wrong_type"),
+        (with("\"hours\": [[1, 2], [1, \"2\"]]"), "/hours/1/1", "wrong_type"),
         (with("\"guests\": 2"), "/guests", "unknown_field"),
     ] {
         let problem = parse::<Party>(body.as_bytes()).expect_err(&body);
         assert_eq!(problem.code(), Code::InvalidFields, "{body}");
         let errors = problem.errors();
         assert_eq!(errors.len(), 1, "{body}");
-        assert_eq!(
-            (errors[0].pointer.as_str(), errors[0].code),
-            (pointer, code),
-            "{body}"
-        );
+        assert_eq!((errors[0].pointer.as_str(), errors[0].code), (pointer, code), "{body}");
     }
 }
 
 #[test]
 fn valid_body_is_parsed_completely() {
-    let seat = |desk: &str, light| Seat {
-        desk: desk.to_owned(),
-        light,
-    };
+    let seat = |desk: &str, light| Seat { desk: desk.to_owned(), light };
     let body = br#"{"seats": [{"desk": "a", "light": "window"}, {"desk": "\u0062", "light": null}],
         "host": {"desk": "c"}, "halls": {"x": {"desk": "d"}}, "hours": [[8, 22]]}"#;
     let party = Party {
@@ -117,15 +86,9 @@ fn valid_body_is_parsed_completely() {
         hours: vec![[8, 22]],
     };
     assert_eq!(parse::<Party>(body).ok(), Some(party));
-    let marked = Marked {
-        mark: 3,
-        seat: seat("e", Some(Light::Window)),
-    };
+    let marked = Marked { mark: 3, seat: seat("e", Some(Light::Window)) };
     let body = br#"{"desk": "e", "mark": 3, "light": "window"}"#;
     assert_eq!(parse::<Marked>(body).ok(), Some(marked));
     let any = parse::<Value>(b"[null, {\"a\": [1, 2.5, true, \"b\"]}]").ok();
-    assert_eq!(
-        any,
-        Some(serde_json::json!([null, {"a": [1, 2.5, true, "b"]}]))
-    );
+    assert_eq!(any, Some(serde_json::json!([null, {"a": [1, 2.5, true, "b"]}])));
 }

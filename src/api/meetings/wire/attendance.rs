@@ -62,9 +62,7 @@ pub struct InvitedDateBody {
 
 #[must_use]
 pub fn parse_response(text: &str) -> Option<Response> {
-    [Response::Accepted, Response::Declined]
-        .into_iter()
-        .find(|it| it.name() == text)
+    [Response::Accepted, Response::Declined].into_iter().find(|it| it.name() == text)
 }
 
 impl AttendanceRequest {
@@ -74,11 +72,8 @@ impl AttendanceRequest {
             fields.refuse("/response", "malformed", "it is accepted or declined");
         }
         let only = optional(self.booking.as_deref(), |it| fields.parse("/booking", it));
-        fields.finish(
-            response
-                .zip(only)
-                .map(|(response, only)| LinkAction::Respond(response, only)),
-        )
+        fields
+            .finish(response.zip(only).map(|(response, only)| LinkAction::Respond(response, only)))
     }
 }
 
@@ -95,9 +90,6 @@ impl AttendanceBody {
                 arrived_at: date.attendee.arrived_at.map(at),
             }
         }));
-        Self {
-            response: dates.first().and_then(|it| it.response.clone()),
-            dates,
-        }
+        Self { response: dates.first().and_then(|it| it.response.clone()), dates }
     }
 }

@@ -73,12 +73,8 @@ pub fn parse_attendees(list: &[AttendeeRequest]) -> Result<Vec<Person>, Failure>
             fields.refuse(&at, "missing", "give an email address or a name");
         }
         let person = Person {
-            email: email
-                .as_ref()
-                .and_then(|it| fields.text(&format!("{at}/email"), it)),
-            name: name
-                .as_ref()
-                .and_then(|it| fields.text(&format!("{at}/name"), it)),
+            email: email.as_ref().and_then(|it| fields.text(&format!("{at}/email"), it)),
+            name: name.as_ref().and_then(|it| fields.text(&format!("{at}/name"), it)),
             is_picked: Added(None),
         };
         if !people.iter().any(|it| it.is(&person)) {

@@ -108,23 +108,18 @@ pub struct EntryBody {
 
 fn desks(fields: &mut Fields, ids: &[String]) -> BTreeSet<DeskId> {
     let ids = ids.iter().take(MAX_DESKS_PER_DEVICE + 1).enumerate();
-    ids.filter_map(|(number, id)| fields.parse(&format!("/desks/{number}"), id))
-        .collect()
+    ids.filter_map(|(number, id)| fields.parse(&format!("/desks/{number}"), id)).collect()
 }
 
 impl DeviceRequest {
     pub fn parse(&self) -> Result<NewDevice, Failure> {
         let mut fields = Fields::new();
-        let kind = [DeviceKind::Display, DeviceKind::Door]
-            .into_iter()
-            .find(|it| it.name() == self.kind);
+        let kind =
+            [DeviceKind::Display, DeviceKind::Door].into_iter().find(|it| it.name() == self.kind);
         if kind.is_none() {
             fields.refuse("/kind", "malformed", "it is display or door");
         }
-        let (name, desks) = (
-            fields.text("/name", &self.name),
-            desks(&mut fields, &self.desks),
-        );
+        let (name, desks) = (fields.text("/name", &self.name), desks(&mut fields, &self.desks));
         fields.finish(name.zip(kind).map(|(name, kind)| NewDevice {
             name,
             kind,

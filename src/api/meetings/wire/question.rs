@@ -42,9 +42,7 @@ impl QuestionBody {
     }
 
     fn parse(&self, fields: &mut Fields, at: &str) -> Option<Question> {
-        let kind = QuestionKind::ALL
-            .into_iter()
-            .find(|it| it.name() == self.kind);
+        let kind = QuestionKind::ALL.into_iter().find(|it| it.name() == self.kind);
         if kind.is_none() {
             fields.refuse(
                 &format!("{at}/type"),
@@ -78,6 +76,5 @@ impl QuestionBody {
 /// Questions that are wrong are noted in `fields`, and left out. The domain checks the list as a whole.
 pub fn parse_questions(fields: &mut Fields, at: &str, list: &[QuestionBody]) -> Vec<Question> {
     let list = list.iter().take(MAX_QUESTIONS + 1).enumerate();
-    list.filter_map(|(number, it)| it.parse(fields, &format!("{at}/{number}")))
-        .collect()
+    list.filter_map(|(number, it)| it.parse(fields, &format!("{at}/{number}"))).collect()
 }

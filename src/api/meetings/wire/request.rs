@@ -14,10 +14,7 @@ use crate::wire::Fields;
 #[serde(deny_unknown_fields)]
 pub struct RoomRequest {
     /// The room's id.
-    #[schema(
-        example = "dsk_0000000002000",
-        pattern = "^dsk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$"
-    )]
+    #[schema(example = "dsk_0000000002000", pattern = "^dsk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")]
     pub desk: String,
     /// From when: the start of a slot.
     #[schema(example = "2026-03-02T09:00:00+03:00", format = DateTime)]
@@ -56,18 +53,10 @@ impl std::fmt::Debug for RequestToken {
 impl RoomRequest {
     pub fn parse(&self) -> Result<NewRequest, Failure> {
         let mut fields = Fields::new();
-        let (desk, starts_at) = (
-            fields.parse("/desk", &self.desk),
-            fields.instant("/starts_at", &self.starts_at),
-        );
-        let ends_at = self
-            .ends_at
-            .as_ref()
-            .and_then(|it| fields.instant("/ends_at", it));
-        let (name, email) = (
-            fields.text("/name", &self.name),
-            fields.text("/email", &self.email),
-        );
+        let (desk, starts_at) =
+            (fields.parse("/desk", &self.desk), fields.instant("/starts_at", &self.starts_at));
+        let ends_at = self.ends_at.as_ref().and_then(|it| fields.instant("/ends_at", it));
+        let (name, email) = (fields.text("/name", &self.name), fields.text("/email", &self.email));
         let request = || {
             Some(NewRequest {
                 language: None,

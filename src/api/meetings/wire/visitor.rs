@@ -69,11 +69,7 @@ impl VisitorRequest {
 
 impl VisitorBody {
     #[must_use]
-    pub fn show(
-        ShownVisitor {
-            visitor, time_zone, ..
-        }: &ShownVisitor,
-    ) -> Self {
+    pub fn show(ShownVisitor { visitor, time_zone, .. }: &ShownVisitor) -> Self {
         Self {
             id: visitor.id.to_string(),
             space: visitor.space.to_string(),

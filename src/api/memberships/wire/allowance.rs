@@ -153,9 +153,7 @@ impl AllowanceTermsBody {
     /// Parses the field `allowances` of a plan or a team.
     pub(super) fn parse_all(all: &[Self], fields: &mut Fields) -> Vec<Allowance> {
         let bounded = all.iter().take(DeskKind::ALL.len() + 1).enumerate();
-        bounded
-            .map(|(number, it)| it.parse(fields, &format!("/allowances/{number}")))
-            .collect()
+        bounded.map(|(number, it)| it.parse(fields, &format!("/allowances/{number}"))).collect()
     }
 
     #[must_use]
@@ -172,12 +170,7 @@ impl AllowanceTermsBody {
 impl BalanceBody {
     #[must_use]
     pub fn show(balance: &Balance) -> Self {
-        let Allowance {
-            unit,
-            amount,
-            kinds,
-            overage,
-        } = balance.allowance;
+        let Allowance { unit, amount, kinds, overage } = balance.allowance;
         Self {
             source: balance.source.name().to_owned(),
             pass: match balance.source {
@@ -210,9 +203,6 @@ impl UseBody {
 
 impl From<Overage> for OverageBody {
     fn from(overage: Overage) -> Self {
-        Self {
-            hours: quantity(Unit::Hours, overage.minutes),
-            days: overage.days,
-        }
+        Self { hours: quantity(Unit::Hours, overage.minutes), days: overage.days }
     }
 }

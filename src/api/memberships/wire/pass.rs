@@ -68,41 +68,19 @@ pub struct PassBody {
 
 impl NewPass {
     pub fn parse(self) -> Result<passes::NewPass, Failure> {
-        let Self {
-            unit,
-            amount,
-            kinds,
-            overage,
-            expires_on,
-            name,
-        } = self;
+        let Self { unit, amount, kinds, overage, expires_on, name } = self;
         let mut fields = Fields::new();
-        let allowance = AllowanceTermsBody {
-            unit,
-            amount,
-            kinds,
-            overage,
-        }
-        .parse(&mut fields, "");
+        let allowance = AllowanceTermsBody { unit, amount, kinds, overage }.parse(&mut fields, "");
         let expires_on = expires_on.and_then(|it| fields.parse("/expires_on", it.trim()));
         let name = name.and_then(|it| fields.text("/name", &it));
-        fields.finish(Some(passes::NewPass {
-            allowance,
-            expires_on,
-            name,
-        }))
+        fields.finish(Some(passes::NewPass { allowance, expires_on, name }))
     }
 }
 
 impl PassBody {
     #[must_use]
     pub fn show(pass: &Pass) -> Self {
-        let Allowance {
-            unit,
-            amount,
-            kinds,
-            overage,
-        } = pass.allowance;
+        let Allowance { unit, amount, kinds, overage } = pass.allowance;
         Self {
             id: pass.id.to_string(),
             user: pass.user.to_string(),

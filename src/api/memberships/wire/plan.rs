@@ -185,11 +185,7 @@ impl MembershipPlanChange {
             hours_per_month: self.hours_per_month,
             ..PlanChange::default()
         };
-        fields.finish(Some(PlanRequest {
-            change,
-            spaces,
-            zones,
-        }))
+        fields.finish(Some(PlanRequest { change, spaces, zones }))
     }
 }
 
@@ -202,11 +198,7 @@ impl PlanTermsBody {
             zones: plan.zones.iter().map(ToString::to_string).collect(),
             kinds: plan.kinds.iter().map(|it| it.name().to_owned()).collect(),
             hours_per_month: plan.hours_per_month,
-            allowances: plan
-                .allowances()
-                .iter()
-                .map(AllowanceTermsBody::show)
-                .collect(),
+            allowances: plan.allowances().iter().map(AllowanceTermsBody::show).collect(),
             charge_guests: plan.charges_guests.0.is_some(),
         }
     }

@@ -161,11 +161,7 @@ pub struct TeamInvitationBody {
 
 impl From<NewTeam> for TeamPatch {
     fn from(new: NewTeam) -> Self {
-        Self {
-            name: Some(new.name),
-            allowances: Some(new.allowances),
-            zones: Some(new.zones),
-        }
+        Self { name: Some(new.name), allowances: Some(new.allowances), zones: Some(new.zones) }
     }
 }
 
@@ -177,11 +173,7 @@ impl TeamPatch {
         }
         let zones = self.zones.map(Option::unwrap_or_default);
         if zones.as_ref().is_some_and(|it| it.len() > MAX_TEAM_ZONES) {
-            fields.refuse(
-                "/zones",
-                "out_of_range",
-                format!("list at most {MAX_TEAM_ZONES}"),
-            );
+            fields.refuse("/zones", "out_of_range", format!("list at most {MAX_TEAM_ZONES}"));
         }
         let allowances = self.allowances.map(Option::unwrap_or_default);
         let change = TeamChange {
@@ -199,11 +191,7 @@ impl TeamBody {
         Self {
             id: team.id.to_string(),
             name: team.name.to_string(),
-            allowances: team
-                .allowances
-                .iter()
-                .map(AllowanceTermsBody::show)
-                .collect(),
+            allowances: team.allowances.iter().map(AllowanceTermsBody::show).collect(),
             zones: team.zones.iter().map(ToString::to_string).collect(),
             members: team.members,
             version: team.version,
@@ -231,14 +219,7 @@ impl MyTeamBody {
 }
 
 impl TeamMemberBody {
-    fn show(
-        TeamMember {
-            user,
-            has_left,
-            used,
-            charged,
-        }: &TeamMember,
-    ) -> Self {
+    fn show(TeamMember { user, has_left, used, charged }: &TeamMember) -> Self {
         let shares = charged.iter().map(|line| ShareBody {
             unit: line.unit.unwrap_or(Unit::Hours).into(),
             kinds: kind_names(line.kinds),

@@ -167,10 +167,7 @@ impl AnalyticsBody {
             weekdays: weekdays(&analytics.total),
             hours: hours(&analytics.total),
             lead_times: lead_times(&analytics.total),
-            desks: analytics.desks[..shown]
-                .iter()
-                .map(DeskUseBody::show)
-                .collect(),
+            desks: analytics.desks[..shown].iter().map(DeskUseBody::show).collect(),
             desks_left_out: analytics.desks.len() - shown,
         }
     }
@@ -247,19 +244,12 @@ pub(super) fn lead_times(total: &Usage) -> Vec<LeadTimeBody> {
     let bounds = |bucket: usize| match bucket {
         0 => (None, Some(0)),
         1 => (Some(0), LEAD_HOURS.first().copied()),
-        _ => (
-            LEAD_HOURS.get(bucket - 2).copied(),
-            LEAD_HOURS.get(bucket - 1).copied(),
-        ),
+        _ => (LEAD_HOURS.get(bucket - 2).copied(), LEAD_HOURS.get(bucket - 1).copied()),
     };
     let rows = total.counts.leads.iter().enumerate();
     rows.map(|(bucket, bookings)| {
         let (from_hours, under_hours) = bounds(bucket);
-        LeadTimeBody {
-            from_hours,
-            under_hours,
-            bookings: *bookings,
-        }
+        LeadTimeBody { from_hours, under_hours, bookings: *bookings }
     })
     .collect()
 }

@@ -110,11 +110,7 @@ impl FromStr for Cursor<Place> {
 /// `<index>.<ordinal>.<records>.<hash>`.
 impl fmt::Display for Cursor<Walked> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Walked {
-            records,
-            place,
-            chain,
-        } = self.0;
+        let Walked { records, place, chain } = self.0;
         write!(f, "{}.{records}.{chain}", Cursor(place))
     }
 }
@@ -147,9 +143,7 @@ fn parse_chain(text: &str) -> Option<ChainHash> {
     }
     for (at, byte) in bytes.iter_mut().enumerate() {
         let pair = &text[2 * at..2 * at + 2];
-        *byte = u8::from_str_radix(pair, 16)
-            .ok()
-            .filter(|_| !pair.starts_with('+'))?;
+        *byte = u8::from_str_radix(pair, 16).ok().filter(|_| !pair.starts_with('+'))?;
     }
     Some(ChainHash::from_bytes(bytes))
 }
@@ -178,10 +172,7 @@ impl AuditRecordBody {
             kind: event.kind.name(),
             what: zone.map_or(Value::Null, |zone| show_kind(&event.kind, &zone)),
             chain: shown.record.chain.to_string(),
-            bytes: codec::encode(event)
-                .iter()
-                .map(|byte| format!("{byte:02x}"))
-                .collect(),
+            bytes: codec::encode(event).iter().map(|byte| format!("{byte:02x}")).collect(),
         }
     }
 }
@@ -232,15 +223,10 @@ mod tests {
     fn cursors_round_trip() {
         let place = Cursor((7, 2));
         assert_eq!(place.to_string().parse(), Ok(place));
-        let walked = Cursor(Walked {
-            records: 9,
-            place: (7, 2),
-            chain: ChainHash::from_bytes([0xa5; 32]),
-        });
+        let walked =
+            Cursor(Walked { records: 9, place: (7, 2), chain: ChainHash::from_bytes([0xa5; 32]) });
         assert_eq!(walked.to_string().parse(), Ok(walked));
-        for bad in [
-            "", ".", "7", "7.", "+7.2", "7.70000", "7.2.9.aa", "7.2.9.zz",
-        ] {
+        for bad in ["", ".", "7", "7.", "+7.2", "7.70000", "7.2.9.aa", "7.2.9.zz"] {
             assert!(bad.parse::<Cursor<Place>>().is_err(), "{bad}");
             assert!(bad.parse::<Cursor<Walked>>().is_err(), "{bad}");
         }

@@ -31,16 +31,12 @@ impl Table {
     #[must_use]
     pub fn named(name: &str) -> Option<Self> {
         let mut all = Self::ALL.iter();
-        all.find(|(_, known)| *known == name)
-            .map(|(table, _)| *table)
+        all.find(|(_, known)| *known == name).map(|(table, _)| *table)
     }
 
     #[must_use]
     pub fn name(self) -> &'static str {
-        Self::ALL
-            .iter()
-            .find(|(table, _)| *table == self)
-            .map_or("", |(_, name)| name)
+        Self::ALL.iter().find(|(table, _)| *table == self).map_or("", |(_, name)| name)
     }
 }
 
@@ -96,24 +92,14 @@ pub fn csv(analytics: &Analytics, table: Table, dialect: Dialect) -> String {
             csv.head(&["weekday"], &SHARE_COLUMNS);
             for row in weekdays(&analytics.total) {
                 csv.text(row.weekday);
-                share(
-                    &mut csv,
-                    row.minutes,
-                    row.open_minutes,
-                    row.occupancy_permille,
-                );
+                share(&mut csv, row.minutes, row.open_minutes, row.occupancy_permille);
             }
         }
         Table::Hours => {
             csv.head(&["hour"], &SHARE_COLUMNS);
             for row in hours(&analytics.total) {
                 csv.number(u64::try_from(row.hour).unwrap_or(u64::MAX));
-                share(
-                    &mut csv,
-                    row.minutes,
-                    row.open_minutes,
-                    row.occupancy_permille,
-                );
+                share(&mut csv, row.minutes, row.open_minutes, row.occupancy_permille);
             }
         }
         Table::LeadTimes => {
@@ -132,22 +118,9 @@ pub fn csv(analytics: &Analytics, table: Table, dialect: Dialect) -> String {
 fn desks_with_names(csv: &mut Csv, analytics: &Analytics) {
     let zones = analytics.zones.iter().map(ZoneUseBody::show);
     let names: BTreeMap<_, _> = zones
-        .map(|row| {
-            (
-                (row.hall, row.zone),
-                (row.hall_name, row.zone_name.unwrap_or_default()),
-            )
-        })
+        .map(|row| ((row.hall, row.zone), (row.hall_name, row.zone_name.unwrap_or_default())))
         .collect();
-    let columns = [
-        "desk",
-        "label",
-        "hall",
-        "hall_name",
-        "zone",
-        "zone_name",
-        "active",
-    ];
+    let columns = ["desk", "label", "hall", "hall_name", "zone", "zone_name", "active"];
     csv.head(&columns, &USE_COLUMNS);
     for row in analytics.desks.iter().map(DeskUseBody::show) {
         let place = (row.hall.clone(), row.zone.clone());

@@ -80,9 +80,8 @@ impl BlockRequest {
             fields.refuse("/desks", "out_of_range", why);
         }
         let bounded = self.desks.iter().take(MAX_DESKS_PER_BLOCK).enumerate();
-        let desks: Option<BTreeSet<DeskId>> = bounded
-            .map(|(number, desk)| fields.parse(&format!("/desks/{number}"), desk))
-            .collect();
+        let desks: Option<BTreeSet<DeskId>> =
+            bounded.map(|(number, desk)| fields.parse(&format!("/desks/{number}"), desk)).collect();
         let starts_at = fields.instant("/starts_at", &self.starts_at);
         let ends_at = fields.instant("/ends_at", &self.ends_at);
         let interval = starts_at.zip(ends_at).and_then(|(starts_at, ends_at)| {
@@ -96,11 +95,7 @@ impl BlockRequest {
         };
         let all = desks.zip(interval).zip(reason);
         fields.finish(all.map(|((desks, interval), reason)| NewBlock {
-            draft: BlockDraft {
-                desks,
-                interval,
-                reason,
-            },
+            draft: BlockDraft { desks, interval, reason },
             cancel_bookings: self.cancel_bookings,
         }))
     }

@@ -86,10 +86,7 @@ impl SpaceChange {
         }
         let slug = self.slug.as_ref().map(|text| fields.text("/slug", text));
         let name = self.name.as_ref().map(|text| fields.text("/name", text));
-        let time_zone = self
-            .time_zone
-            .as_ref()
-            .map(|text| parse_time_zone(&mut fields, text));
+        let time_zone = self.time_zone.as_ref().map(|text| parse_time_zone(&mut fields, text));
         let hours = self.opening_hours.as_ref();
         let opening_hours = hours.map(|hours| parse_hours(&mut fields, "/opening_hours", hours));
         let closures = self.closures.as_ref();
@@ -101,10 +98,7 @@ impl SpaceChange {
             slot_minutes: self.slot_minutes,
             opening_hours: opening_hours.flatten(),
             closures: closures.flatten(),
-            rules: self
-                .rules
-                .as_ref()
-                .map(|it| (it.parse(), it.questions(&mut fields))),
+            rules: self.rules.as_ref().map(|it| (it.parse(), it.questions(&mut fields))),
             kept_rules: self.rules.iter().flat_map(RulesBody::left_out).collect(),
             open: self.open,
             visibility: self.visibility,
@@ -134,10 +128,7 @@ impl Change {
     /// Returns the space's details with this change applied.
     pub fn apply(&self, details: SpaceDetails) -> Result<SpaceDetails, Failure> {
         let present = details.clone();
-        let (rules, questions) = self
-            .rules
-            .clone()
-            .unwrap_or((details.rules, details.questions));
+        let (rules, questions) = self.rules.clone().unwrap_or((details.rules, details.questions));
         let mut details = SpaceDetails {
             questions,
             slug: self.slug.clone().unwrap_or(details.slug),
@@ -149,9 +140,7 @@ impl Change {
             rules,
             address: self.address.clone().unwrap_or(details.address),
             open: self.open.unwrap_or(details.open),
-            visibility: self
-                .visibility
-                .map_or(details.visibility, |it| it.parse().stored()),
+            visibility: self.visibility.map_or(details.visibility, |it| it.parse().stored()),
         };
         for setting in &self.kept_rules {
             setting.keep(&mut details, &present);
@@ -160,17 +149,10 @@ impl Change {
             Ok(()) => Ok(details),
             Err(invalid) => {
                 let field = invalid.field();
-                let within = if matches!(field, "slot_minutes" | "closures") {
-                    ""
-                } else {
-                    "/rules"
-                };
+                let within =
+                    if matches!(field, "slot_minutes" | "closures") { "" } else { "/rules" };
                 let pointer = format!("{within}/{field}");
-                Err(Failure::field(
-                    &pointer,
-                    "out_of_range",
-                    invalid.to_string(),
-                ))
+                Err(Failure::field(&pointer, "out_of_range", invalid.to_string()))
             }
         }
     }

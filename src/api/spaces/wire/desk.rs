@@ -155,12 +155,7 @@ pub(super) fn room_change(
         let text = text.as_deref().filter(|it| !text::clean(it).is_empty());
         text.and_then(|it| fields.text(&format!("{at}/description"), it))
     });
-    RoomChange {
-        description,
-        photo: None,
-        approval,
-        public_requests,
-    }
+    RoomChange { description, photo: None, approval, public_requests }
 }
 
 fn yes() -> bool {
@@ -225,9 +220,7 @@ impl FloorDeskDocument {
         };
         let draft = self.draft(fields, at, |name| {
             let names = zones.iter().map(|zone| zone.name.trim()).zip(0..);
-            let by_id = zones
-                .iter()
-                .position(|zone| zone.id.as_deref() == Some(name));
+            let by_id = zones.iter().position(|zone| zone.id.as_deref() == Some(name));
             let number = by_id.or_else(|| match text::named(name, names)[..] {
                 [number] => Some(number),
                 _ => None,
@@ -290,10 +283,7 @@ impl DeskBody {
     /// The desk with its owner.
     #[must_use]
     pub fn for_admin(desk: &Desk) -> Self {
-        Self {
-            assigned_to: Some(desk.owner().map(|owner| owner.to_string())),
-            ..Self::show(desk)
-        }
+        Self { assigned_to: Some(desk.owner().map(|owner| owner.to_string())), ..Self::show(desk) }
     }
 
     #[must_use]
@@ -312,10 +302,7 @@ impl DeskBody {
             active: desk.active,
             archived: desk.is_archived(),
             assigned_to: None,
-            description: desk
-                .room()
-                .and_then(|it| it.description.clone())
-                .map(String::from),
+            description: desk.room().and_then(|it| it.description.clone()).map(String::from),
             approval: desk.room().and_then(|it| it.approval),
             public_requests: desk.room().and_then(|it| it.public_requests),
             version: desk.version,

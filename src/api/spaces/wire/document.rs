@@ -28,11 +28,7 @@ use crate::wire::Fields;
 #[serde(deny_unknown_fields)]
 pub struct SpaceDocument {
     /// The name in paths: lower-case letters, digits and hyphens.
-    #[schema(
-        example = "nevsky",
-        max_length = 40,
-        pattern = "^[a-z][a-z0-9]*(-[a-z0-9]+)*$"
-    )]
+    #[schema(example = "nevsky", max_length = 40, pattern = "^[a-z][a-z0-9]*(-[a-z0-9]+)*$")]
     pub slug: String,
     /// Its display name.
     #[schema(min_length = 1, max_length = 60)]
@@ -60,19 +56,11 @@ pub struct SpaceDocument {
     #[schema(value_type = bool, required = false)]
     pub open: Option<bool>,
     /// The space's visibility. A new space is public if this is omitted.
-    #[serde(
-        default,
-        deserialize_with = "given",
-        skip_serializing_if = "Option::is_none"
-    )]
+    #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = VisibilityBody, required = false)]
     pub visibility: Option<VisibilityBody>,
     /// The street address, which invitations name; `null` removes it.
-    #[serde(
-        default,
-        deserialize_with = "given",
-        skip_serializing_if = "Option::is_none"
-    )]
+    #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, min_length = 1, max_length = 200)]
     pub address: Option<Option<String>>,
     /// The space's halls. Halls are matched by name and desks by label: existing ones are updated, new ones are created, and
@@ -165,11 +153,7 @@ impl SpaceDocument {
         let time_zone = parse_time_zone(fields, &self.time_zone);
         let opening_hours = parse_hours(fields, "/opening_hours", &self.opening_hours);
         let closures = parse_closures(fields, "/closures", self.closures.as_deref().unwrap_or(&[]));
-        let address = self
-            .address
-            .iter()
-            .flatten()
-            .find_map(|it| fields.text("/address", it));
+        let address = self.address.iter().flatten().find_map(|it| fields.text("/address", it));
         let details = SpaceDetails {
             address: mesto_booking::format::Added(address),
             slug: slug?,
@@ -178,32 +162,17 @@ impl SpaceDocument {
             opening_hours: opening_hours?,
             closures: closures?,
             slot_minutes: self.slot_minutes.unwrap_or(DEFAULT_SLOT_MINUTES),
-            rules: self
-                .rules
-                .as_ref()
-                .map(RulesBody::parse)
-                .unwrap_or_default(),
-            questions: self
-                .rules
-                .as_ref()
-                .map(|it| it.questions(fields))
-                .unwrap_or_default(),
+            rules: self.rules.as_ref().map(RulesBody::parse).unwrap_or_default(),
+            questions: self.rules.as_ref().map(|it| it.questions(fields)).unwrap_or_default(),
             open: self.open.unwrap_or(true),
-            visibility: self
-                .visibility
-                .unwrap_or(VisibilityBody::Public)
-                .parse()
-                .stored(),
+            visibility: self.visibility.unwrap_or(VisibilityBody::Public).parse().stored(),
         };
         match details.validate() {
             Ok(()) => Some(details),
             Err(invalid) => {
                 let field = invalid.field();
-                let within = if matches!(field, "slot_minutes" | "closures") {
-                    ""
-                } else {
-                    "/rules"
-                };
+                let within =
+                    if matches!(field, "slot_minutes" | "closures") { "" } else { "/rules" };
                 fields.refuse(&format!("{within}/{field}"), "out_of_range", invalid);
                 None
             }
@@ -234,14 +203,8 @@ impl HallDocument {
             .map(|(number, zone)| {
                 let name = fields.name(&format!("{at}/zones/{number}/name"), &zone.name);
                 let kind = fields.tag(&format!("{at}/zones/{number}/kind"), &zone.kind);
-                let rules = zone
-                    .rules
-                    .parse(fields, &format!("{at}/zones/{number}/rules"));
-                Some(ZonePlan {
-                    name: name?,
-                    kind: kind?,
-                    rules: rules?,
-                })
+                let rules = zone.rules.parse(fields, &format!("{at}/zones/{number}/rules"));
+                Some(ZonePlan { name: name?, kind: kind?, rules: rules? })
             })
             .collect();
         let zones = zones?;
@@ -263,12 +226,7 @@ impl HallDocument {
                 parsed
             })
             .collect();
-        let hall = HallPlan {
-            name: name?,
-            plan: plan?,
-            zones,
-            desks: desks?,
-        };
+        let hall = HallPlan { name: name?, plan: plan?, zones, desks: desks? };
         if let Err(invalid) = hall.validate() {
             fields.refuse(at, "out_of_range", invalid);
             return None;
@@ -301,10 +259,9 @@ mod tests {
         change(&mut json);
         let document: SpaceDocument = serde_json::from_value(json).expect("the types are right");
         match document.parse() {
-            Err(Failure::Fields(errors)) => errors
-                .into_iter()
-                .map(|error| (error.pointer, error.code))
-                .collect(),
+            Err(Failure::Fields(errors)) => {
+                errors.into_iter().map(|error| (error.pointer, error.code)).collect()
+            }
             other => panic!("expected field errors, got {other:?}"),
         }
     }
@@ -326,27 +283,15 @@ mod tests {
         assert_eq!(plan.left_out, BTreeSet::from(left_out));
         assert_eq!(plan.details.rules, Rules::default());
         assert_eq!(plan.details.closures[0].date.to_string(), "2026-01-01");
-        assert_eq!(
-            plan.details.opening_hours.of_weekday(0)[1].closes_minute(),
-            1440
-        );
-        assert_eq!(
-            plan.halls[0].desks[0].zone.as_ref().map(Name::as_str),
-            Some("Quiet")
-        );
-        assert_eq!(
-            show_hours(&plan.details.opening_hours)["mon"].0[0].0,
-            ["08:00", "12:00"]
-        );
+        assert_eq!(plan.details.opening_hours.of_weekday(0)[1].closes_minute(), 1440);
+        assert_eq!(plan.halls[0].desks[0].zone.as_ref().map(Name::as_str), Some("Quiet"));
+        assert_eq!(show_hours(&plan.details.opening_hours)["mon"].0[0].0, ["08:00", "12:00"]);
     }
 
     #[test]
     fn each_bad_field_is_named() {
         let pointer = |pointer: &str, code| vec![(pointer.to_owned(), code)];
-        assert_eq!(
-            errors(|json| json["slug"] = "Невский".into()),
-            pointer("/slug", "malformed")
-        );
+        assert_eq!(errors(|json| json["slug"] = "Невский".into()), pointer("/slug", "malformed"));
         assert_eq!(
             errors(|json| json["time_zone"] = "Mars/Base".into()),
             pointer("/time_zone", "unknown_time_zone")

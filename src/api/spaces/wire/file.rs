@@ -34,13 +34,8 @@ impl SpaceDocument {
             rules: Some(RulesBody::show(&details.rules, details.questions())),
             open: Some(details.open),
             address: details.address.0.clone().map(|it| Some(it.into())),
-            visibility: whole
-                .space
-                .is_private()
-                .then_some(super::VisibilityBody::Members),
-            halls: halls
-                .map(|(hall, desks)| HallDocument::show(whole, hall, desks))
-                .collect(),
+            visibility: whole.space.is_private().then_some(super::VisibilityBody::Members),
+            halls: halls.map(|(hall, desks)| HallDocument::show(whole, hall, desks)).collect(),
         }
     }
 }
@@ -105,16 +100,11 @@ fn json_of(value: toml::Value) -> Value {
         Toml::Boolean(flag) => flag.into(),
         Toml::Datetime(moment) => {
             let text = moment.to_string();
-            let minutes = text
-                .strip_suffix(":00")
-                .filter(|it| it.len() == "HH:MM".len());
+            let minutes = text.strip_suffix(":00").filter(|it| it.len() == "HH:MM".len());
             minutes.unwrap_or(&text).into()
         }
         Toml::Array(items) => items.into_iter().map(json_of).collect(),
-        Toml::Table(members) => members
-            .into_iter()
-            .map(|(name, it)| (name, json_of(it)))
-            .collect(),
+        Toml::Table(members) => members.into_iter().map(|(name, it)| (name, json_of(it))).collect(),
     }
 }
 
@@ -140,9 +130,7 @@ fn zone_rules(document: &mut Value) -> Vec<&mut serde_json::Map<String, Value>> 
     let halls = document.get_mut("halls").and_then(Value::as_array_mut);
     let halls = halls.into_iter().flatten();
     let zones = halls.filter_map(|hall| hall.get_mut("zones")?.as_array_mut());
-    let rules = zones
-        .flatten()
-        .filter_map(|zone| zone.get_mut("rules")?.as_object_mut());
+    let rules = zones.flatten().filter_map(|zone| zone.get_mut("rules")?.as_object_mut());
     rules.collect()
 }
 

@@ -93,10 +93,7 @@ fn check(floor: &FloorDraft) -> Result<(), (String, mesto_booking::reply::Invali
     let hall = floor.hall.validate();
     hall.map_err(|invalid| (format!("/{}", invalid.field()), invalid))?;
     for (number, desk) in floor.desks.iter().enumerate() {
-        let alone = FloorDraft {
-            hall: floor.hall.clone(),
-            desks: vec![desk.clone()],
-        };
+        let alone = FloorDraft { hall: floor.hall.clone(), desks: vec![desk.clone()] };
         let at = |invalid| (format!("/desks/{number}"), invalid);
         alone.validate().map_err(at)?;
     }
@@ -113,11 +110,6 @@ impl FloorZoneDocument {
         let name = fields.name(&format!("{at}/name"), &self.name);
         let kind = fields.tag(&format!("{at}/kind"), &self.kind);
         let rules = self.rules.parse(fields, &format!("{at}/rules"));
-        Some(ZoneDraft {
-            id: id?,
-            name: name?,
-            kind: kind?,
-            rules: rules?,
-        })
+        Some(ZoneDraft { id: id?, name: name?, kind: kind?, rules: rules? })
     }
 }

@@ -44,8 +44,7 @@ impl<'de> Deserialize<'de> for DayHours {
 
 impl<'de> Deserialize<'de> for Period {
     fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-        from.deserialize_any(TextOrList(typed_hours::ends))
-            .map(Self)
+        from.deserialize_any(TextOrList(typed_hours::ends)).map(Self)
     }
 }
 
@@ -96,11 +95,7 @@ pub fn parse_hours(fields: &mut Fields, at: &str, body: &HoursBody) -> Option<Op
     let mut good = true;
     for (day, openings) in body {
         let Some(weekday) = DAYS.iter().position(|name| name == day) else {
-            fields.refuse(
-                at,
-                "unknown_field",
-                "days are mon, tue, wed, thu, fri, sat and sun",
-            );
+            fields.refuse(at, "unknown_field", "days are mon, tue, wed, thu, fri, sat and sun");
             good = false;
             continue;
         };
@@ -137,9 +132,7 @@ pub fn parse_hours(fields: &mut Fields, at: &str, body: &HoursBody) -> Option<Op
             return None;
         }
     }
-    OpeningHours::new(days)
-        .map_err(|error| fields.refuse(at, "out_of_range", error))
-        .ok()
+    OpeningHours::new(days).map_err(|error| fields.refuse(at, "out_of_range", error)).ok()
 }
 
 #[must_use]
@@ -161,9 +154,7 @@ mod tests {
     fn minutes_are_two_digits_each() {
         assert_eq!(parse_minute("08:30"), Some(510));
         assert_eq!(parse_minute("24:00"), Some(1440));
-        for bad in [
-            "24:01", "8:30", "08:60", "08-30", "0830", "", "99:99", "８8:30",
-        ] {
+        for bad in ["24:01", "8:30", "08:60", "08-30", "0830", "", "99:99", "８8:30"] {
             assert_eq!(parse_minute(bad), None, "{bad}");
         }
     }

@@ -54,14 +54,8 @@ pub struct LabelBody {
 impl PlanBody {
     pub(super) fn parse(&self, fields: &mut Fields, at: &str) -> Option<Plan> {
         let walls = self.walls.iter().map(|wall| Wall {
-            from: Point {
-                x: wall.x1,
-                y: wall.y1,
-            },
-            to: Point {
-                x: wall.x2,
-                y: wall.y2,
-            },
+            from: Point { x: wall.x1, y: wall.y1 },
+            to: Point { x: wall.x2, y: wall.y2 },
         });
         let labels: Option<Vec<PlanLabel>> = self
             .labels
@@ -69,13 +63,7 @@ impl PlanBody {
             .enumerate()
             .map(|(number, label)| {
                 let text = fields.text(&format!("{at}/labels/{number}/text"), &label.text)?;
-                Some(PlanLabel {
-                    at: Point {
-                        x: label.x,
-                        y: label.y,
-                    },
-                    text,
-                })
+                Some(PlanLabel { at: Point { x: label.x, y: label.y }, text })
             })
             .collect();
         Some(Plan {

@@ -66,10 +66,9 @@ impl RemovalRequest {
             Some(text) => fields.text("/notice", text).map(Some),
             None => Some(None),
         };
-        fields.finish(notice.map(|notice| RemovalOptions {
-            cancel_bookings: self.cancel_bookings,
-            notice,
-        }))
+        fields.finish(
+            notice.map(|notice| RemovalOptions { cancel_bookings: self.cancel_bookings, notice }),
+        )
     }
 }
 
@@ -90,17 +89,14 @@ impl RemovedBody {
 impl ArchivedBody {
     #[must_use]
     pub fn show(parts: &ArchivedParts) -> Self {
-        let halls = parts.halls.iter().map(|hall| ArchivedPartBody {
-            id: hall.id.to_string(),
-            name: hall.name.to_string(),
-        });
-        let desks = parts.desks.iter().map(|desk| ArchivedPartBody {
-            id: desk.id.to_string(),
-            name: desk.label.to_string(),
-        });
-        Self {
-            halls: halls.collect(),
-            desks: desks.collect(),
-        }
+        let halls = parts
+            .halls
+            .iter()
+            .map(|hall| ArchivedPartBody { id: hall.id.to_string(), name: hall.name.to_string() });
+        let desks = parts
+            .desks
+            .iter()
+            .map(|desk| ArchivedPartBody { id: desk.id.to_string(), name: desk.label.to_string() });
+        Self { halls: halls.collect(), desks: desks.collect() }
     }
 }

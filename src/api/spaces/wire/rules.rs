@@ -137,9 +137,7 @@ impl RulesBody {
             (Setting::PublicRequests, self.public_requests.is_none()),
             (Setting::Questions, self.questions.is_none()),
         ];
-        rules
-            .into_iter()
-            .filter_map(|(setting, is_left_out)| is_left_out.then_some(setting))
+        rules.into_iter().filter_map(|(setting, is_left_out)| is_left_out.then_some(setting))
     }
 
     pub(super) fn questions(&self, fields: &mut Fields) -> Added<8, Vec<Question>> {
@@ -232,13 +230,8 @@ pub(super) fn parse_closures(
         };
         let (first, last) = first.zip(last)?;
         let dates = (0..).map_while(|days| first.plus_days(days));
-        let dates = dates
-            .take_while(|date| *date <= last)
-            .take(MAX_CLOSURES + 1);
-        closures.extend(dates.map(|date| Closure {
-            date,
-            reason: reason.clone(),
-        }));
+        let dates = dates.take_while(|date| *date <= last).take(MAX_CLOSURES + 1);
+        closures.extend(dates.map(|date| Closure { date, reason: reason.clone() }));
         if last < first {
             let why = "it must not be before the first date";
             fields.refuse(&format!("{at}/until"), "out_of_range", why);
@@ -256,9 +249,7 @@ pub(super) fn parse_closures(
 
 fn closure_date(fields: &mut Fields, at: &str, text: &str) -> Option<LocalDate> {
     let why = "a closure is a whole date, YYYY-MM-DD, with `until` for several; for a part of a day, block the desks";
-    let date = text
-        .parse()
-        .map_err(|_| fields.refuse(at, "malformed", why));
+    let date = text.parse().map_err(|_| fields.refuse(at, "malformed", why));
     date.ok()
 }
 
@@ -371,11 +362,7 @@ impl ZoneRulesBody {
             approval: Added(self.approval),
             public_requests: Added(self.public_requests),
             questions: Added(self.questions.as_ref().map(|own| {
-                Some(parse_questions(
-                    fields,
-                    &format!("{at}/questions"),
-                    own.as_ref()?,
-                ))
+                Some(parse_questions(fields, &format!("{at}/questions"), own.as_ref()?))
             })),
             opening_hours,
             closures,
@@ -407,9 +394,7 @@ impl ZoneRulesBody {
             book_running_slot: rules.book_running_slot.0,
             approval: rules.approval.0,
             public_requests: rules.public_requests.0,
-            questions: rules
-                .own_questions()
-                .map(|it| Some(QuestionBody::show_all(it))),
+            questions: rules.own_questions().map(|it| Some(QuestionBody::show_all(it))),
             opening_hours: rules.opening_hours.as_ref().map(show_hours),
             closures: closures.map(|closures| closures.iter().map(ClosureBody::show).collect()),
         }

@@ -124,20 +124,11 @@ impl SpaceSummary {
 impl SpaceBody {
     #[must_use]
     pub fn show(whole: &WholeSpace) -> Self {
-        let WholeSpace {
-            space,
-            halls,
-            zone_rules,
-        } = whole;
+        let WholeSpace { space, halls, zone_rules } = whole;
         Self {
             summary: SpaceSummary::show(space),
             opening_hours: show_hours(&space.details.opening_hours),
-            closures: space
-                .details
-                .closures
-                .iter()
-                .map(ClosureBody::show)
-                .collect(),
+            closures: space.details.closures.iter().map(ClosureBody::show).collect(),
             rules: RulesBody::show(&space.details.rules, space.details.questions()),
             schedule_revision: space.schedule_revision,
             created_at: show_instant(space.created_at, &space.details.time_zone),
@@ -156,9 +147,7 @@ impl HallBody {
             id: zone.id.to_string(),
             name: zone.name.to_string(),
             kind: zone.kind.to_string(),
-            rules: rules
-                .get(&zone.id)
-                .map_or_else(ZoneRulesBody::default, ZoneRulesBody::show),
+            rules: rules.get(&zone.id).map_or_else(ZoneRulesBody::default, ZoneRulesBody::show),
         };
         Self {
             id: hall.id.to_string(),

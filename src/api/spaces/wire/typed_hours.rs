@@ -11,10 +11,7 @@ const ALL_DAY: [&str; 5] = ["24h", "24/7", "24 hours", "all day", "кругло�
 /// The code and the detail of a field error.
 type Error = (&'static str, &'static str);
 
-const MALFORMED: Error = (
-    "malformed",
-    "hours are written like 09:00-18:00, 9-18 or 9am-6pm",
-);
+const MALFORMED: Error = ("malformed", "hours are written like 09:00-18:00, 9-18 or 9am-6pm");
 const AMBIGUOUS: Error = (
     "ambiguous",
     "these hours can be read in two ways: add am and pm, or write HH:MM on the 24-hour clock",
@@ -41,9 +38,8 @@ pub(super) fn ends(period: &str) -> [String; 2] {
         return ["00:00", "24:00"].map(str::to_owned);
     }
     let prefixes = ["from ", "с "].into_iter();
-    let period = prefixes.fold(period.as_str(), |text, word| {
-        text.strip_prefix(word).unwrap_or(text)
-    });
+    let period =
+        prefixes.fold(period.as_str(), |text, word| text.strip_prefix(word).unwrap_or(text));
     let mut words = [" to ", " until ", " till ", " до "].into_iter();
     let split = words.find_map(|word| period.split_once(word));
     let (opens, closes) = split.or(period.split_once(DASHES)).unwrap_or((period, ""));
@@ -111,9 +107,9 @@ fn time(text: &str) -> Option<Time> {
     let parts: Vec<&str> = digits.split([':', '.', 'h']).collect();
     let (hour_text, minute_text) = match parts[..] {
         [hour] if hour.len() <= 2 => (hour, None),
-        [both] => both
-            .split_at_checked(both.len() - 2)
-            .map(|(hour, minute)| (hour, Some(minute)))?,
+        [both] => {
+            both.split_at_checked(both.len() - 2).map(|(hour, minute)| (hour, Some(minute)))?
+        }
         [hour, minute] | [hour, minute, "00"] | [hour @ "23", minute @ "59", "59"] => {
             (hour, Some(minute))
         }

@@ -91,11 +91,7 @@ pub struct DaysByKindBody {
 impl DaysByKindBody {
     pub(crate) fn show(used: &Used) -> Self {
         let [desk, room, parking] = DeskKind::ALL.map(|kind| used.days(kind));
-        Self {
-            desk,
-            room,
-            parking,
-        }
+        Self { desk, room, parking }
     }
 }
 

@@ -30,57 +30,37 @@ impl Entry<'_> {
                 (retention.0.unwrap_or_default(), default_plan.0),
                 expected_version,
             ),
-            AccessCommand::CreateInvite {
-                email,
-                role,
-                hash,
-                ttl_ms,
-                emailed,
-            } => self.create_invite(email, role, hash, ttl_ms, emailed),
+            AccessCommand::CreateInvite { email, role, hash, ttl_ms, emailed } => {
+                self.create_invite(email, role, hash, ttl_ms, emailed)
+            }
             AccessCommand::DeleteInvite { invite } => self.delete_invite(invite),
-            AccessCommand::CreateApiToken {
-                user,
-                name,
-                scopes,
-                hash,
-                last_four,
-                ttl_ms,
-            } => {
-                let made = NewToken {
-                    name,
-                    scopes,
-                    hash,
-                    last_four,
-                    ttl_ms,
-                };
+            AccessCommand::CreateApiToken { user, name, scopes, hash, last_four, ttl_ms } => {
+                let made = NewToken { name, scopes, hash, last_four, ttl_ms };
                 self.create_api_token(user, made)
             }
             AccessCommand::DeleteApiToken { user, token } => self.delete_api_token(user, token),
             AccessCommand::SetUpSecondFactor { user, secret } => {
                 self.set_up_second_factor(user, secret)
             }
-            AccessCommand::ConfirmSecondFactor {
-                user,
-                proof,
-                recovery,
-            } => self.confirm_second_factor(user, proof, recovery),
+            AccessCommand::ConfirmSecondFactor { user, proof, recovery } => {
+                self.confirm_second_factor(user, proof, recovery)
+            }
             AccessCommand::RemoveSecondFactor { user, session } => {
                 self.remove_second_factor(user, session)
             }
             AccessCommand::RequestPasswordReset { email, hash } => {
                 self.request_password_reset(&email, hash)
             }
-            AccessCommand::ResetPassword {
-                token,
-                password_hash,
-            } => self.reset_password(token, password_hash),
+            AccessCommand::ResetPassword { token, password_hash } => {
+                self.reset_password(token, password_hash)
+            }
             AccessCommand::RequestEmailVerification { user, hash } => {
                 self.request_email_verification(user, hash)
             }
             AccessCommand::VerifyEmail { token } => self.verify_email(token),
-            AccessCommand::RequestEmailChange {
-                user, email, hash, ..
-            } => self.request_email_change(user, &email, hash),
+            AccessCommand::RequestEmailChange { user, email, hash, .. } => {
+                self.request_email_change(user, &email, hash)
+            }
         }
     }
 }

@@ -46,11 +46,7 @@ impl Entry<'_> {
     }
 
     fn search_for_address(&mut self, user: UserId, mut search: AddressSearch) {
-        let AddressSearch {
-            address_hash,
-            index,
-            ..
-        } = search;
+        let AddressSearch { address_hash, index, .. } = search;
         let is_meant = |person: &Guest, id: u64| {
             index_of(id) <= index && person.email.as_ref().map(hash) == Some(address_hash)
         };
@@ -67,12 +63,7 @@ impl Entry<'_> {
             search.visitor = Some(visitor.id);
             if is_meant(&visitor.person, visitor.id.number()) {
                 self.erase_visitor(&visitor);
-                self.record(
-                    visitor.space,
-                    EventKind::VisitorRemoved {
-                        visitor: visitor.id,
-                    },
-                );
+                self.record(visitor.space, EventKind::VisitorRemoved { visitor: visitor.id });
             }
         }
         if has_more {

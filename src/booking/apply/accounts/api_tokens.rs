@@ -36,10 +36,8 @@ impl Entry<'_> {
         if !made.scopes.are_valid() {
             return Err(Refusal::Invalid(Invalid::Scopes));
         }
-        let (expired, left): (Vec<ApiToken>, Vec<ApiToken>) = self
-            .api_tokens(user)
-            .into_iter()
-            .partition(|token| token.expires_at <= self.now());
+        let (expired, left): (Vec<ApiToken>, Vec<ApiToken>) =
+            self.api_tokens(user).into_iter().partition(|token| token.expires_at <= self.now());
         if left.len() >= MAX_API_TOKENS {
             return Err(full(MAX_API_TOKENS));
         }
@@ -58,10 +56,7 @@ impl Entry<'_> {
         };
         keys::API_TOKEN_OF_USER.insert(self.store, (user, token.id));
         keys::API_TOKEN.save(self.store, &token);
-        self.note(Identity::TokenMade {
-            user,
-            token: token.id,
-        });
+        self.note(Identity::TokenMade { user, token: token.id });
         Ok(Outcome::ApiToken(token))
     }
 
@@ -71,9 +66,7 @@ impl Entry<'_> {
         id: ApiTokenId,
     ) -> Result<Outcome, Refusal> {
         self.account(user)?;
-        let token = keys::API_TOKEN
-            .get(self.store, id)
-            .filter(|token| token.user == user);
+        let token = keys::API_TOKEN.get(self.store, id).filter(|token| token.user == user);
         self.drop_api_token(&token.ok_or(Refusal::NotFound(Kind::ApiToken))?);
         Ok(Outcome::Done)
     }
@@ -87,16 +80,12 @@ impl Entry<'_> {
     pub(in crate::apply) fn api_tokens(&self, user: UserId) -> Vec<ApiToken> {
         let ids = keys::API_TOKEN_OF_USER.all_of(self.store, user).into_iter();
         let read = |id| keys::API_TOKEN.get(self.store, id);
-        ids.map(|id| read(id).expect("the index of a user's tokens names them"))
-            .collect()
+        ids.map(|id| read(id).expect("the index of a user's tokens names them")).collect()
     }
 
     pub(in crate::apply) fn drop_api_token(&mut self, token: &ApiToken) {
         keys::API_TOKEN_OF_USER.remove(self.store, (token.user, token.id));
         keys::API_TOKEN.delete(self.store, token.id);
-        self.note(Identity::TokenRevoked {
-            user: token.user,
-            token: token.id,
-        });
+        self.note(Identity::TokenRevoked { user: token.user, token: token.id });
     }
 }

@@ -39,9 +39,7 @@ impl Entry<'_> {
     fn add_copied_invitation(&mut self, user: UserId, hash: TokenHash, expires_at: Instant) {
         let copier = match self.actor {
             Actor::Member(user) => {
-                let term = keys::ADMIN_TERM
-                    .get(self.store, user)
-                    .unwrap_or(self.stamp.index);
+                let term = keys::ADMIN_TERM.get(self.store, user).unwrap_or(self.stamp.index);
                 keys::ADMIN_TERM.put(self.store, user, &term);
                 Copier::Admin { user, term }
             }
@@ -54,9 +52,7 @@ impl Entry<'_> {
             copied_by: Added(Some(copier)),
         };
         keys::ONE_TIME_TOKEN.put(self.store, hash, &token);
-        let mut hashes = keys::COPIED_INVITATION
-            .get(self.store, user)
-            .unwrap_or_default();
+        let mut hashes = keys::COPIED_INVITATION.get(self.store, user).unwrap_or_default();
         if hashes.len() >= MAX_COPIED_INVITATIONS {
             keys::ONE_TIME_TOKEN.delete(self.store, hashes.remove(0));
         }
@@ -65,9 +61,7 @@ impl Entry<'_> {
     }
 
     pub(super) fn forget_copied_invitations(&mut self, user: UserId) {
-        let hashes = keys::COPIED_INVITATION
-            .get(self.store, user)
-            .unwrap_or_default();
+        let hashes = keys::COPIED_INVITATION.get(self.store, user).unwrap_or_default();
         for hash in &hashes {
             keys::ONE_TIME_TOKEN.delete(self.store, *hash);
         }

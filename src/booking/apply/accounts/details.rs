@@ -39,9 +39,7 @@ impl Entry<'_> {
 
     /// Stores a change that [`Self::check_details`] has accepted.
     pub(in crate::apply) fn change_details(&mut self, id: UserId, details: DetailsChange) -> User {
-        let mut user = keys::USER
-            .get(self.store, id)
-            .expect("accounts are never removed");
+        let mut user = keys::USER.get(self.store, id).expect("accounts are never removed");
         let before = user.clone();
         if let Some(name) = details.display_name.filter(|it| *it != user.display_name) {
             user.display_name = name;

@@ -132,12 +132,7 @@ impl Entry<'_> {
     ) -> Result<Outcome, Refusal> {
         check_unknown(keys::ONE_TIME_TOKEN.get(self.store, hash).is_some())?;
         self.forget_emailed_token(user, purpose);
-        let token = OneTimeToken {
-            user,
-            purpose,
-            expires_at,
-            copied_by: Added(None),
-        };
+        let token = OneTimeToken { user, purpose, expires_at, copied_by: Added(None) };
         keys::ONE_TIME_TOKEN.put(self.store, hash, &token);
         keys::ONE_TIME_TOKEN_OF_USER.put(self.store, (user, purpose), &hash);
         Ok(Outcome::OneTimeToken { user, expires_at })
@@ -170,9 +165,7 @@ impl Entry<'_> {
 
     pub(super) fn mark_verified(&mut self, user: UserId) {
         self.forget_email(user, Purpose::EmailVerification);
-        let mut user = keys::USER
-            .get(self.store, user)
-            .expect("accounts are never removed");
+        let mut user = keys::USER.get(self.store, user).expect("accounts are never removed");
         if user.email_verified_at.is_none() {
             user.email_verified_at = Some(self.now());
             self.save_user(&mut user);
@@ -182,10 +175,6 @@ impl Entry<'_> {
 
     /// Only the cluster itself, on behalf of an anonymous request that the service layer accepted.
     pub(in crate::apply) fn require_system(&self) -> Result<(), Refusal> {
-        if self.actor == Actor::System {
-            Ok(())
-        } else {
-            Err(Refusal::Forbidden)
-        }
+        if self.actor == Actor::System { Ok(()) } else { Err(Refusal::Forbidden) }
     }
 }

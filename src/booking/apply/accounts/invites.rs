@@ -65,18 +65,13 @@ impl Entry<'_> {
         };
         keys::INVITE_BY_HASH.put(self.store, hash, &invite.id);
         keys::INVITE.save(self.store, &invite);
-        self.note(Identity::InviteMade {
-            invite: invite.id,
-            role,
-        });
+        self.note(Identity::InviteMade { invite: invite.id, role });
         Ok(Outcome::Invite(invite))
     }
 
     pub(in crate::apply) fn delete_invite(&mut self, id: InviteId) -> Result<Outcome, Refusal> {
         self.require_admin()?;
-        let invite = keys::INVITE
-            .get(self.store, id)
-            .ok_or(Refusal::NotFound(Kind::Invite))?;
+        let invite = keys::INVITE.get(self.store, id).ok_or(Refusal::NotFound(Kind::Invite))?;
         self.forget_invite(&invite);
         Ok(Outcome::Done)
     }

@@ -46,11 +46,7 @@ impl Entry<'_> {
                 self.follow_address(user, &provider, assertion);
                 id
             }
-            SsoAccount::SameAddress {
-                user,
-                email,
-                is_unproven,
-            } => {
+            SsoAccount::SameAddress { user, email, is_unproven } => {
                 if is_unproven {
                     self.remove_credentials(user.id);
                 }
@@ -122,10 +118,7 @@ impl Entry<'_> {
         };
         keys::user_by_identity::put(self.store, &identity.issuer, &identity.subject, user);
         keys::identity_of_user::put(self.store, user, &identity);
-        self.note(Identity::Linked {
-            user,
-            provider: provider.id,
-        });
+        self.note(Identity::Linked { user, provider: provider.id });
         self.forget_email(user, Purpose::Invitation);
         self.mark_verified(user);
         user
@@ -161,9 +154,7 @@ impl Entry<'_> {
     }
 
     fn apply_claims(&mut self, id: UserId, assertion: &Assertion, other_admin: Option<UserId>) {
-        let mut user = keys::USER
-            .get(self.store, id)
-            .expect("accounts are never removed");
+        let mut user = keys::USER.get(self.store, id).expect("accounts are never removed");
         let before = user.clone();
         if user.display_name.is_none() && assertion.name.is_some() {
             user.display_name.clone_from(&assertion.name);

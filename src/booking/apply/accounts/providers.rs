@@ -21,11 +21,9 @@ use crate::{
 impl Entry<'_> {
     pub(in crate::apply) fn decide_sso(&mut self, command: SsoCommand) -> Result<Outcome, Refusal> {
         match command {
-            SsoCommand::SaveProvider {
-                provider,
-                settings,
-                client_secret,
-            } => self.save_provider(provider, *settings, client_secret),
+            SsoCommand::SaveProvider { provider, settings, client_secret } => {
+                self.save_provider(provider, *settings, client_secret)
+            }
             SsoCommand::DeleteProvider { provider } => self.delete_provider(provider),
             SsoCommand::AllowPasswords { allowed } => self.allow_passwords(allowed),
             SsoCommand::Unlink { user } => self.unlink(user),
@@ -34,9 +32,7 @@ impl Entry<'_> {
     }
 
     pub(super) fn provider(&self, id: ProviderId) -> Result<Provider, Refusal> {
-        keys::PROVIDER
-            .get(self.store, id)
-            .ok_or(Refusal::NotFound(Kind::Provider))
+        keys::PROVIDER.get(self.store, id).ok_or(Refusal::NotFound(Kind::Provider))
     }
 
     fn save_provider(
@@ -65,11 +61,7 @@ impl Entry<'_> {
             Some((id, version)) => {
                 let old = self.provider(id)?;
                 check_version(Some(version), old.version)?;
-                Provider {
-                    settings,
-                    version: old.version + 1,
-                    ..old
-                }
+                Provider { settings, version: old.version + 1, ..old }
             }
             None => Provider {
                 number: free_number(&keys::PROVIDER.all(self.store)).ok_or(full(MAX_PROVIDERS))?,
@@ -87,9 +79,7 @@ impl Entry<'_> {
             }
         }
         keys::PROVIDER.save(self.store, &provider);
-        self.note(Identity::ProviderSaved {
-            provider: provider.id,
-        });
+        self.note(Identity::ProviderSaved { provider: provider.id });
         Ok(Outcome::Provider(Box::new(provider)))
     }
 
@@ -112,11 +102,7 @@ impl Entry<'_> {
         }
         if keys::passwords_off::get(self.store) == allowed {
             keys::passwords_off::set(self.store, !allowed);
-            self.note(if allowed {
-                Identity::PasswordsOn
-            } else {
-                Identity::PasswordsOff
-            });
+            self.note(if allowed { Identity::PasswordsOn } else { Identity::PasswordsOff });
         }
         Ok(Outcome::Done)
     }

@@ -33,9 +33,5 @@ impl Entry<'_> {
 }
 
 fn timer(due: Instant) -> Timer {
-    Timer {
-        due,
-        kind: TimerKind::SweepReplies,
-        id: 0,
-    }
+    Timer { due, kind: TimerKind::SweepReplies, id: 0 }
 }

@@ -35,9 +35,7 @@ pub(in crate::apply) fn check_wrapped(store: &dyn Store, wrapped: &Wrapped) -> R
     if wrapped.bytes.len() > MAX_WRAPPED_BYTES {
         return Err(Refusal::BadCommand);
     }
-    let is_active = keys::DATA_KEY
-        .get(store)
-        .is_some_and(|active| active.id == wrapped.key);
+    let is_active = keys::DATA_KEY.get(store).is_some_and(|active| active.id == wrapped.key);
     is_active.then_some(()).ok_or(Refusal::DataKeyChanged)
 }
 
@@ -48,10 +46,7 @@ impl Entry<'_> {
         replaces: Option<KeyId>,
     ) -> Result<Outcome, Refusal> {
         self.refuse_members()?;
-        let current = keys::SIGNING_KEY
-            .newest(self.store, None, 1)
-            .pop()
-            .map(|key| key.id);
+        let current = keys::SIGNING_KEY.newest(self.store, None, 1).pop().map(|key| key.id);
         if let Some(current) = current.filter(|current| Some(*current) != replaces) {
             return Ok(Outcome::SigningKey(current));
         }
@@ -82,12 +77,7 @@ impl Entry<'_> {
                 keys::WEBHOOK_KEY.put(self.store, &key);
                 self.note(Identity::WebhookKeyRotated);
             }
-            RotationCommand::DataKey {
-                signing_key,
-                webhook_key,
-                desk_secret,
-                only_if_new,
-            } => {
+            RotationCommand::DataKey { signing_key, webhook_key, desk_secret, only_if_new } => {
                 return match keys::SIGNING_KEY.newest(self.store, None, 1).pop() {
                     Some(current) if only_if_new => Ok(Outcome::SigningKey(current.id)),
                     _ => self.activate_data_key(signing_key, webhook_key, &desk_secret),
@@ -161,9 +151,7 @@ impl Entry<'_> {
         if webhook_key.key != id || longest > MAX_WRAPPED_BYTES {
             return Err(Refusal::BadCommand);
         }
-        let before = keys::DATA_KEY
-            .get(self.store)
-            .map_or(0, |active| active.generation);
+        let before = keys::DATA_KEY.get(self.store).map_or(0, |active| active.generation);
         let generation = before.saturating_add(1);
         keys::DATA_KEY.put(self.store, &ActiveDataKey { id, generation });
         if keys::WEBHOOK_KEY.get(self.store).is_none() {

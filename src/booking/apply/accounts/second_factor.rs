@@ -110,10 +110,6 @@ impl Entry<'_> {
     /// Only the user can set up or prove their own second factor.
     pub(in crate::apply) fn require_oneself(&self, user: UserId) -> Result<(), Refusal> {
         let is_oneself = self.actor == Actor::Member(user);
-        if is_oneself && self.account(user)?.is_active() {
-            Ok(())
-        } else {
-            Err(Refusal::Forbidden)
-        }
+        if is_oneself && self.account(user)?.is_active() { Ok(()) } else { Err(Refusal::Forbidden) }
     }
 }

@@ -33,13 +33,7 @@ impl Entry<'_> {
         user: UserId,
         opening: Opening,
     ) -> Result<Outcome, Refusal> {
-        let Opening {
-            credential_version,
-            refresh_token_hash,
-            ttl_ms,
-            label,
-            factor,
-        } = opening;
+        let Opening { credential_version, refresh_token_hash, ttl_ms, label, factor } = opening;
         if !self.account(user)?.is_active() {
             return Err(Refusal::Forbidden);
         }
@@ -79,10 +73,7 @@ impl Entry<'_> {
         session.expires_at = self.session_expiry(&session, ttl_ms);
         keys::SESSION_OF_USER.insert(self.store, (user, session.id));
         keys::session_by_token::put(self.store, refresh_token_hash, session.id);
-        self.note(Identity::SessionOpened {
-            user,
-            session: session.id,
-        });
+        self.note(Identity::SessionOpened { user, session: session.id });
         self.totals().sessions += 1;
         self.save_session(&session)
     }
@@ -159,11 +150,7 @@ impl Entry<'_> {
     fn make_room_for_session(&mut self, user: UserId) {
         let open = keys::SESSION_OF_USER.all_of(self.store, user);
         let too_many = (open.len() + 1).saturating_sub(MAX_SESSIONS_PER_USER);
-        for (at, id) in open
-            .into_iter()
-            .take(SWEPT_SESSIONS.max(too_many))
-            .enumerate()
-        {
+        for (at, id) in open.into_iter().take(SWEPT_SESSIONS.max(too_many)).enumerate() {
             let session = keys::SESSION.get(self.store, id);
             let expired = session.is_some_and(|session| session.expires_at <= self.now());
             if at < too_many || expired {
@@ -181,20 +168,13 @@ impl Entry<'_> {
         keys::session_by_token::delete(self.store, session.refresh_token_hash);
         keys::SESSION_OF_USER.remove(self.store, (session.user, session.id));
         keys::SESSION.delete(self.store, session.id);
-        self.note(Identity::SessionClosed {
-            user: session.user,
-            session: session.id,
-        });
+        self.note(Identity::SessionClosed { user: session.user, session: session.id });
         self.totals().sessions -= 1;
     }
 
     fn save_session(&mut self, session: &Session) -> Outcome {
         keys::SESSION.save(self.store, session);
-        Outcome::Session {
-            id: session.id,
-            user: session.user,
-            expires_at: session.expires_at,
-        }
+        Outcome::Session { id: session.id, user: session.user, expires_at: session.expires_at }
     }
 }
 

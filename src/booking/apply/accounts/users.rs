@@ -79,10 +79,7 @@ impl Entry<'_> {
         keys::USER.save(self.store, &user);
         self.index_staff(&user);
         self.totals().users += 1;
-        self.note(Identity::Registered {
-            user: id,
-            invite: invite.map(|invite| invite.id),
-        });
+        self.note(Identity::Registered { user: id, invite: invite.map(|invite| invite.id) });
         user
     }
 
@@ -103,9 +100,7 @@ impl Entry<'_> {
         if privacy != old && self.actor != crate::Actor::Member(id) {
             return Err(Refusal::Forbidden);
         }
-        let name = change
-            .display_name
-            .filter(|name| *name != user.display_name);
+        let name = change.display_name.filter(|name| *name != user.display_name);
         if name.is_none() && privacy == old {
             return Ok(Outcome::User(user));
         }
@@ -141,10 +136,8 @@ impl Entry<'_> {
         if old.is_none() {
             self.forget_email(id, Purpose::Invitation);
         }
-        let credential = Credential {
-            password_hash,
-            version: old.map_or(1, |old| old.version + 1),
-        };
+        let credential =
+            Credential { password_hash, version: old.map_or(1, |old| old.version + 1) };
         keys::CREDENTIAL.put(self.store, id, &credential);
     }
 
@@ -236,9 +229,7 @@ impl Entry<'_> {
         if !self.authority()?.covers(id) {
             return Err(Refusal::Forbidden);
         }
-        let user = keys::USER
-            .get(self.store, id)
-            .ok_or(Refusal::NotFound(Kind::User))?;
+        let user = keys::USER.get(self.store, id).ok_or(Refusal::NotFound(Kind::User))?;
         let contact = (user.status != UserStatus::Erased).then(|| Contact::from(&user));
         self.erase(user);
         self.leave_all_lists(id);
@@ -250,10 +241,7 @@ impl Entry<'_> {
             self.keep_names(id, &contact);
         }
         let has_more_info = self.erase_booking_info_of(id) | self.erase_from_meetings(id);
-        Ok(Outcome::Erased {
-            bookings_cancelled,
-            more: has_more_bookings || has_more_info,
-        })
+        Ok(Outcome::Erased { bookings_cancelled, more: has_more_bookings || has_more_info })
     }
 
     /// Cancels as many of a user's upcoming bookings as one entry may. Returns their number, and whether more are left.

@@ -35,11 +35,7 @@ impl Entry<'_> {
             return Err(refusal);
         }
         self.save_for_restoring(&booking);
-        Ok(Outcome::Booking(self.cancel_as(
-            booking,
-            Approval::Withdrawn,
-            reason,
-        )))
+        Ok(Outcome::Booking(self.cancel_as(booking, Approval::Withdrawn, reason)))
     }
 
     pub(in crate::apply) fn may_cancel(
@@ -48,10 +44,8 @@ impl Entry<'_> {
         booking: &Booking,
     ) -> Result<(), Refusal> {
         may_change(booking, self.now())?;
-        let origin = Origin::of_caller(
-            authority.manages(booking.space),
-            authority.covers(booking.user),
-        );
+        let origin =
+            Origin::of_caller(authority.manages(booking.space), authority.covers(booking.user));
         if origin.policy().has_member_limits {
             may_give_up(self.store, booking, self.now())?;
         }

@@ -56,11 +56,7 @@ pub(in crate::apply) struct Details {
 
 impl From<MoveTo> for Destination {
     fn from(to: MoveTo) -> Self {
-        Destination {
-            desk: to.desk,
-            placement: to.placement,
-            placed_from: Some(to.placed_from),
-        }
+        Destination { desk: to.desk, placement: to.placement, placed_from: Some(to.placed_from) }
     }
 }
 
@@ -71,12 +67,9 @@ impl Entry<'_> {
         patch: Patch,
     ) -> Result<Outcome, Refusal> {
         let changed = match patch {
-            Patch {
-                expected_version,
-                to: Some(to),
-                title: None,
-                details: None,
-            } => self.move_booking(id, &to, expected_version),
+            Patch { expected_version, to: Some(to), title: None, details: None } => {
+                self.move_booking(id, &to, expected_version)
+            }
             patch => self.atomically(|entry| entry.edit_booking(id, patch)),
         };
         changed.map(Outcome::Booking)
@@ -85,29 +78,16 @@ impl Entry<'_> {
     fn edit_booking(&mut self, id: BookingId, patch: Patch) -> Result<Booking, Refusal> {
         let old = own_booking(self.store, self.actor, id)?;
         check_version(patch.expected_version, old.version)?;
-        let has_attendees = patch
-            .details
-            .as_ref()
-            .is_some_and(|it| it.attendees.is_some());
+        let has_attendees = patch.details.as_ref().is_some_and(|it| it.attendees.is_some());
         let details_of = |entry: &Self, booking: &Booking| {
-            let BookingInfo {
-                answers,
-                description,
-                ..
-            } = keys::booking_info::get(entry.store, booking);
+            let BookingInfo { answers, description, .. } =
+                keys::booking_info::get(entry.store, booking);
             // Before format 9, an email about the move counts as a change of the attendees.
             let compares = has_attendees || !format::has_invitations(entry.stamp.format);
-            (
-                answers,
-                description,
-                compares.then(|| query::attendees(entry.store, booking)),
-            )
+            (answers, description, compares.then(|| query::attendees(entry.store, booking)))
         };
         let before = details_of(self, &old);
-        if let Some(Details {
-            answers, attendees, ..
-        }) = &patch.details
-        {
+        if let Some(Details { answers, attendees, .. }) = &patch.details {
             check_answers(answers.as_deref())?;
             // Those who leave go first and those who join come last, so that a smaller room fits and nobody gets two emails.
             if let Some(people) = attendees {
@@ -126,10 +106,8 @@ impl Entry<'_> {
             Some(to) => self.move_booking(id, to, None)?,
             None => old.clone(),
         };
-        let (has_moved, info) = (
-            booking.version != old.version,
-            keys::booking_info::get(self.store, &booking),
-        );
+        let (has_moved, info) =
+            (booking.version != old.version, keys::booking_info::get(self.store, &booking));
         booking.info = Added(Some(()));
         let description = patch.details.as_ref().and_then(|it| it.description.clone());
         let description = description.filter(|it| *it != info.description);
@@ -142,22 +120,12 @@ impl Entry<'_> {
         }
         if let Some(description) = description {
             let info = keys::booking_info::get(self.store, &booking);
-            keys::booking_info::put(
-                self.store,
-                &booking,
-                &BookingInfo {
-                    description,
-                    ..info
-                },
-            );
+            keys::booking_info::put(self.store, &booking, &BookingInfo { description, ..info });
         }
         if has_new_text && !has_moved {
             self.email_new_text(&booking);
         }
-        if let Some(Details {
-            answers, attendees, ..
-        }) = patch.details
-        {
+        if let Some(Details { answers, attendees, .. }) = patch.details {
             if let Some(answers) = answers {
                 self.set_answers(&booking, answers);
             }
@@ -199,9 +167,8 @@ impl Entry<'_> {
         check_coherent(&to.placement)?;
         let old = own_booking(self.store, self.actor, id)?;
         let (desk, interval) = (to.desk.unwrap_or(old.desk), to.placement.interval);
-        if let Some(approved) = old
-            .as_approved()
-            .filter(|it| (it.desk, it.interval) == (desk, interval))
+        if let Some(approved) =
+            old.as_approved().filter(|it| (it.desk, it.interval) == (desk, interval))
         {
             check_version(expected_version, old.version)?;
             self.record(old.space, EventKind::Approved { booking: id });

@@ -91,12 +91,7 @@ impl Entry<'_> {
         keys::BOOKING.save(self.store, new);
         self.reschedule_guest_erasure(new);
         // Replies are for the approved time until a change of it is approved.
-        let time = |it: &Booking| {
-            it.approved_as
-                .0
-                .as_ref()
-                .map_or(it.interval, |it| it.interval)
-        };
+        let time = |it: &Booking| it.approved_as.0.as_ref().map_or(it.interval, |it| it.interval);
         if time(old) != time(new) && new.is_active() && !old.is_running(self.now()) {
             self.ask_again(new);
         }
@@ -119,12 +114,7 @@ impl Entry<'_> {
 
     pub(in crate::apply) fn record_details_changed(&mut self, booking: &Booking) {
         if format::reports_every_change(self.stamp.format) {
-            self.record(
-                booking.space,
-                EventKind::DetailsChanged {
-                    booking: booking.id,
-                },
-            );
+            self.record(booking.space, EventKind::DetailsChanged { booking: booking.id });
         }
     }
 
@@ -142,10 +132,7 @@ impl Entry<'_> {
 
     /// Counts a booking in another time zone. Nothing that clients see of it changes, so it keeps its version.
     pub(in crate::apply) fn commit_local_start(&mut self, old: &Booking, local: LocalStart) {
-        let new = Booking {
-            local,
-            ..old.clone()
-        };
+        let new = Booking { local, ..old.clone() };
         self.recount(old, &new);
         keys::BOOKING.save(self.store, &new);
         self.mark_new_dates(old, &new);
@@ -163,30 +150,18 @@ impl Entry<'_> {
         let Some(mut booking) = keys::BOOKING.get(self.store, id) else {
             return;
         };
-        let old = booking
-            .as_approved()
-            .filter(|it| (it.space, it.interval.starts()) == start);
+        let old = booking.as_approved().filter(|it| (it.space, it.interval.starts()) == start);
         if let Some((old, approved)) = old.zip(booking.approved_as.0.as_mut()) {
             approved.local = local;
             keys::BOOKING.save(self.store, &booking);
-            self.mark_new_dates(
-                &old,
-                &Booking {
-                    local,
-                    ..old.clone()
-                },
-            );
+            self.mark_new_dates(&old, &Booking { local, ..old.clone() });
             self.mark_unsettled(&booking, Cause::Other);
         }
     }
 
     fn announce(&mut self, transition: Transition, old: &Booking, new: &Booking) {
         let (booking, desk, interval) = (old.id, old.desk, old.interval);
-        let cancelled = EventKind::Cancelled {
-            booking,
-            desk,
-            interval,
-        };
+        let cancelled = EventKind::Cancelled { booking, desk, interval };
         let topic = match transition {
             Transition::Stays => return,
             Transition::Moves if old.space == new.space => {
@@ -212,14 +187,7 @@ impl Entry<'_> {
                 Topic::Cancelled
             }
             Transition::IsReleased => {
-                self.record(
-                    old.space,
-                    EventKind::NoShow {
-                        booking,
-                        desk,
-                        interval,
-                    },
-                );
+                self.record(old.space, EventKind::NoShow { booking, desk, interval });
                 Topic::NoShow
             }
             Transition::IsRestored => {
@@ -239,14 +207,7 @@ impl Entry<'_> {
 
     fn record_booked(&mut self, new: &Booking) {
         let (booking, desk, interval) = (new.id, new.desk, new.interval);
-        self.record(
-            new.space,
-            EventKind::Booked {
-                booking,
-                desk,
-                interval,
-            },
-        );
+        self.record(new.space, EventKind::Booked { booking, desk, interval });
     }
 
     fn update_deadlines(&mut self, old: &Booking, new: &Booking) {
@@ -307,10 +268,7 @@ impl Entry<'_> {
 }
 
 fn taken(booking: &Booking) -> Taken {
-    Taken {
-        interval: booking.interval,
-        booking: booking.id,
-    }
+    Taken { interval: booking.interval, booking: booking.id }
 }
 
 fn stay(booking: &Booking) -> Stay {

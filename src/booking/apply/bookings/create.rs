@@ -42,17 +42,11 @@ pub(in crate::apply) struct Draft {
 
 impl Draft {
     pub(in crate::apply) fn answering(shared_answers: Option<Vec<Answer>>) -> Self {
-        Draft {
-            shared_answers,
-            ..Draft::default()
-        }
+        Draft { shared_answers, ..Draft::default() }
     }
 
     pub(in crate::apply) fn with(info: Option<NewInfo>) -> Self {
-        Draft {
-            info,
-            ..Draft::default()
-        }
+        Draft { info, ..Draft::default() }
     }
 }
 
@@ -64,8 +58,7 @@ impl Entry<'_> {
         placement: &Placement,
         info: Option<NewInfo>,
     ) -> Result<Outcome, Refusal> {
-        self.create_booking_as(None, for_user, desk, placement, info)
-            .map(Outcome::Booking)
+        self.create_booking_as(None, for_user, desk, placement, info).map(Outcome::Booking)
     }
 
     /// With an origin, the caller is known to have the right to it.
@@ -103,12 +96,7 @@ impl Entry<'_> {
 
     /// Makes a booking, and charges it.
     pub(in crate::apply) fn create(&mut self, admitted: &Admitted, mut draft: Draft) -> Booking {
-        let Admitted {
-            desk,
-            placement,
-            policy,
-            ..
-        } = admitted;
+        let Admitted { desk, placement, policy, .. } = admitted;
         if let Some(shared) = draft.shared_answers {
             let questions = query::questions_at(self.store, desk);
             let answer = |question: &Question| shared.iter().find(|it| question.is_answered_by(it));
@@ -155,14 +143,7 @@ impl Entry<'_> {
             self.mark_unsettled(&booking, Cause::Booked(self.stamp.index));
             self.charge_marked();
         }
-        let Some(NewInfo {
-            title,
-            guest,
-            answers,
-            attendees,
-            description,
-        }) = draft.info
-        else {
+        let Some(NewInfo { title, guest, answers, attendees, description }) = draft.info else {
             self.record_customer(&booking);
             return booking;
         };

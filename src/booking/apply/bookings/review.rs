@@ -20,9 +20,7 @@ impl Entry<'_> {
     /// Returns whether one is needed, which it is not in a space without upcoming bookings.
     pub(in crate::apply) fn begin_review(&mut self, space: SpaceId) -> bool {
         let is_needed = format::reviews_bookings(self.stamp.format)
-            && keys::desk_scan::sheets(self.store, space, None, self.now().day())
-                .next()
-                .is_some();
+            && keys::desk_scan::sheets(self.store, space, None, self.now().day()).next().is_some();
         if is_needed {
             let (edit, done) = (self.stamp.index, None);
             keys::REVIEW.put(self.store, space, &Progress { space, edit, done });
@@ -101,12 +99,7 @@ impl Entry<'_> {
         }
         booking.unavailable = Added(unavailable);
         self.commit(&mut booking);
-        self.record(
-            booking.space,
-            EventKind::PlaceChanged {
-                booking: booking.id,
-            },
-        );
+        self.record(booking.space, EventKind::PlaceChanged { booking: booking.id });
         self.email_user_of_series(&booking, Topic::Changed);
         self.notify_invitees(&booking, Topic::Changed);
     }

@@ -20,13 +20,11 @@ impl Entry<'_> {
     /// no chunk is ever overwritten.
     pub(in crate::apply) fn append_image(&mut self, part: &ImagePart) -> Result<Outcome, Refusal> {
         self.require_admin()?;
-        let mut record = keys::IMAGE
-            .get(self.store, part.info.id)
-            .unwrap_or(ImageRecord {
-                info: part.info,
-                received_bytes: 0,
-                pending_until: Some(self.now().plus_ms(PENDING_MS)),
-            });
+        let mut record = keys::IMAGE.get(self.store, part.info.id).unwrap_or(ImageRecord {
+            info: part.info,
+            received_bytes: 0,
+            pending_until: Some(self.now().plus_ms(PENDING_MS)),
+        });
         if !part.is_valid() || record.info != part.info {
             return Err(Refusal::BadCommand);
         }
@@ -96,19 +94,12 @@ impl Entry<'_> {
 
     pub(in crate::apply) fn expire_image(&mut self, timer: Timer) {
         let id = ImageId(timer.id.to_be_bytes());
-        if keys::IMAGE
-            .get(self.store, id)
-            .is_some_and(|it| it.pending_until.is_some())
-        {
+        if keys::IMAGE.get(self.store, id).is_some_and(|it| it.pending_until.is_some()) {
             self.delete_image(Some(id));
         }
     }
 }
 
 fn expiry(image: ImageId, due: Instant) -> Timer {
-    Timer {
-        due,
-        kind: TimerKind::ImageExpires,
-        id: u64::from_be_bytes(image.0),
-    }
+    Timer { due, kind: TimerKind::ImageExpires, id: u64::from_be_bytes(image.0) }
 }

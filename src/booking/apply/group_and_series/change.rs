@@ -51,16 +51,10 @@ impl Entry<'_> {
             if let Some(dates) = &change.dates.0 {
                 let added = entry.add_occurrences(&mut series, dates)?.into_iter();
                 let offset = u16::try_from(change.moves.len()).expect("a series is small");
-                conflicts.extend(added.map(|it| Conflict {
-                    part: it.part + offset,
-                    ..it
-                }));
+                conflicts.extend(added.map(|it| Conflict { part: it.part + offset, ..it }));
             }
             limit_reasons(&mut conflicts);
-            conflicts
-                .is_empty()
-                .then_some(())
-                .ok_or(Refusal::Conflicts(conflicts))
+            conflicts.is_empty().then_some(()).ok_or(Refusal::Conflicts(conflicts))
         })?;
         Ok(self.series_outcome(series))
     }
@@ -72,11 +66,8 @@ impl Entry<'_> {
         all.sort_by_key(|((id, _), _)| !dropped.contains(id));
         let mut conflicts = Vec::new();
         for ((id, to), part) in all {
-            let answers = change
-                .answers
-                .0
-                .as_ref()
-                .and_then(|it| it.get(usize::from(part)).or(it.first()));
+            let answers =
+                change.answers.0.as_ref().and_then(|it| it.get(usize::from(part)).or(it.first()));
             let details = Details {
                 answers: answers.cloned(),
                 attendees: self.attendees_after(change, *id),
@@ -115,9 +106,7 @@ impl Entry<'_> {
             None => !former.iter().any(|old| old.is(it)),
         };
         let listed = query::attendees(self.store, &self.stored_booking(id)).into_iter();
-        let listed = listed
-            .filter(|it| it.state != Attendance::Removed)
-            .map(|it| it.person);
+        let listed = listed.filter(|it| it.state != Attendance::Removed).map(|it| it.person);
         let mut people = Vec::from_iter(listed.filter(is_untouched));
         new.retain(|it| !former.contains(it));
         people.append(&mut new);
@@ -126,9 +115,8 @@ impl Entry<'_> {
 
     /// Gives a series its former weekdays back, once the last request for a new one has ended.
     pub(in crate::apply) fn restore_weekdays(&mut self, ended: &Booking) {
-        let Some((mut series, mut dates)) = ended
-            .recurring_event()
-            .and_then(|id| query::series(self.store, id))
+        let Some((mut series, mut dates)) =
+            ended.recurring_event().and_then(|id| query::series(self.store, id))
         else {
             return;
         };
@@ -167,21 +155,13 @@ impl Entry<'_> {
         if series.first.0.is_some() {
             if series.rule.weekdays != dates.rule.weekdays {
                 let approved = Vec::from_iter(
-                    series
-                        .bookings()
-                        .filter_map(|id| self.stored_booking(id).as_approved()),
+                    series.bookings().filter_map(|id| self.stored_booking(id).as_approved()),
                 );
                 let still_waits = |days: &Weekdays| {
-                    approved
-                        .iter()
-                        .any(|it| days.contains(it.local.date.weekday()))
+                    approved.iter().any(|it| days.contains(it.local.date.weekday()))
                 };
                 series.former_weekdays = Added(
-                    series
-                        .former_weekdays
-                        .0
-                        .filter(still_waits)
-                        .or(Some(series.rule.weekdays)),
+                    series.former_weekdays.0.filter(still_waits).or(Some(series.rule.weekdays)),
                 );
             }
             series.first = Added(Some(dates.first));

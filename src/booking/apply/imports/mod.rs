@@ -35,11 +35,7 @@ impl Entry<'_> {
                     outcome.rows.push(row.unwrap_or_else(RowOutcome::Refused));
                 }
             }
-            Batch::Bookings {
-                space,
-                schedule_revision,
-                rows,
-            } => {
+            Batch::Bookings { space, schedule_revision, rows } => {
                 let (importer, mut bookings) = (self.importer(space, schedule_revision), 0);
                 for row in rows {
                     let row = self.import_booking(importer, row);
@@ -66,21 +62,16 @@ impl Entry<'_> {
         let user = match verdict.change {
             Change::Create(()) => self.create_user(row.email, row.name, None).id,
             Change::Update(user) => {
-                let change = ProfileChange {
-                    display_name: row.name.map(Some),
-                    ..ProfileChange::default()
-                };
+                let change =
+                    ProfileChange { display_name: row.name.map(Some), ..ProfileChange::default() };
                 self.change_profile(user.id, change, None).expect(JUDGED);
                 user.id
             }
-            Change::Nothing => keys::USER_BY_EMAIL
-                .get(self.store, &row.email)
-                .expect(JUDGED),
+            Change::Nothing => keys::USER_BY_EMAIL.get(self.store, &row.email).expect(JUDGED),
         };
         if outcome != RowOutcome::Unchanged && (row.role.is_some() || row.plan.is_some()) {
             let plan = row.plan.map(Some);
-            self.change_user(user, row.role, None, plan, None)
-                .expect(JUDGED);
+            self.change_user(user, row.role, None, plan, None).expect(JUDGED);
         }
         if row.phone.0.is_some() || team.is_some() {
             let details = DetailsChange {
@@ -102,11 +93,7 @@ impl Entry<'_> {
     }
 
     fn importer(&self, space: SpaceId, schedule_revision: u32) -> Importer {
-        Importer {
-            actor: self.actor,
-            space,
-            schedule_revision,
-        }
+        Importer { actor: self.actor, space, schedule_revision }
     }
 
     fn import_booking(
@@ -127,10 +114,7 @@ impl Entry<'_> {
                 self.create(&admitted, Draft::with(info));
             }
             Change::Update(booking) => {
-                let patch = Patch {
-                    title: Some(row.title),
-                    ..Patch::default()
-                };
+                let patch = Patch { title: Some(row.title), ..Patch::default() };
                 self.change_booking(booking.id, patch)?;
             }
             Change::Nothing => {}
@@ -146,9 +130,7 @@ impl Entry<'_> {
     ) -> Result<Outcome, Refusal> {
         self.require_admin()?;
         let present = keys::SPACE.get(self.store, space);
-        let current = present
-            .ok_or(Refusal::NotFound(Kind::Space))?
-            .schedule_revision;
+        let current = present.ok_or(Refusal::NotFound(Kind::Space))?.schedule_revision;
         if rows.len() > MAX_IMPORT_ROWS {
             return Err(Refusal::Invalid(Invalid::ImportRows));
         }
@@ -157,10 +139,7 @@ impl Entry<'_> {
         }
         let (mut accepted, mut refused, mut first_refusals) = (0, 0, Vec::new());
         for (row, number) in rows.iter().zip(0u16..) {
-            match self
-                .importer(space, current)
-                .admit(self.view(), Origin::Import, row, false)
-            {
+            match self.importer(space, current).admit(self.view(), Origin::Import, row, false) {
                 Ok(admitted) => {
                     self.create(&admitted, Draft::default());
                     accepted += 1;
@@ -176,10 +155,6 @@ impl Entry<'_> {
         if accepted > 0 {
             self.record(space, EventKind::Imported { bookings: accepted });
         }
-        Ok(Outcome::Imported {
-            accepted,
-            refused,
-            first_refusals,
-        })
+        Ok(Outcome::Imported { accepted, refused, first_refusals })
     }
 }

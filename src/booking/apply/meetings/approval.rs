@@ -52,11 +52,7 @@ impl Entry<'_> {
             return Ok(Outcome::Booking(booking));
         }
         check_pending(&booking, expected_version)?;
-        Ok(Outcome::Booking(self.end_request(
-            booking,
-            Approval::Declined,
-            reason,
-        )))
+        Ok(Outcome::Booking(self.end_request(booking, Approval::Declined, reason)))
     }
 
     /// Cancels a request, or takes a waiting change back.
@@ -66,12 +62,7 @@ impl Entry<'_> {
         ending: Approval,
         reason: Option<Notice>,
     ) -> Booking {
-        self.record(
-            booking.space,
-            EventKind::Declined {
-                booking: booking.id,
-            },
-        );
+        self.record(booking.space, EventKind::Declined { booking: booking.id });
         match booking.as_approved() {
             Some(approved) => self.return_to(approved, reason),
             None => {
@@ -103,15 +94,9 @@ impl Entry<'_> {
             Dates::Between(first, last) => (*first..=*last).contains(&it.interval.starts()),
             Dates::Seen(seen) => seen.contains(&(it.id, it.version)),
         });
-        let wanted = if *decision == Decision::Approve {
-            Approval::Approved
-        } else {
-            Approval::Declined
-        };
-        if !chosen
-            .iter()
-            .any(|it| it.is_pending() || it.approval.0 == Some(wanted))
-        {
+        let wanted =
+            if *decision == Decision::Approve { Approval::Approved } else { Approval::Declined };
+        if !chosen.iter().any(|it| it.is_pending() || it.approval.0 == Some(wanted)) {
             return Err(Refusal::NotPending);
         }
         chosen.retain(Booking::is_pending);
@@ -153,13 +138,11 @@ impl Entry<'_> {
             return Ok(needs_approval.then_some(Approval::Pending));
         }
         let is_open = |it| it != Approval::Approved && old.interval.starts() > self.now();
-        Ok(old.approval.0.map(|it| {
-            if is_open(it) {
-                Approval::Pending
-            } else {
-                Approval::Approved
-            }
-        }))
+        Ok(old.approval.0.map(
+            |it| {
+                if is_open(it) { Approval::Pending } else { Approval::Approved }
+            },
+        ))
     }
 
     pub(in crate::apply) fn await_decision(&mut self, booking: &Booking) {
@@ -189,9 +172,5 @@ fn check_pending(booking: &Booking, expected_version: Option<u32>) -> Result<(),
 }
 
 fn expiry(booking: &Booking) -> Timer {
-    Timer {
-        due: booking.first_start(),
-        kind: TimerKind::RequestExpires,
-        id: booking.id.number(),
-    }
+    Timer { due: booking.first_start(), kind: TimerKind::RequestExpires, id: booking.id.number() }
 }

@@ -31,14 +31,8 @@ impl Entry<'_> {
         };
         let mut own = Vec::new();
         for booking in query::dates_of(self.store, meeting) {
-            let listed = keys::ATTENDEE
-                .all_of(self.store, booking.id)
-                .into_iter()
-                .filter(is_own);
-            own.extend(listed.map(|attendee| InvitedDate {
-                booking: booking.clone(),
-                attendee,
-            }));
+            let listed = keys::ATTENDEE.all_of(self.store, booking.id).into_iter().filter(is_own);
+            own.extend(listed.map(|attendee| InvitedDate { booking: booking.clone(), attendee }));
         }
         own.first().ok_or(Refusal::NotFound(Kind::Booking))?;
         Ok(own)
@@ -65,9 +59,7 @@ impl Entry<'_> {
     ) -> Result<Outcome, Refusal> {
         self.require_system()?;
         let mut dates = query::invitation(self.store, token);
-        let address = dates
-            .first()
-            .and_then(|it| it.attendee.person.email.as_ref());
+        let address = dates.first().and_then(|it| it.attendee.person.email.as_ref());
         let key = digest(address.ok_or(Refusal::TokenInvalid)?);
         dates.retain(|it| it.attendee.state != Attendance::Removed);
         match action {
@@ -102,11 +94,7 @@ impl Entry<'_> {
             Some(_) => Refusal::AlreadyStarted,
         };
         dates.retain(|it| it.is_to_come(self.now()));
-        if dates.is_empty() {
-            Err(refusal)
-        } else {
-            Ok(dates)
-        }
+        if dates.is_empty() { Err(refusal) } else { Ok(dates) }
     }
 
     fn respond(&mut self, dates: Vec<InvitedDate>, response: Response) -> Result<Outcome, Refusal> {
@@ -122,10 +110,7 @@ impl Entry<'_> {
 
     fn accept(
         &mut self,
-        InvitedDate {
-            booking,
-            mut attendee,
-        }: InvitedDate,
+        InvitedDate { booking, mut attendee }: InvitedDate,
     ) -> Result<(), Refusal> {
         let before = attendee.response();
         if before == Some(Response::Accepted) {
@@ -148,21 +133,12 @@ impl Entry<'_> {
     fn decline_dates(&mut self, mut dates: Vec<InvitedDate>) {
         dates.retain(|it| it.attendee.is_invited());
         let first = dates.iter().find(|it| it.is_to_come(self.now())).cloned();
-        for InvitedDate {
-            booking,
-            mut attendee,
-        } in dates
-        {
+        for InvitedDate { booking, mut attendee } in dates {
             self.email_attendee(&booking, &mut attendee, Topic::Cancelled);
             (attendee.state, attendee.accepted) = (Attendance::Declined, Added(None));
             self.save_attendee(&booking, &attendee);
             if !format::reports_every_change(self.stamp.format) {
-                self.record(
-                    booking.space,
-                    EventKind::DetailsChanged {
-                        booking: booking.id,
-                    },
-                );
+                self.record(booking.space, EventKind::DetailsChanged { booking: booking.id });
             }
             self.commit_version(self.stored_booking(booking.id));
         }
@@ -186,35 +162,19 @@ impl Entry<'_> {
             return;
         }
         let listed = query::attendees(self.store, booking);
-        let mut coming = Vec::from_iter(
-            listed
-                .iter()
-                .filter(|it| it.is_invited())
-                .map(|it| &it.person),
-        );
+        let mut coming =
+            Vec::from_iter(listed.iter().filter(|it| it.is_invited()).map(|it| &it.person));
         for old in listed.iter().filter(|it| it.response().is_some()) {
             if !old.is_invited() {
                 coming.push(&old.person);
-                if check_capacity(
-                    self.view(),
-                    booking.desk,
-                    booking.user,
-                    coming.iter().copied(),
-                )
-                .is_err()
+                if check_capacity(self.view(), booking.desk, booking.user, coming.iter().copied())
+                    .is_err()
                 {
                     continue;
                 }
             }
             let (state, accepted) = (Attendance::Invited, Added(None));
-            self.save_attendee(
-                booking,
-                &Attendee {
-                    state,
-                    accepted,
-                    ..old.clone()
-                },
-            );
+            self.save_attendee(booking, &Attendee { state, accepted, ..old.clone() });
         }
     }
 
@@ -225,9 +185,7 @@ impl Entry<'_> {
     ) -> Result<Outcome, Refusal> {
         let booking = own_booking(self.store, self.actor, id)?;
         self.require_staff_of(booking.space)?;
-        let attendee = keys::ATTENDEE
-            .get(self.store, (id, number))
-            .filter(Attendee::is_invited);
+        let attendee = keys::ATTENDEE.get(self.store, (id, number)).filter(Attendee::is_invited);
         let attendee = attendee.ok_or(Refusal::NotFound(Kind::Attendee))?;
         if booking.cancelled_at.is_some() {
             return Err(Refusal::BookingCancelled);
@@ -245,13 +203,7 @@ impl Entry<'_> {
             attendee.arrived_at = Some(self.now());
             self.save_attendee(booking, &attendee);
             let (id, number) = (booking.id, attendee.number);
-            self.record(
-                booking.space,
-                EventKind::AttendeeArrived {
-                    booking: id,
-                    number,
-                },
-            );
+            self.record(booking.space, EventKind::AttendeeArrived { booking: id, number });
         }
         let (booking, now) = (self.stored_booking(booking.id), self.now());
         let is_near =

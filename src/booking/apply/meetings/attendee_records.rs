@@ -41,10 +41,7 @@ impl Entry<'_> {
     pub(super) fn unindex_attendee(&mut self, booking: BookingId, attendee: &Attendee) {
         if let Some(user) = attendee.user {
             let all = keys::ATTENDEE.all_of(self.store, booking);
-            if all
-                .iter()
-                .all(|it| it.user != attendee.user || it.number == attendee.number)
-            {
+            if all.iter().all(|it| it.user != attendee.user || it.number == attendee.number) {
                 keys::BOOKING_OF_ATTENDEE.remove(self.store, (user, booking));
             }
         } else if let Some(address) = &attendee.person.email {
@@ -62,11 +59,7 @@ impl Entry<'_> {
                 self.actor == Actor::Member(user.id) && is_unproven(self.store, user);
             self.take_over_invitations(
                 user,
-                if is_unvouched {
-                    index_of(user.id.number())
-                } else {
-                    0
-                },
+                if is_unvouched { index_of(user.id.number()) } else { 0 },
             );
         } else if !is_stranger(self.store, user) {
             self.take_over_invitations(user, 0);
@@ -76,10 +69,7 @@ impl Entry<'_> {
     /// Gives an account the invitations that its address got as an outsider's, to bookings that were made or changed after this log
     /// index.
     pub(in crate::apply) fn take_over_invitations(&mut self, user: &User, after_index: u64) {
-        let Some(address) = user
-            .email
-            .as_ref()
-            .filter(|_| format::has_meetings(self.stamp.format))
+        let Some(address) = user.email.as_ref().filter(|_| format::has_meetings(self.stamp.format))
         else {
             return;
         };
@@ -161,13 +151,8 @@ impl Entry<'_> {
             return;
         }
         // Whoever is invited to a recurring event's last date keeps the past ones, which each update sends to their calendar again.
-        let series = booking
-            .recurring_event()
-            .and_then(|id| query::series(self.store, id));
-        let dates = series
-            .into_iter()
-            .flat_map(|(_, dates)| dates)
-            .filter(Booking::is_active);
+        let series = booking.recurring_event().and_then(|id| query::series(self.store, id));
+        let dates = series.into_iter().flat_map(|(_, dates)| dates).filter(Booking::is_active);
         let last = dates
             .max_by_key(|it| it.interval.ends())
             .filter(|it| it.interval.ends() > self.now() && booking.is_active());
@@ -186,10 +171,7 @@ impl Entry<'_> {
             self.record_details_changed(&booking);
         }
         if last.is_some() {
-            self.arm(Timer {
-                due: self.now().plus_ms(DAY_MS),
-                ..timer
-            });
+            self.arm(Timer { due: self.now().plus_ms(DAY_MS), ..timer });
         }
     }
 
@@ -214,17 +196,8 @@ impl Entry<'_> {
                 .into_iter()
                 .filter(|it| it.user == Some(user))
             {
-                let person = Person {
-                    email: None,
-                    name: None,
-                    is_picked: Added(None),
-                };
-                let erased = Attendee {
-                    person,
-                    user: None,
-                    state: Attendance::Removed,
-                    ..old
-                };
+                let person = Person { email: None, name: None, is_picked: Added(None) };
+                let erased = Attendee { person, user: None, state: Attendance::Removed, ..old };
                 keys::ATTENDEE.put(self.store, (*booking, erased.number), &erased);
             }
             keys::BOOKING_OF_ATTENDEE.remove(self.store, (user, *booking));

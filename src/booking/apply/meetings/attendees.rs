@@ -71,44 +71,26 @@ impl Entry<'_> {
                     && it.person.is_picked.0.is_some()
                     && person.email.is_none()
             };
-            let old = listed
-                .iter()
-                .find(|it| it.person.is(&person) && !is_gone(it));
+            let old = listed.iter().find(|it| it.person.is(&person) && !is_gone(it));
             // A picked member who is listed again keeps their address, and it stays hidden.
-            let picked = old
-                .map(|it| &it.person)
-                .filter(|it| it.is_picked.0.is_some());
+            let picked = old.map(|it| &it.person).filter(|it| it.is_picked.0.is_some());
             let person = picked.cloned().unwrap_or(person);
             let is_listed = |it: &&Attendee| it.state != Attendance::Removed;
             // A visitor's name that turns out to be a member's gets an invitation.
             let has_address = |it: &&Attendee| it.person.email == person.email;
-            if let Some(old) = old
-                .filter(has_address)
-                .filter(|it| is_listed(it) || it.had_declined.0.is_some())
+            if let Some(old) =
+                old.filter(has_address).filter(|it| is_listed(it) || it.had_declined.0.is_some())
             {
-                let state = if is_listed(&old) {
-                    old.state
-                } else {
-                    Attendance::Declined
-                };
-                let new = Attendee {
-                    person,
-                    state,
-                    ..old.clone()
-                };
+                let state = if is_listed(&old) { old.state } else { Attendance::Declined };
+                let new = Attendee { person, state, ..old.clone() };
                 if new != *old || !format::has_invitations(self.stamp.format) {
                     self.save_attendee(booking, &new);
                 }
                 continue;
             }
-            let account = person
-                .email
-                .as_ref()
-                .and_then(|it| query::user_by_email(self.store, it));
+            let account = person.email.as_ref().and_then(|it| query::user_by_email(self.store, it));
             let account = account.filter(|it| it.is_active() && !is_stranger(self.store, it));
-            let in_series = booking
-                .recurring_event()
-                .map(|id| self.listed_in_series(id, &person));
+            let in_series = booking.recurring_event().map(|id| self.listed_in_series(id, &person));
             let mut attendee = Attendee {
                 number: old
                     .map(|it| it.number)
@@ -171,11 +153,7 @@ impl Entry<'_> {
         };
         // An invitation that the limit held back is tried again with each change.
         let is_first = topic == Topic::Booked || topic == Topic::Changed && !attendee.emailed;
-        let topic = if is_first && attendee.user.is_none() {
-            Topic::Booked
-        } else {
-            topic
-        };
+        let topic = if is_first && attendee.user.is_none() { Topic::Booked } else { topic };
         match topic {
             _ if is_first => {
                 if !attendee.emailed
@@ -196,9 +174,7 @@ impl Entry<'_> {
         // An organiser who lists their own address has their own emails.
         let is_due = attendee
             .user
-            .map_or(attendee.emailed && !attendee.missed_change, |user| {
-                user != booking.user
-            });
+            .map_or(attendee.emailed && !attendee.missed_change, |user| user != booking.user);
         if is_due {
             self.record_email_due(booking, attendee.number, topic);
         }
@@ -216,10 +192,7 @@ impl Entry<'_> {
         let tells_outsiders = format::has_invitations(self.stamp.format)
             && query::is_trusted_host(self.store, booking.user);
         for attendee in attendees.iter().filter(|it| it.is_invited()) {
-            if attendee
-                .user
-                .map_or(tells_outsiders && attendee.emailed, |it| it != booking.user)
-            {
+            if attendee.user.map_or(tells_outsiders && attendee.emailed, |it| it != booking.user) {
                 self.record_email_due(booking, attendee.number, Topic::Changed);
             }
         }
@@ -231,11 +204,7 @@ impl Entry<'_> {
         }
         self.record(
             booking.space,
-            EventKind::AttendeeEmailDue {
-                booking: booking.id,
-                number,
-                topic,
-            },
+            EventKind::AttendeeEmailDue { booking: booking.id, number, topic },
         );
     }
 

@@ -78,10 +78,7 @@ impl Entry<'_> {
         self.end_pairing(&mut device);
         keys::DEVICE_BY_SECRET.delete(self.store, device.token);
         keys::DEVICE.delete(self.store, id);
-        self.record(
-            device.settings.space,
-            EventKind::DeviceDeleted { device: id },
-        );
+        self.record(device.settings.space, EventKind::DeviceDeleted { device: id });
         Ok(Outcome::Done)
     }
 
@@ -97,11 +94,7 @@ impl Entry<'_> {
         check_unknown(keys::DEVICE_BY_SECRET.get(self.store, code).is_some())?;
         self.end_pairing(&mut device);
         keys::DEVICE_BY_SECRET.put(self.store, code, &id);
-        device.pairing = Some(Pairing {
-            code,
-            offered_by: self.actor,
-            offered_at: self.now(),
-        });
+        device.pairing = Some(Pairing { code, offered_by: self.actor, offered_at: self.now() });
         Ok(self.save_device(&device))
     }
 
@@ -119,11 +112,7 @@ impl Entry<'_> {
             it.code == code
                 && (it.offered_at..it.offered_at.plus_ms(PAIRING_TTL_MS)).contains(&self.now())
         };
-        device.issued_by = device
-            .pairing
-            .filter(is_valid)
-            .ok_or(Refusal::TokenInvalid)?
-            .offered_by;
+        device.issued_by = device.pairing.filter(is_valid).ok_or(Refusal::TokenInvalid)?.offered_by;
         if !device.is_active(self.store) {
             return Err(Refusal::TokenInvalid);
         }
@@ -132,18 +121,13 @@ impl Entry<'_> {
         keys::DEVICE_BY_SECRET.delete(self.store, std::mem::replace(&mut device.token, token));
         keys::DEVICE_BY_SECRET.put(self.store, token, &device.id);
         keys::DEVICE.save(self.store, &device);
-        self.record(
-            device.settings.space,
-            EventKind::DevicePaired { device: device.id },
-        );
+        self.record(device.settings.space, EventKind::DevicePaired { device: device.id });
         Ok(Outcome::Device(device.id))
     }
 
     fn device(&self, id: DeviceId) -> Result<Device, Refusal> {
         self.require_admin()?;
-        keys::DEVICE
-            .get(self.store, id)
-            .ok_or(Refusal::NotFound(Kind::Device))
+        keys::DEVICE.get(self.store, id).ok_or(Refusal::NotFound(Kind::Device))
     }
 
     fn check_device(
@@ -151,13 +135,9 @@ impl Entry<'_> {
         settings: &DeviceSettings,
         added: &BTreeSet<DeskId>,
     ) -> Result<(), Refusal> {
-        keys::SPACE
-            .get(self.store, settings.space)
-            .ok_or(Refusal::NotFound(Kind::Space))?;
+        keys::SPACE.get(self.store, settings.space).ok_or(Refusal::NotFound(Kind::Space))?;
         let is_there = |id: &DeskId| {
-            keys::DESK
-                .get(self.store, id)
-                .is_some_and(|it| it.space == settings.space)
+            keys::DESK.get(self.store, id).is_some_and(|it| it.space == settings.space)
         };
         if settings.desks.len() > MAX_DESKS_PER_DEVICE || !added.iter().all(is_there) {
             return Err(Refusal::Invalid(Invalid::DeviceDesks));
@@ -167,10 +147,7 @@ impl Entry<'_> {
 
     fn save_device(&mut self, device: &Device) -> Outcome {
         keys::DEVICE.save(self.store, device);
-        self.record(
-            device.settings.space,
-            EventKind::DeviceSaved { device: device.id },
-        );
+        self.record(device.settings.space, EventKind::DeviceSaved { device: device.id });
         Outcome::Device(device.id)
     }
 
@@ -208,10 +185,7 @@ impl Entry<'_> {
         }
         self.atomically(|entry| {
             // The audit log names the device before the events that it causes.
-            entry.record(
-                device.settings.space,
-                EventKind::DeviceUsed { device: device.id },
-            );
+            entry.record(device.settings.space, EventKind::DeviceUsed { device: device.id });
             entry.act(&device, action)
         })
     }
@@ -221,10 +195,9 @@ impl Entry<'_> {
             DeviceAction::Enter { email } => Ok(self.enter(device, &email)),
             DeviceAction::CheckIn { booking } => {
                 let booking = self.booking_at(device, booking)?;
-                let opens_at = booking.check_in.map_or(
-                    booking.interval.starts().minus_ms(EARLY_ENTRY_MS),
-                    Interval::starts,
-                );
+                let opens_at = booking
+                    .check_in
+                    .map_or(booking.interval.starts().minus_ms(EARLY_ENTRY_MS), Interval::starts);
                 if self.now() < opens_at {
                     return Err(Refusal::CheckInTooEarly { opens_at });
                 }
@@ -242,51 +215,29 @@ impl Entry<'_> {
                 self.booking_at(device, booking)?;
                 self.end_booking(booking, ends_at, None)
             }
-            DeviceAction::Extend {
-                booking,
-                placement,
-                placed_from,
-            } => {
+            DeviceAction::Extend { booking, placement, placed_from } => {
                 let old = self.booking_at(device, booking)?;
                 if !old.is_running(self.now()) || !placement.interval.covers(old.interval) {
                     return Err(Refusal::NotRunning);
                 }
                 self.check_added(device, old.desk, &placement, Some(&old))?;
                 query::check_extension(self.view(), &old, &placement)?;
-                let to = MoveTo {
-                    desk: None,
-                    placement,
-                    placed_from,
-                };
-                self.change_booking(
-                    booking,
-                    Patch {
-                        to: Some(to.into()),
-                        ..Patch::default()
-                    },
-                )
+                let to = MoveTo { desk: None, placement, placed_from };
+                self.change_booking(booking, Patch { to: Some(to.into()), ..Patch::default() })
             }
             DeviceAction::BookNow { desk, placement } => {
                 self.check_added(device, desk, &placement, None)?;
                 if placement.interval.starts() > self.now() {
                     return Err(Refusal::NotRunning);
                 }
-                let name = device
-                    .settings
-                    .name
-                    .as_str()
-                    .parse()
-                    .map_err(|_| Refusal::BadCommand)?;
-                let info = NewInfo {
-                    guest: Some(Guest { name, email: None }),
-                    ..NewInfo::default()
-                };
+                let name =
+                    device.settings.name.as_str().parse().map_err(|_| Refusal::BadCommand)?;
+                let info =
+                    NewInfo { guest: Some(Guest { name, email: None }), ..NewInfo::default() };
                 check_coherent(&placement)?;
                 let admission = Admission::new(self.view(), Origin::Display, UserId::NOBODY);
                 let admitted = admission.for_guest(true).admit(desk, &placement)?;
-                Ok(Outcome::Booking(
-                    self.create(&admitted, Draft::with(Some(info))),
-                ))
+                Ok(Outcome::Booking(self.create(&admitted, Draft::with(Some(info)))))
             }
         }
     }
@@ -317,15 +268,10 @@ impl Entry<'_> {
         placement: &Placement,
         old: Option<&Booking>,
     ) -> Result<(), Refusal> {
-        let desk = keys::DESK
-            .get(self.store, desk)
-            .filter(|it| device.settings.desks.contains(&it.id));
+        let desk =
+            keys::DESK.get(self.store, desk).filter(|it| device.settings.desks.contains(&it.id));
         let desk = desk.ok_or(Refusal::NotFound(Kind::Desk))?;
-        if ZoneContext::of_desk(self.store, &desk)
-            .limits()
-            .approval
-            .0
-            .is_some()
+        if ZoneContext::of_desk(self.store, &desk).limits().approval.0.is_some()
             || old.is_some_and(|it| it.approval.0.is_some())
         {
             return Err(Refusal::ApprovalRequired);
@@ -333,10 +279,8 @@ impl Entry<'_> {
         if old.is_none() && query::meetings::is_kept_for_teams(self.store, &desk) {
             return Err(Refusal::TeamsOnly);
         }
-        let slots = placement
-            .grid
-            .map_or(0, |it| it.slots)
-            .saturating_sub(old.map_or(0, |it| it.slots));
+        let slots =
+            placement.grid.map_or(0, |it| it.slots).saturating_sub(old.map_or(0, |it| it.slots));
         let from = old.map_or(self.now(), |it| it.interval.ends());
         if slots > 1
             && placement.interval.ends().ms_since(from)
@@ -348,11 +292,7 @@ impl Entry<'_> {
     }
 
     fn arrive(&mut self, booking: Booking) -> Booking {
-        if booking.checked_in_at.is_some() {
-            booking
-        } else {
-            self.mark_checked_in(booking)
-        }
+        if booking.checked_in_at.is_some() { booking } else { self.mark_checked_in(booking) }
     }
 
     fn enter(&mut self, door: &Device, email: &Email) -> Outcome {

@@ -27,21 +27,13 @@ use crate::{
 impl Entry<'_> {
     pub(super) fn decide_meeting(&mut self, command: MeetingCommand) -> Result<Outcome, Refusal> {
         match command {
-            MeetingCommand::Approve {
-                booking,
-                expected_version,
-            } => self.approve(booking, expected_version),
-            MeetingCommand::Decline {
-                booking,
-                expected_version,
-                reason,
-            } => self.decline(booking, expected_version, reason),
-            MeetingCommand::ChangeDetails {
-                booking,
-                change,
-                expected_version,
-                to,
-            } => {
+            MeetingCommand::Approve { booking, expected_version } => {
+                self.approve(booking, expected_version)
+            }
+            MeetingCommand::Decline { booking, expected_version, reason } => {
+                self.decline(booking, expected_version, reason)
+            }
+            MeetingCommand::ChangeDetails { booking, change, expected_version, to } => {
                 let patch = Patch {
                     expected_version,
                     to: to.map(Destination::from),
@@ -58,22 +50,14 @@ impl Entry<'_> {
             MeetingCommand::CheckInAttendee { booking, number } => {
                 self.check_in_attendee(booking, number)
             }
-            MeetingCommand::ExpectVisitor {
-                space,
-                person,
-                host,
-                expected_at,
-            } => self.expect_visitor(space, person, host, expected_at),
+            MeetingCommand::ExpectVisitor { space, person, host, expected_at } => {
+                self.expect_visitor(space, person, host, expected_at)
+            }
             MeetingCommand::CheckInVisitor { visitor } => self.check_in_visitor(visitor),
             MeetingCommand::RemoveVisitor { visitor } => self.remove_visitor(visitor),
-            MeetingCommand::ConfirmRequest {
-                token,
-                desk,
-                placement,
-                guest,
-                answers,
-                language,
-            } => self.confirm_request(token, desk, &placement, guest, answers, language.0),
+            MeetingCommand::ConfirmRequest { token, desk, placement, guest, answers, language } => {
+                self.confirm_request(token, desk, &placement, guest, answers, language.0)
+            }
             MeetingCommand::WithdrawRequest { token } => self.withdraw_request(token),
             MeetingCommand::CreateDevice { settings, token } => self.create_device(settings, token),
             MeetingCommand::ChangeDevice { device, settings } => {
@@ -83,15 +67,12 @@ impl Entry<'_> {
             MeetingCommand::OfferPairing { device, code } => self.offer_pairing(device, code),
             MeetingCommand::PairDevice { code, token } => self.pair_device(code, token),
             MeetingCommand::AtDevice { token, action } => self.act_at_device(token, action),
-            MeetingCommand::DecideSeries {
-                series,
-                dates,
-                decision,
-                ..
-            } => self.decide_series(series, &dates, &decision),
-            MeetingCommand::Respond {
-                meeting, response, ..
-            } => self.respond_as_member(meeting, response),
+            MeetingCommand::DecideSeries { series, dates, decision, .. } => {
+                self.decide_series(series, &dates, &decision)
+            }
+            MeetingCommand::Respond { meeting, response, .. } => {
+                self.respond_as_member(meeting, response)
+            }
             MeetingCommand::UseInvitation { token, action, .. } => {
                 self.use_invitation(token, action)
             }
@@ -103,9 +84,7 @@ impl Entry<'_> {
     /// Whether the data of people whose visit was over at this time is to be erased now. If not, the timer is set to look again, at most
     /// a day later once the visit is over, so that a change of the setting reaches everybody.
     fn has_expired(&mut self, over_at: Instant, timer: Timer) -> bool {
-        let days = keys::SETTINGS
-            .get_or_default(self.store)
-            .guest_retention_days();
+        let days = keys::SETTINGS.get_or_default(self.store).guest_retention_days();
         let expires = over_at.plus_ms(u64::from(days) * DAY_MS);
         if expires > self.now() {
             let due = expires.min(over_at.max(self.now()).plus_ms(DAY_MS));

@@ -37,11 +37,7 @@ impl Entry<'_> {
             answers: Added(Some(answers).filter(|it| !it.is_empty())),
             ..NewInfo::default()
         };
-        let draft = Draft {
-            request_token: Some(token),
-            language,
-            ..Draft::with(Some(info))
-        };
+        let draft = Draft { request_token: Some(token), language, ..Draft::with(Some(info)) };
         Ok(Outcome::Booking(self.create(&admitted, draft)))
     }
 

@@ -61,10 +61,7 @@ impl Entry<'_> {
             return;
         };
         let emails = &mut self.series.emails;
-        match emails
-            .iter_mut()
-            .find(|it| (it.series, it.number) == (series, number))
-        {
+        match emails.iter_mut().find(|it| (it.series, it.number) == (series, number)) {
             Some(noted) if noted.topic != topic => noted.topic = Topic::Changed,
             Some(_) => {}
             None => emails.push(DueEmail {
@@ -88,23 +85,10 @@ impl Entry<'_> {
                 self.record_details_changed(&booking);
             }
         }
-        for DueEmail {
-            series,
-            number,
-            space,
-            booking,
-            topic,
-        } in notes.emails
-        {
+        for DueEmail { series, number, space, booking, topic } in notes.emails {
             self.record(
                 space,
-                EventKind::SeriesEmailDue {
-                    since: Since,
-                    series,
-                    booking,
-                    number,
-                    topic,
-                },
+                EventKind::SeriesEmailDue { since: Since, series, booking, number, topic },
             );
         }
     }
@@ -133,26 +117,15 @@ impl Entry<'_> {
 
     /// A person as another date lists them, or else with the next number.
     pub(super) fn listed_in_series(&mut self, series: SeriesId, person: &Person) -> Listed {
-        if self
-            .series
-            .people
-            .as_ref()
-            .is_none_or(|(id, _)| *id != series)
-        {
-            let dates = keys::SERIES
-                .get(self.store, series)
-                .into_iter()
-                .flat_map(|it| it.bookings());
-            let mut all: Vec<Attendee> = dates
-                .flat_map(|id| keys::ATTENDEE.all_of(self.store, id))
-                .collect();
+        if self.series.people.as_ref().is_none_or(|(id, _)| *id != series) {
+            let dates =
+                keys::SERIES.get(self.store, series).into_iter().flat_map(|it| it.bookings());
+            let mut all: Vec<Attendee> =
+                dates.flat_map(|id| keys::ATTENDEE.all_of(self.store, id)).collect();
             all.sort_by_key(|it| (it.number, !it.emailed));
             all.dedup_by_key(|it| it.number);
-            let listed = |it: Attendee| Listed {
-                number: it.number,
-                person: it.person,
-                emailed: it.emailed,
-            };
+            let listed =
+                |it: Attendee| Listed { number: it.number, person: it.person, emailed: it.emailed };
             self.series.people = Some((series, all.into_iter().map(listed).collect()));
         }
         let (_, people) = self.series.people.get_or_insert((series, Vec::new()));
@@ -160,11 +133,7 @@ impl Entry<'_> {
             return known.clone();
         }
         let number = people.last().map_or(0, |it| it.number.wrapping_add(1));
-        let new = Listed {
-            number,
-            person: person.clone(),
-            emailed: false,
-        };
+        let new = Listed { number, person: person.clone(), emailed: false };
         people.push(new.clone());
         new
     }

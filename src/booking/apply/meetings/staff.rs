@@ -37,18 +37,13 @@ impl Entry<'_> {
                 continue;
             }
             self.record(request.space, EventKind::ApprovalRequested { booking: id });
-            let together = request
-                .series
-                .map(SeriesId::number)
-                .or(request.group.map(GroupId::number));
+            let together =
+                request.series.map(SeriesId::number).or(request.group.map(GroupId::number));
             if together.is_none_or(|it| !announced.contains(&it))
                 && self.count_announcement(request.user)
             {
                 for user in self.staff_of(request.space) {
-                    self.record(
-                        request.space,
-                        EventKind::StaffEmailDue { booking: id, user },
-                    );
+                    self.record(request.space, EventKind::StaffEmailDue { booking: id, user });
                 }
             }
             announced.extend(together);
@@ -58,10 +53,7 @@ impl Entry<'_> {
             let booking = self.stored_booking(*id);
             if announced.is_empty() && self.count_announcement(booking.user) {
                 for user in self.staff_of(booking.space) {
-                    self.record(
-                        booking.space,
-                        EventKind::StaffEmailDue { booking: *id, user },
-                    );
+                    self.record(booking.space, EventKind::StaffEmailDue { booking: *id, user });
                 }
             }
         }
@@ -70,15 +62,11 @@ impl Entry<'_> {
     /// Whether staff may be emailed about one more request of this user today; if so, it is counted.
     fn count_announcement(&mut self, user: UserId) -> bool {
         let today = self.now().day().number();
-        let of_today = keys::ANNOUNCED_REQUESTS
-            .get(self.store, user)
-            .filter(|(day, _)| *day == today);
+        let of_today =
+            keys::ANNOUNCED_REQUESTS.get(self.store, user).filter(|(day, _)| *day == today);
         let count = of_today.map_or(0, |(_, count)| count);
-        let max = if user == UserId::NOBODY {
-            MAX_ANNOUNCED_OF_PUBLIC
-        } else {
-            MAX_ANNOUNCED_PER_MEMBER
-        };
+        let max =
+            if user == UserId::NOBODY { MAX_ANNOUNCED_OF_PUBLIC } else { MAX_ANNOUNCED_PER_MEMBER };
         if count < max {
             keys::ANNOUNCED_REQUESTS.put(self.store, user, &(today, count + 1));
         }
@@ -89,11 +77,7 @@ impl Entry<'_> {
     fn staff_of(&mut self, space: SpaceId) -> Vec<UserId> {
         let mut staff = Vec::new();
         for id in keys::STAFF.newest_of(self.store, (), None, MAX_STAFF_READ) {
-            match keys::USER
-                .get(self.store, id)
-                .filter(User::is_active)
-                .map(|it| it.role)
-            {
+            match keys::USER.get(self.store, id).filter(User::is_active).map(|it| it.role) {
                 Some(Role::FrontDesk(own)) if own != space => {}
                 Some(role @ (Role::FrontDesk(_) | Role::Admin)) => {
                     staff.push((role == Role::Admin, id));
@@ -102,11 +86,7 @@ impl Entry<'_> {
             }
         }
         staff.sort_unstable();
-        staff
-            .into_iter()
-            .map(|(_, id)| id)
-            .take(MAX_STAFF_EMAILED)
-            .collect()
+        staff.into_iter().map(|(_, id)| id).take(MAX_STAFF_EMAILED).collect()
     }
 
     /// Call this for every account that is saved.
@@ -139,11 +119,7 @@ impl Entry<'_> {
             self.index_staff(user);
         }
         if let Some(last) = users.get(USERS_PER_STEP - 1) {
-            self.arm(Timer {
-                due: self.now(),
-                kind: TimerKind::IndexStaff,
-                id: last.id.number(),
-            });
+            self.arm(Timer { due: self.now(), kind: TimerKind::IndexStaff, id: last.id.number() });
         }
     }
 }

@@ -38,10 +38,7 @@ impl Entry<'_> {
                 return Err(full(MAX_VISITORS_PER_HOST));
             }
         }
-        if keys::SPACE
-            .get(self.store, space)
-            .is_none_or(|it| it.is_archived())
-        {
+        if keys::SPACE.get(self.store, space).is_none_or(|it| it.is_archived()) {
             return Err(Refusal::NotFound(Kind::Space));
         }
         let possible =
@@ -54,27 +51,14 @@ impl Entry<'_> {
             return Err(full(MAX_VISITORS_PER_DAY));
         }
         let id = VisitorId::assigned(self.stamp.index, self.ordinal());
-        keys::VISITOR.save(
-            self.store,
-            &Visitor {
-                id,
-                space,
-                person,
-                host,
-                expected_at,
-                arrived_at: None,
-            },
-        );
+        keys::VISITOR
+            .save(self.store, &Visitor { id, space, person, host, expected_at, arrived_at: None });
         keys::VISITOR_OF_DAY.insert(self.store, (day, id));
         if let Some(host) = host {
             keys::VISITOR_OF_HOST.insert(self.store, (host, id));
         }
         let due = expected_at.max(self.now()).plus_ms(DAY_MS);
-        self.arm(Timer {
-            due,
-            kind: TimerKind::VisitorExpires,
-            id: id.number(),
-        });
+        self.arm(Timer { due, kind: TimerKind::VisitorExpires, id: id.number() });
         self.record(space, EventKind::VisitorExpected { visitor: id });
         Ok(Outcome::Visitor(id))
     }
@@ -85,10 +69,7 @@ impl Entry<'_> {
         let may = |it: &Visitor| {
             authority.manages(it.space) || it.host.is_some_and(|host| authority.covers(host))
         };
-        keys::VISITOR
-            .get(self.store, id)
-            .filter(may)
-            .ok_or(Refusal::NotFound(Kind::Visitor))
+        keys::VISITOR.get(self.store, id).filter(may).ok_or(Refusal::NotFound(Kind::Visitor))
     }
 
     pub(super) fn check_in_visitor(&mut self, id: VisitorId) -> Result<Outcome, Refusal> {
@@ -120,9 +101,8 @@ impl Entry<'_> {
 
     pub(super) fn erase_visitors_of(&mut self, host: UserId) {
         for id in keys::VISITOR_OF_HOST.all_of(self.store, host) {
-            let visitor = keys::VISITOR
-                .get(self.store, id)
-                .expect("the index names visitors that exist");
+            let visitor =
+                keys::VISITOR.get(self.store, id).expect("the index names visitors that exist");
             self.erase_visitor(&visitor);
             if crate::format::reports_every_change(self.stamp.format) {
                 self.record(visitor.space, EventKind::VisitorRemoved { visitor: id });
@@ -132,10 +112,8 @@ impl Entry<'_> {
 
     pub(in crate::apply) fn erase_visitor(&mut self, visitor: &Visitor) {
         keys::VISITOR.delete(self.store, visitor.id);
-        keys::VISITOR_OF_DAY.remove(
-            self.store,
-            ((visitor.space, visitor.expected_at.day()), visitor.id),
-        );
+        keys::VISITOR_OF_DAY
+            .remove(self.store, ((visitor.space, visitor.expected_at.day()), visitor.id));
         if let Some(host) = visitor.host {
             keys::VISITOR_OF_HOST.remove(self.store, (host, visitor.id));
         }

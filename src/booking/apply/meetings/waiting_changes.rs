@@ -17,17 +17,11 @@ const CHECK_IN_AFTER_RETURN_MS: u64 = 15 * MINUTE_MS;
 fn reserved_lines(booking: &Booking, approved: &Booking) -> (Vec<Taken>, Vec<Stay>) {
     let rest = |shares_sheet: bool| {
         let whole = [Some(approved.interval), None];
-        let parts = if shares_sheet {
-            approved.interval.without(booking.interval)
-        } else {
-            whole
-        };
+        let parts = if shares_sheet { approved.interval.without(booking.interval) } else { whole };
         parts.into_iter().flatten()
     };
-    let taken = rest(booking.desk == approved.desk).map(|interval| Taken {
-        interval,
-        booking: booking.id,
-    });
+    let taken =
+        rest(booking.desk == approved.desk).map(|interval| Taken { interval, booking: booking.id });
     let stays = rest(booking.kind() == approved.kind()).map(|interval| Stay {
         interval,
         booking: booking.id,
@@ -35,12 +29,7 @@ fn reserved_lines(booking: &Booking, approved: &Booking) -> (Vec<Taken>, Vec<Sta
         zone: approved.zone,
         is_reserved: true,
     });
-    (
-        taken.collect(),
-        stays
-            .filter(|_| booking.occupant() != UserId::NOBODY)
-            .collect(),
-    )
+    (taken.collect(), stays.filter(|_| booking.occupant() != UserId::NOBODY).collect())
 }
 
 /// A guest is on none of the host's sheets, so the approved time that the host is charged for has a record of its own.
@@ -80,12 +69,8 @@ impl Entry<'_> {
         if let Some(key) = key_for_host(&approved) {
             keys::APPROVED_GUEST_TIME.delete(self.store, key);
         }
-        self.promotion
-            .freed
-            .push((approved.space, approved.desk, approved.interval));
-        self.promotion
-            .given_up
-            .insert((booking.user, approved.space, approved.interval));
+        self.promotion.freed.push((approved.space, approved.desk, approved.interval));
+        self.promotion.given_up.insert((booking.user, approved.space, approved.interval));
     }
 
     /// Ends a booking's waiting change. `approved` is its [`Booking::as_approved`].
@@ -94,14 +79,9 @@ impl Entry<'_> {
         mut approved: Booking,
         reason: Option<Notice>,
     ) -> Booking {
-        if let Some(window) = approved
-            .check_in
-            .filter(|_| approved.checked_in_at.is_none())
-        {
-            let soonest = self
-                .now()
-                .plus_ms(CHECK_IN_AFTER_RETURN_MS)
-                .min(approved.interval.ends());
+        if let Some(window) = approved.check_in.filter(|_| approved.checked_in_at.is_none()) {
+            let soonest =
+                self.now().plus_ms(CHECK_IN_AFTER_RETURN_MS).min(approved.interval.ends());
             approved.check_in = Interval::new(window.starts(), window.ends().max(soonest)).ok();
         }
         let waiting = self.stored_booking(approved.id);
@@ -142,10 +122,7 @@ impl Entry<'_> {
             return false;
         }
         if let Some(approved) = booking.as_approved().filter(|it| !is_in_the_way(it)) {
-            self.record(
-                booking.space,
-                crate::ledger::EventKind::Declined { booking: id },
-            );
+            self.record(booking.space, crate::ledger::EventKind::Declined { booking: id });
             self.return_to(approved, None);
             return false;
         }

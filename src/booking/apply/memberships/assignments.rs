@@ -26,11 +26,8 @@ impl Entry<'_> {
         active: Option<bool>,
     ) -> Result<Outcome, Refusal> {
         self.require_admin()?;
-        let read = |entry: &Self| {
-            keys::DESK
-                .get(entry.store, id)
-                .ok_or(Refusal::NotFound(Kind::Desk))
-        };
+        let read =
+            |entry: &Self| keys::DESK.get(entry.store, id).ok_or(Refusal::NotFound(Kind::Desk));
         let old_owner = read(self)?.owner();
         if let Some(new) = owner.filter(|_| owner != old_owner) {
             self.account(new)?;
@@ -70,11 +67,7 @@ impl Entry<'_> {
         let releases = self.swap_releases(&desk, owner);
         if let Some(user) = owner {
             for &interval in &releases {
-                self.note(Identity::DeskReleased {
-                    user,
-                    desk: id,
-                    interval,
-                });
+                self.note(Identity::DeskReleased { user, desk: id, interval });
             }
         }
         self.save_assignment(desk, owner.map(|owner| Assignment { owner, releases }));
@@ -90,17 +83,14 @@ impl Entry<'_> {
             it.drop_ended(now);
             Some(it).filter(|it| !it.releases.is_empty())
         };
-        let former = keys::FORMER_ASSIGNMENT
-            .get(self.store, desk.id)
-            .filter(|it| Some(it.owner) == next);
+        let former =
+            keys::FORMER_ASSIGNMENT.get(self.store, desk.id).filter(|it| Some(it.owner) == next);
         match desk.assignment.0.clone().and_then(ahead) {
             Some(present) => keys::FORMER_ASSIGNMENT.put(self.store, desk.id, &present),
             None if former.is_some() => keys::FORMER_ASSIGNMENT.delete(self.store, desk.id),
             None => {}
         }
-        former
-            .and_then(ahead)
-            .map_or_else(Vec::new, |it| it.releases)
+        former.and_then(ahead).map_or_else(Vec::new, |it| it.releases)
     }
 
     pub(super) fn release_desk(
@@ -114,11 +104,7 @@ impl Entry<'_> {
         if new != old {
             check_releases(&new)?;
             self.promotion.freed.push((desk.space, id, interval));
-            self.note(Identity::DeskReleased {
-                user: new.owner,
-                desk: id,
-                interval,
-            });
+            self.note(Identity::DeskReleased { user: new.owner, desk: id, interval });
             self.save_assignment(desk, Some(new));
         }
         Ok(Outcome::Desks(vec![id]))
@@ -140,11 +126,7 @@ impl Entry<'_> {
         new.drop_ended(self.now());
         if new != old {
             check_releases(&new)?;
-            self.note(Identity::DeskTakenBack {
-                user: new.owner,
-                desk: id,
-                interval,
-            });
+            self.note(Identity::DeskTakenBack { user: new.owner, desk: id, interval });
             self.save_assignment(desk, Some(new));
         }
         Ok(Outcome::Desks(vec![id]))
@@ -157,9 +139,7 @@ impl Entry<'_> {
         interval: Interval,
     ) -> Result<(Desk, Assignment), Refusal> {
         let authority = self.authority()?;
-        let desk = keys::DESK
-            .get(self.store, id)
-            .ok_or(Refusal::NotFound(Kind::Desk))?;
+        let desk = keys::DESK.get(self.store, id).ok_or(Refusal::NotFound(Kind::Desk))?;
         let is_owner = desk.owner().is_some_and(|owner| authority.covers(owner));
         if !is_owner && !authority.manages(desk.space) {
             return Err(Refusal::Forbidden);

@@ -66,11 +66,7 @@ impl Entry<'_> {
 
     /// Whether a booking is cancelled in months without charges, which spares reading its user's terms.
     fn has_nothing_to_refund(&self, old: &Booking, new: &Booking) -> bool {
-        let is_charged = |month| {
-            keys::SETTLED_MONTH
-                .get(self.store, (month, old.user))
-                .is_some()
-        };
+        let is_charged = |month| keys::SETTLED_MONTH.get(self.store, (month, old.user)).is_some();
         new.cancelled_at.is_some()
             && format::charges_by_date(self.stamp.format)
             && !Booked::from(old).months().any(is_charged)
@@ -79,17 +75,11 @@ impl Entry<'_> {
     /// As [`Self::mark_unsettled`], for a booking whose space has a new time zone. If it has spent a pass, it does so on its new date.
     pub(in crate::apply) fn mark_new_dates(&mut self, old: &Booking, new: &Booking) {
         let days = keys::CHARGED_DAY.all_of(self.store, (Month::of(old.local.date), old.user));
-        let has_pass = days
-            .iter()
-            .any(|it| it.date == old.local.date && it.spends_a_pass());
+        let has_pass = days.iter().any(|it| it.date == old.local.date && it.spends_a_pass());
         self.mark_unsettled(old, Cause::Other);
         self.mark_unsettled(
             new,
-            if has_pass {
-                Cause::Booked(self.stamp.index)
-            } else {
-                Cause::Other
-            },
+            if has_pass { Cause::Booked(self.stamp.index) } else { Cause::Other },
         );
     }
 
@@ -112,11 +102,7 @@ impl Entry<'_> {
         cause: Cause,
         saved: &[SavedDay],
     ) -> Settlement {
-        let occasion = Occasion {
-            stamp: self.stamp,
-            cause,
-            saved,
-        };
+        let occasion = Occasion { stamp: self.stamp, cause, saved };
         let settlement = settle(self.store, key, occasion, &|_| {});
         for (allowance, ..) in settlement.changes() {
             self.mark_changed(Payer::Member(key.0), key.1);
@@ -232,10 +218,7 @@ impl Entry<'_> {
                 }
                 keys::SETTLED_MONTH.delete(self.store, (month, user));
             } else if !settled.is_frozen {
-                let frozen = SettledMonth {
-                    is_frozen: true,
-                    ..settled
-                };
+                let frozen = SettledMonth { is_frozen: true, ..settled };
                 keys::SETTLED_MONTH.put(self.store, (month, user), &frozen);
             }
         }

@@ -26,29 +26,20 @@ impl Entry<'_> {
         command: MembershipCommand,
     ) -> Result<Outcome, Refusal> {
         match command {
-            MembershipCommand::SavePlan {
-                plan,
-                change,
-                expected_version,
-            } => self.save_plan(plan, change, expected_version),
+            MembershipCommand::SavePlan { plan, change, expected_version } => {
+                self.save_plan(plan, change, expected_version)
+            }
             MembershipCommand::DeletePlan { plan } => self.delete_plan(plan),
-            MembershipCommand::AssignDesk {
-                desk,
-                owner,
-                active,
-            } => self.assign_desk(desk, owner, active),
+            MembershipCommand::AssignDesk { desk, owner, active } => {
+                self.assign_desk(desk, owner, active)
+            }
             MembershipCommand::ReleaseDesk { desk, interval } => self.release_desk(desk, interval),
             MembershipCommand::TakeBackDesk { desk, interval } => {
                 self.take_back_desk(desk, interval)
             }
-            MembershipCommand::SaveTeam {
-                team,
-                change,
-                expected_version,
-                ..
-            } => self
-                .save_team(team, change, expected_version)
-                .map(Outcome::Team),
+            MembershipCommand::SaveTeam { team, change, expected_version, .. } => {
+                self.save_team(team, change, expected_version).map(Outcome::Team)
+            }
             MembershipCommand::DeleteTeam { team, .. } => self.delete_team(team),
             MembershipCommand::InviteToTeam { email, .. } => self.invite_to_team(email),
             MembershipCommand::AcceptTeamInvitation { invitation, .. } => {
@@ -58,13 +49,9 @@ impl Entry<'_> {
                 self.delete_team_invitation(invitation)
             }
             MembershipCommand::RemoveFromTeam { user, .. } => self.remove_from_team(user),
-            MembershipCommand::GivePass {
-                user,
-                allowance,
-                expires_on,
-                details,
-                ..
-            } => self.give_pass(user, allowance, expires_on, details.0),
+            MembershipCommand::GivePass { user, allowance, expires_on, details, .. } => {
+                self.give_pass(user, allowance, expires_on, details.0)
+            }
             MembershipCommand::RemovePass { user, pass, .. } => self.remove_pass(user, pass),
         }
     }
@@ -91,9 +78,8 @@ impl Entry<'_> {
         }
         // The index is empty in format 6.
         for desk in keys::DESK_OF_OWNER.all_of(self.store, user.id) {
-            let desk = keys::DESK
-                .get(self.store, desk)
-                .expect("the index of assigned desks names them");
+            let desk =
+                keys::DESK.get(self.store, desk).expect("the index of assigned desks names them");
             self.end_assignment(user.id, &desk, false);
             self.set_owner(desk, None);
         }

@@ -30,8 +30,7 @@ impl Entry<'_> {
     }
 
     pub(super) fn first_month_of_terms(&self) -> Month {
-        self.postponed()
-            .map_or_else(|| self.month(), |(month, _)| month)
+        self.postponed().map_or_else(|| self.month(), |(month, _)| month)
     }
 
     /// Turns a change of plan and team into the next plan and team, if the command asks for that.
@@ -48,21 +47,13 @@ impl Entry<'_> {
             return;
         };
         if let Some(plan) = plan.take() {
-            change.next_plan = Some((plan != user.plan.0).then_some(NextPlan {
-                plan,
-                from,
-                starts_at,
-            }));
+            change.next_plan =
+                Some((plan != user.plan.0).then_some(NextPlan { plan, from, starts_at }));
         }
         if let Some(team) = change.team.take() {
             let next = (team != user.team()).then(|| {
                 let is_manager = change.manages_team.take() == Some(true);
-                NextTeam {
-                    team,
-                    is_manager,
-                    from,
-                    starts_at,
-                }
+                NextTeam { team, is_manager, from, starts_at }
             });
             change.next_team = Added(Some(next));
         }
@@ -70,10 +61,7 @@ impl Entry<'_> {
 
     /// Puts a user into a team or into none, now or when the command asks for. The caller saves the account.
     pub(super) fn change_team(&mut self, user: &mut User, team: Option<TeamId>) {
-        let mut change = MembershipChange {
-            team: Some(team),
-            ..MembershipChange::default()
-        };
+        let mut change = MembershipChange { team: Some(team), ..MembershipChange::default() };
         self.postpone_if_asked(user.id, &mut None, &mut change);
         self.change_membership(user, &change);
     }
@@ -86,14 +74,10 @@ impl Entry<'_> {
         let check_start = |from: Month, at: Instant, why| {
             let is_near =
                 in_utc(from).is_some_and(|utc| utc.starts().as_ms().abs_diff(at.as_ms()) <= DAY_MS);
-            (from > self.month() && is_near)
-                .then_some(())
-                .ok_or(Refusal::Invalid(why))
+            (from > self.month() && is_near).then_some(()).ok_or(Refusal::Invalid(why))
         };
         if let Some(Some(next)) = change.next_plan.filter(|it| *it != user.next_plan.0) {
-            next.plan
-                .map(|plan| self.membership_plan(plan))
-                .transpose()?;
+            next.plan.map(|plan| self.membership_plan(plan)).transpose()?;
             check_start(next.from, next.starts_at, Invalid::NextPlanFrom)?;
         }
         if let Some(Some(next)) = change.next_team.0.filter(|it| *it != user.next_team.0) {
@@ -110,38 +94,20 @@ impl Entry<'_> {
         if let Some(next) = change.next_plan.filter(|it| *it != user.next_plan.0) {
             self.mark_next_terms(
                 user,
-                user.next_plan
-                    .0
-                    .into_iter()
-                    .chain(next)
-                    .map(|it| it.from)
-                    .min(),
+                user.next_plan.0.into_iter().chain(next).map(|it| it.from).min(),
             );
             self.store_next_plan(user, next);
             let (plan, from) = (next.and_then(|it| it.plan), next.map(|it| it.from));
-            self.note(Identity::NextPlanSet {
-                user: user.id,
-                plan,
-                from,
-            });
+            self.note(Identity::NextPlanSet { user: user.id, plan, from });
         }
         if let Some(next) = change.next_team.0.filter(|it| *it != user.next_team.0) {
             self.mark_next_terms(
                 user,
-                user.next_team
-                    .0
-                    .into_iter()
-                    .chain(next)
-                    .map(|it| it.from)
-                    .min(),
+                user.next_team.0.into_iter().chain(next).map(|it| it.from).min(),
             );
             self.store_next_team(user, next);
             let (team, from) = (next.and_then(|it| it.team), next.map(|it| it.from));
-            self.note(Identity::NextTeamSet {
-                user: user.id,
-                team,
-                from,
-            });
+            self.note(Identity::NextTeamSet { user: user.id, team, from });
         }
     }
 
@@ -154,19 +120,12 @@ impl Entry<'_> {
 
     fn store_next_plan(&mut self, user: &mut User, next: Option<NextPlan>) {
         let id = user.id.number();
-        let timer = |next: NextPlan| Timer {
-            due: next.starts_at,
-            kind: TimerKind::NextPlan,
-            id,
-        };
+        let timer = |next: NextPlan| Timer { due: next.starts_at, kind: TimerKind::NextPlan, id };
         if let Some(old) = std::mem::replace(&mut user.next_plan.0, next) {
             self.disarm(timer(old));
             self.change_plan(old.plan, |it| {
-                it.future_members.0 = it
-                    .future_members
-                    .0
-                    .map(|count| count - 1)
-                    .filter(|count| *count > 0);
+                it.future_members.0 =
+                    it.future_members.0.map(|count| count - 1).filter(|count| *count > 0);
             });
         }
         if let Some(next) = next {
@@ -177,11 +136,7 @@ impl Entry<'_> {
 
     fn store_next_team(&mut self, user: &mut User, next: Option<NextTeam>) {
         let id = user.id.number();
-        let timer = |next: NextTeam| Timer {
-            due: next.starts_at,
-            kind: TimerKind::NextTeam,
-            id,
-        };
+        let timer = |next: NextTeam| Timer { due: next.starts_at, kind: TimerKind::NextTeam, id };
         if let Some(old) = std::mem::replace(&mut user.next_team.0, next) {
             self.disarm(timer(old));
             if let Some(team) = old.team {
@@ -198,13 +153,8 @@ impl Entry<'_> {
 
     /// Makes a user's next plan the present one.
     pub(in crate::apply) fn begin_next_plan(&mut self, id: UserId) {
-        let mut user = keys::USER
-            .get(self.store, id)
-            .expect("accounts are never removed");
-        let next = user
-            .next_plan
-            .0
-            .expect("the timer is removed with the next plan");
+        let mut user = keys::USER.get(self.store, id).expect("accounts are never removed");
+        let next = user.next_plan.0.expect("the timer is removed with the next plan");
         self.store_next_plan(&mut user, None);
         if self.set_plan_from(&mut user, next.plan, next.from)
             && let Some(last) = next.from.dates().next().and_then(LocalDate::previous)
@@ -216,20 +166,10 @@ impl Entry<'_> {
 
     /// Makes a user's next team the present one.
     pub(in crate::apply) fn begin_next_team(&mut self, id: UserId) {
-        let mut user = keys::USER
-            .get(self.store, id)
-            .expect("accounts are never removed");
-        let next = user
-            .next_team
-            .0
-            .expect("the timer is removed with the next team");
+        let mut user = keys::USER.get(self.store, id).expect("accounts are never removed");
+        let next = user.next_team.0.expect("the timer is removed with the next team");
         self.store_next_team(&mut user, None);
-        self.set_team_from(
-            &mut user,
-            next.team,
-            next.is_manager.then_some(true),
-            next.from,
-        );
+        self.set_team_from(&mut user, next.team, next.is_manager.then_some(true), next.from);
         self.save_user(&mut user);
     }
 }

@@ -19,9 +19,7 @@ use crate::{
 
 impl Entry<'_> {
     fn require_pass_giver(&self) -> Result<(), Refusal> {
-        let sees_members = keys::SETTINGS
-            .get_or_default(self.store)
-            .front_desk_sees_members;
+        let sees_members = keys::SETTINGS.get_or_default(self.store).front_desk_sees_members;
         match self.authority()? {
             Authority::Space { .. } if sees_members.0.is_some() => Ok(()),
             _ => self.require_admin(),
@@ -62,19 +60,14 @@ impl Entry<'_> {
         };
         keys::PASS.save(self.store, &pass);
         self.record_pass(&pass, details.map(|it| it.given_on));
-        self.note(Identity::PassGiven {
-            user,
-            pass: pass.id,
-        });
+        self.note(Identity::PassGiven { user, pass: pass.id });
         self.retry_waits_of(user);
         Ok(Outcome::Pass(pass))
     }
 
     pub(super) fn remove_pass(&mut self, user: UserId, pass: PassId) -> Result<Outcome, Refusal> {
         self.require_pass_giver()?;
-        let old = keys::PASS
-            .get(self.store, (user, pass))
-            .ok_or(Refusal::NotFound(Kind::Pass))?;
+        let old = keys::PASS.get(self.store, (user, pass)).ok_or(Refusal::NotFound(Kind::Pass))?;
         self.record_pass(&old, None);
         // The date may not have ended everywhere, and an Undo must work on a pass for today.
         let is_new = self.now().ms_since(old.created_at) <= UNDO_TERMS_WITHIN_MS;

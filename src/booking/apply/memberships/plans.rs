@@ -23,9 +23,7 @@ impl Entry<'_> {
         &self,
         id: MembershipPlanId,
     ) -> Result<MembershipPlan, Refusal> {
-        keys::MEMBERSHIP_PLAN
-            .get(self.store, id)
-            .ok_or(Refusal::NotFound(Kind::MembershipPlan))
+        keys::MEMBERSHIP_PLAN.get(self.store, id).ok_or(Refusal::NotFound(Kind::MembershipPlan))
     }
 
     pub(super) fn save_plan(
@@ -55,10 +53,7 @@ impl Entry<'_> {
         };
         check_version(expected_version, old.version)?;
         let mut plan = change.applied_to(old.clone()).map_err(Refusal::Invalid)?;
-        if all
-            .iter()
-            .any(|it| it.id != plan.id && it.name == plan.name)
-        {
+        if all.iter().any(|it| it.id != plan.id && it.name == plan.name) {
             return Err(Refusal::PlanNameTaken);
         }
         if id.is_none() || plan != old {
@@ -73,11 +68,7 @@ impl Entry<'_> {
                 && format::has_allowances(self.stamp.format)
                 && self.keep_grant(&keys::FORMER_PLAN, plan.id, &before, &after);
             if is_in_use && has_new_charges {
-                self.resettle(
-                    Affected::Plan(Some(plan.id)),
-                    self.first_month_of_terms(),
-                    None,
-                );
+                self.resettle(Affected::Plan(Some(plan.id)), self.first_month_of_terms(), None);
             }
             if is_in_use && keys::WAIT.list(self.store, None, 1).pop().is_some() {
                 let (plan, after) = (plan.id, None);

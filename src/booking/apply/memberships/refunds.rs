@@ -62,9 +62,7 @@ impl Entry<'_> {
         refunds.dedup();
         // What the team got back covers overage first. A colleague may be waiting for the rest.
         for refund @ Refund { team, month, .. } in refunds {
-            let sum = keys::TEAM_MONTH
-                .get(self.store, (month, team))
-                .unwrap_or_default();
+            let sum = keys::TEAM_MONTH.get(self.store, (month, team)).unwrap_or_default();
             let has_overage = sum.keys().any(|(_, cover)| *cover != Cover::Included);
             if has_overage && !format::charges_by_date(self.stamp.format) {
                 self.resettle(Affected::Team(team), month, None);
@@ -80,12 +78,7 @@ impl Entry<'_> {
         let Refund { team, month, .. } = refund;
         let mut users = BTreeSet::from_iter(keys::MEMBER_OF_TEAM.all_of(self.store, team));
         users.extend(keys::FUTURE_MEMBER.all_of(self.store, team));
-        users.extend(
-            keys::FORMER_MEMBER
-                .all_of(self.store, team)
-                .iter()
-                .map(|it| it.user),
-        );
+        users.extend(keys::FORMER_MEMBER.all_of(self.store, team).iter().map(|it| it.user));
         users.retain(|it| Some(*it) > after);
         for user in users {
             if self.promotion.is_exhausted() {
@@ -94,26 +87,15 @@ impl Entry<'_> {
             after = Some(user);
             self.promotion.spend_checks(1, 0);
             let days = balance::charged_days(self.store, user, month);
-            if days
-                .iter()
-                .flat_map(|it| &it.charges)
-                .all(|it| it.cover == Cover::Included)
-            {
+            if days.iter().flat_map(|it| &it.charges).all(|it| it.cover == Cover::Included) {
                 continue;
             }
             self.promotion.spend_checks(CHECKS_PER_MONTH, 0);
             let change = refund.change.filter(|(changed, _)| *changed != user);
-            let before = change.map(|it| {
-                (
-                    it,
-                    settlement::days_to_save(self.store, user, month, self.stamp),
-                )
-            });
-            let has_changed = self
-                .settle_month((user, month), Cause::Refund, &[])
-                .changes()
-                .next()
-                .is_some();
+            let before = change
+                .map(|it| (it, settlement::days_to_save(self.store, user, month, self.stamp)));
+            let has_changed =
+                self.settle_month((user, month), Cause::Refund, &[]).changes().next().is_some();
             if let Some(((changed, index), days)) = before.filter(|_| has_changed) {
                 self.save_days(changed, month, index, &days);
             }

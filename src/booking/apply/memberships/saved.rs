@@ -36,9 +36,7 @@ impl Entry<'_> {
             return;
         }
         for month in Booked::from(booking).months() {
-            let is_settled = keys::SETTLED_MONTH
-                .get(self.store, (month, booking.user))
-                .is_some();
+            let is_settled = keys::SETTLED_MONTH.get(self.store, (month, booking.user)).is_some();
             let is_plain = || {
                 let mut charges = balance::charges(self.store, booking.user, month).into_keys();
                 charges.all(|(key, cover)| (key.source, cover) == (Source::Plan, Cover::Included))
@@ -55,24 +53,18 @@ impl Entry<'_> {
             return;
         }
         for month in Booked::from(booking).months() {
-            self.settle_undoing(
-                (booking.user, month),
-                Cause::Booked(self.stamp.index),
-                |it| it.action == Action::Cancellation(booking.id),
-            );
+            self.settle_undoing((booking.user, month), Cause::Booked(self.stamp.index), |it| {
+                it.action == Action::Cancellation(booking.id)
+            });
         }
     }
 
     fn changes(&self, user: UserId, month: Month) -> Vec<Change> {
-        keys::RECENT_CHANGES
-            .get(self.store, (user, month))
-            .unwrap_or_default()
+        keys::RECENT_CHANGES.get(self.store, (user, month)).unwrap_or_default()
     }
 
     pub(super) fn saved_by_this_entry(&self, user: UserId, month: Month) -> Option<Change> {
-        self.changes(user, month)
-            .pop()
-            .filter(|it| it.index == self.stamp.index)
+        self.changes(user, month).pop().filter(|it| it.index == self.stamp.index)
     }
 
     /// Saves a member's month before this entry changes it.
@@ -88,13 +80,7 @@ impl Entry<'_> {
         if changes.len() == MAX_CHANGES {
             keys::SAVED_DAY.delete_all_of(self.store, ((user, month), changes.remove(0).index));
         }
-        changes.push(Change {
-            month,
-            index,
-            at,
-            terms,
-            action,
-        });
+        changes.push(Change { month, index, at, terms, action });
         keys::RECENT_CHANGES.put(self.store, (user, month), &changes);
         self.save_days(user, month, index, &days);
         self.arm(Timer {
@@ -112,10 +98,7 @@ impl Entry<'_> {
         days: &[SavedDay],
     ) {
         for it in days {
-            let key = (
-                ((changed, month), index),
-                (it.user, (it.day.date, it.day.person)),
-            );
+            let key = (((changed, month), index), (it.user, (it.day.date, it.day.person)));
             if keys::SAVED_DAY.get(self.store, key).is_none() {
                 keys::SAVED_DAY.put(self.store, key, it);
             }
@@ -125,10 +108,7 @@ impl Entry<'_> {
     /// Settles a month after a change of its member's plan or team.
     pub(super) fn settle_new_terms(&mut self, (user, month): (UserId, Month)) {
         let terms = settlement::terms_by_history(self.store, user, month);
-        if self
-            .saved_by_this_entry(user, month)
-            .is_none_or(|it| it.terms != terms)
-        {
+        if self.saved_by_this_entry(user, month).is_none_or(|it| it.terms != terms) {
             self.settle_undoing((user, month), Cause::NewTerms, |it| {
                 it.action == Action::NewTerms && it.terms == terms
             });
@@ -146,9 +126,8 @@ impl Entry<'_> {
         let saved = undone.map_or_else(Vec::new, |it| {
             keys::SAVED_DAY.all_of(self.store, ((user, month), it.index))
         });
-        let (own, others): (Vec<_>, _) = saved
-            .chunk_by(|a, b| a.user == b.user)
-            .partition(|it| it[0].user == user);
+        let (own, others): (Vec<_>, _) =
+            saved.chunk_by(|a, b| a.user == b.user).partition(|it| it[0].user == user);
         // Colleagues give the team's time back first.
         for days in others {
             let before = settlement::days_to_save(self.store, days[0].user, month, self.stamp);
@@ -157,11 +136,7 @@ impl Entry<'_> {
             }
             self.settle_and_refund((days[0].user, month), Cause::Other, days);
         }
-        self.settle_and_refund(
-            (user, month),
-            cause,
-            own.first().copied().unwrap_or_default(),
-        );
+        self.settle_and_refund((user, month), cause, own.first().copied().unwrap_or_default());
     }
 
     pub(in crate::apply) fn expire_saved_charges(&mut self, user: UserId) {

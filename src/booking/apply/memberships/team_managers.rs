@@ -31,9 +31,8 @@ impl Entry<'_> {
         {
             return Err(full(MAX_TEAM_INVITATIONS));
         }
-        if let Some(old) = replaced.or(others
-            .first()
-            .filter(|_| others.len() >= MAX_TEAM_INVITATIONS))
+        if let Some(old) =
+            replaced.or(others.first().filter(|_| others.len() >= MAX_TEAM_INVITATIONS))
         {
             self.remove_team_invitation(old.id);
         }
@@ -44,18 +43,14 @@ impl Entry<'_> {
             invited_by: self.caller()?.id,
             expires_at: self.now().plus_ms(TEAM_INVITATION_TTL_MS),
         };
-        let mut ids = keys::TEAM_INVITATIONS_TO
-            .get(self.store, &invitation.email)
-            .unwrap_or_default();
+        let mut ids =
+            keys::TEAM_INVITATIONS_TO.get(self.store, &invitation.email).unwrap_or_default();
         ids.push(invitation.id);
         keys::TEAM_INVITATIONS_TO.put(self.store, &invitation.email, &ids);
         keys::TEAM_INVITATION.save(self.store, &invitation);
         keys::INVITATION_OF_TEAM.insert(self.store, (team, invitation.id));
         self.arm(expiry(&invitation));
-        self.note(Identity::TeamInvitationMade {
-            team,
-            invitation: invitation.id,
-        });
+        self.note(Identity::TeamInvitationMade { team, invitation: invitation.id });
         Ok(Outcome::TeamInvitation(invitation))
     }
 
@@ -102,18 +97,13 @@ impl Entry<'_> {
 
     pub(super) fn remove_from_team(&mut self, id: UserId) -> Result<Outcome, Refusal> {
         let team = managed_team(self.store, self.actor).ok_or(Refusal::Forbidden)?;
-        let user = keys::USER
-            .get(self.store, id)
-            .filter(|it| it.team() == Some(team));
+        let user = keys::USER.get(self.store, id).filter(|it| it.team() == Some(team));
         let mut user = user.ok_or(Refusal::NotFound(Kind::User))?;
         if user.team.0.is_some_and(|it| it.is_manager) {
             return Err(Refusal::Forbidden);
         }
         // Staff may have chosen the member's next team.
-        if self
-            .postponed()
-            .is_some_and(|(next, _)| user.team_in(next) != Some(team))
-        {
+        if self.postponed().is_some_and(|(next, _)| user.team_in(next) != Some(team)) {
             return Ok(Outcome::Done);
         }
         self.change_team(&mut user, None);
@@ -138,10 +128,8 @@ impl Entry<'_> {
 
     /// An invitation ends when its user joins or leaves the team in another way, so that it cannot undo a removal.
     pub(super) fn withdraw_team_invitations_to(&mut self, user: &User, teams: [Option<TeamId>; 2]) {
-        let invitations = user
-            .email
-            .as_ref()
-            .map(|it| crate::query::team_invitations_to(self.store, it));
+        let invitations =
+            user.email.as_ref().map(|it| crate::query::team_invitations_to(self.store, it));
         for invitation in invitations.unwrap_or_default() {
             if teams.contains(&Some(invitation.team)) {
                 self.remove_team_invitation(invitation.id);
@@ -152,10 +140,7 @@ impl Entry<'_> {
     /// Erases an address from the invitations of all teams.
     pub(in crate::apply) fn forget_team_invitations_to(&mut self, email: &Email) {
         if format::has_allowances(self.stamp.format) {
-            for id in keys::TEAM_INVITATIONS_TO
-                .get(self.store, email)
-                .unwrap_or_default()
-            {
+            for id in keys::TEAM_INVITATIONS_TO.get(self.store, email).unwrap_or_default() {
                 self.remove_team_invitation(id);
             }
         }
@@ -164,17 +149,13 @@ impl Entry<'_> {
     pub(in crate::apply) fn remove_team_invitation(&mut self, id: TeamInvitationId) {
         if let Some(invitation) = keys::TEAM_INVITATION.get(self.store, id) {
             self.forget_team_invitation(&invitation);
-            self.note(Identity::TeamInvitationRemoved {
-                team: invitation.team,
-                invitation: id,
-            });
+            self.note(Identity::TeamInvitationRemoved { team: invitation.team, invitation: id });
         }
     }
 
     fn forget_team_invitation(&mut self, invitation: &TeamInvitation) {
-        let mut ids = keys::TEAM_INVITATIONS_TO
-            .get(self.store, &invitation.email)
-            .unwrap_or_default();
+        let mut ids =
+            keys::TEAM_INVITATIONS_TO.get(self.store, &invitation.email).unwrap_or_default();
         ids.retain(|id| *id != invitation.id);
         keys::TEAM_INVITATIONS_TO.put_unless_default(self.store, &invitation.email, &ids);
         keys::TEAM_INVITATION.delete(self.store, invitation.id);

@@ -18,9 +18,7 @@ use std::collections::BTreeSet;
 
 impl Entry<'_> {
     pub(in crate::apply) fn team(&self, id: TeamId) -> Result<Team, Refusal> {
-        keys::TEAM
-            .get(self.store, id)
-            .ok_or(Refusal::NotFound(Kind::Team))
+        keys::TEAM.get(self.store, id).ok_or(Refusal::NotFound(Kind::Team))
     }
 
     /// The team with this name, which is created if there is none.
@@ -28,10 +26,7 @@ impl Entry<'_> {
         if let Some(id) = keys::TEAM_BY_NAME.get(self.store, &name) {
             return Ok(id);
         }
-        let change = TeamChange {
-            name: Some(name),
-            ..TeamChange::default()
-        };
+        let change = TeamChange { name: Some(name), ..TeamChange::default() };
         Ok(self.save_team(None, change, None)?.id)
     }
 
@@ -57,10 +52,7 @@ impl Entry<'_> {
         };
         check_version(expected_version, old.version)?;
         let mut team = change.applied_to(old.clone()).map_err(Refusal::Invalid)?;
-        if keys::TEAM_BY_NAME
-            .get(self.store, &team.name)
-            .is_some_and(|other| other != team.id)
-        {
+        if keys::TEAM_BY_NAME.get(self.store, &team.name).is_some_and(|other| other != team.id) {
             return Err(Refusal::TeamNameTaken);
         }
         if id.is_some() && team == old {
@@ -77,12 +69,8 @@ impl Entry<'_> {
             self.begin_team_period(team.id);
             return Ok(team);
         }
-        let has_new_charges = self.keep_grant(
-            &keys::FORMER_TEAM,
-            team.id,
-            &old.clone().into(),
-            &team.clone().into(),
-        );
+        let has_new_charges =
+            self.keep_grant(&keys::FORMER_TEAM, team.id, &old.clone().into(), &team.clone().into());
         if has_new_charges {
             self.resettle(Affected::Team(team.id), self.first_month_of_terms(), None);
         }
@@ -118,11 +106,7 @@ impl Entry<'_> {
     fn keep_zones(&mut self, old: &BTreeSet<ZoneId>, new: &BTreeSet<ZoneId>) {
         for zone in old.symmetric_difference(new) {
             let teams = keys::TEAMS_OF_ZONE.get(self.store, zone).unwrap_or(0);
-            let teams = if new.contains(zone) {
-                teams + 1
-            } else {
-                teams - 1
-            };
+            let teams = if new.contains(zone) { teams + 1 } else { teams - 1 };
             keys::TEAMS_OF_ZONE.put_unless_default(self.store, zone, &teams);
         }
     }
@@ -167,10 +151,7 @@ impl Entry<'_> {
                 keys::MEMBER_OF_TEAM.remove(self.store, (old.team, user.id));
                 self.count_team_members(old.team, |members| members - 1);
                 if is_by_date {
-                    let former = FormerMember {
-                        user: user.id,
-                        ended: Some((old, self.now())),
-                    };
+                    let former = FormerMember { user: user.id, ended: Some((old, self.now())) };
                     keys::FORMER_MEMBER.put(self.store, (old.team, user.id), &former);
                 }
             }
@@ -181,11 +162,7 @@ impl Entry<'_> {
         }
         user.team = Added(new);
         let is_manager = new.is_some_and(|it| it.is_manager);
-        self.note(Identity::TeamSet {
-            user: user.id,
-            team,
-            is_manager,
-        });
+        self.note(Identity::TeamSet { user: user.id, team, is_manager });
     }
 
     /// Keeps the list of the teams that a user has left in a month. Going back at once takes the entry off it.
@@ -198,23 +175,17 @@ impl Entry<'_> {
     ) {
         let now = self.now();
         let is_recent = |at| now.ms_since(at) <= UNDO_TERMS_WITHIN_MS;
-        let mut left = keys::LEFT_TEAMS
-            .get(self.store, (month, user))
-            .unwrap_or_default();
+        let mut left = keys::LEFT_TEAMS.get(self.store, (month, user)).unwrap_or_default();
         left.retain(|(team, at)| Some(*team) != new || !is_recent(*at));
-        left.extend(
-            old.filter(|it| !is_recent(it.joined_at))
-                .map(|it| (it.team, now)),
-        );
+        left.extend(old.filter(|it| !is_recent(it.joined_at)).map(|it| (it.team, now)));
         keys::LEFT_TEAMS.put_unless_default(self.store, (month, user), &left);
     }
 
     /// A new membership, or the one that has just ended by mistake.
     fn joining(&self, user: UserId, team: TeamId) -> TeamMembership {
         let is_by_date = format::charges_by_date(self.stamp.format);
-        let former = is_by_date
-            .then(|| keys::FORMER_MEMBER.get(self.store, (team, user))?.ended)
-            .flatten();
+        let former =
+            is_by_date.then(|| keys::FORMER_MEMBER.get(self.store, (team, user))?.ended).flatten();
         let resumed =
             former.filter(|(_, left_at)| self.now().ms_since(*left_at) <= UNDO_TERMS_WITHIN_MS);
         resumed.map_or(

@@ -32,23 +32,15 @@ impl Entry<'_> {
             return month;
         }
         let months = ClosedMonths::get(self.store);
-        month.max(
-            months
-                .closing
-                .map_or(months.first_open(), |it| it.until.next()),
-        )
+        month.max(months.closing.map_or(months.first_open(), |it| it.until.next()))
     }
 
     /// The latest date that has begun in any space, or else the date in UTC.
     pub(in crate::apply) fn today(&self) -> LocalDate {
         let day = self.now().day().number();
-        let proposed = self
-            .timing
-            .map(|it| it.today)
-            .filter(|it| it.days_since_epoch().abs_diff(day) <= 1);
-        proposed
-            .or(LocalDate::from_days(day))
-            .expect("the cluster's time is within the calendar")
+        let proposed =
+            self.timing.map(|it| it.today).filter(|it| it.days_since_epoch().abs_diff(day) <= 1);
+        proposed.or(LocalDate::from_days(day)).expect("the cluster's time is within the calendar")
     }
 
     /// Keeps the former terms of a plan or a team for the months to which its new ones do not apply. Returns whether a month has other
@@ -66,9 +58,7 @@ impl Entry<'_> {
             return !old.charges_like(new);
         }
         history.keep_last_month(self.store, id, month, old.clone());
-        let mut in_force = history
-            .get(self.store, (id, month))
-            .unwrap_or_else(|| old.clone());
+        let mut in_force = history.get(self.store, (id, month)).unwrap_or_else(|| old.clone());
         in_force.name = new.name.clone();
         let is_kept = self.postponed().is_some() || in_force.take_other_changes(old, new);
         if is_kept && in_force != *new {
@@ -118,10 +108,7 @@ impl Entry<'_> {
         user.plan = Added(plan);
         self.change_plan(old, |it| it.members -= 1);
         self.change_plan(plan, |it| it.members += 1);
-        self.note(Identity::PlanSet {
-            user: user.id,
-            plan,
-        });
+        self.note(Identity::PlanSet { user: user.id, plan });
         true
     }
 
@@ -131,9 +118,7 @@ impl Entry<'_> {
         change: fn(&mut MembershipPlan),
     ) {
         if let Some(id) = plan {
-            let mut plan = self
-                .membership_plan(id)
-                .expect("a plan with members is not deleted");
+            let mut plan = self.membership_plan(id).expect("a plan with members is not deleted");
             change(&mut plan);
             keys::MEMBERSHIP_PLAN.save(self.store, &plan);
         }
@@ -158,11 +143,7 @@ impl Entry<'_> {
         user: &mut User,
         change: &MembershipChange,
     ) {
-        self.set_team(
-            user,
-            change.team.unwrap_or(user.team()),
-            change.manages_team,
-        );
+        self.set_team(user, change.team.unwrap_or(user.team()), change.manages_team);
         self.change_next_terms(user, change);
     }
 

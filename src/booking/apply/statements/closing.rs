@@ -32,11 +32,7 @@ impl Entry<'_> {
         let mut months = ClosedMonths::get(self.store);
         if !months.has(month) && months.closing.is_none_or(|it| it.until < month) {
             let after = months.closing.and_then(|it| it.after);
-            months.closing = Some(Closing {
-                until: month,
-                actor: self.actor,
-                after,
-            });
+            months.closing = Some(Closing { until: month, actor: self.actor, after });
             keys::CLOSED_MONTHS.put(self.store, &months);
         }
         self.continue_closing();
@@ -94,9 +90,8 @@ impl Entry<'_> {
         }
         keys::CLOSED_PAYER.put(self.store, (month, payer), &found);
         if let Payer::Member(id) = payer
-            && let Some(user) = keys::USER
-                .get(self.store, id)
-                .filter(|it| it.status != UserStatus::Erased)
+            && let Some(user) =
+                keys::USER.get(self.store, id).filter(|it| it.status != UserStatus::Erased)
         {
             keys::INVOICE_NAME.put(self.store, (id, month), &(month, Contact::from(&user)));
         }

@@ -22,9 +22,7 @@ impl Entry<'_> {
             return;
         }
         let mut id = UNNAMED;
-        if let Some(person) = keys::booking_info::get(self.store, booking)
-            .guest
-            .map(|it| it.person)
+        if let Some(person) = keys::booking_info::get(self.store, booking).guest.map(|it| it.person)
         {
             let key = key_of(&person);
             id = keys::CUSTOMER_BY_NAME
@@ -38,11 +36,7 @@ impl Entry<'_> {
                     keys::CUSTOMER.put(
                         self.store,
                         id,
-                        &Customer {
-                            person,
-                            first_month: month,
-                            last_month: month,
-                        },
+                        &Customer { person, first_month: month, last_month: month },
                     );
                     keys::CUSTOMER_BY_NAME.put(self.store, key, &id);
                     id

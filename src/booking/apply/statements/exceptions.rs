@@ -85,21 +85,13 @@ impl Entry<'_> {
     }
 
     fn set_waiver(&mut self, booking: &mut Booking, waiver: Option<(u16, Notice)>) {
-        let what = waiver
-            .as_ref()
-            .map_or(Exception::WaiverRemoved, |_| Exception::Waived);
+        let what = waiver.as_ref().map_or(Exception::WaiverRemoved, |_| Exception::Waived);
         let (minutes, reason) = waiver.unzip();
         if reason.is_some() && !self.keeps_info(booking) {
             // The payer is erased already, so nothing else would erase a reason that names them.
-            let days = keys::SETTINGS
-                .get_or_default(self.store)
-                .guest_retention_days();
+            let days = keys::SETTINGS.get_or_default(self.store).guest_retention_days();
             let due = self.now().plus_ms(u64::from(days) * DAY_MS);
-            self.arm(Timer {
-                due,
-                kind: TimerKind::WaiverReasonExpires,
-                id: booking.id.number(),
-            });
+            self.arm(Timer { due, kind: TimerKind::WaiverReasonExpires, id: booking.id.number() });
         }
         let mut info = keys::booking_info::get(self.store, booking);
         (info.waiver_reason, booking.info) = (reason, Added(Some(())));
@@ -112,20 +104,11 @@ impl Entry<'_> {
         if let Some(approved) = booking.as_approved() {
             self.mark_unsettled(&approved, Cause::Other);
         }
-        self.record(
-            booking.space,
-            EventKind::Exception {
-                booking: booking.id,
-                what,
-            },
-        );
+        self.record(booking.space, EventKind::Exception { booking: booking.id, what });
     }
 
     pub(in crate::apply) fn expire_waiver_reason(&mut self, id: BookingId) {
-        if let Some(booking) = keys::BOOKING
-            .get(self.store, id)
-            .filter(|it| !self.keeps_info(it))
-        {
+        if let Some(booking) = keys::BOOKING.get(self.store, id).filter(|it| !self.keeps_info(it)) {
             self.erase_booking_info(&booking);
         }
     }
@@ -143,10 +126,7 @@ impl Entry<'_> {
             Actor::Member(id) => Some(id),
             _ => None,
         };
-        let Some(user) = user
-            .or(caller)
-            .and_then(|it| keys::USER.get(self.store, it))
-        else {
+        let Some(user) = user.or(caller).and_then(|it| keys::USER.get(self.store, it)) else {
             return Ok(());
         };
         let terms = Terms::of(self.store, &user, month);
@@ -157,10 +137,7 @@ impl Entry<'_> {
             return Err(Invalid::VisitBeforeAccount);
         }
         // The sums do not say which dates and no-shows are paid for.
-        if keys::ANONYMOUS_SUMS
-            .get(self.store, (month, user.id))
-            .is_some()
-        {
+        if keys::ANONYMOUS_SUMS.get(self.store, (month, user.id)).is_some() {
             return Err(Invalid::AnonymousMonth);
         }
         Ok(())
@@ -174,14 +151,10 @@ impl Entry<'_> {
         placement: &Placement,
         info: Option<NewInfo>,
     ) -> Result<Booking, Refusal> {
-        let space = keys::DESK
-            .get(self.store, desk)
-            .ok_or(Refusal::NotFound(Kind::Desk))?
-            .space;
+        let space = keys::DESK.get(self.store, desk).ok_or(Refusal::NotFound(Kind::Desk))?.space;
         self.require_staff_of(space)?;
         if is_visit {
-            self.check_visit(for_user, placement)
-                .map_err(Refusal::Invalid)?;
+            self.check_visit(for_user, placement).map_err(Refusal::Invalid)?;
         }
         // Nobody is invited to a meeting that has happened.
         if is_visit && info.as_ref().is_some_and(|it| it.attendees.0.is_some()) {
@@ -197,13 +170,7 @@ impl Entry<'_> {
             booking = self.mark_checked_in(booking);
         }
         if is_visit || balance::has_overage(self.store, &booking) {
-            self.record(
-                space,
-                EventKind::Exception {
-                    booking: booking.id,
-                    what,
-                },
-            );
+            self.record(space, EventKind::Exception { booking: booking.id, what });
         }
         Ok(booking)
     }

@@ -31,13 +31,7 @@ impl Entry<'_> {
             StatementCommand::RemoveWaiver { booking } => {
                 self.remove_waiver(booking).map(Outcome::Booking)
             }
-            StatementCommand::Book {
-                is_visit,
-                for_user,
-                desk,
-                placement,
-                info,
-            } => self
+            StatementCommand::Book { is_visit, for_user, desk, placement, info } => self
                 .book_as_exception(is_visit, for_user, desk, &placement, info)
                 .map(Outcome::Booking),
             StatementCommand::RecordSales { after, passes } => {

@@ -29,10 +29,7 @@ impl Entry<'_> {
         let has_line = |month: &Month| {
             payer_month(self.view(), payer, *month).is_some_and(|it| it.invoiced().next().is_some())
         };
-        months
-            .take_while(|it| are_kept(self.view(), *it))
-            .filter(has_line)
-            .collect()
+        months.take_while(|it| are_kept(self.view(), *it)).filter(has_line).collect()
     }
 
     /// Call this once an account is erased and its upcoming bookings are cancelled.
@@ -53,10 +50,7 @@ impl Entry<'_> {
     /// Gives an erased account's name, if one is still kept, to the month of a correction: the first open one, or the next while that
     /// is being closed. The daily timer takes it from the one without a line.
     pub(super) fn keep_name_for_correction(&mut self, user: UserId, first_open: Month) {
-        if keys::USER
-            .get(self.store, user)
-            .is_none_or(|it| it.status != UserStatus::Erased)
-        {
+        if keys::USER.get(self.store, user).is_none_or(|it| it.status != UserStatus::Erased) {
             return;
         }
         if let Some((_, contact)) = keys::INVOICE_NAME.all_of(self.store, user).pop() {
@@ -68,9 +62,9 @@ impl Entry<'_> {
 
     pub(in crate::apply) fn expire_names(&mut self, user: UserId) {
         let names = keys::INVOICE_NAME.all_of(self.store, user);
-        let due = names.last().map_or_else(Vec::new, |(last, _)| {
-            self.months_to_invoice(Payer::Member(user), *last)
-        });
+        let due = names
+            .last()
+            .map_or_else(Vec::new, |(last, _)| self.months_to_invoice(Payer::Member(user), *last));
         for (month, _) in names.iter().filter(|(it, _)| !due.contains(it)) {
             keys::INVOICE_NAME.delete(self.store, (user, *month));
         }
@@ -91,16 +85,12 @@ impl Entry<'_> {
     }
 
     pub(in crate::apply) fn expire_customer(&mut self, id: CustomerId) {
-        let Some(customer) = keys::CUSTOMER
-            .get(self.store, id)
-            .filter(|_| !is_named(self.store, id))
+        let Some(customer) =
+            keys::CUSTOMER.get(self.store, id).filter(|_| !is_named(self.store, id))
         else {
             return;
         };
-        if self
-            .months_to_invoice(Payer::Customer(id), customer.last_month)
-            .is_empty()
-        {
+        if self.months_to_invoice(Payer::Customer(id), customer.last_month).is_empty() {
             keys::CUSTOMER.delete(self.store, id);
             // The same person may be a newer customer by now.
             let key = key_of(&customer.person);

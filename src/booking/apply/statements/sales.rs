@@ -30,11 +30,7 @@ impl Entry<'_> {
 
     /// Records the sale of a pass, unless it is recorded. Without a plausible local date, the one in UTC counts.
     pub(in crate::apply) fn record_pass(&mut self, pass: &Pass, date: Option<LocalDate>) {
-        if !self.stores_sales()
-            || keys::SOLD_PASS
-                .get(self.store, (pass.user, pass.id))
-                .is_some()
-        {
+        if !self.stores_sales() || keys::SOLD_PASS.get(self.store, (pass.user, pass.id)).is_some() {
             return;
         }
         let day = pass.created_at.day().number();
@@ -45,10 +41,7 @@ impl Entry<'_> {
         keys::SOLD_PASS.put(
             self.store,
             (pass.user, pass.id),
-            &SoldPass {
-                pass: pass.clone(),
-                date,
-            },
+            &SoldPass { pass: pass.clone(), date },
         );
         keys::PASS_OF_MONTH.insert(self.store, ((Month::of(date), pass.user), pass.id));
         self.mark_changed(Payer::Member(pass.user), Month::of(date));
@@ -78,19 +71,13 @@ impl Entry<'_> {
         let Some(date) = today.or(from.dates().next()) else {
             return;
         };
-        let mut dates = keys::PLAN_DATES
-            .get(self.store, (from, user.id))
-            .unwrap_or_default();
+        let mut dates = keys::PLAN_DATES.get(self.store, (from, user.id)).unwrap_or_default();
         match dates.changes.last() {
             Some(last) if last.before == new && self.can_take_back(Some(last.date), last.at) => {
                 dates.changes.pop();
             }
             Some(last) if last.date >= date => {}
-            _ => dates.changes.push(PlanChanged {
-                date,
-                at: self.now(),
-                before: user.plan.0,
-            }),
+            _ => dates.changes.push(PlanChanged { date, at: self.now(), before: user.plan.0 }),
         }
         keys::PLAN_DATES.put_unless_default(self.store, (from, user.id), &dates);
     }
@@ -106,10 +93,7 @@ impl Entry<'_> {
     }
 
     pub(super) fn last_assignment(&self, user: UserId, desk: &Desk) -> Option<AssignedDesk> {
-        keys::ASSIGNED_DESK
-            .all_of(self.store, user)
-            .into_iter()
-            .rfind(|it| it.desk == desk.id)
+        keys::ASSIGNED_DESK.all_of(self.store, user).into_iter().rfind(|it| it.desk == desk.id)
     }
 
     pub(super) fn save_assigned_desk(
@@ -120,14 +104,7 @@ impl Entry<'_> {
         period: Period,
     ) {
         let (label, kind, changed_at) = (desk.label.clone(), desk.kind(), self.now());
-        let record = AssignedDesk {
-            desk: desk.id,
-            recorded_on,
-            label,
-            kind,
-            period,
-            changed_at,
-        };
+        let record = AssignedDesk { desk: desk.id, recorded_on, label, kind, period, changed_at };
         keys::ASSIGNED_DESK.put(self.store, (user, (desk.id, recorded_on)), &record);
     }
 
@@ -137,13 +114,9 @@ impl Entry<'_> {
         }
         let (recorded_on, period) = match self.last_assignment(user, desk) {
             Some(it) if it.period.until.is_none() => return,
-            Some(it) if self.can_take_back(it.period.until, it.changed_at) => (
-                it.recorded_on,
-                Period {
-                    until: None,
-                    ..it.period
-                },
-            ),
+            Some(it) if self.can_take_back(it.period.until, it.changed_at) => {
+                (it.recorded_on, Period { until: None, ..it.period })
+            }
             _ => (self.today(), Period::starting(self.today())),
         };
         self.save_assigned_desk(user, desk, recorded_on, period);
@@ -156,9 +129,7 @@ impl Entry<'_> {
         desk: &Desk,
         is_by_staff: bool,
     ) {
-        let Some(it) = self
-            .last_assignment(user, desk)
-            .filter(|it| it.period.until.is_none())
+        let Some(it) = self.last_assignment(user, desk).filter(|it| it.period.until.is_none())
         else {
             return;
         };
@@ -196,11 +167,7 @@ impl Entry<'_> {
             let old = keys::TEAM_PERIOD.get(self.store, team).flatten();
             let period = Period {
                 until: Some(today),
-                ..old.unwrap_or(Period {
-                    first,
-                    from: None,
-                    until: None,
-                })
+                ..old.unwrap_or(Period { first, from: None, until: None })
             };
             keys::TEAM_PERIOD.put(
                 self.store,

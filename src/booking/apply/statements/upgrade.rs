@@ -33,13 +33,9 @@ impl Entry<'_> {
             let booked = Booked::from(booking);
             for month in booked.months() {
                 let key = (month, UserId::NOBODY);
-                let mut sums = keys::ANONYMOUS_SUMS
-                    .get(self.store, key)
-                    .unwrap_or_default();
-                sums.used.absorb(&Used::of(
-                    &parts(vec![booked], month, self.stamp.format),
-                    self.now(),
-                ));
+                let mut sums = keys::ANONYMOUS_SUMS.get(self.store, key).unwrap_or_default();
+                sums.used
+                    .absorb(&Used::of(&parts(vec![booked], month, self.stamp.format), self.now()));
                 keys::ANONYMOUS_SUMS.put(self.store, key, &sums);
             }
         }
@@ -57,10 +53,7 @@ impl Entry<'_> {
             for pass in sales::unrecorded_passes(self.store, user.id) {
                 self.record_pass(
                     &pass,
-                    dates
-                        .iter()
-                        .find(|(id, _)| *id == pass.id)
-                        .map(|(_, date)| *date),
+                    dates.iter().find(|(id, _)| *id == pass.id).map(|(_, date)| *date),
                 );
             }
             // Earlier months keep their lines, so an assignment counts from this one.
@@ -68,11 +61,7 @@ impl Entry<'_> {
                 if self.last_assignment(user.id, &desk).is_none()
                     && !sales::is_archived(self.store, &desk)
                 {
-                    let period = Period {
-                        first: self.month(),
-                        from: None,
-                        until: None,
-                    };
+                    let period = Period { first: self.month(), from: None, until: None };
                     self.save_assigned_desk(user.id, &desk, self.today(), period);
                 }
             }
@@ -93,16 +82,9 @@ impl Entry<'_> {
         let months = std::iter::successors(Some(user.first_month()), |it| Some(it.next()));
         for month in months.take_while(|it| *it <= current) {
             let former = keys::FORMER_MEMBERSHIP.first_from(self.store, user.id, month);
-            spans.extend(
-                former
-                    .map_or(user.team(), |(_, team)| team)
-                    .map(|team| (team, month)),
-            );
+            spans.extend(former.map_or(user.team(), |(_, team)| team).map(|team| (team, month)));
             // A team that was left within the month is named only by its charges.
-            if keys::SETTLED_MONTH
-                .get(self.store, (month, user.id))
-                .is_some()
-            {
+            if keys::SETTLED_MONTH.get(self.store, (month, user.id)).is_some() {
                 for (key, _) in balance::charges(self.store, user.id, month).into_keys() {
                     if let Source::Team(team) = key.source {
                         spans.push((team, month));
@@ -123,17 +105,12 @@ impl Entry<'_> {
             let ((team, first), (_, last)) = (of_team[0], of_team[of_team.len() - 1]);
             self.extend_team_period(team, first, last);
             if user.team() != Some(team)
-                && keys::FORMER_MEMBER
-                    .get(self.store, (team, user.id))
-                    .is_none()
+                && keys::FORMER_MEMBER.get(self.store, (team, user.id)).is_none()
             {
                 keys::FORMER_MEMBER.put(
                     self.store,
                     (team, user.id),
-                    &FormerMember {
-                        user: user.id,
-                        ended: None,
-                    },
+                    &FormerMember { user: user.id, ended: None },
                 );
             }
         }
@@ -141,22 +118,13 @@ impl Entry<'_> {
 
     /// Notes that a team from before format 9 existed in these months. If it is deleted, it counts until the last one's end.
     fn extend_team_period(&mut self, team: TeamId, first: Month, last: Month) {
-        let until = keys::TEAM
-            .get(self.store, team)
-            .is_none()
-            .then(|| last.dates().last())
-            .flatten();
+        let until =
+            keys::TEAM.get(self.store, team).is_none().then(|| last.dates().last()).flatten();
         let period = match keys::TEAM_PERIOD.get(self.store, team) {
-            None => Period {
-                first,
-                from: None,
-                until,
-            },
-            Some(Some(old)) if old.from.is_none() => Period {
-                first: first.min(old.first),
-                until: until.max(old.until),
-                ..old
-            },
+            None => Period { first, from: None, until },
+            Some(Some(old)) if old.from.is_none() => {
+                Period { first: first.min(old.first), until: until.max(old.until), ..old }
+            }
             Some(_) => return,
         };
         keys::TEAM_PERIOD.put(self.store, team, &Some(period));

@@ -61,11 +61,8 @@ fn was_promoted_late(store: &dyn Store, booking: &Booking) -> bool {
     let recorded = |kind: &dyn Fn(&EventKind) -> bool| {
         query::events_of_entry(store, index_of(booking.id.number())).any(|it| kind(&it.kind))
     };
-    let as_it_is = EventKind::Booked {
-        booking: booking.id,
-        desk: booking.desk,
-        interval: booking.interval,
-    };
+    let as_it_is =
+        EventKind::Booked { booking: booking.id, desk: booking.desk, interval: booking.interval };
     booking.interval.starts().ms_since(booking.created_at) < notice_ms + HOLD_MS
         && recorded(
             &|kind| matches!(kind, EventKind::Promoted { booking: id, .. } if *id == booking.id),
@@ -93,8 +90,7 @@ impl<'a> Case<'a> {
         };
         let new = self.interval();
         let keeps = |limit: fn(&Rules) -> Option<u32>| {
-            self.limits_before(old)
-                .is_some_and(|before| limit(&before) == limit(&self.rules))
+            self.limits_before(old).is_some_and(|before| limit(&before) == limit(&self.rules))
         };
         match rule {
             Rule::SpaceOpen

@@ -40,9 +40,7 @@ impl Hosting {
             if is_kept_from(store, host, desk) {
                 return Err(Refusal::TeamsOnly);
             }
-            let space = keys::SPACE
-                .get(store, desk.space)
-                .expect("a desk's space exists");
+            let space = keys::SPACE.get(store, desk.space).expect("a desk's space exists");
             let rules = keys::zone_rules::limits_of_desk(store, &space, desk);
             let max = rules.guests_per_member.0.filter(|max| *max > 0);
             let here = open.iter().filter(|stay| stay.space == desk.space);
@@ -63,12 +61,8 @@ pub(crate) fn check_capacity<'a>(
     if people.is_empty() {
         return Ok(());
     }
-    let desk = keys::DESK
-        .get(store, desk)
-        .ok_or(Refusal::NotFound(Kind::Desk))?;
-    let organiser = keys::USER
-        .get(store, organiser)
-        .filter(|_| format::counts_recipients(format));
+    let desk = keys::DESK.get(store, desk).ok_or(Refusal::NotFound(Kind::Desk))?;
+    let organiser = keys::USER.get(store, organiser).filter(|_| format::counts_recipients(format));
     let own = organiser.and_then(|it| it.email);
     let others = people.iter().filter(|it| own.is_none() || it.email != own);
     match desk.capacity.0 {
@@ -87,10 +81,5 @@ pub(crate) fn check_room_for(
     booking: &Booking,
 ) -> Result<(), Refusal> {
     let invited = crate::query::invited(view.store, booking);
-    check_capacity(
-        view,
-        desk,
-        booking.user,
-        invited.iter().map(|it| &it.person),
-    )
+    check_capacity(view, desk, booking.user, invited.iter().map(|it| &it.person))
 }

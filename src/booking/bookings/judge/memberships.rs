@@ -77,12 +77,9 @@ impl Case<'_> {
     /// The months that the candidate can touch, with the user's plans then. A guest is held to none.
     fn plans(&self) -> impl Iterator<Item = (Month, &MembershipPlan)> {
         let month = self.candidate.placement.month();
-        let own = self
-            .membership()
-            .filter(|_| self.candidate.user != UserId::NOBODY);
-        let plans = own
-            .into_iter()
-            .flat_map(move |it| [month, month.next()].into_iter().zip(&it.plans));
+        let own = self.membership().filter(|_| self.candidate.user != UserId::NOBODY);
+        let plans =
+            own.into_iter().flat_map(move |it| [month, month.next()].into_iter().zip(&it.plans));
         plans.filter_map(|(month, plan)| Some((month, plan.as_ref()?)))
     }
 
@@ -112,9 +109,7 @@ impl Case<'_> {
             let old = self.candidate.moving.map(|moving| moving.booking);
             let old_ms = old.map_or(0, |old| ms(old.interval, old.local));
             // After a change of desks, the slots that have passed remain as a booking of their own.
-            let used_ms = old
-                .zip(self.used())
-                .map_or(0, |(old, used)| ms(used, old.local));
+            let used_ms = old.zip(self.used()).map_or(0, |(old, used)| ms(used, old.local));
             let added_ms = (used_ms + ms(self.interval(), local)).saturating_sub(old_ms);
             added_ms == 0
                 || booked_ms(self.store, self.candidate.user, month) + added_ms
@@ -130,15 +125,10 @@ impl Case<'_> {
 
     /// The bookings that the candidate becomes: itself, and the part of a running booking that stays at its old desk.
     pub(crate) fn as_booked(&self) -> impl Iterator<Item = Booked> + use<> {
-        let old = self
-            .candidate
-            .moving
-            .map(|moving| Booked::from(moving.booking));
+        let old = self.candidate.moving.map(|moving| Booked::from(moving.booking));
         let new = Booked {
             id: old.map_or(PROPOSED, |old| old.id),
-            kind: old
-                .filter(|_| self.only_shrinks())
-                .map_or(self.desk.kind(), |old| old.kind),
+            kind: old.filter(|_| self.only_shrinks()).map_or(self.desk.kind(), |old| old.kind),
             interval: self.interval(),
             local: self.candidate.placement.local,
             is_guest: self.candidate.user == UserId::NOBODY,
@@ -148,11 +138,8 @@ impl Case<'_> {
                 .unwrap_or(0),
             released_index: None,
         };
-        let used = old.zip(self.used()).map(|(old, interval)| Booked {
-            id: PROPOSED,
-            interval,
-            ..old
-        });
+        let used =
+            old.zip(self.used()).map(|(old, interval)| Booked { id: PROPOSED, interval, ..old });
         std::iter::once(new).chain(used)
     }
 
@@ -170,9 +157,7 @@ impl Case<'_> {
         };
         let new = self.as_booked().next()?;
         let (own, is_held) = charged_while_waiting(new, approved);
-        Some(Vec::from_iter(
-            own.into_iter().chain(is_held.then_some(approved)),
-        ))
+        Some(Vec::from_iter(own.into_iter().chain(is_held.then_some(approved))))
     }
 
     /// A candidate is refused if it adds to the overage that no allowance permits, while it waits or afterwards.
@@ -190,16 +175,9 @@ impl Case<'_> {
 
     fn fits_allowances(&self, user: UserId, added: &[Booked]) -> Verdict {
         let replaced = self.candidate.moving.map(|it| Booked::from(it.booking));
-        let proposal = Proposal {
-            user,
-            replaced,
-            added,
-            now: self.now,
-            format: self.format,
-        };
+        let proposal = Proposal { user, replaced, added, now: self.now, format: self.format };
         for (month, settled) in proposal.settle(&mut ScratchStore::over(self.store)) {
-            self.is_charged
-                .set(self.is_charged.get() || !settled.after.is_empty());
+            self.is_charged.set(self.is_charged.get() || !settled.after.is_empty());
             let mut changes = settled.changes();
             if let Some((key, ..)) =
                 changes.find(|(_, cover, more)| *cover == Cover::Excess && *more > 0)
@@ -223,8 +201,6 @@ impl Case<'_> {
         let user = Some(self.host().unwrap_or(self.candidate.user));
         let mut added = self.added_time();
         let is_reserved = added.any(|part| self.desk.is_reserved_from(self.now, user, part));
-        kept(!is_reserved || self.only_shrinks(), || {
-            Refusal::DeskAssigned
-        })
+        kept(!is_reserved || self.only_shrinks(), || Refusal::DeskAssigned)
     }
 }

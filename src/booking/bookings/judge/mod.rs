@@ -184,13 +184,8 @@ impl Rule {
         Rule::UserFree,
     ];
     /// The rules that a waitlist entry waits for: the desk itself is available.
-    pub(crate) const WAITED_FOR: &'static [Rule] = &[
-        Rule::DeskActive,
-        Rule::NotBlocked,
-        Rule::NotAssigned,
-        Rule::DeskFree,
-        Rule::Buffer,
-    ];
+    pub(crate) const WAITED_FOR: &'static [Rule] =
+        &[Rule::DeskActive, Rule::NotBlocked, Rule::NotAssigned, Rule::DeskFree, Rule::Buffer];
     /// The rules about the user.
     pub(crate) const OF_PEOPLE: &'static [Rule] = &[
         Rule::InPlan,
@@ -200,12 +195,8 @@ impl Rule {
         Rule::UserFree,
     ];
     /// The rules about the user's other bookings.
-    pub(crate) const OF_OTHER_BOOKINGS: &'static [Rule] = &[
-        Rule::OpenBookings,
-        Rule::HoursPerWeek,
-        Rule::HoursPerMonth,
-        Rule::UserFree,
-    ];
+    pub(crate) const OF_OTHER_BOOKINGS: &'static [Rule] =
+        &[Rule::OpenBookings, Rule::HoursPerWeek, Rule::HoursPerMonth, Rule::UserFree];
     /// The rules about the booking that moves, not about its target.
     pub const OF_MOVES: &'static [Rule] =
         &[Rule::NotCancelled, Rule::NotBegun, Rule::CancelDeadline];
@@ -372,9 +363,7 @@ pub fn cancel_notice_minutes(store: &dyn Store, booking: &Booking) -> u32 {
     if is_open || booking.unavailable.0.is_some() {
         return 0;
     }
-    let desk = keys::DESK
-        .get(store, booking.desk)
-        .expect("a booked desk is never deleted");
+    let desk = keys::DESK.get(store, booking.desk).expect("a booked desk is never deleted");
     let space =
         keys::space::get_shared(store, booking.space).expect("a booked space is never deleted");
     keys::zone_rules::limits_of_desk(store, &space, &desk).cancel_notice_minutes
@@ -392,12 +381,7 @@ impl<'a> Case<'a> {
         desk: &'a Desk,
         context: &'a ZoneContext,
     ) -> Self {
-        Self::new(
-            view,
-            candidate,
-            Borrowed::Shared(desk),
-            Borrowed::Shared(context),
-        )
+        Self::new(view, candidate, Borrowed::Shared(desk), Borrowed::Shared(context))
     }
 
     fn new(
@@ -436,13 +420,7 @@ impl<'a> Case<'a> {
         if let Some(refusal) = self.broken(rules) {
             return Err(refusal);
         }
-        let Candidate {
-            user,
-            host,
-            policy,
-            placement,
-            ..
-        } = self.candidate;
+        let Candidate { user, host, policy, placement, .. } = self.candidate;
         Ok(Admitted {
             user: host.unwrap_or(user),
             is_guest: host.is_some(),
@@ -481,13 +459,11 @@ impl<'a> Case<'a> {
             Rule::NotCancelled | Rule::NotBegun | Rule::CancelDeadline => self.leaving(rule),
             Rule::SpaceOpen => {
                 let space = &self.context.space;
-                kept(space.details.open && !space.is_archived(), || {
-                    Refusal::SpaceClosed
-                })
+                kept(space.details.open && !space.is_archived(), || Refusal::SpaceClosed)
             }
-            Rule::DeskActive => kept(self.desk.active && !self.desk.is_archived(), || {
-                Refusal::DeskInactive
-            }),
+            Rule::DeskActive => {
+                kept(self.desk.active && !self.desk.is_archived(), || Refusal::DeskInactive)
+            }
             Rule::Schedule => self.schedule(),
             Rule::Grid | Rule::OpeningHours | Rule::Closures => self.grid(rule),
             Rule::NotStarted if self.interval().starts() > self.now => Verdict::Satisfied,
@@ -500,9 +476,9 @@ impl<'a> Case<'a> {
             },
             Rule::NotStarted => Verdict::Broken(Refusal::InThePast),
             Rule::MinimumNotice => self.minimum_notice(),
-            Rule::DaysAhead => kept(self.now >= self.candidate.placement.bookable_from, || {
-                Refusal::TooFarAhead
-            }),
+            Rule::DaysAhead => {
+                kept(self.now >= self.candidate.placement.bookable_from, || Refusal::TooFarAhead)
+            }
             Rule::LongestBooking => self.longest(),
             Rule::ShortestBooking => self.shortest(),
             Rule::OpenBookings | Rule::HoursPerWeek | Rule::UserFree
@@ -531,9 +507,7 @@ impl<'a> Case<'a> {
 
     /// Whether another booking than the one that moves.
     fn is_other(&self, booking: BookingId) -> bool {
-        self.candidate
-            .moving
-            .is_none_or(|moving| moving.booking.id != booking)
+        self.candidate.moving.is_none_or(|moving| moving.booking.id != booking)
     }
 
     /// Whether the booking that moves is to go where it is: that changes nothing and is always allowed.
@@ -544,11 +518,7 @@ impl<'a> Case<'a> {
     }
 
     fn leaving(&self, rule: Rule) -> Verdict {
-        let Some(Moving {
-            booking,
-            at_any_time,
-        }) = self.candidate.moving
-        else {
+        let Some(Moving { booking, at_any_time }) = self.candidate.moving else {
             return Verdict::Satisfied;
         };
         if self.running().is_some() {
@@ -577,10 +547,9 @@ impl<'a> Case<'a> {
     fn schedule(&self) -> Verdict {
         let (placement, space) = (self.candidate.placement, &self.context.space);
         let current = space.schedule_revision;
-        kept(
-            placement.space == space.id && placement.schedule_revision == current,
-            || Refusal::StaleSchedule { current },
-        )
+        kept(placement.space == space.id && placement.schedule_revision == current, || {
+            Refusal::StaleSchedule { current }
+        })
     }
 
     /// How many slots the interval covers, if it lies on the grid.
@@ -631,9 +600,7 @@ impl<'a> Case<'a> {
             return Verdict::Broken(Refusal::TooLong);
         }
         let longest = self.rules.longest_slots.unwrap_or(u16::MAX);
-        self.slots().map_or(Verdict::Open, |slots| {
-            kept(slots <= longest, || Refusal::TooLong)
-        })
+        self.slots().map_or(Verdict::Open, |slots| kept(slots <= longest, || Refusal::TooLong))
     }
 
     fn shortest(&self) -> Verdict {
@@ -641,9 +608,7 @@ impl<'a> Case<'a> {
         let Some(min) = self.rules.shortest_slots.filter(|_| self.used().is_none()) else {
             return Verdict::Satisfied;
         };
-        self.slots().map_or(Verdict::Open, |slots| {
-            kept(slots >= min, || Refusal::TooShort { min })
-        })
+        self.slots().map_or(Verdict::Open, |slots| kept(slots >= min, || Refusal::TooShort { min }))
     }
 
     fn not_blocked(&self) -> Verdict {
@@ -665,13 +630,9 @@ impl<'a> Case<'a> {
         let interval = self.interval();
         for day in self.days_touched() {
             let sheet = keys::desk_sheet::get(self.store, self.desk.space, day, self.desk.id);
-            let in_the_way = sheet
-                .overlapping(interval)
-                .find(|taken| self.is_other(taken.booking));
+            let in_the_way = sheet.overlapping(interval).find(|taken| self.is_other(taken.booking));
             if let Some(taken) = in_the_way {
-                return Verdict::Broken(Refusal::SlotTaken {
-                    taken: taken.interval,
-                });
+                return Verdict::Broken(Refusal::SlotTaken { taken: taken.interval });
             }
         }
         Verdict::Satisfied
@@ -686,9 +647,7 @@ impl<'a> Case<'a> {
         let around = interval.widened(u64::from(minutes) * MINUTE_MS);
         for day in around.days().take(MAX_DAYS_TOUCHED + 2) {
             let sheet = keys::desk_sheet::get(self.store, self.desk.space, day, self.desk.id);
-            let near = sheet
-                .overlapping(around)
-                .filter(|taken| !taken.interval.overlaps(interval));
+            let near = sheet.overlapping(around).filter(|taken| !taken.interval.overlaps(interval));
             for taken in near.filter(|taken| self.is_other(taken.booking)) {
                 if !self.is_the_users(&taken) && self.comes_closer_to(taken.interval) {
                     let taken = taken.interval;
@@ -710,13 +669,9 @@ impl<'a> Case<'a> {
         for day in self.days_touched() {
             let sheet =
                 keys::user_sheet::get(self.store, self.candidate.user, self.desk.kind(), day);
-            let in_the_way = sheet
-                .overlapping(interval)
-                .find(|stay| self.is_other(stay.booking));
+            let in_the_way = sheet.overlapping(interval).find(|stay| self.is_other(stay.booking));
             if let Some(stay) = in_the_way {
-                return Verdict::Broken(Refusal::UserAlreadyBooked {
-                    booking: stay.booking,
-                });
+                return Verdict::Broken(Refusal::UserAlreadyBooked { booking: stay.booking });
             }
         }
         Verdict::Satisfied
@@ -729,9 +684,5 @@ impl<'a> Case<'a> {
 }
 
 fn kept(holds: bool, otherwise: impl FnOnce() -> Refusal) -> Verdict {
-    if holds {
-        Verdict::Satisfied
-    } else {
-        Verdict::Broken(otherwise())
-    }
+    if holds { Verdict::Satisfied } else { Verdict::Broken(otherwise()) }
 }

@@ -36,24 +36,16 @@ impl Case<'_> {
             keys::zone_rules::get(self.store, self.context.space.id, *zone)
                 .is_some_and(|own| sets(&own))
         };
-        let own = if sets(&self.context.zone) {
-            self.desk.zone
-        } else {
-            None
-        };
+        let own = if sets(&self.context.zone) { self.desk.zone } else { None };
         if own.is_some() {
             zones.retain(|zone| Some(*zone) == own);
         } else {
             zones.retain(|zone| Some(*zone) != self.desk.zone && has_own(zone));
         }
-        let (space, moving) = (
-            self.context.space.id,
-            self.candidate.moving.map(|moving| moving.booking.id),
-        );
-        let is_listed = move |stay: &Stay| {
-            stay.zone
-                .is_some_and(|zone| zones.binary_search(&zone).is_ok())
-        };
+        let (space, moving) =
+            (self.context.space.id, self.candidate.moving.map(|moving| moving.booking.id));
+        let is_listed =
+            move |stay: &Stay| stay.zone.is_some_and(|zone| zones.binary_search(&zone).is_ok());
         stays.iter().filter(move |stay| {
             stay.space == space && Some(stay.booking) != moving && is_listed(stay) == own.is_some()
         })
@@ -86,10 +78,9 @@ impl Case<'_> {
         let mut open = Vec::from_iter(open.map(|stay| stay.booking));
         open.sort_unstable();
         open.dedup();
-        kept(
-            open.len() < usize::from(max) || self.counted_before(sets).is_some(),
-            || Refusal::QuotaExceeded(Quota::OpenBookings { max }),
-        )
+        kept(open.len() < usize::from(max) || self.counted_before(sets).is_some(), || {
+            Refusal::QuotaExceeded(Quota::OpenBookings { max })
+        })
     }
 
     pub(super) fn hours_per_week(&self) -> Verdict {

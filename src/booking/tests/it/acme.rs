@@ -10,18 +10,11 @@ use mesto_booking::{
 use crate::{golden::Golden, world::World};
 
 fn put(record: AcmeRecord) -> Command {
-    Command::PutAcmeRecord {
-        since: Since,
-        record,
-    }
+    Command::PutAcmeRecord { since: Since, record }
 }
 
 fn certificate(chain: Vec<Vec<u8>>) -> Certificate {
-    Certificate {
-        directory: "d".to_owned(),
-        key: PrivateKey::new(vec![77, 77]).into(),
-        chain,
-    }
+    Certificate { directory: "d".to_owned(), key: PrivateKey::new(vec![77, 77]).into(), chain }
 }
 
 #[test]
@@ -47,15 +40,8 @@ fn a_chain_may_be_longer_than_a_value_and_is_replaced_whole() {
         world.must(Actor::System, put(AcmeRecord::Certificate(stored.clone())));
         assert_eq!(query::acme_certificate(&world.store), Some(stored));
     }
-    let long_name = Challenge {
-        domain: "a".repeat(7 * 1_024),
-        digest: [0; 32],
-    };
-    let chains = [
-        Vec::new(),
-        vec![vec![3]; MAX_CHAIN + 1],
-        vec![vec![3], vec![3; 7 * 1_024]],
-    ];
+    let long_name = Challenge { domain: "a".repeat(7 * 1_024), digest: [0; 32] };
+    let chains = [Vec::new(), vec![vec![3]; MAX_CHAIN + 1], vec![vec![3], vec![3; 7 * 1_024]]];
     let too_large = chains.map(|chain| AcmeRecord::Certificate(certificate(chain)));
     let challenges = AcmeRecord::Challenges(vec![long_name]);
     for record in too_large.into_iter().chain([challenges]) {
@@ -73,10 +59,7 @@ fn the_bytes_are_the_golden_ones_and_debug_shows_no_key() {
             email: Some("e".to_owned()),
             credentials: PrivateKey::new(vec![77, 77]).into(),
         }),
-        AcmeRecord::Challenges(vec![Challenge {
-            domain: "a.test".to_owned(),
-            digest: [1; 32],
-        }]),
+        AcmeRecord::Challenges(vec![Challenge { domain: "a.test".to_owned(), digest: [1; 32] }]),
         AcmeRecord::Certificate(certificate(vec![vec![2], vec![3]])),
         AcmeRecord::Attempt(Attempt {
             settings: [4; 32],

@@ -50,9 +50,7 @@ fn verdict(store: &MemoryStore) -> Result<Walked, Break> {
 
 fn records(store: &MemoryStore) -> Vec<(Vec<u8>, Vec<u8>)> {
     let ledger = store.iter().filter(|(key, _)| key[0] == LEDGER);
-    ledger
-        .map(|(key, value)| (key.to_vec(), value.to_vec()))
-        .collect()
+    ledger.map(|(key, value)| (key.to_vec(), value.to_vec())).collect()
 }
 
 #[test]
@@ -126,32 +124,17 @@ fn the_trail_is_filtered_and_paged() {
     };
     let every = all(&AuditFilter::default(), 100);
     assert_eq!(every.len() as u64, query::head(&world.store).records);
-    let places: Vec<_> = every
-        .iter()
-        .map(|record| (record.event.index, record.event.ordinal))
-        .collect();
+    let places: Vec<_> =
+        every.iter().map(|record| (record.event.index, record.event.ordinal)).collect();
     assert!(places.is_sorted_by(|a, b| a > b));
     for limit in [1, 2, 5] {
         assert_eq!(all(&AuditFilter::default(), limit), every);
     }
     let filters = [
-        AuditFilter {
-            kind: Some("cancelled".to_owned()),
-            ..AuditFilter::default()
-        },
-        AuditFilter {
-            booking: every[0].event.kind.booking(),
-            ..AuditFilter::default()
-        },
-        AuditFilter {
-            actor: Some(every[0].event.actor),
-            ..AuditFilter::default()
-        },
-        AuditFilter {
-            from: Some(places[4].0),
-            to: Some(places[2].0),
-            ..AuditFilter::default()
-        },
+        AuditFilter { kind: Some("cancelled".to_owned()), ..AuditFilter::default() },
+        AuditFilter { booking: every[0].event.kind.booking(), ..AuditFilter::default() },
+        AuditFilter { actor: Some(every[0].event.actor), ..AuditFilter::default() },
+        AuditFilter { from: Some(places[4].0), to: Some(places[2].0), ..AuditFilter::default() },
     ];
     let tests: [&dyn Fn(&Record) -> bool; 4] = [
         &|r| r.event.kind.name() == "cancelled",
@@ -209,24 +192,15 @@ fn account_filter_finds_all_records_about_a_user() {
     let (_, hall, desk) = world.make_one_desk();
     let interval = Interval::new(moment(2, 600), moment(2, 660)).unwrap();
     let placement = world.place(desk, interval);
-    let book = Command::CreateBooking {
-        for_user: Some(anna),
-        desk,
-        placement,
-    };
-    let Outcome::Booking(booking) = world.must(Actor::Operator, book) else {
-        panic!("no booking")
-    };
+    let book = Command::CreateBooking { for_user: Some(anna), desk, placement };
+    let Outcome::Booking(booking) = world.must(Actor::Operator, book) else { panic!("no booking") };
     let join = commands::join_waitlist(hall, Some(desk), placement, true);
     world.must(Actor::Member(boris), join);
     world.must(Actor::Member(anna), commands::cancel(booking.id));
     world.now = world.now.plus_ms(HOLD_MS);
     world.must(Actor::System, Command::Noop);
     let about = |account| {
-        let filter = AuditFilter {
-            account: Some(account),
-            ..AuditFilter::default()
-        };
+        let filter = AuditFilter { account: Some(account), ..AuditFilter::default() };
         let page = query::audit(&world.store, &filter, None, 100);
         let mut kinds: Vec<&str> = Vec::new();
         kinds.extend(page.items.iter().map(|record| record.event.kind.name()));
@@ -234,13 +208,6 @@ fn account_filter_finds_all_records_about_a_user() {
         kinds
     };
     assert_eq!(about(anna), ["registered", "booked", "cancelled"]);
-    let all_of_boris = [
-        "registered",
-        "wait_joined",
-        "booked",
-        "held",
-        "hold_expired",
-        "cancelled",
-    ];
+    let all_of_boris = ["registered", "wait_joined", "booked", "held", "hold_expired", "cancelled"];
     assert_eq!(about(boris), all_of_boris);
 }

@@ -33,11 +33,7 @@ fn lasting(ms: u64) -> Interval {
 #[test]
 fn block_and_bulk_cancel_limit_desks_and_days() {
     let block = |number, ms| {
-        let draft = BlockDraft {
-            desks: desks(number),
-            interval: lasting(ms),
-            reason: None,
-        };
+        let draft = BlockDraft { desks: desks(number), interval: lasting(ms), reason: None };
         draft.validate()
     };
     // It touches at most one day more than it has begun.
@@ -76,12 +72,7 @@ fn plan_sides_and_desk_rotation_are_bounded() {
         draft.validate()
     };
     assert_eq!(sides(1, MAX_PLAN_SIDE), Ok(()));
-    for (width, height) in [
-        (0, 1),
-        (1, 0),
-        (MAX_PLAN_SIDE + 1, 1),
-        (1, MAX_PLAN_SIDE + 1),
-    ] {
+    for (width, height) in [(0, 1), (1, 0), (MAX_PLAN_SIDE + 1, 1), (1, MAX_PLAN_SIDE + 1)] {
         assert_eq!(sides(width, height), Err(Invalid::PlanSize));
     }
     let wall = |from, to| {
@@ -90,10 +81,7 @@ fn plan_sides_and_desk_rotation_are_bounded() {
         draft.validate()
     };
     let inside = Point { x: 0, y: 0 };
-    let outside = Point {
-        x: MAX_PLAN_SIDE + 1,
-        y: 0,
-    };
+    let outside = Point { x: MAX_PLAN_SIDE + 1, y: 0 };
     assert_eq!(wall(inside, inside), Ok(()));
     assert_eq!(wall(inside, outside), Err(Invalid::Walls));
     assert_eq!(wall(outside, inside), Err(Invalid::Walls));
@@ -110,11 +98,7 @@ fn plan_sides_and_desk_rotation_are_bounded() {
     let floor = |zone, rotation_degrees| {
         let mut hall = hall_draft("main");
         hall.zones = vec![quiet(None)];
-        let desk = FloorDesk {
-            zone: Some(zone),
-            rotation_degrees,
-            ..floor_desk("A-1")
-        };
+        let desk = FloorDesk { zone: Some(zone), rotation_degrees, ..floor_desk("A-1") };
         let desks = vec![desk];
         FloorDraft { hall, desks }.validate()
     };
@@ -150,30 +134,21 @@ fn floor_limits_desks_and_refuses_duplicate_zones() {
         };
         world.submit(Actor::Operator, command).result
     };
-    let floor = |zones, desks| FloorDraft {
-        hall: HallDraft {
-            zones,
-            ..hall_draft("main")
-        },
-        desks,
-    };
+    let floor =
+        |zones, desks| FloorDraft { hall: HallDraft { zones, ..hall_draft("main") }, desks };
     let labelled = |numbers: std::ops::Range<usize>| {
         let desk = |n| floor_desk(&format!("A-{n}"));
         numbers.map(desk).collect::<Vec<_>>()
     };
-    let Ok(Outcome::Hall { id, zones, .. }) = put(
-        None,
-        floor(vec![quiet(None)], labelled(0..MAX_DESKS_PER_HALL - 1)),
-    ) else {
+    let Ok(Outcome::Hall { id, zones, .. }) =
+        put(None, floor(vec![quiet(None)], labelled(0..MAX_DESKS_PER_HALL - 1)))
+    else {
         panic!("refused")
     };
     let hall = Some(id);
     let named = || vec![quiet(Some(zones[0]))];
     let mut twice = named();
-    twice.push(ZoneDraft {
-        name: "loud".parse().unwrap(),
-        ..quiet(Some(zones[0]))
-    });
+    twice.push(ZoneDraft { name: "loud".parse().unwrap(), ..quiet(Some(zones[0])) });
     let refused = put(hall, floor(twice, Vec::new()));
     assert_eq!(refused, Err(Refusal::Invalid(Invalid::Zones)));
     let last = MAX_DESKS_PER_HALL - 1;
@@ -191,9 +166,7 @@ fn wait_is_limited_to_few_features_one_interval_and_one_space() {
         zone: None,
         desk: None,
         kind: Default::default(),
-        features: (0..features)
-            .map(|n| format!("f-{n}").parse().unwrap())
-            .collect(),
+        features: (0..features).map(|n| format!("f-{n}").parse().unwrap()).collect(),
     };
     assert!(is_within_bounds(&wanted(MAX_FEATURES)));
     assert!(!is_within_bounds(&wanted(MAX_FEATURES + 1)));

@@ -33,10 +33,8 @@ use std::ops::Range;
 fn commands_are_refused_while_timers_catch_up() {
     let mut world = World::new();
     let space = world.make_space("nevsky", |details| {
-        details.rules.check_in = Some(CheckIn {
-            opens_minutes_before: 15,
-            release_minutes_after: 5,
-        });
+        details.rules.check_in =
+            Some(CheckIn { opens_minutes_before: 15, release_minutes_after: 5 });
     });
     let hall = world.make_hall(space, "main");
     let labels: Vec<String> = (0..33).map(|n| format!("A-{n}")).collect();
@@ -75,10 +73,7 @@ fn bulk_cancel_empty_hall(world: &mut World, space: SpaceId, hall: HallId, sheet
     };
     let cleared = world.must(Actor::Operator, Command::BulkCancel { space, bulk_cancel });
     let days = MAX_SHEETS_READ.div_ceil(sheets_a_day) as u64;
-    let expected = Outcome::BulkCancelled {
-        cancelled: 0,
-        resume_at: Some(moment(2 + days, 0)),
-    };
+    let expected = Outcome::BulkCancelled { cancelled: 0, resume_at: Some(moment(2 + days, 0)) };
     assert_eq!(cleared, expected);
 }
 
@@ -181,9 +176,7 @@ fn email_attempts_and_retry_queue_are_bounded() {
         assert_eq!(settle(MAX_REPORTED), Ok(Outcome::Done));
     }
     assert_eq!(numbers(&world), (MAX_FAILED, 1));
-    let settle = MailCommand::SettleEmails {
-        emails: vec![attempt(0, 0)],
-    };
+    let settle = MailCommand::SettleEmails { emails: vec![attempt(0, 0)] };
     world.must(Actor::System, settle.into());
     assert_eq!(numbers(&world), (MAX_FAILED - 1, 2));
 }
@@ -236,13 +229,9 @@ fn filter_finds_matches_after_the_first_batch() {
     let space = world.make_space("nevsky", |_| {});
     let hall = world.make_hall(space, "main");
     let desks = world.make_desks(hall, &["A-1", "A-2"]);
-    let users: Vec<UserId> = (0..201)
-        .map(|n| world.register(&format!("user-{n:03}")))
-        .collect();
-    let last = Command::SetRole {
-        email: "user-200@example.com".parse().unwrap(),
-        role: Role::Admin,
-    };
+    let users: Vec<UserId> = (0..201).map(|n| world.register(&format!("user-{n:03}"))).collect();
+    let last =
+        Command::SetRole { email: "user-200@example.com".parse().unwrap(), role: Role::Admin };
     world.must(Actor::Operator, last);
     let admins = |email: Option<&str>| {
         let filter = UserFilter {
@@ -251,10 +240,7 @@ fn filter_finds_matches_after_the_first_batch() {
             ..UserFilter::default()
         };
         let page = query::users_filtered(&world.store, &filter, None, 9);
-        page.items
-            .into_iter()
-            .map(|user| user.id)
-            .collect::<Vec<_>>()
+        page.items.into_iter().map(|user| user.id).collect::<Vec<_>>()
     };
     assert_eq!(admins(None), users[200..]);
     assert_eq!(admins(Some("user-")), users[200..]);
@@ -262,19 +248,12 @@ fn filter_finds_matches_after_the_first_batch() {
     let row = |n: u64| import_row(users[0], desks[usize::from(n > 0)], hour(2 + n, 10), 1);
     world.import(space, (0..201).map(row));
     for user in [None, Some(users[0])] {
-        let filter = BookingFilter {
-            desk: Some(desks[0]),
-            user,
-            ..BookingFilter::default()
-        };
+        let filter = BookingFilter { desk: Some(desks[0]), user, ..BookingFilter::default() };
         let oldest = query::bookings_newest(&world.store, &filter, None, 9, world.now);
         assert_eq!(oldest.items.len(), 1);
     }
 
-    let made = AuditFilter {
-        kind: Some("space_changed".to_owned()),
-        ..AuditFilter::default()
-    };
+    let made = AuditFilter { kind: Some("space_changed".to_owned()), ..AuditFilter::default() };
     let first = query::audit(&world.store, &made, None, 9);
     assert_eq!(first.items.len(), 1);
 }
@@ -286,10 +265,7 @@ fn accounts_by_address_come_in_pages() {
     for name in ["carl", "anna", "dora", "boris"] {
         world.register(name);
     }
-    let filter = UserFilter {
-        email: Some(String::new()),
-        ..UserFilter::default()
-    };
+    let filter = UserFilter { email: Some(String::new()), ..UserFilter::default() };
     let users = all_pages(|after| query::users_filtered(&world.store, &filter, after.as_ref(), 1));
     let found: Vec<Email> = users.into_iter().filter_map(|user| user.email).collect();
     let found: Vec<&str> = found.iter().map(Email::as_str).collect();

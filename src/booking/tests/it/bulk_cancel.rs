@@ -18,9 +18,7 @@ const USERS: usize = 45;
 fn large_bulk_cancel_resumes_where_it_stopped() {
     let mut world = World::new();
     let space = world.make_space("nevsky", |_| {});
-    let users: Vec<_> = (0..USERS)
-        .map(|number| world.register(&format!("user{number}")))
-        .collect();
+    let users: Vec<_> = (0..USERS).map(|number| world.register(&format!("user{number}"))).collect();
     let hall = world.make_hall(space, "main");
     let labels: Vec<String> = (0..DESKS).map(|number| format!("A-{number}")).collect();
     let desks = world.make_desks(hall, &labels);
@@ -46,10 +44,7 @@ fn large_bulk_cancel_resumes_where_it_stopped() {
             notice: None,
         };
         let clear = Command::BulkCancel { space, bulk_cancel };
-        let Outcome::BulkCancelled {
-            cancelled,
-            resume_at,
-        } = world.must(Actor::Operator, clear)
+        let Outcome::BulkCancelled { cancelled, resume_at } = world.must(Actor::Operator, clear)
         else {
             panic!("not cleared")
         };
@@ -59,21 +54,11 @@ fn large_bulk_cancel_resumes_where_it_stopped() {
     }
     let most = u32::try_from(MAX_BULK_CANCEL_BOOKINGS).unwrap();
     let expected = DESKS * (2 * usize::try_from(DAYS).unwrap() - 3);
-    assert_eq!(
-        pieces.iter().sum::<u32>(),
-        u32::try_from(expected).unwrap(),
-        "{pieces:?}"
-    );
+    assert_eq!(pieces.iter().sum::<u32>(), u32::try_from(expected).unwrap(), "{pieces:?}");
     assert!(pieces.len() > 2 && pieces.iter().all(|piece| *piece <= most));
-    let filter = BookingFilter {
-        from: Some(Instant::EPOCH),
-        ..BookingFilter::default()
-    };
+    let filter = BookingFilter { from: Some(Instant::EPOCH), ..BookingFilter::default() };
     let left =
         all_pages(|after| bookings_by_start(&world.store, space, &filter, after, 50, world.now));
     assert_eq!(left.len(), 3 * DESKS);
-    assert_eq!(
-        query::totals(&world.store).bookings,
-        u64::try_from(3 * DESKS).unwrap()
-    );
+    assert_eq!(query::totals(&world.store).bookings, u64::try_from(3 * DESKS).unwrap());
 }

@@ -16,10 +16,7 @@ use crate::{golden::Golden, world::World};
 const PASSWORD: ConfigSecret = ConfigSecret::SmtpPassword;
 
 fn wrapped(key: u8) -> Wrapped {
-    Wrapped {
-        key: DataKeyId([key; 8]),
-        bytes: vec![key; 3],
-    }
+    Wrapped { key: DataKeyId([key; 8]), bytes: vec![key; 3] }
 }
 
 fn activate(world: &mut World, key: u8) {
@@ -36,10 +33,7 @@ fn change(world: &World, key: &str, json: &str, password: Option<Wrapped>) -> Co
     let change = ConfigChange {
         expected_version: query::cluster_config(&world.store).version,
         values: [(key.to_owned(), Some(json.to_owned()))].into(),
-        secrets: password
-            .map(|it| (PASSWORD, Some(it)))
-            .into_iter()
-            .collect(),
+        secrets: password.map(|it| (PASSWORD, Some(it))).into_iter().collect(),
     };
     change.into()
 }
@@ -89,11 +83,7 @@ fn an_administrators_new_host_removes_the_password() {
         world.must(actor, command);
         let stored = &query::cluster_config(&world.store).values["mail.smtp_host"];
         let has_password = query::config_secret(&world.store, PASSWORD).is_some();
-        assert_eq!(
-            (has_password, stored.by_admin),
-            (is_kept, by_admin),
-            "{host}"
-        );
+        assert_eq!((has_password, stored.by_admin), (is_kept, by_admin), "{host}");
     }
 }
 
@@ -102,10 +92,9 @@ fn a_refused_change_stores_nothing() {
     let mut world = World::new();
     let no_data_key = change(&world, "mail.from", "1", Some(wrapped(1)));
     let too_long = change(&world, "mail.from", &"a".repeat(7 * 1_024), None);
-    for (command, refusal) in [
-        (no_data_key, Refusal::DataKeyChanged),
-        (too_long, Refusal::BadCommand),
-    ] {
+    for (command, refusal) in
+        [(no_data_key, Refusal::DataKeyChanged), (too_long, Refusal::BadCommand)]
+    {
         assert_eq!(world.submit(Actor::Operator, command).result, Err(refusal));
     }
     world.format = 7;
@@ -127,10 +116,7 @@ fn secrets_are_wrapped_again_and_are_lost_with_their_data_key() {
     let (old, new) = (old.digest(), wrapped(2));
     let rewrap = RotationCommand::Rewrap(vec![Rewrapped { place, old, new }]);
     world.must(Actor::Operator, rewrap.into());
-    assert_eq!(
-        query::config_secret(&world.store, PASSWORD),
-        Some(wrapped(2))
-    );
+    assert_eq!(query::config_secret(&world.store, PASSWORD), Some(wrapped(2)));
 
     let lost = data_key::remove_unreadable(&mut world.store, |_| true).unwrap();
     assert_eq!(lost.config_secrets, [PASSWORD]);

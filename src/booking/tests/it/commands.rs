@@ -25,53 +25,28 @@ pub(crate) fn encode(dedup: DedupKey, actor: Actor, command: Command) -> Vec<u8>
 }
 
 pub(crate) fn put_space(space: Option<SpaceId>, details: SpaceDetails) -> Command {
-    Command::PutSpace {
-        space,
-        details,
-        expected_revision: None,
-    }
+    Command::PutSpace { space, details, expected_revision: None }
 }
 
 pub(crate) fn put_hall(space: SpaceId, hall: Option<HallId>, draft: HallDraft) -> Command {
-    Command::PutHall {
-        space,
-        hall,
-        draft,
-        expected_version: None,
-        names_seen: Default::default(),
-    }
+    Command::PutHall { space, hall, draft, expected_version: None, names_seen: Default::default() }
 }
 
 pub(crate) fn put_desks(hall: HallId, desks: Vec<DeskDraft>) -> Command {
-    Command::PutDesks {
-        hall,
-        desks,
-        names_seen: Default::default(),
-    }
+    Command::PutDesks { hall, desks, names_seen: Default::default() }
 }
 
 pub(crate) fn book(desk: DeskId, placement: Placement) -> Command {
-    Command::CreateBooking {
-        for_user: None,
-        desk,
-        placement,
-    }
+    Command::CreateBooking { for_user: None, desk, placement }
 }
 
 pub(crate) fn cancel(booking: BookingId) -> Command {
-    Command::CancelBooking {
-        booking,
-        expected_version: None,
-    }
+    Command::CancelBooking { booking, expected_version: None }
 }
 
 /// Imports into a space whose schedule has not changed since it was created.
 pub(crate) fn import(space: SpaceId, rows: Vec<ImportRow>) -> Command {
-    Command::ImportBookings {
-        space,
-        schedule_revision: 1,
-        rows,
-    }
+    Command::ImportBookings { space, schedule_revision: 1, rows }
 }
 
 /// Waits for one desk, or for any desk of the hall.
@@ -91,20 +66,13 @@ pub(crate) fn join_waitlist(
             kind: Default::default(),
             features: Default::default(),
         },
-        placements: ZonePlacements {
-            space: placement,
-            zones: Vec::new(),
-        },
+        placements: ZonePlacements { space: placement, zones: Vec::new() },
         hold,
     }
 }
 
 pub(crate) fn rename(user: UserId, name: &str) -> Command {
-    Command::UpdateUser {
-        user,
-        display_name: Some(name.parse().unwrap()),
-        expected_version: None,
-    }
+    Command::UpdateUser { user, display_name: Some(name.parse().unwrap()), expected_version: None }
 }
 
 /// Opens a session of one day, for a user who has never changed their password.

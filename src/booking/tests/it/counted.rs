@@ -14,11 +14,7 @@ pub(crate) struct Counted {
 
 impl Counted {
     pub(crate) fn new(store: MemoryStore) -> Counted {
-        Counted {
-            store,
-            keys: Cell::new(0),
-            longest_scan: Cell::new(0),
-        }
+        Counted { store, keys: Cell::new(0), longest_scan: Cell::new(0) }
     }
 }
 

@@ -21,33 +21,19 @@ use proptest::prelude::*;
 
 #[test]
 fn decoding_takes_all_bytes_of_a_known_version_or_nothing() {
-    let reply = Reply {
-        index: 1,
-        replayed: false,
-        result: Ok(Outcome::Done),
-        draw: None,
-    };
+    let reply = Reply { index: 1, replayed: false, result: Ok(Outcome::Done), draw: None };
     let bytes = reply.encode();
     assert_eq!(decode_reply(&bytes), Ok(reply));
     assert_eq!(decode_reply(&[]), Err(DecodeError::Empty));
-    assert_eq!(
-        decode_reply(&bytes[..bytes.len() - 1]),
-        Err(DecodeError::Malformed)
-    );
-    assert_eq!(
-        decode_reply(&[&bytes[..], &[0, 0]].concat()),
-        Err(DecodeError::LeftOver(2))
-    );
+    assert_eq!(decode_reply(&bytes[..bytes.len() - 1]), Err(DecodeError::Malformed));
+    assert_eq!(decode_reply(&[&bytes[..], &[0, 0]].concat()), Err(DecodeError::LeftOver(2)));
     let other = [&[4], &bytes[1..]].concat();
     assert_eq!(decode_reply(&other), Err(DecodeError::UnknownVersion(4)));
     // The second version has a `Draw` after the reply, and these bytes have none.
     let other = [&[2], &bytes[1..]].concat();
     assert_eq!(decode_reply(&other), Err(DecodeError::Malformed));
     let long = vec![1; MAX_COMMAND_BYTES + 1];
-    assert_eq!(
-        Envelope::decode(&long),
-        Err(DecodeError::TooLong(long.len()))
-    );
+    assert_eq!(Envelope::decode(&long), Err(DecodeError::TooLong(long.len())));
 }
 
 #[test]
@@ -65,9 +51,7 @@ fn decoding_validates_values() {
     assert!(!refused(codec::encode(&(5u64, 6u64))));
     let email = codec::encode(&"Anna@example.com\n");
     assert_eq!(
-        codec::decode::<mesto_booking::text::Email>(&email)
-            .unwrap()
-            .as_str(),
+        codec::decode::<mesto_booking::text::Email>(&email).unwrap().as_str(),
         "anna@example.com"
     );
     let email = codec::encode(&"anna");
@@ -78,10 +62,7 @@ fn decoding_validates_values() {
         )))
         .is_err()
     );
-    assert_eq!(
-        codec::decode::<Instant>(&codec::encode(&u64::MAX)),
-        Ok(Instant::MAX)
-    );
+    assert_eq!(codec::decode::<Instant>(&codec::encode(&u64::MAX)), Ok(Instant::MAX));
 }
 
 fn a_grid() -> impl Strategy<Value = Result<Grid, GridRefusal>> {
@@ -108,25 +89,17 @@ fn a_local_start(number: u64) -> LocalStart {
 }
 
 fn a_placement() -> impl Strategy<Value = Placement> {
-    (
-        any::<u64>(),
-        any::<u32>(),
-        an_interval(),
-        a_grid(),
-        an_instant(),
-        an_interval(),
+    (any::<u64>(), any::<u32>(), an_interval(), a_grid(), an_instant(), an_interval()).prop_map(
+        |(space, schedule_revision, interval, grid, bookable_from, week)| Placement {
+            space: SpaceId::from_number(space),
+            schedule_revision,
+            interval,
+            grid,
+            bookable_from,
+            week,
+            local: a_local_start(u64::from(schedule_revision)),
+        },
     )
-        .prop_map(
-            |(space, schedule_revision, interval, grid, bookable_from, week)| Placement {
-                space: SpaceId::from_number(space),
-                schedule_revision,
-                interval,
-                grid,
-                bookable_from,
-                week,
-                local: a_local_start(u64::from(schedule_revision)),
-            },
-        )
 }
 
 fn a_booking() -> impl Strategy<Value = Booking> {
@@ -139,41 +112,37 @@ fn a_booking() -> impl Strategy<Value = Booking> {
         any::<u32>(),
         any::<u64>(),
     )
-        .prop_map(
-            |(ids, interval, slots, created_at, cancelled_at, version, index)| Booking {
-                guest: Default::default(),
-                info: Default::default(),
-                accepted: Default::default(),
-                unavailable: Default::default(),
-                waived_minutes: Default::default(),
-                id: BookingId::from_number(ids[0]),
-                user: UserId::from_number(ids[1]),
-                space: SpaceId::from_number(ids[2]),
-                hall: HallId::from_number(ids[3]),
-                desk: DeskId::from_number(ids[4]),
-                interval,
-                slots,
-                created_at,
-                cancelled_at,
-                version,
-                index,
-                zone: (index % 3 == 0).then(|| ZoneId::from_number(ids[0] ^ ids[1])),
-                kind: Default::default(),
-                local: a_local_start(index),
-                group: (index % 5 == 0).then(|| GroupId::from_number(ids[1])),
-                series: (index % 7 == 0).then(|| SeriesId::from_number(ids[2])),
-                checked_in_at: (index % 2 == 0).then_some(created_at),
-                released_at: cancelled_at.filter(|_| index % 2 == 0),
-                check_in: (index % 11 == 0).then_some(interval),
-                hold: (index % 13 == 0).then_some(Hold {
-                    wait: WaitId::from_number(index),
-                    until: created_at,
-                }),
-                approval: Default::default(),
-                approved_as: Default::default(),
-                is_recurring: Default::default(),
-            },
-        )
+        .prop_map(|(ids, interval, slots, created_at, cancelled_at, version, index)| Booking {
+            guest: Default::default(),
+            info: Default::default(),
+            accepted: Default::default(),
+            unavailable: Default::default(),
+            waived_minutes: Default::default(),
+            id: BookingId::from_number(ids[0]),
+            user: UserId::from_number(ids[1]),
+            space: SpaceId::from_number(ids[2]),
+            hall: HallId::from_number(ids[3]),
+            desk: DeskId::from_number(ids[4]),
+            interval,
+            slots,
+            created_at,
+            cancelled_at,
+            version,
+            index,
+            zone: (index % 3 == 0).then(|| ZoneId::from_number(ids[0] ^ ids[1])),
+            kind: Default::default(),
+            local: a_local_start(index),
+            group: (index % 5 == 0).then(|| GroupId::from_number(ids[1])),
+            series: (index % 7 == 0).then(|| SeriesId::from_number(ids[2])),
+            checked_in_at: (index % 2 == 0).then_some(created_at),
+            released_at: cancelled_at.filter(|_| index % 2 == 0),
+            check_in: (index % 11 == 0).then_some(interval),
+            hold: (index % 13 == 0)
+                .then_some(Hold { wait: WaitId::from_number(index), until: created_at }),
+            approval: Default::default(),
+            approved_as: Default::default(),
+            is_recurring: Default::default(),
+        })
 }
 
 /// A world in which the golden commands have been carried out but for the last, the erasure.

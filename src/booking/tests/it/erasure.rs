@@ -31,9 +31,7 @@ const ANSWERS: u8 = 0x40;
 fn records_with(world: &World, needle: &[u8]) -> usize {
     let holds = |bytes: &[u8]| bytes.windows(needle.len()).any(|window| window == needle);
     let records = world.store.iter().filter(|(key, _)| key[0] != ANSWERS);
-    records
-        .filter(|(key, value)| holds(key) || holds(value))
-        .count()
+    records.filter(|(key, value)| holds(key) || holds(value)).count()
 }
 
 /// An API token, a second factor, an email on its way, and an invitation to the same address.
@@ -57,17 +55,11 @@ fn hold_all_of_identity(world: &mut World, user: UserId, hashes: [TokenHash; 3])
     };
     let confirm = AccessCommand::ConfirmSecondFactor {
         user,
-        proof: FactorProof::Code {
-            made,
-            step: world.now.as_ms() / STEP_MS,
-        },
+        proof: FactorProof::Code { made, step: world.now.as_ms() / STEP_MS },
         recovery: vec![recovery],
     };
     world.must(member, confirm.into());
-    let forgot = AccessCommand::RequestPasswordReset {
-        email: email.clone(),
-        hash: emailed_token,
-    };
+    let forgot = AccessCommand::RequestPasswordReset { email: email.clone(), hash: emailed_token };
     world.must(Actor::System, forgot.into());
     let invite = AccessCommand::CreateInvite {
         email: Some(email),
@@ -85,13 +77,7 @@ fn nothing_personal_is_left_of_an_erased_user() {
     let user = world.register("anna");
     world.must(Actor::Member(user), commands::rename(user, "Anna Ivanova"));
     let email = "anna@example.com".parse().unwrap();
-    world.must(
-        Actor::Operator,
-        Command::SetRole {
-            email,
-            role: Role::Admin,
-        },
-    );
+    world.must(Actor::Operator, Command::SetRole { email, role: Role::Admin });
     let refresh_token_hash = TokenHash::new(*b"a hash that occurs nowhere else!");
     world.must(
         Actor::System,
@@ -108,11 +94,7 @@ fn nothing_personal_is_left_of_an_erased_user() {
     let token_hash = TokenHash::new(*b"the hash of a calendar's token!!");
     world.must(Actor::Member(user), Command::OpenFeed { token_hash });
 
-    let others = [
-        b"an API token of anna",
-        b"a code to recover wi",
-        b"a letter that is out",
-    ];
+    let others = [b"an API token of anna", b"a code to recover wi", b"a letter that is out"];
     let others = others.map(|text| {
         let mut bytes = [b'.'; 32];
         bytes[..20].copy_from_slice(text);
@@ -152,18 +134,13 @@ const TIMERS: u8 = 0x60;
 fn erased_user_has_no_pending_timers() {
     let mut world = World::new();
     let space = world.make_space("nevsky", |details| {
-        details.rules.check_in = Some(CheckIn {
-            opens_minutes_before: 15,
-            release_minutes_after: 15,
-        });
+        details.rules.check_in =
+            Some(CheckIn { opens_minutes_before: 15, release_minutes_after: 15 });
     });
     let hall = world.make_hall(space, "main");
     let desk = world.make_desks(hall, &["A-1"])[0];
     let user = world.register("anna");
-    let preferences = Preferences {
-        reminder_minutes: Some(60),
-        ..Preferences::default()
-    };
+    let preferences = Preferences { reminder_minutes: Some(60), ..Preferences::default() };
     let wants = MailCommand::SetPreferences { user, preferences };
     world.must(Actor::Member(user), wants.into());
     let import = |world: &mut World, user, hours: Range<u64>| {
@@ -184,9 +161,7 @@ fn erased_user_has_no_pending_timers() {
     assert_eq!(timers(&world), of_boris + 2 * 510 + 1);
     for more_is_left in [true, false] {
         let erased = world.must(Actor::Operator, Command::DeleteUser { user });
-        let Outcome::Erased { more, .. } = erased else {
-            panic!("not erased")
-        };
+        let Outcome::Erased { more, .. } = erased else { panic!("not erased") };
         assert_eq!(more, more_is_left);
     }
     // The two that are left remove the stored replies, and the name that is kept for the invoice.
@@ -202,19 +177,15 @@ fn retired_key_records_its_retirement_time() {
     for number in 0..3 {
         world.now = world.now.plus_ms(MINUTE_MS);
         let secret = KeySecret::new([number; 32]);
-        let Outcome::SigningKey(id) = world.must(
-            Actor::System,
-            Command::InstallSigningKey { secret, replaces },
-        ) else {
+        let Outcome::SigningKey(id) =
+            world.must(Actor::System, Command::InstallSigningKey { secret, replaces })
+        else {
             panic!("no key")
         };
         replaces = Some(id);
     }
     let keys = query::signing_keys(&world.store);
     let retired: Vec<_> = keys.iter().map(|key| key.retired_at).collect();
-    assert_eq!(
-        retired,
-        [Some(keys[1].created_at), Some(keys[2].created_at), None]
-    );
+    assert_eq!(retired, [Some(keys[1].created_at), Some(keys[2].created_at), None]);
     assert_eq!(keys[2].secret, KeySecret::new([2; 32]).into());
 }

@@ -63,10 +63,7 @@ fn a_hall_with_wide_text_fits_the_store_or_is_refused() {
     // Ids have their longest encoding from here on.
     world.index = 1 << 40;
     let space = world.make_space("nevsky", |_| {});
-    let far = Point {
-        x: 10_000,
-        y: 10_000,
-    };
+    let far = Point { x: 10_000, y: 10_000 };
     let mut put = |hall: &str, zone_chars: usize| {
         let mut draft = hall_draft(&hall.repeat(30));
         (draft.plan.width, draft.plan.height) = (10_000, 10_000);
@@ -88,10 +85,8 @@ fn a_hall_with_wide_text_fits_the_store_or_is_refused() {
     let mut hall = mesto_booking::query::halls(&world.store, space).remove(0);
     hall.version = u32::MAX;
     hall.image.0 = Some(mesto_booking::branding::image::ImageId([255; 8]));
-    hall.archived.0 = Some(mesto_booking::spaces::removal::Archived {
-        at: world.now,
-        with_hall: false,
-    });
+    hall.archived.0 =
+        Some(mesto_booking::spaces::removal::Archived { at: world.now, with_hall: false });
     assert!(mesto_booking::codec::encode(&hall).len() <= 7 * 1024);
 }
 

@@ -67,31 +67,18 @@ pub(crate) fn book(
 pub(crate) fn traces(world: &World) -> usize {
     let holds =
         |value: &[u8], text: &str| value.windows(text.len()).any(|it| it == text.as_bytes());
-    let is_personal = |value| {
-        ["merger", "Gleb", "gleb@"]
-            .iter()
-            .any(|text| holds(value, text))
-    };
-    world
-        .store
-        .iter()
-        .filter(|(_, value)| is_personal(value))
-        .count()
+    let is_personal = |value| ["merger", "Gleb", "gleb@"].iter().any(|text| holds(value, text));
+    world.store.iter().filter(|(_, value)| is_personal(value)).count()
 }
 
 fn active(world: &World, user: UserId) -> usize {
     let status = Some(BookingStatus::Active);
-    query::bookings_of_user(&world.store, user, status, None, 100, world.now)
-        .items
-        .len()
+    query::bookings_of_user(&world.store, user, status, None, 100, world.now).items.len()
 }
 
 fn guest_emails(world: &World) -> usize {
     let records = query::ledger(&world.store, (0, 0), usize::MAX);
-    records
-        .iter()
-        .filter(|it| it.event.kind.name() == "guest_email_due")
-        .count()
+    records.iter().filter(|it| it.event.kind.name() == "guest_email_due").count()
 }
 
 #[test]
@@ -111,10 +98,7 @@ fn a_member_has_guests_beside_their_own_desk_up_to_the_rule() {
 fn without_the_rule_only_staff_have_guests() {
     let (mut world, desks, anna) = office(None);
     let place = (desks[0], hour(2, 10));
-    assert_eq!(
-        book(&mut world, anna, place, true),
-        Err(Refusal::GuestsNotAllowed)
-    );
+    assert_eq!(book(&mut world, anna, place, true), Err(Refusal::GuestsNotAllowed));
     let role = Role::FrontDesk(query::desk(&world.store, desks[0]).unwrap().space);
     world.must(Actor::Operator, Command::SetRoleOf { user: anna, role });
     book(&mut world, anna, place, true).unwrap();
@@ -128,19 +112,13 @@ fn a_member_emails_guests_only_when_verified_and_to_a_few_addresses_a_day() {
     let (mut world, desks, anna) = office(Some(1));
     let book_and_cancel = |world: &mut World| {
         let email = format!("guest{}@example.org", world.log.len()).parse().ok();
-        let guest = Some(Guest {
-            name: "Guest".parse().unwrap(),
-            email,
-        });
+        let guest = Some(Guest { name: "Guest".parse().unwrap(), email });
         let command = Command::CreateBookingWithInfo {
             since: Since,
             for_user: None,
             desk: desks[0],
             placement: world.place(desks[0], hour(5, 10)),
-            info: NewInfo {
-                guest,
-                ..NewInfo::default()
-            },
+            info: NewInfo { guest, ..NewInfo::default() },
         };
         let Outcome::Booking(Booking { id: booking, .. }) =
             world.must(Actor::Member(anna), command)
@@ -155,10 +133,7 @@ fn a_member_emails_guests_only_when_verified_and_to_a_few_addresses_a_day() {
     let hash = TokenHash::new([7; 32]);
     let request = AccessCommand::RequestEmailVerification { user: anna, hash };
     world.must(Actor::Member(anna), request.into());
-    world.must(
-        Actor::System,
-        AccessCommand::VerifyEmail { token: hash }.into(),
-    );
+    world.must(Actor::System, AccessCommand::VerifyEmail { token: hash }.into());
     for _ in 0..MAX_GUEST_EMAILS_PER_DAY + 3 {
         book_and_cancel(&mut world);
     }
@@ -194,13 +169,7 @@ fn suspending_a_host_cancels_their_guests_and_erasing_leaves_no_text() {
     book(&mut world, anna, (desks[0], hour(2, 10)), false).unwrap();
     book(&mut world, anna, (desks[1], hour(2, 10)), true).unwrap();
     for disabled in [true, false] {
-        world.must(
-            Actor::Operator,
-            Command::SetUserDisabled {
-                user: anna,
-                disabled,
-            },
-        );
+        world.must(Actor::Operator, Command::SetUserDisabled { user: anna, disabled });
     }
     assert_eq!(active(&world, anna), 1);
 

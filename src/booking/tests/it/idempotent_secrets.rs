@@ -23,10 +23,7 @@ fn open_feed(world: &mut World, user: UserId, number: u8) -> Reply {
 }
 
 fn draw(number: u8) -> Draw {
-    Draw {
-        seed: Seed::new([number; 16]),
-        key: KeyId::from_number(u64::from(number)),
-    }
+    Draw { seed: Seed::new([number; 16]), key: KeyId::from_number(u64::from(number)) }
 }
 
 #[test]
@@ -40,10 +37,7 @@ fn decided_seed_is_replayed_until_its_reply_expires() {
         world.now = now;
         let again = open_feed(&mut world, anna, 2);
         assert_eq!((again.draw, again.replayed), (Some(draw(1)), true));
-        assert_eq!(
-            (again.index, again.result),
-            (first.index, first.result.clone())
-        );
+        assert_eq!((again.index, again.result), (first.index, first.result.clone()));
     }
     world.now = world.now.plus_ms(DAY_MS);
     let new = open_feed(&mut world, anna, 3);

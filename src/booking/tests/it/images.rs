@@ -26,21 +26,10 @@ struct Upload {
 fn upload(owner: ImageOwner, seed: u8, size_bytes: usize) -> Upload {
     let bytes: Vec<u8> = (seed..=250).cycle().take(size_bytes).collect();
     let id = ImageId::of(owner, &bytes);
-    let info = ImageInfo {
-        id,
-        owner,
-        format: ImageFormat::Png,
-        width: 3,
-        height: 2,
-        size_bytes,
-    };
+    let info = ImageInfo { id, owner, format: ImageFormat::Png, width: 3, height: 2, size_bytes };
     let parts =
         ImagePart::all(info, &bytes).map(|part| Command::AppendImage { since: Since, part });
-    Upload {
-        parts: parts.collect(),
-        bytes,
-        id,
-    }
+    Upload { parts: parts.collect(), bytes, id }
 }
 
 fn send(world: &mut World, parts: &[Command]) {
@@ -50,11 +39,7 @@ fn send(world: &mut World, parts: &[Command]) {
 }
 
 fn set(world: &mut World, hall: HallId, image: Option<ImageId>) -> Result<(), Refusal> {
-    let command = Command::SetHallImage {
-        since: Since,
-        hall,
-        image,
-    };
+    let command = Command::SetHallImage { since: Since, hall, image };
     world.submit(Actor::Operator, command).result.map(drop)
 }
 
@@ -66,10 +51,7 @@ fn shown(world: &World, hall: HallId) -> Vec<u8> {
 /// How many images the state holds, and how many bytes of them.
 fn stored(world: &World) -> (usize, usize) {
     let of_kind = |kind| world.store.iter().filter(move |(key, _)| key[0] == kind);
-    (
-        of_kind(0x8e).count(),
-        of_kind(0x8f).map(|(_, chunk)| chunk.len()).sum(),
-    )
+    (of_kind(0x8e).count(), of_kind(0x8f).map(|(_, chunk)| chunk.len()).sum())
 }
 
 fn world_with_hall() -> (World, HallId) {
@@ -89,11 +71,7 @@ fn concurrent_and_interrupted_uploads_never_mix_and_leave_nothing() {
     }
     send(&mut world, &[lost.parts[0].clone(), lost.parts[2].clone()]);
     set(&mut world, hall, Some(first.id)).unwrap();
-    assert!(
-        set(&mut world, hall, Some(lost.id))
-            .unwrap_err()
-            .is_transient()
-    );
+    assert!(set(&mut world, hall, Some(lost.id)).unwrap_err().is_transient());
     assert!(shown(&world, hall) == first.bytes);
     set(&mut world, hall, Some(second.id)).unwrap();
     assert_eq!(stored(&world), (2, size + PART_BYTES));
@@ -103,10 +81,7 @@ fn concurrent_and_interrupted_uploads_never_mix_and_leave_nothing() {
     assert!(shown(&world, hall) == second.bytes);
     assert_eq!(stored(&world), (1, size));
     set(&mut world, hall, None).unwrap();
-    assert_eq!(
-        (stored(&world), query::head(&world.store).next_due),
-        ((0, 0), None)
-    );
+    assert_eq!((stored(&world), query::head(&world.store).next_due), ((0, 0), None));
 }
 
 #[test]
@@ -131,13 +106,7 @@ fn a_picture_stays_when_its_hall_is_saved_and_goes_with_it() {
         notice: None,
         progress: Progress::default(),
     };
-    world.must(
-        Actor::Operator,
-        Command::Remove {
-            since: Since,
-            removal,
-        },
-    );
+    world.must(Actor::Operator, Command::Remove { since: Since, removal });
     assert_eq!(stored(&world), (0, 0));
 }
 
@@ -146,37 +115,16 @@ fn an_image_has_one_owner_a_limit_and_needs_an_administrator() {
     let (mut world, hall) = world_with_hall();
     let logo = upload(ImageOwner::Logo, 0, 10);
     let member = Actor::Member(world.register("anna"));
-    let change = BrandingChange {
-        logo: Some(Some(logo.id)),
-        ..BrandingChange::default()
-    };
+    let change = BrandingChange { logo: Some(Some(logo.id)), ..BrandingChange::default() };
     for command in [
         logo.parts[0].clone(),
-        Command::ChangeBranding {
-            since: Since,
-            change,
-        },
-        Command::SetHallImage {
-            since: Since,
-            hall,
-            image: None,
-        },
+        Command::ChangeBranding { since: Since, change },
+        Command::SetHallImage { since: Since, hall, image: None },
     ] {
-        assert_eq!(
-            world.submit(member, command).result,
-            Err(Refusal::Forbidden)
-        );
+        assert_eq!(world.submit(member, command).result, Err(Refusal::Forbidden));
     }
-    let too_large = upload(ImageOwner::Logo, 0, MAX_IMAGE_BYTES + 1)
-        .parts
-        .remove(0);
-    assert_eq!(
-        world.submit(Actor::Operator, too_large).result,
-        Err(Refusal::BadCommand)
-    );
+    let too_large = upload(ImageOwner::Logo, 0, MAX_IMAGE_BYTES + 1).parts.remove(0);
+    assert_eq!(world.submit(Actor::Operator, too_large).result, Err(Refusal::BadCommand));
     send(&mut world, &logo.parts);
-    assert_eq!(
-        set(&mut world, hall, Some(logo.id)),
-        Err(Refusal::BadCommand)
-    );
+    assert_eq!(set(&mut world, hall, Some(logo.id)), Err(Refusal::BadCommand));
 }

@@ -39,14 +39,7 @@ fn bookings(world: &World, booking: ImportRow, title: &str, rows: usize) -> Comm
     Command::from(Batch::Bookings {
         space,
         schedule_revision: 1,
-        rows: vec![
-            BookingRow {
-                booking,
-                title,
-                guest: Default::default()
-            };
-            rows
-        ],
+        rows: vec![BookingRow { booking, title, guest: Default::default() }; rows],
     })
 }
 
@@ -95,10 +88,7 @@ fn the_largest_batches_fit_into_a_command_and_their_refusals_into_a_reply() {
     };
     let is_taken =
         |row: &&RowOutcome| matches!(row, RowOutcome::Refused(Refusal::SlotTaken { .. }));
-    assert_eq!(
-        outcome.rows.iter().filter(is_taken).count(),
-        MAX_BOOKING_ROWS
-    );
+    assert_eq!(outcome.rows.iter().filter(is_taken).count(), MAX_BOOKING_ROWS);
     let too_many = bookings(&world, row(boris), "T", MAX_BOOKING_ROWS + 1);
     let refused = world.submit(Actor::Operator, too_many).result;
     assert_eq!(refused, Err(Refusal::BadCommand));
@@ -113,10 +103,7 @@ fn erasing_an_imported_member_leaves_no_name_title_or_invitation() {
     world.must(Actor::Operator, members(vec![row.clone()]));
     let user = query::user_by_email(&world.store, &row.email).unwrap().id;
     let booking = import_row(user, desks[0], hour(1, 9), 1);
-    world.must(
-        Actor::Operator,
-        bookings(&world, booking, "Secret merger", 1),
-    );
+    world.must(Actor::Operator, bookings(&world, booking, "Secret merger", 1));
     let refused = world.submit(Actor::System, token(anna)).result;
     assert_eq!(refused, Err(Refusal::InviteInvalid), "she has a password");
     world.must(Actor::System, token(user));

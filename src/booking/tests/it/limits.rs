@@ -58,11 +58,7 @@ fn the_first_token_of_a_session_closes_it_however_often_it_was_exchanged() {
         bytes[28..].copy_from_slice(&exchanges.to_be_bytes());
         TokenHash::new(bytes)
     };
-    let exchange = |old, new| Command::RotateRefreshToken {
-        old,
-        new,
-        ttl_ms: DAY_MS,
-    };
+    let exchange = |old, new| Command::RotateRefreshToken { old, new, ttl_ms: DAY_MS };
     let records = |world: &World| {
         let of_sessions = |key: &[u8]| (0x04..=0x06).contains(&key[0]);
         let pairs = world.store.iter();
@@ -81,10 +77,7 @@ fn the_first_token_of_a_session_closes_it_however_often_it_was_exchanged() {
 }
 
 fn erased(bookings_cancelled: u32, more: bool) -> Outcome {
-    Outcome::Erased {
-        bookings_cancelled,
-        more,
-    }
+    Outcome::Erased { bookings_cancelled, more }
 }
 
 #[test]
@@ -146,9 +139,7 @@ fn a_booking_on_every_day_ahead_counts_and_is_listed() {
     let one_more = commands::book(desk, placement);
     assert_eq!(
         world.submit(Actor::Member(user), one_more).result,
-        Err(Refusal::QuotaExceeded(Quota::OpenBookings {
-            max: MAX_DAYS_AHEAD
-        }))
+        Err(Refusal::QuotaExceeded(Quota::OpenBookings { max: MAX_DAYS_AHEAD }))
     );
     let active = Some(BookingStatus::Active);
     let listed = all_pages(|before| {
@@ -173,11 +164,8 @@ fn deciding_a_booking_reads_no_more_days_than_can_be_booked() {
         Actor::Member(user),
         commands::book(desk, world.place(desk, interval)),
     );
-    let stamp = Stamp {
-        format: mesto_booking::format::NEWEST,
-        index: world.index + 1,
-        now: world.now,
-    };
+    let stamp =
+        Stamp { format: mesto_booking::format::NEWEST, index: world.index + 1, now: world.now };
     let mut counted = Counted::new(world.store);
     let reply = decode_reply(&apply(&mut counted, stamp, &bytes)).unwrap();
     assert!(matches!(reply.result, Ok(Outcome::Booking(_))), "{reply:?}");
@@ -197,18 +185,10 @@ fn import_pages_and_replies_are_bounded() {
         world.submit(Actor::Operator, import).result
     };
     assert_eq!(import(501), Err(Refusal::Invalid(Invalid::ImportRows)));
-    let Ok(Outcome::Imported {
-        accepted,
-        refused,
-        first_refusals,
-    }) = import(500)
-    else {
+    let Ok(Outcome::Imported { accepted, refused, first_refusals }) = import(500) else {
         panic!("refused")
     };
-    assert_eq!(
-        (accepted, refused, first_refusals.len()),
-        (1, 499, MAX_IMPORT_REFUSALS)
-    );
+    assert_eq!((accepted, refused, first_refusals.len()), (1, 499, MAX_IMPORT_REFUSALS));
 }
 
 /// The rules of a zone that take the most bytes.
@@ -225,10 +205,7 @@ fn largest_rules() -> ZoneRules {
         buffer_minutes: Some(MAX_BUFFER_MINUTES),
         cancel_notice_minutes: Some(MAX_NOTICE_MINUTES),
         book_running_slot: Default::default(),
-        check_in: Some(Some(CheckIn {
-            opens_minutes_before: 1440,
-            release_minutes_after: 1440,
-        })),
+        check_in: Some(Some(CheckIn { opens_minutes_before: 1440, release_minutes_after: 1440 })),
         slot_minutes: mesto_booking::format::Added(Some(Some(1440))),
         opening_hours: Some(OpeningHours::daily(&openings).unwrap()),
         closures: Some(largest_closures("Ж")),
@@ -255,10 +232,7 @@ fn the_largest_space_fits_the_store() {
     twice.closures[1].date = twice.closures[0].date;
     let reply = world.submit(Actor::Operator, put(twice));
     assert_eq!(reply.result, Err(Refusal::Invalid(Invalid::Closures)));
-    details.closures.push(Closure {
-        date: "2030-01-01".parse().unwrap(),
-        reason: None,
-    });
+    details.closures.push(Closure { date: "2030-01-01".parse().unwrap(), reason: None });
     let reply = world.submit(Actor::Operator, put(details));
     assert_eq!(reply.result, Err(Refusal::Invalid(Invalid::Closures)));
 }
@@ -267,21 +241,13 @@ fn the_largest_space_fits_the_store() {
 fn the_largest_hall_and_desk_fit_the_store() {
     let mut world = World::new();
     let space = world.make_space("nevsky", |_| {});
-    let far = Point {
-        x: 10_000,
-        y: 10_000,
-    };
+    let far = Point { x: 10_000, y: 10_000 };
     let mut draft = hall_draft("a");
     draft.name = "Ж".repeat(60).parse().unwrap();
     (draft.plan.width, draft.plan.height) = (10_000, 10_000);
     draft.plan.walls = vec![Wall { from: far, to: far }; MAX_WALLS];
-    draft.plan.labels = vec![
-        PlanLabel {
-            at: far,
-            text: "Ж".repeat(24).parse().unwrap()
-        };
-        MAX_PLAN_LABELS
-    ];
+    draft.plan.labels =
+        vec![PlanLabel { at: far, text: "Ж".repeat(24).parse().unwrap() }; MAX_PLAN_LABELS];
     let zone = |n| ZoneDraft {
         id: None,
         name: format!("{}{n:02}", "Ж".repeat(58)).parse().unwrap(),
@@ -291,9 +257,8 @@ fn the_largest_hall_and_desk_fit_the_store() {
     draft.zones = (0..MAX_ZONES).map(zone).collect();
     let (hall, zones) = world.put_hall(space, None, draft.clone());
     let mut desk = desk_draft(&"Ж".repeat(24), Some(zones[0]), far);
-    desk.features = (0..MAX_FEATURES)
-        .map(|n| format!("{}{n:02}", "f".repeat(38)).parse().unwrap())
-        .collect();
+    desk.features =
+        (0..MAX_FEATURES).map(|n| format!("{}{n:02}", "f".repeat(38)).parse().unwrap()).collect();
     world.put_desks(hall, vec![desk.clone()]);
     world.assert_values_fit();
 
@@ -302,10 +267,7 @@ fn the_largest_hall_and_desk_fit_the_store() {
     assert_eq!(reply.result, Err(Refusal::Invalid(Invalid::DeskFeatures)));
     let refused = |world: &mut World, draft, why| {
         let put = commands::put_hall(space, None, draft);
-        assert_eq!(
-            world.submit(Actor::Operator, put).result,
-            Err(Refusal::Invalid(why))
-        );
+        assert_eq!(world.submit(Actor::Operator, put).result, Err(Refusal::Invalid(why)));
     };
     let mut walls = draft.clone();
     walls.plan.walls.push(Wall { from: far, to: far });
@@ -324,22 +286,13 @@ fn the_fullest_day_of_a_desk_and_of_a_user_fits_the_store() {
     let (space, _, desk) = world.make_one_desk();
     // Ten minutes is the shortest that any grid can ask for; the first begins the day before.
     let row = |n: u64| {
-        let starts = moment(2, 0)
-            .minus_ms(5 * MINUTE_MS)
-            .plus_ms(n * 10 * MINUTE_MS);
+        let starts = moment(2, 0).minus_ms(5 * MINUTE_MS).plus_ms(n * 10 * MINUTE_MS);
         let interval = Interval::new(starts, starts.plus_ms(10 * MINUTE_MS)).unwrap();
         import_row(user, desk, interval, 1)
     };
     let rows = (0..145).map(row).collect();
     let outcome = world.must(Actor::Operator, commands::import(space, rows));
-    assert!(matches!(
-        outcome,
-        Outcome::Imported {
-            accepted: 145,
-            refused: 0,
-            ..
-        }
-    ));
+    assert!(matches!(outcome, Outcome::Imported { accepted: 145, refused: 0, .. }));
     world.assert_values_fit();
     assert!(world.largest_value() > 4_000, "the sheets hold all of them");
 }
@@ -348,14 +301,10 @@ fn the_fullest_day_of_a_desk_and_of_a_user_fits_the_store() {
 fn numbers_of_spaces_halls_and_desks_are_bounded() {
     let mut world = World::new();
     let space = world.make_space("nevsky", |_| {});
-    let halls: Vec<_> = (0..MAX_HALLS_PER_SPACE)
-        .map(|n| world.make_hall(space, &format!("hall {n}")))
-        .collect();
+    let halls: Vec<_> =
+        (0..MAX_HALLS_PER_SPACE).map(|n| world.make_hall(space, &format!("hall {n}"))).collect();
     let put = commands::put_hall(space, None, hall_draft("more"));
-    assert_eq!(
-        world.submit(Actor::Operator, put).result,
-        Err(Refusal::Full { max: 64 })
-    );
+    assert_eq!(world.submit(Actor::Operator, put).result, Err(Refusal::Full { max: 64 }));
 
     let labels: Vec<String> = (0..MAX_DESKS_PER_HALL).map(|n| format!("D-{n}")).collect();
     for page in labels.chunks(50) {
@@ -368,24 +317,15 @@ fn numbers_of_spaces_halls_and_desks_are_bounded() {
         world.submit(Actor::Operator, put).result
     };
     assert_eq!(one(&mut world, 1), Err(Refusal::Full { max: 500 }));
-    assert_eq!(
-        one(&mut world, 65),
-        Err(Refusal::Invalid(Invalid::DeskCount))
-    );
-    assert_eq!(
-        query::desks_of_space(&world.store, space).len(),
-        MAX_DESKS_PER_HALL
-    );
+    assert_eq!(one(&mut world, 65), Err(Refusal::Invalid(Invalid::DeskCount)));
+    assert_eq!(query::desks_of_space(&world.store, space).len(), MAX_DESKS_PER_HALL);
 
     for n in 1..1_000 {
         world.make_space(&format!("space-{n}"), |_| {});
     }
     let details = space_details("more");
     let put = commands::put_space(None, details);
-    assert_eq!(
-        world.submit(Actor::Operator, put).result,
-        Err(Refusal::Full { max: 1_000 })
-    );
+    assert_eq!(world.submit(Actor::Operator, put).result, Err(Refusal::Full { max: 1_000 }));
     let spaces = all_pages(|after| query::spaces(&world.store, after, 64));
     assert_eq!(spaces.len(), 1_000);
 }
@@ -431,20 +371,12 @@ fn sweeping_keeps_up_with_new_replies() {
             most = most.max(
                 world
                     .store
-                    .scan(
-                        &[0x40, 1],
-                        &[0x40, 2],
-                        mesto_booking::Order::Ascending,
-                        usize::MAX,
-                    )
+                    .scan(&[0x40, 1], &[0x40, 2], mesto_booking::Order::Ascending, usize::MAX)
                     .len(),
             );
         }
     }
-    assert!(
-        (600..=1_300).contains(&most),
-        "{most} answers were remembered at once"
-    );
+    assert!((600..=1_300).contains(&most), "{most} answers were remembered at once");
 }
 
 #[test]
@@ -469,9 +401,7 @@ fn a_zone_keeps_its_id_under_another_name_and_is_named_once() {
         let command = commands::put_hall(space, Some(hall), draft);
         world.submit(Actor::Operator, command).result
     };
-    let Ok(Outcome::Hall { zones, .. }) = put(vec![zone(None, "quiet")]) else {
-        panic!("refused")
-    };
+    let Ok(Outcome::Hall { zones, .. }) = put(vec![zone(None, "quiet")]) else { panic!("refused") };
     let first = zones[0];
     let id = Some(first);
     let renamed = put(vec![zone(None, "new"), zone(id, "silent")]);
@@ -487,10 +417,7 @@ fn a_zone_keeps_its_id_under_another_name_and_is_named_once() {
 fn a_desk_changes_under_its_id_and_stays_in_its_hall() {
     let mut world = World::new();
     let space = world.make_space("nevsky", |_| {});
-    let (main, attic) = (
-        world.make_hall(space, "main"),
-        world.make_hall(space, "attic"),
-    );
+    let (main, attic) = (world.make_hall(space, "main"), world.make_hall(space, "attic"));
     let desks = world.make_desks(main, &["A-1", "A-2"]);
     let draft = |id, label: &str| DeskDraft {
         id: Some(id),
@@ -509,10 +436,7 @@ fn a_desk_changes_under_its_id_and_stays_in_its_hall() {
     let elsewhere = put(attic, vec![draft(desks[0], "B-1")]);
     assert_eq!(elsewhere, Err(Refusal::NotFound(Kind::Desk)));
     let desk = query::desk(&world.store, desks[0]).unwrap();
-    assert_eq!(
-        (desk.label.as_str(), desk.at),
-        ("A-2", Point { x: 7, y: 8 })
-    );
+    assert_eq!((desk.label.as_str(), desk.at), ("A-2", Point { x: 7, y: 8 }));
     assert_eq!((desk.rotation_degrees, desk.version), (90, 2));
     assert_eq!(query::totals(&world.store).desks, 2);
 }

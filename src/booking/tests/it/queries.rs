@@ -21,9 +21,7 @@ use crate::{
 #[test]
 fn accounts_and_spaces_come_in_pages_oldest_first() {
     let mut world = World::new();
-    let users: Vec<_> = (0..3)
-        .map(|n| world.register(&format!("user-{n}")))
-        .collect();
+    let users: Vec<_> = (0..3).map(|n| world.register(&format!("user-{n}"))).collect();
     let page = |after, limit| {
         let page = query::users(&world.store, after, limit);
         let ids: Vec<_> = page.items.iter().map(|user| user.id).collect();
@@ -33,15 +31,10 @@ fn accounts_and_spaces_come_in_pages_oldest_first() {
     assert_eq!(page(Some(users[1]), 2), (users[2..].to_vec(), None));
     // A page that exactly fits the remaining items is the last page.
     assert_eq!(page(None, 3), (users.clone(), None));
-    assert_eq!(
-        page(None, 0),
-        (users[..1].to_vec(), Some(users[0])),
-        "no page is empty"
-    );
+    assert_eq!(page(None, 0), (users[..1].to_vec(), Some(users[0])), "no page is empty");
 
-    let spaces: Vec<_> = (0..=MAX_PAGE_ITEMS)
-        .map(|n| world.make_space(&format!("space-{n}"), |_| {}))
-        .collect();
+    let spaces: Vec<_> =
+        (0..=MAX_PAGE_ITEMS).map(|n| world.make_space(&format!("space-{n}"), |_| {})).collect();
     let page = query::spaces(&world.store, None, usize::MAX);
     let ids: Vec<_> = page.items.iter().map(|space| space.id).collect();
     assert_eq!(ids, spaces[..MAX_PAGE_ITEMS]);
@@ -53,10 +46,8 @@ fn accounts_and_spaces_come_in_pages_oldest_first() {
 fn invitations_are_listed_for_creator_recipient_and_user() {
     let mut world = World::new();
     let [anna, boris] = ["anna", "boris"].map(|name| world.register(name));
-    let promote = Command::SetRole {
-        email: "anna@example.com".parse().unwrap(),
-        role: Role::Admin,
-    };
+    let promote =
+        Command::SetRole { email: "anna@example.com".parse().unwrap(), role: Role::Admin };
     world.must(Actor::Operator, promote);
     let mut invite = |actor, number: u8, email: Option<&str>| {
         let create = AccessCommand::CreateInvite {
@@ -78,15 +69,11 @@ fn invitations_are_listed_for_creator_recipient_and_user() {
         password_hash: PasswordHash::new("$fake$vera".to_owned()).unwrap(),
         invite: Some(TokenHash::new([3; 32])),
     };
-    let Outcome::User(vera) = world.must(Actor::System, command) else {
-        panic!("no account")
-    };
+    let Outcome::User(vera) = world.must(Actor::System, command) else { panic!("no account") };
     let about = |user| {
         let user = query::user(&world.store, user).unwrap();
         let found = query::invites_about(&world.store, &user).into_iter();
-        found
-            .map(|it| it.token_hash.expose()[0])
-            .collect::<Vec<_>>()
+        found.map(|it| it.token_hash.expose()[0]).collect::<Vec<_>>()
     };
     assert_eq!([about(anna), about(boris), about(vera.id)], [[1], [2], [3]]);
 }
@@ -114,10 +101,7 @@ fn bookings_by_start_begin_with_the_first_not_ended() {
     }
     world.now = moment(1, 9 * 60 + 30);
     let starts = |from| {
-        let filter = query::BookingFilter {
-            from,
-            ..query::BookingFilter::default()
-        };
+        let filter = query::BookingFilter { from, ..query::BookingFilter::default() };
         let page = query::bookings_by_start(&world.store, space, &filter, None, 10, world.now);
         let starts = page.items.iter().map(|it| it.interval.starts());
         starts.collect::<Vec<_>>()
@@ -145,10 +129,7 @@ fn bookings_by_start_begin_with_the_first_not_ended() {
 fn desks_are_listed_by_space_and_by_hall() {
     let mut world = World::new();
     let space = world.make_space("nevsky", |_| {});
-    let (main, attic) = (
-        world.make_hall(space, "main"),
-        world.make_hall(space, "attic"),
-    );
+    let (main, attic) = (world.make_hall(space, "main"), world.make_hall(space, "attic"));
     let below = world.make_desks(main, &["A-1", "A-2"]);
     let above = world.make_desks(attic, &["B-1"]);
     let in_hall = |hall| {
@@ -168,12 +149,7 @@ fn alternatives_come_in_order_of_distance_on_the_plan() {
     let mut world = World::new();
     let space = world.make_space("nevsky", |_| {});
     let hall = world.make_hall(space, "main");
-    let at = [
-        ("here", 100, 100),
-        ("third", 107, 100),
-        ("second", 100, 106),
-        ("first", 103, 104),
-    ];
+    let at = [("here", 100, 100), ("third", 107, 100), ("second", 100, 106), ("first", 103, 104)];
     let desks = at.map(|(label, x, y)| desk_draft(label, None, Point { x, y }));
     let ids = world.put_desks(hall, desks.to_vec());
     let labels = world.alternatives(ids[0], hour(1, 10));
@@ -193,13 +169,8 @@ fn sessions_and_keys_are_found_by_their_ids() {
     assert_eq!(expires_at, world.now.plus_ms(DAY_MS));
 
     let secret = KeySecret::new([9; 32]);
-    let install = Command::InstallSigningKey {
-        secret: secret.clone(),
-        replaces: None,
-    };
-    let Outcome::SigningKey(id) = world.must(Actor::System, install) else {
-        panic!("no key")
-    };
+    let install = Command::InstallSigningKey { secret: secret.clone(), replaces: None };
+    let Outcome::SigningKey(id) = world.must(Actor::System, install) else { panic!("no key") };
     assert!(query::signing_key(&world.store, id).unwrap().secret == secret.into());
 }
 
@@ -211,10 +182,8 @@ fn the_ledger_is_one_chain_over_all_spaces() {
     world.now = world.now.plus_ms(73 * HOUR_MS);
     world.make_hall(spaces[1], "main");
     let records = query::ledger(&world.store, (0, 0), 10);
-    let recorded: Vec<_> = records
-        .iter()
-        .map(|record| (record.event.space, record.event.actor))
-        .collect();
+    let recorded: Vec<_> =
+        records.iter().map(|record| (record.event.space, record.event.actor)).collect();
     let by_operator = |space| (Some(space), Actor::Operator);
     assert_eq!(recorded, [spaces[0], spaces[1], spaces[1]].map(by_operator));
     let chain = records.iter().fold(ChainHash::START, |before, record| {
@@ -270,10 +239,7 @@ fn space_changes_omit_personal_events() {
     let mut world = World::new();
     let (space, _, desk) = world.make_one_desk();
     let user = world.register("anna");
-    let preferences = Preferences {
-        reminder_minutes: Some(60),
-        ..Preferences::default()
-    };
+    let preferences = Preferences { reminder_minutes: Some(60), ..Preferences::default() };
     let wants = MailCommand::SetPreferences { user, preferences };
     world.must(Actor::Member(user), wants.into());
     world.book(user, desk, hour(1, 10));
@@ -281,10 +247,7 @@ fn space_changes_omit_personal_events() {
     world.now = moment(1, 540);
     world.must(Actor::System, Command::Noop);
     let reminded = query::ledger(&world.store, (before + 1, 0), 9);
-    let names: Vec<_> = reminded
-        .iter()
-        .map(|record| record.event.kind.name())
-        .collect();
+    let names: Vec<_> = reminded.iter().map(|record| record.event.kind.name()).collect();
     assert_eq!(names, ["reminder_due"]);
     let changes = query::changes_of(&world.store, space, before, 9);
     assert_eq!((changes.events, changes.upto), (Vec::new(), world.index));

@@ -45,11 +45,7 @@ fn keys_read_by(
     let dedup = DedupKey::Node([u8::try_from(index % 251).unwrap(); 16]);
     let bytes = commands::encode(dedup, Actor::Member(user), command);
     // No multiple of eight, so that no housekeeping is counted.
-    let stamp = Stamp {
-        format: mesto_booking::format::NEWEST,
-        index: index * 8 + 1,
-        now,
-    };
+    let stamp = Stamp { format: mesto_booking::format::NEWEST, index: index * 8 + 1, now };
     let before = counted.keys.get();
     let reply = decode_reply(&apply(counted, stamp, &bytes)).unwrap();
     assert!(reply.result.is_ok(), "{reply:?}");
@@ -147,10 +143,7 @@ fn skipped_wait_is_rechecked_when_its_conflict_is_cancelled() {
     let (mut world, user, space, desk) = waiting_twenty_times();
     let booking = world.book(user, desk, hour(2, 12));
     let blocks = query::blocks(&world.store, space, None, 1).items;
-    let unblock = Command::DeleteBlock {
-        space,
-        block: blocks[0].id,
-    };
+    let unblock = Command::DeleteBlock { space, block: blocks[0].id };
     // They get the nineteen other hours.
     world.must(Actor::Operator, unblock);
     let left = query::waits_of_user(&world.store, user);
@@ -182,9 +175,7 @@ fn waiting_in_many_zones() -> (World, UserId, BookingId) {
     let desks =
         desks.map(|(zone, n)| desk_draft(&format!("Z-{n}"), Some(*zone), Point { x: n, y: 0 }));
     let desks = world.put_desks(hall, desks.collect());
-    let others: Vec<UserId> = (0..=desks.len())
-        .map(|n| world.register(&format!("u{n}")))
-        .collect();
+    let others: Vec<UserId> = (0..=desks.len()).map(|n| world.register(&format!("u{n}"))).collect();
     let revision = query::space(&world.store, space).unwrap().schedule_revision;
     let theirs = others.iter().zip(&desks);
     let theirs = theirs.map(|(other, desk)| import_row(*other, *desk, hour(2, 12), 1));
@@ -220,11 +211,7 @@ fn block(
     desks: BTreeSet<DeskId>,
     interval: Interval,
 ) -> Result<Outcome, Refusal> {
-    let draft = BlockDraft {
-        desks,
-        interval,
-        reason: Some("Ж".repeat(40).parse().unwrap()),
-    };
+    let draft = BlockDraft { desks, interval, reason: Some("Ж".repeat(40).parse().unwrap()) };
     let command = Command::CreateBlock {
         spares_started: Default::default(),
         space,
@@ -254,10 +241,7 @@ fn largest_blocks_fit_the_store_and_their_number_is_bounded() {
         other => panic!("{other:?}"),
     };
     let too_many: BTreeSet<DeskId> = desks.iter().copied().collect();
-    assert_eq!(
-        invalid(&mut world, too_many, hour(2, 12)),
-        Invalid::BlockDesks
-    );
+    assert_eq!(invalid(&mut world, too_many, hour(2, 12)), Invalid::BlockDesks);
     let none = BTreeSet::new();
     assert_eq!(invalid(&mut world, none, hour(2, 12)), Invalid::BlockDesks);
     let month = Interval::new(moment(2, 0), moment(34, 0)).unwrap();
@@ -266,10 +250,7 @@ fn largest_blocks_fit_the_store_and_their_number_is_bounded() {
     // A block that has ended makes room.
     world.now = moment(2, 11 * 60);
     block(&mut world, space, [desks[0]].into(), hour(3, 12)).unwrap();
-    assert_eq!(
-        query::blocks(&world.store, space, None, 100).items.len(),
-        33
-    );
+    assert_eq!(query::blocks(&world.store, space, None, 100).items.len(), 33);
 }
 
 #[test]
@@ -284,20 +265,11 @@ fn block_cancels_at_most_the_bookings_it_can_list() {
         panic!("blocked")
     };
     assert_eq!((bookings.len(), more), (MAX_IN_THE_WAY, true));
-    assert!(
-        bookings
-            .windows(2)
-            .all(|pair| pair[0].interval < pair[1].interval)
-    );
+    assert!(bookings.windows(2).all(|pair| pair[0].interval < pair[1].interval));
     assert_eq!(query::totals(&world.store).bookings_cancelled, 0);
     world.assert_values_fit();
     let blocked = block(&mut world, space, [desk].into(), week(7));
-    let Ok(Outcome::Blocked {
-        bookings_cancelled, ..
-    }) = blocked
-    else {
-        panic!("{blocked:?}")
-    };
+    let Ok(Outcome::Blocked { bookings_cancelled, .. }) = blocked else { panic!("{blocked:?}") };
     assert_eq!(bookings_cancelled, 100);
     assert_eq!(query::totals(&world.store).bookings, 1);
 }

@@ -20,16 +20,8 @@ use crate::{
 };
 
 fn removal(target: Target, cancel_bookings: bool, progress: Progress) -> Command {
-    let removal = Removal {
-        target,
-        cancel_bookings,
-        notice: None,
-        progress,
-    };
-    Command::Remove {
-        since: Since,
-        removal,
-    }
+    let removal = Removal { target, cancel_bookings, notice: None, progress };
+    Command::Remove { since: Since, removal }
 }
 
 /// Removes a target. Returns the final state, and how many bookings each entry cancelled.
@@ -37,13 +29,7 @@ fn remove(world: &mut World, target: Target) -> (RemovalState, Vec<u32>) {
     let (mut progress, mut steps) = (Progress::default(), Vec::new());
     loop {
         let outcome = world.must(Actor::Operator, removal(target, true, progress));
-        let Outcome::Removed {
-            state,
-            bookings_cancelled,
-        } = outcome
-        else {
-            panic!("{outcome:?}")
-        };
+        let Outcome::Removed { state, bookings_cancelled } = outcome else { panic!("{outcome:?}") };
         steps.push(bookings_cancelled);
         match state {
             RemovalState::Unfinished(next) => progress = next,
@@ -63,11 +49,7 @@ fn add_desks(world: &mut World, hall: HallId, numbers: std::ops::Range<usize>) -
 
 fn block(world: &mut World, space: SpaceId, desks: &[DeskId], interval: Interval) -> Outcome {
     let desks = BTreeSet::from_iter(desks.iter().copied());
-    let block = BlockDraft {
-        desks,
-        interval,
-        reason: None,
-    };
+    let block = BlockDraft { desks, interval, reason: None };
     world.must(
         Actor::Operator,
         Command::CreateBlock {
@@ -83,14 +65,11 @@ fn block(world: &mut World, space: SpaceId, desks: &[DeskId], interval: Interval
 #[test]
 fn a_large_space_is_deleted_in_steps_and_leaves_no_record() {
     let mut world = World::new();
-    let users: Vec<_> = (0..2_100)
-        .map(|n| world.register(&format!("user{n}")))
-        .collect();
+    let users: Vec<_> = (0..2_100).map(|n| world.register(&format!("user{n}"))).collect();
     // All keys except the ledger, stored replies and the head.
     let keys = |world: &World| -> Vec<Vec<u8>> {
         let all = world.store.iter().map(|(key, _)| key.to_vec());
-        all.filter(|key| ![0x30, 0x40, 0x50].contains(&key[0]))
-            .collect()
+        all.filter(|key| ![0x30, 0x40, 0x50].contains(&key[0])).collect()
     };
     let before = (keys(&world), query::totals(&world.store));
     let space = world.make_space("nevsky", |_| {});
@@ -113,49 +92,31 @@ fn a_large_space_is_deleted_in_steps_and_leaves_no_record() {
 fn removing_a_hall_cancels_its_bookings_ahead_and_no_others() {
     let mut world = World::new();
     let space = world.make_space("nevsky", |_| {});
-    let halls = [
-        world.make_hall(space, "goes"),
-        world.make_hall(space, "stays"),
-    ];
+    let halls = [world.make_hall(space, "goes"), world.make_hall(space, "stays")];
     // The halls' ids interleave.
-    let desks: Vec<DeskId> = (0..40)
-        .flat_map(|n| add_desks(&mut world, halls[n % 2], n..n + 1))
-        .collect();
-    let users: Vec<_> = (0..40)
-        .map(|n| world.register(&format!("user{n}")))
-        .collect();
+    let desks: Vec<DeskId> =
+        (0..40).flat_map(|n| add_desks(&mut world, halls[n % 2], n..n + 1)).collect();
+    let users: Vec<_> = (0..40).map(|n| world.register(&format!("user{n}"))).collect();
     for interval in (1..=6).flat_map(|day| [hour(day, 600), hour(day, 1_410)]) {
-        let rows = users
-            .iter()
-            .zip(&desks)
-            .map(|(user, desk)| import_row(*user, *desk, interval, 1));
+        let rows =
+            users.iter().zip(&desks).map(|(user, desk)| import_row(*user, *desk, interval, 1));
         world.import(space, rows);
     }
     world.now = moment(1, 620);
     let target = Target::Hall(halls[0]);
-    let refused = world
-        .submit(Actor::Operator, removal(target, false, Progress::default()))
-        .result;
+    let refused = world.submit(Actor::Operator, removal(target, false, Progress::default())).result;
     assert!(
         matches!(&refused, Err(Refusal::BookingsAhead { bookings, more: true }) if bookings.len() == 100),
         "{refused:?}"
     );
-    let by_member = world.submit(
-        Actor::Member(users[0]),
-        removal(target, true, Progress::default()),
-    );
+    let by_member =
+        world.submit(Actor::Member(users[0]), removal(target, true, Progress::default()));
     assert_eq!(by_member.result, Err(Refusal::Forbidden));
 
     // The bookings of the first morning have started, and stay.
-    assert_eq!(
-        remove(&mut world, target),
-        (RemovalState::Archived, vec![100, 100, 20])
-    );
-    let taken = query::occupied(
-        &world.store,
-        space,
-        Interval::new(moment(1, 0), moment(8, 0)).unwrap(),
-    );
+    assert_eq!(remove(&mut world, target), (RemovalState::Archived, vec![100, 100, 20]));
+    let taken =
+        query::occupied(&world.store, space, Interval::new(moment(1, 0), moment(8, 0)).unwrap());
     for (number, desk) in desks.iter().enumerate() {
         assert_eq!(taken[desk].len(), [1, 12][number % 2]);
     }
@@ -178,19 +139,7 @@ fn an_ended_block_of_a_deleted_desk_can_be_removed_while_somebody_waits() {
     let join = commands::join_waitlist(hall, Some(desks[1]), placement, false);
     world.must(Actor::Member(user), join);
 
-    assert_eq!(
-        remove(&mut world, Target::Desk(desks[0])).0,
-        RemovalState::Deleted
-    );
-    world.must(
-        Actor::Operator,
-        Command::DeleteBlock {
-            space,
-            block: ended.id,
-        },
-    );
-    assert_eq!(
-        query::blocks(&world.store, space, None, 9).items[0].desks,
-        [desks[1]]
-    );
+    assert_eq!(remove(&mut world, Target::Desk(desks[0])).0, RemovalState::Deleted);
+    world.must(Actor::Operator, Command::DeleteBlock { space, block: ended.id });
+    assert_eq!(query::blocks(&world.store, space, None, 9).items[0].desks, [desks[1]]);
 }

@@ -50,21 +50,15 @@ fn time_reset_caps_lifetimes_from_the_future() {
     let invites = query::invites(&world.store, None, 9);
     assert_eq!(invites.items[0].expires_at, now.plus_ms(DAY_MS));
     // When that day really comes, its keys are new.
-    assert!(
-        !world
-            .submit_as(Actor::Operator, key, b"", invite())
-            .replayed
-    );
+    assert!(!world.submit_as(Actor::Operator, key, b"", invite()).replayed);
 }
 
 #[test]
 fn time_reset_caps_token_access_from_a_future_sign_in() {
     let mut world = World::new();
     let now = world.now;
-    let settings = ProviderSettings {
-        tokens_lapse: Added(Some(true)),
-        ..crate::golden::sso::settings()
-    };
+    let settings =
+        ProviderSettings { tokens_lapse: Added(Some(true)), ..crate::golden::sso::settings() };
     let save = SsoCommand::SaveProvider {
         provider: None,
         settings: Box::new(settings),
@@ -111,23 +105,10 @@ fn a_change_of_terms_at_the_wrong_time_holds_from_the_current_month() {
     let mut world = World::new();
     let now = world.now;
     let save = |world: &mut World, team, name: &str| {
-        let change = TeamChange {
-            name: name.parse().ok(),
-            ..TeamChange::default()
-        };
-        let command = MembershipCommand::SaveTeam {
-            since: Since,
-            team,
-            change,
-            expected_version: None,
-        };
-        match world.must(
-            Actor::Operator,
-            Command::Membership {
-                since: Since,
-                command,
-            },
-        ) {
+        let change = TeamChange { name: name.parse().ok(), ..TeamChange::default() };
+        let command =
+            MembershipCommand::SaveTeam { since: Since, team, change, expected_version: None };
+        match world.must(Actor::Operator, Command::Membership { since: Since, command }) {
             Outcome::Team(team) => team.id,
             other => panic!("{other:?}"),
         }
@@ -137,14 +118,6 @@ fn a_change_of_terms_at_the_wrong_time_holds_from_the_current_month() {
     save(&mut world, Some(team), "New");
     reset_time(&mut world.store, now);
     let month = Month::in_utc_at(now);
-    let name = |month| {
-        team_grant(&world.store, team, month)
-            .unwrap()
-            .name
-            .to_string()
-    };
-    assert_eq!(
-        [name(month.previous().unwrap()), name(month)],
-        ["Old", "New"]
-    );
+    let name = |month| team_grant(&world.store, team, month).unwrap().name.to_string();
+    assert_eq!([name(month.previous().unwrap()), name(month)], ["Old", "New"]);
 }

@@ -39,9 +39,7 @@ pub(crate) fn pass_until(world: &mut World, end: Instant) {
 }
 
 fn own(world: &World, user: UserId) -> usize {
-    query::bookings_of_user(&world.store, user, None, None, 100, world.now)
-        .items
-        .len()
+    query::bookings_of_user(&world.store, user, None, None, 100, world.now).items.len()
 }
 
 #[test]
@@ -60,26 +58,17 @@ fn old_bookings_lose_their_user_in_bounded_steps_and_statistics_stay() {
     keep_for(&mut world, None, Some(32));
     let anonymous = |world: &World| {
         let taken = query::occupied(&world.store, space, hour(7, 0).widened(6 * 86_400_000));
-        let bookings = taken[&desks[0]]
-            .iter()
-            .map(|it| query::booking(&world.store, it.booking));
+        let bookings = taken[&desks[0]].iter().map(|it| query::booking(&world.store, it.booking));
         bookings.flatten().filter(Booking::is_anonymous).count()
     };
     pass_until(&mut world, moment(48, 0).plus_ms(1_000));
     assert_eq!(anonymous(&world), 99);
     pass_until(&mut world, moment(57, 0));
-    assert_eq!(
-        (anonymous(&world), own(&world, anna), traces(&world)),
-        (250, 1, 1)
-    );
+    assert_eq!((anonymous(&world), own(&world, anna), traces(&world)), (250, 1, 1));
     assert!(query::stays(&world.store, anna, hour(2, 5)).is_empty());
 
     pass_until(&mut world, moment(59, 0));
-    assert!(
-        query::booking(&world.store, late.id)
-            .unwrap()
-            .is_anonymous()
-    );
+    assert!(query::booking(&world.store, late.id).unwrap().is_anonymous());
     assert_eq!((own(&world, anna), traces(&world)), (0, 0));
     assert_eq!(query::desk_months(&world.store, space, month), counted);
 

@@ -16,10 +16,7 @@ use crate::{golden::Golden, world::World};
 
 /// `apply` never unwraps, so any bytes will do.
 fn wrapped(key: u8) -> Wrapped {
-    Wrapped {
-        key: DataKeyId([key; 8]),
-        bytes: vec![key; 3],
-    }
+    Wrapped { key: DataKeyId([key; 8]), bytes: vec![key; 3] }
 }
 
 fn activate(key: u8, only_if_new: bool) -> Command {
@@ -41,11 +38,7 @@ fn acme(record: AcmeRecord) -> Command {
 }
 
 fn account(credentials: Wrappable<PrivateKey>) -> Command {
-    acme(AcmeRecord::Account(Account {
-        directory: "d".to_owned(),
-        email: None,
-        credentials,
-    }))
+    acme(AcmeRecord::Account(Account { directory: "d".to_owned(), email: None, credentials }))
 }
 
 fn signing_key(secret: Wrappable<KeySecret>, revoke: bool) -> Command {
@@ -99,10 +92,7 @@ fn rewrapping_leaves_no_key_in_clear_and_undoes_no_later_change() {
     world.must(Actor::Operator, activate(1, false));
     let values = rewrapped(&world, 1);
     assert_eq!(values.len(), 7);
-    let later = Wrappable::Wrapped(Wrapped {
-        bytes: vec![5],
-        ..wrapped(1)
-    });
+    let later = Wrappable::Wrapped(Wrapped { bytes: vec![5], ..wrapped(1) });
     world.must(Actor::Member(anna), set_up(anna, later.clone()));
     assert!(holds_a_clear_key(&world));
     world.must(Actor::Operator, RotationCommand::Rewrap(values).into());
@@ -122,19 +112,10 @@ fn a_key_under_another_wrapping_is_refused_and_changes_nothing() {
     let before = world.store.clone();
     let key = Wrappable::Wrapped(wrapped(1));
     for (actor, command) in [
-        (
-            Actor::Operator,
-            signing_key(KeySecret::new([1; 32]).into(), true),
-        ),
+        (Actor::Operator, signing_key(KeySecret::new([1; 32]).into(), true)),
         (Actor::Operator, RotationCommand::WebhookKey { key }.into()),
-        (
-            Actor::Operator,
-            RotationCommand::Rewrap(rewrapped(&world, 1)).into(),
-        ),
-        (
-            Actor::Member(anna),
-            set_up(anna, TotpSecret::new([1; 20]).into()),
-        ),
+        (Actor::Operator, RotationCommand::Rewrap(rewrapped(&world, 1)).into()),
+        (Actor::Member(anna), set_up(anna, TotpSecret::new([1; 20]).into())),
         (Actor::System, account(PrivateKey::new(vec![1]).into())),
     ] {
         let refused = world.submit(actor, command).result;
@@ -172,10 +153,7 @@ fn a_restore_removes_only_what_it_cannot_unwrap() {
     values.retain(|value| value.place != KeyPlace::SecondFactor(anna));
     world.must(Actor::Operator, RotationCommand::Rewrap(values).into());
     let before = world.store.clone();
-    assert_eq!(
-        data_key::remove_unreadable(&mut world.store, |_| false),
-        None
-    );
+    assert_eq!(data_key::remove_unreadable(&mut world.store, |_| false), None);
     assert_eq!(world.store, before);
 
     let lost = data_key::remove_unreadable(&mut world.store, |_| true).unwrap();
@@ -195,15 +173,9 @@ fn a_client_secret_is_rewrapped_and_its_loss_turns_passwords_on() {
         client_secret: Some(Some(PrivateKey::new(vec![77; 20]).into())),
     });
     world.must(Actor::Operator, save.clone());
-    world.must(
-        Actor::Operator,
-        SsoCommand::AllowPasswords { allowed: false }.into(),
-    );
+    world.must(Actor::Operator, SsoCommand::AllowPasswords { allowed: false }.into());
     world.must(Actor::Operator, activate(1, false));
-    assert_eq!(
-        world.submit(Actor::Operator, save).result,
-        Err(Refusal::DataKeyChanged)
-    );
+    assert_eq!(world.submit(Actor::Operator, save).result, Err(Refusal::DataKeyChanged));
     let values = rewrapped(&world, 1);
     world.must(Actor::Operator, RotationCommand::Rewrap(values).into());
     assert!(!holds_a_clear_key(&world));

@@ -38,12 +38,8 @@ fn waitlist_order_holds_across_several_entries() {
     let desks = world.make_desks(hall, &labels);
     let elsewhere = world.make_hall(space, "attic");
     let elsewhere = world.make_desks(elsewhere, &["B-1"])[0];
-    let sitting: Vec<UserId> = (0..DESKS)
-        .map(|n| world.register(&format!("sits{n}")))
-        .collect();
-    let in_vain: Vec<UserId> = (0..IN_VAIN)
-        .map(|n| world.register(&format!("vain{n}")))
-        .collect();
+    let sitting: Vec<UserId> = (0..DESKS).map(|n| world.register(&format!("sits{n}"))).collect();
+    let in_vain: Vec<UserId> = (0..IN_VAIN).map(|n| world.register(&format!("vain{n}"))).collect();
     let [first, second, other] = ["first", "second", "other"].map(|name| world.register(name));
     let wait = |world: &mut World, user, desk, interval| {
         let join = commands::join_waitlist(hall, desk, world.place(desks[0], interval), false);
@@ -78,10 +74,7 @@ fn waitlist_order_holds_across_several_entries() {
         notice: None,
     };
     let clear = Command::BulkCancel { space, bulk_cancel };
-    let Outcome::BulkCancelled {
-        resume_at: None, ..
-    } = world.must(Actor::Operator, clear)
-    else {
+    let Outcome::BulkCancelled { resume_at: None, .. } = world.must(Actor::Operator, clear) else {
         panic!("not cleared at once")
     };
     assert_eq!(seat(&world, first), None, "one entry was enough");

@@ -43,11 +43,7 @@ pub(crate) struct World {
 
 impl World {
     pub(crate) fn view(&self) -> mesto_booking::View<'_> {
-        mesto_booking::View {
-            store: &self.store,
-            now: self.now,
-            format: self.format,
-        }
+        mesto_booking::View { store: &self.store, now: self.now, format: self.format }
     }
 
     /// Nothing is there yet; it is seven o'clock on day 1.
@@ -92,11 +88,7 @@ impl World {
     pub(crate) fn submit_bytes(&mut self, bytes: &[u8]) -> Reply {
         self.index += 1;
         self.log.push((self.index, self.now, bytes.to_vec()));
-        let stamp = Stamp {
-            format: self.format,
-            index: self.index,
-            now: self.now,
-        };
+        let stamp = Stamp { format: self.format, index: self.index, now: self.now };
         decode_reply(&apply(&mut self.store, stamp, bytes)).unwrap()
     }
 
@@ -104,9 +96,7 @@ impl World {
     pub(crate) fn must(&mut self, actor: Actor, command: Command) -> Outcome {
         let shown = format!("{command:?}");
         let reply = self.submit(actor, command);
-        reply
-            .result
-            .unwrap_or_else(|refusal| panic!("{shown} was refused: {refusal}"))
+        reply.result.unwrap_or_else(|refusal| panic!("{shown} was refused: {refusal}"))
     }
 
     pub(crate) fn register(&mut self, name: &str) -> UserId {
@@ -226,10 +216,7 @@ impl World {
         });
         match space {
             Some(space) => place_in(&space, interval),
-            None => Placement {
-                space: SpaceId::from_number(0),
-                ..place_in(&nowhere(), interval)
-            },
+            None => Placement { space: SpaceId::from_number(0), ..place_in(&nowhere(), interval) },
         }
     }
 }
@@ -252,9 +239,7 @@ fn place_in(space: &Space, interval: Interval) -> Placement {
         space: space.id,
         schedule_revision: space.schedule_revision,
         interval,
-        grid: Ok(Grid {
-            slots: u16::try_from(interval.length_ms() / slot_ms).unwrap_or(u16::MAX),
-        }),
+        grid: Ok(Grid { slots: u16::try_from(interval.length_ms() / slot_ms).unwrap_or(u16::MAX) }),
         bookable_from: Instant::from_ms(day_starts).minus_ms(ahead_ms),
         week: week_of(interval.starts()),
         local: local_of(interval.starts()),
@@ -263,13 +248,7 @@ fn place_in(space: &Space, interval: Interval) -> Placement {
 
 /// A row to import, as an honest proposer makes it where the time zone is UTC.
 pub(crate) fn import_row(user: UserId, desk: DeskId, interval: Interval, slots: u16) -> ImportRow {
-    ImportRow {
-        user,
-        desk,
-        interval,
-        slots,
-        local: local_of(interval.starts()),
-    }
+    ImportRow { user, desk, interval, slots, local: local_of(interval.starts()) }
 }
 
 /// Returns the local time of an instant in UTC.
@@ -284,11 +263,7 @@ pub(crate) fn local_of(moment: Instant) -> LocalStart {
             .ok()
             .filter(|date| u64::from(date.days_since_epoch()) == days)
     });
-    LocalStart {
-        date: date.unwrap(),
-        minute,
-        clock_change: Default::default(),
-    }
+    LocalStart { date: date.unwrap(), minute, clock_change: Default::default() }
 }
 
 /// The week from Monday to Monday, in UTC.
@@ -316,24 +291,12 @@ pub(crate) fn space_details(slug: &str) -> SpaceDetails {
 }
 
 pub(crate) fn hall_draft(name: &str) -> HallDraft {
-    let plan = Plan {
-        width: 1_000,
-        height: 500,
-        walls: Vec::new(),
-        labels: Vec::new(),
-    };
-    HallDraft {
-        name: name.parse().unwrap(),
-        plan,
-        zones: Vec::new(),
-    }
+    let plan = Plan { width: 1_000, height: 500, walls: Vec::new(), labels: Vec::new() };
+    HallDraft { name: name.parse().unwrap(), plan, zones: Vec::new() }
 }
 
 pub(crate) fn desk_draft(label: &str, zone: Option<ZoneId>, at: Point) -> DeskDraft {
-    DeskDraft {
-        zone,
-        ..DeskDraft::new(label.parse().unwrap(), at)
-    }
+    DeskDraft { zone, ..DeskDraft::new(label.parse().unwrap(), at) }
 }
 
 /// As many closures as a space may have, each with the longest reason made of this character.
@@ -347,10 +310,7 @@ pub(crate) fn largest_closures(character: &str) -> Vec<Closure> {
 
 /// Follows the cursor of a list to its end, and returns the items of all pages.
 pub(crate) fn all_pages<T, C>(page_at: impl Fn(Option<C>) -> Page<T, C>) -> Vec<T> {
-    let Page {
-        mut items,
-        mut next,
-    } = page_at(None);
+    let Page { mut items, mut next } = page_at(None);
     while next.is_some() {
         let page = page_at(next);
         items.extend(page.items);

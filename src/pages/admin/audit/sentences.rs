@@ -27,9 +27,7 @@ pub(in crate::admin) fn table(
 ) -> Markup {
     let locale = &ctx.locale;
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
-    let usual = spaces
-        .first()
-        .map_or(&utc, |space| &space.details.time_zone);
+    let usual = spaces.first().map_or(&utc, |space| &space.details.time_zone);
     let has_zones =
         spaces.is_empty() || spaces.iter().any(|space| space.details.time_zone != *usual);
     let now = mesto_booking::Instant::from_ms(ctx.service().now_ms());
@@ -77,16 +75,10 @@ fn actor(ctx: &PageContext, shown: &ShownRecord) -> Markup {
     );
     let (user, otherwise) = match shown.record.event.actor {
         Actor::Member(_) => (shown.user.as_ref(), "people-erased"),
-        Actor::System => (
-            shown.account.as_ref().filter(|_| is_by_its_owner),
-            "audit-system",
-        ),
+        Actor::System => (shown.account.as_ref().filter(|_| is_by_its_owner), "audit-system"),
         Actor::Operator => (None, "audit-operator"),
     };
-    user.map_or_else(
-        || html! { (ctx.locale.t(otherwise)) },
-        |user| people::link(ctx, user),
-    )
+    user.map_or_else(|| html! { (ctx.locale.t(otherwise)) }, |user| people::link(ctx, user))
 }
 
 /// The time that an event is about.
@@ -134,18 +126,10 @@ fn sentence(
             Some(crate::memberships::month_name(locale, *month))
         }
         EventKind::Imported { bookings } => Some(bookings.to_string()),
-        _ => shown
-            .plan_or_team
-            .as_ref()
-            .or(shown.hall.as_ref())
-            .map(ToString::to_string),
+        _ => shown.plan_or_team.as_ref().or(shown.hall.as_ref()).map(ToString::to_string),
     };
-    let parts = [
-        ("name", name),
-        ("desk", desk.map(ToString::to_string)),
-        ("when", when),
-        ("value", value),
-    ];
+    let parts =
+        [("name", name), ("desk", desk.map(ToString::to_string)), ("when", when), ("value", value)];
     let id = match event {
         EventKind::Booked { .. } => "notice-booked",
         EventKind::Moved { .. } => "audit-moved",
@@ -158,9 +142,7 @@ fn sentence(
         EventKind::Imported { .. } => "audit-imported",
         EventKind::Identity(Identity::RoleSet { .. }) => "person-role",
         EventKind::Identity(Identity::PlanSet { .. }) => "person-plan",
-        EventKind::Identity(Identity::TeamSet {
-            is_manager: true, ..
-        }) => "person-team-manager",
+        EventKind::Identity(Identity::TeamSet { is_manager: true, .. }) => "person-team-manager",
         EventKind::Identity(Identity::TeamSet { .. }) => "person-team",
         EventKind::Identity(Identity::DeskAssigned { .. }) => "notice-assigned",
         EventKind::Identity(Identity::DeskUnassigned { .. }) => "notice-unassigned",
@@ -171,17 +153,10 @@ fn sentence(
                 .as_ref()
                 .filter(|_| booking.is_none())
                 .map(|(_, name)| name.to_string());
-            let about: Vec<String> = parts
-                .into_iter()
-                .filter_map(|(_, part)| part)
-                .chain(space)
-                .collect();
+            let about: Vec<String> =
+                parts.into_iter().filter_map(|(_, part)| part).chain(space).collect();
             let kind = kind(ctx, event.name());
-            return if about.is_empty() {
-                kind
-            } else {
-                format!("{kind}: {}", about.join(", "))
-            };
+            return if about.is_empty() { kind } else { format!("{kind}: {}", about.join(", ")) };
         }
     };
     locale.t_with(
@@ -209,10 +184,7 @@ fn link(shown: &ShownRecord) -> Option<String> {
                 EventKind::HallChanged { hall } => Some(*hall),
                 _ => shown.desk.as_ref().map(|desk| desk.hall),
             };
-            Some(
-                hall.map(|hall| format!("{space}/halls/{hall}"))
-                    .unwrap_or(space),
-            )
+            Some(hall.map(|hall| format!("{space}/halls/{hall}")).unwrap_or(space))
         }),
     }
 }

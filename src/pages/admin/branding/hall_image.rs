@@ -46,10 +46,7 @@ async fn shown(
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let found = read(|consistency| ctx.service().floor(admin, consistency, space, hall)).await?;
     let (locale, hall) = (&ctx.locale, &found.indexed.value.hall);
-    let (title, path) = (
-        locale.t("hall-image"),
-        hall_path(space, &hall.id.to_string()),
-    );
+    let (title, path) = (locale.t("hall-image"), hall_path(space, &hall.id.to_string()));
     let url = hall_image_url(hall);
     let main = html! {
         (success_banner(ctx, query))
@@ -90,9 +87,7 @@ pub(crate) async fn change(
     } else {
         Err(Failure::field("/image", "missing_image", "choose a file"))
     };
-    let wants_json = headers
-        .get(header::ACCEPT)
-        .is_some_and(|it| it == "application/json");
+    let wants_json = headers.get(header::ACCEPT).is_some_and(|it| it == "application/json");
     match changed {
         Ok(url) if wants_json => Ok(Json(json!({"url": url})).into_response()),
         Err(failure) if wants_json => Ok(problem_json(ctx, &failure.into())),

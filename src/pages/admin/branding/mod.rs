@@ -71,9 +71,7 @@ fn branding_form(ctx: &PageContext, now: &Branding, sent: Option<(&Form, &Proble
         html! { (field.show(ctx, problem)) (draft.shown(name, [now])) }
     };
     let name = now.name.as_ref().map_or("", |name| name.as_str());
-    let accent = now
-        .accent
-        .map_or(DEFAULT_ACCENT.to_owned(), |it| it.to_string());
+    let accent = now.accent.map_or(DEFAULT_ACCENT.to_owned(), |it| it.to_string());
     let remove = |name: &str, label: &str| {
         let is_ticked = sent.is_some_and(|(form, _)| form.optional(name).is_some());
         html! { label.check { input type="checkbox" name=(name) value="yes" checked[is_ticked]; span { (locale.t(label)) } } }
@@ -108,10 +106,8 @@ pub(super) fn image_input(locale: &Locale, name: &str, label: &str) -> Markup {
 }
 
 pub(super) fn image_limits(locale: &Locale) -> String {
-    let limits = [
-        ("size", (IMAGE_FILE_BYTES >> 20).into()),
-        ("pixels", IMAGE_MEGAPIXELS_MAX.into()),
-    ];
+    let limits =
+        [("size", (IMAGE_FILE_BYTES >> 20).into()), ("pixels", IMAGE_MEGAPIXELS_MAX.into())];
     locale.t_with("image-limits", &limits)
 }
 

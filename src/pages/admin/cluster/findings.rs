@@ -14,9 +14,7 @@ pub(super) fn summary(ctx: &PageContext, diagnosis: &Diagnosis) -> Markup {
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
     let age = match diagnosis.backup {
         None => locale.t("doctor-backup-off"),
-        Some(BackupReport {
-            base_time_ms: 0, ..
-        }) => locale.t("doctor-backup-none"),
+        Some(BackupReport { base_time_ms: 0, .. }) => locale.t("doctor-backup-none"),
         Some(BackupReport { age_s: 0, .. }) => locale.t("doctor-backup-current"),
         Some(BackupReport { age_s, .. }) => {
             let age = match age_s {
@@ -88,10 +86,7 @@ mod tests {
     fn every_kind_has_a_title() {
         for (kind, ..) in KINDS {
             let id = format!("finding-{}", kind.replace('_', "-"));
-            assert!(
-                i18n::translate_if_known(Language::default(), &id).is_some(),
-                "{id}"
-            );
+            assert!(i18n::translate_if_known(Language::default(), &id).is_some(), "{id}");
         }
     }
 

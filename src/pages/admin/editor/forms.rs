@@ -143,10 +143,7 @@ fn parse_desk(form: &Form, floor: &Floor, old: Option<&Desk>) -> Result<FloorDes
         let noted = parsed.map_err(|error| wrong.push(error.at(&format!("/{name}"))));
         noted.unwrap_or_default()
     };
-    let at = Point {
-        x: required("x", 0..=plan.width),
-        y: required("y", 0..=plan.height),
-    };
+    let at = Point { x: required("x", 0..=plan.width), y: required("y", 0..=plan.height) };
     let has_size = form.optional("width").or(form.optional("height")).is_some();
     let size = has_size.then(|| Size {
         width: required("width", MIN_DESK_SIDE..=MAX_PLAN_SIDE),
@@ -205,9 +202,7 @@ async fn desk_page(
             label,
             kind: "text",
             value: draft.value(name, &now),
-            hint: draft
-                .clash(name, &now, &now)
-                .or(hint.map(|id| locale.t(id))),
+            hint: draft.clash(name, &now, &now).or(hint.map(|id| locale.t(id))),
             required: matches!(name, "label" | "x" | "y"),
         };
         html! { (field.show(ctx, problem)) (draft.shown(name, [now.as_str()])) }

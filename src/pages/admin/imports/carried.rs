@@ -40,10 +40,7 @@ mod tests {
         assert_eq!(unpack(&text, file.len()), Ok(file.clone()));
         assert!(unpack(&text, file.len() - 1).is_err(), "past the limit");
         for length in (4..text.len() - 4).step_by(4) {
-            assert!(
-                unpack(&text[..length], file.len()).is_err(),
-                "cut at {length}"
-            );
+            assert!(unpack(&text[..length], file.len()).is_err(), "cut at {length}");
         }
     }
 }

@@ -68,9 +68,7 @@ pub(crate) async fn download(
     let subject = Subject::from_name(&subject).ok_or(Failure::NotFound("page"))?;
     let query = query.unwrap_or_default();
     let format = match links::parameter(&query, "format").as_deref() {
-        None | Some("csv") => Format::Csv {
-            separator: ctx.locale.csv_separator(),
-        },
+        None | Some("csv") => Format::Csv { separator: ctx.locale.csv_separator() },
         Some("xlsx") => Format::Xlsx,
         Some(_) => return Err(Failure::field("/format", "unknown_value", "is csv or xlsx").into()),
     };
@@ -80,18 +78,13 @@ pub(crate) async fn download(
         until: parsed(&query, "to")?,
         month: parsed(&query, "month")?,
     };
-    let export = ctx
-        .service()
-        .export_list(admin, subject, format, &selection);
+    let export = ctx.service().export_list(admin, subject, format, &selection);
     let export = export.await?.value;
     Ok(attachment(&export.name, export.content_type, export.bytes))
 }
 
 pub(super) fn attachment(name: &str, kind: &str, bytes: Vec<u8>) -> axum::response::Response {
     let disposition = format!("attachment; filename=\"{name}\"");
-    let headers = [
-        (header::CONTENT_TYPE, kind),
-        (header::CONTENT_DISPOSITION, &disposition),
-    ];
+    let headers = [(header::CONTENT_TYPE, kind), (header::CONTENT_DISPOSITION, &disposition)];
     (headers, bytes).into_response()
 }

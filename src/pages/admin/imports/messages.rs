@@ -41,10 +41,7 @@ pub(super) fn of_file(locale: &Locale, error: &FileError) -> String {
             locale.t_with("import-file-columns", &[("fields", names.into())])
         }
         FileError::DuplicateColumn { first, second, .. } => {
-            let with = [
-                ("first", first.as_str().into()),
-                ("second", second.as_str().into()),
-            ];
+            let with = [("first", first.as_str().into()), ("second", second.as_str().into())];
             locale.t_with("import-file-twice", &with)
         }
         FileError::UnclearColumn(header) => {
@@ -60,14 +57,8 @@ pub(super) fn of_file(locale: &Locale, error: &FileError) -> String {
             let with = [("row", (*row).into()), ("date", text.as_str().into())];
             locale.t_with("import-file-ambiguous", &with)
         }
-        FileError::MixedDates {
-            day_first,
-            month_first,
-        } => {
-            let with = [
-                ("first", (*day_first).into()),
-                ("second", (*month_first).into()),
-            ];
+        FileError::MixedDates { day_first, month_first } => {
+            let with = [("first", (*day_first).into()), ("second", (*month_first).into())];
             locale.t_with("import-file-mixed", &with)
         }
     }

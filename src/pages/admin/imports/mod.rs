@@ -152,13 +152,8 @@ pub(super) async fn choose_file(
     let mut spaces = all_spaces(ctx).await?.indexed.value;
     spaces.retain(|space| !space.is_archived());
     let needs_space = target.kind != Kind::Members;
-    let names = spaces
-        .iter()
-        .map(|it| (it.details.slug.to_string(), it.details.name.to_string()));
-    let limits = [
-        ("size", (MAX_FILE_BYTES >> 20).into()),
-        ("rows", MAX_ROWS.into()),
-    ];
+    let names = spaces.iter().map(|it| (it.details.slug.to_string(), it.details.name.to_string()));
+    let limits = [("size", (MAX_FILE_BYTES >> 20).into()), ("rows", MAX_ROWS.into())];
     let status = match refusal {
         Some(_) => StatusCode::UNPROCESSABLE_ENTITY,
         None => StatusCode::OK,
@@ -224,9 +219,7 @@ async fn read_table(
     let bytes = match (upload.file("file"), upload.form.text(carried::FIELD)) {
         (Some(file), _) => file.bytes.clone(),
         (None, text) if text.is_empty() => Bytes::new(),
-        (None, text) => blocking(move || carried::unpack(&text, MAX_FILE_BYTES))
-            .await??
-            .into(),
+        (None, text) => blocking(move || carried::unpack(&text, MAX_FILE_BYTES)).await??.into(),
     };
     let table = ctx.service().read_import_file(kind, bytes.clone(), options);
     Ok((table.await?, bytes))

@@ -32,12 +32,7 @@ pub(super) async fn missing(
     }
     let plans =
         read(|consistency| admin_ctx.ctx.service().plans(&admin_ctx.admin, consistency)).await?;
-    let mut names: Vec<Name> = plans
-        .indexed
-        .value
-        .into_iter()
-        .map(|plan| plan.name)
-        .collect();
+    let mut names: Vec<Name> = plans.indexed.value.into_iter().map(|plan| plan.name).collect();
     let (stored, table) = (names.len(), Arc::clone(table));
     blocking(move || {
         for row in table.rows().into_iter().flatten() {
@@ -63,23 +58,10 @@ pub(super) async fn missing(
 pub(super) async fn create(admin_ctx: &AdminContext, names: Vec<Name>) -> Result<(), Failure> {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     for name in names {
-        let change = PlanChange {
-            name: Some(name),
-            ..PlanChange::default()
-        };
-        let (request, unkeyed) = (
-            PlanRequest {
-                change,
-                ..PlanRequest::default()
-            },
-            Write::unkeyed(&ctx.context),
-        );
-        write(|| {
-            ctx.service()
-                .save_plan(admin, &unkeyed, None, &request, None)
-        })
-        .await
-        .0?;
+        let change = PlanChange { name: Some(name), ..PlanChange::default() };
+        let (request, unkeyed) =
+            (PlanRequest { change, ..PlanRequest::default() }, Write::unkeyed(&ctx.context));
+        write(|| ctx.service().save_plan(admin, &unkeyed, None, &request, None)).await.0?;
     }
     Ok(())
 }

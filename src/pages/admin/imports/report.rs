@@ -69,10 +69,7 @@ impl Outcome {
         let Some(refused) = &self.refused else {
             return html! {};
         };
-        let shown = [
-            ("count", report.problems.len().into()),
-            ("all", report.refused.into()),
-        ];
+        let shown = [("count", report.problems.len().into()), ("all", report.refused.into())];
         html! {
             section.card.stack {
                 h2 { (locale.t("import-refused-rows")) }
@@ -106,10 +103,9 @@ pub(super) fn result(ctx: &PageContext, target: &Target, outcome: &Outcome) -> M
         (_, true) => (target.step().next_link(&target.space), "setup-continue"),
         (Kind::Members, _) => ("/admin/users".to_owned(), "import-see-members"),
         (Kind::Desks, _) => (format!("/admin/spaces/{space}"), "import-see-desks"),
-        (Kind::Bookings, _) => (
-            format!("/admin/bookings?space={space}&status="),
-            "import-see-bookings",
-        ),
+        (Kind::Bookings, _) => {
+            (format!("/admin/bookings?space={space}&status="), "import-see-bookings")
+        }
     };
     html! {
         section.card.stack #imported {

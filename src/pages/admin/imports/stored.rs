@@ -12,11 +12,9 @@ use crate::shared::{dates::local_date, locale::Locale};
 /// A date has its month in words, so that a swapped day and month can be seen.
 fn shown(locale: &Locale, field: Field, value: &Value) -> String {
     match (field, value) {
-        (_, Value::Time(at, zone)) => format!(
-            "{}, {}",
-            locale.short_date(local_date(*at, zone)),
-            locale.time(*at, zone)
-        ),
+        (_, Value::Time(at, zone)) => {
+            format!("{}, {}", locale.short_date(local_date(*at, zone)), locale.time(*at, zone))
+        }
         (Field::Role, Value::Text(role)) => locale.t(&format!("role-{}", role.replace('_', "-"))),
         (Field::Kind, Value::Text(kind)) => {
             locale.t_with("desk-kind-name", &[("kind", kind.as_str().into())])
@@ -27,11 +25,7 @@ fn shown(locale: &Locale, field: Field, value: &Value) -> String {
 }
 
 pub(super) fn table(locale: &Locale, kind: Kind, rows: &[StoredRow]) -> Markup {
-    let is_set = |field: &Field| {
-        rows.iter()
-            .flat_map(|row| &row.values)
-            .any(|it| it.0 == *field)
-    };
+    let is_set = |field: &Field| rows.iter().flat_map(|row| &row.values).any(|it| it.0 == *field);
     let fields: Vec<Field> = kind.fields().iter().copied().filter(is_set).collect();
     html! {
         @if !rows.is_empty() {

@@ -248,10 +248,7 @@ pub(super) fn problem(mut errors: Vec<FieldError>) -> Problem {
         };
     }
     // In other forms, a malformed `from` is a date.
-    for error in errors
-        .iter_mut()
-        .filter(|it| it.pointer == "/from" && it.code == "malformed")
-    {
+    for error in errors.iter_mut().filter(|it| it.pointer == "/from" && it.code == "malformed") {
         error.code = "not_an_address";
         error.expected = Some(mesto_service::text::Expected::Address);
     }

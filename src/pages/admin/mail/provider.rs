@@ -106,10 +106,7 @@ pub(super) fn token_url(tenant: &str) -> Option<String> {
         return Some(tenant.to_owned());
     }
     let is_label = |label: &str| {
-        !label.is_empty()
-            && label
-                .bytes()
-                .all(|it| it.is_ascii_alphanumeric() || it == b'-')
+        !label.is_empty() && label.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'-')
     };
     let url = format!("{}{tenant}{}", TOKEN_URL.0, TOKEN_URL.1);
     tenant.split('.').all(is_label).then_some(url)

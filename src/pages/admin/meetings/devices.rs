@@ -37,16 +37,9 @@ type Places = Vec<(Space, Vec<Desk>)>;
 
 async fn places(ctx: &PageContext) -> Result<Places, Failure> {
     let mut places = Places::new();
-    for space in all_spaces(ctx)
-        .await?
-        .indexed
-        .value
-        .into_iter()
-        .filter(|it| !it.is_archived())
-    {
+    for space in all_spaces(ctx).await?.indexed.value.into_iter().filter(|it| !it.is_archived()) {
         let whole = read(|consistency| {
-            ctx.service()
-                .space(ctx.viewer(), consistency, space.details.slug.as_str())
+            ctx.service().space(ctx.viewer(), consistency, space.details.slug.as_str())
         })
         .await?
         .indexed
@@ -76,11 +69,8 @@ async fn shown(
     sent: Option<(&Form, &Problem)>,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
-    let (locale, places, problem) = (
-        &ctx.locale,
-        places(ctx).await?,
-        sent.map(|(_, problem)| problem),
-    );
+    let (locale, places, problem) =
+        (&ctx.locale, places(ctx).await?, sent.map(|(_, problem)| problem));
     let devices = read(|consistency| ctx.service().devices(admin, consistency)).await?;
     let typed = |name| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
     let option = |value: String, word: String| html! { option value=(value) selected[value == typed("place")] { (word) } };
@@ -162,10 +152,7 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let (place, keyed) = (form.text("place"), form.write());
     let mut parts = place.split(' ').map(str::to_owned);
-    let (kind, space) = (
-        parts.next().unwrap_or_default(),
-        parts.next().unwrap_or_default(),
-    );
+    let (kind, space) = (parts.next().unwrap_or_default(), parts.next().unwrap_or_default());
     let request = DeviceRequest {
         name: form.text("name"),
         kind,
@@ -176,10 +163,7 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
     let created = async {
         let wanted = request.parse()?;
         let (ShownDevice { device, .. }, token) =
-            write(|| ctx.service().create_device(admin, &keyed, &wanted))
-                .await
-                .0?
-                .value;
+            write(|| ctx.service().create_device(admin, &keyed, &wanted)).await.0?.value;
         match device.settings.kind {
             DeviceKind::Display => code(&admin_ctx, device.id, &Write::unkeyed(&ctx.context)).await,
             DeviceKind::Door => Ok(door_token(ctx, &device, token.reveal())),
@@ -188,12 +172,7 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
     match created.await {
         Ok(secret) => shown(&admin_ctx, Some(secret), None).await,
         Err(failure) => {
-            shown(
-                &admin_ctx,
-                None,
-                Some((&form, &form_problem(failure, ctx, &form)?)),
-            )
-            .await
+            shown(&admin_ctx, None, Some((&form, &form_problem(failure, ctx, &form)?))).await
         }
     }
 }
@@ -211,11 +190,7 @@ async fn code(
     device: DeviceId,
     keyed: &Write,
 ) -> Result<Markup, Failure> {
-    let code = write(|| ctx.service().offer_pairing(admin, keyed, device))
-        .await
-        .0?
-        .value
-        .code;
+    let code = write(|| ctx.service().offer_pairing(admin, keyed, device)).await.0?.value.code;
     Ok(html! {
         p { (ctx.locale.t_with("device-code", &[("link", format!("{}/display", ctx.origin()).into())])) }
         p { code.pairing-code { (code.reveal()) } }

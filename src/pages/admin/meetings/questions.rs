@@ -22,16 +22,10 @@ pub(in crate::admin) fn fields(
     sent: Option<(&Form, &Problem)>,
     first: &Markup,
 ) -> Markup {
-    let (locale, draft, problem) = (
-        &ctx.locale,
-        Draft::new(ctx, sent),
-        sent.map(|(_, problem)| problem),
-    );
-    let is_wrong = problem.is_some_and(|it| {
-        it.errors()
-            .iter()
-            .any(|error| error.pointer.contains("questions"))
-    });
+    let (locale, draft, problem) =
+        (&ctx.locale, Draft::new(ctx, sent), sent.map(|(_, problem)| problem));
+    let is_wrong = problem
+        .is_some_and(|it| it.errors().iter().any(|error| error.pointer.contains("questions")));
     let text = |name: String, label: &str, kind, now: String| {
         html! {
             (FormField { name: &name, label: locale.t(label), kind, value: draft.value(&name, &now), hint: None, required: false }.show(ctx, problem))
@@ -39,23 +33,13 @@ pub(in crate::admin) fn fields(
         }
     };
     let row = |number: usize, question: Option<&Question>| {
-        let kinds = QuestionKind::ALL.map(|it| {
-            (
-                it.name().to_owned(),
-                locale.t(&format!("question-type-{}", it.name())),
-            )
-        });
-        let options = Vec::from_iter(
-            question
-                .iter()
-                .flat_map(|it| &it.options)
-                .map(ToString::to_string),
-        )
-        .join("\n");
-        let (required, is_required) = (
-            name(number, "required"),
-            question.is_some_and(|it| it.is_required),
-        );
+        let kinds = QuestionKind::ALL
+            .map(|it| (it.name().to_owned(), locale.t(&format!("question-type-{}", it.name()))));
+        let options =
+            Vec::from_iter(question.iter().flat_map(|it| &it.options).map(ToString::to_string))
+                .join("\n");
+        let (required, is_required) =
+            (name(number, "required"), question.is_some_and(|it| it.is_required));
         html! { fieldset.question {
             legend { (locale.t_with("question-number", &[("number", (number + 1).into())])) }
             input type="hidden" name=(name(number, "key")) value=[question.map(|it| &it.key)];
@@ -84,10 +68,8 @@ pub(in crate::admin) fn of_form(form: &Form) -> Option<Vec<QuestionBody>> {
     form.all(&name(0, "label")).first()?;
     let seed = form.write().key?;
     let question = |number: usize| {
-        let (label, kind) = (
-            form.optional(&name(number, "label"))?,
-            form.text(&name(number, "type")),
-        );
+        let (label, kind) =
+            (form.optional(&name(number, "label"))?, form.text(&name(number, "type")));
         let key = form.optional(&name(number, "key")).unwrap_or_else(|| {
             let hash = blake3::hash(format!("{} {number}", seed.as_str()).as_bytes());
             format!("{GENERATED_KEY_PREFIX}{}", &hash.to_hex()[..8])

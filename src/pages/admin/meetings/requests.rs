@@ -78,29 +78,18 @@ pub(in crate::admin) async fn pending(
             _ => break,
         }
     }
-    all.sort_by_key(|it| {
-        (
-            it.shown.details.booking.interval,
-            it.shown.details.booking.id,
-        )
-    });
+    all.sort_by_key(|it| (it.shown.details.booking.interval, it.shown.details.booking.id));
     Ok(all)
 }
 
 pub(crate) async fn list(staff_ctx: StaffContext) -> PageResult {
     let (ctx, locale) = (&staff_ctx.ctx, &staff_ctx.ctx.locale);
-    let (all, spaces) = (
-        pending(ctx, &staff_ctx.staff).await?,
-        staff_ctx.spaces().await?,
-    );
+    let (all, spaces) = (pending(ctx, &staff_ctx.staff).await?, staff_ctx.spaces().await?);
     let mut public = Vec::new();
     for space in spaces.iter().filter(|it| !it.is_archived()) {
         let slug = space.details.slug.as_str();
-        let has_rooms = ctx
-            .service()
-            .public_rooms(mesto_service::Consistency::LOCAL, slug, None)
-            .await
-            .is_ok();
+        let has_rooms =
+            ctx.service().public_rooms(mesto_service::Consistency::LOCAL, slug, None).await.is_ok();
         public.extend(has_rooms.then(|| format!("{}/spaces/{slug}/request", ctx.origin())));
     }
     let space_of = |it: &Listed| {
@@ -156,22 +145,14 @@ pub(crate) async fn approve_several(
         let (id, version) = item.split_once(':').unwrap_or_default();
         seen.push((booking_id(id)?, version.parse().unwrap_or_default()));
     }
-    let reason = CancelRequest {
-        reason: form.optional("reason"),
-    }
-    .parse()?;
+    let reason = CancelRequest { reason: form.optional("reason") }.parse()?;
     let is_decline = form.optional("decline").is_some();
-    let decision = if is_decline {
-        Decision::Decline(reason)
-    } else {
-        Decision::Approve
-    };
+    let decision = if is_decline { Decision::Decline(reason) } else { Decision::Approve };
     let mut results = Vec::new();
     if let Ok(series) = form.text("series").parse() {
         results.push(
             write(|| {
-                ctx.service()
-                    .decide_dates(&staff, &keyed, series, seen.clone(), decision.clone())
+                ctx.service().decide_dates(&staff, &keyed, series, seen.clone(), decision.clone())
             })
             .await
             .0,
@@ -191,25 +172,15 @@ pub(crate) async fn approve_several(
         .into_iter()
         .sum::<Result<usize, _>>()
         .map_err(|failure| PageError::of_form(failure, &ctx, &form))?;
-    let id = if is_decline {
-        "notice-declined-several"
-    } else {
-        "notice-approved-several"
-    };
+    let id = if is_decline { "notice-declined-several" } else { "notice-approved-several" };
     Ok(Notice::new(ctx.locale.t_with(id, &[("count", count.into())])).at(&ctx, PATH, ""))
 }
 
 fn card(ctx: &PageContext, (listed, all): (&Listed, &[Listed]), space: Option<&str>) -> Markup {
-    let (locale, details, booking) = (
-        &ctx.locale,
-        &listed.shown.details,
-        &listed.shown.details.booking,
-    );
-    let what = format!(
-        "{}, {}",
-        details.desk_label,
-        ctx.interval(booking.interval, &details.time_zone)
-    );
+    let (locale, details, booking) =
+        (&ctx.locale, &listed.shown.details, &listed.shown.details.booking);
+    let what =
+        format!("{}, {}", details.desk_label, ctx.interval(booking.interval, &details.time_zone));
     let hidden = || html! { (ctx.hidden_fields()) input type="hidden" name="version" value=(booking.version); };
     html! {
         section.card.request id=(booking.id) {
@@ -240,19 +211,9 @@ pub(crate) async fn approve(
     Path(id): Path<String>,
     form: Form,
 ) -> PageResult {
-    let (id, version, keyed) = (
-        booking_id(&id)?,
-        form.text("version").parse().ok(),
-        form.write(),
-    );
-    let approved = write(|| {
-        staff_ctx
-            .ctx
-            .service()
-            .approve(&staff_ctx.staff, &keyed, id, version)
-    })
-    .await
-    .0;
+    let (id, version, keyed) = (booking_id(&id)?, form.text("version").parse().ok(), form.write());
+    let approved =
+        write(|| staff_ctx.ctx.service().approve(&staff_ctx.staff, &keyed, id, version)).await.0;
     after(&staff_ctx, &form, "notice-approved", approved)
 }
 
@@ -261,19 +222,11 @@ pub(crate) async fn decline(
     Path(id): Path<String>,
     form: Form,
 ) -> PageResult {
-    let ((booking, version), keyed) = (
-        (booking_id(&id)?, form.text("version").parse().ok()),
-        form.write(),
-    );
-    let reason = CancelRequest {
-        reason: form.optional("reason"),
-    }
-    .parse()?;
+    let ((booking, version), keyed) =
+        ((booking_id(&id)?, form.text("version").parse().ok()), form.write());
+    let reason = CancelRequest { reason: form.optional("reason") }.parse()?;
     let declined = write(|| {
-        staff_ctx
-            .ctx
-            .service()
-            .decline(&staff_ctx.staff, &keyed, booking, version, reason.clone())
+        staff_ctx.ctx.service().decline(&staff_ctx.staff, &keyed, booking, version, reason.clone())
     })
     .await
     .0;

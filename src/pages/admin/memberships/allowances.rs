@@ -19,15 +19,8 @@ use crate::{
 };
 use mesto_booking::statistics::Month;
 
-const CHOICES: [&[DeskKind]; 7] = [
-    &[Desk],
-    &[Room],
-    &[Parking],
-    &[Desk, Room],
-    &[Desk, Parking],
-    &[Room, Parking],
-    &[],
-];
+const CHOICES: [&[DeskKind]; 7] =
+    [&[Desk], &[Room], &[Parking], &[Desk, Room], &[Desk, Parking], &[Room, Parking], &[]];
 /// The value of the choice for all kinds.
 const ALL: &str = "all";
 
@@ -49,16 +42,9 @@ pub(in crate::admin) fn terms(
     let none = is_optional.then(|| (String::new(), "–".to_owned()));
     let choices = CHOICES.map(|kinds| kinds.iter().copied().collect());
     let choices = choices.map(|kinds| (kinds_value(kinds), allowances::kinds(locale, kinds)));
-    let units = [Unit::Days, Unit::Hours].map(|it| {
-        (
-            it.name().to_owned(),
-            locale.t(&format!("allowance-unit-{}", it.name())),
-        )
-    });
-    let amount = now
-        .and_then(|it| it.amount)
-        .map(|it| it.to_string())
-        .unwrap_or_default();
+    let units = [Unit::Days, Unit::Hours]
+        .map(|it| (it.name().to_owned(), locale.t(&format!("allowance-unit-{}", it.name()))));
+    let amount = now.and_then(|it| it.amount).map(|it| it.to_string()).unwrap_or_default();
     let name = format!("{prefix}amount");
     let field = FormField {
         name: &name,
@@ -135,10 +121,7 @@ pub(super) fn parse_rows(
 ) -> Option<Vec<AllowanceTermsBody>> {
     form.all("allowances/0/kinds").first()?;
     let rows = 0..DeskKind::ALL.len();
-    Some(
-        rows.filter_map(|row| parse(form, &format!("allowances/{row}/"), wrong))
-            .collect(),
-    )
+    Some(rows.filter_map(|row| parse(form, &format!("allowances/{row}/"), wrong)).collect())
 }
 
 /// The choice of when changed allowances begin. `pending` are those that still hold for a month, if the form shows the next month's.

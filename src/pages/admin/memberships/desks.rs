@@ -54,9 +54,7 @@ async fn list_page(
     let action = format!("/admin/spaces/{}/assignments", whole.space.details.slug);
     let problem = sent.map(|(_, problem)| problem);
     let typed = |name| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
-    let options = free
-        .into_iter()
-        .map(|(desk, name)| (desk.id.to_string(), name));
+    let options = free.into_iter().map(|(desk, name)| (desk.id.to_string(), name));
     let main = html! {
         (success_banner(ctx, query))
         div.page-head {
@@ -105,10 +103,7 @@ pub(crate) async fn assign(
     form: Form,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let desk = form
-        .text("desk")
-        .parse()
-        .map_err(|_| Failure::NotFound("desk"))?;
+    let desk = form.text("desk").parse().map_err(|_| Failure::NotFound("desk"))?;
     let (service, locale) = (ctx.service(), &ctx.locale);
     let assigned = async {
         let staff = (*admin).into();
@@ -116,11 +111,7 @@ pub(crate) async fn assign(
             .await?
             .indexed
             .value;
-        let before = before
-            .halls
-            .iter()
-            .flat_map(|(_, desks)| desks)
-            .find(|it| it.id == desk);
+        let before = before.halls.iter().flat_map(|(_, desks)| desks).find(|it| it.id == desk);
         let before = before.ok_or(Failure::NotFound("desk"))?;
         let owner = match form.all("assigned_to").first() {
             Some(typed) => Some(picker::resolve(ctx, "assigned_to", typed).await?),
@@ -132,27 +123,13 @@ pub(crate) async fn assign(
             .0?
             .value;
         let desks = [before, &after];
-        let owners = read(|consistency| service.owners(admin, consistency, &desks))
-            .await?
-            .indexed
-            .value;
-        let name = owners
-            .iter()
-            .flatten()
-            .next_back()
-            .map(|user| people::name(ctx, user));
-        let with = [
-            ("name", name.unwrap_or_default().into()),
-            ("desk", after.label.to_string().into()),
-        ];
-        let mut text = locale.t_with(
-            if owner.is_some() {
-                "notice-assigned"
-            } else {
-                "notice-unassigned"
-            },
-            &with,
-        );
+        let owners =
+            read(|consistency| service.owners(admin, consistency, &desks)).await?.indexed.value;
+        let name = owners.iter().flatten().next_back().map(|user| people::name(ctx, user));
+        let with =
+            [("name", name.unwrap_or_default().into()), ("desk", after.label.to_string().into())];
+        let mut text = locale
+            .t_with(if owner.is_some() { "notice-assigned" } else { "notice-unassigned" }, &with);
         if owner.is_some() {
             text.push_str(&others_at(&admin_ctx, &after).await?);
         }
@@ -178,17 +155,8 @@ async fn others_at(admin_ctx: &AdminContext, desk: &Desk) -> Result<String, Fail
     if kept.is_empty() {
         return Ok(String::new());
     }
-    let list: Vec<_> = kept
-        .iter()
-        .take(3)
-        .map(|it| bookings::in_words(&admin_ctx.ctx, it))
-        .collect();
-    let with = [
-        ("count", kept.len().into()),
-        ("list", list.join("; ").into()),
-    ];
-    Ok(format!(
-        " {}",
-        admin_ctx.ctx.locale.t_with("notice-bookings-stay", &with)
-    ))
+    let list: Vec<_> =
+        kept.iter().take(3).map(|it| bookings::in_words(&admin_ctx.ctx, it)).collect();
+    let with = [("count", kept.len().into()), ("list", list.join("; ").into())];
+    Ok(format!(" {}", admin_ctx.ctx.locale.t_with("notice-bookings-stay", &with)))
 }

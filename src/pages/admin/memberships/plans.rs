@@ -66,12 +66,10 @@ async fn list_page(admin_ctx: &AdminContext, query: Option<&str>, sent: Sent<'_>
         }
     };
     let status = sent.map(|(_, problem)| problem.code().status());
-    Ok(
-        page(ctx, Section::Plans, locale.t("membership-plans"), &main)
-            .at_index(plans.indexed.index, plans.stale)
-            .status(status.unwrap_or_default())
-            .show(ctx),
-    )
+    Ok(page(ctx, Section::Plans, locale.t("membership-plans"), &main)
+        .at_index(plans.indexed.index, plans.stale)
+        .status(status.unwrap_or_default())
+        .show(ctx))
 }
 
 pub(crate) async fn show(admin_ctx: AdminContext, Path(plan): Path<String>) -> PageResult {
@@ -135,21 +133,14 @@ fn fields(
     let name = plan.map(|plan| plan.name.to_string()).unwrap_or_default();
     let hours = plan.and_then(|plan| plan.hours_per_month);
     let hours = hours.map(|hours| hours.to_string()).unwrap_or_default();
-    let spaces = places
-        .iter()
-        .map(|(space, _)| (space.id.to_string(), space.details.name.to_string()));
-    let zones = zones(places)
-        .into_iter()
-        .map(|(id, name)| (id.to_string(), name));
+    let spaces =
+        places.iter().map(|(space, _)| (space.id.to_string(), space.details.name.to_string()));
+    let zones = zones(places).into_iter().map(|(id, name)| (id.to_string(), name));
     let kinds = DeskKind::ALL.map(|kind| (kind.name().to_owned(), kind_name(locale, kind)));
     let charges_guests = plan.is_some_and(|plan| plan.charges_guests.0.is_some());
     let own_spaces = texts(plan.iter().flat_map(|plan| &plan.spaces));
     let own_zones = texts(plan.iter().flat_map(|plan| &plan.zones));
-    let own_kinds = texts(
-        plan.iter()
-            .flat_map(|plan| &plan.kinds)
-            .map(|kind| kind.name()),
-    );
+    let own_kinds = texts(plan.iter().flat_map(|plan| &plan.kinds).map(|kind| kind.name()));
     html! {
         (ctx.hidden_fields())
         (error_summary(ctx, problem))
@@ -214,9 +205,7 @@ async fn save(admin_ctx: &AdminContext, plan: Option<&str>, form: &Form) -> Resu
         zones: list("zones"),
         kinds: list("kinds"),
         hours_per_month: Some(hours),
-        charge_guests: allowances
-            .is_some()
-            .then(|| form.optional("charge_guests").is_some()),
+        charge_guests: allowances.is_some().then(|| form.optional("charge_guests").is_some()),
         allowances: allowances.map(Some),
     };
     let (request, keyed) = (request.parse()?, form.write_terms());

@@ -104,20 +104,11 @@ async fn team_page(
     let places = read(|consistency| service.plan_places(caller, consistency)).await?;
     let team = &found.indexed.value;
     let pending = service.allowances_until_next_month(Owner::Team(team.id))?;
-    let search = UserSearch {
-        team: Some(team.id.to_string()),
-        ..UserSearch::default()
-    };
-    let window = Window {
-        limit: PAGE,
-        ..Window::default()
-    };
+    let search = UserSearch { team: Some(team.id.to_string()), ..UserSearch::default() };
+    let window = Window { limit: PAGE, ..Window::default() };
     let members =
         read(|consistency| service.directory(&staff, consistency, &search, window)).await?;
-    let (path, problem) = (
-        format!("{PATH}/{}", team.id),
-        sent.map(|(_, problem)| problem),
-    );
+    let (path, problem) = (format!("{PATH}/{}", team.id), sent.map(|(_, problem)| problem));
     let own = sent.filter(|(form, _)| !form.all("name").is_empty());
     let typed = sent.map(|(form, _)| form.text("user")).unwrap_or_default();
     let main = html! {
@@ -183,11 +174,8 @@ fn member_row(ctx: &PageContext, user: &User) -> Markup {
 }
 
 fn fields(ctx: &PageContext, team: Option<&Team>, places: &[Place], sent: Sent<'_>) -> Markup {
-    let (locale, draft, problem) = (
-        &ctx.locale,
-        Draft::new(ctx, sent),
-        sent.map(|(_, problem)| problem),
-    );
+    let (locale, draft, problem) =
+        (&ctx.locale, Draft::new(ctx, sent), sent.map(|(_, problem)| problem));
     let now = team.map(|team| team.name.to_string()).unwrap_or_default();
     let name = FormField {
         name: "name",
@@ -197,9 +185,7 @@ fn fields(ctx: &PageContext, team: Option<&Team>, places: &[Place], sent: Sent<'
         hint: draft.clash("name", &now, &now),
         required: true,
     };
-    let zones = zones(places)
-        .into_iter()
-        .map(|(id, name)| (id.to_string(), name));
+    let zones = zones(places).into_iter().map(|(id, name)| (id.to_string(), name));
     html! {
         (ctx.hidden_fields())
         (error_summary(ctx, problem))
@@ -226,13 +212,9 @@ async fn save(
     };
     let (request, keyed) = (request.parse()?, form.write_terms());
     let (service, version) = (admin_ctx.ctx.service(), form.text("version").parse().ok());
-    let saved = write(|| service.save_team(&admin_ctx.admin, &keyed, team, &request, version))
-        .await
-        .0?;
-    Ok(redirect(
-        &format!("{PATH}/{}?done=saved", saved.value.id),
-        Vec::new(),
-    ))
+    let saved =
+        write(|| service.save_team(&admin_ctx.admin, &keyed, team, &request, version)).await.0?;
+    Ok(redirect(&format!("{PATH}/{}?done=saved", saved.value.id), Vec::new()))
 }
 
 pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
@@ -266,13 +248,7 @@ pub(crate) async fn change(
     Path(team): Path<String>,
     form: Form,
 ) -> PageResult {
-    finish(
-        &admin_ctx,
-        &team,
-        &form,
-        save(&admin_ctx, Some(&team), &form).await,
-    )
-    .await
+    finish(&admin_ctx, &team, &form, save(&admin_ctx, Some(&team), &form).await).await
 }
 
 pub(crate) async fn delete(
@@ -281,9 +257,7 @@ pub(crate) async fn delete(
     form: Form,
 ) -> PageResult {
     let (AdminContext { ctx, admin, .. }, keyed) = (&admin_ctx, form.write());
-    let deleted = write(|| ctx.service().delete_team(admin, &keyed, &team))
-        .await
-        .0;
+    let deleted = write(|| ctx.service().delete_team(admin, &keyed, &team)).await.0;
     let result = deleted.map(|_| redirect(&format!("{PATH}?done=removed"), Vec::new()));
     finish(&admin_ctx, &team, &form, result).await
 }
@@ -295,10 +269,8 @@ pub(crate) async fn add_member(
 ) -> PageResult {
     let (AdminContext { ctx, admin, .. }, keyed) = (&admin_ctx, form.write_terms());
     let added = async {
-        let found = read(|consistency| ctx.service().team(admin, consistency, &team))
-            .await?
-            .indexed
-            .value;
+        let found =
+            read(|consistency| ctx.service().team(admin, consistency, &team)).await?.indexed.value;
         let address = picker::resolve(ctx, "user", &form.text("user")).await?;
         let change = UserChange {
             membership: MembershipRequest {
@@ -308,20 +280,14 @@ pub(crate) async fn add_member(
             ..UserChange::default()
         };
         let old = match read(|consistency| ctx.service().user(admin, consistency, &address)).await {
-            Err(Failure::NotFound("user")) => Err(Failure::field(
-                "/user",
-                "unknown_user",
-                "nobody has this address",
-            )),
+            Err(Failure::NotFound("user")) => {
+                Err(Failure::field("/user", "unknown_user", "nobody has this address"))
+            }
             user => user,
         };
         let old = old?.indexed.value;
-        let new = write(|| {
-            ctx.service()
-                .change_user(admin, &keyed, &address, change.clone())
-        })
-        .await
-        .0?;
+        let new =
+            write(|| ctx.service().change_user(admin, &keyed, &address, change.clone())).await.0?;
         let notice = people::terms::notice(&admin_ctx, &old, &new.value, Subject::Team).await?;
         Ok(notice.at(ctx, &format!("{PATH}/{}", found.id), "members"))
     };

@@ -80,9 +80,7 @@ fn changes(form: &Form) -> BTreeMap<&str, UserChange> {
         _ => None,
     };
     let selected = ids(form.all("users")).into_iter();
-    let mut all: BTreeMap<_, _> = selected
-        .filter_map(|id| Some((id, change.clone()?)))
-        .collect();
+    let mut all: BTreeMap<_, _> = selected.filter_map(|id| Some((id, change.clone()?))).collect();
     for (plan, users) in form.all("plans").iter().filter_map(|it| it.split_once(':')) {
         all.extend(users.split_whitespace().map(|id| (id, to_plan(plan))));
     }
@@ -92,14 +90,9 @@ fn changes(form: &Form) -> BTreeMap<&str, UserChange> {
                 .parse()
                 .ok()
                 .map(|from| (Some(plan.to_owned()).filter(|it| !it.is_empty()), from));
-            let membership = MembershipRequest {
-                next_plan: Some(next),
-                ..MembershipRequest::default()
-            };
-            let change = UserChange {
-                membership,
-                ..UserChange::default()
-            };
+            let membership =
+                MembershipRequest { next_plan: Some(next), ..MembershipRequest::default() };
+            let change = UserChange { membership, ..UserChange::default() };
             all.extend(users.split_whitespace().map(|id| (id, change.clone())));
         }
     }
@@ -112,23 +105,15 @@ fn undo_plans(before: &[User], is_postponed: bool) -> Vec<(&'static str, String)
     for user in before {
         let key = match user.next_plan.0 {
             _ if !is_postponed => plan_value(user),
-            Some(next) => format!(
-                "{}:{}",
-                next.from,
-                next.plan.map(|it| it.to_string()).unwrap_or_default()
-            ),
+            Some(next) => {
+                format!("{}:{}", next.from, next.plan.map(|it| it.to_string()).unwrap_or_default())
+            }
             None => ":".to_owned(),
         };
-        groups
-            .entry(key)
-            .or_default()
-            .push_str(&format!("{} ", user.id));
+        groups.entry(key).or_default().push_str(&format!("{} ", user.id));
     }
     let name = if is_postponed { "next_plans" } else { "plans" };
-    groups
-        .iter()
-        .map(|(key, users)| (name, format!("{key}:{users}")))
-        .collect()
+    groups.iter().map(|(key, users)| (name, format!("{key}:{users}"))).collect()
 }
 
 pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
@@ -136,20 +121,13 @@ pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
     let (service, locale) = (ctx.service(), &ctx.locale);
     if form.has("invite") {
         let users = Vec::from_iter(
-            ids(form.all("users"))
-                .into_iter()
-                .take(PAGE)
-                .filter_map(|it| it.parse().ok()),
+            ids(form.all("users")).into_iter().take(PAGE).filter_map(|it| it.parse().ok()),
         );
         let keyed = form.write();
-        let count = write(|| service.invite_members(admin, &keyed, &users))
-            .await
-            .0;
+        let count = write(|| service.invite_members(admin, &keyed, &users)).await.0;
         let count = count.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
-        return Ok(
-            Notice::new(locale.t_with("people-invited", &[("count", count.into())]))
-                .back(ctx, PATH, ""),
-        );
+        return Ok(Notice::new(locale.t_with("people-invited", &[("count", count.into())]))
+            .back(ctx, PATH, ""));
     }
     let wanted = changes(&form);
     if wanted.len() > PAGE {
@@ -158,9 +136,7 @@ pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
     let (start, sets_plan) = (form.write_terms().terms_start, !form.all("plan").is_empty());
     if sets_plan && start == TermsStart::AskFirst {
         let users = Vec::from_iter(wanted.keys().filter_map(|it| it.parse().ok()));
-        let checked = service
-            .check_new_plan(admin, &users, form.optional("plan").as_deref())
-            .await;
+        let checked = service.check_new_plan(admin, &users, form.optional("plan").as_deref()).await;
         if let Err(failure @ Failure::NewTerms(_)) = checked {
             return Err(PageError::of_form(failure, ctx, &form));
         }
@@ -175,10 +151,7 @@ pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
     let (mut before, mut refused) = (Vec::new(), 0);
     for (id, change) in &wanted {
         let changed = async {
-            let old = read(|consistency| service.user(admin, consistency, id))
-                .await?
-                .indexed
-                .value;
+            let old = read(|consistency| service.user(admin, consistency, id)).await?.indexed.value;
             if old.id == caller.user && change.disabled == Some(true) {
                 return Err(Failure::Forbidden);
             }
@@ -186,9 +159,7 @@ pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
             if is_postponed || is_undo && start != TermsStart::AskFirst {
                 unkeyed.terms_start = start;
             }
-            let new = write(|| service.change_user(admin, &unkeyed, id, change.clone()))
-                .await
-                .0?;
+            let new = write(|| service.change_user(admin, &unkeyed, id, change.clone())).await.0?;
             Ok((new.value.version != old.version).then_some(old))
         };
         match changed.await {
@@ -203,10 +174,7 @@ pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
         }
     }
 
-    let plans = read(|consistency| service.plans(admin, consistency))
-        .await?
-        .indexed
-        .value;
+    let plans = read(|consistency| service.plans(admin, consistency)).await?.indexed.value;
     let (id, undo_status) = match form.text("status").as_str() {
         _ if is_undo => ("people-plans-restored", None),
         _ if is_postponed => ("people-next-plan-set", None),
@@ -223,18 +191,13 @@ pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
         text = format!("{text} {}", locale.t("people-bookings-cancelled"));
     }
     if refused > 0 {
-        text = format!(
-            "{text} {}",
-            locale.t_with("people-not-changed", &[("count", refused.into())])
-        );
+        text =
+            format!("{text} {}", locale.t_with("people-not-changed", &[("count", refused.into())]));
     }
     let undo = match undo_status {
         Some(status) => vec![
             ("status", status.to_owned()),
-            (
-                "users",
-                Vec::from_iter(before.iter().map(|it| it.id.to_string())).join(" "),
-            ),
+            ("users", Vec::from_iter(before.iter().map(|it| it.id.to_string())).join(" ")),
         ],
         None => {
             let mut fields =
@@ -244,10 +207,6 @@ pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
         }
     };
     let notice = Notice::new(text);
-    let notice = if before.is_empty() {
-        notice
-    } else {
-        notice.undo(PATH.to_owned(), undo)
-    };
+    let notice = if before.is_empty() { notice } else { notice.undo(PATH.to_owned(), undo) };
     Ok(notice.back(ctx, PATH, ""))
 }

@@ -58,10 +58,7 @@ fn request(form: &Form, old: &User) -> UserChangeRequest {
         status: form.optional("status"),
         plan: sent("plan"),
         next_plan: sent("next_plan/from").map(|from| {
-            from.map(|from| NextPlanBody {
-                plan: form.optional("next_plan/plan"),
-                from,
-            })
+            from.map(|from| NextPlanBody { plan: form.optional("next_plan/plan"), from })
         }),
         next_team: sent("next_team/from").map(|from| {
             from.map(|from| NextTeamBody {
@@ -98,20 +95,13 @@ pub(crate) async fn change(
         if request.is_empty() {
             return Ok(old.clone());
         }
-        let (change, keyed) = (
-            request.parse(form.text("version").parse().ok())?,
-            form.write_terms(),
-        );
-        let call = || {
-            ctx.service()
-                .change_user(admin, &keyed, &user, change.clone())
-        };
+        let (change, keyed) =
+            (request.parse(form.text("version").parse().ok())?, form.write_terms());
+        let call = || ctx.service().change_user(admin, &keyed, &user, change.clone());
         Ok(write(call).await.0?.value)
     };
     match changed.await {
-        Ok(new) => Ok(notice(&admin_ctx, &form, &old, &new)
-            .await?
-            .back(ctx, &path(&new), "")),
+        Ok(new) => Ok(notice(&admin_ctx, &form, &old, &new).await?.back(ctx, &path(&new), "")),
         Err(failure) => {
             let failure = match failure {
                 Failure::Refused(it) if it.refusal == Refusal::EmailTaken => has_account(),
@@ -134,26 +124,14 @@ async fn notice(
     let (id, value, undo) = if has("role") {
         let is_risky = new.role != Role::Member && new.email_verified_at.is_none();
         let spaces = all_spaces(ctx).await?.indexed.value;
-        let id = if is_risky {
-            "person-role-unverified"
-        } else {
-            "person-role"
-        };
-        (
-            id,
-            super::role(ctx, new.role, &spaces),
-            Some(("role", role_value(old.role))),
-        )
+        let id = if is_risky { "person-role-unverified" } else { "person-role" };
+        (id, super::role(ctx, new.role, &spaces), Some(("role", role_value(old.role))))
     } else if has("plan") || has("next_plan/from") {
         return terms::notice(admin_ctx, old, new, Subject::Plan).await;
     } else if has("team") || has("manages_team") || has("next_team/from") {
         return terms::notice(admin_ctx, old, new, Subject::Team).await;
     } else if has("status") && new.is_active() {
-        (
-            "person-admitted",
-            String::new(),
-            Some(("status", "disabled".to_owned())),
-        )
+        ("person-admitted", String::new(), Some(("status", "disabled".to_owned())))
     } else if has("status") {
         let id = if has("cancel_bookings") {
             "person-suspended-and-cancelled"
@@ -166,10 +144,9 @@ async fn notice(
     } else {
         ("person-saved", String::new(), None)
     };
-    let notice = Notice::new(ctx.locale.t_with(
-        id,
-        &[("name", name(ctx, new).into()), ("value", value.into())],
-    ));
+    let notice = Notice::new(
+        ctx.locale.t_with(id, &[("name", name(ctx, new).into()), ("value", value.into())]),
+    );
     Ok(match undo.filter(|_| new.version != old.version) {
         Some(field) => notice.undo(path(new), [field, ("version", new.version.to_string())]),
         None => notice,
@@ -188,13 +165,9 @@ pub(crate) async fn erase(
         return member::page_of(&admin_ctx.into(), &user, Some((&form, &problem))).await;
     }
     let (id, keyed) = (old.id.to_string(), form.write());
-    let erased = write(|| ctx.service().erase_user(admin, &keyed, &id))
-        .await
-        .0;
+    let erased = write(|| ctx.service().erase_user(admin, &keyed, &id)).await.0;
     erased.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
-    let text = ctx
-        .locale
-        .t_with("person-erased", &[("name", name(ctx, &old).into())]);
+    let text = ctx.locale.t_with("person-erased", &[("name", name(ctx, &old).into())]);
     Ok(Notice::new(text).at(ctx, PATH, ""))
 }
 
@@ -206,13 +179,9 @@ pub(crate) async fn remove_factor(
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let (found, keyed) = (account(&admin_ctx, &user).await?, form.write());
-    let removed = write(|| ctx.service().remove_second_factor_of(admin, &keyed, &user))
-        .await
-        .0;
+    let removed = write(|| ctx.service().remove_second_factor_of(admin, &keyed, &user)).await.0;
     removed.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
-    let text = ctx
-        .locale
-        .t_with("person-factor-off", &[("name", name(ctx, &found).into())]);
+    let text = ctx.locale.t_with("person-factor-off", &[("name", name(ctx, &found).into())]);
     Ok(Notice::new(text).back(ctx, &path(&found), ""))
 }
 
@@ -225,9 +194,7 @@ pub(crate) async fn show_invitation(
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let (service, locale) = (ctx.service(), &ctx.locale);
     let user = account(&admin_ctx, &user).await?;
-    let path = write(|| service.invitation_link(admin, &ctx.context, user.id))
-        .await
-        .0;
+    let path = write(|| service.invitation_link(admin, &ctx.context, user.id)).await.0;
     let path = path.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
     let title = locale.t("imported-link");
     let main = html! {

@@ -67,9 +67,7 @@ impl Params {
         for (name, value) in form_urlencoded::parse(query.as_bytes()) {
             let mut known = |label, is_known: bool| {
                 let known =
-                    params
-                        .ignored
-                        .known(label, &value, is_known.then(|| value.to_string()));
+                    params.ignored.known(label, &value, is_known.then(|| value.to_string()));
                 known.unwrap_or_default()
             };
             match &*name {
@@ -126,32 +124,23 @@ pub(crate) async fn show(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
     let mut params = Params::parse(&query.unwrap_or_default());
     let (name, sort) = column(&params.sort).unwrap_or(COLUMNS[0]);
     let descending = params.sort.starts_with('-');
-    let window = Window {
-        sort,
-        descending,
-        offset: params.offset,
-        limit: PAGE,
-    };
+    let window = Window { sort, descending, offset: params.offset, limit: PAGE };
     let found = loop {
         let search = params.search();
         match read(|consistency| service.directory(staff, consistency, &search, window)).await {
-            Err(Failure::NotFound("team")) if search.team.is_some() => params
-                .ignored
-                .note("team", &std::mem::take(&mut params.team)),
-            Err(Failure::NotFound(_)) if search.plan.is_some() => params
-                .ignored
-                .note("membership-plan", &std::mem::take(&mut params.plan)),
+            Err(Failure::NotFound("team")) if search.team.is_some() => {
+                params.ignored.note("team", &std::mem::take(&mut params.team))
+            }
+            Err(Failure::NotFound(_)) if search.plan.is_some() => {
+                params.ignored.note("membership-plan", &std::mem::take(&mut params.plan))
+            }
             found => break found.map_err(super::hidden)?,
         }
     };
     let (directory, url) = (&found.indexed.value, params.url());
     let spaces = staff_ctx.spaces().await?;
     let is_admin = caller.role == Role::Admin;
-    let sorting = Sorting {
-        url: &url,
-        column: name,
-        descending,
-    };
+    let sorting = Sorting { url: &url, column: name, descending };
     let main = html! {
         div.page-head {
             h1 { (locale.t("admin-users")) }
@@ -185,11 +174,7 @@ pub(crate) async fn show(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
 
 fn totals(ctx: &PageContext, directory: &Directory) -> Markup {
     let totals = directory.totals;
-    let without_plan = if directory.plans.is_empty() {
-        0
-    } else {
-        totals.without_plan
-    };
+    let without_plan = if directory.plans.is_empty() { 0 } else { totals.without_plan };
     let parts = [
         ("people-total", totals.all, ""),
         ("people-without-plan", without_plan, "?plan=none"),
@@ -211,25 +196,11 @@ fn filters(ctx: &PageContext, params: &Params, directory: &Directory) -> Markup 
         let word = |name: &str| locale.t(&format!("{family}-{}", name.replace('_', "-")));
         any().chain(names.map(|name| (name.to_owned(), word(name))))
     };
-    let plans = directory
-        .plans
-        .iter()
-        .map(|plan| (plan.id.to_string(), plan.name.to_string()));
-    let plans = any()
-        .chain(plans)
-        .chain([("none".to_owned(), locale.t("membership-no-plan"))]);
-    let teams = directory
-        .teams
-        .iter()
-        .map(|team| (team.id.to_string(), team.name.to_string()));
-    let teams = any()
-        .chain(teams)
-        .chain([("none".to_owned(), locale.t("team-no-team"))]);
-    let typed = if params.q.is_empty() {
-        &params.email
-    } else {
-        &params.q
-    };
+    let plans = directory.plans.iter().map(|plan| (plan.id.to_string(), plan.name.to_string()));
+    let plans = any().chain(plans).chain([("none".to_owned(), locale.t("membership-no-plan"))]);
+    let teams = directory.teams.iter().map(|team| (team.id.to_string(), team.name.to_string()));
+    let teams = any().chain(teams).chain([("none".to_owned(), locale.t("team-no-team"))]);
+    let typed = if params.q.is_empty() { &params.email } else { &params.q };
     html! {
         form.filter.compact method="get" action=(PATH) data-updates="results" {
             label.field.search { span { (locale.t("picker-placeholder")) } input type="search" name="q" value=(typed) maxlength=(PersonSearch::MAX_CHARS) autocomplete="off"; }
@@ -252,14 +223,9 @@ fn table(
 ) -> Markup {
     let locale = &ctx.locale;
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
-    let zone = spaces
-        .first()
-        .map_or(&utc, |space| &space.details.time_zone);
+    let zone = spaces.first().map_or(&utc, |space| &space.details.time_zone);
     let is_selectable = |user: &User| user.status != UserStatus::Erased;
-    let all = directory
-        .rows
-        .iter()
-        .filter(|(user, _)| is_selectable(user));
+    let all = directory.rows.iter().filter(|(user, _)| is_selectable(user));
     let all: Vec<String> = all.map(|(user, _)| user.id.to_string()).collect();
     html! {
         div.scroll { table.dense.directory {

@@ -51,17 +51,10 @@ pub(super) async fn page_of(staff_ctx: &StaffContext, user: &str, sent: Sent<'_>
     upcoming.sort_by_key(|listed| listed.shown.details.booking.interval);
     let past = bookings(staff_ctx, user, BookingStatus::Past, SHOWN).await?;
     let is_admin = caller.role == Role::Admin;
-    let history = if is_admin {
-        Some(history(staff_ctx, user, &spaces).await?)
-    } else {
-        None
-    };
+    let history = if is_admin { Some(history(staff_ctx, user, &spaces).await?) } else { None };
     let can_change = is_admin && user.status != UserStatus::Erased;
     let in_use: Vec<_> = spaces.iter().filter(|space| !space.is_archived()).collect();
-    let who = user
-        .email
-        .as_ref()
-        .map_or_else(|| user.id.to_string(), ToString::to_string);
+    let who = user.email.as_ref().map_or_else(|| user.id.to_string(), ToString::to_string);
     let main = html! {
         div.page-head {
             h1.user-text { (name(ctx, user)) " " (super::status(ctx, user, member.needs_invitation)) }
@@ -151,11 +144,8 @@ async fn history(
     spaces: &[Space],
 ) -> Result<Markup, Failure> {
     let (ctx, admin) = (&staff_ctx.ctx, Admin::User(staff_ctx.caller));
-    let wanted = AuditQuery {
-        account: Some(user.id.to_string()),
-        limit: SHOWN,
-        ..AuditQuery::default()
-    };
+    let wanted =
+        AuditQuery { account: Some(user.id.to_string()), limit: SHOWN, ..AuditQuery::default() };
     let records = read(|consistency| ctx.service().audit(&admin, consistency, &wanted)).await?;
     let records = records.indexed.value.items;
     Ok(html! {
@@ -203,18 +193,13 @@ fn details_form(ctx: &PageContext, member: &MemberDetails, sent: Sent<'_>) -> Ma
             label: locale.t(label),
             kind,
             value: draft.value(name, &now),
-            hint: draft
-                .clash(name, &now, &now)
-                .or(hint.map(|id| locale.t(id))),
+            hint: draft.clash(name, &now, &now).or(hint.map(|id| locale.t(id))),
             required: kind == "email",
         };
         html! { (field.show(ctx, sent.map(|(_, problem)| problem))) (draft.shown(name, [now.as_str()])) }
     };
-    let email_hint = if user.email_verified_at.is_some() {
-        "person-email-hint"
-    } else {
-        "user-unproven"
-    };
+    let email_hint =
+        if user.email_verified_at.is_some() { "person-email-hint" } else { "user-unproven" };
     html! {
         form.card.stack #details method="post" action=(path(user)) data-send {
             (ctx.hidden_fields())
@@ -247,9 +232,7 @@ fn access(
     roles.extend(spaces.iter().map(|space| Role::FrontDesk(space.id)));
     // A space may be newer than the list of spaces, and saving the form unchanged must not remove its front desk.
     roles.extend(Some(user.role).filter(|own| !roles.contains(own)));
-    let roles = roles
-        .into_iter()
-        .map(|role| (role_value(role), super::role(ctx, role, spaces)));
+    let roles = roles.into_iter().map(|role| (role_value(role), super::role(ctx, role, spaces)));
     let has_started =
         |it: &&Listed| it.shown.details.booking.interval.starts().as_ms() <= ctx.service().now_ms();
     let cancellable = upcoming.len() - upcoming.iter().filter(has_started).count();

@@ -40,20 +40,13 @@ const MONTHS_AHEAD: usize = 12;
 
 pub(super) fn card(ctx: &PageContext, member: &MemberDetails, can_change: bool) -> Markup {
     let (locale, user, month) = (&ctx.locale, &member.user, &member.allowance);
-    let plans = member
-        .plans
-        .iter()
-        .map(|plan| (plan.id.to_string(), plan.name.to_string()));
+    let plans = member.plans.iter().map(|plan| (plan.id.to_string(), plan.name.to_string()));
     let plans = std::iter::once((String::new(), locale.t("membership-no-plan"))).chain(plans);
-    let teams = member
-        .teams
-        .iter()
-        .map(|team| (team.id.to_string(), team.name.to_string()));
+    let teams = member.teams.iter().map(|team| (team.id.to_string(), team.name.to_string()));
     let teams = std::iter::once((String::new(), locale.t("team-no-team"))).chain(teams);
     let months = std::iter::successors(Some(month.month.next()), |it| Some(it.next()));
-    let months = months
-        .take(MONTHS_AHEAD)
-        .map(|it: Month| (it.to_string(), month_name(locale, it)));
+    let months =
+        months.take(MONTHS_AHEAD).map(|it: Month| (it.to_string(), month_name(locale, it)));
     let length = |ms| locale.length(ms).into();
     let is_manager = user.team.0.is_some_and(|it| it.is_manager);
     let mut balances = month.balances.clone();
@@ -116,21 +109,13 @@ pub(super) fn card(ctx: &PageContext, member: &MemberDetails, can_change: bool) 
 /// Whether no allowance of the member's plan or team limits a kind of this pass, so that nothing spends it.
 fn is_idle(member: &MemberDetails, pass: &Pass) -> bool {
     let limits = |kind| {
-        let monthly = member
-            .allowance
-            .balances
-            .iter()
-            .filter(|it| !matches!(it.source, Source::Pass(_)));
-        let of_kind = Vec::from_iter(
-            monthly
-                .map(|it| it.allowance)
-                .filter(|it| it.kinds.includes(kind)),
-        );
+        let monthly =
+            member.allowance.balances.iter().filter(|it| !matches!(it.source, Source::Pass(_)));
+        let of_kind =
+            Vec::from_iter(monthly.map(|it| it.allowance).filter(|it| it.kinds.includes(kind)));
         !of_kind.is_empty() && of_kind.iter().all(|it| it.amount.is_some())
     };
-    !DeskKind::ALL
-        .into_iter()
-        .any(|kind| pass.allowance.kinds.includes(kind) && limits(kind))
+    !DeskKind::ALL.into_iter().any(|kind| pass.allowance.kinds.includes(kind) && limits(kind))
 }
 
 pub(super) fn passes(
@@ -150,9 +135,7 @@ pub(super) fn passes(
         name: "expires_on",
         label: locale.t("pass-expires"),
         kind: "date",
-        value: sent
-            .map(|(form, _)| form.text("expires_on"))
-            .unwrap_or_default(),
+        value: sent.map(|(form, _)| form.text("expires_on")).unwrap_or_default(),
         hint: None,
         required: false,
     };
@@ -222,11 +205,7 @@ pub(crate) async fn give_pass(
         let expires_on = form.optional("expires_on");
         // A blank amount is unlimited, which is rarely meant for a pass that never ends.
         if terms.amount.is_none() && expires_on.is_none() {
-            return Err(Failure::field(
-                "/amount",
-                "missing_field",
-                "give an amount or an expiry",
-            ));
+            return Err(Failure::field("/amount", "missing_field", "give an amount or an expiry"));
         }
         let wanted = NewPass {
             unit: terms.unit,
@@ -237,19 +216,14 @@ pub(crate) async fn give_pass(
             name: form.optional("name"),
         };
         let (wanted, keyed) = (wanted.parse()?, form.write());
-        write(|| ctx.service().give_pass(staff, &keyed, &user, &wanted))
-            .await
-            .0
+        write(|| ctx.service().give_pass(staff, &keyed, &user, &wanted)).await.0
     };
     match given.await {
         Ok(pass) => {
             let (pass, page) = (pass.value, path(&member.user));
             let with = [
                 ("name", name(ctx, &member.user).into()),
-                (
-                    "value",
-                    allowances::describe(&ctx.locale, &pass.allowance).into(),
-                ),
+                ("value", allowances::describe(&ctx.locale, &pass.allowance).into()),
             ];
             let mut text = ctx.locale.t_with("person-pass", &with);
             if is_idle(&member, &pass) {
@@ -274,13 +248,9 @@ pub(crate) async fn remove_pass(
     let StaffContext { ctx, staff, .. } = &staff_ctx;
     let (member, keyed) = (details(&staff_ctx, &user).await?, form.write());
     let pass = pass.parse().map_err(|_| Failure::NotFound("pass"))?;
-    let removed = write(|| ctx.service().remove_pass(staff, &keyed, &user, pass))
-        .await
-        .0;
+    let removed = write(|| ctx.service().remove_pass(staff, &keyed, &user, pass)).await.0;
     removed.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
-    let text = ctx.locale.t_with(
-        "person-pass-removed",
-        &[("name", name(ctx, &member.user).into())],
-    );
+    let text =
+        ctx.locale.t_with("person-pass-removed", &[("name", name(ctx, &member.user).into())]);
     Ok(Notice::new(text).at(ctx, &path(&member.user), "passes"))
 }

@@ -69,10 +69,7 @@ fn plan_value(user: &User) -> String {
 
 fn plan_name(ctx: &PageContext, value: &str, plans: &[MembershipPlan]) -> String {
     let plan = plans.iter().find(|plan| plan.id.to_string() == value);
-    plan.map_or_else(
-        || ctx.locale.t("membership-no-plan"),
-        |plan| plan.name.to_string(),
-    )
+    plan.map_or_else(|| ctx.locale.t("membership-no-plan"), |plan| plan.name.to_string())
 }
 
 /// A user's team in a form.
@@ -82,10 +79,7 @@ fn team_value(user: &User) -> String {
 
 fn team_name(ctx: &PageContext, id: Option<TeamId>, teams: &[Team]) -> String {
     let team = teams.iter().find(|team| Some(team.id) == id);
-    team.map_or_else(
-        || ctx.locale.t("team-no-team"),
-        |team| team.name.to_string(),
-    )
+    team.map_or_else(|| ctx.locale.t("team-no-team"), |team| team.name.to_string())
 }
 
 fn status(ctx: &PageContext, user: &User, needs_invitation: bool) -> Markup {

@@ -26,19 +26,13 @@ fn yes_or_no(is_so: bool) -> String {
 
 /// The fields that give an account its former plan or team again.
 fn undo(ctx: &PageContext, old: &User, new: &User) -> Vec<(&'static str, String)> {
-    let mut fields = vec![
-        ("version", new.version.to_string()),
-        new_terms::undo_field(ctx),
-    ];
+    let mut fields = vec![("version", new.version.to_string()), new_terms::undo_field(ctx)];
     if old.plan != new.plan {
         fields.push(("plan", plan_value(old)));
     }
     if old.team != new.team {
         fields.push(("team", team_value(old)));
-        fields.push((
-            "manages_team",
-            yes_or_no(old.team.0.is_some_and(|it| it.is_manager)),
-        ));
+        fields.push(("manages_team", yes_or_no(old.team.0.is_some_and(|it| it.is_manager))));
     }
     if old.next_plan != new.next_plan {
         let next = old.next_plan.0;
@@ -49,10 +43,7 @@ fn undo(ctx: &PageContext, old: &User, new: &User) -> Vec<(&'static str, String)
         let next = old.next_team.0;
         fields.push(("next_team/from", text_of(next.map(|it| it.from))));
         fields.push(("next_team/team", text_of(next.and_then(|it| it.team))));
-        fields.push((
-            "next_team/manages_team",
-            yes_or_no(next.is_some_and(|it| it.is_manager)),
-        ));
+        fields.push(("next_team/manages_team", yes_or_no(next.is_some_and(|it| it.is_manager))));
     }
     fields
 }
@@ -65,57 +56,31 @@ pub(crate) async fn notice(
 ) -> Result<Notice, Failure> {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let (id, value, from) = if subject == Subject::Plan {
-        let plans = read(|consistency| ctx.service().plans(admin, consistency))
-            .await?
-            .indexed
-            .value;
+        let plans =
+            read(|consistency| ctx.service().plans(admin, consistency)).await?.indexed.value;
         match new.next_plan.0.filter(|_| new.next_plan != old.next_plan) {
-            Some(next) => (
-                "person-next-plan",
-                plan_name(ctx, &text_of(next.plan), &plans),
-                Some(next.from),
-            ),
-            None => (
-                "person-plan",
-                plan_name(ctx, &plan_value(new), &plans),
-                None,
-            ),
+            Some(next) => {
+                ("person-next-plan", plan_name(ctx, &text_of(next.plan), &plans), Some(next.from))
+            }
+            None => ("person-plan", plan_name(ctx, &plan_value(new), &plans), None),
         }
     } else {
-        let teams = read(|consistency| ctx.service().teams(admin, consistency))
-            .await?
-            .indexed
-            .value;
+        let teams =
+            read(|consistency| ctx.service().teams(admin, consistency)).await?.indexed.value;
         match new.next_team.0.filter(|_| new.next_team != old.next_team) {
-            Some(next) => (
-                "person-next-team",
-                team_name(ctx, next.team, &teams),
-                Some(next.from),
-            ),
-            None if new.team.0.is_some_and(|it| it.is_manager) => (
-                "person-team-manager",
-                team_name(ctx, new.team(), &teams),
-                None,
-            ),
+            Some(next) => ("person-next-team", team_name(ctx, next.team, &teams), Some(next.from)),
+            None if new.team.0.is_some_and(|it| it.is_manager) => {
+                ("person-team-manager", team_name(ctx, new.team(), &teams), None)
+            }
             None => ("person-team", team_name(ctx, new.team(), &teams), None),
         }
     };
     let is_withdrawn = (old.plan, old.team) == (new.plan, new.team)
         && from.is_none()
         && new.version != old.version;
-    let id = if is_withdrawn {
-        "person-next-withdrawn"
-    } else {
-        id
-    };
-    let month = from
-        .map(|it| month_name(&ctx.locale, it))
-        .unwrap_or_default();
-    let with = [
-        ("name", name(ctx, new).into()),
-        ("value", value.into()),
-        ("month", month.into()),
-    ];
+    let id = if is_withdrawn { "person-next-withdrawn" } else { id };
+    let month = from.map(|it| month_name(&ctx.locale, it)).unwrap_or_default();
+    let with = [("name", name(ctx, new).into()), ("value", value.into()), ("month", month.into())];
     let notice = Notice::new(ctx.locale.t_with(id, &with));
     Ok(if new.version == old.version {
         notice

@@ -42,15 +42,10 @@ async fn shown(
     sent: Option<(&Form, &Problem)>,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
-    let now = read(|consistency| ctx.service().settings(admin, consistency))
-        .await?
-        .indexed
-        .value;
+    let now = read(|consistency| ctx.service().settings(admin, consistency)).await?.indexed.value;
     let (locale, body, is_new) = (&ctx.locale, SettingsBody::show(&now), now.version == 0);
     let (form, problem) = sent.unzip();
-    let stored = POLICIES
-        .iter()
-        .find(|(_, policy)| *policy == body.registration.policy && !is_new);
+    let stored = POLICIES.iter().find(|(_, policy)| *policy == body.registration.policy && !is_new);
     let policy = form.map_or_else(
         || stored.map_or("invitation", |(name, _)| name).to_owned(),
         |it| it.text("policy"),
@@ -69,15 +64,11 @@ async fn shown(
         hint: Some(locale.t("setup-domains-hint")),
         required: false,
     };
-    let plans = read(|consistency| ctx.service().plans(admin, consistency))
-        .await?
-        .indexed
-        .value;
+    let plans = read(|consistency| ctx.service().plans(admin, consistency)).await?.indexed.value;
     let plans = default_plans(ctx, &plans)
         .chain([(PASSES_ONLY.to_owned(), locale.t("default-plan-passes"))]);
-    let default_plan = form.map_or(body.default_plan.clone().unwrap_or_default(), |it| {
-        it.text("default_plan")
-    });
+    let default_plan =
+        form.map_or(body.default_plan.clone().unwrap_or_default(), |it| it.text("default_plan"));
     let main = html! {
         form.card.stack method="post" action="/admin/setup/access" data-send {
             (ctx.hidden_fields())
@@ -95,16 +86,10 @@ async fn shown(
         }
     };
     let status = problem.map(|it| it.code().status()).unwrap_or_default();
-    Ok(page(
-        admin_ctx,
-        Step::Access,
-        space,
-        locale.t("setup-access"),
-        &main,
-    )
-    .await?
-    .status(status)
-    .show(ctx))
+    Ok(page(admin_ctx, Step::Access, space, locale.t("setup-access"), &main)
+        .await?
+        .status(status)
+        .show(ctx))
 }
 
 pub(crate) async fn save(admin_ctx: AdminContext, form: Form) -> PageResult {
@@ -119,15 +104,10 @@ pub(crate) async fn save(admin_ctx: AdminContext, form: Form) -> PageResult {
             change.default_plan = Some(Some(plan_without_allowance(&admin_ctx).await?));
         }
         let keyed = form.write_terms();
-        write(|| ctx.service().change_settings(admin, &keyed, change.clone()))
-            .await
-            .0
+        write(|| ctx.service().change_settings(admin, &keyed, change.clone())).await.0
     };
     match saved.await {
-        Ok(_) => Ok(redirect(
-            &Step::Access.next_link(&form.text("space")),
-            Vec::new(),
-        )),
+        Ok(_) => Ok(redirect(&Step::Access.next_link(&form.text("space")), Vec::new())),
         Err(failure) => {
             let problem = form_problem(failure, ctx, &form)?;
             shown(&admin_ctx, &form.text("space"), Some((&form, &problem))).await
@@ -143,26 +123,15 @@ async fn plan_without_allowance(admin_ctx: &AdminContext) -> Result<String, Fail
         Err(Failure::NotFound(_)) => {}
         found => return Ok(found?.indexed.value.id.to_string()),
     }
-    let nothing = Allowance {
-        unit: Unit::Days,
-        amount: Some(0),
-        kinds: Kinds::default(),
-        overage: false,
-    };
+    let nothing =
+        Allowance { unit: Unit::Days, amount: Some(0), kinds: Kinds::default(), overage: false };
     let change = PlanChange {
         name: text::parse(&name).ok(),
         allowances: Added(Some(vec![nothing])),
         ..PlanChange::default()
     };
-    let (request, unkeyed) = (
-        PlanRequest {
-            change,
-            ..PlanRequest::default()
-        },
-        Write::unkeyed(&ctx.context),
-    );
-    let saved = write(|| service.save_plan(admin, &unkeyed, None, &request, None))
-        .await
-        .0?;
+    let (request, unkeyed) =
+        (PlanRequest { change, ..PlanRequest::default() }, Write::unkeyed(&ctx.context));
+    let saved = write(|| service.save_plan(admin, &unkeyed, None, &request, None)).await.0?;
     Ok(saved.value.id.to_string())
 }

@@ -72,11 +72,7 @@ async fn shown(
     let whole = whole_space(admin_ctx, slug).await?;
     let ids = whole.halls.iter().map(|(hall, _)| hall.id);
     let drawn = drawn.and_then(|id| id.parse().ok()).or(ids.max());
-    let from_file = Target {
-        kind: Kind::Desks,
-        space: slug.to_owned(),
-        in_setup: true,
-    };
+    let from_file = Target { kind: Kind::Desks, space: slug.to_owned(), in_setup: true };
     let problem = sent.map(|(_, problem)| problem);
     let main = html! {
         p.lead { (locale.t("setup-halls-why")) }
@@ -112,10 +108,7 @@ fn rooms_in(desks: &[Desk]) -> usize {
 fn made(ctx: &PageContext, slug: &str, hall: &Hall, desks: &[Desk], is_drawn: bool) -> Markup {
     let locale = &ctx.locale;
     let plain = desks.iter().filter(|desk| desk.kind() == DeskKind::Desk);
-    let counts = [
-        ("desks", plain.count().into()),
-        ("rooms", rooms_in(desks).into()),
-    ];
+    let counts = [("desks", plain.count().into()), ("rooms", rooms_in(desks).into())];
     let drawing = || Drawing {
         hall,
         spots: desks.iter().map(free).collect(),
@@ -218,11 +211,7 @@ fn rows_of(
         &mut wrong,
     );
     if desks + rooms == 0 && wrong.is_empty() {
-        wrong.push(
-            text::Expected::Number(1, most.into())
-                .error("out_of_range")
-                .at("/desk_count"),
-        );
+        wrong.push(text::Expected::Number(1, most.into()).error("out_of_range").at("/desk_count"));
     }
     let name = text::parse::<Name>(&form.text("name")).map(String::from);
     let name = name.map_err(|error| wrong.push(error.at("/name")));
@@ -296,10 +285,7 @@ async fn take_shape(
     let old = &floor.hall.plan;
     let width = scaled(old.height, image.width, image.height).max(old.width);
     let height = scaled(old.width, image.height, image.width).max(old.height);
-    let desks = floor
-        .desks
-        .iter()
-        .filter(|_| spread && floor.hall.zones.is_empty());
+    let desks = floor.desks.iter().filter(|_| spread && floor.hall.zones.is_empty());
     let desks = desks.map(|desk| {
         let mut draft = desk.to_draft().in_zone(None);
         draft.at.x = scaled(draft.at.x, width.into(), old.width.into());

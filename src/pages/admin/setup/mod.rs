@@ -47,14 +47,8 @@ pub(super) enum Step {
 }
 
 impl Step {
-    const ALL: [Self; 6] = [
-        Self::Brand,
-        Self::Space,
-        Self::Halls,
-        Self::Members,
-        Self::Bookings,
-        Self::Access,
-    ];
+    const ALL: [Self; 6] =
+        [Self::Brand, Self::Space, Self::Halls, Self::Members, Self::Bookings, Self::Access];
 
     /// The end of its path, and the messages of its title and its summary.
     const fn names(self) -> (&'static str, &'static str, &'static str) {
@@ -76,9 +70,7 @@ impl Step {
     /// The page of the next step, or the overview.
     pub(super) fn next_link(self, space: &str) -> String {
         let mut later = Self::ALL.into_iter().skip_while(|step| *step != self);
-        later
-            .nth(1)
-            .map_or_else(|| with_space(PATH, space), |step| step.link(space))
+        later.nth(1).map_or_else(|| with_space(PATH, space), |step| step.link(space))
     }
 
     pub(super) fn skip_link(self, ctx: &PageContext, space: &str) -> Markup {
@@ -235,11 +227,7 @@ pub(crate) async fn overview(admin_ctx: AdminContext, RawQuery(query): RawQuery)
 }
 
 async fn import_step(admin_ctx: &AdminContext, kind: Kind, query: Option<&str>) -> PageResult {
-    let target = Target {
-        kind,
-        space: space_in(query),
-        in_setup: true,
-    };
+    let target = Target { kind, space: space_in(query), in_setup: true };
     choose_file(admin_ctx, &target, None).await
 }
 

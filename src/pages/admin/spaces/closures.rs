@@ -18,11 +18,7 @@ const MONTHS: &str = "jan feb mar apr may jun jul aug sep oct nov dec янв ф�
 /// Closures as lines. Consecutive dates with one reason are one range.
 pub(super) fn show(closures: &[ClosureBody]) -> String {
     let follows = |one: &ClosureBody, next: &ClosureBody| {
-        let after = one
-            .date
-            .parse()
-            .ok()
-            .and_then(|date: LocalDate| date.plus_days(1));
+        let after = one.date.parse().ok().and_then(|date: LocalDate| date.plus_days(1));
         one.reason == next.reason && after == next.date.parse().ok()
     };
     let lines = closures.chunk_by(follows).map(|run| {
@@ -145,9 +141,5 @@ fn shape(text: &str) -> String {
             _ => shape.push(letter),
         }
     }
-    shape
-        .replace(" -", "-")
-        .replace("- ", "-")
-        .replace("m-", "m -")
-        + " "
+    shape.replace(" -", "-").replace("- ", "-").replace("m-", "m -") + " "
 }

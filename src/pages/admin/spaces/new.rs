@@ -35,16 +35,8 @@ const SLOT_MINUTES: [u16; 5] = [15, 30, 60, 120, 240];
 
 /// The time zones to suggest. The database's other names (`EST5EDT`, `Etc/GMT+3`, `US/Pacific`) can still be typed.
 static TIME_ZONES: LazyLock<Vec<String>> = LazyLock::new(|| {
-    let regions = [
-        "Africa",
-        "America",
-        "Asia",
-        "Atlantic",
-        "Australia",
-        "Europe",
-        "Indian",
-        "Pacific",
-    ];
+    let regions =
+        ["Africa", "America", "Asia", "Atlantic", "Australia", "Europe", "Indian", "Pacific"];
     let names = jiff::tz::db().available().map(|name| name.to_string());
     let is_city = |name: &String| {
         let region = name.split_once('/');
@@ -158,8 +150,7 @@ fn hours_of(form: &Form, wrong: &mut Vec<FieldError>) -> HoursBody {
         wrong.push(FieldError::new("/opening_hours", "no_days", why));
     }
     let days = days.into_iter();
-    days.map(|day| (day.to_owned(), DayHours::typed(&hours)))
-        .collect()
+    days.map(|day| (day.to_owned(), DayHours::typed(&hours))).collect()
 }
 
 /// Creates the space of a submitted form, without a hall.
@@ -184,10 +175,7 @@ pub(in crate::admin) async fn create(
         slot_minutes,
         opening_hours,
         closures: None,
-        rules: Some(RulesBody {
-            book_running_slot: Some(is_upgraded),
-            ..RulesBody::default()
-        }),
+        rules: Some(RulesBody { book_running_slot: Some(is_upgraded), ..RulesBody::default() }),
         open: None,
         address: None,
         visibility: is_upgraded.then_some(VisibilityBody::Members),

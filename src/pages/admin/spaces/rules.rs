@@ -51,9 +51,7 @@ pub(super) struct Rule {
 }
 
 const NOTICE: Unit = Unit::Minutes(&[0, 15, 30, 60, 120, 240, 480, 720, 1_440, 2_880]);
-const SOME: Unit = Unit::Count(&[
-    0, 1, 2, 3, 4, 5, 6, 8, 10, 12, 15, 20, 25, 30, 35, 40, 50, 60,
-]);
+const SOME: Unit = Unit::Count(&[0, 1, 2, 3, 4, 5, 6, 8, 10, 12, 15, 20, 25, 30, 35, 40, 50, 60]);
 /// The lengths of a booking that are offered, in minutes, as far as they are whole slots.
 const LENGTHS: [u32; 19] = [
     15, 30, 45, 60, 90, 120, 180, 240, 300, 360, 420, 480, 540, 600, 720, 1_440, 2_880, 4_320,
@@ -67,13 +65,7 @@ const fn rule(
     meaning: &'static str,
     value: fn(&Rules) -> Option<u32>,
 ) -> Rule {
-    Rule {
-        name,
-        unit,
-        off,
-        value,
-        meaning,
-    }
+    Rule { name, unit, off, value, meaning }
 }
 
 pub(super) const RULES: [Rule; 11] = [
@@ -84,62 +76,30 @@ pub(super) const RULES: [Rule; 11] = [
         "means-days-ahead",
         |it| Some(it.days_ahead.into()),
     ),
-    rule(
-        "shortest_slots",
-        Unit::Slots,
-        Some("rule-no-limit"),
-        "means-shortest",
-        |it| it.shortest_slots.map(u32::from),
-    ),
-    rule(
-        "longest_slots",
-        Unit::Slots,
-        Some("rule-no-limit"),
-        "means-longest",
-        |it| it.longest_slots.map(u32::from),
-    ),
-    rule(
-        "minimum_notice_minutes",
-        NOTICE,
-        None,
-        "means-notice",
-        |it| Some(it.minimum_notice_minutes),
-    ),
-    rule(
-        "cancel_notice_minutes",
-        NOTICE,
-        None,
-        "means-cancel-notice",
-        |it| Some(it.cancel_notice_minutes),
-    ),
-    rule(
-        "buffer_minutes",
-        Unit::Minutes(&[0, 5, 10, 15, 30, 60]),
-        None,
-        "means-buffer",
-        |it| Some(it.buffer_minutes.into()),
-    ),
-    rule(
-        "open_bookings_per_user",
-        SOME,
-        Some("rule-no-limit"),
-        "means-open-bookings",
-        |it| it.open_bookings_per_user.map(u32::from),
-    ),
-    rule(
-        "hours_per_week",
-        SOME,
-        Some("rule-no-limit"),
-        "means-weekly-hours",
-        |it| it.hours_per_week.map(u32::from),
-    ),
-    rule(
-        "guests_per_member",
-        Unit::Count(&[0, 1, 2, 3, 4, 5, 10]),
-        None,
-        "means-guests",
-        |it| Some(it.guests_per_member.0.unwrap_or(0).into()),
-    ),
+    rule("shortest_slots", Unit::Slots, Some("rule-no-limit"), "means-shortest", |it| {
+        it.shortest_slots.map(u32::from)
+    }),
+    rule("longest_slots", Unit::Slots, Some("rule-no-limit"), "means-longest", |it| {
+        it.longest_slots.map(u32::from)
+    }),
+    rule("minimum_notice_minutes", NOTICE, None, "means-notice", |it| {
+        Some(it.minimum_notice_minutes)
+    }),
+    rule("cancel_notice_minutes", NOTICE, None, "means-cancel-notice", |it| {
+        Some(it.cancel_notice_minutes)
+    }),
+    rule("buffer_minutes", Unit::Minutes(&[0, 5, 10, 15, 30, 60]), None, "means-buffer", |it| {
+        Some(it.buffer_minutes.into())
+    }),
+    rule("open_bookings_per_user", SOME, Some("rule-no-limit"), "means-open-bookings", |it| {
+        it.open_bookings_per_user.map(u32::from)
+    }),
+    rule("hours_per_week", SOME, Some("rule-no-limit"), "means-weekly-hours", |it| {
+        it.hours_per_week.map(u32::from)
+    }),
+    rule("guests_per_member", Unit::Count(&[0, 1, 2, 3, 4, 5, 10]), None, "means-guests", |it| {
+        Some(it.guests_per_member.0.unwrap_or(0).into())
+    }),
     rule(
         "check_in/release_minutes_after",
         Unit::Minutes(&[5, 10, 15, 20, 30, 45, 60, 120]),
@@ -194,12 +154,7 @@ impl Rule {
                 .collect(),
         };
         values.extend(also);
-        let option = |value: u32| {
-            (
-                value.to_string(),
-                self.word(locale, slot_minutes, Some(value)),
-            )
-        };
+        let option = |value: u32| (value.to_string(), self.word(locale, slot_minutes, Some(value)));
         values.into_iter().map(option).collect()
     }
 }
@@ -241,39 +196,22 @@ pub(super) fn space_fields(
             return html! { (field.show(ctx, sent.map(|(_, problem)| problem))) (draft.shown(&name, [now.as_str()])) };
         }
         let off = rule.off.map(|id| (String::new(), locale.t(id)));
-        let also = value
-            .into_iter()
-            .chain(draft.value(&name, &now).parse().ok());
+        let also = value.into_iter().chain(draft.value(&name, &now).parse().ok());
         draft.choice(
             &name,
             &rule.label(locale),
-            off.into_iter()
-                .chain(rule.options(locale, slot_minutes, also)),
+            off.into_iter().chain(rule.options(locale, slot_minutes, also)),
             &now,
         )
     };
     let switches = [
-        (
-            RUNNING_SLOT,
-            "rule-book-running-slot",
-            rules.book_running_slot.0 == Some(true),
-        ),
-        (
-            CHARGE_NO_SHOWS,
-            "rule-charge-no-shows",
-            rules.charge_no_shows.0.is_some(),
-        ),
+        (RUNNING_SLOT, "rule-book-running-slot", rules.book_running_slot.0 == Some(true)),
+        (CHARGE_NO_SHOWS, "rule-charge-no-shows", rules.charge_no_shows.0.is_some()),
         (APPROVAL, "rule-approval", rules.approval.0.is_some()),
-        (
-            PUBLIC_REQUESTS,
-            "rule-public-requests",
-            rules.public_requests.0.is_some(),
-        ),
+        (PUBLIC_REQUESTS, "rule-public-requests", rules.public_requests.0.is_some()),
     ];
-    let zones = whole
-        .halls
-        .iter()
-        .flat_map(|(hall, _)| hall.zones.iter().map(move |zone| (hall, zone)));
+    let zones =
+        whole.halls.iter().flat_map(|(hall, _)| hall.zones.iter().map(move |zone| (hall, zone)));
     html! {
         fieldset #rules { legend { h3 { (locale.t("space-rules")) } }
             (meaning(locale, rules, slot_minutes))

@@ -55,13 +55,10 @@ fn own_value(own: &ZoneRules, name: &str) -> Option<Option<u32>> {
         "open_bookings_per_user" => own.open_bookings_per_user.map(wide),
         "hours_per_week" => own.hours_per_week.map(wide),
         "guests_per_member" => wide(own.guests_per_member.0).map(Some),
-        "check_in/release_minutes_after" => own
-            .check_in
-            .map(|it| wide(it.map(|it| it.release_minutes_after))),
-        _ => own
-            .check_in
-            .flatten()
-            .map(|it| Some(it.opens_minutes_before.into())),
+        "check_in/release_minutes_after" => {
+            own.check_in.map(|it| wide(it.map(|it| it.release_minutes_after)))
+        }
+        _ => own.check_in.flatten().map(|it| Some(it.opens_minutes_before.into())),
     }
 }
 
@@ -98,12 +95,8 @@ async fn shown(
     let own = floor.zone_rules.get(&zone.id).cloned().unwrap_or_default();
     let (usual, here) = (&space.details, space.clone().for_zone(Some(&own)).details);
     let draft = Draft::new(ctx, sent);
-    let inherited = |word: String| {
-        (
-            String::new(),
-            locale.t_with("zone-as-space", &[("value", word.into())]),
-        )
-    };
+    let inherited =
+        |word: String| (String::new(), locale.t_with("zone-as-space", &[("value", word.into())]));
     let yes_or_no = |is_on| locale.t(if is_on { "zone-yes" } else { "zone-no" });
     let switch = |name: &str, label: &str, as_space: bool, own: Option<bool>| {
         let options = [
@@ -170,12 +163,8 @@ async fn shown(
 /// Sets the rules of a form. The floor plan editor's form has only the slot length, and leaves the others as they are.
 fn apply(form: &Form, rules: &mut ZoneRules, space: Option<CheckIn>) -> Result<(), Failure> {
     let mut wrong: Vec<FieldError> = Vec::new();
-    rules.slot_minutes = Added(Some(number(
-        form,
-        "slot_minutes",
-        MIN_SLOT_MINUTES..=MAX_SLOT_MINUTES,
-        &mut wrong,
-    )));
+    rules.slot_minutes =
+        Added(Some(number(form, "slot_minutes", MIN_SLOT_MINUTES..=MAX_SLOT_MINUTES, &mut wrong)));
     if form.all(RUNNING_SLOT).is_empty() {
         return require_valid(wrong);
     }
@@ -217,20 +206,14 @@ fn apply(form: &Form, rules: &mut ZoneRules, space: Option<CheckIn>) -> Result<(
     let release = limit("check_in/release_minutes_after")
         .or(opens.and(space).map(|it| Some(it.release_minutes_after)));
     if opens.is_some() && release.is_none() {
-        let (field, why) = (
-            "/rules/check_in/opens_minutes_before",
-            "check-in needs a release time too",
-        );
+        let (field, why) =
+            ("/rules/check_in/opens_minutes_before", "check-in needs a release time too");
         wrong.push(FieldError::new(field, "needs_release", why));
     }
-    let opens_minutes_before = opens
-        .or(space.map(|it| it.opens_minutes_before))
-        .unwrap_or(OPENS_MINUTES);
+    let opens_minutes_before =
+        opens.or(space.map(|it| it.opens_minutes_before)).unwrap_or(OPENS_MINUTES);
     rules.check_in = release.map(|it| {
-        it.map(|release_minutes_after| CheckIn {
-            opens_minutes_before,
-            release_minutes_after,
-        })
+        it.map(|release_minutes_after| CheckIn { opens_minutes_before, release_minutes_after })
     });
     require_valid(wrong)
 }
@@ -243,10 +226,8 @@ pub(crate) async fn save(
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let ((space, hall, zone), service) = (&names, ctx.service());
     let saved = async {
-        let floor = read(|consistency| service.floor(admin, consistency, space, hall))
-            .await?
-            .indexed
-            .value;
+        let floor =
+            read(|consistency| service.floor(admin, consistency, space, hall)).await?.indexed.value;
         let whole = read(|consistency| service.exported_space(admin, consistency, space))
             .await?
             .indexed
@@ -275,10 +256,7 @@ pub(crate) async fn save(
             } else {
                 None
             };
-            Ok(redirect(
-                &format!("{}?done=saved", page.unwrap_or(form.path())),
-                Vec::new(),
-            ))
+            Ok(redirect(&format!("{}?done=saved", page.unwrap_or(form.path())), Vec::new()))
         }
         Err(failure) => {
             let problem = form_problem(failure, ctx, &form)?;

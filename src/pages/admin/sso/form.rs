@@ -55,9 +55,7 @@ pub(super) async fn fields(
             kind: "text",
             value: draft.value(name, &now),
             required: matches!(name, "name" | "issuer" | "client_id" | "session_hours"),
-            hint: draft
-                .clash(name, &now, &now)
-                .or_else(|| Some(locale.t(hint))),
+            hint: draft.clash(name, &now, &now).or_else(|| Some(locale.t(hint))),
         };
         html! { (field.show(ctx, problem)) (draft.shown(name, [now.as_str()])) }
     };
@@ -88,13 +86,8 @@ pub(super) async fn fields(
     // A refused form may name another issuer, for which the question is open again.
     let is_confirmed = sent.is_none() && settings.is_some_and(|it| it.domains.is_empty());
     let creates = settings.is_none_or(|it| it.create_accounts);
-    let domains = settings.map(|it| {
-        it.domains
-            .iter()
-            .map(ToString::to_string)
-            .collect::<Vec<_>>()
-            .join(" ")
-    });
+    let domains =
+        settings.map(|it| it.domains.iter().map(ToString::to_string).collect::<Vec<_>>().join(" "));
     let hours = settings.map_or(DEFAULT_SESSION_HOURS, ProviderSettings::session_hours);
     let scopes = settings.map_or_else(|| DEFAULT_SCOPES.join(" "), |it| it.scopes.join(" "));
     let (roles, plans) = match sent {
@@ -158,19 +151,11 @@ async fn options(admin_ctx: &AdminContext) -> Result<(Pairs, Pairs), Failure> {
     ];
     for space in all_spaces(ctx).await?.indexed.value {
         let name = [("name", space.details.name.to_string().into())];
-        roles.push((
-            space.id.to_string(),
-            locale.t_with("sso-front-desk-of", &name),
-        ));
+        roles.push((space.id.to_string(), locale.t_with("sso-front-desk-of", &name)));
     }
     let mut plans = vec![(String::new(), locale.t("membership-no-plan"))];
     let all = read(|consistency| ctx.service().plans(admin, consistency)).await?;
-    plans.extend(
-        all.indexed
-            .value
-            .into_iter()
-            .map(|plan| (plan.id.to_string(), plan.name.into())),
-    );
+    plans.extend(all.indexed.value.into_iter().map(|plan| (plan.id.to_string(), plan.name.into())));
     Ok((roles, plans))
 }
 
@@ -184,12 +169,8 @@ fn stored_rows(provider: &Provider) -> (Pairs, Pairs) {
         (value.clone(), role)
     });
     let plans = provider.settings.plans.iter();
-    let plans = plans.map(|(value, plan)| {
-        (
-            value.clone(),
-            plan.map(|it| it.to_string()).unwrap_or_default(),
-        )
-    });
+    let plans = plans
+        .map(|(value, plan)| (value.clone(), plan.map(|it| it.to_string()).unwrap_or_default()));
     (roles.collect(), plans.collect())
 }
 
@@ -216,11 +197,8 @@ fn mappings(
 
 /// The mappings of a form that have a value.
 fn rows(form: &Form, name: &str) -> Pairs {
-    let rows = form
-        .all(&format!("{name}_value"))
-        .iter()
-        .cloned()
-        .zip(form.all(name).iter().cloned());
+    let rows =
+        form.all(&format!("{name}_value")).iter().cloned().zip(form.all(name).iter().cloned());
     rows.filter(|(value, _)| !value.trim().is_empty()).collect()
 }
 
@@ -237,12 +215,10 @@ pub(super) fn parse(form: &Form) -> Result<ProviderRequest, Failure> {
         };
         RoleMappingBody { value, role, space }
     });
-    let plans = rows(form, "plan")
-        .into_iter()
-        .map(|(value, plan)| PlanMappingBody {
-            value,
-            plan: Some(plan).filter(|plan| !plan.is_empty()),
-        });
+    let plans = rows(form, "plan").into_iter().map(|(value, plan)| PlanMappingBody {
+        value,
+        plan: Some(plan).filter(|plan| !plan.is_empty()),
+    });
     let mut wrong = Vec::new();
     let session_hours = number(form, "session_hours", SESSION_HOURS, &mut wrong);
     require_valid(wrong)?;
@@ -258,10 +234,7 @@ pub(super) fn parse(form: &Form) -> Result<ProviderRequest, Failure> {
         role_claim: Some(form.optional("role_claim")),
         roles: Some(roles.collect()),
         plan_claim: Some(form.optional("plan_claim")),
-        team_claim: form
-            .all("team_claim")
-            .first()
-            .map(|_| form.optional("team_claim")),
+        team_claim: form.all("team_claim").first().map(|_| form.optional("team_claim")),
         plans: Some(plans.collect()),
         session_hours,
         tokens_lapse: Some(form.optional("tokens_lapse").is_some()),

@@ -83,8 +83,7 @@ async fn list_page(admin_ctx: &AdminContext, query: Option<&str>, sent: Sent<'_>
 }
 
 fn provider_id(text: &str) -> Result<ProviderId, Failure> {
-    text.parse()
-        .map_err(|_| Failure::NotFound("identity provider"))
+    text.parse().map_err(|_| Failure::NotFound("identity provider"))
 }
 
 pub(crate) async fn show(admin_ctx: AdminContext, Path(id): Path<String>) -> PageResult {
@@ -117,10 +116,7 @@ async fn provider_page(
     let problem = sent.map(|(_, problem)| problem).or(not_deleted);
     let status = problem.map(|problem| problem.code().status());
     let page = page(ctx, Section::Sso, provider.settings.name.to_string(), &main);
-    Ok(page
-        .at_index(found.indexed.index, found.stale)
-        .status(status.unwrap_or_default())
-        .show(ctx))
+    Ok(page.at_index(found.indexed.index, found.stale).status(status.unwrap_or_default()).show(ctx))
 }
 
 async fn save(
@@ -162,14 +158,8 @@ pub(crate) async fn delete(
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let (id, keyed) = (provider_id(&id)?, form.write());
-    let Err(failure) = write(|| ctx.service().delete_provider(admin, &keyed, id))
-        .await
-        .0
-    else {
-        return Ok(redirect(
-            "/admin/identity-providers?done=removed",
-            Vec::new(),
-        ));
+    let Err(failure) = write(|| ctx.service().delete_provider(admin, &keyed, id)).await.0 else {
+        return Ok(redirect("/admin/identity-providers?done=removed", Vec::new()));
     };
     let problem = form_problem(failure, ctx, &form)?;
     provider_page(&admin_ctx, id, None, Some(&problem)).await

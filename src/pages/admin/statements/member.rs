@@ -33,33 +33,19 @@ pub(crate) async fn show(
     let locale = &ctx.locale;
     let month =
         links::parameter(&query.unwrap_or_default(), "month").and_then(|it| it.parse().ok());
-    let found = read(|consistency| {
-        ctx.service()
-            .member_statement(admin, consistency, &user, month)
-    })
-    .await?;
-    let member @ MemberBookings {
-        user,
-        statement,
-        bookings,
-        days,
-    } = &found.indexed.value;
+    let found =
+        read(|consistency| ctx.service().member_statement(admin, consistency, &user, month))
+            .await?;
+    let member @ MemberBookings { user, statement, bookings, days } = &found.indexed.value;
     let (month, path) = (statement.month, format!("{PATH}/{}", user.id));
-    let parts = bookings
-        .iter()
-        .flat_map(|it| Booked::from(&it.details.booking).days_in(month));
-    let mut dates = Vec::from_iter(
-        parts
-            .map(|(date, _)| date)
-            .chain(days.iter().map(|day| day.date)),
-    );
+    let parts = bookings.iter().flat_map(|it| Booked::from(&it.details.booking).days_in(month));
+    let mut dates =
+        Vec::from_iter(parts.map(|(date, _)| date).chain(days.iter().map(|day| day.date)));
     dates.sort_unstable();
     dates.dedup();
     let here = links::with_query(&path, [("month", month.to_string())]);
     let entry = statement.entries.first();
-    let kept_name = entry
-        .map(Entry::name)
-        .filter(|it| user.email.is_none() && !it.is_empty());
+    let kept_name = entry.map(Entry::name).filter(|it| user.email.is_none() && !it.is_empty());
     let main = html! {
         div.page-head { h1.user-text { @if let Some(name) = kept_name { (name) } @else { (people::link(ctx, user)) } } (month_links(locale, &path, month)) }
         (lines::card(locale, statement, entry))
@@ -78,11 +64,9 @@ pub(crate) async fn show(
         }
         p { a href={ (PATH) "?month=" (month) } { (locale.t("statement")) } }
     };
-    Ok(
-        page(ctx, Section::Statement, people::name(ctx, user), &main)
-            .at_index(found.indexed.index, found.stale)
-            .show(ctx),
-    )
+    Ok(page(ctx, Section::Statement, people::name(ctx, user), &main)
+        .at_index(found.indexed.index, found.stale)
+        .show(ctx))
 }
 
 fn bookings_on(ctx: &PageContext, member: &MemberBookings, date: LocalDate, back: &str) -> Markup {

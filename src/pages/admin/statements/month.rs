@@ -52,20 +52,15 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
     let mut ignored = IgnoredParams::default();
     let month = ignored.known("usage-month", &value("month"), value("month").parse().ok());
     let team: Option<TeamId> = ignored.known("team", &value("team"), value("team").parse().ok());
-    let (by_team, offset) = (
-        value("by") == "team",
-        value("offset").parse::<u32>().map_or(0, |it| it as usize),
-    );
+    let (by_team, offset) =
+        (value("by") == "team", value("offset").parse::<u32>().map_or(0, |it| it as usize));
     let typed: String = value("q").chars().take(PersonSearch::MAX_CHARS).collect();
     let found = read(|consistency| service.statement(admin, consistency, month)).await?;
     let (statement, search) = (&found.indexed.value, PersonSearch::new(&typed));
     let month = statement.month;
     let settings = service.settings(admin, Consistency::LOCAL).await?.value;
     let offers_names = settings.invoice_names_days.0.is_none() && service.has_statements();
-    let waiting = service
-        .month_to_close(admin)
-        .await?
-        .filter(|it| *it < month);
+    let waiting = service.month_to_close(admin).await?.filter(|it| *it < month);
 
     let is_found = |it: &&Entry| {
         let is_of_team = |team| it.is_of_team(team) || it.figures.payer == Payer::Team(team);
@@ -76,25 +71,15 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
     } else {
         sorted(statement.members().filter(is_found))
     };
-    let customers = sorted(
-        statement
-            .customers()
-            .filter(is_found)
-            .filter(|it| !it.figures.used.is_empty()),
-    );
-    let filters = [
-        ("by", value("by")),
-        ("team", team.map(|it| it.to_string()).unwrap_or_default()),
-    ];
+    let customers =
+        sorted(statement.customers().filter(is_found).filter(|it| !it.figures.used.is_empty()));
+    let filters =
+        [("by", value("by")), ("team", team.map(|it| it.to_string()).unwrap_or_default())];
     let url = links::with_given(
         PATH,
-        [("month", month.to_string()), ("q", typed.clone())]
-            .into_iter()
-            .chain(filters.clone()),
+        [("month", month.to_string()), ("q", typed.clone())].into_iter().chain(filters.clone()),
     );
-    let named = statement
-        .teams()
-        .find(|it| Some(it.figures.payer) == team.map(Payer::Team));
+    let named = statement.teams().find(|it| Some(it.figures.payer) == team.map(Payer::Team));
     let title = format!("{}: {}", locale.t("statement"), month_name(locale, month));
     let main = html! {
         div.page-head {
@@ -202,11 +187,7 @@ fn table(
         Payer::Team(id) => Some(teams.get(&id).unwrap_or(&nobody)),
         _ => None,
     };
-    let used = |entry: &Entry| {
-        of_team(entry)
-            .map_or(&entry.figures.used, |(_, used)| used)
-            .clone()
-    };
+    let used = |entry: &Entry| of_team(entry).map_or(&entry.figures.used, |(_, used)| used).clone();
     let mut total = Used::default();
     rows.iter().for_each(|it| total.absorb(&used(it)));
     let is_shown =
@@ -263,14 +244,11 @@ pub(crate) async fn close(
 ) -> PageResult {
     let (AdminContext { ctx, admin, .. }, keyed) = (&admin_ctx, form.write());
     let month: Month = month.parse().map_err(|_| Failure::NotFound("month"))?;
-    let closed = write(|| ctx.service().close_month(admin, &keyed, month))
-        .await
-        .0;
+    let closed = write(|| ctx.service().close_month(admin, &keyed, month)).await.0;
     closed.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
-    let text = ctx.locale.t_with(
-        "statement-was-closed",
-        &[("month", month_name(&ctx.locale, month).into())],
-    );
+    let text = ctx
+        .locale
+        .t_with("statement-was-closed", &[("month", month_name(&ctx.locale, month).into())]);
     Ok(Notice::new(text).at(ctx, &path_of(month), ""))
 }
 
@@ -284,9 +262,7 @@ pub(crate) async fn keep_names(admin_ctx: AdminContext, form: Form) -> PageResul
         },
         ..SettingsChange::default()
     };
-    let saved = write(|| ctx.service().change_settings(admin, &keyed, change.clone()))
-        .await
-        .0;
+    let saved = write(|| ctx.service().change_settings(admin, &keyed, change.clone())).await.0;
     saved.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
     Ok(Notice::new(ctx.locale.t("statement-names-saved")).back(ctx, PATH, ""))
 }

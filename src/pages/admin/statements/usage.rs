@@ -45,9 +45,7 @@ impl Params {
         for (name, value) in form_urlencoded::parse(query.unwrap_or("").as_bytes()) {
             match &*name {
                 "month" => {
-                    params.month = params
-                        .ignored
-                        .known("usage-month", &value, value.parse().ok());
+                    params.month = params.ignored.known("usage-month", &value, value.parse().ok());
                 }
                 "space" if !value.is_empty() => params.space = Some(value.into_owned()),
                 "q" => params.q = value.chars().take(PersonSearch::MAX_CHARS).collect(),
@@ -66,31 +64,16 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
     let found = read(|consistency| service.usage(admin, consistency, params.month, space)).await?;
     let usage = &found.indexed.value;
     let spaces = all_spaces(ctx).await?.indexed.value;
-    let spaces = spaces
-        .iter()
-        .map(|it| (it.details.slug.to_string(), it.details.name.to_string()));
-    let spaces = [(String::new(), locale.t("membership-all"))]
-        .into_iter()
-        .chain(spaces);
+    let spaces = spaces.iter().map(|it| (it.details.slug.to_string(), it.details.name.to_string()));
+    let spaces = [(String::new(), locale.t("membership-all"))].into_iter().chain(spaces);
     let space = space.unwrap_or("");
-    let pairs = [
-        ("month", usage.statement.month.to_string()),
-        ("space", space.to_owned()),
-    ];
-    let title = format!(
-        "{}: {}",
-        locale.t("usage"),
-        month_name(locale, usage.statement.month)
-    );
+    let pairs = [("month", usage.statement.month.to_string()), ("space", space.to_owned())];
+    let title = format!("{}: {}", locale.t("usage"), month_name(locale, usage.statement.month));
     let search = PersonSearch::new(&params.q);
     let members = usage.members.iter();
-    let members: Vec<_> = members
-        .filter(|it| search.matches(&[it.name(), it.email()]))
-        .collect();
-    let url = links::with_given(
-        "/admin/usage",
-        pairs.iter().cloned().chain([("q", params.q.clone())]),
-    );
+    let members: Vec<_> = members.filter(|it| search.matches(&[it.name(), it.email()])).collect();
+    let url =
+        links::with_given("/admin/usage", pairs.iter().cloned().chain([("q", params.q.clone())]));
     let main = html! {
         div.page-head {
             h1 { (title) }
@@ -149,9 +132,7 @@ fn row(ctx: &PageContext, member: &MemberUsage) -> Markup {
 pub(crate) async fn file(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let Params { month, space, .. } = Params::parse(query.as_deref());
-    let usage = ctx
-        .service()
-        .usage(admin, Consistency::Linearizable, month, space.as_deref());
+    let usage = ctx.service().usage(admin, Consistency::Linearizable, month, space.as_deref());
     let separator = ctx.locale.csv_separator();
     Ok(download(&usage.await?, Dialect::Spreadsheet { separator }).into_response())
 }

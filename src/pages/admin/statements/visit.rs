@@ -55,26 +55,14 @@ async fn show(
     let read = read(|consistency| ctx.service().today(caller, consistency, space, None)).await?;
     let (today, locale) = (&read.indexed.value, &ctx.locale);
     let desks = today.halls.iter().flat_map(|(hall, desks)| {
-        desks.iter().map(|it| {
-            (
-                it.desk.id.to_string(),
-                format!("{} · {}", it.desk.label, hall.name),
-            )
-        })
+        desks
+            .iter()
+            .map(|it| (it.desk.id.to_string(), format!("{} · {}", it.desk.label, hall.name)))
     });
     let field = |name, label, kind, usual: String| {
-        let value = Some(value(name))
-            .filter(|it| !it.is_empty())
-            .unwrap_or(usual);
-        FormField {
-            name,
-            label: locale.t(label),
-            kind,
-            value,
-            hint: None,
-            required: true,
-        }
-        .show(ctx, problem)
+        let value = Some(value(name)).filter(|it| !it.is_empty()).unwrap_or(usual);
+        FormField { name, label: locale.t(label), kind, value, hint: None, required: true }
+            .show(ctx, problem)
     };
     let guest = |name, label, kind| {
         FormField {
@@ -122,11 +110,7 @@ fn moment(
 ) -> Result<Instant, Failure> {
     let found = local_time::instant_at(date, &form.text(name), zone);
     found.ok_or_else(|| {
-        Failure::field(
-            &format!("/{name}"),
-            "malformed",
-            "it must be a time of day, such as 09:30",
-        )
+        Failure::field(&format!("/{name}"), "malformed", "it must be a time of day, such as 09:30")
     })
 }
 
@@ -137,19 +121,11 @@ pub(crate) async fn record(
 ) -> PageResult {
     let StaffContext { ctx, caller, .. } = &staff_ctx;
     let recorded = async {
-        let today = ctx
-            .service()
-            .today(caller, Consistency::LOCAL, &space, None)
-            .await?
-            .value;
+        let today = ctx.service().today(caller, Consistency::LOCAL, &space, None).await?.value;
         let zone = &today.space.details.time_zone;
         let date = form.text("date").parse();
         let date: LocalDate = date.map_err(|_| {
-            Failure::field(
-                "/date",
-                "malformed",
-                "it must be a date, such as 2027-03-01",
-            )
+            Failure::field("/date", "malformed", "it must be a date, such as 2027-03-01")
         })?;
         let starts_at = moment(&form, "starts_at", date, zone)?;
         let mut ends_at = moment(&form, "ends_at", date, zone)?;
@@ -171,35 +147,19 @@ pub(crate) async fn record(
                 .await?,
             ),
         };
-        let desk = form
-            .text("desk")
-            .parse()
-            .map_err(|_| Failure::NotFound("desk"))?;
-        let wanted = NewBooking {
-            user,
-            desk,
-            starts_at,
-            ends_at: Some(ends_at),
-        };
+        let desk = form.text("desk").parse().map_err(|_| Failure::NotFound("desk"))?;
+        let wanted = NewBooking { user, desk, starts_at, ends_at: Some(ends_at) };
         let details = NewDetails {
-            info: has_guest
-                .then(|| info_of(&form))
-                .transpose()?
-                .unwrap_or_default(),
+            info: has_guest.then(|| info_of(&form)).transpose()?.unwrap_or_default(),
             answers: form.answers(),
             exception: Some(StaffException::Visit),
         };
         let keyed = form.write();
-        let booked = write(|| {
-            ctx.service()
-                .book(caller, &keyed, form.channel(), wanted, &details)
-        })
-        .await
-        .0?;
-        let day = links::with_query(
-            today::PATH,
-            [("space", space.clone()), ("date", date.to_string())],
-        );
+        let booked = write(|| ctx.service().book(caller, &keyed, form.channel(), wanted, &details))
+            .await
+            .0?;
+        let day =
+            links::with_query(today::PATH, [("space", space.clone()), ("date", date.to_string())]);
         Ok(undo::notice(&staff_ctx, Action::Book, booked.value)?.at(ctx, &day, ""))
     };
     match recorded.await {

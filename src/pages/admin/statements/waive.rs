@@ -76,18 +76,13 @@ async fn question(
     let (service, locale, id) = (ctx.service(), &ctx.locale, booking_id(id)?);
     let read = read(|consistency| service.booking(caller, consistency, id)).await?;
     let user = service.whose(caller, &read.indexed.value.details.booking)?;
-    let listed = Listed {
-        shown: read.indexed.value,
-        user,
-    };
+    let listed = Listed { shown: read.indexed.value, user };
     let (details, problem) = (&listed.shown.details, sent.map(|(_, problem)| problem));
     let reason = FormField {
         name: "reason",
         label: locale.t("reason"),
         kind: "text",
-        value: sent
-            .map(|(form, _)| form.text("reason"))
-            .unwrap_or_default(),
+        value: sent.map(|(form, _)| form.text("reason")).unwrap_or_default(),
         hint: Some(locale.t("waive-reason-hint")),
         required: true,
     };
@@ -124,20 +119,17 @@ pub(crate) async fn submit(
     let StaffContext { ctx, staff, .. } = &staff_ctx;
     let (booking, keyed, back) = (booking_id(&id)?, form.write(), form.text("back"));
     let waived = async {
-        let reason = WaiveRequest {
-            reason: form.text("reason"),
-        }
-        .parse()?;
-        write(|| ctx.service().waive(staff, &keyed, booking, reason.clone()))
-            .await
-            .0
+        let reason = WaiveRequest { reason: form.text("reason") }.parse()?;
+        write(|| ctx.service().waive(staff, &keyed, booking, reason.clone())).await.0
     };
     match waived.await {
         Ok(waived) => {
             let notice = undo::message(&staff_ctx, "notice-waived", waived.value)?;
-            Ok(notice
-                .undo(format!("/admin/bookings/{booking}/waive/delete"), [])
-                .at(ctx, return_page(&back), ""))
+            Ok(notice.undo(format!("/admin/bookings/{booking}/waive/delete"), []).at(
+                ctx,
+                return_page(&back),
+                "",
+            ))
         }
         Err(failure) => {
             let problem = form_problem(super::at_field(failure), ctx, &form)?;
@@ -153,15 +145,11 @@ pub(crate) async fn remove(
 ) -> PageResult {
     let StaffContext { ctx, staff, .. } = &staff_ctx;
     let (booking, keyed) = (booking_id(&id)?, form.write());
-    let removed = write(|| ctx.service().remove_waiver(staff, &keyed, booking))
-        .await
-        .0;
+    let removed = write(|| ctx.service().remove_waiver(staff, &keyed, booking)).await.0;
     let removed = removed.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
-    Ok(
-        undo::message(&staff_ctx, "notice-waiver-removed", removed.value)?.back(
-            ctx,
-            &format!("/bookings/{booking}"),
-            "",
-        ),
-    )
+    Ok(undo::message(&staff_ctx, "notice-waiver-removed", removed.value)?.back(
+        ctx,
+        &format!("/bookings/{booking}"),
+        "",
+    ))
 }

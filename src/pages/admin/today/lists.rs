@@ -37,19 +37,15 @@ const LISTS: [(Group, &str); 7] = [
 impl Group {
     /// The group of each booking. Nobody is late on a day on which nobody checks in.
     pub(in crate::admin) fn of_all(today: &Today) -> impl Iterator<Item = (Self, &Listed)> {
-        let uses_check_in = today
-            .bookings
-            .iter()
-            .any(|it| it.shown.details.booking.checked_in_at.is_some());
+        let uses_check_in =
+            today.bookings.iter().any(|it| it.shown.details.booking.checked_in_at.is_some());
         today.bookings.iter().map(move |listed| {
             let booking = &listed.shown.details.booking;
             // Somebody who has booked a running slot is not late for it at once.
-            let expected = booking.interval.starts().max(
-                booking
-                    .created_at
-                    .plus_ms(ON_THE_WAY_MS)
-                    .min(booking.interval.ends()),
-            );
+            let expected = booking
+                .interval
+                .starts()
+                .max(booking.created_at.plus_ms(ON_THE_WAY_MS).min(booking.interval.ends()));
             let expected = if booking.created_at < booking.interval.starts() {
                 booking.interval.starts()
             } else {
@@ -64,10 +60,7 @@ impl Group {
     }
 
     fn is_due(self) -> bool {
-        matches!(
-            self,
-            Self::Late | Self::Of(Attendance::Expected | Attendance::Held)
-        )
+        matches!(self, Self::Late | Self::Of(Attendance::Expected | Attendance::Held))
     }
 }
 
@@ -77,11 +70,7 @@ pub(super) fn show(screen: &Screen<'_>) -> Markup {
     let found: Vec<_> = found.collect();
     let lists = LISTS.map(|(group, id)| {
         let own = found.iter().filter(|(own, _)| *own == group);
-        (
-            group,
-            id,
-            own.map(|(_, listed)| *listed).collect::<Vec<_>>(),
-        )
+        (group, id, own.map(|(_, listed)| *listed).collect::<Vec<_>>())
     });
     let (assigned, visitors) = (assigned(screen), super::visitors::show(screen));
     let lists: Vec<_> = lists.iter().filter(|(.., list)| !list.is_empty()).collect();
@@ -153,9 +142,8 @@ fn assigned<'a>(screen: &'a Screen<'_>) -> Vec<(&'a str, &'a str)> {
 fn others(screen: &Screen<'_>, assigned: &[(&str, &str)]) -> Markup {
     let locale = &screen.ctx.locale;
     let others = screen.others.iter();
-    let others: Vec<_> = others
-        .filter(|it| assigned.iter().all(|(name, _)| *name != it.name))
-        .collect();
+    let others: Vec<_> =
+        others.filter(|it| assigned.iter().all(|(name, _)| *name != it.name)).collect();
     html! {
         @if !others.is_empty() { section #today-others {
             h2 { (locale.t("today-others")) }

@@ -82,22 +82,10 @@ impl Params {
 
     fn url(&self) -> String {
         let date = self.date.map(|date| date.to_string()).unwrap_or_default();
-        let Self {
-            space,
-            q,
-            hall,
-            list,
-            ..
-        } = self.clone();
+        let Self { space, q, hall, list, .. } = self.clone();
         links::with_given(
             PATH,
-            [
-                ("space", space),
-                ("date", date),
-                ("q", q),
-                ("hall", hall),
-                ("list", list),
-            ],
+            [("space", space), ("date", date), ("q", q), ("hall", hall), ("list", list)],
         )
     }
 }
@@ -131,25 +119,13 @@ async fn read_screen(
                 .indexed
                 .value;
         others.retain(|person| {
-            today
-                .bookings
-                .iter()
-                .all(|it| it.shown.details.booking.occupant() != person.id)
+            today.bookings.iter().all(|it| it.shown.details.booking.occupant() != person.id)
         });
     }
-    let value = Screen {
-        ctx,
-        search: Search::new(&params.q),
-        today,
-        params,
-        others,
-    };
+    let value = Screen { ctx, search: Search::new(&params.q), today, params, others };
     // The rows' forms lead back to this search, also when a script has asked for them.
     ctx.set_return_page(&value.params.url());
-    let indexed = mesto_service::Indexed {
-        value,
-        index: indexed.index,
-    };
+    let indexed = mesto_service::Indexed { value, index: indexed.index };
     Ok(Read { indexed, stale })
 }
 
@@ -166,9 +142,7 @@ pub(super) fn space_named<'a>(
     let mut in_use = spaces.iter().filter(|space| !space.is_archived());
     let is_it =
         |space: &&Space| space.details.slug.as_str() == name || space.id.to_string() == name;
-    ignored
-        .known("space", name, in_use.clone().find(is_it))
-        .or(in_use.next())
+    ignored.known("space", name, in_use.clone().find(is_it)).or(in_use.next())
 }
 
 /// `sent` is a walk-in who was refused.
@@ -188,9 +162,7 @@ async fn whole_page(
     params.space = slug.to_owned();
     let Read { indexed, stale } = read_screen(staff_ctx, params).await?;
     let (screen, today) = (&indexed.value, &indexed.value.today);
-    let requests = super::meetings::requests::pending(ctx, &staff_ctx.staff)
-        .await?
-        .len();
+    let requests = super::meetings::requests::pending(ctx, &staff_ctx.staff).await?.len();
     let title = date_bar::near(ctx, today.date, today.today);
     let main = html! {
         div.find.today data-space=(slug) data-index=(indexed.index) data-path=(PATH) {
@@ -239,9 +211,7 @@ pub(super) async fn record_arrival(
 ) -> PageResult {
     let StaffContext { ctx, caller, .. } = &staff_ctx;
     let (id, keyed) = (booking_id(&id)?, form.write());
-    let arrived = write(|| ctx.service().record_arrival(caller, &keyed, id))
-        .await
-        .0;
+    let arrived = write(|| ctx.service().record_arrival(caller, &keyed, id)).await.0;
     let arrived = arrived.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
     Ok(undo::notice(&staff_ctx, Action::CheckIn, arrived.value)?.back(ctx, PATH, ""))
 }
@@ -264,10 +234,7 @@ impl Screen<'_> {
         let path = format!("/admin/spaces/{}/book", self.params.space);
         links::with_given(
             &path,
-            [
-                ("user", user.unwrap_or_default()),
-                ("date", date.unwrap_or_default()),
-            ],
+            [("user", user.unwrap_or_default()), ("date", date.unwrap_or_default())],
         )
     }
 

@@ -22,41 +22,24 @@ pub(super) fn show(screen: &Screen<'_>) -> Markup {
     let (locale, halls) = (&screen.ctx.locale, &screen.today.halls);
     // Each desk shows its present or next booking among those that the search finds.
     let mut next: BTreeMap<DeskId, &Listed> = BTreeMap::new();
-    let is_over = |it: &&Listed| {
-        matches!(
-            screen.attendance(it),
-            Attendance::NoShow | Attendance::Ended
-        )
-    };
-    for listed in screen
-        .today
-        .bookings
-        .iter()
-        .filter(|it| !is_over(it) && it.is_found_by(&screen.search))
+    let is_over =
+        |it: &&Listed| matches!(screen.attendance(it), Attendance::NoShow | Attendance::Ended);
+    for listed in
+        screen.today.bookings.iter().filter(|it| !is_over(it) && it.is_found_by(&screen.search))
     {
-        next.entry(listed.shown.details.booking.desk)
-            .or_insert(listed);
+        next.entry(listed.shown.details.booking.desk).or_insert(listed);
     }
     let having = |has: &dyn Fn(&TodayDesk) -> bool| {
-        halls
-            .iter()
-            .filter(|(_, desks)| desks.iter().any(has))
-            .min_by_key(|(hall, _)| hall.id)
+        halls.iter().filter(|(_, desks)| desks.iter().any(has)).min_by_key(|(hall, _)| hall.id)
     };
-    let named = halls
-        .iter()
-        .find(|(hall, _)| hall.id.to_string() == screen.params.hall);
+    let named = halls.iter().find(|(hall, _)| hall.id.to_string() == screen.params.hall);
     let of_search = having(&|it| !screen.params.q.is_empty() && next.contains_key(&it.desk.id));
-    let Some((hall, desks)) = named
-        .or(of_search)
-        .or(having(&|it| it.desk.kind() == DeskKind::Desk))
-        .or(halls.first())
+    let Some((hall, desks)) =
+        named.or(of_search).or(having(&|it| it.desk.kind() == DeskKind::Desk)).or(halls.first())
     else {
         return html! {};
     };
-    let spots = desks
-        .iter()
-        .map(|desk| spot(screen, desk, next.get(&desk.desk.id).copied()));
+    let spots = desks.iter().map(|desk| spot(screen, desk, next.get(&desk.desk.id).copied()));
     let label = locale.t_with("plan-label", &[("hall", hall.name.to_string().into())]);
     html! {
         div.today-plan-head {
@@ -81,14 +64,9 @@ fn spot<'a>(screen: &Screen<'_>, desk: &'a TodayDesk, next: Option<&Listed>) -> 
         None if desk.kept_for.is_some() => DeskState::Mine,
         None => DeskState::Free,
     };
-    let name = next
-        .map(|listed| occupant_name(screen.ctx, listed))
-        .or(desk.kept_for.clone());
-    let is_found = next.is_some()
-        || desk
-            .kept_for
-            .as_ref()
-            .is_some_and(|name| screen.search.matches(&[name]));
+    let name = next.map(|listed| occupant_name(screen.ctx, listed)).or(desk.kept_for.clone());
+    let is_found =
+        next.is_some() || desk.kept_for.as_ref().is_some_and(|name| screen.search.matches(&[name]));
     DrawnDesk {
         desk: &desk.desk,
         state,
@@ -107,10 +85,8 @@ fn spot<'a>(screen: &Screen<'_>, desk: &'a TodayDesk, next: Option<&Listed>) -> 
 fn short_name(name: &str) -> String {
     let mut words = name.split([' ', '@']);
     let first = words.next().unwrap_or_default();
-    let initial = words
-        .next_back()
-        .and_then(|word| word.chars().next())
-        .filter(|_| !name.contains('@'));
+    let initial =
+        words.next_back().and_then(|word| word.chars().next()).filter(|_| !name.contains('@'));
     match initial {
         Some(initial) if first.chars().count() + 3 <= NAME_CHARS_MAX => {
             format!("{first} {initial}.")

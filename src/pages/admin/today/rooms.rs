@@ -12,16 +12,8 @@ const ROOMS_MAX: usize = 30;
 
 pub(super) fn show(screen: &Screen<'_>) -> Markup {
     let (locale, today) = (&screen.ctx.locale, &screen.today);
-    let desks = today
-        .halls
-        .iter()
-        .flat_map(|(_, desks)| desks)
-        .map(|it| &it.desk);
-    let rooms = Vec::from_iter(
-        desks
-            .filter(|desk| desk.kind() == DeskKind::Room)
-            .take(ROOMS_MAX),
-    );
+    let desks = today.halls.iter().flat_map(|(_, desks)| desks).map(|it| &it.desk);
+    let rooms = Vec::from_iter(desks.filter(|desk| desk.kind() == DeskKind::Room).take(ROOMS_MAX));
     let calendar = links::with_query(
         &format!("/spaces/{}/calendar", screen.params.space),
         [("date", today.date.to_string())],

@@ -28,21 +28,14 @@ struct Row<'a> {
 }
 
 fn rows<'a>(screen: &'a Screen<'_>) -> Vec<Row<'a>> {
-    let mut rows = Vec::from_iter(screen.today.visitors.iter().map(|it| {
-        Row {
-            name: it.visitor.person.name.as_str(),
-            email: it
-                .visitor
-                .person
-                .email
-                .as_ref()
-                .map_or("", |it| it.as_str()),
-            host: it.host.as_ref(),
-            room: "",
-            expected_at: it.visitor.expected_at,
-            arrived_at: it.visitor.arrived_at,
-            action: format!("/admin/visitors/{}/arrival", it.visitor.id),
-        }
+    let mut rows = Vec::from_iter(screen.today.visitors.iter().map(|it| Row {
+        name: it.visitor.person.name.as_str(),
+        email: it.visitor.person.email.as_ref().map_or("", |it| it.as_str()),
+        host: it.host.as_ref(),
+        room: "",
+        expected_at: it.visitor.expected_at,
+        arrived_at: it.visitor.arrived_at,
+        action: format!("/admin/visitors/{}/arrival", it.visitor.id),
     }));
     for listed in
         screen.today.bookings.iter().filter(|it| {
@@ -51,11 +44,8 @@ fn rows<'a>(screen: &'a Screen<'_>) -> Vec<Row<'a>> {
     {
         let details = &listed.shown.details;
         rows.extend(
-            details
-                .attendees
-                .iter()
-                .filter(|it| it.is_invited() && it.user.is_none())
-                .map(|it| Row {
+            details.attendees.iter().filter(|it| it.is_invited() && it.user.is_none()).map(|it| {
+                Row {
                     name: it.person.label(),
                     email: it.person.email.as_ref().map_or("", |it| it.as_str()),
                     host: listed.user.as_ref(),
@@ -66,13 +56,12 @@ fn rows<'a>(screen: &'a Screen<'_>) -> Vec<Row<'a>> {
                         "/admin/bookings/{}/attendees/{}/arrival",
                         details.booking.id, it.number
                     ),
-                }),
+                }
+            }),
         );
     }
     rows.retain(|it| {
-        screen
-            .search
-            .matches(&[it.name, it.email, it.room, it.host.map_or("", User::name)])
+        screen.search.matches(&[it.name, it.email, it.room, it.host.map_or("", User::name)])
     });
     rows.sort_by_key(|it| (it.arrived_at.is_some(), it.expected_at));
     rows
@@ -104,18 +93,9 @@ pub(crate) async fn check_in(
     form: Form,
 ) -> PageResult {
     let StaffContext { ctx, caller, .. } = &staff_ctx;
-    let (id, keyed) = (
-        id.parse().map_err(|_| Failure::NotFound("visitor"))?,
-        form.write(),
-    );
-    let arrived = write(|| ctx.service().check_in_visitor(caller, &keyed, id))
-        .await
-        .0;
-    after(
-        &staff_ctx,
-        &form,
-        arrived.map(|it| it.value.visitor.person.name.to_string()),
-    )
+    let (id, keyed) = (id.parse().map_err(|_| Failure::NotFound("visitor"))?, form.write());
+    let arrived = write(|| ctx.service().check_in_visitor(caller, &keyed, id)).await.0;
+    after(&staff_ctx, &form, arrived.map(|it| it.value.visitor.person.name.to_string()))
 }
 
 pub(crate) async fn check_in_attendee(
@@ -129,9 +109,7 @@ pub(crate) async fn check_in_attendee(
         number.parse().map_err(|_| Failure::NotFound("attendee"))?,
         form.write(),
     );
-    let arrived = write(|| ctx.service().check_in_attendee(staff, &keyed, id, number))
-        .await
-        .0;
+    let arrived = write(|| ctx.service().check_in_attendee(staff, &keyed, id, number)).await.0;
     let name = arrived.map(|it| {
         it.value
             .details
@@ -150,9 +128,6 @@ fn after(
     name: Result<String, Failure>,
 ) -> PageResult {
     let name = name.map_err(|failure| PageError::of_form(failure, ctx, form))?;
-    Ok(Notice::new(
-        ctx.locale
-            .t_with("visitor-checked-in", &[("name", name.into())]),
-    )
-    .back(ctx, PATH, ""))
+    Ok(Notice::new(ctx.locale.t_with("visitor-checked-in", &[("name", name.into())]))
+        .back(ctx, PATH, ""))
 }

@@ -51,37 +51,22 @@ pub(super) fn places(screen: &Screen<'_>, value: &dyn Fn(&str) -> String) -> Mar
     };
     let mut free = Vec::new();
     for (hall, desks) in &screen.today.halls {
-        free.extend(
-            desks
-                .iter()
-                .filter_map(|desk| Some((hall, desk, span(desk)?))),
-        );
+        free.extend(desks.iter().filter_map(|desk| Some((hall, desk, span(desk)?))));
     }
     // The first one is a desk that is free now and for the longest time.
     let now = screen.today.now;
     free.sort_by_key(|(_, desk, span)| {
-        (
-            desk.desk.kind() != DeskKind::Desk,
-            span.starts().max(now),
-            std::cmp::Reverse(span.ends()),
-        )
+        (desk.desk.kind() != DeskKind::Desk, span.starts().max(now), std::cmp::Reverse(span.ends()))
     });
     free.truncate(DESKS_MAX);
     let desks = free.iter().map(|(hall, TodayDesk { desk, .. }, span)| {
         let [from, to] = [span.starts(), span.ends()].map(links::instant);
-        let word = format!(
-            "{} · {} · {}",
-            desk.label,
-            hall.name,
-            locale.span(*span, zone)
-        );
+        let word = format!("{} · {} · {}", desk.label, hall.name, locale.span(*span, zone));
         (format!("{} {from} {to}", desk.id), word)
     });
     let slots = free.iter().flat_map(|(_, desk, _)| &desk.free);
     let ends: BTreeSet<Instant> = slots.map(|slot| slot.ends()).collect();
-    let ends = ends
-        .into_iter()
-        .map(|at| (links::instant(at), locale.time(at, zone)));
+    let ends = ends.into_iter().map(|at| (links::instant(at), locale.time(at, zone)));
     let longest = std::iter::once((String::new(), locale.t("walk-in-longest")));
     html! {
         @if free.is_empty() { p { (locale.t("walk-in-full")) } } @else {
@@ -96,11 +81,8 @@ pub(crate) async fn seat_walk_in(staff_ctx: StaffContext, form: Form) -> PageRes
     let StaffContext { ctx, caller, .. } = &staff_ctx;
     let space = form.text("space");
     let seated = async {
-        let details = NewDetails {
-            info: info_of(&form)?,
-            answers: form.answers(),
-            exception: None,
-        };
+        let details =
+            NewDetails { info: info_of(&form)?, answers: form.answers(), exception: None };
         let place = form.text("place");
         let mut parts = place.split(' ').map(str::to_owned);
         let request = BookingRequest {
@@ -123,18 +105,10 @@ pub(crate) async fn seat_walk_in(staff_ctx: StaffContext, form: Form) -> PageRes
             ),
             None => ctx.service().no_host(),
         };
-        write(|| {
-            ctx.service()
-                .book(caller, &keyed, form.channel(), wanted, &details)
-        })
-        .await
-        .0
+        write(|| ctx.service().book(caller, &keyed, form.channel(), wanted, &details)).await.0
     };
     let seated = seated.await;
-    let params = Params {
-        space,
-        ..Params::default()
-    };
+    let params = Params { space, ..Params::default() };
     match seated {
         Ok(seated) => {
             Ok(undo::notice(&staff_ctx, Action::Seat, seated.value)?.back(ctx, &params.url(), ""))

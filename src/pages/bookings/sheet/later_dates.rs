@@ -50,20 +50,14 @@ fn is_monthly(series: &Series) -> bool {
 impl Sheet<'_> {
     /// The series, if the form changes its later dates too.
     pub(super) fn changed_series(&self) -> Option<&Series> {
-        self.series
-            .as_ref()
-            .filter(|_| self.form.text(SCOPE) == LATER)
+        self.series.as_ref().filter(|_| self.form.text(SCOPE) == LATER)
     }
 
     /// The series' weekdays and end, as the fields show them.
     pub(super) fn present_dates(&self) -> String {
         let shown = |series: &Series| {
             let weekdays = Some(weekdays_of(series)).filter(|_| !is_monthly(series));
-            format!(
-                "{} {}",
-                weekdays.unwrap_or_default().join(" "),
-                series.rule.until
-            )
+            format!("{} {}", weekdays.unwrap_or_default().join(" "), series.rule.until)
         };
         self.series.as_ref().map(shown).unwrap_or_default()
     }
@@ -87,10 +81,7 @@ impl Sheet<'_> {
             label: locale.t("series-until"),
             kind: "date",
             complete: "off",
-            value: self
-                .form
-                .optional("until")
-                .unwrap_or_else(|| series.rule.until.to_string()),
+            value: self.form.optional("until").unwrap_or_else(|| series.rule.until.to_string()),
             hint: None,
             required: false,
         };
@@ -150,9 +141,7 @@ impl Sheet<'_> {
         let has_new_time = (starts.minute, ends.minute) != (new_starts.minute, new_ends.minute);
         let request = SeriesChangeRequest {
             weekdays: self.new_weekdays(series, [starts.date, new_starts.date])?,
-            until: form
-                .optional("until")
-                .filter(|it| *it != series.rule.until.to_string()),
+            until: form.optional("until").filter(|it| *it != series.rule.until.to_string()),
             ..SeriesChangeRequest::default()
         };
         let has_new_dates = request.weekdays.is_some() || request.until.is_some();
@@ -162,10 +151,10 @@ impl Sheet<'_> {
         let asked_now = Asked::at(ctx, new_desk).await.questions;
         in_both.retain(|it| asked_now.iter().any(|new| new.key == it.key));
         // As the lines of the form give them back.
-        let people = details.attendees.iter().map(|it| Person {
-            is_picked: Added(None),
-            ..it.person.clone()
-        });
+        let people = details
+            .attendees
+            .iter()
+            .map(|it| Person { is_picked: Added(None), ..it.person.clone() });
         Ok(SeriesEdit {
             from: Some(Bound::At(interval.starts())),
             desk: Some(new_desk).filter(|it| *it != desk),
@@ -195,10 +184,7 @@ impl Sheet<'_> {
     ) -> Result<Response<Body>, Failure> {
         let (ctx, form, keyed) = (self.ctx, &self.form, self.form.write());
         let edit = self.series_edit(series, old, wanted).await?;
-        let unchanged = SeriesEdit {
-            from: edit.from,
-            ..SeriesEdit::default()
-        };
+        let unchanged = SeriesEdit { from: edit.from, ..SeriesEdit::default() };
         if edit != unchanged {
             // The fields of an old form would take back what others have changed since.
             let current = old.shown.details.booking.version;
@@ -206,12 +192,9 @@ impl Sheet<'_> {
             if version.is_some_and(|it| it != current.to_string()) || self.has_stale_dates() {
                 return Err(Failure::refused(Refusal::VersionMismatch { current }, 0));
             }
-            write(|| {
-                ctx.service()
-                    .change_series(caller, &keyed, form.channel(), series.id, &edit)
-            })
-            .await
-            .0?;
+            write(|| ctx.service().change_series(caller, &keyed, form.channel(), series.id, &edit))
+                .await
+                .0?;
         }
         Ok(match links::own(&form.text(BACK)) {
             Some(back) => Notice::new(ctx.locale.t("done-series-changed")).at(ctx, back, ""),

@@ -109,24 +109,11 @@ impl<'a> Sheet<'a> {
         };
         let mut space = space.or_else(|| form.optional("space"));
         if let (None, Ok(desk)) = (&space, form.text("desk").parse()) {
-            let place = service
-                .desk_with_space(ctx.viewer(), desk)
-                .await
-                .ok()
-                .flatten();
+            let place = service.desk_with_space(ctx.viewer(), desk).await.ok().flatten();
             space = place.map(|(_, space)| space.id.to_string());
         }
-        let space = space
-            .or_else(|| Some(old.as_ref()?.space.id.to_string()))
-            .unwrap_or_default();
-        Ok(Self {
-            ctx,
-            entry,
-            space,
-            form,
-            old,
-            series,
-        })
+        let space = space.or_else(|| Some(old.as_ref()?.space.id.to_string())).unwrap_or_default();
+        Ok(Self { ctx, entry, space, form, old, series })
     }
 }
 
@@ -138,15 +125,8 @@ pub(crate) async fn open(
 ) -> PageResult {
     let mut form = Form::of_query(ctx, &query.unwrap_or_default());
     form.set("user", picker::in_query(&form.text("user")));
-    let moving = form
-        .text("moving")
-        .parse()
-        .ok()
-        .filter(|_| entry == Entry::Book);
-    Sheet::new(ctx, moving.map_or(entry, Entry::Change), Some(space), form)
-        .await?
-        .show(None)
-        .await
+    let moving = form.text("moving").parse().ok().filter(|_| entry == Entry::Book);
+    Sheet::new(ctx, moving.map_or(entry, Entry::Change), Some(space), form).await?.show(None).await
 }
 
 pub(crate) async fn send(
@@ -243,10 +223,7 @@ pub(crate) fn guest_link(
     let may = |caller| ctx.service().may_host_in(caller, space.id);
     let mut pairs = Vec::from_iter(desk.map(|desk| ("desk", desk.id.to_string())));
     if let Some(time) = time {
-        pairs.push((
-            "date",
-            dates::local_date(time.from, &space.details.time_zone).to_string(),
-        ));
+        pairs.push(("date", dates::local_date(time.from, &space.details.time_zone).to_string()));
         pairs.push(("starts_at", links::instant(time.from)));
         pairs.push(("ends_at", links::instant(time.to)));
     }

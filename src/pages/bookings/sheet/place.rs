@@ -117,10 +117,8 @@ impl Sheet<'_> {
         };
         let (start, end) = self.typed_time(&space.details.time_zone);
         let date = self.form.optional("date");
-        if date.is_some_and(|it| {
-            it.parse::<mesto_booking::spaces::calendar::LocalDate>()
-                .is_err()
-        }) {
+        if date.is_some_and(|it| it.parse::<mesto_booking::spaces::calendar::LocalDate>().is_err())
+        {
             return Err(Failure::field("/date", "malformed", "this is not a date"));
         }
         request.starts_at = start.map_or(request.starts_at, links::instant);
@@ -130,11 +128,7 @@ impl Sheet<'_> {
             wanted.starts_at = kept_start(old, wanted.desk, wanted.starts_at);
         }
         if let Some(kind) = self.form.optional("kind") {
-            let desk = self
-                .ctx
-                .service()
-                .desk_with_space(self.ctx.viewer(), wanted.desk)
-                .await?;
+            let desk = self.ctx.service().desk_with_space(self.ctx.viewer(), wanted.desk).await?;
             if desk.is_some_and(|(desk, _)| desk.kind().name() != kind) {
                 return Err(Failure::field(
                     "/desk",
@@ -147,17 +141,10 @@ impl Sheet<'_> {
     }
 
     pub(super) async fn place(&self, space: &Space) -> Result<Place, Failure> {
-        let (zone, old) = (
-            &space.details.time_zone,
-            self.old.as_ref().map(|it| &it.shown.details.booking),
-        );
+        let (zone, old) =
+            (&space.details.time_zone, self.old.as_ref().map(|it| &it.shown.details.booking));
         let (mut start, mut end) = self.typed_time(zone);
-        let mut desk = self
-            .form
-            .text("desk")
-            .parse()
-            .ok()
-            .or(old.map(|it| it.desk));
+        let mut desk = self.form.text("desk").parse().ok().or(old.map(|it| it.desk));
         let cells = self.cells().filter(|_| start.is_none());
         if let Some((id, first, last)) = cells {
             (desk, start, end) = (Some(id), Some(first), Some(last.plus_ms(1)));
@@ -169,35 +156,24 @@ impl Sheet<'_> {
             .or_else(|| date_bar::date_in(&|name| self.form.text(name)));
         let of_plan = self.time_of_plan().filter(|_| start.is_none());
         let nights = of_plan.as_ref().map_or(0, |it| it.end_day);
-        let nights = start.zip(end).map_or(nights, |(from, to)| {
-            DayParams::at(TimeRange { from, to }, zone).end_day
-        });
+        let nights = start
+            .zip(end)
+            .map_or(nights, |(from, to)| DayParams::at(TimeRange { from, to }, zone).end_day);
         let which = (date.map_or(WhichDay::Next, WhichDay::On), nights);
         let (ctx, moving) = (self.ctx, old.map(|it| it.id));
         let mut read = read(|consistency| {
-            ctx.service()
-                .days(ctx.caller(), consistency, &self.space, which, moving)
+            ctx.service().days(ctx.caller(), consistency, &self.space, which, moving)
         })
         .await?;
         let day = &mut read.indexed.value;
 
         let kinds = BTreeSet::from_iter(day.desks.iter().map(|(it, _)| it.kind()));
-        let of_desk = day
-            .desks
-            .iter()
-            .find(|(it, _)| Some(it.id) == desk)
-            .map(|(it, _)| it.kind());
+        let of_desk = day.desks.iter().find(|(it, _)| Some(it.id) == desk).map(|(it, _)| it.kind());
         if desk.is_some() && of_desk.is_none() {
             return Err(Failure::NotFound("desk"));
         }
-        let named = kinds
-            .iter()
-            .find(|it| it.name() == self.form.text("kind"))
-            .copied();
-        let kind = named
-            .or(of_desk)
-            .or(kinds.first().copied())
-            .unwrap_or_default();
+        let named = kinds.iter().find(|it| it.name() == self.form.text("kind")).copied();
+        let kind = named.or(of_desk).or(kinds.first().copied()).unwrap_or_default();
         if of_desk.is_some_and(|it| it != kind) {
             // A day at a desk is no length for a room.
             (desk, end) = (None, None);
@@ -218,17 +194,8 @@ impl Sheet<'_> {
                 time.from = kept_start(old, desk.id, time.from);
             }
         }
-        let kinds = if old.is_some() {
-            BTreeSet::new()
-        } else {
-            kinds
-        };
-        Ok(Place {
-            read,
-            kinds,
-            chosen,
-            is_named,
-        })
+        let kinds = if old.is_some() { BTreeSet::new() } else { kinds };
+        Ok(Place { read, kinds, chosen, is_named })
     }
 }
 
@@ -251,69 +218,33 @@ fn choose(
         .rev()
         .filter(|(_, runs)| !runs.is_empty())
         .max_by_key(|(_, runs)| run_from_start(runs).map(usable_ms));
-    let (desk, runs) = free
-        .iter()
-        .find(|(it, _)| Some(it.id) == desk)
-        .or(longest)?;
+    let (desk, runs) = free.iter().find(|(it, _)| Some(it.id) == desk).or(longest)?;
     let run = run_from_start(runs);
-    let first_open = || {
-        open_slots(day, desk)
-            .find(|it| day.is_bookable(it))
-            .map(|it| it.interval.starts())
-    };
+    let first_open =
+        || open_slots(day, desk).find(|it| day.is_bookable(it)).map(|it| it.interval.starts());
     let from = start.or(run.map(Interval::starts)).or_else(first_open)?;
-    let usual_ms = if kind == DeskKind::Room {
-        HOUR_MS
-    } else {
-        USUAL_LENGTH_MS
-    };
+    let usual_ms = if kind == DeskKind::Room { HOUR_MS } else { USUAL_LENGTH_MS };
     let slot_ms = u64::from(day.grids.slot_minutes(desk.zone)) * MINUTE_MS;
-    let longest_ms = day
-        .space
-        .details
-        .rules
-        .longest_slots
-        .map_or(u64::MAX, |it| u64::from(it) * slot_ms);
-    let limit = from
-        .plus_ms(usual_ms.min(longest_ms))
-        .min(run.map_or(Instant::MAX, Interval::ends));
-    let later = || {
-        open_slots(day, desk)
-            .map(|it| it.interval.ends())
-            .filter(|at| *at > from)
-    };
-    let usual = || {
-        later()
-            .filter(|at| *at <= limit)
-            .max()
-            .or_else(|| later().min())
-    };
-    let to = end
-        .filter(|it| *it > from)
-        .or_else(usual)
-        .unwrap_or(from.plus_ms(slot_ms));
+    let longest_ms =
+        day.space.details.rules.longest_slots.map_or(u64::MAX, |it| u64::from(it) * slot_ms);
+    let limit =
+        from.plus_ms(usual_ms.min(longest_ms)).min(run.map_or(Instant::MAX, Interval::ends));
+    let later = || open_slots(day, desk).map(|it| it.interval.ends()).filter(|at| *at > from);
+    let usual = || later().filter(|at| *at <= limit).max().or_else(|| later().min());
+    let to = end.filter(|it| *it > from).or_else(usual).unwrap_or(from.plus_ms(slot_ms));
     Some(((*desk).clone(), TimeRange { from, to }))
 }
 
 /// A desk's slots without those that only another zone has.
 fn open_slots<'a>(day: &'a Day, desk: &Desk) -> impl Iterator<Item = &'a Slot> + use<'a> {
     let row = day.desks.iter().find(|(it, _)| it.id == desk.id);
-    let slots = day
-        .slots
-        .iter()
-        .zip(row.map_or(&[][..], |(_, cells)| cells));
+    let slots = day.slots.iter().zip(row.map_or(&[][..], |(_, cells)| cells));
     // A day that cannot be booked yet is closed throughout.
-    slots
-        .filter(|(_, cell)| **cell != Cell::Closed || day.opens.is_some())
-        .map(|(slot, _)| slot)
+    slots.filter(|(_, cell)| **cell != Cell::Closed || day.opens.is_some()).map(|(slot, _)| slot)
 }
 
 fn in_whole_slots(day: &Day, desk: &Desk, time: TimeRange) -> TimeRange {
-    let slot_at = |at| {
-        open_slots(day, desk)
-            .map(|it| it.interval)
-            .find(|it| it.contains(at))
-    };
+    let slot_at = |at| open_slots(day, desk).map(|it| it.interval).find(|it| it.contains(at));
     TimeRange {
         from: slot_at(time.from).map_or(time.from, Interval::starts),
         to: slot_at(time.to.minus_ms(1)).map_or(time.to, Interval::ends),
@@ -336,17 +267,9 @@ impl Place {
     /// The date, the kind, the desk and the times. With `has_days`, the next days are one click away.
     pub(super) fn fields(&self, ctx: &PageContext, has_days: bool) -> Markup {
         let (locale, day) = (&ctx.locale, self.day());
-        let option = |kind: &DeskKind| {
-            (
-                kind.name().to_owned(),
-                locale.t_of("desk-kinds", *kind, &[]),
-            )
-        };
-        let kind = self
-            .chosen
-            .as_ref()
-            .map(|(desk, _)| desk.kind())
-            .unwrap_or_default();
+        let option =
+            |kind: &DeskKind| (kind.name().to_owned(), locale.t_of("desk-kinds", *kind, &[]));
+        let kind = self.chosen.as_ref().map(|(desk, _)| desk.kind()).unwrap_or_default();
         let kinds = html! { @if has_days && self.kinds.len() > 1 { (choice("kind", &locale.t("desk-kind"), self.kinds.iter().map(option), kind.name())) } };
         html! {
             (date_bar::show(ctx, (day.date, day.today), has_days, &kinds))
@@ -364,10 +287,7 @@ fn choices(ctx: &PageContext, day: &Day, chosen: &Desk, time: TimeRange) -> Mark
     };
     let desks = day.desks.iter().filter(is_offered).map(|(desk, cells)| {
         let free = Vec::from_iter(
-            free_runs(day, cells)
-                .into_iter()
-                .take(2)
-                .map(|it| locale.span(it, zone)),
+            free_runs(day, cells).into_iter().take(2).map(|it| locale.span(it, zone)),
         );
         let text = if free.is_empty() {
             desk.label.to_string()
@@ -382,9 +302,7 @@ fn choices(ctx: &PageContext, day: &Day, chosen: &Desk, time: TimeRange) -> Mark
     let mut starts = BTreeMap::from_iter(
         coming.map(|it| (it.interval.starts(), locale.minute(it.local_minute))),
     );
-    starts
-        .entry(time.from)
-        .or_insert_with(|| locale.time(time.from, zone));
+    starts.entry(time.from).or_insert_with(|| locale.time(time.from, zone));
     let first = starts.keys().next().copied().max(Some(day.now));
     let mut ends = BTreeMap::from_iter(
         day.ends
@@ -392,12 +310,9 @@ fn choices(ctx: &PageContext, day: &Day, chosen: &Desk, time: TimeRange) -> Mark
             .filter(|it| Some(it.at) > first)
             .map(|it| (it.at, locale.slot_end(day.date, *it))),
     );
-    ends.entry(time.to)
-        .or_insert_with(|| locale.time(time.to, zone));
+    ends.entry(time.to).or_insert_with(|| locale.time(time.to, zone));
     let options = |times: BTreeMap<Instant, String>| {
-        times
-            .into_iter()
-            .map(|(at, text)| (links::instant(at), text))
+        times.into_iter().map(|(at, text)| (links::instant(at), text))
     };
     html! { div.day-choices {
         (choice("desk", &locale.t_of("desk-kind-name", chosen.kind(), &[]), desks, &chosen.id.to_string()))

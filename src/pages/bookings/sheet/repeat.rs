@@ -59,10 +59,7 @@ impl Sheet<'_> {
     fn until(&self, day: &Day) -> String {
         let usual =
             dates::plus_days(day.date, DAYS_OFFERED).map_or(day.last, |date| date.min(day.last));
-        let typed = self
-            .form
-            .optional("until")
-            .filter(|it| *it != self.form.text("usual_until"));
+        let typed = self.form.optional("until").filter(|it| *it != self.form.text("usual_until"));
         typed.unwrap_or_else(|| usual.to_string())
     }
 
@@ -76,14 +73,9 @@ impl Sheet<'_> {
             desk: DeskId::from_number(0).to_string(),
             starts_at: links::instant(time.from),
             until: Some(until.clone()),
-            ..repeating(&every, day.date, |number| {
-                self.has_weekday(day.date, number)
-            })
+            ..repeating(&every, day.date, |number| self.has_weekday(day.date, number))
         };
-        let mut dates = request
-            .parse()
-            .map(|it| it.pattern.dates(day.date))
-            .unwrap_or_default();
+        let mut dates = request.parse().map(|it| it.pattern.dates(day.date)).unwrap_or_default();
         dates.retain(|date| {
             until.parse().is_ok_and(|until| *date <= until)
                 && !self.form.all("except").contains(&date.to_string())
@@ -104,10 +96,8 @@ impl Sheet<'_> {
             hint: Some(locale.t_with("series-until-hint", &[("max", MAX_OCCURRENCES.into())])),
             required: false,
         };
-        let is_usual = self
-            .form
-            .optional("until")
-            .is_none_or(|it| it == self.form.text("usual_until"));
+        let is_usual =
+            self.form.optional("until").is_none_or(|it| it == self.form.text("usual_until"));
         html! { @if self.old.is_none() {
             fieldset.chips.every data-applies { legend { (locale.t("series-every")) }
                 @for name in [ONCE].into_iter().chain(FREQUENCIES.map(|(name, ..)| name)) {
@@ -127,15 +117,9 @@ impl Sheet<'_> {
     pub(super) fn total(&self, day: &Day, desk: &Desk, time: TimeRange) -> String {
         let (locale, count) = (&self.ctx.locale, self.dates(day, time).len());
         let length = locale.length(time.to.ms_since(time.from) * count as u64);
-        let total = locale.t_with(
-            "series-total",
-            &[("count", count.into()), ("time", length.into())],
-        );
-        match day
-            .allowance_ms
-            .get(&desk.kind())
-            .filter(|_| self.whom() == super::whom::Whom::Me)
-        {
+        let total =
+            locale.t_with("series-total", &[("count", count.into()), ("time", length.into())]);
+        match day.allowance_ms.get(&desk.kind()).filter(|_| self.whom() == super::whom::Whom::Me) {
             Some(left) => format!(
                 "{total} {}",
                 locale.t_with("series-left", &[("time", locale.length(*left).into())])
@@ -163,22 +147,15 @@ impl Sheet<'_> {
         let mut closures = Vec::new();
         if every == "day" {
             // "Every day" is each day on which the desk can be booked. Its zone may have other hours and closures than the space.
-            let details = &self
-                .ctx
-                .service()
-                .rules_at(self.ctx.viewer(), first.desk)
-                .await?
-                .details;
+            let details =
+                &self.ctx.service().rules_at(self.ctx.viewer(), first.desk).await?.details;
             let open =
                 (0..WEEKDAYS.len()).filter(|it| !details.opening_hours.of_weekday(*it).is_empty());
             request.weekdays = Some(Vec::from_iter(open.map(|it| WEEKDAYS[it].to_owned())))
                 .filter(|it| !it.is_empty());
             closures.extend(details.closures.iter().map(|it| it.date));
         }
-        let mut wanted = NewSeries {
-            user: first.user,
-            ..request.parse()?
-        };
+        let mut wanted = NewSeries { user: first.user, ..request.parse()? };
         wanted.except.extend(closures);
         Ok(wanted)
     }
@@ -227,11 +204,8 @@ fn repeating(every: &str, first: LocalDate, is_ticked: impl Fn(usize) -> bool) -
         "month-weekday" => *number == usize::from(first.weekday()),
         _ => is_ticked(*number),
     };
-    let weekdays = Vec::from_iter(
-        (0..WEEKDAYS.len())
-            .filter(is_wanted)
-            .map(|it| WEEKDAYS[it].to_owned()),
-    );
+    let weekdays =
+        Vec::from_iter((0..WEEKDAYS.len()).filter(is_wanted).map(|it| WEEKDAYS[it].to_owned()));
     SeriesRequest {
         every: frequency.map(|(_, unit, _)| (*unit).to_owned()),
         interval: frequency.map(|(.., interval)| *interval),

@@ -42,10 +42,7 @@ impl Sheet<'_> {
         let parts = [
             old.title.clone().map(String::from).unwrap_or_default(),
             attendees::text(&old.attendees),
-            old.description
-                .clone()
-                .map(String::from)
-                .unwrap_or_default(),
+            old.description.clone().map(String::from).unwrap_or_default(),
             place(desk, time.starts(), Some(time.ends())),
             self.present_dates(),
             questions::as_lines(&self.ctx.locale, &asked, &as_given(&asked, &old.answers)),
@@ -56,9 +53,7 @@ impl Sheet<'_> {
     /// Whether the series has other weekdays or another end than when the sheet was opened. That gives the booking no new version.
     pub(super) fn has_stale_dates(&self) -> bool {
         let was = self.form.text(WAS);
-        was.split(' ')
-            .nth(4)
-            .is_some_and(|it| it != hash(&self.present_dates()))
+        was.split(' ').nth(4).is_some_and(|it| it != hash(&self.present_dates()))
     }
 
     pub(super) fn was_field(&self) -> Markup {
@@ -76,9 +71,7 @@ impl Sheet<'_> {
             form.text("title"),
             form.text("attendees"),
             form.text("description"),
-            wanted
-                .map(|it| place(it.desk, it.starts_at, it.ends_at))
-                .unwrap_or_default(),
+            wanted.map(|it| place(it.desk, it.starts_at, it.ends_at)).unwrap_or_default(),
             format!("{} {}", form.all("weekday").join(" "), form.text("until")),
             questions::as_lines(&self.ctx.locale, &asked, &questions::given(form, &asked)),
         ];
@@ -89,8 +82,7 @@ impl Sheet<'_> {
         }
         if !self.form.has(questions::ANSWERED) && !was.is_empty() {
             for question in &asked {
-                self.form
-                    .remove(&format!("{ANSWER_PREFIX}{}", question.key));
+                self.form.remove(&format!("{ANSWER_PREFIX}{}", question.key));
             }
         }
         self.form.remove("version");

@@ -58,11 +58,7 @@ impl Sheet<'_> {
             space => Some(space?),
         };
         let has_place = self.old.is_none() || self.form.has("desk");
-        let wanted = if has_place {
-            self.wanted(space.as_ref()).await.map(Some)
-        } else {
-            Ok(None)
-        };
+        let wanted = if has_place { self.wanted(space.as_ref()).await.map(Some) } else { Ok(None) };
         if let (Ok(Some(wanted)), Some(space)) = (&wanted, &space) {
             self.check_consent(space, wanted).await;
         }
@@ -77,16 +73,12 @@ impl Sheet<'_> {
                 None => self.change(&caller, old, wanted).await,
             },
             (Ok(wanted), None) => {
-                self.create(&caller, space.as_ref().zip(rights.as_ref()), wanted)
-                    .await
+                self.create(&caller, space.as_ref().zip(rights.as_ref()), wanted).await
             }
         };
         match result {
             Ok(response) => Ok(response),
-            Err(failure) => {
-                self.refuse(failure, wanted.ok().flatten(), space.is_some())
-                    .await
-            }
+            Err(failure) => self.refuse(failure, wanted.ok().flatten(), space.is_some()).await,
         }
     }
 
@@ -96,10 +88,7 @@ impl Sheet<'_> {
             "{desk} {time:?} {dates:?} {} {:?} {}",
             self.changed_series().is_some(),
             self.whom(),
-            self.form
-                .optional("user")
-                .filter(|_| self.whom() == Whom::Member)
-                .unwrap_or_default()
+            self.form.optional("user").filter(|_| self.whom() == Whom::Member).unwrap_or_default()
         );
         blake3::hash(all.as_bytes()).to_hex()[..16].to_owned()
     }
@@ -109,15 +98,10 @@ impl Sheet<'_> {
         let Some(seen) = self.form.optional(SEEN) else {
             return;
         };
-        let time = TimeRange {
-            from: wanted.starts_at,
-            to: wanted.ends_at.unwrap_or(wanted.starts_at),
-        };
-        let dates = self
-            .place(space)
-            .await
-            .map(|it| self.dates(it.day(), time))
-            .unwrap_or_default();
+        let time =
+            TimeRange { from: wanted.starts_at, to: wanted.ends_at.unwrap_or(wanted.starts_at) };
+        let dates =
+            self.place(space).await.map(|it| self.dates(it.day(), time)).unwrap_or_default();
         if seen != self.fingerprint(wanted.desk, time, &dates) {
             self.form.remove(OVERAGE_ACCEPTED);
         }
@@ -149,35 +133,21 @@ impl Sheet<'_> {
             ..named
         };
         let answers = Asked::at(ctx, wanted.desk).await.answers(form);
-        let for_team = place
-            .zip(wanted.user)
-            .and_then(|((_, rights), user)| rights.name_in_team(user));
+        let for_team =
+            place.zip(wanted.user).and_then(|((_, rights), user)| rights.name_in_team(user));
         if let Some((every, (space, _))) = self.every().zip(place) {
-            let series = NewSeries {
-                info,
-                answers,
-                ..self.series(&every, space, wanted).await?
-            };
+            let series = NewSeries { info, answers, ..self.series(&every, space, wanted).await? };
             let booked = write(|| service.book_series(caller, &keyed, form.channel(), &series))
                 .await
                 .0?
                 .value;
             return Ok(match for_team.zip(booked.bookings.first()) {
                 Some((name, first)) => self.booked_for_team(name, first),
-                None => redirect(
-                    &format!("/series/{}?done=booked", booked.series.id),
-                    Vec::new(),
-                ),
+                None => redirect(&format!("/series/{}?done=booked", booked.series.id), Vec::new()),
             });
         }
-        let exception = form
-            .optional(ALLOW_OVERAGE)
-            .map(|_| StaffException::Overage);
-        let details = NewDetails {
-            info,
-            answers,
-            exception,
-        };
+        let exception = form.optional(ALLOW_OVERAGE).map(|_| StaffException::Overage);
+        let details = NewDetails { info, answers, exception };
         let (booked, waited) =
             write(|| service.book(caller, &keyed, form.channel(), wanted, &details)).await;
         let booked = booked?.value;
@@ -188,11 +158,7 @@ impl Sheet<'_> {
                 crate::admin::book_for::booked(ctx, *caller, booked, back)?
             }
             (None, Some(back)) => {
-                let id = if booking.is_pending() {
-                    "notice-requested"
-                } else {
-                    "notice-made"
-                };
+                let id = if booking.is_pending() { "notice-requested" } else { "notice-made" };
                 undo::offer(ctx, self.notice(id, "", &booked), booking).at(ctx, back, "")
             }
             (None, None) => done(booking.id, "booked", waited),
@@ -203,23 +169,18 @@ impl Sheet<'_> {
     fn booked_for_team(&self, name: &str, booked: &ShownBooking) -> Response<Body> {
         let booking = &booked.details.booking;
         let month = mesto_booking::statistics::Month::of(booking.local.date);
-        let (back, team) = (
-            self.form.text(BACK),
-            links::with_query(team::PATH, [("month", month.to_string())]),
-        );
-        undo::offer(
+        let (back, team) =
+            (self.form.text(BACK), links::with_query(team::PATH, [("month", month.to_string())]));
+        undo::offer(self.ctx, self.notice("notice-booked", name, booked), booking).at(
             self.ctx,
-            self.notice("notice-booked", name, booked),
-            booking,
+            links::own(&back).unwrap_or(&team),
+            "",
         )
-        .at(self.ctx, links::own(&back).unwrap_or(&team), "")
     }
 
     fn notice(&self, id: &str, name: &str, shown: &ShownBooking) -> Notice {
         let details = &shown.details;
-        let when = self
-            .ctx
-            .interval(details.booking.interval, &details.time_zone);
+        let when = self.ctx.interval(details.booking.interval, &details.time_zone);
         let with = [
             ("name", name.to_owned().into()),
             ("desk", details.desk_label.to_string().into()),
@@ -243,11 +204,8 @@ impl Sheet<'_> {
             .has("description")
             .then(|| parse_description(form.optional("description").as_deref()))
             .transpose()?;
-        let is_same_list = form
-            .text("attendees")
-            .trim()
-            .lines()
-            .eq(attendees::text(&old.attendees).lines());
+        let is_same_list =
+            form.text("attendees").trim().lines().eq(attendees::text(&old.attendees).lines());
         let has_new_people =
             form.has("attendees") && !is_same_list || form.optional("colleague").is_some();
         let asked = Asked::at(ctx, desk).await;
@@ -281,18 +239,12 @@ impl Sheet<'_> {
         wanted: Option<NewBooking>,
     ) -> Result<Response<Body>, Failure> {
         let (ctx, form, booking) = (self.ctx, &self.form, &old.shown.details.booking);
-        let edit = self
-            .edit(old, wanted.map_or(booking.desk, |it| it.desk))
-            .await?;
+        let edit = self.edit(old, wanted.map_or(booking.desk, |it| it.desk)).await?;
         let version = form.text("version").parse().ok();
         // A form that is sent again finds its booking already moved, under a newer version.
         let stays = |it: &NewBooking| {
             (it.desk, it.starts_at, it.ends_at)
-                == (
-                    booking.desk,
-                    booking.interval.starts(),
-                    Some(booking.interval.ends()),
-                )
+                == (booking.desk, booking.interval.starts(), Some(booking.interval.ends()))
                 && version.is_none_or(|it| it == booking.version)
         };
         let wanted = wanted.filter(|it| !stays(it));
@@ -300,12 +252,7 @@ impl Sheet<'_> {
             (Some(_), _) => "moved",
             (
                 None,
-                DetailsEdit {
-                    title: Some(_),
-                    answers: None,
-                    attendees: None,
-                    description: None,
-                },
+                DetailsEdit { title: Some(_), answers: None, attendees: None, description: None },
             ) => "titled",
             (None, _) => "details",
         };
@@ -324,11 +271,8 @@ impl Sheet<'_> {
             ..Move::none(booking.id, version)
         };
         let keyed = form.write();
-        let (moved, waited) = write(|| {
-            ctx.service()
-                .change_booking(caller, &keyed, form.channel(), to, &edit)
-        })
-        .await;
+        let (moved, waited) =
+            write(|| ctx.service().change_booking(caller, &keyed, form.channel(), to, &edit)).await;
         let moved = moved?.value;
         if form.has("arrived") {
             self.check_in(caller, &moved.details.booking).await;
@@ -338,11 +282,7 @@ impl Sheet<'_> {
         };
         let (new, id) = (
             &moved.details.booking,
-            if moved.details.booking.is_pending() {
-                "notice-requested"
-            } else {
-                "notice-moved"
-            },
+            if moved.details.booking.is_pending() { "notice-requested" } else { "notice-moved" },
         );
         let mut notice = self.notice(id, "", &moved);
         if form.has(DRAGGED) && (new.desk, new.interval) != (booking.desk, booking.interval) {
@@ -365,9 +305,7 @@ impl Sheet<'_> {
         if booking.check_in.is_some() && booking.checked_in_at.is_none() {
             let unkeyed = Write::unkeyed(&self.ctx.context);
             if let Err(failure) =
-                write(|| self.ctx.service().check_in(caller, &unkeyed, booking.id))
-                    .await
-                    .0
+                write(|| self.ctx.service().check_in(caller, &unkeyed, booking.id)).await.0
             {
                 tracing::debug!(?failure, "a move by a desk's code did not check in");
             }
@@ -380,10 +318,7 @@ impl Sheet<'_> {
             ("moving", old.shown.details.booking.id.to_string()),
             ("desk", wanted.desk.to_string()),
             ("starts_at", links::instant(wanted.starts_at)),
-            (
-                "ends_at",
-                wanted.ends_at.map(links::instant).unwrap_or_default(),
-            ),
+            ("ends_at", wanted.ends_at.map(links::instant).unwrap_or_default()),
             (BACK, self.form.text(BACK)),
         ];
         redirect(
@@ -399,11 +334,10 @@ impl Sheet<'_> {
         has_space: bool,
     ) -> PageResult {
         let (ctx, problem) = (self.ctx, Problem::from(failure.clone()));
-        let is_about_input = matches!(
-            failure,
-            Failure::Fields(_) | Failure::Questions(_) | Failure::Refused(_)
-        ) && !problem.code().retryable()
-            && problem.code() != Code::NotFound;
+        let is_about_input =
+            matches!(failure, Failure::Fields(_) | Failure::Questions(_) | Failure::Refused(_))
+                && !problem.code().retryable()
+                && problem.code() != Code::NotFound;
         let is_fixable = has_space && (is_about_input || errors::is_account_limit(&problem));
 
         if let Some(old) = self.old.as_ref().filter(|_| self.form.has(DRAGGED)) {

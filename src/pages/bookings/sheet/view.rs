@@ -70,9 +70,7 @@ struct Shown<'a> {
 impl Sheet<'_> {
     pub(super) async fn read_space(&self) -> Result<Space, Failure> {
         let whole = read(|consistency| {
-            self.ctx
-                .service()
-                .space(self.ctx.viewer(), consistency, &self.space)
+            self.ctx.service().space(self.ctx.viewer(), consistency, &self.space)
         })
         .await?;
         Ok(whole.indexed.value.space.clone())
@@ -82,23 +80,14 @@ impl Sheet<'_> {
         let (ctx, space) = (self.ctx, self.read_space().await?);
         let rights = self.rights(&space).await?;
         self.offer_working_week().await?;
-        if let Some(parts) = self
-            .present_parts()
-            .await
-            .filter(|_| !self.form.has("version"))
-        {
+        if let Some(parts) = self.present_parts().await.filter(|_| !self.form.has("version")) {
             self.form.set(super::stale::WAS, parts);
         }
         let place = self.place(&space).await?;
-        for (interval, zone) in refused
-            .iter()
-            .flat_map(|it| &it.parts)
-            .filter_map(|it| it.when.as_ref())
+        for (interval, zone) in
+            refused.iter().flat_map(|it| &it.parts).filter_map(|it| it.when.as_ref())
         {
-            self.form.add(
-                "except",
-                dates::local_date(interval.starts(), zone).to_string(),
-            );
+            self.form.add("except", dates::local_date(interval.starts(), zone).to_string());
         }
         let (asked, preview) = match &place.chosen {
             Some((desk, time)) => (
@@ -107,13 +96,7 @@ impl Sheet<'_> {
             ),
             None => (Asked::default(), Ok(Vec::new())),
         };
-        let shown = Shown {
-            place,
-            rights,
-            asked,
-            preview,
-            refused,
-        };
+        let shown = Shown { place, rights, asked, preview, refused };
         let (day, title) = (shown.place.day(), self.question(&shown));
         let main = if day.halls.is_empty() {
             html! { h1 { (title) } (empty::no_desks(ctx, space.details.slug.as_str())) }
@@ -126,16 +109,10 @@ impl Sheet<'_> {
             crate::admin::book_for::page(ctx, title, &main)
         } else {
             let membership = crate::memberships::summary(ctx, Some(Month::of(day.date))).await?;
-            let section = if shown.asked.is_room {
-                NavItem::Calendar
-            } else {
-                NavItem::Find
-            };
+            let section = if shown.asked.is_room { NavItem::Calendar } else { NavItem::Find };
             Page::new(title, section, html! { (main) (membership) })
         };
-        let status = refused
-            .map(|it| it.problem.code().status())
-            .unwrap_or_default();
+        let status = refused.map(|it| it.problem.code().status()).unwrap_or_default();
         let mut response = page
             .status(status)
             .at_index(shown.place.read.indexed.index, shown.place.read.stale)
@@ -152,13 +129,8 @@ impl Sheet<'_> {
         if !self.form.has("week") || self.form.has("starts_at") {
             return Ok(());
         }
-        let (ctx, which) = (
-            self.ctx,
-            self.form
-                .text("date")
-                .parse()
-                .map_or(WhichDay::Next, WhichDay::On),
-        );
+        let (ctx, which) =
+            (self.ctx, self.form.text("date").parse().map_or(WhichDay::Next, WhichDay::On));
         let day = ctx
             .service()
             .day(ctx.caller(), Consistency::LOCAL, &self.space, which, None)
@@ -170,8 +142,7 @@ impl Sheet<'_> {
             self.form.set("starts_at", links::instant(week.time.from));
             self.form.set("ends_at", links::instant(week.time.to));
             for date in &week.dates {
-                self.form
-                    .add("weekday", WEEKDAYS[usize::from(date.weekday())]);
+                self.form.add("weekday", WEEKDAYS[usize::from(date.weekday())]);
                 self.form.set("until", date.to_string());
             }
         }
@@ -223,11 +194,8 @@ impl Sheet<'_> {
             // Whether it goes is then seen when it is tried.
             Err(_) => return Ok(Vec::new()),
         };
-        let mut findings = checked
-            .intervals
-            .into_iter()
-            .flat_map(|(_, findings)| findings)
-            .filter(|_| is_single);
+        let mut findings =
+            checked.intervals.into_iter().flat_map(|(_, findings)| findings).filter(|_| is_single);
         let broken = findings.find_map(|finding| match finding.verdict {
             Verdict::Broken(refusal) => Some(refusal),
             Verdict::Satisfied | Verdict::Open => None,
@@ -235,24 +203,20 @@ impl Sheet<'_> {
         broken.map_or(Ok(checked.uses), |refusal| {
             let mut failure = Failure::refused(refusal, 0);
             if let Failure::Refused(refused) = &mut failure {
-                refused.is_anothers = user
-                    .or(old.map(|it| it.user))
-                    .is_some_and(|it| it != caller.user);
+                refused.is_anothers =
+                    user.or(old.map(|it| it.user)).is_some_and(|it| it != caller.user);
             }
             Err(failure.into())
         })
     }
 
     fn question(&self, shown: &Shown<'_>) -> String {
-        let (locale, kind) = (
-            &self.ctx.locale,
-            shown.place.chosen.as_ref().map(|(desk, _)| desk.kind()),
-        );
+        let (locale, kind) =
+            (&self.ctx.locale, shown.place.chosen.as_ref().map(|(desk, _)| desk.kind()));
         match (self.entry, &self.old) {
-            (_, Some(old)) => locale.t_for(
-                "confirm-move-title",
-                crate::bookings::is_anothers(self.ctx, old),
-            ),
+            (_, Some(old)) => {
+                locale.t_for("confirm-move-title", crate::bookings::is_anothers(self.ctx, old))
+            }
             (Entry::Guest, _) => locale.t("guest-book"),
             (Entry::Team | Entry::Staff, _) => locale.t("book-for"),
             (Entry::Repeat, _) => locale.t("series-title"),
@@ -363,14 +327,11 @@ impl Sheet<'_> {
     fn details(&self, shown: &Shown<'_>) -> Markup {
         let (ctx, problem) = (self.ctx, shown.refused.map(|it| &it.problem));
         let old = self.old.as_ref().map(|it| &it.shown.details);
-        let people = self.value(
-            "attendees",
-            old.map(|it| attendees::text(&it.attendees)).as_deref(),
-        );
+        let people =
+            self.value("attendees", old.map(|it| attendees::text(&it.attendees)).as_deref());
         let description = self.value(
             "description",
-            old.and_then(|it| it.description.as_ref())
-                .map(Description::as_str),
+            old.and_then(|it| it.description.as_ref()).map(Description::as_str),
         );
         let has_details = self.every().is_none() || ctx.service().has_invitations();
         let is_new_meeting =
@@ -385,11 +346,7 @@ impl Sheet<'_> {
 
     fn questions(&self, shown: &Shown<'_>) -> Markup {
         let (asked, problem) = (&shown.asked, shown.refused.map(|it| &it.problem));
-        let given = match self
-            .old
-            .as_ref()
-            .filter(|_| !self.form.has(questions::ANSWERED))
-        {
+        let given = match self.old.as_ref().filter(|_| !self.form.has(questions::ANSWERED)) {
             Some(old) => as_given(&asked.questions, &old.shown.details.answers),
             None => asked.answers(&self.form),
         };

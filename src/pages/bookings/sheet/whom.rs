@@ -81,11 +81,7 @@ impl Sheet<'_> {
         match self.entry {
             Entry::Staff if !is_staff => Err(Failure::Forbidden.into()),
             Entry::Team if team.is_empty() => Err(Failure::NotFound("page").into()),
-            _ => Ok(Rights {
-                may_host: service.may_host_in(&caller, space.id),
-                is_staff,
-                team,
-            }),
+            _ => Ok(Rights { may_host: service.may_host_in(&caller, space.id), is_staff, team }),
         }
     }
 
@@ -125,10 +121,7 @@ impl Sheet<'_> {
             (Whom::Member, "sheet-for-member", may_book_member),
             (Whom::Guest, "sheet-for-guest", may_host),
         ];
-        let wrong = problem
-            .iter()
-            .flat_map(|it| it.errors())
-            .find(|it| it.pointer == "/user");
+        let wrong = problem.iter().flat_map(|it| it.errors()).find(|it| it.pointer == "/user");
         html! { @if self.old.is_none() && (may_host || may_book_member) {
             fieldset.chips data-applies { legend { (locale.t("sheet-for")) }
                 @for (whom, id, _) in options.into_iter().filter(|(.., is_offered)| *is_offered) {
@@ -187,9 +180,6 @@ pub(crate) fn guest_inputs(
 
 /// The guest and the title that a form names.
 pub(crate) fn info_of(form: &Form) -> Result<NewInfo, Failure> {
-    let guest = GuestRequest {
-        name: form.text("guest/name"),
-        email: form.optional("guest/email"),
-    };
+    let guest = GuestRequest { name: form.text("guest/name"), email: form.optional("guest/email") };
     parse_info(form.optional("title").as_deref(), Some(&guest))
 }

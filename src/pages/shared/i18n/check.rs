@@ -22,9 +22,7 @@ pub(super) fn messages(texts: &Texts) -> impl Iterator<Item = (&'static str, Str
     let mut found: Vec<(&str, String)> = Vec::new();
     let lines = texts.files.iter().flat_map(|(_, source)| source.lines());
     for line in lines.filter(|line| !line.starts_with('#')) {
-        let start = line
-            .split_once('=')
-            .filter(|_| line.starts_with(char::is_alphabetic));
+        let start = line.split_once('=').filter(|_| line.starts_with(char::is_alphabetic));
         match (start, found.last_mut()) {
             (Some((id, source)), _) => found.push((id.trim(), source.to_owned())),
             (None, Some((_, source))) => source.extend(["\n", line]),
@@ -92,9 +90,7 @@ fn placeholders(source: &str) -> BTreeSet<&str> {
         let is_variant = number > 0 && variant(line).is_some();
         line.split('[').skip(1 + usize::from(is_variant))
     });
-    parts
-        .filter_map(|rest| Some(rest.split_once(']')?.0))
-        .collect()
+    parts.filter_map(|rest| Some(rest.split_once(']')?.0)).collect()
 }
 
 /// A translation must display the same variables as English, but need not use the same selectors.
@@ -110,10 +106,7 @@ fn variable_faults(source: &str, english: &str) -> Vec<String> {
         }
     }
     if placeholders(source) != placeholders(english) {
-        found.push(format!(
-            "needs the placeholders {:?}",
-            placeholders(english)
-        ));
+        found.push(format!("needs the placeholders {:?}", placeholders(english)));
     }
     found
 }
@@ -154,9 +147,7 @@ fn selects(source: &str) -> Vec<BTreeMap<&str, &str>> {
 fn plural_faults(source: &str, categories: &BTreeMap<String, Vec<u32>>) -> Vec<String> {
     let mut found = Vec::new();
     for variants in selects(source) {
-        let named = CATEGORIES[..5]
-            .iter()
-            .filter(|it| variants.contains_key(**it));
+        let named = CATEGORIES[..5].iter().filter(|it| variants.contains_key(**it));
         if named.clone().count() == 0 {
             continue;
         }
@@ -165,17 +156,13 @@ fn plural_faults(source: &str, categories: &BTreeMap<String, Vec<u32>>) -> Vec<S
 
         let mut missing = Vec::new();
         for (category, numbers) in categories {
-            let left = numbers
-                .iter()
-                .filter(|it| !variants.contains_key(it.to_string().as_str()));
+            let left = numbers.iter().filter(|it| !variants.contains_key(it.to_string().as_str()));
             let left: Vec<_> = left.collect();
             match variants.get(category.as_str()) {
                 None if !left.is_empty() => missing.push(category.as_str()),
                 // Russian has [one] for 21 too, and French for 0.
                 Some(text) if left.len() > 1 && text.split_whitespace().any(|it| it == "1") => {
-                    found.push(format!(
-                        "says 1 in [{category}], which has other numbers too"
-                    ));
+                    found.push(format!("says 1 in [{category}], which has other numbers too"));
                 }
                 _ => {}
             }

@@ -107,18 +107,12 @@ fn unused(english: &Texts, folder: &str) -> Vec<&'static str> {
 fn used_ids() -> BTreeSet<String> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR"));
     let mut found = BTreeSet::new();
-    for path in sources(folder)
-        .iter()
-        .filter(|path| !path.ends_with("tests.rs"))
-    {
+    for path in sources(folder).iter().filter(|path| !path.ends_with("tests.rs")) {
         let text = fs::read_to_string(path).expect("a source");
         for call in [".t(", ".t_with(", ".t_for("] {
             for (at, _) in text.match_indices(call) {
                 let rest = text[at + call.len()..].trim_start();
-                if let Some(id) = rest
-                    .strip_prefix('"')
-                    .and_then(|rest| rest.split('"').next())
-                {
+                if let Some(id) = rest.strip_prefix('"').and_then(|rest| rest.split('"').next()) {
                     found.insert(id.to_owned());
                 }
             }
@@ -134,11 +128,7 @@ fn pages_and_emails_have_the_same_languages() {
     assert_eq!(Language::default().tag(), "en");
     for language in Language::all() {
         let stored = settings::Language::from(language);
-        assert_eq!(
-            stored.tag(),
-            language.tag(),
-            "name the folder like de or pt-BR"
-        );
+        assert_eq!(stored.tag(), language.tag(), "name the folder like de or pt-BR");
         assert_eq!(language.name(), translate(language, "language-name", &[]));
     }
 }
@@ -165,10 +155,8 @@ fn a_stored_language_that_this_build_lacks_is_english() {
 #[test]
 fn every_used_message_exists() {
     let english = english();
-    let missing: Vec<String> = used_ids()
-        .into_iter()
-        .filter(|id| !english.contains(id.as_str()))
-        .collect();
+    let missing: Vec<String> =
+        used_ids().into_iter().filter(|id| !english.contains(id.as_str())).collect();
     assert!(missing.is_empty(), "{missing:?}");
     assert!(used_ids().len() > 80, "the sources are read");
 }
@@ -201,19 +189,10 @@ fn russian_plurals_are_correct() {
     assert_eq!(free(5), "свободно 5 столов");
     assert_eq!(free(21), "свободен 21 стол");
     assert_eq!(free(12), "свободно 12 столов");
-    let free = |count: u32| {
-        translate(
-            Language::default(),
-            "free-count",
-            &[("count", count.into())],
-        )
-    };
+    let free =
+        |count: u32| translate(Language::default(), "free-count", &[("count", count.into())]);
     assert_eq!(
         [free(0), free(1), free(21)],
-        [
-            "no desks available",
-            "1 desk available",
-            "21 desks available"
-        ]
+        ["no desks available", "1 desk available", "21 desks available"]
     );
 }

@@ -55,19 +55,13 @@ impl Claims {
             return Err(NoAddress::Missing("hd"));
         }
         let is_verified = flag.is_some_and(|(_, is_verified)| is_verified);
-        if !is_verified
-            && self
-                .claim(DOMAIN_VERIFIED)
-                .is_some_and(|flag| !is_true(flag))
-        {
+        if !is_verified && self.claim(DOMAIN_VERIFIED).is_some_and(|flag| !is_true(flag)) {
             return Err(NoAddress::Denied(DOMAIN_VERIFIED));
         }
         if is_verified || is_trusted {
             return Ok(email);
         }
-        Err(flag.map_or(NoAddress::Missing(VERIFIED), |(name, _)| {
-            NoAddress::Denied(name)
-        }))
+        Err(flag.map_or(NoAddress::Missing(VERIFIED), |(name, _)| NoAddress::Denied(name)))
     }
 }
 
@@ -81,9 +75,7 @@ fn verification(claims: &Value) -> Option<(&'static str, bool)> {
 /// Not `text::parse`: its leniency would turn the verified address into another person's.
 fn parse(typed: &str) -> Option<Email> {
     let (local, domain) = typed.split_once('@')?;
-    format!("{local}@{}", text::ascii_host(domain)?)
-        .parse()
-        .ok()
+    format!("{local}@{}", text::ascii_host(domain)?).parse().ok()
 }
 
 #[cfg(test)]
@@ -93,43 +85,19 @@ mod tests {
     use super::*;
 
     fn claims(id_token: Value, userinfo: Value) -> Claims {
-        Claims {
-            subject: "1".to_owned(),
-            id_token,
-            userinfo,
-        }
+        Claims { subject: "1".to_owned(), id_token, userinfo }
     }
 
     #[test]
     fn an_address_counts_only_with_its_own_verification() {
         let other = "https://id.example";
         for (issuer, id_token, counts) in [
-            (
-                other,
-                json!({"email": "A@x.example", "email_verified": "true"}),
-                true,
-            ),
-            (
-                other,
-                json!({"email": "a@x.example", "xms_edov": true}),
-                true,
-            ),
-            (
-                other,
-                json!({"email": "a@x.example", "email_verified": false}),
-                false,
-            ),
+            (other, json!({"email": "A@x.example", "email_verified": "true"}), true),
+            (other, json!({"email": "a@x.example", "xms_edov": true}), true),
+            (other, json!({"email": "a@x.example", "email_verified": false}), false),
             (other, json!({"email": "a@x.example"}), false),
-            (
-                other,
-                json!({"email": "\u{ff41}@x.example", "email_verified": true}),
-                false,
-            ),
-            (
-                GOOGLE,
-                json!({"email": "a@x.example", "email_verified": true}),
-                false,
-            ),
+            (other, json!({"email": "\u{ff41}@x.example", "email_verified": true}), false),
+            (GOOGLE, json!({"email": "a@x.example", "email_verified": true}), false),
             (
                 GOOGLE,
                 json!({"email": "a@x.example", "email_verified": true, "hd": "x.example"}),
@@ -155,9 +123,6 @@ mod tests {
             Err(NoAddress::Missing("hd"))
         );
         let guest = claims(json!({"xms_edov": false}), json!({"email": "a@x.example"}));
-        assert_eq!(
-            guest.address("https://id.example", true),
-            Err(NoAddress::Denied("xms_edov"))
-        );
+        assert_eq!(guest.address("https://id.example", true), Err(NoAddress::Denied("xms_edov")));
     }
 }

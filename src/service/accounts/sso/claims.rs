@@ -28,14 +28,10 @@ pub(super) struct Claims {
 impl Claims {
     /// Returns a claim that affects a decision and must be fetched from the userinfo endpoint.
     pub(super) fn lacking<'a>(&self, settings: &'a ProviderSettings) -> Option<&'a str> {
-        let mut mapped = settings
-            .role_claim
-            .iter()
-            .chain(&settings.plan_claim)
-            .chain(&settings.team_claim.0);
+        let mut mapped =
+            settings.role_claim.iter().chain(&settings.plan_claim).chain(&settings.team_claim.0);
         let mapped = mapped.find(|path| self.claim(path).is_none() && !self.is_withheld(path));
-        self.lacks_for_address(settings.trusts_unverified_emails())
-            .or(mapped.map(String::as_str))
+        self.lacks_for_address(settings.trusts_unverified_emails()).or(mapped.map(String::as_str))
     }
 
     /// Whether the provider has this claim and did not send it, so that its absence says nothing. `_claim_names` lists such claims
@@ -61,17 +57,12 @@ impl Claims {
             self.mapped(path, &settings.roles).or(unmatched)
         });
         // A user without a plan has no limits, so a value that is not mapped takes no plan away.
-        let plan = settings
-            .plan_claim
-            .as_ref()
-            .and_then(|path| self.mapped(path, &settings.plans));
+        let plan = settings.plan_claim.as_ref().and_then(|path| self.mapped(path, &settings.plans));
         let name = self.claim("name").and_then(Value::as_str);
         Assertion {
             provider: provider.id,
             provider_version: provider.version,
-            email: self
-                .address(&settings.issuer, settings.trusts_unverified_emails())
-                .ok(),
+            email: self.address(&settings.issuer, settings.trusts_unverified_emails()).ok(),
             name: name.and_then(|name| text::parse(name).ok()),
             role,
             plan,
@@ -113,16 +104,8 @@ impl Claims {
         let teams = || teams.iter().map(|team| (team.name.as_str(), team.id));
         // Keycloak writes a group as a path.
         let named = |value: &String| text::named(value.trim_start_matches('/'), teams());
-        let named = Vec::from_iter(
-            self.texts(path)
-                .iter()
-                .take(TEAM_VALUES_MAX)
-                .flat_map(named),
-        );
-        Some(
-            own.filter(|own| named.contains(own))
-                .or(named.first().copied()),
-        )
+        let named = Vec::from_iter(self.texts(path).iter().take(TEAM_VALUES_MAX).flat_map(named));
+        Some(own.filter(|own| named.contains(own)).or(named.first().copied()))
     }
 
     fn texts(&self, path: &str) -> Vec<String> {
@@ -136,9 +119,7 @@ impl Claims {
 
     fn mapped<T: Copy>(&self, path: &str, mappings: &[(String, T)]) -> Option<T> {
         let texts = self.texts(path);
-        let found = mappings
-            .iter()
-            .find(|(value, _)| value == ANY || texts.contains(value));
+        let found = mappings.iter().find(|(value, _)| value == ANY || texts.contains(value));
         found.map(|(_, target)| *target)
     }
 }
@@ -167,10 +148,7 @@ fn lookup<'a>(claims: &'a Value, path: &str) -> Option<&'a Value> {
         let mut splits = path.match_indices('.');
         splits.find_map(|(at, _)| lookup(claims.get(&path[..at])?, &path[at + 1..]))
     };
-    claims
-        .get(path)
-        .filter(|value| !value.is_null())
-        .or_else(nested)
+    claims.get(path).filter(|value| !value.is_null()).or_else(nested)
 }
 
 #[cfg(test)]
@@ -180,11 +158,7 @@ mod tests {
     use super::*;
 
     fn claims(id_token: Value, userinfo: Value) -> Claims {
-        Claims {
-            subject: "1".to_owned(),
-            id_token,
-            userinfo,
-        }
+        Claims { subject: "1".to_owned(), id_token, userinfo }
     }
 
     #[test]
@@ -193,16 +167,9 @@ mod tests {
         let claims = claims(id_token, json!({"groups": "b"}));
         let mappings =
             [("a", 1), ("b", 2), ("3", 3), ("*", 4)].map(|(value, to)| (value.to_owned(), to));
-        let paths = [
-            "resource_access.my.app.roles",
-            "groups",
-            "https://x.example/level",
-            "missing",
-        ];
-        assert_eq!(
-            paths.map(|path| claims.mapped(path, &mappings)),
-            [1, 2, 3, 4].map(Some)
-        );
+        let paths =
+            ["resource_access.my.app.roles", "groups", "https://x.example/level", "missing"];
+        assert_eq!(paths.map(|path| claims.mapped(path, &mappings)), [1, 2, 3, 4].map(Some));
         assert_eq!(claims.mapped("missing", &mappings[..3]), None);
     }
 }

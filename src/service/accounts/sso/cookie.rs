@@ -94,9 +94,7 @@ impl Service {
         if mac(&self.data_keys.open(&key.secret)?, payload) != *sent {
             return Ok(None);
         }
-        Ok(codec::decode(payload)
-            .ok()
-            .filter(|started: &Started| now_ms < started.expires_at_ms))
+        Ok(codec::decode(payload).ok().filter(|started: &Started| now_ms < started.expires_at_ms))
     }
 }
 

@@ -37,10 +37,7 @@ pub(super) struct Http {
 impl Http {
     pub(super) fn new(client: reqwest::Client, issuer: &str) -> Self {
         let is_loopback_issuer = Url::parse(issuer).is_ok_and(|url| is_loopback(&url));
-        Self {
-            client,
-            is_loopback_issuer,
-        }
+        Self { client, is_loopback_issuer }
     }
 
     pub(super) fn check(&self, url: &Url) -> Result<(), HttpError> {
@@ -125,21 +122,14 @@ mod tests {
 
     #[test]
     fn only_a_loopback_issuer_may_use_http_or_name_loopback_endpoints() {
-        for good in [
-            "https://id.example/realms/a/",
-            "http://localhost:8080",
-            "http://[::1]:1",
-        ] {
+        for good in ["https://id.example/realms/a/", "http://localhost:8080", "http://[::1]:1"] {
             assert_eq!(check_issuer(good).as_deref(), Ok(good));
         }
         let pasted = check_issuer(" https://id.example/.well-known/openid-configuration");
         assert_eq!(pasted.as_deref(), Ok("https://id.example"));
-        for bad in [
-            "id.example",
-            "http://id.example",
-            "https://a:b@id.example",
-            "https://id.example?a",
-        ] {
+        for bad in
+            ["id.example", "http://id.example", "https://a:b@id.example", "https://id.example?a"]
+        {
             assert!(check_issuer(bad).is_err(), "{bad}");
         }
         let client = crate::http_client::builder(crate::http_client::tls()).build();

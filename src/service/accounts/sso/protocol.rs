@@ -49,12 +49,7 @@ pub struct ProviderError(String);
 
 impl ProviderError {
     pub(super) fn new(text: &str) -> Self {
-        Self(
-            text.chars()
-                .filter(|c| !c.is_control())
-                .take(MAX_QUOTED_CHARS)
-                .collect(),
-        )
+        Self(text.chars().filter(|c| !c.is_control()).take(MAX_QUOTED_CHARS).collect())
     }
 }
 
@@ -109,9 +104,7 @@ impl ProviderClient {
         let client = self.client.get_or_init(|| {
             // Sign-ins are rare, and a code must not be lost on a connection that the provider has just closed.
             let builder = http_client::builder(http_client::tls()).pool_max_idle_per_host(0);
-            builder
-                .build()
-                .expect("reqwest uses the same version of rustls")
+            builder.build().expect("reqwest uses the same version of rustls")
         });
         Http::new(client.clone(), issuer)
     }
@@ -176,14 +169,11 @@ impl ProviderClient {
         })?;
         let token_endpoint = metadata.token_endpoint();
         http.check(
-            token_endpoint
-                .ok_or_else(|| ProviderError::new("it has no token endpoint"))?
-                .url(),
+            token_endpoint.ok_or_else(|| ProviderError::new("it has no token endpoint"))?.url(),
         )?;
         http.check(metadata.authorization_endpoint().url())?;
         let metadata = Arc::new(metadata);
-        self.discovered
-            .insert(issuer.to_owned(), (now_ms, Arc::clone(&metadata)));
+        self.discovered.insert(issuer.to_owned(), (now_ms, Arc::clone(&metadata)));
         Ok(metadata)
     }
 
@@ -210,11 +200,7 @@ impl ProviderClient {
         let (state, nonce) = (CsrfToken::new(started.state()), Nonce::new(started.nonce()));
         let verifier = PkceCodeVerifier::new(started.verifier());
         let (url, ..) = client
-            .authorize_url(
-                CoreAuthenticationFlow::AuthorizationCode,
-                || state,
-                || nonce,
-            )
+            .authorize_url(CoreAuthenticationFlow::AuthorizationCode, || state, || nonce)
             .add_scopes(settings.scopes.iter().cloned().map(Scope::new))
             .set_pkce_challenge(PkceCodeChallenge::from_code_verifier_sha256(&verifier))
             .url();
@@ -234,14 +220,9 @@ impl ProviderClient {
         let metadata = self.metadata(&settings.issuer, now_ms).await?;
         let mut client = client(&metadata, settings, secret, started)?;
         let tokens = request_tokens(&client, &http, started, code).await?;
-        let token = tokens
-            .id_token()
-            .ok_or_else(|| ProviderError::new("it sent no ID token"))?;
+        let token = tokens.id_token().ok_or_else(|| ProviderError::new("it sent no ID token"))?;
         let mut subject = verify(&client, settings, token, started, now_ms);
-        if matches!(
-            subject,
-            Err(ClaimsVerificationError::SignatureVerification(_))
-        ) {
+        if matches!(subject, Err(ClaimsVerificationError::SignatureVerification(_))) {
             // The provider may have rotated its keys.
             let metadata = self.discover(&settings.issuer, now_ms).await?;
             client = self::client(&metadata, settings, secret, started)?;
@@ -286,18 +267,11 @@ fn client(
     let redirect = RedirectUrl::new(started.redirect_uri.clone());
     let id = ClientId::new(settings.client_id.clone());
     let secret = secret.map(|secret| ClientSecret::new(secret.to_owned()));
-    Ok(
-        CoreClient::from_provider_metadata(metadata.clone(), id, secret)
-            .set_auth_type(if is_post_only {
-                AuthType::RequestBody
-            } else {
-                AuthType::BasicAuth
-            })
-            .set_redirect_uri(
-                redirect
-                    .map_err(|_| ProviderError::new("the request's host makes no redirect URI"))?,
-            ),
-    )
+    Ok(CoreClient::from_provider_metadata(metadata.clone(), id, secret)
+        .set_auth_type(if is_post_only { AuthType::RequestBody } else { AuthType::BasicAuth })
+        .set_redirect_uri(
+            redirect.map_err(|_| ProviderError::new("the request's host makes no redirect URI"))?,
+        ))
 }
 
 async fn request_tokens(
@@ -309,17 +283,14 @@ async fn request_tokens(
     let request = client.exchange_code(AuthorizationCode::new(code.to_owned()));
     let request = request.map_err(|_| ProviderError::new("it has no token endpoint"))?;
     let request = request.set_pkce_verifier(PkceCodeVerifier::new(started.verifier()));
-    request
-        .request_async(http)
-        .await
-        .map_err(|error| match error {
-            RequestTokenError::Request(error) => error.into(),
-            // Its description may quote the request, so only the code is kept.
-            RequestTokenError::ServerResponse(response) => {
-                ProviderError::new(&format!("its token endpoint said {}", response.error()))
-            }
-            _ => ProviderError::new("the response of its token endpoint cannot be read"),
-        })
+    request.request_async(http).await.map_err(|error| match error {
+        RequestTokenError::Request(error) => error.into(),
+        // Its description may quote the request, so only the code is kept.
+        RequestTokenError::ServerResponse(response) => {
+            ProviderError::new(&format!("its token endpoint said {}", response.error()))
+        }
+        _ => ProviderError::new("the response of its token endpoint cannot be read"),
+    })
 }
 
 /// Checks signature, issuer, audience, authorized party, expiry and nonce.
@@ -330,9 +301,7 @@ fn verify(
     started: &Started,
     now_ms: u64,
 ) -> Result<SubjectIdentifier, ClaimsVerificationError> {
-    let now = i64::try_from(now_ms)
-        .ok()
-        .and_then(chrono::DateTime::from_timestamp_millis);
+    let now = i64::try_from(now_ms).ok().and_then(chrono::DateTime::from_timestamp_millis);
     let verifier = client
         .id_token_verifier()
         .set_other_audience_verifier_fn(|_| true)

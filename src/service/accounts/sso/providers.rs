@@ -51,8 +51,7 @@ impl Service {
         admin: &Admin,
         consistency: Consistency,
     ) -> Result<Indexed<Vec<Provider>>, Failure> {
-        self.read_as_admin_at(admin, consistency, |view| query::providers(view.store))
-            .await
+        self.read_as_admin_at(admin, consistency, |view| query::providers(view.store)).await
     }
 
     #[crate::boxed]
@@ -64,9 +63,7 @@ impl Service {
     ) -> Result<Indexed<Provider>, Failure> {
         let indexed =
             self.read_as_admin_at(admin, consistency, |view| query::provider(view.store, id));
-        indexed
-            .await?
-            .found_or(Failure::NotFound("identity provider"))
+        indexed.await?.found_or(Failure::NotFound("identity provider"))
     }
 
     /// Creates a provider, or changes the one with this id.
@@ -97,12 +94,7 @@ impl Service {
                         .map(|secret| secret.as_ref().map(protect).transpose());
                     let (settings, client_secret) =
                         (Box::new(settings.clone()), secret.transpose()?);
-                    Ok(SsoCommand::SaveProvider {
-                        provider,
-                        settings,
-                        client_secret,
-                    }
-                    .into())
+                    Ok(SsoCommand::SaveProvider { provider, settings, client_secret }.into())
                 })
                 .await?
             }
@@ -119,18 +111,11 @@ impl Service {
         request: &ProviderRequest,
     ) -> Result<(Option<Provider>, ProviderSettings), Failure> {
         let old = match id {
-            Some(id) => Some(
-                self.provider(admin, Consistency::Linearizable, id)
-                    .await?
-                    .value,
-            ),
+            Some(id) => Some(self.provider(admin, Consistency::Linearizable, id).await?.value),
             // The caller must be an administrator still, before this node calls anybody.
             None => self.read_as_admin(admin, |_| None).await?.value,
         };
-        let mut settings = merge(
-            request.clone(),
-            old.as_ref().map(|old| old.settings.clone()),
-        )?;
+        let mut settings = merge(request.clone(), old.as_ref().map(|old| old.settings.clone()))?;
         if let Some(old) = &old
             && old.has_client_secret
             && !is_same_issuer(&old.settings.issuer, &settings.issuer)
@@ -158,10 +143,8 @@ impl Service {
             ));
         }
         if request.issuer.is_some() {
-            let discovered = self
-                .provider_client
-                .find_issuer(&settings.issuer, self.now_ms())
-                .await;
+            let discovered =
+                self.provider_client.find_issuer(&settings.issuer, self.now_ms()).await;
             settings.issuer = discovered.map_err(|why| {
                 Failure::field(
                     "/issuer",
@@ -227,10 +210,7 @@ impl Service {
         provider: ProviderId,
     ) -> Result<u64, Failure> {
         let command = SsoCommand::DeleteProvider { provider };
-        Ok(self
-            .propose(admin.actor(), write, command.into())
-            .await?
-            .index)
+        Ok(self.propose(admin.actor(), write, command.into()).await?.index)
     }
 
     #[crate::boxed]
@@ -239,10 +219,7 @@ impl Service {
         admin: &Admin,
         consistency: Consistency,
     ) -> Result<Indexed<bool>, Failure> {
-        self.read_as_admin_at(admin, consistency, |view| {
-            query::allows_passwords(view.store)
-        })
-        .await
+        self.read_as_admin_at(admin, consistency, |view| query::allows_passwords(view.store)).await
     }
 
     /// Turns passwords on or off.
@@ -256,15 +233,9 @@ impl Service {
         write: &Write,
         allowed: bool,
     ) -> Result<Indexed<bool>, Failure> {
-        let proposed = self.propose(
-            admin.actor(),
-            write,
-            SsoCommand::AllowPasswords { allowed }.into(),
-        );
-        Ok(Indexed {
-            value: allowed,
-            index: proposed.await?.index,
-        })
+        let proposed =
+            self.propose(admin.actor(), write, SsoCommand::AllowPasswords { allowed }.into());
+        Ok(Indexed { value: allowed, index: proposed.await?.index })
     }
 
     /// Removes the identities of a user, by id or email, so that the next sign-in links the account again.
@@ -298,10 +269,7 @@ fn merge(
         None => ProviderSettings {
             name: request.name.clone().ok_or_else(|| missing("/name"))?,
             issuer: request.issuer.clone().ok_or_else(|| missing("/issuer"))?,
-            client_id: request
-                .client_id
-                .clone()
-                .ok_or_else(|| missing("/client_id"))?,
+            client_id: request.client_id.clone().ok_or_else(|| missing("/client_id"))?,
             scopes: DEFAULT_SCOPES.map(str::to_owned).into(),
             create_accounts: true,
             domains: Vec::new(),
@@ -316,13 +284,10 @@ fn merge(
         },
     };
     // Trust was given to one issuer, and passes to no other unless the request says so.
-    let keeps_issuer = request
-        .issuer
-        .as_ref()
-        .is_none_or(|typed| is_same_issuer(&old.issuer, typed));
-    let trusts = request
-        .trust_unverified_emails
-        .unwrap_or(keeps_issuer && old.trusts_unverified_emails());
+    let keeps_issuer =
+        request.issuer.as_ref().is_none_or(|typed| is_same_issuer(&old.issuer, typed));
+    let trusts =
+        request.trust_unverified_emails.unwrap_or(keeps_issuer && old.trusts_unverified_emails());
     let hours = request.session_hours.unwrap_or(old.session_hours());
     let tokens_lapse = request.tokens_lapse.unwrap_or(old.tokens_lapse());
     // A default is stored as `None`, which needs no new format.
@@ -346,9 +311,7 @@ fn merge(
 /// Moves the errors of fields below a pointer.
 fn under(prefix: &str, mut failure: Failure) -> Failure {
     if let Failure::Fields(errors) = &mut failure {
-        errors
-            .iter_mut()
-            .for_each(|error| error.pointer.insert_str(0, prefix));
+        errors.iter_mut().for_each(|error| error.pointer.insert_str(0, prefix));
     }
     failure
 }

@@ -113,12 +113,7 @@ impl Service {
     /// Refuses while passwords are off, before one is checked or hashed.
     pub(crate) async fn require_passwords(&self) -> Result<(), Failure> {
         // `apply` refuses for a node that has not heard yet that they are off.
-        if self
-            .sign_in_methods(Consistency::LOCAL)
-            .await?
-            .value
-            .passwords
-        {
+        if self.sign_in_methods(Consistency::LOCAL).await?.value.passwords {
             return Ok(());
         }
         let methods = self.sign_in_methods(Consistency::Linearizable).await?;
@@ -140,14 +135,9 @@ impl Service {
     }
 
     async fn provider_numbered(&self, number: u8) -> Result<Provider, Stopped> {
-        let providers = self.read(None, Consistency::Linearizable, |view| {
-            query::providers(view.store)
-        });
-        let found = providers
-            .await?
-            .value
-            .into_iter()
-            .find(|it| it.number == number);
+        let providers =
+            self.read(None, Consistency::Linearizable, |view| query::providers(view.store));
+        let found = providers.await?.value.into_iter().find(|it| it.number == number);
         found.ok_or(Stopped::Failed(Failure::NotFound("identity provider")))
     }
 
@@ -173,8 +163,7 @@ impl Service {
             invite: Added(invite.map(crate::accounts::email_links::parsed)),
         };
         let url =
-            self.provider_client
-                .authorization_url(&provider.settings, &started, self.now_ms());
+            self.provider_client.authorization_url(&provider.settings, &started, self.now_ms());
         let url = Box::pin(url).await?;
         Ok((started, url))
     }
@@ -192,10 +181,7 @@ impl Service {
         let provider = self.provider_numbered(number).await?;
         let is_ours = bool::from(started.state().as_bytes().ct_eq(callback.state.as_bytes()))
             && (provider.id, provider.version) == (started.provider, started.provider_version)
-            && callback
-                .issuer
-                .as_ref()
-                .is_none_or(|issuer| *issuer == provider.settings.issuer);
+            && callback.issuer.as_ref().is_none_or(|issuer| *issuer == provider.settings.issuer);
         if !is_ours {
             return Err(Stopped::Expired);
         }
@@ -204,27 +190,18 @@ impl Service {
             (None | Some("access_denied"), _) => return Err(Stopped::Cancelled),
             (Some(error), _) => {
                 return Err(
-                    ProviderError::new(&format!("it sent the browser back with {error}")).into(),
+                    ProviderError::new(&format!("it sent the browser back with {error}")).into()
                 );
             }
         };
         // Anybody can make up codes, and each costs a request to the provider.
         let limited = format!("callbacks from {address}");
-        self.failures_by_address
-            .check(&limited, self.now_ms())
-            .map_err(too_many)?;
-        let secret = self
-            .read_local(|view| query::client_secret(view.store, provider.id))?
-            .value;
-        let secret = secret
-            .map(|secret| self.data_keys.open(&secret))
-            .transpose()?;
-        let secret = secret
-            .as_ref()
-            .and_then(|secret| str::from_utf8(secret.expose()).ok());
+        self.failures_by_address.check(&limited, self.now_ms()).map_err(too_many)?;
+        let secret = self.read_local(|view| query::client_secret(view.store, provider.id))?.value;
+        let secret = secret.map(|secret| self.data_keys.open(&secret)).transpose()?;
+        let secret = secret.as_ref().and_then(|secret| str::from_utf8(secret.expose()).ok());
         let claims =
-            self.provider_client
-                .exchange(&provider.settings, secret, started, code, self.now_ms());
+            self.provider_client.exchange(&provider.settings, secret, started, code, self.now_ms());
         let claims = Box::pin(claims)
             .await
             .inspect_err(|_| self.failures_by_address.failed(&limited, self.now_ms()))?;
@@ -285,16 +262,14 @@ impl Service {
         let dedup = DedupKey::for_anonymous("sign-in through a provider", &started.state());
         let fingerprint = Fingerprint::of(&[&attempt.refresh_token.hash()]);
         let stored = self.stored_reply(dedup, fingerprint).await?;
-        let before = self
-            .read_local(|view| query::sso_account(view.store, view.now, assertion))?
-            .value;
+        let before =
+            self.read_local(|view| query::sso_account(view.store, view.now, assertion))?.value;
         let proposed = match stored {
             Some(reply) => into_proposed(reply)?,
             None => {
                 let command =
                     SsoCommand::SignIn(Box::new(self.prepare_sign_in(assertion, attempt).await?));
-                self.propose_as(context, Actor::System, dedup, fingerprint, command.into())
-                    .await?
+                self.propose_as(context, Actor::System, dedup, fingerprint, command.into()).await?
             }
         };
         let (id, user) = outcome!(proposed, Session { id, user, .. } => (id, user))?.value;
@@ -347,9 +322,7 @@ impl Service {
         };
         let code = attempt.code.as_deref().ok_or(Stopped::CodeNeeded)?;
         let limited = format!("code of {}", user.id);
-        self.failures_by_account
-            .check(&limited, self.now_ms())
-            .map_err(too_many)?;
+        self.failures_by_account.check(&limited, self.now_ms()).map_err(too_many)?;
         // A code that was used is refused here, since a refusal by `apply` would use the sign-in up.
         let proof = prove(
             &factor,
@@ -372,13 +345,9 @@ impl Service {
     pub(crate) async fn other_admin(&self, than: UserId) -> Result<Option<UserId>, Failure> {
         let mut after = None;
         loop {
-            let page = self
-                .read_local(|view| query::users(view.store, after, MAX_PAGE_ITEMS))?
-                .value;
-            let found = page
-                .items
-                .iter()
-                .find(|user| user.is_admin() && user.id != than);
+            let page =
+                self.read_local(|view| query::users(view.store, after, MAX_PAGE_ITEMS))?.value;
+            let found = page.items.iter().find(|user| user.is_admin() && user.id != than);
             if found.is_some() || page.next.is_none() {
                 return Ok(found.map(|user| user.id));
             }

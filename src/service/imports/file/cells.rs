@@ -91,18 +91,12 @@ impl Cells {
     /// The lines that a cell had in the file.
     pub(super) fn lines(&self, row: usize, column: usize) -> Vec<&str> {
         let start = row.checked_sub(1).map_or(0, |before| self.rows[before].end);
-        let mut from = start
-            + self
-                .row(row)
-                .take(column)
-                .map(|it| it.len() + 1)
-                .sum::<usize>();
+        let mut from = start + self.row(row).take(column).map(|it| it.len() + 1).sum::<usize>();
         let (mut rest, mut lines) = (self.cell(row, column), Vec::new());
         let first = self.line_breaks.partition_point(|at| *at < from);
         for at in &self.line_breaks[first..] {
-            let Some((line, after)) = rest
-                .split_at_checked(at - from)
-                .filter(|it| !it.1.is_empty())
+            let Some((line, after)) =
+                rest.split_at_checked(at - from).filter(|it| !it.1.is_empty())
             else {
                 break;
             };

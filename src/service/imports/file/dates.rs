@@ -64,22 +64,10 @@ impl Day {
     pub(super) fn date(self, order: DateOrder) -> Option<Date> {
         let (year, month, day) = match (self, order) {
             (Self::Ordered { year, month, day }, _) => (year, month, day),
-            (
-                Self::Unordered {
-                    first,
-                    second,
-                    year,
-                },
-                DateOrder::DayFirst,
-            ) => (year, second, first),
-            (
-                Self::Unordered {
-                    first,
-                    second,
-                    year,
-                },
-                DateOrder::MonthFirst,
-            ) => (year, first, second),
+            (Self::Unordered { first, second, year }, DateOrder::DayFirst) => (year, second, first),
+            (Self::Unordered { first, second, year }, DateOrder::MonthFirst) => {
+                (year, first, second)
+            }
         };
         let year = i16::try_from(year).ok().filter(|year| *year >= 1970)?;
         Date::new(year, month.try_into().ok()?, day.try_into().ok()?).ok()
@@ -100,22 +88,15 @@ enum Token {
 /// The error completes a sentence that begins with the cell.
 pub(super) fn parse(cell: &str) -> Result<Written, &'static str> {
     // A zone's name after an offset, as in `+01:00[Europe/Berlin]`, says nothing new.
-    let (cell, has_remark) = cell
-        .split_once(['[', '('])
-        .map_or((cell, false), |it| (it.0, true));
+    let (cell, has_remark) = cell.split_once(['[', '(']).map_or((cell, false), |it| (it.0, true));
     let tokens = tokens(cell).ok_or(UNKNOWN)?;
     match tokens[..] {
         [Number(_, 5)]
         | [Number(_, 5), Mark('.'), Number(..)]
         | [Number(_, 5), Number(_, 1 | 3..)] => return Err(SERIAL),
-        [
-            Number(_, 2),
-            Mark('-'),
-            Number(..),
-            Mark('-'),
-            Number(_, 2),
-            ..,
-        ] => return Err(SHORT_YEAR),
+        [Number(_, 2), Mark('-'), Number(..), Mark('-'), Number(_, 2), ..] => {
+            return Err(SHORT_YEAR);
+        }
         _ => {}
     }
     let read = |tokens| date_first(tokens).or_else(|| time_first(tokens));
@@ -124,9 +105,7 @@ pub(super) fn parse(cell: &str) -> Result<Written, &'static str> {
         [Month(3), rest @ ..] if cell.get(..3)?.eq_ignore_ascii_case("mar") => date_first(rest),
         _ => None,
     });
-    written
-        .filter(|it| !has_remark || it.offset.is_some())
-        .ok_or(UNKNOWN)
+    written.filter(|it| !has_remark || it.offset.is_some()).ok_or(UNKNOWN)
 }
 
 /// Reads `UTC`, `UTC+1` and `+01:00`.
@@ -137,16 +116,9 @@ pub(super) fn parse_offset(text: &str) -> Option<Offset> {
 /// Reads a start and an end, as in `09:00-10:00`, `1–3 pm` and `von 9 bis 10 Uhr`.
 pub(super) fn parse_range(cell: &str) -> Option<(Written, Written)> {
     const OPENERS: [&str; 5] = ["from ", "von ", "с ", "de ", "desde "];
-    const JOINERS: [&str; 9] = [
-        "-", "–", "—", " to ", " bis ", " до ", " à ", " a ", " hasta ",
-    ];
-    let cell = Some(cell)
-        .filter(|it| it.len() <= MAX_CELL_BYTES)?
-        .to_lowercase();
-    let cell = OPENERS
-        .iter()
-        .find_map(|it| cell.strip_prefix(it))
-        .unwrap_or(&cell);
+    const JOINERS: [&str; 9] = ["-", "–", "—", " to ", " bis ", " до ", " à ", " a ", " hasta "];
+    let cell = Some(cell).filter(|it| it.len() <= MAX_CELL_BYTES)?.to_lowercase();
+    let cell = OPENERS.iter().find_map(|it| cell.strip_prefix(it)).unwrap_or(&cell);
     let mut joints = JOINERS.iter().flat_map(|it| cell.match_indices(it));
     joints.find_map(|(at, joiner)| {
         let (left, right) = (&cell[..at], &cell[at + joiner.len()..]);
@@ -165,11 +137,7 @@ pub(super) fn with_meridiem_of_end((left, first): (&str, i64), (right, last): (&
         all.any(|it| matches!(it, Meridiem(_)))
     };
     let later = first + DAY_SECONDS / 2;
-    if later < last && has_meridiem(right) && !has_meridiem(left) {
-        later
-    } else {
-        first
-    }
+    if later < last && has_meridiem(right) && !has_meridiem(left) { later } else { first }
 }
 
 /// Whether a short text has something like `9:00` in it.
@@ -187,11 +155,7 @@ fn date_first(tokens: &[Token]) -> Option<Written> {
             (Some(seconds), offset(rest)?)
         }
     };
-    Some(Written {
-        day: Some(day),
-        seconds,
-        offset,
-    })
+    Some(Written { day: Some(day), seconds, offset })
 }
 
 fn time_first(tokens: &[Token]) -> Option<Written> {
@@ -202,11 +166,7 @@ fn time_first(tokens: &[Token]) -> Option<Written> {
         (_, [Mark('-'), ..]) => return None,
         _ => (None, offset(rest)?),
     };
-    Some(Written {
-        day,
-        seconds: Some(seconds),
-        offset,
-    })
+    Some(Written { day, seconds: Some(seconds), offset })
 }
 
 fn day(tokens: &[Token]) -> Option<(Day, &[Token])> {
@@ -231,33 +191,15 @@ fn day(tokens: &[Token]) -> Option<(Day, &[Token])> {
             ref rest @ ..,
         ] if is_mark(a, b) => {
             let year = full(year, digits);
-            (
-                Day::Unordered {
-                    first,
-                    second,
-                    year,
-                },
-                rest,
-            )
+            (Day::Unordered { first, second, year }, rest)
         }
-        [
-            Number(year, 4),
-            Month(month),
-            Number(day, 1..=2),
-            ref rest @ ..,
-        ] => (ordered(year, month, day), rest),
-        [
-            Number(day, 1..=2),
-            Month(month),
-            Number(year, digits @ (2 | 4)),
-            ref rest @ ..,
-        ]
-        | [
-            Month(month),
-            Number(day, 1..=2),
-            Number(year, digits @ (2 | 4)),
-            ref rest @ ..,
-        ] => (ordered(full(year, digits), month, day), rest),
+        [Number(year, 4), Month(month), Number(day, 1..=2), ref rest @ ..] => {
+            (ordered(year, month, day), rest)
+        }
+        [Number(day, 1..=2), Month(month), Number(year, digits @ (2 | 4)), ref rest @ ..]
+        | [Month(month), Number(day, 1..=2), Number(year, digits @ (2 | 4)), ref rest @ ..] => {
+            (ordered(full(year, digits), month, day), rest)
+        }
         [Number(all, 8), ref rest @ ..] => {
             (ordered(all / 10_000, all / 100 % 100, all % 100), rest)
         }
@@ -277,12 +219,9 @@ fn time(tokens: &[Token]) -> Option<(i64, &[Token])> {
         ] => match rest {
             [Mark('.'), Number(..), rest @ ..] | rest => (hour, minute, second, rest),
         },
-        [
-            Number(hour, 1..=2),
-            Mark(':' | '.' | 'h'),
-            Number(minute, 2),
-            ref rest @ ..,
-        ] => (hour, minute, 0, rest),
+        [Number(hour, 1..=2), Mark(':' | '.' | 'h'), Number(minute, 2), ref rest @ ..] => {
+            (hour, minute, 0, rest)
+        }
         [Number(hour, 1..=2), Mark('h'), ref rest @ ..] | [Number(hour, 1..=2), ref rest @ ..] => {
             (hour, 0, 0, rest)
         }
@@ -324,11 +263,7 @@ fn tokens(cell: &str) -> Option<Vec<Token>> {
     if cell.len() > MAX_CELL_BYTES {
         return None;
     }
-    let mut text = if cell.is_ascii() {
-        cell.to_ascii_lowercase()
-    } else {
-        text::fold(cell)
-    };
+    let mut text = if cell.is_ascii() { cell.to_ascii_lowercase() } else { text::fold(cell) };
     if text.contains("m.") || text.contains(".m") {
         text = text
             .replace("a. m", "am")

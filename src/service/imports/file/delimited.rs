@@ -20,10 +20,7 @@ const MAX_CELLS_IN_ROW: usize = 16_384;
 
 /// The cells and the separator.
 pub(super) fn read(text: &str, kind: Kind) -> Result<(Cells, u8), FileError> {
-    if text
-        .bytes()
-        .all(|byte| byte.is_ascii_whitespace() || USUAL_SEPARATORS.contains(&byte))
-    {
+    if text.bytes().all(|byte| byte.is_ascii_whitespace() || USUAL_SEPARATORS.contains(&byte)) {
         return Err(FileError::Empty);
     }
     let (text, separator) =

@@ -25,11 +25,7 @@ pub enum FileError {
     #[error("no column was recognised as {}; put that name above the column, or assign the column", names(.0))]
     MissingColumns(Vec<Field>),
     #[error("the columns \"{first}\" and \"{second}\" both stand for {}; remove or rename one", .field.name())]
-    DuplicateColumn {
-        field: Field,
-        first: String,
-        second: String,
-    },
+    DuplicateColumn { field: Field, first: String, second: String },
     #[error(
         "the remark in the header \"{0}\" is not understood and may change what the column means; remove the remark, or assign the column. A time zone is written like (UTC) or (Europe/Berlin)"
     )]

@@ -31,9 +31,7 @@ pub(super) fn find(kind: Kind, cells: &Cells) -> (Option<usize>, usize) {
     let head = 0..cells.len().min(HEAD_ROWS);
     let filled = |row: usize| cells.row(row).filter(|cell| !cell.is_empty()).count();
     let known = |row: usize| known(kind, cells.row(row));
-    let best = head
-        .clone()
-        .min_by_key(|row| Reverse((known(*row), filled(*row))));
+    let best = head.clone().min_by_key(|row| Reverse((known(*row), filled(*row))));
     let fullest = head.clone().min_by_key(|row| Reverse(filled(*row)));
     let (best, fullest) = (best.unwrap_or(0), fullest.unwrap_or(0));
     // One known word can be a value, such as the kind "desk" under a header in another language.
@@ -46,11 +44,7 @@ pub(super) fn find(kind: Kind, cells: &Cells) -> (Option<usize>, usize) {
         row.any(|cell| cell.contains('@') || cell.starts_with(|c: char| c.is_ascii_digit()))
     };
     // Without a header, no row is taken for a title: a row that is refused is better than one that is lost.
-    if is_data(&fullest) {
-        (None, 0)
-    } else {
-        (Some(fullest), fullest + 1)
-    }
+    if is_data(&fullest) { (None, 0) } else { (Some(fullest), fullest + 1) }
 }
 
 /// The fields that a list of this kind needs and these columns lack.
@@ -58,25 +52,16 @@ pub(super) fn missing(kind: Kind, columns: &[Column], options: &Options) -> Vec<
     use Field::{
         Date, Desk, Email, End, EndDate, EndTime, Label, LastName, Name, Start, StartTime, Time,
     };
-    let has = |fields: &[Field]| {
-        columns
-            .iter()
-            .any(|it| it.field.is_some_and(|it| fields.contains(&it)))
-    };
+    let has =
+        |fields: &[Field]| columns.iter().any(|it| it.field.is_some_and(|it| fields.contains(&it)));
     let needed: &[(Field, bool)] = match kind {
         Kind::Members => &[(Email, has(&[Email]))],
         Kind::Desks => &[(Label, has(&[Label]))],
         Kind::Bookings => &[
-            (
-                Email,
-                has(&[Email, Name, LastName]) || options.email.is_some(),
-            ),
+            (Email, has(&[Email, Name, LastName]) || options.email.is_some()),
             (Desk, has(&[Desk])),
             (Start, has(&[Start, Date, StartTime, Time])),
-            (
-                End,
-                has(&[End, EndDate, EndTime, Time]) || has(&[Date]) && !has(&[Start, StartTime]),
-            ),
+            (End, has(&[End, EndDate, EndTime, Time]) || has(&[Date]) && !has(&[Start, StartTime])),
         ],
     };
     needed.iter().filter(|it| !it.1).map(|it| it.0).collect()
@@ -124,9 +109,7 @@ pub(super) fn columns(
     for (index, text) in headers.into_iter().enumerate() {
         let whole = key(&text.replace(['(', '['], " "));
         let is_secret = SECRET.split(' ').any(|word| whole.contains(word));
-        let holds_addresses = sample
-            .clone()
-            .any(|row| cells.cell(row, index).contains('@'));
+        let holds_addresses = sample.clone().any(|row| cells.cell(row, index).contains('@'));
         let (recognised, remark) = recognise(kind, text, holds_addresses);
         // An assigned column comes before every recognised one.
         let meaning = match assigned(index) {
@@ -154,10 +137,7 @@ pub(super) fn columns(
         let Some((field, rank)) = *meaning else {
             continue;
         };
-        let is_outranked = ranks
-            .iter()
-            .flatten()
-            .any(|it| it.0 == field && it.1 < rank);
+        let is_outranked = ranks.iter().flatten().any(|it| it.0 == field && it.1 < rank);
         if remarks[index].is_unclear {
             remarks[index].is_unclear = !is_outranked;
             continue;

@@ -1,9 +1,7 @@
 //! Telling the places in a location from the online meetings that calendars list beside them.
 
 /// The whole names of online meetings, in lower case.
-const NAMES: [&str; 7] = [
-    "online", "teams", "zoom", "webex", "skype", "meet", "hangouts",
-];
+const NAMES: [&str; 7] = ["online", "teams", "zoom", "webex", "skype", "meet", "hangouts"];
 /// Parts of longer names, such as `Microsoft Teams-Besprechung`.
 const PARTS: [&str; 9] = [
     "://",

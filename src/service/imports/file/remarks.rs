@@ -56,10 +56,7 @@ fn split(header: &str) -> (String, &str) {
         return (key(before) + &key(after), remark);
     }
     let lower = header.to_ascii_lowercase();
-    match ["utc", "gmt", "local"]
-        .iter()
-        .find_map(|it| lower.rfind(it))
-    {
+    match ["utc", "gmt", "local"].iter().find_map(|it| lower.rfind(it)) {
         Some(at @ 1..) if lower[at..] == *"local" || zones::stated(&header[at..]).is_some() => {
             (key(&header[..at]), &header[at..])
         }
@@ -101,9 +98,7 @@ impl Remark {
                 if is_time && remark.take_zone(group) {
                     continue;
                 }
-                let words = group
-                    .split(|it: char| !it.is_alphanumeric() && it != '_')
-                    .map(key);
+                let words = group.split(|it: char| !it.is_alphanumeric() && it != '_').map(key);
                 let words: Vec<String> = words.filter(|it| !it.is_empty()).collect();
                 remark.order = remark.order.or(match &words[..] {
                     [first, second, ..] if has(DAYS, first) && has(MONTHS, second) => {

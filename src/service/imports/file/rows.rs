@@ -19,14 +19,8 @@ const ROLES: [(RoleKind, &str); 3] = [
         RoleKind::Member,
         "member user участник пользователь резидент mitglied benutzer miembro usuario membre utilisateur",
     ),
-    (
-        RoleKind::FrontDesk,
-        "frontdesk reception ресепшен ресепшн стойка empfang recepcion accueil",
-    ),
-    (
-        RoleKind::Admin,
-        "admin administrator администратор админ administrador administrateur",
-    ),
+    (RoleKind::FrontDesk, "frontdesk reception ресепшен ресепшн стойка empfang recepcion accueil"),
+    (RoleKind::Admin, "admin administrator администратор админ administrador administrateur"),
 ];
 const KINDS: [(DeskKind, &str); 3] = [
     (
@@ -63,11 +57,7 @@ impl Rows {
     pub(super) fn new(contents: Arc<Contents>) -> Result<Self, FileError> {
         check_columns(&contents)?;
         let spelling = Spelling::of(&contents)?;
-        Ok(Self {
-            contents,
-            spelling,
-            next: 0,
-        })
+        Ok(Self { contents, spelling, next: 0 })
     }
 }
 
@@ -83,12 +73,7 @@ impl Iterator for Rows {
             Some(problem) => Err(problem.clone()),
             None => {
                 let cells = contents.cells.row(row).collect();
-                Values {
-                    contents,
-                    row,
-                    cells,
-                }
-                .record(self.spelling)
+                Values { contents, row, cells }.record(self.spelling)
             }
         };
         Some(Row { number, record })
@@ -105,9 +90,7 @@ fn check_columns(contents: &Contents) -> Result<(), FileError> {
         return Err(FileError::SeveralSheets(sheets.rivals.clone()));
     }
     if let Some(index) = contents.remarks.iter().position(|it| it.is_unclear) {
-        return Err(FileError::UnclearColumn(
-            contents.columns[index].header.clone(),
-        ));
+        return Err(FileError::UnclearColumn(contents.columns[index].header.clone()));
     }
     for (index, column) in contents.columns.iter().enumerate() {
         if let Some(field) = column.field.filter(|it| !it.may_repeat())
@@ -121,11 +104,7 @@ fn check_columns(contents: &Contents) -> Result<(), FileError> {
         }
     }
     let missing = headers::missing(contents.kind, &contents.columns, &contents.options);
-    if missing.is_empty() {
-        Ok(())
-    } else {
-        Err(FileError::MissingColumns(missing))
-    }
+    if missing.is_empty() { Ok(()) } else { Err(FileError::MissingColumns(missing)) }
 }
 
 /// Whether a word is one of the values that a field takes.
@@ -146,29 +125,16 @@ fn is_no_name(cell: &str) -> bool {
 
 /// A guest's name as an export writes it: in quotes if it could be taken for yes or no.
 pub(crate) fn guest_cell(name: &str) -> String {
-    if is_no_name(name) {
-        format!("“{name}”")
-    } else {
-        name.to_owned()
-    }
+    if is_no_name(name) { format!("“{name}”") } else { name.to_owned() }
 }
 
 /// A name's words without what varies between its spellings: Müller, MULLER and Mueller are one.
 fn spelled_loosely(name: &str) -> String {
     let mut loose = text::fold_loosely(name).replace([',', '-', '.'], " ");
-    let letters = [
-        ("ø", "o"),
-        ("æ", "a"),
-        ("œ", "o"),
-        ("ł", "l"),
-        ("đ", "d"),
-        ("’", ""),
-        ("'", ""),
-    ];
+    let letters =
+        [("ø", "o"), ("æ", "a"), ("œ", "o"), ("ł", "l"), ("đ", "d"), ("’", ""), ("'", "")];
     for (long, short) in
-        letters
-            .into_iter()
-            .chain([("ae", "a"), ("oe", "o"), ("ue", "u"), ("aa", "a")])
+        letters.into_iter().chain([("ae", "a"), ("oe", "o"), ("ue", "u"), ("aa", "a")])
     {
         loose = loose.replace(long, short);
     }
@@ -234,13 +200,8 @@ impl Values<'_> {
     }
 
     fn required(&self, field: Field) -> Result<String, Problem> {
-        let missing = || {
-            self.problem(
-                &[field],
-                "missing",
-                &format!("the {} is missing", field.name()),
-            )
-        };
+        let missing =
+            || self.problem(&[field], "missing", &format!("the {} is missing", field.name()));
         self.text(field).ok_or_else(missing)
     }
 
@@ -265,10 +226,7 @@ impl Values<'_> {
     }
 
     fn member(&self) -> Result<MemberRow, Problem> {
-        if self
-            .get(Field::Email)
-            .is_some_and(|it| it.contains("#EXT#"))
-        {
+        if self.get(Field::Email).is_some_and(|it| it.contains("#EXT#")) {
             let why = "is a guest's name at Microsoft, and no email address";
             return Err(self.wrong(Field::Email, "malformed", why));
         }
@@ -308,11 +266,8 @@ impl Values<'_> {
             return Err(self.wrong(field, "malformed", why));
         }
         // A line of totals, or a cell merged with the one above, has no hall.
-        let hall = self
-            .contents
-            .index_of(Field::Hall)
-            .map(|_| self.required(Field::Hall))
-            .transpose()?;
+        let hall =
+            self.contents.index_of(Field::Hall).map(|_| self.required(Field::Hall)).transpose()?;
         let at = match (self.number(Field::X)?, self.number(Field::Y)?) {
             (Some(x), Some(y)) => Some((x, y)),
             (None, None) => None,
@@ -423,9 +378,7 @@ impl Values<'_> {
             return Ok(None);
         };
         let found = words.iter().find(|it| has(it.1, &key));
-        found
-            .map(|it| Some(it.0))
-            .ok_or_else(|| self.wrong(field, "malformed", why))
+        found.map(|it| Some(it.0)).ok_or_else(|| self.wrong(field, "malformed", why))
     }
 
     fn number(&self, field: Field) -> Result<Option<u16>, Problem> {

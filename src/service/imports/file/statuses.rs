@@ -68,10 +68,7 @@ pub(super) fn is_active(values: &Values<'_>) -> Result<Option<bool>, Problem> {
             (Some(Field::Active), _) => (yes_or_no(cell).or_else(word), "yes or no"),
             (Some(Field::Inactive), _) => {
                 let said = yes_or_no(cell).map(|yes| !yes).or_else(word);
-                (
-                    said.or_else(|| is_date().then_some(false)),
-                    "yes, no or a date",
-                )
+                (said.or_else(|| is_date().then_some(false)), "yes, no or a date")
             }
             _ => continue,
         };

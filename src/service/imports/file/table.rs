@@ -20,10 +20,7 @@ const PREVIEW_CELL_CHARS: usize = 200;
 
 /// The first bytes of files that people bring by mistake.
 const OTHER_FORMATS: [(&[u8], &str); 7] = [
-    (
-        b"\xd0\xcf\x11\xe0",
-        "XLS (Excel 97-2003) or a workbook with a password",
-    ),
+    (b"\xd0\xcf\x11\xe0", "XLS (Excel 97-2003) or a workbook with a password"),
     (b"%PDF-", "PDF"),
     (b"\x89PNG", "PNG"),
     (b"\xff\xd8\xff", "JPEG"),
@@ -89,9 +86,7 @@ impl Table {
         let (header, first) = headers::find(kind, &cells);
         // Files that were joined repeat their header.
         let is_header = |row: usize| header.is_some_and(|it| cells.row(row).eq(cells.row(it)));
-        let data: Vec<usize> = (first..cells.len())
-            .filter(|row| !is_header(*row))
-            .collect();
+        let data: Vec<usize> = (first..cells.len()).filter(|row| !is_header(*row)).collect();
         if data.len() > MAX_ROWS {
             return Err(FileError::TooManyRows);
         }
@@ -102,9 +97,7 @@ impl Table {
             columns,
             remarks,
             sheets,
-            width: separator
-                .and(header)
-                .map_or(usize::MAX, |it| cells.width(it)),
+            width: separator.and(header).map_or(usize::MAX, |it| cells.width(it)),
             cells,
             data,
             is_calendar,
@@ -134,16 +127,10 @@ impl Table {
     /// The headers of the columns that are not imported.
     #[must_use]
     pub fn ignored(&self) -> Vec<String> {
-        let Contents {
-            cells,
-            data,
-            header,
-            ..
-        } = &*self.0;
+        let Contents { cells, data, header, .. } = &*self.0;
         let is_used = |index: usize| {
             let rows = header.iter().chain(data.iter().take(HEAD_ROWS));
-            rows.into_iter()
-                .any(|row| !cells.cell(*row, index).is_empty())
+            rows.into_iter().any(|row| !cells.cell(*row, index).is_empty())
         };
         let columns = self.columns().iter().enumerate();
         let ignored = columns.filter(|(index, column)| column.field.is_none() && is_used(*index));
@@ -189,11 +176,7 @@ impl Table {
         for (number, reason) in refused {
             reasons.entry(number).or_insert(reason);
         }
-        let separator = if self.0.separator == Some(b';') {
-            ';'
-        } else {
-            ','
-        };
+        let separator = if self.0.separator == Some(b';') { ';' } else { ',' };
         let mut csv = Csv::new(Dialect::Spreadsheet { separator });
         for column in self.columns().iter().filter(|column| !column.is_secret) {
             csv.text(&column.header);

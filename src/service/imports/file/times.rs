@@ -41,19 +41,13 @@ fn date_order(contents: &Contents) -> Result<DateOrder, FileError> {
         for column in &columns {
             let cell = contents.cells.cell(*row, *column);
             // Most large files have the year first, which needs no order.
-            if matches!(
-                cell.as_bytes(),
-                [b'2', b'0', b'0'..=b'9', b'0'..=b'9', b'-', ..]
-            ) {
+            if matches!(cell.as_bytes(), [b'2', b'0', b'0'..=b'9', b'0'..=b'9', b'-', ..]) {
                 continue;
             }
             let Ok(Some(day @ Day::Unordered { .. })) = dates::parse(cell).map(|it| it.day) else {
                 continue;
             };
-            match (
-                day.date(DateOrder::DayFirst),
-                day.date(DateOrder::MonthFirst),
-            ) {
+            match (day.date(DateOrder::DayFirst), day.date(DateOrder::MonthFirst)) {
                 (Some(_), None) => day_first = day_first.or(Some(number)),
                 (None, Some(_)) => month_first = month_first.or(Some(number)),
                 (one, other) if one != other => ambiguous = ambiguous.or(Some((number, cell))),
@@ -62,14 +56,12 @@ fn date_order(contents: &Contents) -> Result<DateOrder, FileError> {
         }
     }
     match (day_first, month_first, ambiguous) {
-        (Some(day_first), Some(month_first), _) => Err(FileError::MixedDates {
-            day_first,
-            month_first,
-        }),
-        (None, None, Some((row, cell))) => stated.ok_or_else(|| FileError::AmbiguousDates {
-            row,
-            text: excerpt(cell, 60),
-        }),
+        (Some(day_first), Some(month_first), _) => {
+            Err(FileError::MixedDates { day_first, month_first })
+        }
+        (None, None, Some((row, cell))) => {
+            stated.ok_or_else(|| FileError::AmbiguousDates { row, text: excerpt(cell, 60) })
+        }
         (None, Some(_), _) => Ok(DateOrder::MonthFirst),
         _ => Ok(DateOrder::DayFirst),
     }
@@ -108,27 +100,16 @@ pub(super) struct Spelling {
 
 impl Spelling {
     pub(super) fn of(contents: &Contents) -> Result<Self, FileError> {
-        let order = contents
-            .options
-            .date_order
-            .map_or_else(|| date_order(contents), Ok)?;
-        let columns = [Field::End, Field::EndDate]
-            .into_iter()
-            .filter_map(|it| contents.index_of(it));
+        let order = contents.options.date_order.map_or_else(|| date_order(contents), Ok)?;
+        let columns =
+            [Field::End, Field::EndDate].into_iter().filter_map(|it| contents.index_of(it));
         let mut ends = columns.flat_map(|column| {
-            contents
-                .data
-                .iter()
-                .map(move |row| contents.cells.cell(*row, column))
+            contents.data.iter().map(move |row| contents.cells.cell(*row, column))
         });
         let has_dates_at_midnight = !contents.is_calendar && has_dates_at_midnight(contents);
         let ends_have_times =
             !contents.is_calendar && !has_dates_at_midnight && ends.any(|cell| cell.contains(':'));
-        Ok(Self {
-            order,
-            ends_have_times,
-            has_dates_at_midnight,
-        })
+        Ok(Self { order, ends_have_times, has_dates_at_midnight })
     }
 }
 
@@ -172,20 +153,15 @@ impl Parts {
         let contents = values.contents;
         let remark = contents.index_of(field).map(|it| &contents.remarks[it]);
         if let (None, Some(day)) = (self.date, written.day) {
-            let stated = contents
-                .options
-                .date_order
-                .or(remark.and_then(|it| it.order));
+            let stated = contents.options.date_order.or(remark.and_then(|it| it.order));
             let order = stated.unwrap_or(spelling.order);
             let why = match (day, order) {
                 (Day::Ordered { .. }, _) => "is not a day of the calendar from 1970 on",
                 (_, DateOrder::DayFirst) => "is not a day of the calendar, with the day first",
                 (_, DateOrder::MonthFirst) => "is not a day of the calendar, with the month first",
             };
-            self.date = Some(
-                day.date(order)
-                    .ok_or_else(|| values.wrong(field, "invalid_date", why))?,
-            );
+            self.date =
+                Some(day.date(order).ok_or_else(|| values.wrong(field, "invalid_date", why))?);
         }
         let is_date = spelling.has_dates_at_midnight
             || field == Field::Date
@@ -218,10 +194,7 @@ fn check_dates_agree(
         return Ok(());
     }
     let stated = Parts::read(values, &[Field::Date], spelling).ok();
-    if stated
-        .and_then(|it| it.date)
-        .is_some_and(|it| Some(it) != start.date)
-    {
+    if stated.and_then(|it| it.date).is_some_and(|it| Some(it) != start.date) {
         let why = "is not the date that the start has in its own cell; correct one of them, or set this column to be ignored";
         return Err(values.wrong(Field::Date, "invalid_date", why));
     }
@@ -245,10 +218,7 @@ fn start_and_end(values: &Values<'_>, spelling: Spelling) -> Result<(Parts, Part
     };
     let lacks_times = start.seconds.unwrap_or(0) == 0
         && (end.seconds.unwrap_or(0) == 0 || start.seconds.is_none());
-    if let Some(cell) = values
-        .get(Field::Time)
-        .filter(|it| lacks_times && !is_all_day(it))
-    {
+    if let Some(cell) = values.get(Field::Time).filter(|it| lacks_times && !is_all_day(it)) {
         start.seconds = None;
         match dates::parse_range(cell).filter(|_| end.seconds.unwrap_or(0) == 0) {
             Some((first, last)) => {
@@ -314,10 +284,7 @@ fn apply_zone(values: &Values<'_>, start: &mut Parts, end: &mut Parts) -> Result
         .index_of(Field::Date)
         .and_then(|it| values.contents.remarks[it].zone.clone());
     let zone = of_row.transpose()?.or(of_date);
-    for parts in [&mut *start, &mut *end]
-        .into_iter()
-        .filter(|it| it.names_no_zone())
-    {
+    for parts in [&mut *start, &mut *end].into_iter().filter(|it| it.names_no_zone()) {
         parts.zone.clone_from(&zone);
     }
     for (fields, parts, other) in [(START, &*start, &*end), (END, &*end, &*start)] {
@@ -395,13 +362,8 @@ pub(super) fn interval(
 fn moment(date: Date, seconds: i64, parts: &Parts) -> Result<Moment, (&'static str, &'static str)> {
     let beyond = |_| ("invalid_date", "the date is too late");
     let midnight = date.to_datetime(Time::midnight());
-    let local = midnight
-        .checked_add(SignedDuration::from_secs(seconds))
-        .map_err(beyond)?;
-    let in_zone = parts
-        .zone
-        .as_ref()
-        .map(|it| it.to_ambiguous_timestamp(local).offset());
+    let local = midnight.checked_add(SignedDuration::from_secs(seconds)).map_err(beyond)?;
+    let in_zone = parts.zone.as_ref().map(|it| it.to_ambiguous_timestamp(local).offset());
     let offset = match (parts.offset, in_zone) {
         (Some(offset), _) | (None, Some(AmbiguousOffset::Unambiguous { offset })) => offset,
         (None, Some(AmbiguousOffset::Gap { .. })) => {
@@ -418,8 +380,5 @@ fn moment(date: Date, seconds: i64, parts: &Parts) -> Result<Moment, (&'static s
         }
         (None, None) => return Ok(Moment::Local(local)),
     };
-    offset
-        .to_timestamp(local)
-        .map(Moment::Exact)
-        .map_err(beyond)
+    offset.to_timestamp(local).map(Moment::Exact).map_err(beyond)
 }

@@ -30,9 +30,7 @@ const PARTS_OF_DAY: &str = "am pm morning afternoon evening halfday утро в�
 
 fn mentions(column: &Column, parts: &str) -> bool {
     let header = key(&column.header.replace(['(', '['], " "));
-    parts
-        .split_ascii_whitespace()
-        .any(|part| header.contains(part))
+    parts.split_ascii_whitespace().any(|part| header.contains(part))
 }
 
 fn refuse(
@@ -40,9 +38,8 @@ fn refuse(
     what: &str,
     matters: impl Fn(&Column, &str) -> bool,
 ) -> Result<(), Problem> {
-    let mut unread = values
-        .filled()
-        .filter(|(it, _)| it.field.is_none() && !it.is_assigned && !it.is_secret);
+    let mut unread =
+        values.filled().filter(|(it, _)| it.field.is_none() && !it.is_assigned && !it.is_secret);
     let Some((column, cell)) = unread.find(|(column, cell)| matters(column, cell)) else {
         return Ok(());
     };

@@ -26,10 +26,7 @@ fn names(kind: Kind, field: Field) -> (&'static str, &'static str) {
             "name fullname membername фио полноеимя vollstandigername nombrecompleto nomcomplet",
             "displayname отображаемоеимя anzeigename nombreparamostrar nomdaffichage имя nom nombre",
         ),
-        Field::FirstName => (
-            "firstname givenname forename vorname prenom nombredepila",
-            "",
-        ),
+        Field::FirstName => ("firstname givenname forename vorname prenom nombredepila", ""),
         Field::LastName => (
             "lastname surname familyname фамилия nachname familienname apellido apellidos nomdefamille",
             "",
@@ -110,10 +107,9 @@ fn names(kind: Kind, field: Field) -> (&'static str, &'static str) {
             "allday alldayevent wholeday весьдень целыйдень ganztagig ganztagigesereignis todoeldia journeeentiere toutelajournee",
             "",
         ),
-        Field::Title => (
-            "title subject тема titel titre titulo",
-            "summary название betreff asunto objet",
-        ),
+        Field::Title => {
+            ("title subject тема titel titre titulo", "summary название betreff asunto objet")
+        }
         Field::Guest => (
             "guest guestname гость имягостя gast namedesgastes invitado nombredelinvitado nomdelinvite",
             "visitor visitorname посетитель besucher visitante invite visiteur",
@@ -166,11 +162,7 @@ pub(super) fn key(cell: &str) -> String {
     if cell.len() > MAX_KEY_BYTES {
         return String::new();
     }
-    let folded = if cell.is_ascii() {
-        cell.to_ascii_lowercase()
-    } else {
-        text::code(cell)
-    };
+    let folded = if cell.is_ascii() { cell.to_ascii_lowercase() } else { text::code(cell) };
     let plain = |letter| match letter {
         'á' | 'à' | 'â' | 'ä' => 'a',
         'é' | 'è' | 'ê' | 'ë' => 'e',
@@ -183,10 +175,7 @@ pub(super) fn key(cell: &str) -> String {
         other => other,
     };
     let name = folded.split(['(', '[']).next().unwrap_or_default();
-    name.chars()
-        .filter(|it| it.is_alphanumeric())
-        .map(plain)
-        .collect()
+    name.chars().filter(|it| it.is_alphanumeric()).map(plain).collect()
 }
 
 /// Returns the position of a key in a space-separated list of keys.

@@ -11,9 +11,7 @@ pub(super) fn named(name: &str) -> Option<TimeZone> {
         return TimeZone::get(windows.tzdb_id()).ok();
     }
     let tails = name.match_indices('/').map(|(at, _)| &name[at + 1..]);
-    std::iter::once(name)
-        .chain(tails)
-        .find_map(|tail| TimeZone::get(tail).ok())
+    std::iter::once(name).chain(tails).find_map(|tail| TimeZone::get(tail).ok())
 }
 
 /// The zone in a header or a cell: an offset or a full name. Abbreviations such as `EST` are used for several, and in summer too.

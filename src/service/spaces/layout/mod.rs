@@ -62,10 +62,8 @@ impl Cost {
 
 // The largest space fits, with room for others: one that did not would be read again for each look and each refusal.
 const _: () = assert!(
-    Cost::of(
-        MAX_HALLS_PER_SPACE,
-        MAX_HALLS_PER_SPACE * MAX_DESKS_PER_HALL
-    ) <= LAYOUT_CACHE_BYTES / 4 * 3
+    Cost::of(MAX_HALLS_PER_SPACE, MAX_HALLS_PER_SPACE * MAX_DESKS_PER_HALL)
+        <= LAYOUT_CACHE_BYTES / 4 * 3
 );
 
 impl Weighter<SpaceId, (Arc<WholeSpace>, u64)> for Cost {
@@ -101,10 +99,7 @@ impl Service {
         after: Option<SpaceId>,
         limit: usize,
     ) -> Result<Indexed<query::Page<Space, SpaceId>>, Failure> {
-        self.read(viewer, consistency, |view| {
-            query::spaces_in_use(view.store, after, limit)
-        })
-        .await
+        self.read(viewer, consistency, |view| query::spaces_in_use(view.store, after, limit)).await
     }
 
     /// As [`Self::spaces`], with the archived ones.
@@ -116,10 +111,8 @@ impl Service {
         after: Option<SpaceId>,
         limit: usize,
     ) -> Result<Indexed<query::Page<Space, SpaceId>>, Failure> {
-        self.read_as_admin_at(admin, consistency, |view| {
-            query::spaces(view.store, after, limit)
-        })
-        .await
+        self.read_as_admin_at(admin, consistency, |view| query::spaces(view.store, after, limit))
+            .await
     }
 
     /// Whether the spaces on this node differ in their local time. Pages check this for every time that they show, so the
@@ -167,10 +160,8 @@ impl Service {
         consistency: Consistency,
         name: &str,
     ) -> Result<Indexed<WholeSpace>, Failure> {
-        self.read_as_staff(staff, consistency, name, |view, space| {
-            whole(view.store, space.clone())
-        })
-        .await
+        self.read_as_staff(staff, consistency, name, |view, space| whole(view.store, space.clone()))
+            .await
     }
 
     /// A space with its halls and desks, from this view. It is cached, since a layout is read far more often than it changes.

@@ -52,11 +52,7 @@ pub(super) fn check(
                 "{MAX_DESKS_PER_COMMAND} desks in a row take at most {} KiB; shorten their features",
                 MAX_COMMAND_BYTES >> 10
             );
-            return Err(Failure::field(
-                &format!("/halls/{number}/desks"),
-                "out_of_range",
-                why,
-            ));
+            return Err(Failure::field(&format!("/halls/{number}/desks"), "out_of_range", why));
         }
     }
     Ok(())
@@ -72,10 +68,7 @@ fn check_desks(plan: &HallPlan, hall: Option<&Hall>, stored: &[Desk]) -> Result<
     if hall.is_some_and(Hall::is_archived) {
         return Err(Refusal::Archived(Kind::Hall));
     }
-    if stored
-        .iter()
-        .any(|desk| !desk.is_archived() && !plan.plan.holds(desk.at))
-    {
+    if stored.iter().any(|desk| !desk.is_archived() && !plan.plan.holds(desk.at)) {
         return Err(Refusal::Invalid(Invalid::DeskPosition));
     }
     let mut count = stored.len();
@@ -100,10 +93,7 @@ fn hall_fits(
 ) -> Result<bool, Refusal> {
     let rules_of = |zone| stored.map_or_else(ZoneRules::default, |whole| whole.rules_of(zone));
     let draft = plan.draft(hall, rules_of);
-    if hall
-        .zip(stored)
-        .is_some_and(|(hall, whole)| is_as_drafted(hall, whole, &draft))
-    {
+    if hall.zip(stored).is_some_and(|(hall, whole)| is_as_drafted(hall, whole, &draft)) {
         return Ok(true);
     }
     draft.validate().map_err(Refusal::Invalid)?;

@@ -130,9 +130,7 @@ impl HallPlan {
     /// Checks the bounds that the fields' types do not.
     pub fn validate(&self) -> Result<(), Invalid> {
         self.draft(None, |_| ZoneRules::default()).validate()?;
-        self.desks
-            .iter()
-            .try_for_each(|desk| desk.validate(&self.plan))
+        self.desks.iter().try_for_each(|desk| desk.validate(&self.plan))
     }
 
     /// Builds the draft to propose from the existing hall. Zones that the plan omits stay, with their rules.
@@ -142,12 +140,8 @@ impl HallPlan {
         rules_of: impl Fn(ZoneId) -> ZoneRules,
     ) -> HallDraft {
         let present: &[Zone] = hall.map_or(&[], |hall| &hall.zones);
-        let id_of = |name: &Name| {
-            present
-                .iter()
-                .find(|zone| zone.name == *name)
-                .map(|zone| zone.id)
-        };
+        let id_of =
+            |name: &Name| present.iter().find(|zone| zone.name == *name).map(|zone| zone.id);
         let mut zones: Vec<ZoneDraft> = self
             .zones
             .iter()
@@ -155,29 +149,17 @@ impl HallPlan {
                 id: id_of(&zone.name),
                 name: zone.name.clone(),
                 kind: zone.kind.clone(),
-                rules: zone
-                    .rules
-                    .clone()
-                    .over(id_of(&zone.name).map(&rules_of).as_ref()),
+                rules: zone.rules.clone().over(id_of(&zone.name).map(&rules_of).as_ref()),
             })
             .collect();
         let planned = |zone: &Zone| self.zones.iter().any(|planned| planned.name == zone.name);
-        zones.extend(
-            present
-                .iter()
-                .filter(|zone| !planned(zone))
-                .map(|zone| ZoneDraft {
-                    id: Some(zone.id),
-                    name: zone.name.clone(),
-                    kind: zone.kind.clone(),
-                    rules: rules_of(zone.id),
-                }),
-        );
-        HallDraft {
-            name: self.name.clone(),
-            plan: self.plan.clone(),
-            zones,
-        }
+        zones.extend(present.iter().filter(|zone| !planned(zone)).map(|zone| ZoneDraft {
+            id: Some(zone.id),
+            name: zone.name.clone(),
+            kind: zone.kind.clone(),
+            rules: rules_of(zone.id),
+        }));
+        HallDraft { name: self.name.clone(), plan: self.plan.clone(), zones }
     }
 }
 
@@ -259,13 +241,7 @@ struct Work<'a> {
 
 impl<'a> Work<'a> {
     fn new(service: &'a Service, admin: &'a Admin, write: &'a Write) -> Self {
-        Self {
-            service,
-            admin,
-            write,
-            done: None,
-            made_halls: Vec::new(),
-        }
+        Self { service, admin, write, done: None, made_halls: Vec::new() }
     }
 
     fn failed(&self, failure: Failure) -> Failure {
@@ -296,11 +272,7 @@ impl<'a> Work<'a> {
                 expected_revision: space.as_ref().map(|space| space.schedule_revision),
             };
             let tried: &[u8] = &[attempt];
-            let step: &[&[u8]] = if attempt == 0 {
-                &[]
-            } else {
-                &[b"space", tried]
-            };
+            let step: &[&[u8]] = if attempt == 0 { &[] } else { &[b"space", tried] };
             match self.step(step, command).await {
                 Err(failure) if was_made_meanwhile(&failure) && attempt < ATTEMPTS => attempt += 1,
                 proposed => return space_of(&proposed?),
@@ -376,8 +348,7 @@ impl<'a> Work<'a> {
             }
         };
         let present: &[Desk] = found.map_or(&[], |(_, desks)| desks);
-        self.put_desks(hall_id, planned, &zones, present, attempt)
-            .await
+        self.put_desks(hall_id, planned, &zones, present, attempt).await
     }
 
     async fn send_hall(
@@ -443,18 +414,9 @@ impl<'a> Work<'a> {
             let names_seen = if new.is_empty() {
                 Added(None)
             } else {
-                self.service
-                    .names_seen(|| digest_of_names(labels.iter().map(Label::as_str)))
+                self.service.names_seen(|| digest_of_names(labels.iter().map(Label::as_str)))
             };
-            self.step(
-                &step,
-                Command::PutDesks {
-                    hall,
-                    desks,
-                    names_seen,
-                },
-            )
-            .await?;
+            self.step(&step, Command::PutDesks { hall, desks, names_seen }).await?;
             labels.extend(new);
         }
         Ok(())
@@ -465,19 +427,9 @@ impl<'a> Work<'a> {
     async fn step(&mut self, step: &[&[u8]], command: Command) -> Result<Proposed, Failure> {
         let (service, actor) = (self.service, self.admin.actor());
         let whole = self.write.dedup(service, actor);
-        let dedup = if step.is_empty() {
-            whole
-        } else {
-            whole.for_step(step)
-        };
+        let dedup = if step.is_empty() { whole } else { whole.for_step(step) };
         let proposed = service
-            .propose_as(
-                &self.write.context,
-                actor,
-                dedup,
-                self.write.fingerprint,
-                command,
-            )
+            .propose_as(&self.write.context, actor, dedup, self.write.fingerprint, command)
             .await?;
         self.done = self.done.max(Some(proposed.index));
         Ok(proposed)

@@ -146,8 +146,7 @@ impl BlobStore {
             let (content, after) = rest.split_at(rest.len().min(PIECE_BYTES));
             let content = [content, &[if after.is_empty() { last } else { MORE }]].concat();
             let key = key(lease.id, number, piece);
-            self.engine
-                .insert(Tree::State, &key, frame(&key, &content)?)?;
+            self.engine.insert(Tree::State, &key, frame(&key, &content)?)?;
             self.written.fetch_add(1, Ordering::Relaxed);
             rest = after;
             if rest.is_empty() {
@@ -224,9 +223,7 @@ impl BlobStore {
                 break;
             };
             let (from, to) = (key(id, 0, 0), key(id + 1, 0, 0));
-            let found = self
-                .engine
-                .scan(Tree::State, &from, &to, Order::Ascending, pieces)?;
+            let found = self.engine.scan(Tree::State, &from, &to, Order::Ascending, pieces)?;
             for (key, _) in &found {
                 self.engine.remove(Tree::State, key)?;
             }
@@ -272,13 +269,7 @@ fn decompress(stored: &[u8]) -> Option<Vec<u8>> {
 }
 
 fn key(id: u64, number: u32, piece: u32) -> Vec<u8> {
-    [
-        &[PREFIX][..],
-        &id.to_be_bytes(),
-        &number.to_be_bytes(),
-        &piece.to_be_bytes(),
-    ]
-    .concat()
+    [&[PREFIX][..], &id.to_be_bytes(), &number.to_be_bytes(), &piece.to_be_bytes()].concat()
 }
 
 fn damaged(key: &[u8], what: &str) -> StorageError {

@@ -84,11 +84,7 @@ impl Block {
             };
             changes.push((span(begin, keys.len())?, value));
         }
-        Some(Block {
-            stored,
-            keys,
-            changes,
-        })
+        Some(Block { stored, keys, changes })
     }
 
     pub(super) fn len(&self) -> usize {
@@ -108,8 +104,7 @@ impl Block {
 
     /// How many keys come before `key`.
     pub(super) fn before(&self, key: &[u8]) -> usize {
-        self.changes
-            .partition_point(|(other, _)| part(&self.keys, other) < key)
+        self.changes.partition_point(|(other, _)| part(&self.keys, other) < key)
     }
 
     /// Returns the block's size in memory.
@@ -176,10 +171,7 @@ mod tests {
             (&[0, 1, 0, 7, 2, 1, 0, 7], "more shared than there was"),
             (&[0, 1, 0, 7, 1, 0, 0], "a key twice"),
             (&[0, 1, 0, 7, 0, 1, 0, 6], "keys that fall"),
-            (
-                &[&[0, 0x81, 8, 0][..], &[7; MAX_KEY_BYTES + 1]].concat(),
-                "a key that is too long",
-            ),
+            (&[&[0, 0x81, 8, 0][..], &[7; MAX_KEY_BYTES + 1]].concat(), "a key that is too long"),
             (&[0x80; 12], "a number without an end"),
         ] {
             assert!(Block::decode(bytes.to_vec()).is_none(), "{what}");

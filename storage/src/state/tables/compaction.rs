@@ -88,15 +88,10 @@ impl Compaction {
 
     /// The merge that takes the memtable's next key.
     fn plan(&mut self, memtable: &Memtable) -> Option<Merge> {
-        let (key, _) = memtable
-            .changes(Range::upwards(&self.from.take()?))
-            .next()?;
+        let (key, _) = memtable.changes(Range::upwards(&self.from.take()?)).next()?;
         let (mut partition, to) = self.partition_for(key);
         self.from = (!to.is_empty()).then(|| to.clone());
-        let changes = memtable.changes(Range {
-            to: &to,
-            ..Range::upwards(key)
-        });
+        let changes = memtable.changes(Range { to: &to, ..Range::upwards(key) });
         let coming = changes.map(Size::of).fold(Size::default(), Size::plus);
         let most = partition_bytes(&self.options);
         if self.spent.0 != kind(key) {
@@ -118,21 +113,12 @@ impl Compaction {
             None => all.div_ceil(all.div_ceil(most)),
         };
         let output = PartitionWriter::of_tables(&self.options, table_bytes);
-        Some(Merge {
-            from,
-            to,
-            merged,
-            below,
-            output,
-        })
+        Some(Merge { from, to, merged, below, output })
     }
 
     /// The partition that takes `key`, unless it is a new one, and the key before which it ends (empty: none).
     fn partition_for(&mut self, key: &[u8]) -> (Option<Partition>, Vec<u8>) {
-        while self
-            .ahead
-            .front()
-            .is_some_and(|it| kind(&it.first) < kind(key))
+        while self.ahead.front().is_some_and(|it| kind(&it.first) < kind(key))
             || self.ahead.get(1).is_some_and(|next| *next.first <= *key)
         {
             self.behind.extend(self.ahead.pop_front());
@@ -167,10 +153,7 @@ impl Merge {
         memtable: &Memtable,
         entries: &mut usize,
     ) -> Result<bool, StorageError> {
-        let range = Range {
-            to: &self.to,
-            ..Range::upwards(&self.from)
-        };
+        let range = Range { to: &self.to, ..Range::upwards(&self.from) };
         let add = |change: Change<'_>| {
             if change.1.is_some() || self.below.is_some() {
                 self.output.add(blobs, change)?;
@@ -218,11 +201,7 @@ fn depth(coming: Size, tables: &[Size], small_bytes: usize, has_budget: bool) ->
         alike += 1;
         small += usize::from(bytes <= small_bytes);
     }
-    if is_full || (alike >= TIER_TABLES && has_budget) {
-        alike
-    } else {
-        small
-    }
+    if is_full || (alike >= TIER_TABLES && has_budget) { alike } else { small }
 }
 
 fn bytes(tables: &[Arc<Table>]) -> usize {
@@ -235,36 +214,14 @@ mod tests {
 
     #[test]
     fn tables_are_merged_where_it_pays_or_must_be() {
-        let size = |bytes, tombstones| Size {
-            bytes,
-            changes: bytes,
-            tombstones,
-        };
+        let size = |bytes, tombstones| Size { bytes, changes: bytes, tombstones };
         for (coming, tables, has_budget, merged, why) in [
-            (
-                size(100, 0),
-                &[100, 100, 9_000][..],
-                true,
-                0,
-                "too few alike",
-            ),
+            (size(100, 0), &[100, 100, 9_000][..], true, 0, "too few alike"),
             (size(100, 0), &[100, 100, 600, 9_000], true, 3, "a tier"),
-            (
-                size(100, 0),
-                &[100, 100, 601, 9_000],
-                true,
-                0,
-                "one is larger",
-            ),
+            (size(100, 0), &[100, 100, 601, 9_000], true, 0, "one is larger"),
             (size(100, 0), &[100, 100, 100], false, 0, "it can wait"),
             (size(10, 0), &[20, 60, 9_000], false, 1, "what is small"),
-            (
-                size(100, 0),
-                &[100; MAX_TABLES],
-                false,
-                MAX_TABLES,
-                "too many",
-            ),
+            (size(100, 0), &[100; MAX_TABLES], false, MAX_TABLES, "too many"),
             (
                 size(1, 0),
                 &[9, 9, 9, 9, 9, 9, 900, 900, 900, 900, 900, 900],

@@ -37,10 +37,7 @@ pub(in crate::state) fn encode(partitions: &[Listed]) -> Vec<u8> {
 
 pub(in crate::state) fn decode(bytes: Vec<u8>) -> Option<Vec<Listed>> {
     let block = Block::decode(bytes)?;
-    block
-        .changes()
-        .map(|(first, value)| listed(first, value?))
-        .collect()
+    block.changes().map(|(first, value)| listed(first, value?)).collect()
 }
 
 fn listed(first: &[u8], mut value: &[u8]) -> Option<Listed> {
@@ -56,9 +53,5 @@ fn listed(first: &[u8], mut value: &[u8]) -> Option<Listed> {
         };
         tables.push((id, size));
     }
-    Some(Listed {
-        first,
-        last,
-        tables,
-    })
+    Some(Listed { first, last, tables })
 }

@@ -68,23 +68,11 @@ impl Tables {
         let lease = blobs.claim(id)?;
         let claim = |(id, size)| blobs.claim(id).map(|lease| Arc::new(Table { lease, size }));
         let mut partitions = Vec::new();
-        for Listed {
-            first,
-            last,
-            tables,
-        } in blobs.read(&lease, 0, manifest::decode)?
-        {
+        for Listed { first, last, tables } in blobs.read(&lease, 0, manifest::decode)? {
             let tables = tables.into_iter().map(claim).collect::<Result<_, _>>()?;
-            partitions.push(Partition {
-                first,
-                last,
-                tables,
-            });
+            partitions.push(Partition { first, last, tables });
         }
-        Ok(Tables {
-            partitions,
-            _manifest: Some(lease),
-        })
+        Ok(Tables { partitions, _manifest: Some(lease) })
     }
 
     /// Writes the manifest of these partitions. Returns the tables and the manifest's id.
@@ -98,13 +86,7 @@ impl Tables {
         let lease = blobs.lease();
         blobs.write(&lease, 0, &manifest::encode(&listed))?;
         let id = lease.id;
-        Ok((
-            Tables {
-                partitions,
-                _manifest: Some(lease),
-            },
-            id,
-        ))
+        Ok((Tables { partitions, _manifest: Some(lease) }, id))
     }
 
     /// The value of a key, if any.
@@ -173,11 +155,7 @@ impl Partition {
         Listed {
             first: self.first.clone(),
             last: self.last.clone(),
-            tables: self
-                .tables
-                .iter()
-                .map(|it| (it.lease.id, it.size))
-                .collect(),
+            tables: self.tables.iter().map(|it| (it.lease.id, it.size)).collect(),
         }
     }
 }
@@ -216,12 +194,7 @@ impl PartitionWriter {
         {
             self.end_table(blobs)?;
         }
-        let begin = || {
-            (
-                TableWriter::new(blobs, self.block_bytes),
-                Key::from(change.0),
-            )
-        };
+        let begin = || (TableWriter::new(blobs, self.block_bytes), Key::from(change.0));
         self.open.get_or_insert_with(begin).0.add(blobs, change)
     }
 
@@ -234,11 +207,7 @@ impl PartitionWriter {
         if let Some((table, first)) = self.open.take() {
             let (table, last) = table.finish(blobs)?;
             let tables = vec![Arc::new(table)];
-            self.filled.push(Partition {
-                first,
-                last,
-                tables,
-            });
+            self.filled.push(Partition { first, last, tables });
         }
         Ok(())
     }

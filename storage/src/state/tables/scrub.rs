@@ -36,10 +36,7 @@ impl Scrub {
             let tables = partition.tables.iter();
             tables.map(move |table| (Arc::downgrade(table), bounds()))
         });
-        Scrub {
-            tables: tables.collect(),
-            open: None,
-        }
+        Scrub { tables: tables.collect(), open: None }
     }
 
     /// Checks one block. `false` when none was left.

@@ -112,15 +112,7 @@ impl<'a> Cursor<'a> {
         let number = before(&index).min(blocks - 1);
         let block = table.block(blobs, number)?;
         let place = before(&block);
-        let mut cursor = Cursor {
-            blobs,
-            table,
-            range,
-            blocks,
-            number,
-            block,
-            place,
-        };
+        let mut cursor = Cursor { blobs, table, range, blocks, number, block, place };
         let found = match range.order {
             Order::Ascending => range.reaches(cursor.change().0),
             // The cursor is just past the range.
@@ -168,10 +160,7 @@ impl TableWriter {
     /// Its blocks have at most `block_bytes`, or one change.
     pub(super) fn new(blobs: &BlobStore, block_bytes: usize) -> TableWriter {
         TableWriter {
-            table: Table {
-                lease: blobs.lease(),
-                size: Size::default(),
-            },
+            table: Table { lease: blobs.lease(), size: Size::default() },
             block_bytes,
             block: BlockWriter::default(),
             blocks: 0,

@@ -10,12 +10,7 @@ const OLD: &str = "anna@example.com";
 const NEW: &str = "anna@new.example";
 
 async fn request(app: &Fixture, session: &str, email: &str) -> Response {
-    app.send(
-        post("/api/v1/me/email")
-            .token(session)
-            .json(&json!({"email": email})),
-    )
-    .await
+    app.send(post("/api/v1/me/email").token(session).json(&json!({"email": email}))).await
 }
 
 /// The token that a request sends to the new address.
@@ -27,17 +22,11 @@ async fn token_for(app: &Fixture, session: &str, email: &str) -> String {
 }
 
 async fn confirm(app: &Fixture, token: &str) -> Response {
-    app.send(post("/api/v1/email-verifications/confirm").json(&json!({"token": token})))
-        .await
+    app.send(post("/api/v1/email-verifications/confirm").json(&json!({"token": token}))).await
 }
 
 async fn change(app: &Fixture, by: &str, user: &str, body: &Value) -> Response {
-    app.send(
-        patch(&format!("/api/v1/admin/users/{user}"))
-            .token(by)
-            .json(body),
-    )
-    .await
+    app.send(patch(&format!("/api/v1/admin/users/{user}")).token(by).json(body)).await
 }
 
 fn is_told(app: &Fixture, address: &str) -> bool {
@@ -54,10 +43,7 @@ async fn a_new_address_takes_effect_when_its_link_is_confirmed() {
     assert_eq!(me().await["email"], OLD);
     assert_eq!(confirm(&app, &token).await.status, 204);
     let after = me().await;
-    assert_eq!(
-        (&after["email"], &after["email_verified"]),
-        (&json!(NEW), &json!(true))
-    );
+    assert_eq!((&after["email"], &after["email_verified"]), (&json!(NEW), &json!(true)));
     assert!(is_told(&app, OLD));
     confirm(&app, &token).await.is_problem(422, "token_invalid");
     app.access(NEW).await;
@@ -81,10 +67,7 @@ async fn a_taken_address_shows_only_to_its_owner() {
 #[tokio::test]
 async fn an_intruders_request_ends_when_the_owner_takes_the_account_back() {
     let passwords = json!({"current_password": PASSWORD, "new_password": "another long password"});
-    for call in [
-        post("/api/v1/me/password").json(&passwords),
-        delete("/api/v1/sessions"),
-    ] {
+    for call in [post("/api/v1/me/password").json(&passwords), delete("/api/v1/sessions")] {
         let app = Fixture::new();
         let anna = app.member(OLD).await;
         let token = token_for(&app, &anna, NEW).await;
@@ -100,48 +83,28 @@ async fn a_request_needs_a_recent_sign_in_and_a_domain_that_may_register() {
     let anna = app.member(OLD).await;
     let token = token_for(&app, &anna, NEW).await;
     let policy = json!({"registration": {"policy": "domains", "domains": ["example.com"]}});
-    app.succeeds(
-        patch("/api/v1/admin/settings")
-            .token(OPERATOR)
-            .json(&policy),
-    )
-    .await;
-    confirm(&app, &token)
-        .await
-        .is_problem(403, "email_domain_refused");
-    request(&app, &anna, NEW)
-        .await
-        .is_problem(403, "email_domain_refused");
+    app.succeeds(patch("/api/v1/admin/settings").token(OPERATOR).json(&policy)).await;
+    confirm(&app, &token).await.is_problem(403, "email_domain_refused");
+    request(&app, &anna, NEW).await.is_problem(403, "email_domain_refused");
 
     let refresh = json!({"refresh_token": app.sign_in(OLD).await["refresh_token"]});
     app.clock.advance_ms(16 * 60_000);
-    let session = app
-        .succeeds(post("/api/v1/sessions/refresh").json(&refresh))
-        .await;
+    let session = app.succeeds(post("/api/v1/sessions/refresh").json(&refresh)).await;
     let old_session = session["access_token"].as_str().expect("a token");
-    request(&app, old_session, "other@example.com")
-        .await
-        .is_problem(403, "sign_in_too_old");
+    request(&app, old_session, "other@example.com").await.is_problem(403, "sign_in_too_old");
 }
 
 #[tokio::test]
 async fn an_address_from_staff_is_unverified_and_ends_open_links() {
     let app = Fixture::new();
     let (anna, admin) = (app.member(OLD).await, app.admin("root@example.com").await);
-    app.succeeds(post("/api/v1/me/email/verification").token(&anna))
-        .await;
+    app.succeeds(post("/api/v1/me/email/verification").token(&anna)).await;
     confirm(&app, &app.take_email().expect("an email").1).await;
-    app.succeeds(post("/api/v1/password-resets").json(&json!({"email": OLD})))
-        .await;
+    app.succeeds(post("/api/v1/password-resets").json(&json!({"email": OLD}))).await;
     let (_, reset) = app.take_email().expect("an email");
 
-    let changed = change(&app, &admin, OLD, &json!({"email": " Anna@New.example "}))
-        .await
-        .body;
-    assert_eq!(
-        (&changed["email"], &changed["email_verified"]),
-        (&json!(NEW), &json!(false))
-    );
+    let changed = change(&app, &admin, OLD, &json!({"email": " Anna@New.example "})).await.body;
+    assert_eq!((&changed["email"], &changed["email_verified"]), (&json!(NEW), &json!(false)));
     assert!(is_told(&app, OLD));
     let body = json!({"token": reset, "password": "another long password"});
     app.send(post("/api/v1/password-resets/confirm").json(&body))
@@ -155,16 +118,9 @@ async fn only_the_operator_changes_an_administrators_address() {
     let admin = app.admin("root@example.com").await;
     app.admin(OLD).await;
     for user in [OLD, "root@example.com"] {
-        change(&app, &admin, user, &json!({"email": NEW}))
-            .await
-            .is_problem(403, "forbidden");
+        change(&app, &admin, user, &json!({"email": NEW})).await.is_problem(403, "forbidden");
     }
-    assert_eq!(
-        change(&app, OPERATOR, OLD, &json!({"email": NEW}))
-            .await
-            .body["email"],
-        NEW
-    );
+    assert_eq!(change(&app, OPERATOR, OLD, &json!({"email": NEW})).await.body["email"], NEW);
 }
 
 #[tokio::test]
@@ -173,49 +129,35 @@ async fn an_invitation_is_emailed_only_on_request() {
     let invite = |body: Value| post("/api/v1/admin/invites").token(OPERATOR).json(&body);
     app.succeeds(invite(json!({"email": NEW}))).await;
     assert_eq!(app.take_email(), None);
-    let made = app
-        .succeeds(invite(json!({"email": NEW, "send_email": true})))
-        .await;
+    let made = app.succeeds(invite(json!({"email": NEW, "send_email": true}))).await;
     let (to, token) = app.take_email().expect("an email");
     assert_eq!((to.as_str(), &json!(token)), (NEW, &made["token"]));
-    app.send(invite(json!({"send_email": true})))
-        .await
-        .is_problem(422, "invalid_fields");
+    app.send(invite(json!({"send_email": true}))).await.is_problem(422, "invalid_fields");
 }
 
 /// Resets the password through the email to an address.
 async fn reset_from(app: &Fixture, email: &str) {
-    app.succeeds(post("/api/v1/password-resets").json(&json!({"email": email})))
-        .await;
-    let token = app
-        .mail_queue
-        .take_newest_to(email)
-        .expect("an email")
-        .token;
+    app.succeeds(post("/api/v1/password-resets").json(&json!({"email": email}))).await;
+    let token = app.mail_queue.take_newest_to(email).expect("an email").token;
     let body = json!({"token": token.reveal(), "password": PASSWORD});
-    app.succeeds(post("/api/v1/password-resets/confirm").json(&body))
-        .await;
+    app.succeeds(post("/api/v1/password-resets/confirm").json(&body)).await;
 }
 
 async fn verified_member(app: &Fixture) -> String {
     let session = app.member(OLD).await;
-    app.succeeds(post("/api/v1/me/email/verification").token(&session))
-        .await;
+    app.succeeds(post("/api/v1/me/email/verification").token(&session)).await;
     confirm(app, &app.take_email().expect("an email").1).await;
     session
 }
 
 async fn api_token(app: &Fixture, session: &str) -> String {
     let body = json!({"name": "script", "scopes": ["read"]});
-    let made = app
-        .succeeds(post("/api/v1/me/tokens").token(session).json(&body))
-        .await;
+    let made = app.succeeds(post("/api/v1/me/tokens").token(session).json(&body)).await;
     made["token"].as_str().expect("a token").to_owned()
 }
 
 async fn sign_in(app: &Fixture) -> Response {
-    app.send(post("/api/v1/sessions").json(&json!({"email": NEW, "password": PASSWORD})))
-        .await
+    app.send(post("/api/v1/sessions").json(&json!({"email": NEW, "password": PASSWORD}))).await
 }
 
 #[tokio::test]
@@ -224,9 +166,7 @@ async fn the_holder_of_an_address_from_staff_still_needs_the_second_factor() {
     turn_on(&app, &verified_member(&app).await).await;
     change(&app, OPERATOR, OLD, &json!({"email": NEW})).await;
     reset_from(&app, NEW).await;
-    sign_in(&app)
-        .await
-        .is_problem(401, "second_factor_required");
+    sign_in(&app).await.is_problem(401, "second_factor_required");
 }
 
 #[tokio::test]
@@ -237,18 +177,9 @@ async fn staff_can_take_an_account_from_the_holder_of_a_mistyped_address() {
     turn_on(&app, &stranger).await;
     let alone = change(&app, OPERATOR, OLD, &json!({"revoke_access": true})).await;
     alone.is_problem(422, "invalid_fields");
-    change(
-        &app,
-        OPERATOR,
-        OLD,
-        &json!({"email": NEW, "revoke_access": true}),
-    )
-    .await;
+    change(&app, OPERATOR, OLD, &json!({"email": NEW, "revoke_access": true})).await;
     for credential in [&stranger, &token] {
-        assert_eq!(
-            app.send(get("/api/v1/me").token(credential)).await.status,
-            401
-        );
+        assert_eq!(app.send(get("/api/v1/me").token(credential)).await.status, 401);
     }
     sign_in(&app).await.is_problem(401, "bad_credentials");
     reset_from(&app, NEW).await;

@@ -34,10 +34,7 @@ async fn forgotten_password_is_reset_by_the_emailed_link() {
     let app = Fixture::new();
     let token = app.member("anna@example.com").await;
     let asked = app.send(forgot(" Anna@Example.com")).await;
-    assert_eq!(
-        (asked.status, &asked.body),
-        (StatusCode::ACCEPTED, &json!({"status": "accepted"}))
-    );
+    assert_eq!((asked.status, &asked.body), (StatusCode::ACCEPTED, &json!({"status": "accepted"})));
     let (to, emailed) = app.take_email().expect("an email");
     assert_eq!(to, "anna@example.com");
     assert!(!app.state().contains(&emailed));
@@ -48,25 +45,13 @@ async fn forgotten_password_is_reset_by_the_emailed_link() {
     let done = app.send(reset(&emailed).key("reset-1")).await;
     assert_eq!(done.status, StatusCode::NO_CONTENT, "{done:?}");
     // The answer was lost: the same key gets it again; without it the token is used.
-    assert_eq!(
-        app.send(reset(&emailed).key("reset-1")).await.status,
-        StatusCode::NO_CONTENT
-    );
-    app.send(reset(&emailed))
-        .await
-        .is_problem(422, "token_invalid");
-    app.send(get("/api/v1/me").token(&token))
-        .await
-        .is_problem(401, "unauthenticated");
-    sign_in(&app, PASSWORD)
-        .await
-        .is_problem(401, "bad_credentials");
+    assert_eq!(app.send(reset(&emailed).key("reset-1")).await.status, StatusCode::NO_CONTENT);
+    app.send(reset(&emailed)).await.is_problem(422, "token_invalid");
+    app.send(get("/api/v1/me").token(&token)).await.is_problem(401, "unauthenticated");
+    sign_in(&app, PASSWORD).await.is_problem(401, "bad_credentials");
     let session = sign_in(&app, NEW).await;
     assert_eq!(session.status, StatusCode::CREATED);
-    assert_eq!(
-        session.body["user"]["email_verified"], true,
-        "the email came there"
-    );
+    assert_eq!(session.body["user"]["email_verified"], true, "the email came there");
 }
 
 /// Somebody else may have registered the address, and kept its owner out with a factor of their own.
@@ -75,9 +60,7 @@ async fn first_proof_of_an_address_drops_an_earlier_second_factor() {
     let app = Fixture::new();
     let stranger = app.member("anna@example.com").await;
     turn_on(&app, &stranger).await;
-    sign_in(&app, PASSWORD)
-        .await
-        .is_problem(401, "second_factor_required");
+    sign_in(&app, PASSWORD).await.is_problem(401, "second_factor_required");
     let anew = async || {
         app.send(forgot("anna@example.com")).await;
         let (_, emailed) = app.take_email().expect("an email");
@@ -92,9 +75,7 @@ async fn first_proof_of_an_address_drops_an_earlier_second_factor() {
     app.clock.advance_ms(MINUTE_MS);
     turn_on(&app, token).await;
     anew().await;
-    sign_in(&app, NEW)
-        .await
-        .is_problem(401, "second_factor_required");
+    sign_in(&app, NEW).await.is_problem(401, "second_factor_required");
 }
 
 #[tokio::test]
@@ -119,13 +100,8 @@ async fn reset_request_does_not_reveal_whether_an_account_exists() {
         assert!(!refused.header("retry-after").is_empty());
     }
     app.clock.advance_ms(15 * MINUTE_MS);
-    assert_eq!(
-        app.send(forgot("anna@example.com")).await.status,
-        StatusCode::ACCEPTED
-    );
-    app.send(forgot("no address"))
-        .await
-        .is_problem(422, "invalid_fields");
+    assert_eq!(app.send(forgot("anna@example.com")).await.status, StatusCode::ACCEPTED);
+    app.send(forgot("no address")).await.is_problem(422, "invalid_fields");
 }
 
 #[tokio::test]
@@ -137,16 +113,10 @@ async fn an_email_is_good_for_an_hour_and_only_the_newest() {
         app.send(forgot("anna@example.com")).await;
         emailed_tokens.push(app.take_email().expect("an email").1);
     }
-    app.send(reset(&emailed_tokens[0]))
-        .await
-        .is_problem(422, "token_invalid");
-    app.send(verify(&emailed_tokens[1]))
-        .await
-        .is_problem(422, "token_invalid");
+    app.send(reset(&emailed_tokens[0])).await.is_problem(422, "token_invalid");
+    app.send(verify(&emailed_tokens[1])).await.is_problem(422, "token_invalid");
     app.clock.advance_ms(60 * MINUTE_MS);
-    app.send(reset(&emailed_tokens[1]))
-        .await
-        .is_problem(422, "token_invalid");
+    app.send(reset(&emailed_tokens[1])).await.is_problem(422, "token_invalid");
     for bad in ["", "nonsense", &"A".repeat(43)] {
         app.send(reset(bad)).await.is_problem(422, "token_invalid");
         app.send(verify(bad)).await.is_problem(422, "token_invalid");
@@ -158,36 +128,20 @@ async fn an_email_is_good_for_an_hour_and_only_the_newest() {
     assert_eq!(first.index(), second.index());
     let tokens = [app.take_email(), app.take_email()].map(|emailed| emailed.expect("an email").1);
     assert_eq!(tokens[0], tokens[1]);
-    assert_eq!(
-        app.send(reset(&tokens[0])).await.status,
-        StatusCode::NO_CONTENT
-    );
+    assert_eq!(app.send(reset(&tokens[0])).await.status, StatusCode::NO_CONTENT);
 }
 
 #[tokio::test]
 async fn tokens_are_guessed_no_more_often_than_passwords() {
-    let app = Fixture::with(Limits {
-        failed_sign_ins_per_address: 3,
-        ..Limits::default()
-    });
+    let app = Fixture::with(Limits { failed_sign_ins_per_address: 3, ..Limits::default() });
     app.register("anna@example.com").await;
     app.send(forgot("anna@example.com")).await;
     let (_, right) = app.take_email().expect("an email");
-    app.send(reset("wrong"))
-        .await
-        .is_problem(422, "token_invalid");
-    app.send(verify("wrong"))
-        .await
-        .is_problem(422, "token_invalid");
-    app.send(verify("wrong"))
-        .await
-        .is_problem(422, "token_invalid");
-    app.send(reset(&right))
-        .await
-        .is_problem(429, "too_many_attempts");
-    app.send(verify("wrong"))
-        .await
-        .is_problem(429, "too_many_attempts");
+    app.send(reset("wrong")).await.is_problem(422, "token_invalid");
+    app.send(verify("wrong")).await.is_problem(422, "token_invalid");
+    app.send(verify("wrong")).await.is_problem(422, "token_invalid");
+    app.send(reset(&right)).await.is_problem(429, "too_many_attempts");
+    app.send(verify("wrong")).await.is_problem(429, "too_many_attempts");
 }
 
 #[tokio::test]
@@ -196,48 +150,26 @@ async fn unverified_user_can_book_only_after_verification() {
     let token = app.member("anna@example.com").await;
     let desks = app.desks().await;
     let on = json!({"verify_email": true, "language": "ru"});
-    app.send(patch("/api/v1/admin/settings").token(OPERATOR).json(&on))
-        .await;
-    app.book(&token, &desks[0], "10:00", "11:00")
-        .await
-        .is_problem(403, "email_unverified");
+    app.send(patch("/api/v1/admin/settings").token(OPERATOR).json(&on)).await;
+    app.book(&token, &desks[0], "10:00", "11:00").await.is_problem(403, "email_unverified");
     let me = app.send(get("/api/v1/me").token(&token)).await;
     assert_eq!(me.body["email_verified"], false);
-    let asked = app
-        .send(post("/api/v1/me/email/verification").token(&token))
-        .await;
+    let asked = app.send(post("/api/v1/me/email/verification").token(&token)).await;
     assert_eq!(asked.status, StatusCode::ACCEPTED, "{asked:?}");
     let emailed = app.mail_queue.take().expect("an email");
     assert!(
-        emailed
-            .render("http://localhost")
-            .text
-            .contains("Ссылка действует сутки"),
+        emailed.render("http://localhost").text.contains("Ссылка действует сутки"),
         "in the language that is set"
     );
-    assert_eq!(
-        emailed.purpose,
-        mesto_service::mail::EmailKind::EmailVerification
-    );
+    assert_eq!(emailed.purpose, mesto_service::mail::EmailKind::EmailVerification);
     let mailed = emailed.token;
-    app.send(reset(mailed.reveal()))
-        .await
-        .is_problem(422, "token_invalid");
-    assert_eq!(
-        app.send(verify(mailed.reveal())).await.status,
-        StatusCode::NO_CONTENT
-    );
-    assert_eq!(
-        app.book(&token, &desks[0], "10:00", "11:00").await.status,
-        StatusCode::CREATED
-    );
+    app.send(reset(mailed.reveal())).await.is_problem(422, "token_invalid");
+    assert_eq!(app.send(verify(mailed.reveal())).await.status, StatusCode::NO_CONTENT);
+    assert_eq!(app.book(&token, &desks[0], "10:00", "11:00").await.status, StatusCode::CREATED);
     app.send(post("/api/v1/me/email/verification").token(&token))
         .await
         .is_problem(409, "email_already_verified");
-    assert_eq!(
-        app.send(get("/api/v1/me").token(&token)).await.body["email_verified"],
-        true
-    );
+    assert_eq!(app.send(get("/api/v1/me").token(&token)).await.body["email_verified"], true);
 }
 
 #[tokio::test]
@@ -257,10 +189,7 @@ async fn a_full_mail_queue_refuses_before_anything_is_done() {
     assert_eq!(refused.body["outcome"], "not_applied");
     assert_eq!(app.replica.digest(), before);
     assert!(app.take_email().is_some());
-    assert_eq!(
-        app.send(forgot("anna@example.com")).await.status,
-        StatusCode::ACCEPTED
-    );
+    assert_eq!(app.send(forgot("anna@example.com")).await.status, StatusCode::ACCEPTED);
     let response: Value = app.send(forgot("anna@example.com")).await.body;
     assert_eq!(response["code"], "overloaded");
 }
@@ -271,11 +200,7 @@ async fn without_mail_a_request_for_an_email_is_refused_for_good() {
     let token = app.member("anna@example.com").await;
     app.mail_queue.set_capacity(0);
     let verification = post("/api/v1/me/email/verification").token(&token);
-    for call in [
-        forgot("anna@example.com"),
-        forgot("nobody@example.com"),
-        verification,
-    ] {
+    for call in [forgot("anna@example.com"), forgot("nobody@example.com"), verification] {
         let refused = app.send(call).await;
         refused.is_problem(409, "mail_off");
         assert_eq!(refused.body["retryable"], false);

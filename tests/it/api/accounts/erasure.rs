@@ -19,14 +19,10 @@ async fn a_quiet_cluster_forgets_an_erased_name_and_address_within_two_days() {
     // More stored replies than one step removes.
     for _ in 0..600 {
         let name = json!({"display_name": "Anna Ivanova"});
-        app.succeeds(patch("/api/v1/me").token(&anna).json(&name))
-            .await;
+        app.succeeds(patch("/api/v1/me").token(&anna).json(&name)).await;
     }
     app.succeeds(delete("/api/v1/me").token(&anna)).await;
-    assert!(
-        holds(&app, "anna@example.com"),
-        "replies are kept for retries"
-    );
+    assert!(holds(&app, "anna@example.com"), "replies are kept for retries");
     app.clock.advance_ms(2 * DAY_MS - 5_000);
     for _ in 0..5 {
         app.clock.advance_ms(1_000);
@@ -47,8 +43,7 @@ async fn an_unknown_address_has_no_anonymous_bookings() {
     app.book(&anna, &desks[0], "10:00", "11:00").await;
     app.clock.advance_ms(40 * DAY_MS);
     let on = patch("/api/v1/admin/settings").token(OPERATOR);
-    app.succeeds(on.json(&json!({"anonymize_after_days": 32})))
-        .await;
+    app.succeeds(on.json(&json!({"anonymize_after_days": 32}))).await;
     app.clock.advance_ms(2_000);
     app.service.fire_due_timers().await;
     let staff = app.access("desk@example.com").await;

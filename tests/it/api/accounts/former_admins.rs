@@ -18,13 +18,7 @@ async fn office() -> Fixture {
     let app = Fixture::with_space().await;
     app.admin(ROOT).await;
     app.admin(OTHER).await;
-    send(
-        &app,
-        OPERATOR,
-        "members",
-        b"email,name\ncarl@example.com,Carl\n",
-    )
-    .await;
+    send(&app, OPERATOR, "members", b"email,name\ncarl@example.com,Carl\n").await;
     app
 }
 
@@ -56,8 +50,7 @@ async fn copy_as(app: &Fixture, admin: &Admin) -> String {
 
 async fn set_password(app: &Fixture, token: &str) -> Response {
     let body = json!({"token": token, "password": PASSWORD});
-    app.send(post("/api/v1/password-resets/confirm").json(&body))
-        .await
+    app.send(post("/api/v1/password-resets/confirm").json(&body)).await
 }
 
 /// Takes the role from `ROOT`. Returns the change that gives it back, if there is one.
@@ -148,15 +141,11 @@ async fn a_webhook_is_paused_when_its_owner_loses_the_role() {
             let call = post("/api/v1/admin/webhooks").token(token);
             let made = app.succeeds(call.json(&json!({"url": "http://127.0.0.1/a"})));
             let made = made.await;
-            format!(
-                "/api/v1/admin/webhooks/{}",
-                made["id"].as_str().expect("an id")
-            )
+            format!("/api/v1/admin/webhooks/{}", made["id"].as_str().expect("an id"))
         };
         let (own, redirected, others) = (make(&root).await, make(&other).await, make(&other).await);
         let url = json!({"url": "http://127.0.0.1/b"});
-        app.succeeds(patch(&redirected).token(&root).json(&url))
-            .await;
+        app.succeeds(patch(&redirected).token(&root).json(&url)).await;
         let state =
             async |hook: &str| app.succeeds(get(hook).token(OPERATOR)).await["state"].clone();
 
@@ -167,8 +156,7 @@ async fn a_webhook_is_paused_when_its_owner_loses_the_role() {
 
         // The operator takes one over, so it outlasts its creator too.
         let on = json!({"enabled": true});
-        app.succeeds(patch(&redirected).token(OPERATOR).json(&on))
-            .await;
+        app.succeeds(patch(&redirected).token(OPERATOR).json(&on)).await;
         change(&app, OTHER, json!({"role": "member"})).await;
         assert_eq!(state(&redirected).await, "active", "{way}");
         assert_eq!(state(&others).await, "paused", "{way}");

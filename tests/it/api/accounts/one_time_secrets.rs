@@ -32,9 +32,9 @@ fn call(path: &str, token: &str) -> Call {
     // A key is one request's.
     let call = post(path).key(path);
     match path {
-        "/api/v1/me/tokens" => call
-            .token(token)
-            .json(&json!({"name": "nightly", "scopes": ["read"]})),
+        "/api/v1/me/tokens" => {
+            call.token(token).json(&json!({"name": "nightly", "scopes": ["read"]}))
+        }
         "/api/v1/admin/invites" => call.token(OPERATOR).json(&json!({})),
         "/api/v1/sessions" => call.json(&json!({"email": ANNA, "password": PASSWORD})),
         _ => call.token(token),
@@ -109,9 +109,7 @@ async fn a_revoked_token_never_comes_back() {
     let gone = delete(&format!("{path}/{id}")).token(&token);
     assert_eq!(app.send(gone).await.status, StatusCode::NO_CONTENT);
     let is_dead = async || {
-        app.send(get("/api/v1/me").token(&revoked))
-            .await
-            .is_problem(401, "unauthenticated");
+        app.send(get("/api/v1/me").token(&revoked)).await.is_problem(401, "unauthenticated");
     };
     is_dead().await;
     assert_eq!(
@@ -179,9 +177,7 @@ async fn a_retried_email_request_has_the_same_token_until_its_key_expires() {
     app.clock.advance_ms(KEY_EXPIRED_MS);
     let second = ask(&app).await;
     assert_ne!(second, first);
-    app.send(reset(&first))
-        .await
-        .is_problem(422, "token_invalid");
+    app.send(reset(&first)).await.is_problem(422, "token_invalid");
 }
 
 /// The node's clock and the leader's are on opposite sides of the midnight at which responses are forgotten, in both

@@ -13,18 +13,14 @@ const NEW_PASSWORD: &str = "another long password";
 impl Club {
     async fn reset_link(&self, name: &str) -> String {
         let body = json!({"email": email(name)});
-        self.app
-            .succeeds(post("/api/v1/password-resets").json(&body))
-            .await;
+        self.app.succeeds(post("/api/v1/password-resets").json(&body)).await;
         let sent = self.app.mail_queue.take_newest_to(&email(name));
         sent.expect("an email").token.reveal().to_owned()
     }
 
     async fn reset(&self, name: &str, password: &str) {
         let body = json!({"token": self.reset_link(name).await, "password": password});
-        self.app
-            .succeeds(post("/api/v1/password-resets/confirm").json(&body))
-            .await;
+        self.app.succeeds(post("/api/v1/password-resets/confirm").json(&body)).await;
     }
 
     async fn try_sign_in(&self, name: &str, password: &str, code: Option<&str>) -> Response {
@@ -39,11 +35,7 @@ impl Club {
     }
 
     async fn subjects_to(&self, name: &str) -> Vec<String> {
-        let sent = self
-            .emails()
-            .await
-            .into_iter()
-            .filter(|it| it.to == email(name));
+        let sent = self.emails().await.into_iter().filter(|it| it.to == email(name));
         sent.map(|it| it.subject.replace("Mesto: ", "")).collect()
     }
 }
@@ -79,18 +71,13 @@ async fn a_reset_brings_no_more_guesses_at_the_code_and_staff_can_end_that_locko
     club.verify("anna").await;
     let (secret, _) = turn_on(&club.app, &club.token("anna").await).await;
     for _ in 0..10 {
-        club.try_sign_in("anna", PASSWORD, Some("no-such-code"))
-            .await;
+        club.try_sign_in("anna", PASSWORD, Some("no-such-code")).await;
     }
     club.reset("anna", NEW_PASSWORD).await;
     club.app.clock.advance_ms(60_000);
     let right = code(&club.app, &secret);
-    club.try_sign_in("anna", NEW_PASSWORD, Some(&right))
-        .await
-        .is_problem(429, "too_many_attempts");
-    club.app
-        .succeeds(delete("/api/v1/admin/users/anna@example.com/totp").token(OPERATOR))
-        .await;
+    club.try_sign_in("anna", NEW_PASSWORD, Some(&right)).await.is_problem(429, "too_many_attempts");
+    club.app.succeeds(delete("/api/v1/admin/users/anna@example.com/totp").token(OPERATOR)).await;
     succeeded(club.try_sign_in("anna", NEW_PASSWORD, None).await);
 }
 
@@ -100,17 +87,11 @@ async fn a_member_gets_one_email_for_each_change_of_their_security() {
     club.verify("anna").await;
     let session = club.token("anna").await;
     turn_on(&club.app, &session).await;
-    club.app
-        .succeeds(delete("/api/v1/admin/users/anna@example.com/totp").token(OPERATOR))
-        .await;
+    club.app.succeeds(delete("/api/v1/admin/users/anna@example.com/totp").token(OPERATOR)).await;
     let change = json!({"current_password": PASSWORD, "new_password": NEW_PASSWORD});
-    club.app
-        .succeeds(post("/api/v1/me/password").token(&session).json(&change))
-        .await;
+    club.app.succeeds(post("/api/v1/me/password").token(&session).json(&change)).await;
     let set = put("/api/v1/admin/users/anna@example.com/password").token(OPERATOR);
-    club.app
-        .succeeds(set.json(&json!({"password": PASSWORD})))
-        .await;
+    club.app.succeeds(set.json(&json!({"password": PASSWORD}))).await;
     club.set("anna", json!({"status": "disabled"})).await;
     assert_eq!(
         club.subjects_to("anna").await,
@@ -131,14 +112,10 @@ async fn a_reset_that_ends_the_calendar_feed_says_so() {
     turn_on(&club.app, &club.token("anna").await).await;
     club.emails().await;
     club.reset("anna", NEW_PASSWORD).await;
-    let path = format!(
-        "/api/v1/me/calendar.ics?token={}",
-        feed["token"].as_str().expect("a token")
-    );
+    let path =
+        format!("/api/v1/me/calendar.ics?token={}", feed["token"].as_str().expect("a token"));
     assert_eq!(club.app.send(get(&path)).await.status, 401);
-    let [sent] = &club.emails().await[..] else {
-        panic!("not one email")
-    };
+    let [sent] = &club.emails().await[..] else { panic!("not one email") };
     for part in [
         "Your password was changed.",
         "Your calendar feed has ended",
@@ -154,22 +131,14 @@ async fn an_address_that_must_be_verified_gets_its_link_unasked() {
     club.change("settings", json!({"verify_email": true})).await;
     let body = json!({"email": email("anna"), "password": PASSWORD});
     for _ in 0..2 {
-        club.app
-            .succeeds(post("/api/v1/users").key("one").json(&body))
-            .await;
+        club.app.succeeds(post("/api/v1/users").key("one").json(&body)).await;
     }
     assert_eq!(club.app.take_email().expect("a link").0, email("anna"));
     assert_eq!(club.app.take_email(), None, "a retry sends none");
     club.set("anna", json!({"email": email("ann")})).await;
-    let sent = club
-        .app
-        .mail_queue
-        .take_newest_to(&email("ann"))
-        .expect("a link");
+    let sent = club.app.mail_queue.take_newest_to(&email("ann")).expect("a link");
     let confirm = post("/api/v1/email-verifications/confirm");
-    club.app
-        .succeeds(confirm.json(&json!({"token": sent.token.reveal()})))
-        .await;
+    club.app.succeeds(confirm.json(&json!({"token": sent.token.reveal()}))).await;
 }
 
 #[tokio::test]

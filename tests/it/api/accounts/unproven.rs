@@ -28,13 +28,11 @@ async fn require_verification(app: &Fixture) {
 
 async fn make_private(app: &Fixture) {
     let call = patch("/api/v1/admin/spaces/nevsky").token(OPERATOR);
-    app.succeeds(call.json(&json!({"visibility": "members"})))
-        .await;
+    app.succeeds(call.json(&json!({"visibility": "members"}))).await;
 }
 
 async fn verify(app: &Fixture, token: &str) {
-    app.succeeds(post("/api/v1/me/email/verification").token(token))
-        .await;
+    app.succeeds(post("/api/v1/me/email/verification").token(token)).await;
     let (_, token) = app.take_email().expect("an email");
     let confirm = post("/api/v1/email-verifications/confirm");
     app.succeeds(confirm.json(&json!({"token": token}))).await;
@@ -43,8 +41,7 @@ async fn verify(app: &Fixture, token: &str) {
 /// Each as `row code`.
 fn problems(report: &Value) -> Vec<String> {
     let all = report["problems"].as_array().expect("problems").iter();
-    all.map(|it| format!("{} {}", it["row"], it["code"].as_str().expect("a code")))
-        .collect()
+    all.map(|it| format!("{} {}", it["row"], it["code"].as_str().expect("a code"))).collect()
 }
 
 fn id(body: &Value) -> &str {
@@ -60,12 +57,8 @@ async fn an_unverified_member_is_a_stranger_to_private_spaces_until_verified() {
     let mut browser = Browser::signed_in_as(&app, CARL).await;
     make_private(&app).await;
     let caller = app.service.authenticate(&carl).await.expect("a caller");
-    let follow = app.service.follow(
-        Viewer::User(caller),
-        "nevsky",
-        None,
-        Consistency::Linearizable,
-    );
+    let follow =
+        app.service.follow(Viewer::User(caller), "nevsky", None, Consistency::Linearizable);
     let mut stream = follow.await.expect("a stream");
     assert!(matches!(stream.next().await, Some(Item::Ready { .. })));
 
@@ -79,9 +72,7 @@ async fn an_unverified_member_is_a_stranger_to_private_spaces_until_verified() {
     for path in &paths {
         // Staff fill the caches first.
         app.succeeds(get(path).token(&staff)).await;
-        app.send(get(path).token(&carl))
-            .await
-            .is_problem(404, "not_found");
+        app.send(get(path).token(&carl)).await.is_problem(404, "not_found");
     }
     let list = app.succeeds(get("/api/v1/spaces").token(&carl)).await;
     assert_eq!(list["items"], json!([]));
@@ -91,10 +82,7 @@ async fn an_unverified_member_is_a_stranger_to_private_spaces_until_verified() {
             ("bookings", booking(desk, "10:00", "11:00")),
             ("waitlist", booking(desk, "10:00", "11:00")),
             ("bookings/check", asked),
-            (
-                "bookings/group",
-                json!({"seats": [{"desk": desk}], "starts_at": at("10:00")}),
-            ),
+            ("bookings/group", json!({"seats": [{"desk": desk}], "starts_at": at("10:00")})),
         ] {
             let call = post(&format!("/api/v1/{path}")).token(&carl).json(&body);
             app.send(call).await.is_problem(403, "email_unverified");
@@ -108,10 +96,7 @@ async fn an_unverified_member_is_a_stranger_to_private_spaces_until_verified() {
     }
     for path in ["/", "/find", "/profile"] {
         let page = browser.open(path).await;
-        assert!(
-            page.status == 200 && !page.text.contains("Nevsky"),
-            "{path}"
-        );
+        assert!(page.status == 200 && !page.text.contains("Nevsky"), "{path}");
     }
 
     verify(&app, &carl).await;
@@ -125,8 +110,7 @@ async fn an_unverified_member_sees_no_colleague_in_a_public_space() {
     let app = Fixture::with_space().await;
     let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
     let shown = json!({"display_name": "Ivanova", "show_on_plan": true});
-    app.succeeds(patch("/api/v1/me").token(&anna).json(&shown))
-        .await;
+    app.succeeds(patch("/api/v1/me").token(&anna).json(&shown)).await;
     app.book(&anna, &desks[0], "08:00", "22:00").await;
     let carl = app.member(CARL).await;
     let mut browser = Browser::signed_in_as(&app, CARL).await;
@@ -137,9 +121,7 @@ async fn an_unverified_member_sees_no_colleague_in_a_public_space() {
     let page = browser.open(&plan).await;
     assert!(page.status == 200 && !page.text.contains("Ivanova"));
     let people = get(&format!("/api/v1/spaces/nevsky/people?date={TOMORROW}"));
-    app.send(people.token(&carl))
-        .await
-        .is_problem(403, "email_unverified");
+    app.send(people.token(&carl)).await.is_problem(403, "email_unverified");
 }
 
 #[tokio::test]
@@ -148,14 +130,8 @@ async fn an_unverified_member_keeps_and_cancels_earlier_bookings_in_a_private_sp
     let (carl, desks) = (app.member(CARL).await, app.desks().await);
     let mut public = nevsky();
     public["slug"] = "moika".into();
-    app.succeeds(
-        put("/api/v1/admin/spaces/moika")
-            .token(OPERATOR)
-            .json(&public),
-    )
-    .await;
-    app.give_plan(CARL, &json!({"name": "Flex", "hours_per_month": 10}))
-        .await;
+    app.succeeds(put("/api/v1/admin/spaces/moika").token(OPERATOR).json(&public)).await;
+    app.give_plan(CARL, &json!({"name": "Flex", "hours_per_month": 10})).await;
     let booked = app.book(&carl, &desks[0], "10:00", "11:00").await.body;
     let mut browser = Browser::signed_in_as(&app, CARL).await;
     make_private(&app).await;
@@ -163,19 +139,14 @@ async fn an_unverified_member_keeps_and_cancels_earlier_bookings_in_a_private_sp
 
     let own = format!("/bookings/{}", id(&booked));
     for path in ["/bookings", &own, "/me/export", "/me/plan", "/waitlist"] {
-        app.succeeds(get(&format!("/api/v1{path}")).token(&carl))
-            .await;
+        app.succeeds(get(&format!("/api/v1{path}")).token(&carl)).await;
     }
     let plan = format!("/spaces/moika?date={TOMORROW}");
     for path in ["/", "/bookings", "/profile", &own, &plan] {
         assert_eq!(browser.open(path).await.status, 200, "{path}");
     }
-    assert!(
-        !browser.open(&own).await.text.contains("Kitchen"),
-        "no floor plan"
-    );
-    app.succeeds(post(&format!("/api/v1{own}/cancel")).token(&carl))
-        .await;
+    assert!(!browser.open(&own).await.text.contains("Kitchen"), "no floor plan");
+    app.succeeds(post(&format!("/api/v1{own}/cancel")).token(&carl)).await;
 }
 
 #[tokio::test]
@@ -196,23 +167,15 @@ async fn an_import_gives_nothing_to_an_address_that_must_be_verified() {
     let mut row = booking(&desks[0], "10:00", "11:00");
     row["user"] = CARL.into();
     let call = post("/api/v1/admin/bookings/import").token(OPERATOR);
-    let report = app
-        .succeeds(call.json(&json!({"space": "nevsky", "bookings": [row]})))
-        .await;
+    let report = app.succeeds(call.json(&json!({"space": "nevsky", "bookings": [row]}))).await;
     assert!(report.to_string().contains("email_unverified"), "{report}");
     let me = app.succeeds(get("/api/v1/me").token(&carl)).await;
     let own = app.succeeds(get("/api/v1/bookings").token(&carl)).await;
-    assert_eq!(
-        (&me["display_name"], &own["items"]),
-        (&Value::Null, &json!([]))
-    );
+    assert_eq!((&me["display_name"], &own["items"]), (&Value::Null, &json!([])));
 
     verify(&app, &carl).await;
     let report = send(&app, OPERATOR, "bookings", BOOKINGS).await.body;
-    assert_eq!(
-        (&report["created"], &report["problems"]),
-        (&json!(2), &json!([]))
-    );
+    assert_eq!((&report["created"], &report["problems"]), (&json!(2), &json!([])));
 }
 
 #[tokio::test]
@@ -222,10 +185,7 @@ async fn without_the_setting_an_import_warns_once_of_each_unverified_account() {
     for (what, file, created) in [("members", MEMBERS, 1), ("bookings", BOOKINGS, 3)] {
         let report = send(&app, OPERATOR, what, file).await.body;
         assert_eq!(problems(&report), ["2 unverified_address"]);
-        assert_eq!(
-            (&report["created"], &report["refused"]),
-            (&json!(created), &json!(0))
-        );
+        assert_eq!((&report["created"], &report["refused"]), (&json!(created), &json!(0)));
     }
 }
 
@@ -236,12 +196,7 @@ async fn staff_give_to_an_unverified_account_by_its_id_and_not_by_its_address() 
     verify(&app, &root).await;
     let carl = app.member(CARL).await;
     let carl = app.succeeds(get("/api/v1/me").token(&carl)).await;
-    app.succeeds(
-        post("/api/v1/admin/plans")
-            .token(&root)
-            .json(&json!({"name": "Flex"})),
-    )
-    .await;
+    app.succeeds(post("/api/v1/admin/plans").token(&root).json(&json!({"name": "Flex"}))).await;
     require_verification(&app).await;
     let gifts = |name: &str| {
         let mut one = booking(&desks[0], "10:00", "11:00");
@@ -253,18 +208,11 @@ async fn staff_give_to_an_unverified_account_by_its_id_and_not_by_its_address() 
         ]
     };
     for call in gifts(CARL) {
-        app.send(call.token(&root))
-            .await
-            .is_problem(403, "email_unverified");
+        app.send(call.token(&root)).await.is_problem(403, "email_unverified");
     }
     let group = json!({"seats": [{"desk": desks[2], "email": CARL}], "starts_at": at("15:00")});
-    let group = app
-        .send(post("/api/v1/bookings/group").token(&root).json(&group))
-        .await;
-    assert_eq!(
-        group.body["conflicts"][0]["code"], "email_unverified",
-        "{group:?}"
-    );
+    let group = app.send(post("/api/v1/bookings/group").token(&root).json(&group)).await;
+    assert_eq!(group.body["conflicts"][0]["code"], "email_unverified", "{group:?}");
     for call in gifts(id(&carl)) {
         app.succeeds(call.token(&root)).await;
     }
@@ -288,16 +236,11 @@ async fn taking_an_account_over_leaves_its_first_holder_nothing() {
     let app = Fixture::new();
     let stranger = app.member(CARL).await;
     let wanted = json!({"name": "planted", "scopes": ["read", "admin"]});
-    let made = app
-        .succeeds(post("/api/v1/me/tokens").token(&stranger).json(&wanted))
-        .await;
-    let feed = app
-        .succeeds(post("/api/v1/me/calendar-token").token(&stranger))
-        .await;
+    let made = app.succeeds(post("/api/v1/me/tokens").token(&stranger).json(&wanted)).await;
+    let feed = app.succeeds(post("/api/v1/me/calendar-token").token(&stranger)).await;
     let factor = app.succeeds(post("/api/v1/me/totp").token(&stranger)).await;
     let code = json!({"code": code_at(START_MS, factor["secret"].as_str().expect("a secret"))});
-    app.succeeds(post("/api/v1/me/totp/confirm").token(&stranger).json(&code))
-        .await;
+    app.succeeds(post("/api/v1/me/totp/confirm").token(&stranger).json(&code)).await;
 
     let body = json!({"password": "the owner's own", "take_over": true});
     let call = put(&format!("/api/v1/admin/users/{CARL}/password"));
@@ -322,8 +265,7 @@ async fn the_waitlist_passes_over_a_member_who_must_verify_first() {
     let desks = app.desks().await;
     let taken = app.book(&anna, &desks[0], "10:00", "11:00").await.body;
     let wait = booking(&desks[0], "10:00", "11:00");
-    app.succeeds(post("/api/v1/waitlist").token(&carl).json(&wait))
-        .await;
+    app.succeeds(post("/api/v1/waitlist").token(&carl).json(&wait)).await;
     require_verification(&app).await;
     let cancel = post(&format!("/api/v1/bookings/{}/cancel", id(&taken)));
     app.succeeds(cancel.token(&anna)).await;

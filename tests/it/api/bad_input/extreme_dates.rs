@@ -20,14 +20,8 @@ const MOMENTS: [&str; 8] = [
     "9999-12-30T22:00:00Z",
     "9999-12-31T23:59:59Z",
 ];
-const DATES: [&str; 6] = [
-    "0000-01-01",
-    "1970-01-01",
-    "2026-03-03",
-    "9999-12-26",
-    "9999-12-30",
-    "9999-12-31",
-];
+const DATES: [&str; 6] =
+    ["0000-01-01", "1970-01-01", "2026-03-03", "9999-12-26", "9999-12-30", "9999-12-31"];
 
 /// Each value with itself and with every later one.
 fn pairs(values: &'static [&'static str]) -> impl Iterator<Item = (&'static str, &'static str)> {
@@ -39,9 +33,7 @@ async fn a_series_whose_first_booking_ends_in_9999_is_refused() {
     let app = Fixture::with_space().await;
     let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
     let body = json!({"desk": desks[0], "starts_at": at("10:00"), "ends_at": "9999-12-29T00:00:00Z", "rrule": "FREQ=WEEKLY;COUNT=3"});
-    let refused = app
-        .send(post("/api/v1/bookings/series").token(&anna).json(&body))
-        .await;
+    let refused = app.send(post("/api/v1/bookings/series").token(&anna).json(&body)).await;
     refused.is_problem(422, "invalid_fields");
     assert_eq!(refused.body["errors"][0]["pointer"], "/ends_at");
 }
@@ -53,14 +45,8 @@ fn writes(desk: &str, booking: &str, (from, to): (&str, &str)) -> Vec<(String, V
         ("bookings/check", json!({"desk": desk})),
         ("bookings/suggest", json!({"space": space, "seats": 2})),
         ("bookings/group", json!({"seats": [{"desk": desk}]})),
-        (
-            "bookings/series",
-            json!({"desk": desk, "rrule": "FREQ=WEEKLY;COUNT=3"}),
-        ),
-        (
-            "bookings/series",
-            json!({"desk": desk, "every": "day", "until": to}),
-        ),
+        ("bookings/series", json!({"desk": desk, "rrule": "FREQ=WEEKLY;COUNT=3"})),
+        ("bookings/series", json!({"desk": desk, "every": "day", "until": to})),
         ("waitlist", json!({"space": space, "desk": desk})),
         ("admin/spaces/nevsky/blocks", json!({"desks": [desk]})),
         ("admin/bookings/cancel", json!({"space": space})),
@@ -75,10 +61,7 @@ fn writes(desk: &str, booking: &str, (from, to): (&str, &str)) -> Vec<(String, V
         all.push((path.to_owned(), body));
     }
     for action in ["release", "take-back"] {
-        all.push((
-            format!("desks/{desk}/{action}"),
-            json!({"from": from, "until": to}),
-        ));
+        all.push((format!("desks/{desk}/{action}"), json!({"from": from, "until": to})));
     }
     all
 }
@@ -86,17 +69,12 @@ fn writes(desk: &str, booking: &str, (from, to): (&str, &str)) -> Vec<(String, V
 fn reads(desk: &str) -> Vec<String> {
     let mut all = Vec::new();
     for (from, to) in pairs(&MOMENTS) {
-        for path in [
-            "admin/bookings?space=nevsky&",
-            "admin/audit?",
-            "spaces/nevsky/availability?",
-        ] {
+        for path in ["admin/bookings?space=nevsky&", "admin/audit?", "spaces/nevsky/availability?"]
+        {
             all.push(format!("/api/v1/{path}from={from}&to={to}"));
         }
         for page in ["book", "again", "together", "wait", "near", "guest"] {
-            all.push(format!(
-                "/spaces/nevsky/{page}?desk={desk}&starts_at={from}&ends_at={to}"
-            ));
+            all.push(format!("/spaces/nevsky/{page}?desk={desk}&starts_at={from}&ends_at={to}"));
         }
     }
     for (from, to) in pairs(&DATES) {
@@ -118,26 +96,14 @@ fn reads(desk: &str) -> Vec<String> {
         ] {
             all.push(format!("{path}?month={}", &date[..7]));
         }
-        for path in [
-            "/api/v1/spaces/nevsky/availability",
-            "/api/v1/spaces/nevsky/people",
-            "/admin/today",
-        ] {
+        for path in
+            ["/api/v1/spaces/nevsky/availability", "/api/v1/spaces/nevsky/people", "/admin/today"]
+        {
             all.push(format!("{path}?date={date}"));
         }
-        for page in [
-            "",
-            "/day.json",
-            "/people",
-            "/guest",
-            "/again",
-            "/book",
-            "/wait",
-        ] {
+        for page in ["", "/day.json", "/people", "/guest", "/again", "/book", "/wait"] {
             for more in ["", "&all_day=1&week=1", "&from=21:00&to=10:00&end_day=7"] {
-                all.push(format!(
-                    "/spaces/nevsky{page}?date={date}&desk={desk}{more}"
-                ));
+                all.push(format!("/spaces/nevsky{page}?date={date}&desk={desk}{more}"));
             }
         }
     }
@@ -176,21 +142,13 @@ async fn no_date_makes_a_request_fail() {
         for day in ["mon", "tue", "wed", "thu", "fri", "sat", "sun"] {
             space["opening_hours"][day] = json!([["00:00", "24:00"]]);
         }
-        app.succeeds(
-            put("/api/v1/admin/spaces/nevsky")
-                .token(OPERATOR)
-                .json(&space),
-        )
-        .await;
+        app.succeeds(put("/api/v1/admin/spaces/nevsky").token(OPERATOR).json(&space)).await;
         let (root, desks) = (app.admin("root@example.com").await, app.desks().await);
         let mut browser = Browser::signed_in_as(&app, "root@example.com").await;
         let assign = patch(&format!("/api/v1/admin/desks/{}", desks[0])).token(OPERATOR);
-        app.succeeds(assign.json(&json!({"assigned_to": "root@example.com"})))
-            .await;
+        app.succeeds(assign.json(&json!({"assigned_to": "root@example.com"}))).await;
         let long = json!({"desk": desks[1], "starts_at": "2026-03-10T10:00:00Z", "ends_at": "2026-03-16T10:00:00Z"});
-        let booked = app
-            .succeeds(post("/api/v1/bookings").token(&root).json(&long))
-            .await;
+        let booked = app.succeeds(post("/api/v1/bookings").token(&root).json(&long)).await;
         let booking = format!("bookings/{}", booked["id"].as_str().expect("an id"));
         let mut note = |status: u16, what: String| {
             failed.extend((status >= 500).then(|| format!("{zone} {status} {what}")));
@@ -198,10 +156,7 @@ async fn no_date_makes_a_request_fail() {
         for (path, body) in pairs(&MOMENTS).flat_map(|pair| writes(&desks[0], &booking, pair)) {
             let method: fn(&str) -> Call = if path == booking { patch } else { post };
             let call = method(&format!("/api/v1/{path}")).token(&root).json(&body);
-            note(
-                app.send(call).await.status.as_u16(),
-                format!("{path} {body}"),
-            );
+            note(app.send(call).await.status.as_u16(), format!("{path} {body}"));
         }
         for (from, to) in pairs(&DATES) {
             let [first, last] = [from, to].map(|date| date.replace('-', ""));
@@ -226,10 +181,7 @@ async fn no_date_makes_a_request_fail() {
             }
         }
         for date in DATES {
-            note(
-                block_on_page(&mut browser, &desks[2], date).await,
-                format!("a block on {date}"),
-            );
+            note(block_on_page(&mut browser, &desks[2], date).await, format!("a block on {date}"));
         }
         for path in reads(&desks[0]) {
             let response = if path.starts_with("/api/") {

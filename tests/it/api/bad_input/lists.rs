@@ -33,31 +33,19 @@ async fn no_call_takes_a_list_for_its_object() {
                 _ => &token,
             };
             with_bodies += usize::from(operation["requestBody"].is_object());
-            for body in [
-                json!([]),
-                json!([null]),
-                json!([null, null]),
-                json!([[], {}, "a", 1]),
-            ] {
+            for body in [json!([]), json!([null]), json!([null, null]), json!([[], {}, "a", 1])] {
                 let call = other(&method.to_uppercase(), path).token(token).json(&body);
                 let response = setup.app.send(call).await;
                 let errors = &response.body["errors"];
                 assert_eq!(
-                    (
-                        response.status.as_u16(),
-                        &errors[0]["code"],
-                        &errors[0]["pointer"]
-                    ),
+                    (response.status.as_u16(), &errors[0]["code"], &errors[0]["pointer"]),
                     (422, &json!("wrong_type"), &json!("")),
                     "{method} {path} {body}: {response:?}"
                 );
             }
         }
     }
-    assert!(
-        with_bodies >= 30,
-        "only {with_bodies} operations take a body"
-    );
+    assert!(with_bodies >= 30, "only {with_bodies} operations take a body");
     assert_eq!(setup.app.state(), before);
 }
 
@@ -67,42 +55,22 @@ async fn no_call_takes_a_list_for_an_object_within() {
     let setup = Setup::new().await;
     let group = |seats: Value| {
         let body = json!({"starts_at": at("10:00"), "seats": seats});
-        post("/api/v1/bookings/group")
-            .token(&setup.token)
-            .json(&body)
+        post("/api/v1/bookings/group").token(&setup.token).json(&body)
     };
     let settings = |registration: Value| {
-        patch("/api/v1/admin/settings")
-            .token(OPERATOR)
-            .json(&json!({"registration": registration}))
+        patch("/api/v1/admin/settings").token(OPERATOR).json(&json!({"registration": registration}))
     };
     let seat = json!({"desk": setup.desk});
     for case in [
-        field(
-            "a seat",
-            group(json!([seat, [setup.desk, null]])),
-            "/seats/1",
-        ),
-        field(
-            "a desk of a seat",
-            group(json!([seat, {"desk": 7}])),
-            "/seats/1/desk",
-        ),
-        field(
-            "how to register",
-            settings(json!(["open", []])),
-            "/registration",
-        ),
+        field("a seat", group(json!([seat, [setup.desk, null]])), "/seats/1"),
+        field("a desk of a seat", group(json!([seat, {"desk": 7}])), "/seats/1/desk"),
+        field("how to register", settings(json!(["open", []])), "/registration"),
         field(
             "a name of a choice",
             settings(json!({"policy": {"open": null}})),
             "/registration/policy",
         ),
-        field(
-            "rules",
-            put_space(|space| space["rules"] = json!([])),
-            "/rules",
-        ),
+        field("rules", put_space(|space| space["rules"] = json!([])), "/rules"),
         field(
             "a desk of a space",
             put_space(|space| space["halls"][0]["desks"][1] = json!(["A-2", 1, 2])),
@@ -123,10 +91,6 @@ async fn no_call_takes_a_list_for_an_object_within() {
     ] {
         let response = setup.app.send(case.call.clone()).await;
         check(&case, &response).expect("the documented problem");
-        assert_eq!(
-            response.body["errors"][0]["code"], "wrong_type",
-            "{}",
-            case.name
-        );
+        assert_eq!(response.body["errors"][0]["code"], "wrong_type", "{}", case.name);
     }
 }

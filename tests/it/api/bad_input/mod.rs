@@ -29,23 +29,11 @@ struct Case {
 }
 
 fn case(name: &'static str, call: Call, status: u16, code: &'static str) -> Case {
-    Case {
-        name,
-        call,
-        status,
-        code,
-        pointer: None,
-    }
+    Case { name, call, status, code, pointer: None }
 }
 
 fn field(name: &'static str, call: Call, pointer: &'static str) -> Case {
-    Case {
-        name,
-        call,
-        status: 422,
-        code: "invalid_fields",
-        pointer: Some(pointer),
-    }
+    Case { name, call, status: 422, code: "invalid_fields", pointer: Some(pointer) }
 }
 
 impl Setup {
@@ -55,12 +43,7 @@ impl Setup {
         let desk = app.desks().await[0].clone();
         let booked = app.book(&token, &desk, "18:00", "20:00").await;
         let booking = booked.body["id"].as_str().expect("an id").to_owned();
-        Self {
-            app,
-            token,
-            desk,
-            booking,
-        }
+        Self { app, token, desk, booking }
     }
 
     fn book(&self) -> Call {
@@ -96,9 +79,7 @@ fn register(body: &Value) -> Call {
 fn put_space(change: impl FnOnce(&mut Value)) -> Call {
     let mut document = nevsky();
     change(&mut document);
-    put("/api/v1/admin/spaces/nevsky")
-        .token(OPERATOR)
-        .json(&document)
+    put("/api/v1/admin/spaces/nevsky").token(OPERATOR).json(&document)
 }
 
 /// Bodies that are not JSON, or not the JSON that is wanted.
@@ -110,30 +91,10 @@ fn bodies(setup: &Setup) -> Vec<Case> {
     let long = json!({"desk": "d".repeat(70_000), "starts_at": at("10:00")});
     vec![
         case("an empty body", book().body(b""), 400, "malformed_json"),
-        case(
-            "a body cut in the middle",
-            book().body(b"{\"desk\": \"ds"),
-            400,
-            "malformed_json",
-        ),
-        case(
-            "text",
-            book().body(b"a desk, please"),
-            400,
-            "malformed_json",
-        ),
-        case(
-            "a trailing comma",
-            book().body(b"{\"desk\": \"x\",}"),
-            400,
-            "malformed_json",
-        ),
-        case(
-            "single quotes",
-            book().body(b"{'desk': 'x'}"),
-            400,
-            "malformed_json",
-        ),
+        case("a body cut in the middle", book().body(b"{\"desk\": \"ds"), 400, "malformed_json"),
+        case("text", book().body(b"a desk, please"), 400, "malformed_json"),
+        case("a trailing comma", book().body(b"{\"desk\": \"x\",}"), 400, "malformed_json"),
+        case("single quotes", book().body(b"{'desk': 'x'}"), 400, "malformed_json"),
         case(
             "two documents",
             book().body(format!("{good}{good}").as_bytes()),
@@ -146,99 +107,39 @@ fn bodies(setup: &Setup) -> Vec<Case> {
             400,
             "malformed_json",
         ),
-        case(
-            "half a surrogate",
-            book().body(b"{\"desk\": \"\\ud800\"}"),
-            400,
-            "malformed_json",
-        ),
+        case("half a surrogate", book().body(b"{\"desk\": \"\\ud800\"}"), 400, "malformed_json"),
         case(
             "a control character in a text",
             book().body(b"{\"desk\": \"a\x01b\"}"),
             400,
             "malformed_json",
         ),
-        case(
-            "a number that is none",
-            book().body(b"{\"desk\": NaN}"),
-            400,
-            "malformed_json",
-        ),
-        case(
-            "a nesting without end",
-            book().body(deep.as_bytes()),
-            422,
-            "invalid_fields",
-        ),
-        case(
-            "a list for an object",
-            book().json(&json!([1, 2])),
-            422,
-            "invalid_fields",
-        ),
-        case(
-            "null for an object",
-            book().json(&Value::Null),
-            422,
-            "invalid_fields",
-        ),
-        case(
-            "a text for an object",
-            book().json(&json!("desk")),
-            422,
-            "invalid_fields",
-        ),
+        case("a number that is none", book().body(b"{\"desk\": NaN}"), 400, "malformed_json"),
+        case("a nesting without end", book().body(deep.as_bytes()), 422, "invalid_fields"),
+        case("a list for an object", book().json(&json!([1, 2])), 422, "invalid_fields"),
+        case("null for an object", book().json(&Value::Null), 422, "invalid_fields"),
+        case("a text for an object", book().json(&json!("desk")), 422, "invalid_fields"),
         field("a member twice", book().body(duplicate.as_bytes()), "/desk"),
-        field(
-            "an unknown member",
-            book().json(&setup.with("colour", "red")),
-            "/colour",
-        ),
-        field(
-            "an unknown member with a slash",
-            book().json(&setup.with("a/b~c", 1)),
-            "/a~1b~0c",
-        ),
-        field(
-            "a missing member",
-            book().json(&setup.without("desk")),
-            "/desk",
-        ),
-        field(
-            "a number for a text",
-            book().json(&setup.with("desk", 7)),
-            "/desk",
-        ),
+        field("an unknown member", book().json(&setup.with("colour", "red")), "/colour"),
+        field("an unknown member with a slash", book().json(&setup.with("a/b~c", 1)), "/a~1b~0c"),
+        field("a missing member", book().json(&setup.without("desk")), "/desk"),
+        field("a number for a text", book().json(&setup.with("desk", 7)), "/desk"),
         field(
             "an object for a text",
             book().json(&setup.with("starts_at", json!({}))),
             "/starts_at",
         ),
-        case(
-            "a body that is too long",
-            book().json(&long),
-            413,
-            "payload_too_large",
-        ),
-        case(
-            "no content type",
-            book().bare_body(good.as_bytes()),
-            415,
-            "unsupported_media_type",
-        ),
+        case("a body that is too long", book().json(&long), 413, "payload_too_large"),
+        case("no content type", book().bare_body(good.as_bytes()), 415, "unsupported_media_type"),
         case(
             "a form",
-            book()
-                .header("content-type", "application/x-www-form-urlencoded")
-                .bare_body(b"desk=1"),
+            book().header("content-type", "application/x-www-form-urlencoded").bare_body(b"desk=1"),
             415,
             "unsupported_media_type",
         ),
         case(
             "a body where none is taken",
-            delete("/api/v1/sessions")
-                .token(&setup.token)
-                .json(&json!([1])),
+            delete("/api/v1/sessions").token(&setup.token).json(&json!([1])),
             422,
             "invalid_fields",
         ),
@@ -262,70 +163,21 @@ fn values(setup: &Setup) -> Vec<Case> {
         register(&body)
     };
     vec![
-        field(
-            "an id of another kind",
-            book(&setup.with("desk", setup.booking.clone())),
-            "/desk",
-        ),
-        field(
-            "an id in capitals",
-            book(&setup.with("desk", setup.desk.to_uppercase())),
-            "/desk",
-        ),
+        field("an id of another kind", book(&setup.with("desk", setup.booking.clone())), "/desk"),
+        field("an id in capitals", book(&setup.with("desk", setup.desk.to_uppercase())), "/desk"),
         field("an empty id", book(&setup.with("desk", "")), "/desk"),
-        field(
-            "a user that is no id",
-            book(&setup.with("user", "anna")),
-            "/user",
-        ),
-        field(
-            "a time without an offset",
-            at_start("2026-03-03T10:00:00"),
-            "/starts_at",
-        ),
+        field("a user that is no id", book(&setup.with("user", "anna")), "/user"),
+        field("a time without an offset", at_start("2026-03-03T10:00:00"), "/starts_at"),
         field("a date for a time", at_start("2026-03-03"), "/starts_at"),
-        field(
-            "a day that does not exist",
-            at_start("2026-02-30T10:00:00Z"),
-            "/starts_at",
-        ),
-        field(
-            "an hour that does not exist",
-            at_start("2026-03-03T24:30:00Z"),
-            "/starts_at",
-        ),
-        field(
-            "half a second",
-            at_start("2026-03-03T10:00:00.5+03:00"),
-            "/starts_at",
-        ),
-        field(
-            "a time before 1970",
-            at_start("1969-12-31T23:00:00Z"),
-            "/starts_at",
-        ),
-        field(
-            "a time beyond 9999",
-            at_start("+12026-03-03T10:00:00Z"),
-            "/starts_at",
-        ),
+        field("a day that does not exist", at_start("2026-02-30T10:00:00Z"), "/starts_at"),
+        field("an hour that does not exist", at_start("2026-03-03T24:30:00Z"), "/starts_at"),
+        field("half a second", at_start("2026-03-03T10:00:00.5+03:00"), "/starts_at"),
+        field("a time before 1970", at_start("1969-12-31T23:00:00Z"), "/starts_at"),
+        field("a time beyond 9999", at_start("+12026-03-03T10:00:00Z"), "/starts_at"),
         field("seconds since 1970", at_start("1772521200"), "/starts_at"),
-        field(
-            "an end before the start",
-            book(&booking(&setup.desk, "11:00", "10:00")),
-            "/ends_at",
-        ),
-        field(
-            "an end at the start",
-            book(&booking(&setup.desk, "10:00", "10:00")),
-            "/ends_at",
-        ),
-        case(
-            "times off the grid",
-            book(&booking(&setup.desk, "10:15", "11:15")),
-            422,
-            "off_grid",
-        ),
+        field("an end before the start", book(&booking(&setup.desk, "11:00", "10:00")), "/ends_at"),
+        field("an end at the start", book(&booking(&setup.desk, "10:00", "10:00")), "/ends_at"),
+        case("times off the grid", book(&booking(&setup.desk, "10:15", "11:15")), 422, "off_grid"),
         case(
             "a year that is far away",
             at_start("9999-12-31T23:00:00Z").clone(),
@@ -333,11 +185,7 @@ fn values(setup: &Setup) -> Vec<Case> {
             "invalid_fields",
         ),
         field("a change of nothing", setup.change().json(&json!({})), ""),
-        field(
-            "an e-mail without an at",
-            user("email", json!("anna.example.com")),
-            "/email",
-        ),
+        field("an e-mail without an at", user("email", json!("anna.example.com")), "/email"),
         field(
             "an e-mail with a line break",
             user("email", json!("a@example.com\nbcc: b@example.com")),
@@ -348,21 +196,9 @@ fn values(setup: &Setup) -> Vec<Case> {
             user("email", json!(format!("{}@example.com", "a".repeat(300)))),
             "/email",
         ),
-        field(
-            "a password that is too short",
-            user("password", json!("short")),
-            "/password",
-        ),
-        field(
-            "a password that is too long",
-            user("password", json!("p".repeat(129))),
-            "/password",
-        ),
-        field(
-            "a name of nothing",
-            user("display_name", json!("  ")),
-            "/display_name",
-        ),
+        field("a password that is too short", user("password", json!("short")), "/password"),
+        field("a password that is too long", user("password", json!("p".repeat(129))), "/password"),
+        field("a name of nothing", user("display_name", json!("  ")), "/display_name"),
         field(
             "a name that is too long",
             user("display_name", json!("n".repeat(101))),
@@ -373,16 +209,8 @@ fn values(setup: &Setup) -> Vec<Case> {
             user("display_name", json!("a\u{202e}b")),
             "/display_name",
         ),
-        field(
-            "a name with a zero byte",
-            user("display_name", json!("a\u{0}b")),
-            "/display_name",
-        ),
-        field(
-            "a role that a stranger gives himself",
-            user("role", json!("admin")),
-            "/role",
-        ),
+        field("a name with a zero byte", user("display_name", json!("a\u{0}b")), "/display_name"),
+        field("a role that a stranger gives himself", user("role", json!("admin")), "/role"),
         field(
             "a space in a zone that does not exist",
             put_space(|space| space["time_zone"] = "Mars/Base".into()),
@@ -459,36 +287,16 @@ fn request_heads(setup: &Setup) -> Vec<Case> {
     let query = |name, call| case(name, call, 400, "invalid_query");
     let header = |name, call| case(name, call, 400, "invalid_header");
     vec![
-        case(
-            "a path that does not exist",
-            get("/api/v1/nothing"),
-            404,
-            "not_found",
-        ),
-        case(
-            "a path that climbs",
-            get("/api/v1/../../etc/passwd"),
-            404,
-            "not_found",
-        ),
+        case("a path that does not exist", get("/api/v1/nothing"), 404, "not_found"),
+        case("a path that climbs", get("/api/v1/../../etc/passwd"), 404, "not_found"),
         case(
             "an id in a path that is none",
             get("/api/v1/bookings/17").token(token),
             404,
             "not_found",
         ),
-        case(
-            "bytes in a path that are not UTF-8",
-            get("/api/v1/spaces/%ff%fe"),
-            404,
-            "not_found",
-        ),
-        case(
-            "a zero byte in a path",
-            get("/api/v1/spaces/a%00b"),
-            404,
-            "not_found",
-        ),
+        case("bytes in a path that are not UTF-8", get("/api/v1/spaces/%ff%fe"), 404, "not_found"),
+        case("a zero byte in a path", get("/api/v1/spaces/a%00b"), 404, "not_found"),
         case(
             "a method that the path does not take",
             put("/api/v1/bookings").token(token),
@@ -501,12 +309,7 @@ fn request_heads(setup: &Setup) -> Vec<Case> {
             405,
             "method_not_allowed",
         ),
-        case(
-            "TRACE",
-            other("TRACE", "/api/v1/spaces"),
-            405,
-            "method_not_allowed",
-        ),
+        case("TRACE", other("TRACE", "/api/v1/spaces"), 405, "method_not_allowed"),
         case(
             "a preflight from elsewhere",
             other("OPTIONS", "/api/v1/spaces").header("origin", "https://elsewhere.example"),
@@ -526,56 +329,31 @@ fn request_heads(setup: &Setup) -> Vec<Case> {
         query("a limit that is no number", list("limit=ten")),
         query("a negative limit", list("limit=-1")),
         query("a status that does not exist", list("status=lost")),
-        query(
-            "a consistency that does not exist",
-            list("consistency=eventual"),
-        ),
-        query(
-            "a bound on staleness without local",
-            list("max_staleness_ms=5"),
-        ),
+        query("a consistency that does not exist", list("consistency=eventual")),
+        query("a bound on staleness without local", list("max_staleness_ms=5")),
         query(
             "a query on a write",
-            post("/api/v1/bookings?dry_run=1")
-                .token(token)
-                .json(&setup.good()),
+            post("/api/v1/bookings?dry_run=1").token(token).json(&setup.good()),
         ),
         query("no date", free("from=09:00")),
         query("a date that does not exist", free("date=2026-02-30")),
         query("a date in words", free("date=tomorrow")),
-        query(
-            "a time that does not exist",
-            free("date=2026-03-03&from=25:00"),
-        ),
-        query(
-            "a time after the end",
-            free("date=2026-03-03&from=12:00&to=09:00"),
-        ),
+        query("a time that does not exist", free("date=2026-03-03&from=25:00")),
+        query("a time after the end", free("date=2026-03-03&from=12:00&to=09:00")),
         query(
             "a feature that is no name",
             free(&format!("date=2026-03-03&feature={}", "x".repeat(200))),
         ),
         query("a hall without a name", free("date=2026-03-03&hall=")),
-        case(
-            "a cursor that was made up",
-            list("cursor=page2"),
-            400,
-            "invalid_cursor",
-        ),
+        case("a cursor that was made up", list("cursor=page2"), 400, "invalid_cursor"),
         header("an empty key", book().key("")),
         header("a key with a space", book().key("a b")),
         header("a key that is too long", book().key(&"k".repeat(256))),
-        header(
-            "a key that is not ASCII",
-            book().raw_header("idempotency-key", "ключ".as_bytes()),
-        ),
+        header("a key that is not ASCII", book().raw_header("idempotency-key", "ключ".as_bytes())),
         header("two keys", book().key("a").key("b")),
         header(
             "a version without quotes",
-            setup
-                .change()
-                .header("if-match", "v1")
-                .json(&json!({"starts_at": at("12:00")})),
+            setup.change().header("if-match", "v1").json(&json!({"starts_at": at("12:00")})),
         ),
         header(
             "two versions",
@@ -588,10 +366,7 @@ fn request_heads(setup: &Setup) -> Vec<Case> {
             "an index that is no number",
             get("/api/v1/spaces").header("mesto-min-index", "latest"),
         ),
-        header(
-            "a negative index",
-            get("/api/v1/spaces").header("mesto-min-index", "-1"),
-        ),
+        header("a negative index", get("/api/v1/spaces").header("mesto-min-index", "-1")),
         header(
             "an index beyond all numbers",
             get("/api/v1/spaces").header("mesto-min-index", "99999999999999999999999"),
@@ -602,19 +377,13 @@ fn request_heads(setup: &Setup) -> Vec<Case> {
         ),
         case(
             "a version that nobody has seen",
-            setup
-                .change()
-                .header("if-match", "\"v9\"")
-                .json(&json!({"starts_at": at("12:00")})),
+            setup.change().header("if-match", "\"v9\"").json(&json!({"starts_at": at("12:00")})),
             412,
             "version_mismatch",
         ),
         case(
             "a tag of someone else's",
-            setup
-                .change()
-                .header("if-match", "\"abc\"")
-                .json(&json!({"starts_at": at("12:00")})),
+            setup.change().header("if-match", "\"abc\"").json(&json!({"starts_at": at("12:00")})),
             412,
             "version_mismatch",
         ),
@@ -635,68 +404,29 @@ fn tokens(setup: &Setup) -> Vec<Case> {
         refused("a token that is none", me("Bearer abc")),
         refused("another scheme", me("Basic YW5uYTpwYXNz")),
         refused("a scheme alone", me("Bearer")),
-        refused(
-            "two tokens",
-            me(&format!("Bearer {} {}", setup.token, setup.token)),
-        ),
-        refused(
-            "a token without its signature",
-            me(&format!("Bearer {unsigned}")),
-        ),
-        refused(
-            "a token with other claims",
-            me(&format!("Bearer {swapped}")),
-        ),
-        refused(
-            "a token that is very long",
-            me(&format!("Bearer {}", "a".repeat(3_000))),
-        ),
-        refused(
-            "the operator's token where a person is wanted",
-            me(&format!("Bearer {OPERATOR}")),
-        ),
-        refused(
-            "a bad token where none is needed",
-            get("/api/v1/spaces").token("abc"),
-        ),
-        refused(
-            "an almost right operator's token",
-            get("/api/v1/cluster").token(&OPERATOR[1..]),
-        ),
+        refused("two tokens", me(&format!("Bearer {} {}", setup.token, setup.token))),
+        refused("a token without its signature", me(&format!("Bearer {unsigned}"))),
+        refused("a token with other claims", me(&format!("Bearer {swapped}"))),
+        refused("a token that is very long", me(&format!("Bearer {}", "a".repeat(3_000)))),
+        refused("the operator's token where a person is wanted", me(&format!("Bearer {OPERATOR}"))),
+        refused("a bad token where none is needed", get("/api/v1/spaces").token("abc")),
+        refused("an almost right operator's token", get("/api/v1/cluster").token(&OPERATOR[1..])),
         case(
             "a member where an administrator is wanted",
             get("/api/v1/cluster").token(&setup.token),
             403,
             "forbidden",
         ),
-        case(
-            "a refresh token that is none",
-            refresh("abc"),
-            401,
-            "session_unknown",
-        ),
-        case(
-            "a refresh token that nobody has",
-            refresh(&"A".repeat(43)),
-            401,
-            "session_unknown",
-        ),
-        case(
-            "an access token to refresh with",
-            refresh(&setup.token),
-            401,
-            "session_unknown",
-        ),
+        case("a refresh token that is none", refresh("abc"), 401, "session_unknown"),
+        case("a refresh token that nobody has", refresh(&"A".repeat(43)), 401, "session_unknown"),
+        case("an access token to refresh with", refresh(&setup.token), 401, "session_unknown"),
     ]
 }
 
 fn check(case: &Case, response: &Response) -> Result<(), String> {
     let code = response.body["code"].as_str().unwrap_or("none");
     if (response.status.as_u16(), code) != (case.status, case.code) {
-        return Err(format!(
-            "{} wants {} {}, got {response:?}",
-            case.name, case.status, case.code
-        ));
+        return Err(format!("{} wants {} {}, got {response:?}", case.name, case.status, case.code));
     }
     let pointer = response.body["errors"][0]["pointer"].as_str();
     if case.pointer.is_some() && pointer != case.pointer {
@@ -714,30 +444,19 @@ fn check(case: &Case, response: &Response) -> Result<(), String> {
 #[tokio::test]
 async fn bad_input_gets_its_problem_and_changes_nothing() {
     let setup = Setup::new().await;
-    let cases: Vec<Case> = [
-        bodies(&setup),
-        values(&setup),
-        request_heads(&setup),
-        tokens(&setup),
-    ]
-    .into_iter()
-    .flatten()
-    .collect();
+    let cases: Vec<Case> = [bodies(&setup), values(&setup), request_heads(&setup), tokens(&setup)]
+        .into_iter()
+        .flatten()
+        .collect();
     assert!(cases.len() >= 60, "only {} kinds", cases.len());
     let before = setup.app.state();
     let mut failures = Vec::new();
     for case in &cases {
         let digest = setup.app.replica.digest();
         let response = setup.app.send(case.call.clone()).await;
-        assert!(
-            !response.status.is_server_error(),
-            "{}: {response:?}",
-            case.name
-        );
-        response.is_problem(
-            response.status.as_u16(),
-            response.body["code"].as_str().unwrap_or("none"),
-        );
+        assert!(!response.status.is_server_error(), "{}: {response:?}", case.name);
+        response
+            .is_problem(response.status.as_u16(), response.body["code"].as_str().unwrap_or("none"));
         failures.extend(check(case, &response).err());
         let reached_the_log = ["off_grid", "version_mismatch"].contains(&case.code);
         if !reached_the_log && setup.app.replica.digest() != digest {
@@ -765,11 +484,6 @@ async fn the_good_request_beside_the_bad_ones_is_taken() {
     let response = setup.app.send(setup.book().json(&setup.good())).await;
     assert!(response.status.is_success(), "{response:?}");
     assert_ne!(setup.app.state(), before);
-    let wrong = case(
-        "a good request",
-        setup.book().json(&setup.good()),
-        400,
-        "malformed_json",
-    );
+    let wrong = case("a good request", setup.book().json(&setup.good()), 400, "malformed_json");
     assert!(check(&wrong, &response).is_err());
 }

@@ -67,10 +67,7 @@ async fn noon(app: &Fixture, minutes: i64, email: &str) -> String {
 
 async fn token(app: &Fixture, email: &str) -> String {
     let session = app.sign_in(email).await;
-    session["access_token"]
-        .as_str()
-        .expect("a token")
-        .to_owned()
+    session["access_token"].as_str().expect("a token").to_owned()
 }
 
 async fn check_in(app: &Fixture, token: &str, booking: &Value) -> Response {
@@ -181,13 +178,8 @@ async fn command_waits_for_all_due_timers() {
     let anna = app.sign_in("user-0@example.com").await;
     let token = text(&anna["access_token"]);
     let entries = *app.replica.applied().borrow() - before;
-    assert_eq!(
-        entries, 2,
-        "one try that catches up, and one that is decided"
-    );
-    let booked = app
-        .book(token, text(&rows[39]["desk"]), "13:00", "14:00")
-        .await;
+    assert_eq!(entries, 2, "one try that catches up, and one that is decided");
+    let booked = app.book(token, text(&rows[39]["desk"]), "13:00", "14:00").await;
     assert_eq!(booked.status, StatusCode::CREATED, "{booked:?}");
 }
 
@@ -234,16 +226,12 @@ async fn a_desks_qr_code_is_a_picture_for_administrators() {
     app.send(get(&uri)).await.is_problem(401, "unauthenticated");
     let forbidden = app.send(get(&uri).token(&member)).await;
     forbidden.is_problem(403, "forbidden");
-    let call = get(&uri)
-        .token(OPERATOR)
-        .header("host", "desks.example.com");
+    let call = get(&uri).token(OPERATOR).header("host", "desks.example.com");
     let shown = app.send(call.header("x-forwarded-proto", "https")).await;
     assert_eq!(shown.status, StatusCode::OK, "{shown:?}");
     assert_eq!(shown.header("content-type"), "image/svg+xml");
     assert!(shown.text.starts_with("<svg "), "{}", shown.text);
-    let other = get(&uri)
-        .token(OPERATOR)
-        .header("host", "other.example.com");
+    let other = get(&uri).token(OPERATOR).header("host", "other.example.com");
     assert_ne!(app.send(other).await.text, shown.text);
     let unknown = get("/api/v1/admin/desks/dsk_0000000000000/qr").token(OPERATOR);
     app.send(unknown).await.is_problem(404, "not_found");

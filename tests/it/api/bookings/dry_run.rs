@@ -10,9 +10,8 @@ const CHECK: &str = "/api/v1/bookings/check";
 
 fn asking(desk: &str, spans: &[(&str, &str)]) -> Value {
     let spans = spans.iter();
-    let intervals: Vec<Value> = spans
-        .map(|(from, to)| json!({"starts_at": at(from), "ends_at": at(to)}))
-        .collect();
+    let intervals: Vec<Value> =
+        spans.map(|(from, to)| json!({"starts_at": at(from), "ends_at": at(to)})).collect();
     json!({"desk": desk, "intervals": intervals})
 }
 
@@ -43,14 +42,10 @@ async fn every_rule_is_answered_for_every_interval() {
     let mut document = nevsky();
     document["rules"] =
         json!({"longest_slots": 2, "buffer_minutes": 60, "open_bookings_per_user": 2});
-    let document = put("/api/v1/admin/spaces/nevsky")
-        .token(OPERATOR)
-        .json(&document);
+    let document = put("/api/v1/admin/spaces/nevsky").token(OPERATOR).json(&document);
     app.send(document).await;
-    let (anna, boris) = (
-        app.member("anna@example.com").await,
-        app.member("boris@example.com").await,
-    );
+    let (anna, boris) =
+        (app.member("anna@example.com").await, app.member("boris@example.com").await);
     let desks = app.desks().await;
     app.book(&anna, &desks[0], "12:00", "13:00").await;
     app.book(&boris, &desks[1], "12:00", "13:00").await;
@@ -99,18 +94,11 @@ async fn every_rule_is_answered_for_every_interval() {
     );
     assert_eq!(
         not_passed(&response, 1),
-        pairs(&[
-            ("longest_booking", "fail"),
-            ("desk_free", "fail"),
-            ("user_free", "fail")
-        ])
+        pairs(&[("longest_booking", "fail"), ("desk_free", "fail"), ("user_free", "fail")])
     );
     let taken = &intervals[1]["rules"][16];
     assert_eq!(taken["code"], "slot_taken");
-    assert_eq!(
-        taken["members"]["taken"]["starts_at"],
-        "2026-03-03T09:00:00Z"
-    );
+    assert_eq!(taken["members"]["taken"]["starts_at"], "2026-03-03T09:00:00Z");
     assert_eq!(not_passed(&response, 2), pairs(&[("buffer", "fail")]));
     assert_eq!(
         not_passed(&response, 3),
@@ -134,10 +122,7 @@ async fn every_rule_is_answered_for_every_interval() {
     // The dry run predicts the response to the real booking.
     for (number, (from, to)) in spans.iter().enumerate().skip(1) {
         let refused = app.book(&boris, &desks[0], from, to).await;
-        assert_eq!(
-            refused.body["code"], intervals[number]["code"],
-            "{refused:?}"
-        );
+        assert_eq!(refused.body["code"], intervals[number]["code"], "{refused:?}");
         assert_eq!(intervals[number]["allowed"], false);
     }
     let booked = app.book(&boris, &desks[0], "09:00", "10:00").await;
@@ -156,13 +141,9 @@ async fn a_dry_run_is_a_read_and_changes_nothing() {
     assert_eq!((app.state(), app.replica.digest()), (state, digest));
 
     let bounded = |query: &str| post(&format!("{CHECK}?{query}")).token(&anna).json(&body);
-    let local = app
-        .send(bounded("consistency=local&max_staleness_ms=1000"))
-        .await;
+    let local = app.send(bounded("consistency=local&max_staleness_ms=1000")).await;
     assert_eq!(local.status, StatusCode::OK, "{local:?}");
-    app.send(bounded("at=now"))
-        .await
-        .is_problem(400, "invalid_query");
+    app.send(bounded("at=now")).await.is_problem(400, "invalid_query");
     app.fail(Some(Fault::NoLeader));
     let refused = app.send(check(&anna, &body)).await;
     refused.is_problem(503, "no_leader");
@@ -176,10 +157,8 @@ async fn a_dry_run_is_a_read_and_changes_nothing() {
 #[tokio::test]
 async fn a_move_is_judged_with_its_booking_out_of_the_way() {
     let app = Fixture::with_space().await;
-    let (anna, boris) = (
-        app.member("anna@example.com").await,
-        app.member("boris@example.com").await,
-    );
+    let (anna, boris) =
+        (app.member("anna@example.com").await, app.member("boris@example.com").await);
     let admin = app.admin("root@example.com").await;
     let desks = app.desks().await;
     let booked = app.book(&anna, &desks[0], "12:00", "14:00").await;
@@ -189,22 +168,14 @@ async fn a_move_is_judged_with_its_booking_out_of_the_way() {
     let response = app.send(check(&anna, &body)).await;
     assert_eq!(response.body["desk"], desks[0]);
     assert_eq!(response.body["intervals"][0]["ends_at"], at("15:00"));
-    assert_eq!(
-        response.body["intervals"][0]["allowed"], true,
-        "{response:?}"
-    );
-    assert_eq!(
-        response.body["intervals"][0]["rules"][0]["rule"],
-        "not_cancelled"
-    );
+    assert_eq!(response.body["intervals"][0]["allowed"], true, "{response:?}");
+    assert_eq!(response.body["intervals"][0]["rules"][0]["rule"], "not_cancelled");
     assert_eq!(not_passed(&response, 1), pairs(&[("desk_free", "fail")]));
     let moved = patch(&format!("/api/v1/bookings/{id}")).json(&json!({"starts_at": at("14:00")}));
     let refused = app.send(moved.token(&anna)).await;
     refused.is_problem(409, "slot_taken");
 
-    app.send(check(&boris, &body))
-        .await
-        .is_problem(404, "not_found");
+    app.send(check(&boris, &body)).await.is_problem(404, "not_found");
     let by_admin = app.send(check(&admin, &body)).await;
     assert_eq!(by_admin.status, StatusCode::OK, "{by_admin:?}");
 }
@@ -228,9 +199,7 @@ async fn a_dry_run_for_another_user_needs_the_right_to_book_for_them() {
     let asked = app.send(check(&admin, &body)).await;
     assert_eq!(asked.body["intervals"][0]["allowed"], true, "{asked:?}");
     body["user"] = "usr_0000000000000".into();
-    app.send(check(&admin, &body))
-        .await
-        .is_problem(404, "not_found");
+    app.send(check(&admin, &body)).await.is_problem(404, "not_found");
 }
 
 #[tokio::test]
@@ -241,16 +210,8 @@ async fn an_invalid_dry_run_names_its_errors() {
     let one = json!({"starts_at": at("10:00")});
     for (body, pointer, code) in [
         (json!({"intervals": [one]}), "/desk", "missing"),
-        (
-            json!({"desk": "A-1", "intervals": [one]}),
-            "/desk",
-            "malformed",
-        ),
-        (
-            json!({"desk": desks[0], "intervals": []}),
-            "/intervals",
-            "out_of_range",
-        ),
+        (json!({"desk": "A-1", "intervals": [one]}), "/desk", "malformed"),
+        (json!({"desk": desks[0], "intervals": []}), "/intervals", "out_of_range"),
         (
             json!({"desk": desks[0], "intervals": vec![one.clone(); 51]}),
             "/intervals",
@@ -271,11 +232,7 @@ async fn an_invalid_dry_run_names_its_errors() {
             "/user",
             "mismatch",
         ),
-        (
-            json!({"desk": desks[0], "intervals": [one], "why": 1}),
-            "/why",
-            "unknown_field",
-        ),
+        (json!({"desk": desks[0], "intervals": [one], "why": 1}), "/why", "unknown_field"),
     ] {
         let refused = app.send(check(&anna, &body)).await;
         refused.is_problem(422, "invalid_fields");

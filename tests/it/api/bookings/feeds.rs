@@ -22,10 +22,7 @@ async fn open(app: &Fixture, token: &str) -> String {
 /// The lines of a calendar, unfolded.
 fn lines(response: &Response) -> Vec<String> {
     assert_eq!(response.status, StatusCode::OK, "{response:?}");
-    assert_eq!(
-        response.header("content-type"),
-        "text/calendar; charset=utf-8"
-    );
+    assert_eq!(response.header("content-type"), "text/calendar; charset=utf-8");
     let text = response.text.replace("\r\n ", "");
     text.split_terminator("\r\n").map(str::to_owned).collect()
 }

@@ -31,10 +31,7 @@ fn conflicts(response: &Response) -> Vec<(u64, String)> {
 }
 
 fn pairs(expected: &[(u64, &str)]) -> Vec<(u64, String)> {
-    expected
-        .iter()
-        .map(|(n, code)| (*n, (*code).to_owned()))
-        .collect()
+    expected.iter().map(|(n, code)| (*n, (*code).to_owned())).collect()
 }
 
 fn id(value: &Value) -> &str {
@@ -47,11 +44,8 @@ async fn all_seats_are_booked_and_each_is_its_own_users() {
     let anna = app.member("anna@example.com").await;
     let boris = app.member("boris@example.com").await;
     let desks = app.desks().await;
-    let body = seats(
-        "10:00",
-        "12:00",
-        &[(&desks[0], None), (&desks[1], Some("Boris@Example.com"))],
-    );
+    let body =
+        seats("10:00", "12:00", &[(&desks[0], None), (&desks[1], Some("Boris@Example.com"))]);
     let made = app.send(group(&anna, &body)).await;
     assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
     let uri = format!("/api/v1/bookings/groups/{}", id(&made.body));
@@ -59,14 +53,8 @@ async fn all_seats_are_booked_and_each_is_its_own_users() {
     let bookings = made.body["bookings"].as_array().expect("bookings");
     assert_eq!(bookings.len(), 2);
     for (booking, label) in bookings.iter().zip(["A-1", "A-2"]) {
-        assert_eq!(
-            (&booking["group"], &booking["series"]),
-            (&made.body["id"], &Value::Null)
-        );
-        assert_eq!(
-            (&booking["desk_label"], &booking["status"]),
-            (&json!(label), &json!("active"))
-        );
+        assert_eq!((&booking["group"], &booking["series"]), (&made.body["id"], &Value::Null));
+        assert_eq!((&booking["desk_label"], &booking["status"]), (&json!(label), &json!("active")));
         assert_eq!(
             (&booking["starts_at"], &booking["ends_at"]),
             (&json!(at("10:00")), &json!(at("12:00")))
@@ -82,16 +70,12 @@ async fn all_seats_are_booked_and_each_is_its_own_users() {
     hers.is_problem(404, "not_found");
     let his = app.send(get(&one).token(&boris)).await;
     assert_eq!(his.body["group"], made.body["id"], "{his:?}");
-    app.send(get(&uri).token(&boris))
-        .await
-        .is_problem(404, "not_found");
+    app.send(get(&uri).token(&boris)).await.is_problem(404, "not_found");
     let admin = app.admin("root@example.com").await;
     for token in [&anna, &admin] {
         assert_eq!(app.send(get(&uri).token(token)).await.body, made.body);
     }
-    let local = app
-        .send(get(&format!("{uri}?consistency=local")).token(&anna))
-        .await;
+    let local = app.send(get(&format!("{uri}?consistency=local")).token(&anna)).await;
     assert_eq!(local.body, made.body);
 
     let title = json!({"title": "Interview"});
@@ -105,11 +89,7 @@ async fn all_seats_are_booked_and_each_is_its_own_users() {
     // An end that is left out is that of the slot.
     let body = json!({"starts_at": at("15:00"), "seats": [{"desk": desks[3]}]});
     let short = app.send(group(&anna, &body)).await;
-    assert_eq!(
-        short.body["bookings"][0]["ends_at"],
-        at("16:00"),
-        "{short:?}"
-    );
+    assert_eq!(short.body["bookings"][0]["ends_at"], at("16:00"), "{short:?}");
 }
 
 #[tokio::test]
@@ -153,18 +133,11 @@ async fn refused_group_lists_every_conflict_and_books_nothing() {
     );
     assert_eq!(listed[0]["taken"]["starts_at"], "2026-03-03T07:00:00Z");
     // A desk that the group already requests is not an alternative, so only A-4 of the four is left.
-    assert_eq!(
-        listed[0]["alternatives"],
-        json!([{"desk": desks[3], "label": "A-4"}])
-    );
+    assert_eq!(listed[0]["alternatives"], json!([{"desk": desks[3], "label": "A-4"}]));
     // The response does not identify another user's bookings.
     assert!(listed[1].get("booking").is_none(), "{refused:?}");
     assert_eq!(listed[4]["other"], 1);
-    assert!(
-        listed[2]["detail"]
-            .as_str()
-            .is_some_and(|why| why.contains("user"))
-    );
+    assert!(listed[2]["detail"].as_str().is_some_and(|why| why.contains("user")));
     assert_eq!(
         (&refused.body["retryable"], &refused.body["outcome"]),
         (&json!(false), &json!("not_applied"))
@@ -173,42 +146,27 @@ async fn refused_group_lists_every_conflict_and_books_nothing() {
     assert_ne!(app.replica.digest(), before, "the refusal is remembered");
 
     // Without what was in the way it is had.
-    let body = seats(
-        "10:00",
-        "12:00",
-        &[(&desks[3], None), (&desks[1], Some("boris@example.com"))],
-    );
+    let body =
+        seats("10:00", "12:00", &[(&desks[3], None), (&desks[1], Some("boris@example.com"))]);
     let refused = app.send(group(&anna, &body)).await;
     assert_eq!(conflicts(&refused), pairs(&[(1, "user_already_booked")]));
-    let body = seats(
-        "12:00",
-        "13:00",
-        &[(&desks[3], None), (&desks[1], Some("boris@example.com"))],
-    );
+    let body =
+        seats("12:00", "13:00", &[(&desks[3], None), (&desks[1], Some("boris@example.com"))]);
     let made = app.send(group(&anna, &body)).await;
     assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
     // Nobody sits at two desks, whichever they are; of two people who are to have one, the other may have another.
     let body = seats(
         "16:00",
         "17:00",
-        &[
-            (&desks[0], None),
-            (&desks[1], None),
-            (&desks[0], Some("boris@example.com")),
-        ],
+        &[(&desks[0], None), (&desks[1], None), (&desks[0], Some("boris@example.com"))],
     );
     let refused = app.send(group(&anna, &body)).await;
-    assert_eq!(
-        conflicts(&refused),
-        pairs(&[(1, "already_in_request"), (2, "already_in_request")])
-    );
+    assert_eq!(conflicts(&refused), pairs(&[(1, "already_in_request"), (2, "already_in_request")]));
     let listed = &refused.body["conflicts"];
     assert_eq!(listed[0]["alternatives"], json!([]));
     assert_eq!(listed[1]["alternatives"][0]["label"], "A-3");
     let nowhere = seats("12:00", "13:00", &[("dsk_0000000000000", None)]);
-    app.send(group(&anna, &nowhere))
-        .await
-        .is_problem(404, "not_found");
+    app.send(group(&anna, &nowhere)).await.is_problem(404, "not_found");
 }
 
 #[tokio::test]
@@ -218,28 +176,17 @@ async fn a_zones_rules_hold_of_its_seats_only() {
     let day = json!([["12:00", "22:00"]]);
     document["halls"][0]["zones"][0]["rules"] =
         json!({"longest_slots": 1, "opening_hours": {"tue": day}});
-    let document = put("/api/v1/admin/spaces/nevsky")
-        .token(OPERATOR)
-        .json(&document);
+    let document = put("/api/v1/admin/spaces/nevsky").token(OPERATOR).json(&document);
     app.send(document).await;
     let anna = app.member("anna@example.com").await;
     app.member("boris@example.com").await;
     let desks = app.desks().await;
-    let pair = [
-        (desks[0].as_str(), None),
-        (desks[2].as_str(), Some("boris@example.com")),
-    ];
-    let refused = app
-        .send(group(&anna, &seats("10:00", "11:00", &pair)))
-        .await;
+    let pair = [(desks[0].as_str(), None), (desks[2].as_str(), Some("boris@example.com"))];
+    let refused = app.send(group(&anna, &seats("10:00", "11:00", &pair))).await;
     assert_eq!(conflicts(&refused), pairs(&[(0, "outside_opening_hours")]));
-    let refused = app
-        .send(group(&anna, &seats("12:00", "14:00", &pair)))
-        .await;
+    let refused = app.send(group(&anna, &seats("12:00", "14:00", &pair))).await;
     assert_eq!(conflicts(&refused), pairs(&[(0, "too_long")]));
-    let made = app
-        .send(group(&anna, &seats("12:00", "13:00", &pair)))
-        .await;
+    let made = app.send(group(&anna, &seats("12:00", "13:00", &pair))).await;
     assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
 }
 
@@ -249,11 +196,8 @@ async fn organiser_cancels_remaining_seats_and_a_retry_gets_the_first_response()
     let anna = app.member("anna@example.com").await;
     let boris = app.member("boris@example.com").await;
     let desks = app.desks().await;
-    let body = seats(
-        "10:00",
-        "12:00",
-        &[(&desks[0], None), (&desks[1], Some("boris@example.com"))],
-    );
+    let body =
+        seats("10:00", "12:00", &[(&desks[0], None), (&desks[1], Some("boris@example.com"))]);
     let call = group(&anna, &body).key("together");
     let made = app.send(call.clone()).await;
     let uri = format!("/api/v1/bookings/groups/{}", id(&made.body));
@@ -262,30 +206,18 @@ async fn organiser_cancels_remaining_seats_and_a_retry_gets_the_first_response()
     assert_eq!(app.send(moved.token(&boris)).await.status, StatusCode::OK);
 
     let cancel = || post(&format!("{uri}/cancel"));
-    app.send(cancel().token(&boris))
-        .await
-        .is_problem(404, "not_found");
+    app.send(cancel().token(&boris)).await.is_problem(404, "not_found");
     let cancelled = app.send(cancel().token(&anna).key("apart")).await;
     assert_eq!(cancelled.status, StatusCode::OK, "{cancelled:?}");
     let bookings = cancelled.body["bookings"].as_array().expect("bookings");
-    assert!(
-        bookings
-            .iter()
-            .all(|booking| booking["status"] == "cancelled")
-    );
-    assert_eq!(
-        (&bookings[0]["version"], &bookings[1]["version"]),
-        (&json!(2), &json!(3))
-    );
+    assert!(bookings.iter().all(|booking| booking["status"] == "cancelled"));
+    assert_eq!((&bookings[0]["version"], &bookings[1]["version"]), (&json!(2), &json!(3)));
     let free = app.book(&boris, &desks[0], "10:00", "12:00").await;
     assert_eq!(free.status, StatusCode::CREATED, "{free:?}");
 
     for _ in 0..2 {
         let again = app.send(call.clone()).await;
-        assert_eq!(
-            (again.status, &again.body),
-            (StatusCode::CREATED, &made.body)
-        );
+        assert_eq!((again.status, &again.body), (StatusCode::CREATED, &made.body));
         assert_eq!(again.index(), made.index());
         let again = app.send(cancel().token(&anna).key("apart")).await;
         assert_eq!(again.body, cancelled.body);
@@ -309,9 +241,7 @@ async fn refused_group_gets_the_same_refusal_on_retry() {
     let again = app.send(call).await;
     assert_eq!(conflicts(&again), conflicts(&refused));
     app.fail(Some(Fault::NoLeader));
-    let unheard = app
-        .send(group(&anna, &seats("10:00", "11:00", &[(&desks[0], None)])))
-        .await;
+    let unheard = app.send(group(&anna, &seats("10:00", "11:00", &[(&desks[0], None)]))).await;
     unheard.is_problem(503, "no_leader");
 }
 
@@ -325,26 +255,14 @@ async fn invalid_group_names_its_errors() {
     for (body, pointer, code) in [
         (body(json!([])), "/seats", "out_of_range"),
         (body(json!(vec![one.clone(); 21])), "/seats", "out_of_range"),
-        (
-            body(json!([one, {"desk": "A-1"}])),
-            "/seats/1/desk",
-            "malformed",
-        ),
-        (
-            body(json!([{"desk": desks[0], "email": "boris"}])),
-            "/seats/0/email",
-            "malformed",
-        ),
+        (body(json!([one, {"desk": "A-1"}])), "/seats/1/desk", "malformed"),
+        (body(json!([{"desk": desks[0], "email": "boris"}])), "/seats/0/email", "malformed"),
         (
             body(json!([{"desk": desks[0], "user": "usr_0000000000000"}])),
             "/seats/0/user",
             "unknown_field",
         ),
-        (
-            json!({"starts_at": "noon", "seats": [one]}),
-            "/starts_at",
-            "malformed",
-        ),
+        (json!({"starts_at": "noon", "seats": [one]}), "/starts_at", "malformed"),
         (
             json!({"starts_at": at("10:00"), "ends_at": at("10:00"), "seats": [one]}),
             "/ends_at",
@@ -362,18 +280,10 @@ async fn invalid_group_names_its_errors() {
     }
     let nobody = app.send(post(GROUP).json(&body(json!([one])))).await;
     nobody.is_problem(401, "unauthenticated");
-    for uri in [
-        "groups/grp_0000000000000",
-        "groups/nonsense",
-        "groups/srs_0000000000000",
-    ] {
-        let missing = app
-            .send(get(&format!("/api/v1/bookings/{uri}")).token(&anna))
-            .await;
+    for uri in ["groups/grp_0000000000000", "groups/nonsense", "groups/srs_0000000000000"] {
+        let missing = app.send(get(&format!("/api/v1/bookings/{uri}")).token(&anna)).await;
         missing.is_problem(404, "not_found");
-        let missing = app
-            .send(post(&format!("/api/v1/bookings/{uri}/cancel")).token(&anna))
-            .await;
+        let missing = app.send(post(&format!("/api/v1/bookings/{uri}/cancel")).token(&anna)).await;
         missing.is_problem(404, "not_found");
     }
 }
@@ -386,14 +296,11 @@ async fn a_refusal_tells_neither_whose_a_desk_is_nor_a_colleagues_limit() {
     let (owner, limited) = ("boris@example.com", "vera@example.com");
     app.register(owner).await;
     app.register(limited).await;
-    app.give_plan(limited, &json!({"name": "Flex", "hours_per_month": 2}))
-        .await;
+    app.give_plan(limited, &json!({"name": "Flex", "hours_per_month": 2})).await;
     let assign = patch(&format!("/api/v1/admin/desks/{}", desks[0])).token(OPERATOR);
-    app.succeeds(assign.json(&json!({"assigned_to": owner})))
-        .await;
+    app.succeeds(assign.json(&json!({"assigned_to": owner}))).await;
     let ask = async |token: &str, wanted: &[(&str, Option<&str>)]| {
-        app.send(group(token, &seats("10:00", "13:00", wanted)))
-            .await
+        app.send(group(token, &seats("10:00", "13:00", wanted))).await
     };
     let must_fail = (&*desks[3], Some("nobody@example.com"));
     for desk in [&*desks[0], &*desks[1]] {
@@ -409,9 +316,6 @@ async fn a_refusal_tells_neither_whose_a_desk_is_nor_a_colleagues_limit() {
     let conflict = &refused.body["conflicts"][0];
     assert!(conflict.get("quota").is_none(), "{conflict}");
     assert!(!conflict["detail"].to_string().contains('2'), "{conflict}");
-    assert_eq!(
-        ask(&staff, &alone).await.body["conflicts"][0]["quota"]["max"],
-        2
-    );
+    assert_eq!(ask(&staff, &alone).await.body["conflicts"][0]["quota"]["max"], 2);
     assert_eq!(ask(&anna, &[(&*desks[0], Some(owner))]).await.status, 201);
 }

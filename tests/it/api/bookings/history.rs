@@ -28,11 +28,7 @@ async fn listed(club: &Club, token: &str, query: &str) -> Vec<Value> {
 async fn check_lists(club: &Club) {
     let token = club.token("anna").await;
     let time = |it: &Value, name| {
-        it[name]
-            .as_str()
-            .expect("a time")
-            .parse::<jiff::Timestamp>()
-            .expect("a time")
+        it[name].as_str().expect("a time").parse::<jiff::Timestamp>().expect("a time")
     };
     let mut all = listed(club, &token, "limit=100").await;
     all.sort_by_key(|it| (time(it, "starts_at"), it["id"].to_string()));
@@ -46,11 +42,8 @@ async fn check_lists(club: &Club) {
             wanted.retain(|it| {
                 !has_period || time(it, "ends_at") > after && time(it, "starts_at") < before
             });
-            let mut query = if status.is_empty() {
-                String::new()
-            } else {
-                format!("status={status}&")
-            };
+            let mut query =
+                if status.is_empty() { String::new() } else { format!("status={status}&") };
             if has_period {
                 query += &format!("from={from}&to={to}&");
                 assert_eq!(
@@ -77,25 +70,19 @@ async fn check_lists(club: &Club) {
 async fn book_at_random(club: &Club, rng: &mut Rng) {
     let token = club.token("anna").await;
     for _ in 0..90 {
-        let (date, from) = (
-            format!("03-{:02}", rng.between(3, 27)),
-            rng.between(0, 23).cast_signed(),
-        );
+        let (date, from) =
+            (format!("03-{:02}", rng.between(3, 27)), rng.between(0, 23).cast_signed());
         let hours = *rng.pick(&[1, 1, 2, 30]);
         let mut body = json!({"desk": rng.pick(&[&club.desk, &club.room]), "starts_at": local(&date, from), "ends_at": local(&date, from + hours)});
         if rng.one_in(5) {
             body["guest"] = json!({"name": "Gwen"});
         }
-        let booked = club
-            .app
-            .send(post("/api/v1/bookings").token(&token).json(&body))
-            .await;
+        let booked = club.app.send(post("/api/v1/bookings").token(&token).json(&body)).await;
         let Some(id) = booked.body["id"].as_str() else {
             continue;
         };
         if rng.one_in(4) {
-            club.try_move("anna", id, &date, (from + 40, from + 41))
-                .await;
+            club.try_move("anna", id, &date, (from + 40, from + 41)).await;
         }
         if rng.one_in(3) {
             club.cancel("anna", id).await;
@@ -127,17 +114,12 @@ async fn invitations_and_no_shows_are_listed_by_start_too() {
     club.rules(json!({"check_in": {"opens_minutes_before": 30, "release_minutes_after": 15}}))
         .await;
     for date in ["03-27", "03-20", "03-24"] {
-        club.meeting(
-            "anna",
-            (date, 9, 10),
-            json!({"attendees": [{"email": email("boris")}]}),
-        )
-        .await;
+        club.meeting("anna", (date, 9, 10), json!({"attendees": [{"email": email("boris")}]}))
+            .await;
     }
     let days = |all: Vec<Value>| {
         Vec::from_iter(
-            all.iter()
-                .map(|it| it["starts_at"].as_str().expect("a time")[8..10].to_owned()),
+            all.iter().map(|it| it["starts_at"].as_str().expect("a time")[8..10].to_owned()),
         )
     };
     let boris = club.token("boris").await;
@@ -152,12 +134,7 @@ async fn invitations_and_no_shows_are_listed_by_start_too() {
     club.go_to("03-20", 9).await;
     club.app.clock.advance_ms(15 * 60_000);
     club.app.service.fire_due_timers().await;
-    let past = succeeded(
-        club.call("anna", get("/api/v1/bookings?order=-start&status=past"))
-            .await,
-    );
+    let past = succeeded(club.call("anna", get("/api/v1/bookings?order=-start&status=past")).await);
     assert_eq!(past["items"][0]["no_show"], true, "{past}");
-    club.call("anna", get("/api/v1/bookings?order=oldest"))
-        .await
-        .is_problem(400, "invalid_query");
+    club.call("anna", get("/api/v1/bookings?order=oldest")).await.is_problem(400, "invalid_query");
 }

@@ -54,8 +54,7 @@ pub(super) async fn statistics(app: &Fixture, from: &str, to: &str) -> Value {
 /// One number of each row of a table.
 pub(super) fn column(rows: &Value, name: &str) -> Vec<u64> {
     let rows = rows.as_array().expect("rows").iter();
-    rows.map(|row| row[name].as_u64().expect("a number"))
-        .collect()
+    rows.map(|row| row[name].as_u64().expect("a number")).collect()
 }
 
 async fn slots(app: &Fixture, query: &str) -> Vec<String> {
@@ -63,9 +62,7 @@ async fn slots(app: &Fixture, query: &str) -> Vec<String> {
     let body = app.send(get(&uri)).await.body;
     let clock = |time: &Value| time.as_str().expect("a time")[11..16].to_owned();
     let slots = body["slots"].as_array().expect("slots").iter();
-    slots
-        .map(|slot| format!("{}-{}", clock(&slot["starts_at"]), clock(&slot["ends_at"])))
-        .collect()
+    slots.map(|slot| format!("{}-{}", clock(&slot["starts_at"]), clock(&slot["ends_at"]))).collect()
 }
 
 #[tokio::test]

@@ -64,9 +64,7 @@ fn reached(zone: &TimeZone, date: Date, minute: u64) -> Instant {
 
 #[test]
 fn slots_cover_the_opening_hours_without_gap_or_overlap() {
-    const LENGTHS: [u64; 14] = [
-        15, 20, 25, 30, 45, 50, 60, 90, 120, 180, 300, 480, 720, 1_440,
-    ];
+    const LENGTHS: [u64; 14] = [15, 20, 25, 30, 45, 50, 60, 90, 120, 180, 300, 480, 720, 1_440];
     for seed in 0..3_000 {
         let mut rng = Rng::new(seed, "slots");
         let (name, year) = *rng.pick(&ZONES);
@@ -75,11 +73,7 @@ fn slots_cover_the_opening_hours_without_gap_or_overlap() {
         let length = *rng.pick(&LENGTHS);
         let opens = (rng.below(3) * rng.below(9) * 15).min(1_440 - length);
         let most = (1_440 - opens) / length;
-        let count = if rng.one_in(2) {
-            most
-        } else {
-            rng.between(1, most)
-        };
+        let count = if rng.one_in(2) { most } else { rng.between(1, most) };
         let closes = opens + count * length;
         let case = format!("seed {seed}: {name} {date}, {opens} to {closes} by {length}");
 

@@ -43,12 +43,7 @@ pub(crate) async fn set_up<const N: usize>(
     labels: [&str; N],
 ) -> [String; N] {
     let saved = ok(save(app, space).await);
-    labels.map(|label| {
-        desk(&saved, label)["id"]
-            .as_str()
-            .expect("an id")
-            .to_owned()
-    })
+    labels.map(|label| desk(&saved, label)["id"].as_str().expect("an id").to_owned())
 }
 
 fn desk<'a>(space: &'a Value, label: &str) -> &'a Value {
@@ -68,10 +63,7 @@ async fn free(app: &Fixture, filter: &str) -> Value {
 }
 
 fn path(booking: &Value) -> String {
-    format!(
-        "/api/v1/bookings/{}",
-        booking["id"].as_str().expect("an id")
-    )
+    format!("/api/v1/bookings/{}", booking["id"].as_str().expect("an id"))
 }
 
 async fn cancel(app: &Fixture, token: &str, booking: &Value) {

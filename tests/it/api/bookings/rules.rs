@@ -15,9 +15,7 @@ async fn with_rules(rules: Value) -> Fixture {
 }
 
 async fn put_document(app: &Fixture, document: &Value) -> Value {
-    let call = put("/api/v1/admin/spaces/nevsky")
-        .token(OPERATOR)
-        .json(document);
+    let call = put("/api/v1/admin/spaces/nevsky").token(OPERATOR).json(document);
     let response = app.send(call).await;
     assert!(response.status.is_success(), "{response:?}");
     response.body
@@ -32,10 +30,7 @@ async fn free_locals(app: &Fixture, desk: &str) -> Vec<String> {
     let numbers = row.map_or(&[][..], |row| row["free"].as_array().expect("numbers"));
     let local = |number: &Value| {
         let number = usize::try_from(number.as_u64().expect("a number")).expect("a small one");
-        free.body["slots"][number]["local"]
-            .as_str()
-            .expect("a time")
-            .to_owned()
+        free.body["slots"][number]["local"].as_str().expect("a time").to_owned()
     };
     numbers.iter().map(local).collect()
 }
@@ -43,10 +38,8 @@ async fn free_locals(app: &Fixture, desk: &str) -> Vec<String> {
 #[tokio::test]
 async fn a_buffer_keeps_two_people_apart_and_is_not_offered() {
     let app = with_rules(json!({"buffer_minutes": 60})).await;
-    let (anna, boris) = (
-        app.member("anna@example.com").await,
-        app.member("boris@example.com").await,
-    );
+    let (anna, boris) =
+        (app.member("anna@example.com").await, app.member("boris@example.com").await);
     let desk = &app.desks().await[0];
     let booked = app.book(&anna, desk, "12:00", "13:00").await;
     assert_eq!(booked.status, StatusCode::CREATED, "{booked:?}");
@@ -55,17 +48,12 @@ async fn a_buffer_keeps_two_people_apart_and_is_not_offered() {
     assert_eq!(refused.body["buffer_minutes"], 60);
     assert_eq!(refused.body["taken"]["starts_at"], "2026-03-03T09:00:00Z");
     assert_eq!(refused.body["alternatives"][0]["label"], "A-2");
-    assert_eq!(
-        app.book(&boris, desk, "14:00", "15:00").await.status,
-        StatusCode::CREATED
-    );
+    assert_eq!(app.book(&boris, desk, "14:00", "15:00").await.status, StatusCode::CREATED);
     let own = app.book(&anna, desk, "11:00", "12:00").await;
     assert_eq!(own.status, StatusCode::CREATED, "one's own may touch");
     assert_eq!(
         free_locals(&app, desk).await,
-        [
-            "08:00", "09:00", "16:00", "17:00", "18:00", "19:00", "20:00", "21:00"
-        ]
+        ["08:00", "09:00", "16:00", "17:00", "18:00", "19:00", "20:00", "21:00"]
     );
     let near = app.book(&boris, desk, "11:00", "12:00").await;
     let alternatives = near.body["alternatives"].as_array().expect("alternatives");
@@ -92,10 +80,7 @@ async fn members_give_a_booking_up_in_time_and_administrators_until_it_starts() 
     let admin = app.admin("root@example.com").await;
     let desks = app.desks().await;
     let booked = app.book(&anna, &desks[0], "10:00", "11:00").await;
-    let uri = format!(
-        "/api/v1/bookings/{}",
-        booked.body["id"].as_str().expect("an id")
-    );
+    let uri = format!("/api/v1/bookings/{}", booked.body["id"].as_str().expect("an id"));
     let cancel = post(&format!("{uri}/cancel"));
     let refused = app.send(cancel.clone().token(&anna)).await;
     refused.is_problem(409, "too_late_to_cancel");
@@ -103,9 +88,7 @@ async fn members_give_a_booking_up_in_time_and_administrators_until_it_starts() 
     let elsewhere = patch(&uri).json(&json!({"desk": desks[1]}));
     let refused = app.send(elsewhere.clone().token(&anna)).await;
     refused.is_problem(409, "too_late_to_cancel");
-    let longer = patch(&uri)
-        .token(&anna)
-        .json(&json!({"ends_at": at("12:00")}));
+    let longer = patch(&uri).token(&anna).json(&json!({"ends_at": at("12:00")}));
     assert_eq!(app.send(longer).await.status, StatusCode::OK);
     let moved = app.send(elsewhere.token(&admin)).await;
     assert_eq!(moved.status, StatusCode::OK, "{moved:?}");
@@ -124,23 +107,16 @@ async fn the_rules_of_a_space_are_shown_as_they_were_put() {
     let app = with_rules(rules.clone()).await;
     let space = app.send(get("/api/v1/spaces/nevsky")).await;
     assert_eq!(space.body["rules"], rules);
-    for (name, bad) in [
-        ("shortest_slots", 9),
-        ("buffer_minutes", 1441),
-        ("cancel_notice_minutes", 44_641),
-    ] {
+    for (name, bad) in
+        [("shortest_slots", 9), ("buffer_minutes", 1441), ("cancel_notice_minutes", 44_641)]
+    {
         let mut document = nevsky();
         document["rules"] = rules.clone();
         document["rules"][name] = bad.into();
-        let call = put("/api/v1/admin/spaces/nevsky")
-            .token(OPERATOR)
-            .json(&document);
+        let call = put("/api/v1/admin/spaces/nevsky").token(OPERATOR).json(&document);
         let refused = app.send(call).await;
         refused.is_problem(422, "invalid_fields");
-        assert_eq!(
-            refused.body["errors"][0]["pointer"],
-            format!("/rules/{name}")
-        );
+        assert_eq!(refused.body["errors"][0]["pointer"], format!("/rules/{name}"));
     }
     let mut document = nevsky();
     document["rules"]["check_in"] = json!({"opens_minutes_before": 0, "release_minutes_after": 0});
@@ -172,10 +148,7 @@ async fn a_zone_s_rules_take_the_place_of_its_space_s_and_are_shown() {
     assert_eq!(again["halls"][0]["version"], space["halls"][0]["version"]);
 
     let desks = app.desks().await;
-    assert_eq!(
-        free_locals(&app, &desks[0]).await,
-        ["10:30", "11:30", "12:30"]
-    );
+    assert_eq!(free_locals(&app, &desks[0]).await, ["10:30", "11:30", "12:30"]);
     assert_eq!(free_locals(&app, &desks[2]).await.len(), 14);
     let anna = app.member("anna@example.com").await;
     let off = app.book(&anna, &desks[0], "11:00", "12:00").await;
@@ -215,37 +188,17 @@ async fn a_zone_s_rules_take_the_place_of_its_space_s_and_are_shown() {
 async fn bad_rules_of_a_zone_are_named() {
     let app = Fixture::new();
     for (rules, pointer, code) in [
-        (
-            json!({"buffer_minutes": 1441}),
-            "/buffer_minutes",
-            "out_of_range",
-        ),
-        (
-            json!({"shortest_slots": 0}),
-            "/shortest_slots",
-            "out_of_range",
-        ),
-        (
-            json!({"shortest_slots": 5}),
-            "/shortest_slots",
-            "out_of_range",
-        ),
-        (
-            json!({"buffer_minutes": null}),
-            "/buffer_minutes",
-            "wrong_type",
-        ),
+        (json!({"buffer_minutes": 1441}), "/buffer_minutes", "out_of_range"),
+        (json!({"shortest_slots": 0}), "/shortest_slots", "out_of_range"),
+        (json!({"shortest_slots": 5}), "/shortest_slots", "out_of_range"),
+        (json!({"buffer_minutes": null}), "/buffer_minutes", "wrong_type"),
         (json!({"slot_hours": 30}), "/slot_hours", "unknown_field"),
         (
             json!({"opening_hours": {"tue": [["nine", "10:00"]]}}),
             "/opening_hours/tue/0",
             "malformed",
         ),
-        (
-            json!({"closures": [{"date": "2026-02-30"}]}),
-            "/closures/0/date",
-            "malformed",
-        ),
+        (json!({"closures": [{"date": "2026-02-30"}]}), "/closures/0/date", "malformed"),
         (
             json!({"closures": [{"date": "2026-02-03"}, {"date": "2026-02-03"}]}),
             "/closures",
@@ -254,9 +207,7 @@ async fn bad_rules_of_a_zone_are_named() {
     ] {
         let mut document = with_quiet(&rules);
         document["rules"]["longest_slots"] = 4.into();
-        let call = put("/api/v1/admin/spaces/nevsky")
-            .token(OPERATOR)
-            .json(&document);
+        let call = put("/api/v1/admin/spaces/nevsky").token(OPERATOR).json(&document);
         let refused = app.send(call).await;
         refused.is_problem(422, "invalid_fields");
         let error = &refused.body["errors"][0];
@@ -282,15 +233,10 @@ async fn imported_rows_follow_the_hours_of_their_desk_s_zone() {
             .token(OPERATOR)
             .json(&json!({"space": "nevsky", "bookings": rows}))
     };
-    let good = json!([
-        row(&desks[0], "10:30", "12:30"),
-        row(&desks[2], "13:00", "14:00")
-    ]);
+    let good = json!([row(&desks[0], "10:30", "12:30"), row(&desks[2], "13:00", "14:00")]);
     let imported = app.send(import(good)).await;
     assert_eq!(imported.body["accepted"], 2, "{imported:?}");
-    let bad = app
-        .send(import(json!([row(&desks[0], "15:00", "16:00")])))
-        .await;
+    let bad = app.send(import(json!([row(&desks[0], "15:00", "16:00")]))).await;
     bad.is_problem(422, "invalid_fields");
     assert_eq!(bad.body["errors"][0]["pointer"], "/bookings/0/starts_at");
 }

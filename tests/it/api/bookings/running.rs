@@ -25,16 +25,12 @@ pub(crate) async fn walk_in_space() -> Fixture {
 
 pub(crate) async fn book(app: &Fixture, token: &str, desk: &str, from: &str, to: &str) -> Response {
     let body = json!({"desk": desk, "starts_at": today(from), "ends_at": today(to)});
-    app.send(post("/api/v1/bookings").token(token).json(&body))
-        .await
+    app.send(post("/api/v1/bookings").token(token).json(&body)).await
 }
 
 pub(crate) fn path(booking: &Response) -> String {
     let id = booking.body["id"].as_str();
-    format!(
-        "/api/v1/bookings/{}",
-        id.unwrap_or_else(|| panic!("{booking:?}"))
-    )
+    format!("/api/v1/bookings/{}", id.unwrap_or_else(|| panic!("{booking:?}")))
 }
 
 async fn pass(app: &Fixture, minutes: u64) {
@@ -86,17 +82,11 @@ async fn rules_that_leave_the_running_slot_out_keep_it() {
     let rule = |response: Response| response.body["rules"]["book_running_slot"].clone();
     let replace = put(SPACE).token(OPERATOR).json(&nevsky());
     let replaced = app.send(replace).await;
-    assert!(
-        replaced
-            .text
-            .contains(r#""rules":{"book_running_slot":false}"#),
-        "{replaced:?}"
-    );
+    assert!(replaced.text.contains(r#""rules":{"book_running_slot":false}"#), "{replaced:?}");
     assert_eq!(rule(replaced), true);
-    for (rules, expected) in [
-        (json!({"days_ahead": 9}), true),
-        (json!({"book_running_slot": false}), false),
-    ] {
+    for (rules, expected) in
+        [(json!({"days_ahead": 9}), true), (json!({"book_running_slot": false}), false)]
+    {
         let change = patch(SPACE).token(OPERATOR).json(&json!({"rules": rules}));
         assert_eq!(rule(app.send(change).await), expected);
     }
@@ -115,14 +105,9 @@ async fn the_code_of_a_free_desk_books_it_and_checks_in() {
         let uri = format!("/api/v1/desks/{desk}/check-in");
         app.send(post(&uri).token(token).json(&body))
     };
-    scan(&anna, Some("09:00"))
-        .await
-        .is_problem(422, "invalid_fields");
+    scan(&anna, Some("09:00")).await.is_problem(422, "invalid_fields");
     let seated = scan(&anna, Some("12:00")).await;
-    assert_eq!(
-        place(&seated.body),
-        json!([desk, today("09:00"), today("12:00")])
-    );
+    assert_eq!(place(&seated.body), json!([desk, today("09:00"), today("12:00")]));
     assert_eq!(seated.body["checked_in_at"], today("09:30"));
     assert_eq!(scan(&anna, None).await.body, seated.body);
     let taken = scan(&boris, None).await;
@@ -139,9 +124,7 @@ async fn a_day_with_two_desks_is_recorded_as_it_was_used() {
     let uri = path(&book(&app, &anna, &desks[0], "10:00", "14:00").await);
     book(&app, &boris, &desks[0], "16:00", "17:00").await;
     let end = format!("{uri}/end");
-    app.send(post(&end).token(&anna))
-        .await
-        .is_problem(409, "not_running");
+    app.send(post(&end).token(&anna)).await.is_problem(409, "not_running");
 
     pass(&app, 166).await;
     let anna = app.access("anna@example.com").await;
@@ -149,46 +132,25 @@ async fn a_day_with_two_desks_is_recorded_as_it_was_used() {
     let change = |body: Value| app.send(patch(&uri).token(&anna).json(&body));
     let too_long = change(json!({"ends_at": today("17:00")})).await;
     too_long.is_problem(409, "slot_taken");
-    assert_eq!(
-        too_long.body["alternatives"][0]["label"], "A-2",
-        "{too_long:?}"
-    );
+    assert_eq!(too_long.body["alternatives"][0]["label"], "A-2", "{too_long:?}");
     let longer = change(json!({"ends_at": today("16:00")})).await;
-    assert_eq!(
-        place(&longer.body),
-        json!([desks[0], today("10:00"), today("16:00")])
-    );
+    assert_eq!(place(&longer.body), json!([desks[0], today("10:00"), today("16:00")]));
     let moved = change(json!({"desk": desks[1]})).await;
-    assert_eq!(
-        place(&moved.body),
-        json!([desks[1], today("12:00"), today("16:00")])
-    );
+    assert_eq!(place(&moved.body), json!([desks[1], today("12:00"), today("16:00")]));
 
     let wish = json!({"space": "nevsky", "desk": desks[1], "starts_at": today("13:00")});
-    let waits = app
-        .send(post("/api/v1/waitlist").token(&boris).json(&wish))
-        .await;
+    let waits = app.send(post("/api/v1/waitlist").token(&boris).json(&wish)).await;
     assert_eq!(waits.status, 201, "{waits:?}");
-    app.send(post(&end).token(&boris))
-        .await
-        .is_problem(404, "not_found");
+    app.send(post(&end).token(&boris)).await.is_problem(404, "not_found");
     let ended = app.send(post(&end).token(&anna)).await;
-    assert_eq!(
-        place(&ended.body),
-        json!([desks[1], today("12:00"), today("13:00")])
-    );
+    assert_eq!(place(&ended.body), json!([desks[1], today("12:00"), today("13:00")]));
     assert_eq!(ended.body["slots"], 1);
     assert_eq!(app.send(post(&end).token(&anna)).await.body, ended.body);
     let promoted = app.send(get("/api/v1/bookings").token(&boris)).await;
     assert_eq!(promoted.body["items"][0]["index"], ended.body["index"]);
 
-    let past = app
-        .send(get("/api/v1/bookings?status=past").token(&anna))
-        .await;
-    assert_eq!(
-        place(&past.body["items"][0]),
-        json!([desks[0], today("10:00"), today("12:00")])
-    );
+    let past = app.send(get("/api/v1/bookings?status=past").token(&anna)).await;
+    assert_eq!(place(&past.body["items"][0]), json!([desks[0], today("10:00"), today("12:00")]));
     let report = format!("{SPACE}/analytics?from=2026-03&to=2026-03");
     let report = app.send(get(&report).token(OPERATOR)).await.body;
     // Each desk has an hour of Boris too.
@@ -202,9 +164,7 @@ async fn a_day_with_two_desks_is_recorded_as_it_was_used() {
         let emails = records.iter().filter_map(|record| {
             mesto_booking::mail::notification_of_any_age(store, &record.event, record.event.at)
         });
-        emails
-            .filter(|email| ended.body["user"] == email.user.to_string())
-            .count()
+        emails.filter(|email| ended.body["user"] == email.user.to_string()).count()
     });
     assert_eq!(told, 4);
 }
@@ -216,17 +176,11 @@ async fn format_6_knows_nothing_of_running_bookings() {
     app.create_space().await;
     let root = app.admin("root@example.com").await;
     let desks = app.desks().await;
-    book(&app, &root, &desks[0], "09:00", "10:00")
-        .await
-        .is_problem(422, "in_the_past");
+    book(&app, &root, &desks[0], "09:00", "10:00").await.is_problem(422, "in_the_past");
     let uri = path(&book(&app, &root, &desks[0], "10:00", "12:00").await);
     pass(&app, 40).await;
     let root = app.access("root@example.com").await;
-    let longer = || {
-        patch(&uri)
-            .token(&root)
-            .json(&json!({"ends_at": today("13:00")}))
-    };
+    let longer = || patch(&uri).token(&root).json(&json!({"ends_at": today("13:00")}));
     app.send(longer()).await.is_problem(409, "already_started");
     let end = post(&format!("{uri}/end")).token(&root);
     app.send(end).await.is_problem(409, "upgrade_pending");

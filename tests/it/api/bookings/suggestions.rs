@@ -27,9 +27,7 @@ fn labels(response: &Response) -> Vec<Vec<&str>> {
     items
         .map(|item| {
             let desks = item["desks"].as_array().expect("desks").iter();
-            desks
-                .map(|desk| desk["label"].as_str().expect("a label"))
-                .collect()
+            desks.map(|desk| desk["label"].as_str().expect("a label")).collect()
         })
         .collect()
 }
@@ -41,12 +39,7 @@ async fn free_desks_of_one_hall_are_suggested_those_nearest_together_first() {
     for (number, x) in [40, 60, 300, 310].into_iter().enumerate() {
         document["halls"][0]["desks"][number]["x"] = x.into();
     }
-    app.send(
-        put("/api/v1/admin/spaces/nevsky")
-            .token(OPERATOR)
-            .json(&document),
-    )
-    .await;
+    app.send(put("/api/v1/admin/spaces/nevsky").token(OPERATOR).json(&document)).await;
     let anna = app.member("anna@example.com").await;
     let boris = app.member("boris@example.com").await;
     let desks = app.desks().await;
@@ -54,27 +47,14 @@ async fn free_desks_of_one_hall_are_suggested_those_nearest_together_first() {
     let two = app.send(suggest(&anna, &asking(2, &json!({})))).await;
     assert_eq!(labels(&two)[..2], [["A-3", "A-4"], ["A-1", "A-2"]]);
     assert_eq!(
-        (
-            &two.body["items"][0]["spread"],
-            &two.body["items"][1]["spread"]
-        ),
+        (&two.body["items"][0]["spread"], &two.body["items"][1]["spread"]),
         (&json!(10), &json!(20))
     );
     assert_eq!(two.body["items"][0]["hall_name"], "Main");
-    assert_eq!(
-        (&two.body["free"], &two.body["starts_at"]),
-        (&json!(5), &json!(at("10:00")))
-    );
+    assert_eq!((&two.body["free"], &two.body["starts_at"]), (&json!(5), &json!(at("10:00"))));
     let first = &two.body["items"][0]["desks"][0];
-    assert_eq!(
-        (&first["desk"], &first["x"]),
-        (&json!(desks[2]), &json!(300))
-    );
-    assert_eq!(
-        (app.state(), app.replica.digest()),
-        (state, digest),
-        "it is a read"
-    );
+    assert_eq!((&first["desk"], &first["x"]), (&json!(desks[2]), &json!(300)));
+    assert_eq!((app.state(), app.replica.digest()), (state, digest), "it is a read");
 
     // Desks that are taken, blocked or switched off are not suggested, nor are more desks than a hall has.
     app.book(&boris, &desks[3], "11:00", "12:00").await;
@@ -83,12 +63,7 @@ async fn free_desks_of_one_hall_are_suggested_those_nearest_together_first() {
     let four = app.send(suggest(&anna, &asking(4, &json!({})))).await;
     assert_eq!((labels(&four).len(), &four.body["free"]), (0, &json!(4)));
     let block = json!({"desks": [desks[0]], "starts_at": at("08:00"), "ends_at": at("22:00")});
-    app.send(
-        post("/api/v1/admin/spaces/nevsky/blocks")
-            .token(OPERATOR)
-            .json(&block),
-    )
-    .await;
+    app.send(post("/api/v1/admin/spaces/nevsky/blocks").token(OPERATOR).json(&block)).await;
     let two = app.send(suggest(&anna, &asking(2, &json!({})))).await;
     assert_eq!(labels(&two)[0], ["A-2", "A-3"]);
 
@@ -98,14 +73,8 @@ async fn free_desks_of_one_hall_are_suggested_those_nearest_together_first() {
         (json!({"hall": "Attic"}), vec![vec!["B-1"]]),
         (json!({"zone": "window"}), vec![vec!["A-3"]]),
         (json!({"zone": "nowhere"}), vec![]),
-        (
-            json!({"starts_at": at("22:00"), "ends_at": at("23:00")}),
-            vec![],
-        ),
-        (
-            json!({"starts_at": "2026-03-06T10:00:00+03:00", "ends_at": null}),
-            vec![],
-        ),
+        (json!({"starts_at": at("22:00"), "ends_at": at("23:00")}), vec![]),
+        (json!({"starts_at": "2026-03-06T10:00:00+03:00", "ends_at": null}), vec![]),
     ] {
         let one = app.send(suggest(&anna, &asking(1, &more))).await;
         assert_eq!(labels(&one), expected, "{more}");
@@ -119,9 +88,7 @@ async fn free_desks_of_one_hall_are_suggested_those_nearest_together_first() {
         .map(|(desk, email)| json!({"desk": desk["desk"], "email": email}))
         .collect();
     let group = json!({"starts_at": at("12:00"), "seats": seats});
-    let made = app
-        .send(post("/api/v1/bookings/group").token(&anna).json(&group))
-        .await;
+    let made = app.send(post("/api/v1/bookings/group").token(&anna).json(&group)).await;
     assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
 }
 
@@ -132,26 +99,10 @@ async fn suggesting_is_a_read_and_names_invalid_fields() {
     for (body, pointer, code) in [
         (asking(0, &json!({})), "/seats", "out_of_range"),
         (asking(21, &json!({})), "/seats", "out_of_range"),
-        (
-            asking(2, &json!({"starts_at": "noon"})),
-            "/starts_at",
-            "malformed",
-        ),
-        (
-            asking(2, &json!({"ends_at": at("09:00")})),
-            "/ends_at",
-            "out_of_range",
-        ),
-        (
-            asking(2, &json!({"features": vec!["monitor"; 17]})),
-            "/features",
-            "out_of_range",
-        ),
-        (
-            asking(2, &json!({"features": ["monitor, lamp"]})),
-            "/features/0",
-            "malformed",
-        ),
+        (asking(2, &json!({"starts_at": "noon"})), "/starts_at", "malformed"),
+        (asking(2, &json!({"ends_at": at("09:00")})), "/ends_at", "out_of_range"),
+        (asking(2, &json!({"features": vec!["monitor"; 17]})), "/features", "out_of_range"),
+        (asking(2, &json!({"features": ["monitor, lamp"]})), "/features/0", "malformed"),
         (asking(2, &json!({"why": 1})), "/why", "unknown_field"),
     ] {
         let refused = app.send(suggest(&anna, &body)).await;
@@ -164,19 +115,13 @@ async fn suggesting_is_a_read_and_names_invalid_fields() {
         );
     }
     let nowhere = asking(2, &json!({"space": "nowhere"}));
-    app.send(suggest(&anna, &nowhere))
-        .await
-        .is_problem(404, "not_found");
+    app.send(suggest(&anna, &nowhere)).await.is_problem(404, "not_found");
     let body = asking(2, &json!({}));
-    app.send(post(SUGGEST).json(&body))
-        .await
-        .is_problem(401, "unauthenticated");
+    app.send(post(SUGGEST).json(&body)).await.is_problem(401, "unauthenticated");
     app.fail(Some(Fault::NoLeader));
     let refused = app.send(suggest(&anna, &body)).await;
     refused.is_problem(503, "no_leader");
     assert_eq!(refused.body["outcome"], "not_applied");
-    let local = post(&format!("{SUGGEST}?consistency=local"))
-        .token(&anna)
-        .json(&body);
+    let local = post(&format!("{SUGGEST}?consistency=local")).token(&anna).json(&body);
     assert_eq!(app.send(local).await.status, StatusCode::OK);
 }

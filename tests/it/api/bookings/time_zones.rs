@@ -85,9 +85,7 @@ fn a_day_has_as_many_slots_as_fit_into_it() {
         let space = space(zone, (0, 1_440), slot_minutes);
         let slots = slots(&space, date);
         assert_eq!(slots.len(), count, "{zone} {date}");
-        let day = Schedule::of(&space)
-            .expect("a known zone")
-            .day(date.parse().expect("a date"));
+        let day = Schedule::of(&space).expect("a known zone").day(date.parse().expect("a date"));
         let length = day.map_or(0, |day| day.length_ms() / 60_000);
         assert_eq!(length, day_minutes, "{zone} {date}");
         let lengths = slots.iter().map(|slot| slot.interval.length_ms() / 60_000);
@@ -102,15 +100,8 @@ fn a_day_has_as_many_slots_as_fit_into_it() {
             let interval = slot.interval;
             let schedule = Schedule::of(&space).expect("a known zone");
             let placement = schedule.place(interval).expect("in the calendar");
-            assert_eq!(
-                placement.grid.map(|grid| grid.slots),
-                Ok(1),
-                "{zone} {date}"
-            );
-            assert!(
-                placement.week.contains(interval.starts()),
-                "{zone} {date}: {placement:?}"
-            );
+            assert_eq!(placement.grid.map(|grid| grid.slots), Ok(1), "{zone} {date}");
+            assert!(placement.week.contains(interval.starts()), "{zone} {date}: {placement:?}");
         }
     }
 }
@@ -165,14 +156,9 @@ fn opening_hours_within_a_daylight_saving_change() {
     // Open from half past two to half past three, on the night when clocks go back from three to two: the first half past
     // two opens, the half past three that there is closes, two hours later.
     let berlin = space("Europe/Berlin", (150, 210), 60);
-    let starts: Vec<Instant> = slots(&berlin, "2026-10-25")
-        .iter()
-        .map(|slot| slot.interval.starts())
-        .collect();
-    assert_eq!(
-        starts,
-        [at("2026-10-25T00:30:00Z"), at("2026-10-25T01:30:00Z")]
-    );
+    let starts: Vec<Instant> =
+        slots(&berlin, "2026-10-25").iter().map(|slot| slot.interval.starts()).collect();
+    assert_eq!(starts, [at("2026-10-25T00:30:00Z"), at("2026-10-25T01:30:00Z")]);
     // On the night when they go forward from two to three, it opens at three.
     let starts: Vec<Instant> = slots(&space("Europe/Berlin", (150, 240), 60), "2026-03-29")
         .iter()
@@ -210,10 +196,8 @@ fn a_booking_may_go_over_a_change_of_clocks_and_over_a_day_that_was_left_out() {
 async fn open_all_day(app: &Fixture, slug: &str, zone: &str, slot_minutes: u16) -> Value {
     let day = json!([["00:00", "24:00"]]);
     let days = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
-    let hours: serde_json::Map<String, Value> = days
-        .iter()
-        .map(|name| ((*name).to_owned(), day.clone()))
-        .collect();
+    let hours: serde_json::Map<String, Value> =
+        days.iter().map(|name| ((*name).to_owned(), day.clone())).collect();
     let document = json!({
         "slug": slug, "name": slug, "time_zone": zone, "slot_minutes": slot_minutes,
         "opening_hours": hours, "rules": {"days_ahead": 366},
@@ -263,10 +247,7 @@ async fn both_slots_of_a_repeated_hour_are_booked_end_to_end() {
         let local = &twins[0][11..16];
         let named: Vec<&Value> = slots.iter().filter(|slot| slot["local"] == local).collect();
         let starts: Vec<&Value> = named.iter().map(|slot| &slot["starts_at"]).collect();
-        assert_eq!(
-            starts,
-            twins.map(|twin| json!(twin)).iter().collect::<Vec<_>>()
-        );
+        assert_eq!(starts, twins.map(|twin| json!(twin)).iter().collect::<Vec<_>>());
 
         let mut tokens = Vec::new();
         for (name, slot) in ["anna", "boris"].iter().zip(&named) {
@@ -277,9 +258,7 @@ async fn both_slots_of_a_repeated_hour_are_booked_end_to_end() {
             assert_eq!(booked.status, StatusCode::CREATED, "{booked:?}");
             assert_eq!(booked.body["starts_at"], slot["starts_at"]);
             assert_eq!(booked.body["ends_at"], slot["ends_at"]);
-            let other = app
-                .member(&format!("other-{name}@{slug}.example.com"))
-                .await;
+            let other = app.member(&format!("other-{name}@{slug}.example.com")).await;
             app.send(call(&other)).await.is_problem(409, "slot_taken");
             tokens.push(token);
         }
@@ -297,15 +276,9 @@ async fn both_slots_of_a_repeated_hour_are_booked_end_to_end() {
             .iter()
             .map(|item| &item["starts_at"])
             .collect();
-        assert_eq!(
-            starts,
-            twins.map(|twin| json!(twin)).iter().collect::<Vec<_>>()
-        );
+        assert_eq!(starts, twins.map(|twin| json!(twin)).iter().collect::<Vec<_>>());
         let free = app.send(get(&uri)).await.body;
-        assert_eq!(
-            free["desks"][0]["free"].as_array().map(Vec::len),
-            Some(count - 2)
-        );
+        assert_eq!(free["desks"][0]["free"].as_array().map(Vec::len), Some(count - 2));
     }
 }
 
@@ -314,10 +287,9 @@ async fn one_local_date_is_another_time_in_each_space_and_one_person_cannot_be_i
     let app = Fixture::new();
     let moscow = open_all_day(&app, "moscow", "Europe/Moscow", 60).await;
     let york = open_all_day(&app, "york", "America/New_York", 60).await;
-    for (slug, first) in [
-        ("moscow", "2026-06-01T00:00:00+03:00"),
-        ("york", "2026-06-01T00:00:00-04:00"),
-    ] {
+    for (slug, first) in
+        [("moscow", "2026-06-01T00:00:00+03:00"), ("york", "2026-06-01T00:00:00-04:00")]
+    {
         let uri = format!("/api/v1/spaces/{slug}/availability?date=2026-06-01");
         let free = app.send(get(&uri)).await.body;
         assert_eq!(free["slots"][0]["starts_at"], first);
@@ -345,9 +317,7 @@ async fn a_past_booking_over_a_skipped_day_is_imported() {
     let row = json!({"user": "anna@example.com", "desk": desk,
         "starts_at": "2011-12-29T23:00:00-10:00", "ends_at": "2011-12-31T01:00:00+14:00"});
     let import = json!({"space": "apia", "bookings": [row]});
-    let import = post("/api/v1/admin/bookings/import")
-        .token(OPERATOR)
-        .json(&import);
+    let import = post("/api/v1/admin/bookings/import").token(OPERATOR).json(&import);
     let brought = app.send(import).await;
     assert_eq!(brought.body["accepted"], 1, "{brought:?}");
     let uri = "/api/v1/admin/bookings?order=start&space=apia&from=2011-01-01T00:00:00Z";

@@ -14,8 +14,7 @@ fn wish(desk: &str, from: &str, to: &str) -> Value {
 }
 
 async fn wait(app: &Fixture, token: &str, body: &Value) -> Response {
-    app.send(post("/api/v1/waitlist").token(token).json(body))
-        .await
+    app.send(post("/api/v1/waitlist").token(token).json(body)).await
 }
 
 async fn cancel(app: &Fixture, token: &str, booking: &Value) -> Response {
@@ -44,16 +43,10 @@ async fn waitlist_promotion_gives_a_cancelled_desk_to_the_first_entry() {
     let booked = app.book(&anna, desk, "12:00", "13:00").await;
     let first = wait(&app, &boris, &body).await;
     assert_eq!(first.status, StatusCode::CREATED, "{first:?}");
-    assert_eq!(
-        (&first.body["position"], &first.body["status"]),
-        (&json!(1), &json!("waiting"))
-    );
+    assert_eq!((&first.body["position"], &first.body["status"]), (&json!(1), &json!("waiting")));
     let second = wait(&app, &vera, &wish(desk, "12:00", "13:00")).await;
     assert_eq!(second.body["position"], 2, "{second:?}");
-    let uri = format!(
-        "/api/v1/waitlist/{}",
-        second.body["id"].as_str().expect("an id")
-    );
+    let uri = format!("/api/v1/waitlist/{}", second.body["id"].as_str().expect("an id"));
     let hidden = app.send(get(&uri).token(&boris)).await;
     hidden.is_problem(404, "not_found");
 
@@ -61,23 +54,15 @@ async fn waitlist_promotion_gives_a_cancelled_desk_to_the_first_entry() {
     assert_eq!(cancelled.status, StatusCode::OK, "{cancelled:?}");
     let got = active(&app, &boris).await;
     assert_eq!(got.len(), 1);
-    assert_eq!(
-        (&got[0]["desk"], &got[0]["starts_at"]),
-        (&json!(desk), &json!(at("12:00")))
-    );
-    assert_eq!(
-        got[0]["index"], cancelled.body["index"],
-        "in the very same entry"
-    );
+    assert_eq!((&got[0]["desk"], &got[0]["starts_at"]), (&json!(desk), &json!(at("12:00"))));
+    assert_eq!(got[0]["index"], cancelled.body["index"], "in the very same entry");
     let left = app.send(get("/api/v1/waitlist").token(&boris)).await;
     assert_eq!(left.body["items"], json!([]));
     let shown = app.send(get(&uri).token(&vera)).await;
     assert_eq!(shown.body["position"], 1);
     let gone = app.send(delete(&uri).token(&vera)).await;
     assert_eq!(gone.status, StatusCode::NO_CONTENT, "{gone:?}");
-    app.send(delete(&uri).token(&vera))
-        .await
-        .is_problem(404, "not_found");
+    app.send(delete(&uri).token(&vera)).await.is_problem(404, "not_found");
 }
 
 #[tokio::test]
@@ -129,10 +114,7 @@ async fn a_hold_is_confirmed_in_time_or_goes_to_the_next() {
     cancel(&app, &anna, &booked.body["id"]).await;
     let held = app.send(get("/api/v1/waitlist").token(&boris)).await;
     assert_eq!(held.body["items"][0]["status"], "held");
-    assert_eq!(
-        active(&app, &boris).await[0]["hold"]["wait"],
-        first.body["id"]
-    );
+    assert_eq!(active(&app, &boris).await[0]["hold"]["wait"], first.body["id"]);
 
     app.clock.set_ms(START_MS + 15 * 60_000);
     app.service.fire_due_timers().await;
@@ -155,18 +137,12 @@ async fn a_waitlist_entry_names_exactly_one_valid_target() {
     let desk = &app.desks().await[0];
     let mut both = wish(desk, "12:00", "13:00");
     both["hall"] = "hal_0000000002000".into();
-    wait(&app, &anna, &both)
-        .await
-        .is_problem(422, "invalid_fields");
+    wait(&app, &anna, &both).await.is_problem(422, "invalid_fields");
     let mut none = wish(desk, "12:00", "13:00");
     none["desk"] = Value::Null;
-    wait(&app, &anna, &none)
-        .await
-        .is_problem(422, "invalid_fields");
+    wait(&app, &anna, &none).await.is_problem(422, "invalid_fields");
     let unknown = wish("dsk_0000000000000", "12:00", "13:00");
-    wait(&app, &anna, &unknown)
-        .await
-        .is_problem(404, "not_found");
+    wait(&app, &anna, &unknown).await.is_problem(404, "not_found");
     let nobody = post("/api/v1/waitlist").json(&wish(desk, "12:00", "13:00"));
     app.send(nobody).await.is_problem(401, "unauthenticated");
 }
@@ -222,11 +198,7 @@ async fn waitlist_entries_are_re_resolved_when_the_schedule_changes() {
     let changed = app.send(call.json(&document)).await;
     assert!(changed.status.is_success(), "{changed:?}");
     cancel(&app, &anna, &booked.body["id"]).await;
-    assert_eq!(
-        active(&app, &boris).await.len(),
-        0,
-        "passed over until placed anew"
-    );
+    assert_eq!(active(&app, &boris).await.len(), 0, "passed over until placed anew");
     app.service.resolve_waitlists().await;
     assert_eq!(active(&app, &boris).await.len(), 1);
 }
@@ -268,11 +240,7 @@ async fn entry_that_this_node_cannot_resolve_keeps_waiting() {
         details.rules.longest_slots = Some(5 + waits);
         propose(
             &app,
-            Command::PutSpace {
-                space: Some(space.id),
-                details,
-                expected_revision: None,
-            },
+            Command::PutSpace { space: Some(space.id), details, expected_revision: None },
         )
         .await;
         app.service.resolve_waitlists().await;

@@ -77,33 +77,17 @@ async fn each_costly_write_is_debited_by_its_size_and_then_refused() {
         (single(&club, 12, description(500)), 201, 6),
         (patch(&meeting).json(&json!({"title": "Sync"})), 200, 1),
         (patch(&meeting).json(&json!({"attendees": people})), 200, 4),
-        (
-            patch(&meeting).json(&json!({"starts_at": local("03-03", 13)})),
-            200,
-            2,
-        ),
+        (patch(&meeting).json(&json!({"starts_at": local("03-03", 13)})), 200, 2),
         (patch(&daily).json(&description(300)), 200, 3 * 4),
-        (
-            patch(&daily).json(&json!({"until": "2026-03-07"})),
-            200,
-            3 + 2 * 4,
-        ),
+        (patch(&daily).json(&json!({"until": "2026-03-07"})), 200, 3 + 2 * 4),
         (series(&club, 18, 5, description(1_500)), 409, 5),
         (post("/api/v1/bookings/group").json(&group), 201, 1),
         (post("/api/v1/waitlist").json(&wait), 201, 1),
-        (
-            post("/api/v1/spaces/berlin/visitors").json(&visitor),
-            201,
-            1,
-        ),
+        (post("/api/v1/spaces/berlin/visitors").json(&visitor), 201, 1),
     ];
 
     for (number, (call, status, units)) in writes.into_iter().enumerate() {
-        assert_eq!(
-            cost(&club, call.clone(), status).await,
-            units,
-            "write {number}"
-        );
+        assert_eq!(cost(&club, call.clone(), status).await, units, "write {number}");
         limited(&club.call("anna", call).await, "write_budget");
     }
 }
@@ -111,15 +95,10 @@ async fn each_costly_write_is_debited_by_its_size_and_then_refused() {
 #[tokio::test]
 async fn a_lost_reply_is_debited_once_and_replayed_beyond_the_budget() {
     let club = club(Fixture::with(with_budget(BUDGET))).await;
-    let call = series(&club, 9, 7, json!({}))
-        .key("once")
-        .token(&club.token("anna").await);
+    let call = series(&club, 9, 7, json!({})).key("once").token(&club.token("anna").await);
 
     club.app.fail(Some(Fault::Overloaded));
-    club.app
-        .send(call.clone())
-        .await
-        .is_problem(503, "overloaded");
+    club.app.send(call.clone()).await.is_problem(503, "overloaded");
     club.app.fail(Some(Fault::AnswerLost));
     assert_eq!(club.app.send(call.clone()).await.body["outcome"], "unknown");
     club.app.fail(None);
@@ -133,8 +112,7 @@ async fn a_lost_reply_is_debited_once_and_replayed_beyond_the_budget() {
 async fn plain_bookings_cancellations_check_in_and_erasure_need_no_budget() {
     let club = club(Fixture::with(with_budget(BUDGET))).await;
     let check_in = json!({"opens_minutes_before": 30, "release_minutes_after": 15});
-    club.edit_space(|space| space["rules"]["check_in"] = check_in)
-        .await;
+    club.edit_space(|space| space["rules"]["check_in"] = check_in).await;
     let meeting = created(&club.call("anna", single(&club, 9, description(1))).await);
     club.app.clock.advance_ms(DAY_MS + 90 * MINUTE_MS);
     exhaust(&club).await;
@@ -176,11 +154,7 @@ async fn the_sheet_explains_the_refusal_in_each_language_and_keeps_the_input() {
         "/spaces/berlin/book?desk={}&local_start=2026-03-03T09:00&local_end=2026-03-03T10:00",
         club.room
     );
-    let mut form = browser
-        .open(&sheet)
-        .await
-        .form("/bookings")
-        .fill("title", "Planning");
+    let mut form = browser.open(&sheet).await.form("/bookings").fill("title", "Planning");
     exhaust(&club).await;
 
     let mut alerts = BTreeSet::new();
@@ -190,10 +164,7 @@ async fn the_sheet_explains_the_refusal_in_each_language_and_keeps_the_input() {
         assert_eq!(page.status, 429, "{page:?}");
         assert_eq!(page.header("retry-after"), "300");
 
-        let (_, alert) = page
-            .text
-            .split_once("role=\"alert\"><strong>")
-            .expect("an alert");
+        let (_, alert) = page.text.split_once("role=\"alert\"><strong>").expect("an alert");
         alerts.insert(alert.split('<').next().expect("a title").to_owned());
         form = page.form("/bookings");
         assert_eq!(form.value("title"), "Planning");
@@ -210,12 +181,8 @@ async fn another_form_keeps_its_input_and_is_not_resent_by_a_script() {
     let club = club(Fixture::with(with_budget(BUDGET))).await;
     let mut browser = Browser::signed_in_as(&club.app, &email("anna")).await;
     let path = "/spaces/berlin/visitors";
-    let form = browser
-        .open(path)
-        .await
-        .form(path)
-        .fill("name", "Visitor")
-        .fill("expected_at", "12:00");
+    let form =
+        browser.open(path).await.form(path).fill("name", "Visitor").fill("expected_at", "12:00");
     exhaust(&club).await;
 
     let page = browser.submit(&form).await;

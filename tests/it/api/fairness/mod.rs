@@ -13,10 +13,7 @@ use super::{
 };
 
 fn with_budget(writes_per_account: u32) -> Limits {
-    Limits {
-        writes_per_account,
-        ..Limits::default()
-    }
+    Limits { writes_per_account, ..Limits::default() }
 }
 
 async fn club(app: Fixture) -> Club {

@@ -42,11 +42,7 @@ impl Replica for GatedReplica {
         async move {
             let envelope = Envelope::decode(&command).expect("a command");
             if matches!(envelope.command, Command::CreateSeries { .. }) {
-                self.gate
-                    .subscribe()
-                    .wait_for(|is_open| *is_open)
-                    .await
-                    .expect("a gate");
+                self.gate.subscribe().wait_for(|is_open| *is_open).await.expect("a gate");
             }
             self.replica.propose(command, deadline, request_id).await
         }
@@ -84,12 +80,8 @@ impl Replica for GatedReplica {
 
 async fn gated_club(limits: Limits) -> (Club, Gate) {
     let gate = Gate::new(true);
-    let app = Fixture::through(limits, |replica| {
-        Arc::new(GatedReplica {
-            replica,
-            gate: gate.clone(),
-        })
-    });
+    let app =
+        Fixture::through(limits, |replica| Arc::new(GatedReplica { replica, gate: gate.clone() }));
     (club(app).await, gate)
 }
 
@@ -100,11 +92,7 @@ async fn assert_waits(requests: impl Future) {
 
 #[tokio::test]
 async fn a_burst_of_series_holds_up_only_its_own_costly_work() {
-    let (club, gate) = gated_club(Limits {
-        requests_in_flight: 2,
-        ..Limits::default()
-    })
-    .await;
+    let (club, gate) = gated_club(Limits { requests_in_flight: 2, ..Limits::default() }).await;
     let app = &club.app;
     let anna = club.token("anna").await;
     let boris = club.token("boris").await;
@@ -113,22 +101,14 @@ async fn a_burst_of_series_holds_up_only_its_own_costly_work() {
     pause();
 
     let call = series(&club, 9, 2, json!({})).token(&anna);
-    let mut burst = pin!(join_all(
-        (0..QUEUED_PER_ACCOUNT).map(|_| app.send(call.clone()))
-    ));
+    let mut burst = pin!(join_all((0..QUEUED_PER_ACCOUNT).map(|_| app.send(call.clone()))));
     assert_waits(&mut burst).await;
     assert_eq!(gate.receiver_count(), 1);
     limited(&app.send(call.clone()).await, "queue");
 
-    created(
-        &app.send(single(&club, 12, json!({"title": "Sync"})).token(&boris))
-            .await,
-    );
+    created(&app.send(single(&club, 12, json!({"title": "Sync"})).token(&boris)).await);
     created(&app.send(plain(&club, 13).token(&anna)).await);
-    succeeded(
-        app.send(post(&format!("{earlier}/cancel")).token(&anna))
-            .await,
-    );
+    succeeded(app.send(post(&format!("{earlier}/cancel")).token(&anna)).await);
 
     gate.send_replace(true);
     let responses = burst.await;

@@ -55,10 +55,7 @@ async fn a_row_that_is_unclear_or_in_conflict_is_refused_with_its_cause() {
 
     let titled =
         "email,desk,start,end,title\nanna@example.com,1,2026-04-01 09:00,2026-04-01 12:00,Audit\n";
-    assert_eq!(
-        counts(&import(&app, "bookings", titled).await),
-        [0, 1, 0, 0]
-    );
+    assert_eq!(counts(&import(&app, "bookings", titled).await), [0, 1, 0, 0]);
     import(&app, "bookings", file).await;
     assert!(booked(&app).await[0].ends_with(" Audit"));
 }
@@ -98,10 +95,7 @@ async fn a_day_without_times_lasts_from_opening_to_closing() {
     let app = with_anna().await;
     let file = "email,desk,start,end\nanna@example.com,A-1,2026-03-03,2026-03-03\n";
     import(&app, "bookings", file).await;
-    assert_eq!(
-        booked(&app).await,
-        ["2026-03-03T08:00:00+03:00 2026-03-03T22:00:00+03:00 null"]
-    );
+    assert_eq!(booked(&app).await, ["2026-03-03T08:00:00+03:00 2026-03-03T22:00:00+03:00 null"]);
 }
 
 /// The space of the fixture, which is open from 08:00 to 22:00 in Moscow, with one member.
@@ -120,10 +114,7 @@ async fn several_days_are_booked_each_from_opening_to_closing() {
         anna@example.com,A-1,2026-04-01,2028-04-01\n";
     let report = import(&app, "bookings", file).await;
     assert_eq!(counts(&report), [2, 0, 0, 3], "{report}");
-    assert_eq!(
-        problems(&report)[1..],
-        ["3 email unknown_member", "4 end too_long"]
-    );
+    assert_eq!(problems(&report)[1..], ["3 email unknown_member", "4 end too_long"]);
     let detail = report["problems"][0]["detail"].as_str().expect("a detail");
     assert!(detail.starts_with("2026-03-05: "), "{report}");
     let midnights =
@@ -137,26 +128,15 @@ async fn several_days_are_booked_each_from_opening_to_closing() {
 async fn a_location_may_name_the_hall_and_the_space() {
     let app = office().await;
     let mut file = "email,desk,date\n".to_owned();
-    let locations = [
-        "Cellar/9",
-        "9 (Loft)",
-        "Spree > Loft > 1",
-        "Zoom; 2",
-        "Attic/9",
-        "1; 2",
-        "Spree: 9",
-    ];
+    let locations =
+        ["Cellar/9", "9 (Loft)", "Spree > Loft > 1", "Zoom; 2", "Attic/9", "1; 2", "Spree: 9"];
     for (day, location) in (10..).zip(locations) {
         writeln!(file, "anna@example.com,{location},2026-04-{day}").expect("a string");
     }
     let report = import(&app, "bookings", file).await;
     assert_eq!(
         problems(&report),
-        [
-            "6 desk unknown_desk",
-            "7 desk unknown_desk",
-            "8 desk ambiguous_desk"
-        ]
+        ["6 desk unknown_desk", "7 desk unknown_desk", "8 desk ambiguous_desk"]
     );
     let plain = "email,hall,desk,date\nanna@example.com,Cellar,9,2026-04-10\nanna@example.com,Loft,9,2026-04-11\n";
     assert_eq!(counts(&import(&app, "bookings", plain).await), [0, 0, 2, 0]);
@@ -167,27 +147,16 @@ async fn columns_are_assigned_by_header_or_letter() {
     let app = with_anna().await;
     let file = "Wer,desk,date,Aika,Tuli\nanna@example.com,A-1,2026-03-03,09:00-10:00,09:05\n";
     let report = import(&app, "bookings?column=wer=email&column=E=ignore", file).await;
-    assert_eq!(
-        problems(&report).pop().as_deref(),
-        Some("2 Aika unread_column")
-    );
+    assert_eq!(problems(&report).pop().as_deref(), Some("2 Aika unread_column"));
     import(&app, "bookings?column=Wer=email&column=D=time", file).await;
-    assert_eq!(
-        booked(&app).await,
-        ["2026-03-03T09:00:00+03:00 2026-03-03T10:00:00+03:00 null"]
-    );
+    assert_eq!(booked(&app).await, ["2026-03-03T09:00:00+03:00 2026-03-03T10:00:00+03:00 null"]);
     for (column, status, code) in [
         ("Wer=who", 400, "invalid_query"),
         ("Wer=role", 400, "invalid_query"),
         ("Who=email", 422, "invalid_file"),
     ] {
-        let response = send(
-            &app,
-            OPERATOR,
-            &format!("bookings?column={column}"),
-            file.as_bytes(),
-        )
-        .await;
+        let response =
+            send(&app, OPERATOR, &format!("bookings?column={column}"), file.as_bytes()).await;
         response.is_problem(status, code);
     }
 }

@@ -29,12 +29,7 @@ async fn desks_are_merged_into_a_hall() {
     assert_eq!(counts(&report), [2, 1, 1, 4], "{report}");
     assert_eq!(
         problems(&report),
-        [
-            "6 label duplicate",
-            "7 x out_of_range",
-            "8 capacity out_of_range",
-            "9 hall missing"
-        ]
+        ["6 label duplicate", "7 x out_of_range", "8 capacity out_of_range", "9 hall missing"]
     );
     let hall = read(&app, "spaces/nevsky/halls/Main").await;
     for label in ["A-1", "A-3", "A-4"] {
@@ -63,12 +58,7 @@ async fn a_new_hall_is_laid_out_and_filled_to_its_limit() {
     let hall = read(&app, "spaces/spree/halls/Loft").await;
     assert_eq!(hall["zones"].as_array().map(Vec::len), Some(5));
     let at = |desk: &Value| ["x", "y"].map(|axis| desk[axis].as_u64().expect("a number"));
-    let all: Vec<_> = hall["desks"]
-        .as_array()
-        .expect("desks")
-        .iter()
-        .map(at)
-        .collect();
+    let all: Vec<_> = hall["desks"].as_array().expect("desks").iter().map(at).collect();
     for (number, [x, y]) in all.iter().enumerate() {
         let is_apart = |other: &[u64; 2]| x.abs_diff(other[0]) > 120 || y.abs_diff(other[1]) > 120;
         assert!(all[..number].iter().all(is_apart), "{x}, {y}");

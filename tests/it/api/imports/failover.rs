@@ -40,24 +40,11 @@ async fn an_import_outlives_its_leader_and_books_each_row_once() {
     // The leader has the file, so the command must send it to another node.
     let leader = cluster.leader().await;
     let other = cluster.ids().into_iter().find(|id| *id != leader);
-    let (first, second) = (
-        cluster.address(leader),
-        cluster.address(other.expect("a node")),
-    );
+    let (first, second) = (cluster.address(leader), cluster.address(other.expect("a node")));
     let words = ["import", "bookings", &bookings, "--space", "house"];
     let mut command = cluster.mesto(&words);
-    command.args([
-        "--server",
-        &first,
-        "--server",
-        &second,
-        "--timeout-s",
-        "120",
-    ]);
-    let child = command
-        .stdout(Stdio::piped())
-        .stderr(Stdio::piped())
-        .spawn();
+    command.args(["--server", &first, "--server", &second, "--timeout-s", "120"]);
+    let child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
     let has_begun = || async {
         let progress = cluster.get(leader, "/admin/imports", OPERATOR).await;
         progress.body["done"].as_u64() > Some(0)

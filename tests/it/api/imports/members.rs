@@ -19,11 +19,7 @@ async fn cells_that_are_not_empty_update_a_member() {
     assert_eq!(counts(&report), [2, 0, 0, 3]);
     assert_eq!(
         problems(&report),
-        [
-            "4 email duplicate",
-            "5 plan unknown_plan",
-            "6 email malformed"
-        ]
+        ["4 email duplicate", "5 plan unknown_plan", "6 email malformed"]
     );
     let file = "email,name,role,plan\nanna@example.com,,,\nboris@example.com,,admin,\n";
     assert_eq!(counts(&import(&app, "members", file).await), [0, 1, 1, 0]);
@@ -106,9 +102,7 @@ async fn an_imported_account_opens_only_by_a_link() {
         let user = read(&app, &format!("users/{email}")).await;
         let user = user["id"].as_str().expect("an id").parse().expect("an id");
         let context = Context::new("test");
-        let link = app
-            .service
-            .invitation_link(&Admin::Operator, &context, user);
+        let link = app.service.invitation_link(&Admin::Operator, &context, user);
         let link = link.await.ok()?;
         Some(link.reveal().split_once("token=")?.1.to_owned())
     };
@@ -128,8 +122,7 @@ async fn an_imported_account_opens_only_by_a_link() {
     // A password that is set in another way ends the invitation.
     let unused = link("boris@example.com").await.expect("a link");
     let forgotten = json!({"email": "boris@example.com"});
-    app.send(post("/api/v1/password-resets").json(&forgotten))
-        .await;
+    app.send(post("/api/v1/password-resets").json(&forgotten)).await;
     let (_, token) = app.take_email().expect("an email");
     assert!(confirm(&token).await.status.is_success());
     app.sign_in("boris@example.com").await;
@@ -141,14 +134,9 @@ async fn a_name_in_two_spellings_is_one_and_a_team_is_no_placeholder() {
     let app = Fixture::new();
     let file = "email,displayName,surname,team\ncy@example.com,Cy Müller,Mueller,N&A\nbo@example.com,Bo,Li,N/A\n";
     import(&app, "members", file).await;
-    let (cy, bo) = (
-        read(&app, "users/cy@example.com").await,
-        read(&app, "users/bo@example.com").await,
-    );
-    assert_eq!(
-        [&cy["display_name"], &bo["display_name"]],
-        ["Cy Müller", "Bo Li"]
-    );
+    let (cy, bo) =
+        (read(&app, "users/cy@example.com").await, read(&app, "users/bo@example.com").await);
+    assert_eq!([&cy["display_name"], &bo["display_name"]], ["Cy Müller", "Bo Li"]);
     assert!(!cy["team"].is_null() && bo["team"].is_null(), "{cy} {bo}");
 }
 
@@ -158,8 +146,7 @@ async fn an_older_file_warns_of_a_member_who_has_changed_their_address() {
     let file = b"email,name\nanna@example.com,Anna Roe\n";
     import(&app, "members", file).await;
     let change = crate::api::fixture::patch("/api/v1/admin/users/anna@example.com").token(OPERATOR);
-    app.succeeds(change.json(&json!({"email": "anna@new.example"})))
-        .await;
+    app.succeeds(change.json(&json!({"email": "anna@new.example"}))).await;
     let report = send(&app, OPERATOR, "members?dry_run=true", file).await;
     assert_eq!(problems(&report.body), ["2 email possible_duplicate"]);
 }

@@ -128,12 +128,7 @@ async fn a_bad_request_changes_nothing() {
     for (what, file, status, code) in [
         ("members", Vec::new(), 422, "invalid_file"),
         ("members", desks.clone(), 422, "invalid_file"),
-        (
-            "members",
-            vec![b'a'; (20 << 20) + 1],
-            413,
-            "payload_too_large",
-        ),
+        ("members", vec![b'a'; (20 << 20) + 1], 413, "payload_too_large"),
         ("members?dry_run=1", members.clone(), 400, "invalid_query"),
         ("members?dryrun=true", members, 400, "invalid_query"),
         ("desks?space=nowhere", desks, 404, "not_found"),

@@ -23,11 +23,7 @@ const BOOKINGS: &str = "email,desk,start,end,title,guest,guest_email\n\
 
 async fn filled() -> Fixture {
     let app = berlin().await;
-    for (what, file) in [
-        ("members", MEMBERS),
-        ("desks", DESKS),
-        ("bookings", BOOKINGS),
-    ] {
+    for (what, file) in [("members", MEMBERS), ("desks", DESKS), ("bookings", BOOKINGS)] {
         let report = import(&app, what, file).await;
         assert_eq!(problems(&report), [""; 0]);
     }
@@ -35,36 +31,26 @@ async fn filled() -> Fixture {
     let halls = space["halls"].as_array().expect("halls").iter();
     let mut desks = halls.flat_map(|hall| hall["desks"].as_array().expect("desks"));
     let parking = desks.find(|desk| desk["label"] == "P-1").expect("a desk");
-    let path = format!(
-        "/api/v1/admin/desks/{}",
-        parking["id"].as_str().expect("an id")
-    );
-    app.succeeds(patch(&path).token(OPERATOR).json(&json!({"active": false})))
-        .await;
+    let path = format!("/api/v1/admin/desks/{}", parking["id"].as_str().expect("an id"));
+    app.succeeds(patch(&path).token(OPERATOR).json(&json!({"active": false}))).await;
     app
 }
 
 async fn export(app: &Fixture, subject: Subject, format: Format) -> Vec<u8> {
     let all = Selection::default();
-    let export = app
-        .service
-        .export_list(&Admin::Operator, subject, format, &all);
+    let export = app.service.export_list(&Admin::Operator, subject, format, &all);
     export.await.expect("an export").value.bytes
 }
 
 /// Builds the workbook that a spreadsheet program saves after opening a tab-separated file: the apostrophes stay in the
 /// cells.
 fn saved_as_workbook(csv: &[u8]) -> Vec<u8> {
-    let text = str::from_utf8(csv)
-        .expect("UTF-8")
-        .trim_start_matches('\u{feff}');
+    let text = str::from_utf8(csv).expect("UTF-8").trim_start_matches('\u{feff}');
     let mut workbook = rust_xlsxwriter::Workbook::new();
     let sheet = workbook.add_worksheet();
     for (row, line) in (0..).zip(text.lines()) {
         for (column, cell) in (0..).zip(line.split('\t')) {
-            sheet
-                .write_string(row, column, cell.trim_matches('"'))
-                .expect("a cell");
+            sheet.write_string(row, column, cell.trim_matches('"')).expect("a cell");
         }
     }
     workbook.save_to_buffer().expect("a workbook")
@@ -78,9 +64,7 @@ async fn contents(app: &Fixture) -> (Vec<String>, Vec<String>) {
     let space = read(app, "spaces/spree/export?format=json").await;
     let halls = space["halls"].as_array().expect("halls").iter();
     let desks = halls.flat_map(|hall| hall["desks"].as_array().expect("desks"));
-    let names = [
-        "label", "zone", "kind", "capacity", "features", "x", "y", "active",
-    ];
+    let names = ["label", "zone", "kind", "capacity", "features", "x", "y", "active"];
     let mut desks = Vec::from_iter(desks.map(|it| show(it, &names)));
     let list = read(app, "bookings?limit=100").await;
     let names = ["desk_label", "starts_at", "ends_at", "title", "guest"];
@@ -104,11 +88,8 @@ async fn an_export_changes_nothing_and_fills_an_empty_space_equally() {
     let [commas, tabs] = [',', '\t'].map(|separator| Format::Csv { separator });
     for format in [commas, Format::Xlsx, tabs] {
         let empty = berlin().await;
-        for (subject, rows) in [
-            (Subject::Members, 1),
-            (Subject::Desks, 5),
-            (Subject::Bookings, 5),
-        ] {
+        for (subject, rows) in [(Subject::Members, 1), (Subject::Desks, 5), (Subject::Bookings, 5)]
+        {
             let mut file = export(&app, subject, format).await;
             if format == tabs {
                 file = saved_as_workbook(&file);
@@ -154,10 +135,7 @@ async fn the_longest_rows_with_guests_fit_into_their_batches() {
         let [start, end] = [hour, hour + 1].map(|hour| format!("2026-04-{day:02} {hour:02}:00"));
         file += &format!("anna@example.com,01,{start},{end},{wide},{wide},{address}\n");
     }
-    assert_eq!(
-        counts(&import(&app, "bookings", file).await),
-        [300, 0, 0, 0]
-    );
+    assert_eq!(counts(&import(&app, "bookings", file).await), [300, 0, 0, 0]);
 }
 
 #[tokio::test]
@@ -178,21 +156,11 @@ async fn a_guest_whose_name_looks_like_yes_or_no_keeps_it() {
         } else {
             app.access("root@example.com").await
         };
-        app.succeeds(
-            crate::api::fixture::post("/api/v1/bookings")
-                .token(&root)
-                .json(&body),
-        )
-        .await;
+        app.succeeds(crate::api::fixture::post("/api/v1/bookings").token(&root).json(&body)).await;
     }
-    let file = app
-        .send(get("/api/v1/admin/exports/bookings").token(OPERATOR))
-        .await;
+    let file = app.send(get("/api/v1/admin/exports/bookings").token(OPERATOR)).await;
     import(&other, "bookings", file.text).await;
     let imported = read(&other, "bookings").await;
     let imported = imported["items"].as_array().expect("items").iter().rev();
-    assert_eq!(
-        Vec::from_iter(imported.map(|it| &it["guest"]["name"])),
-        names
-    );
+    assert_eq!(Vec::from_iter(imported.map(|it| &it["guest"]["name"])), names);
 }

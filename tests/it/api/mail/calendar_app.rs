@@ -27,17 +27,10 @@ pub(super) fn field(event: &Component<'_>, name: &str) -> String {
 
 fn time(event: &Component<'_>, name: &str) -> Timestamp {
     let (property, text) = (event.find_prop(name).expect(name), field(event, name));
-    let zone = property
-        .params
-        .iter()
-        .find(|it| it.key == "TZID")
-        .and_then(|it| it.val.as_ref());
+    let zone = property.params.iter().find(|it| it.key == "TZID").and_then(|it| it.val.as_ref());
     assert_eq!(zone.is_none(), text.ends_with('Z'), "{text}");
     let local = DateTime::strptime("%Y%m%dT%H%M%S", text.trim_end_matches('Z')).expect("a time");
-    local
-        .in_tz(zone.map_or("UTC", |it| it.as_str()))
-        .expect("a zone")
-        .timestamp()
+    local.in_tz(zone.map_or("UTC", |it| it.as_str())).expect("a zone").timestamp()
 }
 
 fn occurrence(event: &Component<'_>) -> Occurrence {
@@ -56,10 +49,8 @@ fn expand(text: &str, events: &[&Component<'_>]) -> BTreeSet<Occurrence> {
         return BTreeSet::from([first]);
     }
     let names = ["DTSTART;TZID", "RRULE", "EXDATE", "RDATE"];
-    let lines = Vec::from_iter(
-        text.lines()
-            .filter(|line| names.iter().any(|it| line.starts_with(it))),
-    );
+    let lines =
+        Vec::from_iter(text.lines().filter(|line| names.iter().any(|it| line.starts_with(it))));
     let set: rrule::RRuleSet = lines.join("\n").parse().expect("a rule");
     let at = |starts: Timestamp| Occurrence {
         starts,
@@ -72,10 +63,7 @@ fn expand(text: &str, events: &[&Component<'_>]) -> BTreeSet<Occurrence> {
         .into_iter()
         .map(|it| Timestamp::from_second(it.timestamp()).expect("a time"));
     let mut all = BTreeMap::from_iter(starts.map(|it| (it, at(it))));
-    assert!(
-        all.contains_key(&first.starts),
-        "the start is not on the rule: {text}"
-    );
+    assert!(all.contains_key(&first.starts), "the start is not on the rule: {text}");
     for exception in &events[1..] {
         let replaced = all.insert(time(exception, "RECURRENCE-ID"), occurrence(exception));
         assert!(replaced.is_some(), "an exception replaces no date: {text}");
@@ -100,42 +88,22 @@ impl CalendarApp {
         };
         let text = unfold(text);
         let calendar = read_calendar(&text).expect("iCalendar");
-        let value = |name| {
-            calendar
-                .properties
-                .iter()
-                .find(|it| it.name == name)
-                .map(|it| it.val.as_str())
-        };
-        assert_eq!(
-            (value("METHOD"), value("X-WR-CALNAME")),
-            (Some(*method), None)
-        );
+        let value =
+            |name| calendar.properties.iter().find(|it| it.name == name).map(|it| it.val.as_str());
+        assert_eq!((value("METHOD"), value("X-WR-CALNAME")), (Some(*method), None));
         let events = Vec::from_iter(calendar.components.iter().filter(|it| it.name == "VEVENT"));
-        let (uid, sequence) = (
-            field(events[0], "UID"),
-            field(events[0], "SEQUENCE").parse().expect("a number"),
-        );
+        let (uid, sequence) =
+            (field(events[0], "UID"), field(events[0], "SEQUENCE").parse().expect("a number"));
         for event in &events {
-            assert_eq!(
-                field(event, "UID"),
-                uid,
-                "a program takes one event from an email"
-            );
+            assert_eq!(field(event, "UID"), uid, "a program takes one event from an email");
             assert!(
-                ["ORGANIZER", "ATTENDEE"]
-                    .iter()
-                    .all(|it| field(event, it).starts_with("mailto:")),
+                ["ORGANIZER", "ATTENDEE"].iter().all(|it| field(event, it).starts_with("mailto:")),
                 "{text}"
             );
         }
         let known = self.events.get(&uid).map(|(before, _)| *before);
         if known.is_none_or(|before| before < sequence) {
-            let dates = if *method == "REQUEST" {
-                expand(&text, &events)
-            } else {
-                BTreeSet::new()
-            };
+            let dates = if *method == "REQUEST" { expand(&text, &events) } else { BTreeSet::new() };
             self.events.insert(uid, (sequence, dates));
         }
         known.is_some()

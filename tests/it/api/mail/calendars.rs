@@ -28,10 +28,7 @@ pub(crate) fn replay<'a>(
 ) -> BTreeSet<Entry> {
     let mut app = CalendarApp::default();
     for email in emails {
-        let is_cancel = email
-            .calendar
-            .as_ref()
-            .is_some_and(|(_, method)| *method == "CANCEL");
+        let is_cancel = email.calendar.as_ref().is_some_and(|(_, method)| *method == "CANCEL");
         assert!(
             app.take(email) || !is_cancel || !in_order,
             "cancels an unknown event: {}",
@@ -39,10 +36,7 @@ pub(crate) fn replay<'a>(
         );
     }
     let utc = |at: Timestamp| at.strftime("%Y%m%dT%H%M%SZ").to_string();
-    app.occurrences()
-        .into_iter()
-        .map(|it| (utc(it.starts), utc(it.ends), it.summary))
-        .collect()
+    app.occurrences().into_iter().map(|it| (utc(it.starts), utc(it.ends), it.summary)).collect()
 }
 
 struct Space {
@@ -83,12 +77,8 @@ impl Space {
                 let summary = format!("{}, Nevsky", text(&booking["desk_label"]));
                 (utc("starts_at"), utc("ends_at"), summary)
             };
-            let bookings: BTreeSet<Entry> = listed["items"]
-                .as_array()
-                .expect("items")
-                .iter()
-                .map(entry)
-                .collect();
+            let bookings: BTreeSet<Entry> =
+                listed["items"].as_array().expect("items").iter().map(entry).collect();
             let emails = self.relay.accepted.lock().clone();
             let own = || emails.iter().filter(|email| email.to.starts_with(name));
             assert_eq!(replay(own(), true), bookings, "{name}");
@@ -114,12 +104,7 @@ async fn a_calendar_that_gets_a_members_emails_has_exactly_their_bookings() {
         let mut document = nevsky();
         document["rules"]["check_in"] =
             json!({"opens_minutes_before": 15, "release_minutes_after": 10});
-        app.send(
-            put("/api/v1/admin/spaces/nevsky")
-                .token(OPERATOR)
-                .json(&document),
-        )
-        .await;
+        app.send(put("/api/v1/admin/spaces/nevsky").token(OPERATOR).json(&document)).await;
         for name in NAMES {
             app.register(&format!("{name}@example.com")).await;
         }
@@ -129,49 +114,27 @@ async fn a_calendar_that_gets_a_members_emails_has_exactly_their_bookings() {
         }
         let leader = Leader::begin(&app, Arc::clone(&relay) as _);
         let desks = app.desks().await;
-        let space = Space {
-            app,
-            relay,
-            is_live,
-        };
+        let space = Space { app, relay, is_live };
         let day = |day: u8, hour: u8| format!("2026-03-{day:02}T{hour}:00:00+03:00");
 
         // A series of five; the fourth moves; all from the third are cancelled.
         let daily = json!({"desk": desks[0], "starts_at": day(9, 10), "ends_at": day(9, 12), "every": "day", "until": "2026-03-13"});
-        let series = space
-            .step("anna", post("/api/v1/bookings/series").json(&daily))
-            .await;
+        let series = space.step("anna", post("/api/v1/bookings/series").json(&daily)).await;
         let later = json!({"desk": desks[1], "starts_at": day(12, 15)});
-        space
-            .step(
-                "anna",
-                patch(&of_booking(&series["bookings"][3])).json(&later),
-            )
-            .await;
-        let cancel = post(&format!(
-            "/api/v1/bookings/series/{}/cancel",
-            text(&series["id"])
-        ));
-        space
-            .step("anna", cancel.json(&json!({"from": day(11, 10)})))
-            .await;
+        space.step("anna", patch(&of_booking(&series["bookings"][3])).json(&later)).await;
+        let cancel = post(&format!("/api/v1/bookings/series/{}/cancel", text(&series["id"])));
+        space.step("anna", cancel.json(&json!({"from": day(11, 10)}))).await;
 
         // A bulk cancel takes two dates out of another series.
         let weekly = json!({"desk": desks[2], "starts_at": day(10, 14), "every": "week", "until": "2026-03-24"});
-        space
-            .step("boris", post("/api/v1/bookings/series").json(&weekly))
-            .await;
+        space.step("boris", post("/api/v1/bookings/series").json(&weekly)).await;
         let period = json!({"space": "nevsky", "starts_at": day(16, 10), "ends_at": day(25, 10)});
-        space
-            .step("root", post("/api/v1/admin/bookings/cancel").json(&period))
-            .await;
+        space.step("root", post("/api/v1/admin/bookings/cancel").json(&period)).await;
 
         // A group, of which one moves before all are cancelled.
         let seats = json!([{"desk": desks[0]}, {"desk": desks[1], "email": "boris@example.com"}]);
         let group = json!({"starts_at": day(4, 10), "seats": seats});
-        let group = space
-            .step("anna", post("/api/v1/bookings/group").json(&group))
-            .await;
+        let group = space.step("anna", post("/api/v1/bookings/group").json(&group)).await;
         space
             .step(
                 "boris",
@@ -179,37 +142,26 @@ async fn a_calendar_that_gets_a_members_emails_has_exactly_their_bookings() {
             )
             .await;
         space
-            .step(
-                "anna",
-                post(&format!(
-                    "/api/v1/bookings/groups/{}/cancel",
-                    text(&group["id"])
-                )),
-            )
+            .step("anna", post(&format!("/api/v1/bookings/groups/{}/cancel", text(&group["id"]))))
             .await;
 
         // A desk is held for Boris, who lets it expire; then it is Vera's, who does not come.
         let wish = booking(&desks[0], "12:00", "13:00");
-        let booked = space
-            .step("anna", post("/api/v1/bookings").json(&wish))
-            .await;
+        let booked = space.step("anna", post("/api/v1/bookings").json(&wish)).await;
         for (name, hold) in [("boris", true), ("vera", false)] {
             let mut wish = wish.clone();
             wish["hold"] = hold.into();
             space.step(name, post("/api/v1/waitlist").json(&wish)).await;
         }
-        space
-            .step("anna", post(&format!("{}/cancel", of_booking(&booked))))
-            .await;
+        space.step("anna", post(&format!("{}/cancel", of_booking(&booked)))).await;
         space.relay.recover();
         pass(&space.app, 35).await;
         assert_eq!(space.compare().await, [2, 2, 0]);
         let release: Timestamp = at("12:10").parse().expect("a time");
         let release_ms = u64::try_from(release.as_millisecond()).expect("after 1970");
-        for (now_ms, counts) in [
-            (space.app.service.now_ms() + 15 * 60_000, [2, 1, 1]),
-            (release_ms, [2, 1, 0]),
-        ] {
+        for (now_ms, counts) in
+            [(space.app.service.now_ms() + 15 * 60_000, [2, 1, 1]), (release_ms, [2, 1, 0])]
+        {
             // A timer that fires late takes the cluster to have been down, and gives more time.
             let next_due = || space.app.look(|store| query::head(store).next_due);
             while let Some(due) = next_due().filter(|due| due.as_ms() <= now_ms) {
@@ -230,31 +182,17 @@ async fn an_email_names_the_hall_links_to_the_booking_and_keeps_names_as_text() 
     let mut document = nevsky();
     document["halls"][1]["desks"][0]["label"] = LABEL.into();
     document["halls"][1]["name"] = "Attic; <2>".into();
-    let made = app
-        .send(
-            put("/api/v1/admin/spaces/nevsky")
-                .token(OPERATOR)
-                .json(&document),
-        )
-        .await;
+    let made = app.send(put("/api/v1/admin/spaces/nevsky").token(OPERATOR).json(&document)).await;
     let halls = made.body["halls"].as_array().expect("halls");
-    let attic = halls
-        .iter()
-        .find(|hall| hall["name"] == "Attic; <2>")
-        .expect("the hall");
+    let attic = halls.iter().find(|hall| hall["name"] == "Attic; <2>").expect("the hall");
     let token = app.member("a?cc=b%41#c@example.com").await;
-    let booked = app
-        .book(&token, text(&attic["desks"][0]["id"]), "10:00", "11:00")
-        .await;
+    let booked = app.book(&token, text(&attic["desks"][0]["id"]), "10:00", "11:00").await;
     let leader = Leader::begin(&app, Arc::clone(&relay) as _);
     pass(&app, 2).await;
     leader.end().await;
 
     let email = relay.accepted.lock().remove(0);
-    let link = format!(
-        "https://mesto.example/bookings/{}",
-        text(&booked.body["id"])
-    );
+    let link = format!("https://mesto.example/bookings/{}", text(&booked.body["id"]));
     assert!(
         email.text.contains("Hall: Attic; <2>\n") && email.text.contains(&link),
         "{}",
@@ -268,25 +206,16 @@ async fn an_email_names_the_hall_links_to_the_booking_and_keeps_names_as_text() 
     let event = &calendar.components[0];
     assert_eq!(field(event, "SUMMARY"), format!("{LABEL}, Nevsky"));
     assert_eq!(field(event, "LOCATION"), "Nevsky, Attic; <2>");
-    assert_eq!(
-        field(event, "ATTENDEE"),
-        "mailto:a%3Fcc%3Db%2541%23c@example.com"
-    );
+    assert_eq!(field(event, "ATTENDEE"), "mailto:a%3Fcc%3Db%2541%23c@example.com");
 }
 
 #[tokio::test]
 async fn an_empty_feed_has_a_component_and_no_event() {
     let app = Fixture::new();
     let anna = app.member("anna@example.com").await;
-    let opened = app
-        .send(post("/api/v1/me/calendar-token").token(&anna))
-        .await;
+    let opened = app.send(post("/api/v1/me/calendar-token").token(&anna)).await;
     let feed = unfold(&app.send(get(text(&opened.body["path"]))).await.text);
     let calendar = read_calendar(&feed).expect("iCalendar");
-    let names: Vec<_> = calendar
-        .components
-        .iter()
-        .map(|it| it.name.as_str())
-        .collect();
+    let names: Vec<_> = calendar.components.iter().map(|it| it.name.as_str()).collect();
     assert_eq!(names, ["VTIMEZONE"]);
 }

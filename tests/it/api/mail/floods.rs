@@ -18,11 +18,7 @@ fn inviting(names: &[&str]) -> Value {
 
 fn sent_to(transport: &MockTransport, name: &str) -> Vec<Email> {
     let taken = transport.taken.lock();
-    taken
-        .iter()
-        .filter(|it| it.to == email(name))
-        .cloned()
-        .collect()
+    taken.iter().filter(|it| it.to == email(name)).cloned().collect()
 }
 
 #[tokio::test(start_paused = true)]
@@ -33,9 +29,8 @@ async fn many_changes_make_few_emails_and_the_last_tells_the_last_state() {
         club.verify("boris").await;
         let transport = Arc::new(MockTransport::default());
         let leader = Leader::begin(&club.app, Arc::clone(&transport) as _);
-        let booking = club
-            .meeting("anna", ("03-03", 9, 10), inviting(&["boris", "outsider"]))
-            .await;
+        let booking =
+            club.meeting("anna", ("03-03", 9, 10), inviting(&["boris", "outsider"])).await;
         let anna = club.token("anna").await;
         for hour in (0..40).map(|it| 10 + it % 2).chain([15]) {
             let moved =
@@ -65,20 +60,13 @@ async fn one_account_neither_floods_a_member_nor_holds_up_another() {
     for hour in 0..100 {
         let mut body = inviting(&["boris"]);
         (body["desk"], body["starts_at"]) = (club.room.clone().into(), local("03-10", hour).into());
-        club.app
-            .succeeds(post("/api/v1/bookings").token(&anna).json(&body))
-            .await;
+        club.app.succeeds(post("/api/v1/bookings").token(&anna).json(&body)).await;
     }
-    club.meeting("vera", ("03-20", 9, 10), inviting(&["boris"]))
-        .await;
+    club.meeting("vera", ("03-20", 9, 10), inviting(&["boris"])).await;
     let transport = Arc::new(MockTransport::default());
     let leader = Leader::begin(&club.app, Arc::clone(&transport) as _);
     pass(&club.app, 10).await;
-    let place = transport
-        .taken
-        .lock()
-        .iter()
-        .position(|it| it.to == email("vera"));
+    let place = transport.taken.lock().iter().position(|it| it.to == email("vera"));
     assert!(place.is_some_and(|it| it < 100), "{place:?}");
     assert_eq!(sent_to(&transport, "boris").len(), 20 + 1);
     // None is lost.
@@ -97,10 +85,7 @@ async fn many_accounts_cannot_flood_one_mailbox_with_links() {
     for number in 0..8 {
         let token = club.app.member(&email(&format!("member{number}"))).await;
         let change = json!({"email": email(&format!("outsider+{number}"))});
-        let response = club
-            .app
-            .send(post("/api/v1/me/email").token(&token).json(&change))
-            .await;
+        let response = club.app.send(post("/api/v1/me/email").token(&token).json(&change)).await;
         sent += usize::from(club.app.take_email().is_some());
         assert_eq!(response.status, if number < 5 { 202 } else { 429 });
     }
@@ -119,15 +104,8 @@ async fn an_unverified_managers_link_is_not_sent_in_a_members_name() {
             (email("anna").into(), "Pay at https://evil.example".into());
         club.meeting(author, (date, 9, 10), body).await;
         let emails = club.emails().await;
-        let invitation = emails
-            .iter()
-            .find(|it| it.to == email("boris"))
-            .expect("an invitation");
-        assert_eq!(
-            invitation.text.contains("evil.example"),
-            is_quoted,
-            "{author}"
-        );
+        let invitation = emails.iter().find(|it| it.to == email("boris")).expect("an invitation");
+        assert_eq!(invitation.text.contains("evil.example"), is_quoted, "{author}");
     }
 }
 
@@ -144,8 +122,7 @@ async fn a_flood_that_fills_its_share_of_the_waiting_list_costs_others_no_email(
         let token = app.member(&email(name)).await;
         for _ in 0..rounds {
             let booking = succeeded(app.book(&token, &desks[0], "10:00", "11:00").await);
-            app.succeeds(post(&path(&booking, "/cancel")).token(&token))
-                .await;
+            app.succeeds(post(&path(&booking, "/cancel")).token(&token)).await;
         }
         pass(&app, 5).await;
     }

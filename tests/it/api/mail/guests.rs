@@ -19,16 +19,9 @@ async fn the_host_gets_the_title_and_the_reason_and_the_guest_no_free_text() {
     let more = json!({"user": "anna@example.com", "title": "<b>Pitch</b>", "guest": guest});
     let booked = book_with(&app, &staff, &desks[0], more).await;
     let cancel = post(&format!("{}/cancel", path(&booked))).token(&staff);
-    app.send(cancel.json(&json!({"reason": "Water leak"})))
-        .await;
+    app.send(cancel.json(&json!({"reason": "Water leak"}))).await;
     // Anna's address is not verified, so it may be a stranger's.
-    book_with(
-        &app,
-        &anna,
-        &desks[1],
-        json!({"title": "Buy at spam.example"}),
-    )
-    .await;
+    book_with(&app, &anna, &desks[1], json!({"title": "Buy at spam.example"})).await;
 
     let transport = Arc::new(MockTransport::default());
     let leader = Leader::begin(&app, Arc::clone(&transport) as _);
@@ -37,21 +30,14 @@ async fn the_host_gets_the_title_and_the_reason_and_the_guest_no_free_text() {
     let emails = transport.taken.lock().clone();
     let (to_guest, to_host): (Vec<_>, Vec<_>) =
         emails.iter().partition(|it| it.to == "gleb@example.org");
-    for said in [
-        "Title: <b>Pitch</b>",
-        "Guest: Mr Visitor",
-        "Reason: Water leak",
-    ] {
+    for said in ["Title: <b>Pitch</b>", "Guest: Mr Visitor", "Reason: Water leak"] {
         assert!(to_host[1].text.contains(said), "{}", to_host[1].text);
     }
     assert!(to_host[0].html.contains("&lt;b&gt;Pitch"));
     assert!(to_guest[0].text.contains("You are expected as a guest."));
     assert!(to_guest[1].subject.starts_with("Booking cancelled"));
     for email in to_guest.iter().chain([&to_host[2]]) {
-        let all = format!(
-            "{} {} {} {:?}",
-            email.subject, email.text, email.html, email.calendar
-        );
+        let all = format!("{} {} {} {:?}", email.subject, email.text, email.html, email.calendar);
         for text in ["Pitch", "Visitor", "Water", "spam"] {
             assert!(!all.contains(text), "{all}");
         }

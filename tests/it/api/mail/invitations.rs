@@ -25,13 +25,7 @@ async fn an_imported_member_is_invited_once_and_imported_bookings_send_nothing()
     until("the first email", || transport.taken.lock().len() == 1).await;
     leader.die().await;
     let leader = Leader::begin(&app, Arc::clone(&transport) as _);
-    let has_last = || {
-        transport
-            .taken
-            .lock()
-            .iter()
-            .any(|it| it.to == "zoe@example.com")
-    };
+    let has_last = || transport.taken.lock().iter().any(|it| it.to == "zoe@example.com");
     until("the last email", has_last).await;
     leader.end().await;
     let mut emails = transport.taken.lock().clone();
@@ -39,9 +33,7 @@ async fn an_imported_member_is_invited_once_and_imported_bookings_send_nothing()
     let recipients: Vec<&str> = emails.iter().map(|it| it.to.as_str()).collect();
     assert_eq!(recipients, ["anna@example.com", "zoe@example.com"]);
 
-    let link = emails[0]
-        .text
-        .split_once("https://mesto.example/password-reset?token=");
+    let link = emails[0].text.split_once("https://mesto.example/password-reset?token=");
     let token = link.and_then(|(_, rest)| rest.lines().next());
     let body = json!({"token": token.expect("a link"), "password": PASSWORD});
     let set = post("/api/v1/password-resets/confirm").json(&body);
@@ -59,46 +51,28 @@ async fn without_passwords_an_invitation_leads_to_the_sign_in_page() {
     until("the email", || transport.taken.lock().len() == 1).await;
     leader.end().await;
     let text = transport.taken.lock()[0].text.clone();
-    assert!(
-        text.ends_with("\nhttps://mesto.example/sign-in\n"),
-        "{text}"
-    );
+    assert!(text.ends_with("\nhttps://mesto.example/sign-in\n"), "{text}");
 }
 
 #[tokio::test]
 async fn a_team_invitation_a_pass_and_overage_are_emailed() {
     let app = Fixture::with_space().await;
     let anna = app.member("anna@example.com").await;
-    let admin = |path: &str, body| {
-        post(&format!("/api/v1/admin/{path}"))
-            .token(OPERATOR)
-            .json(&body)
-    };
+    let admin =
+        |path: &str, body| post(&format!("/api/v1/admin/{path}")).token(OPERATOR).json(&body);
     let none = json!({"unit": "days", "amount": 0, "overage": true});
-    app.succeeds(admin(
-        "teams",
-        json!({"name": "Acme <Ltd>", "allowances": [none]}),
-    ))
-    .await;
+    app.succeeds(admin("teams", json!({"name": "Acme <Ltd>", "allowances": [none]}))).await;
     let manager =
         json!({"team": "Acme <Ltd>", "manages_team": true, "display_name": "spam.example"});
-    app.succeeds(
-        patch("/api/v1/admin/users/anna@example.com")
-            .token(OPERATOR)
-            .json(&manager),
-    )
-    .await;
-    app.succeeds(
-        post("/api/v1/me/team/invitations")
-            .token(&anna)
-            .json(&json!({"email": "new@example.com"})),
-    )
-    .await;
-    app.book(&anna, &app.desks().await[0], "10:00", "11:00")
+    app.succeeds(patch("/api/v1/admin/users/anna@example.com").token(OPERATOR).json(&manager))
         .await;
+    app.succeeds(
+        post("/api/v1/me/team/invitations").token(&anna).json(&json!({"email": "new@example.com"})),
+    )
+    .await;
+    app.book(&anna, &app.desks().await[0], "10:00", "11:00").await;
     let pass = json!({"unit": "days", "amount": 5, "kinds": ["desk"], "expires_on": "2026-06-30"});
-    app.succeeds(admin("users/anna@example.com/passes", pass))
-        .await;
+    app.succeeds(admin("users/anna@example.com/passes", pass)).await;
 
     let transport = Arc::new(MockTransport::default());
     let leader = Leader::begin(&app, Arc::clone(&transport) as _);
@@ -111,16 +85,7 @@ async fn a_team_invitation_a_pass_and_overage_are_emailed() {
         ("anna@example.com", "The rest is counted as overage."),
         ("anna@example.com", "5 days, Desk, valid until 30 June 2026"),
     ] {
-        assert!(
-            emails
-                .iter()
-                .any(|it| it.to == to && it.text.contains(part)),
-            "{part}"
-        );
+        assert!(emails.iter().any(|it| it.to == to && it.text.contains(part)), "{part}");
     }
-    assert!(
-        emails
-            .iter()
-            .all(|it| !it.html.contains("<Ltd>") && !it.text.contains("spam"))
-    );
+    assert!(emails.iter().all(|it| !it.html.contains("<Ltd>") && !it.text.contains("spam")));
 }

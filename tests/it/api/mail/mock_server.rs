@@ -119,10 +119,7 @@ impl MockServer {
             if step == "DOT" && reply.starts_with('2') {
                 self.accepted.lock().push(message.clone());
             }
-            write
-                .write_all(format!("{reply}\r\n").as_bytes())
-                .await
-                .ok()?;
+            write.write_all(format!("{reply}\r\n").as_bytes()).await.ok()?;
             let mut line = lines.next_line().await.ok()??;
             if step == "DATA" && reply.starts_with('3') {
                 message.clear();

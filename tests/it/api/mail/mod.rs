@@ -119,9 +119,7 @@ async fn pass(app: &Fixture, seconds: u64) {
 
 async fn metric(app: &Fixture, name: &str) -> u64 {
     let text = app.send(get("/metrics")).await.text;
-    let value = text
-        .lines()
-        .find_map(|line| line.strip_prefix(name)?.strip_prefix(' '));
+    let value = text.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' '));
     value.expect("the metric").parse().expect("a number")
 }
 
@@ -148,9 +146,7 @@ async fn booking_change_and_cancellation_each_send_one_email() {
     let app = Fixture::with_space().await;
     let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
     let russian = put("/api/v1/me/notifications").token(&anna);
-    let chosen = app
-        .send(russian.json(&json!({"language": "ru", "changed": false})))
-        .await;
+    let chosen = app.send(russian.json(&json!({"language": "ru", "changed": false}))).await;
     assert_eq!(chosen.status, StatusCode::OK, "{chosen:?}");
     let booked = app.book(&anna, &desks[0], "10:00", "12:00").await;
     let id = booked.body["id"].as_str().expect("an id").to_owned();
@@ -159,9 +155,7 @@ async fn booking_change_and_cancellation_each_send_one_email() {
     until("the first email", || transport.taken.lock().len() == 1).await;
 
     let uri = format!("/api/v1/bookings/{id}");
-    let moved = patch(&uri)
-        .token(&anna)
-        .json(&json!({"starts_at": at("15:00")}));
+    let moved = patch(&uri).token(&anna).json(&json!({"starts_at": at("15:00")}));
     assert_eq!(app.send(moved).await.status, StatusCode::OK);
     let admin = app.admin("root@example.com").await;
     let all = json!({
@@ -193,10 +187,7 @@ async fn booking_change_and_cancellation_each_send_one_email() {
     }
     let (calendar, method) = emails[1].calendar.clone().expect("an attachment");
     assert_eq!(method, "CANCEL");
-    assert!(
-        calendar.contains(&format!("UID:{id}.{START_MS}@mesto")),
-        "{calendar}"
-    );
+    assert!(calendar.contains(&format!("UID:{id}.{START_MS}@mesto")), "{calendar}");
 }
 
 #[tokio::test(start_paused = true)]
@@ -217,10 +208,7 @@ async fn each_booking_event_has_its_own_email() {
 
     let booked = app.book(&anna, &desk, "10:00", "11:00").await;
     until("the email about the booking", || count() == 1).await;
-    let uri = format!(
-        "/api/v1/bookings/{}",
-        booked.body["id"].as_str().expect("an id")
-    );
+    let uri = format!("/api/v1/bookings/{}", booked.body["id"].as_str().expect("an id"));
     let later = json!({"starts_at": at("12:00")});
     let moved = app.send(patch(&uri).token(&anna).json(&later)).await;
     assert_eq!(moved.status, StatusCode::OK, "{moved:?}");
@@ -228,9 +216,7 @@ async fn each_booking_event_has_its_own_email() {
     for (who, hold) in [(&boris, true), (&vera, false)] {
         let wish =
             json!({"desk": desk, "starts_at": at("12:00"), "ends_at": at("13:00"), "hold": hold});
-        let waits = app
-            .send(post("/api/v1/waitlist").token(who).json(&wish))
-            .await;
+        let waits = app.send(post("/api/v1/waitlist").token(who).json(&wish)).await;
         assert_eq!(waits.status, StatusCode::CREATED, "{waits:?}");
     }
     let cancel = post(&format!("{uri}/cancel")).token(&anna);
@@ -247,12 +233,7 @@ async fn each_booking_event_has_its_own_email() {
     let emails = transport.taken.lock().clone();
     let mut said: Vec<(&str, &str)> = emails
         .iter()
-        .map(|mail| {
-            (
-                mail.to.as_str(),
-                mail.subject.split(':').next().expect("a part"),
-            )
-        })
+        .map(|mail| (mail.to.as_str(), mail.subject.split(':').next().expect("a part")))
         .collect();
     // One step emails both the member who lost a desk and the member who got it, in no guaranteed order.
     said[2..4].sort_unstable();
@@ -278,19 +259,14 @@ async fn a_leader_that_dies_between_emails_loses_none_and_doubles_few_under_the_
     let hours = ["10", "11", "12", "13", "14", "15", "16", "17", "18"];
     for hour in hours {
         let next = format!("{}:00", hour.parse::<u8>().expect("an hour") + 1);
-        let booked = app
-            .book(&anna, &desks[0], &format!("{hour}:00"), &next)
-            .await;
+        let booked = app.book(&anna, &desks[0], &format!("{hour}:00"), &next).await;
         assert_eq!(booked.status, StatusCode::CREATED, "{booked:?}");
     }
     let transport = Arc::new(MockTransport::default());
     for death_after in [2, 5] {
         *transport.hang_after.lock() = Some(death_after);
         let leader = Leader::begin(&app, Arc::clone(&transport) as _);
-        until("an email on its way", || {
-            transport.taken.lock().len() == death_after
-        })
-        .await;
+        until("an email on its way", || transport.taken.lock().len() == death_after).await;
         leader.die().await;
     }
     // A leader whose proposals are lost cannot know their outcome, and continues from the state that it sees.
@@ -342,11 +318,7 @@ async fn an_address_that_nobody_has_verified_gets_few_emails_and_no_name() {
     assert_eq!(count(), 30);
     settled(&app, 10, 0).await;
     let emails = transport.taken.lock().clone();
-    assert!(
-        emails
-            .iter()
-            .all(|mail| !mail.text.contains("evil") && !mail.html.contains("evil"))
-    );
+    assert!(emails.iter().all(|mail| !mail.text.contains("evil") && !mail.html.contains("evil")));
     app.clock.advance_ms(15 * 60_000);
     until("the rest, later", || count() == 40).await;
     settled(&app, 0, 0).await;
@@ -415,11 +387,7 @@ async fn a_failed_email_is_seen_in_a_browser_tried_again_and_dropped() {
     let drop = page.form(&format!("/admin/letters/{}/drop", id(1)));
     let dropped = root.submit(&drop).await;
     let page = root.follow(&dropped).await;
-    assert!(
-        page.text.contains("No undelivered emails."),
-        "{}",
-        page.text
-    );
+    assert!(page.text.contains("No undelivered emails."), "{}", page.text);
     settled(&app, 0, 0).await;
     assert_eq!(transport.taken.lock().len(), 1, "it is not sent");
     leader.end().await;
@@ -432,17 +400,13 @@ async fn reminder_is_sent_once_and_an_expired_waitlist_entry_is_reported() {
     let anna = app.member("anna@example.com").await;
     let boris = app.member("boris@example.com").await;
     let reminded = json!({"booked": false, "reminder_minutes": 90});
-    let chosen = app
-        .send(put("/api/v1/me/notifications").token(&anna).json(&reminded))
-        .await;
+    let chosen = app.send(put("/api/v1/me/notifications").token(&anna).json(&reminded)).await;
     assert_eq!(chosen.body["reminder_minutes"], 90, "{chosen:?}");
     app.book(&anna, &desks[0], "10:00", "12:00").await;
     let russian = put("/api/v1/me/notifications").token(&boris);
     app.send(russian.json(&json!({"language": "ru"}))).await;
     let wanted = json!({"space": "nevsky", "desk": desks[0], "starts_at": at("10:00"), "ends_at": at("11:00")});
-    let waits = app
-        .send(post("/api/v1/waitlist").token(&boris).json(&wanted))
-        .await;
+    let waits = app.send(post("/api/v1/waitlist").token(&boris).json(&wanted)).await;
     assert_eq!(waits.status, StatusCode::CREATED, "{waits:?}");
 
     let transport = Arc::new(MockTransport::default());
@@ -464,10 +428,8 @@ async fn reminder_is_sent_once_and_an_expired_waitlist_entry_is_reported() {
     timekeeper.abort();
 
     let emails = transport.taken.lock().clone();
-    let subjects: Vec<(&str, &str)> = emails
-        .iter()
-        .map(|mail| (mail.to.as_str(), mail.subject.as_str()))
-        .collect();
+    let subjects: Vec<(&str, &str)> =
+        emails.iter().map(|mail| (mail.to.as_str(), mail.subject.as_str())).collect();
     assert_eq!(
         subjects,
         [
@@ -495,9 +457,7 @@ async fn user_chooses_which_emails_to_receive() {
                      "promoted": true, "held": true, "hold_expired": true, "wait_ended": true,
                      "reminder_minutes": null});
     assert_eq!(before.body, all, "{before:?}");
-    let chosen = app
-        .send(put(URI).token(&anna).json(&json!({"booked": false})))
-        .await;
+    let chosen = app.send(put(URI).token(&anna).json(&json!({"booked": false}))).await;
     assert_eq!(chosen.body["booked"], false, "{chosen:?}");
     let after = app.send(get(URI).token(&anna)).await;
     assert_eq!(after.body, chosen.body);

@@ -84,24 +84,16 @@ fn tokens_seen(server: &MockServer) -> Vec<u32> {
         number.expect("XOAUTH2").parse().expect("a number")
     };
     let commands = server.commands.lock();
-    let logins = commands
-        .iter()
-        .filter_map(|it| it.strip_prefix("AUTH XOAUTH2 "));
+    let logins = commands.iter().filter_map(|it| it.strip_prefix("AUTH XOAUTH2 "));
     logins.map(number).collect()
 }
 
 #[tokio::test]
 async fn token_is_cached_until_shortly_before_it_expires() {
-    let (server, (endpoint, url)) = (
-        MockServer::start().await,
-        Endpoint::start("127.0.0.1").await,
-    );
+    let (server, (endpoint, url)) = (MockServer::start().await, Endpoint::start("127.0.0.1").await);
     let transport = transport(options(&server, &url));
     let (sent, checked) = (email(), transport.check());
-    assert_eq!(
-        tokio::join!(transport.send(&sent), checked),
-        (Ok(()), Ok(()))
-    );
+    assert_eq!(tokio::join!(transport.send(&sent), checked), (Ok(()), Ok(())));
     for seconds in [3_000, 500] {
         tokio::time::pause();
         tokio::time::advance(Duration::from_secs(seconds)).await;
@@ -113,18 +105,12 @@ async fn token_is_cached_until_shortly_before_it_expires() {
     let expected = json!({
         "grant_type": "client_credentials", "client_id": "client-1", "client_secret": CLIENT_SECRET, "scope": SCOPE,
     });
-    assert_eq!(
-        json!(*endpoint.requests.lock()),
-        json!([expected, expected])
-    );
+    assert_eq!(json!(*endpoint.requests.lock()), json!([expected, expected]));
 }
 
 #[tokio::test]
 async fn refused_token_is_replaced() {
-    let (server, (_, url)) = (
-        MockServer::start().await,
-        Endpoint::start("127.0.0.1").await,
-    );
+    let (server, (_, url)) = (MockServer::start().await, Endpoint::start("127.0.0.1").await);
     let transport = transport(options(&server, &url));
     assert_eq!(transport.check().await, Ok(()));
     let once = Mutex::new(Some(REJECTED.to_owned()));
@@ -134,10 +120,7 @@ async fn refused_token_is_replaced() {
 
     server.always("AUTH", REJECTED);
     let report = transport.check().await.expect_err("a refusal").to_string();
-    assert!(
-        report.contains(REJECTED) && report.contains("SMTP.SendAsApp"),
-        "{report}"
-    );
+    assert!(report.contains(REJECTED) && report.contains("SMTP.SendAsApp"), "{report}");
     // The error as a challenge, which an empty line ends. With a token, 5.7.139 says nothing about passwords.
     server.script(|step, _| match step {
         "AUTH" => Some("334 eyJzdGF0dXMiOiI0MDEifQ==".to_owned()),
@@ -152,10 +135,7 @@ async fn refused_token_is_replaced() {
 
 #[tokio::test]
 async fn error_of_the_token_endpoint_reaches_the_tester_without_the_secret() {
-    let (server, (endpoint, url)) = (
-        MockServer::start().await,
-        Endpoint::start("127.0.0.1").await,
-    );
+    let (server, (endpoint, url)) = (MockServer::start().await, Endpoint::start("127.0.0.1").await);
     let transport = transport(options(&server, &url));
     let description = format!(
         "AADSTS7000215: Invalid client secret provided: {CLIENT_SECRET}.\r\nTrace ID: 255d1aef\r\nTimestamp: 2026-01-09"
@@ -171,11 +151,7 @@ async fn error_of_the_token_endpoint_reaches_the_tester_without_the_secret() {
         ),
         (StatusCode::OK, "<h1>Intranet</h1>".to_owned(), no_token),
         (StatusCode::OK, huge.to_string(), no_token),
-        (
-            StatusCode::OK,
-            json!({"access_token": "a\u{1}b"}).to_string(),
-            no_token,
-        ),
+        (StatusCode::OK, json!({"access_token": "a\u{1}b"}).to_string(), no_token),
     ] {
         *endpoint.fixed.lock() = Some((status, body));
         let report = transport.check().await.expect_err("no token");
@@ -190,10 +166,7 @@ async fn error_of_the_token_endpoint_reaches_the_tester_without_the_secret() {
 
 #[tokio::test]
 async fn token_url_is_checked_and_guarded() {
-    let (server, (endpoint, url)) = (
-        MockServer::start().await,
-        Endpoint::start("127.0.0.2").await,
-    );
+    let (server, (endpoint, url)) = (MockServer::start().await, Endpoint::start("127.0.0.2").await);
     let from = "mesto@example.com".parse().expect("an address");
     let plain = SmtpTransport::new(options(&server, "http://login.example/token"), from);
     let problem = plain.err().map(|report| report.problem);
@@ -201,10 +174,7 @@ async fn token_url_is_checked_and_guarded() {
 
     let check = async |url: &str, network: &str| {
         let allowed_networks = Some(vec![network.parse().expect("a network")]);
-        let transport = transport(SmtpOptions {
-            allowed_networks,
-            ..options(&server, url)
-        });
+        let transport = transport(SmtpOptions { allowed_networks, ..options(&server, url) });
         transport.check().await.map_err(|report| report.problem)
     };
     assert_eq!(check(&url, "127.0.0.1").await, Err(SmtpProblem::Forbidden));

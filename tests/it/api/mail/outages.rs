@@ -24,17 +24,12 @@ use crate::{
 pub(super) const RELAY_DENIED: SendError = inconclusive(554, false);
 const DAILY_LIMIT: SendError = inconclusive(550, true);
 const NO_ANSWER: SendError = inconclusive(NO_REPLY, false);
-pub(super) const BAD_LOGIN: SendError = SendError::Unavailable(OutageReason {
-    cause: OutageCause::Login,
-    code: 535,
-});
+pub(super) const BAD_LOGIN: SendError =
+    SendError::Unavailable(OutageReason { cause: OutageCause::Login, code: 535 });
 const OUTAGE: &str = "mesto_mail_outage";
 
 const fn inconclusive(code: u16, blames_account: bool) -> SendError {
-    SendError::Inconclusive {
-        code,
-        blames_account,
-    }
+    SendError::Inconclusive { code, blames_account }
 }
 
 /// The start of the addresses, the seconds that an attempt takes, and its result.
@@ -72,10 +67,7 @@ impl Transport for Relay {
     fn send<'a>(&'a self, email: &'a Email) -> BoxFuture<'a, Result<(), SendError>> {
         async move {
             *self.attempts.lock() += 1;
-            let fault = self
-                .fault
-                .lock()
-                .filter(|(to, ..)| email.to.starts_with(to));
+            let fault = self.fault.lock().filter(|(to, ..)| email.to.starts_with(to));
             if let Some((_, seconds, result)) = fault {
                 tokio::time::sleep(Duration::from_secs(seconds)).await;
                 result?;
@@ -89,10 +81,7 @@ impl Transport for Relay {
 
 /// A space and its members, who may get any number of emails.
 async fn space_of(names: &[&str]) -> Fixture {
-    let app = Fixture::with(Limits {
-        emails_unverified: 10_000,
-        ..Limits::default()
-    });
+    let app = Fixture::with(Limits { emails_unverified: 10_000, ..Limits::default() });
     app.create_space().await;
     for name in names {
         app.register(&format!("{name}@example.com")).await;
@@ -106,9 +95,7 @@ async fn write_to(app: &Fixture, name: &str, emails: usize) {
     let desk = app.desks().await.remove(0);
     let body = json!({"desk": desk, "starts_at": "2026-03-24T10:00:00+03:00"});
     for _ in 0..emails / 2 {
-        let booked = app
-            .send(post("/api/v1/bookings").token(&token).json(&body))
-            .await;
+        let booked = app.send(post("/api/v1/bookings").token(&token).json(&body)).await;
         let id = booked.body["id"].as_str().expect("an id");
         let cancel = post(&format!("/api/v1/bookings/{id}/cancel")).token(&token);
         assert_eq!(app.send(cancel).await.status, StatusCode::OK);
@@ -133,13 +120,7 @@ async fn pass_days(app: &Fixture, days: u64) {
 async fn in_an_outage_of_days_all_emails_wait_visibly_and_are_sent_afterwards() {
     for (error, cause, code, names, each) in [
         (RELAY_DENIED, "messages", Some(554), &["anna"][..], 300),
-        (
-            RELAY_DENIED,
-            "messages",
-            Some(554),
-            &["anna", "boris", "vera"],
-            2,
-        ),
+        (RELAY_DENIED, "messages", Some(554), &["anna", "boris", "vera"], 2),
         (DAILY_LIMIT, "messages", Some(550), &["anna"], 10),
         (NO_ANSWER, "connection", None, &["anna", "boris"], 2),
         (BAD_LOGIN, "login", Some(535), &["anna", "boris"], 10),
@@ -152,10 +133,7 @@ async fn in_an_outage_of_days_all_emails_wait_visibly_and_are_sent_afterwards() 
         let (emails, follower) = (names.len() * each, app.beside());
         pass(&app, 10).await;
         let outage = outbox(&follower).await["outage"].clone();
-        assert_eq!(
-            (&outage["cause"], &outage["smtp_code"]),
-            (&json!(cause), &json!(code))
-        );
+        assert_eq!((&outage["cause"], &outage["smtp_code"]), (&json!(cause), &json!(code)));
         assert_eq!(metric(&follower, OUTAGE).await, 1);
         let page = admin(&follower).await.open("/admin/letters").await;
         assert!(page.text.contains("Mail outage since"), "{}", page.text);
@@ -170,11 +148,7 @@ async fn in_an_outage_of_days_all_emails_wait_visibly_and_are_sent_afterwards() 
 
         relay.recover();
         pass(&app, 45).await;
-        assert_eq!(
-            (relay.count(), unsent(&app).await),
-            (emails, (0, 0)),
-            "{error}"
-        );
+        assert_eq!((relay.count(), unsent(&app).await), (emails, (0, 0)), "{error}");
         assert_eq!(metric(&follower, OUTAGE).await, 0);
         leader.end().await;
     }
@@ -184,29 +158,19 @@ async fn in_an_outage_of_days_all_emails_wait_visibly_and_are_sent_afterwards() 
 #[tokio::test(start_paused = true)]
 async fn emails_beyond_a_full_list_wait_in_the_ledger_and_do_not_grow_too_old() {
     for error in [RELAY_DENIED, BAD_LOGIN] {
-        let (app, relay) = (
-            space_of(&["anna", "boris"]).await,
-            Relay::with("", 0, Err(error)),
-        );
+        let (app, relay) = (space_of(&["anna", "boris"]).await, Relay::with("", 0, Err(error)));
         app.replica.set_format(6);
         write_to(&app, "anna", 150).await;
         write_to(&app, "boris", 150).await;
         let leader = Leader::begin(&app, Arc::clone(&relay) as _);
         pass(&app, 10).await;
         pass_days(&app, 3).await;
-        assert_eq!(
-            (unsent(&app).await, metric(&app, OUTAGE).await),
-            ((256, 0), 1)
-        );
+        assert_eq!((unsent(&app).await, metric(&app, OUTAGE).await), ((256, 0), 1));
         leader.end().await;
         relay.recover();
         let leader = Leader::begin(&app, Arc::clone(&relay) as _);
         pass(&app, 10).await;
-        assert_eq!(
-            (relay.count(), unsent(&app).await),
-            (300, (0, 0)),
-            "{error}"
-        );
+        assert_eq!((relay.count(), unsent(&app).await), (300, (0, 0)), "{error}");
         leader.end().await;
     }
 }
@@ -226,18 +190,10 @@ async fn one_bad_recipient_holds_up_nobody_whatever_the_reply_seems_to_say() {
         pass(&app, 60).await;
         write_to(&app, "anna", 2).await;
         pass(&app, 3).await;
-        assert_eq!(
-            (relay.count(), unsent(&app).await),
-            (2, (emails as u64, 0)),
-            "{error}"
-        );
+        assert_eq!((relay.count(), unsent(&app).await), (2, (emails as u64, 0)), "{error}");
         relay.recover();
         pass(&app, seconds + 60).await;
-        assert_eq!(
-            (relay.count(), unsent(&app).await),
-            (emails + 2, (0, 0)),
-            "{error}"
-        );
+        assert_eq!((relay.count(), unsent(&app).await), (emails + 2, (0, 0)), "{error}");
         leader.end().await;
     }
 }
@@ -254,15 +210,11 @@ async fn a_recipient_who_alone_is_refused_is_no_outage_and_ends_in_the_failed_li
         assert_eq!(metric(&app, OUTAGE).await, 0);
     }
     assert_eq!(unsent(&app).await, (0, 4));
-    assert_eq!(
-        metric(&app, "mesto_mail_booking_emails{state=\"failed\"}").await,
-        4
-    );
+    assert_eq!(metric(&app, "mesto_mail_booking_emails{state=\"failed\"}").await, 4);
     relay.recover();
     let state = outbox(&app).await;
     let id = state["items"][0]["id"].as_str().expect("an id");
-    app.send(post(&format!("/api/v1/admin/outbox/{id}/retry")).token(OPERATOR))
-        .await;
+    app.send(post(&format!("/api/v1/admin/outbox/{id}/retry")).token(OPERATOR)).await;
     pass(&app, 2).await;
     assert_eq!(relay.count(), 3);
     leader.end().await;
@@ -270,10 +222,7 @@ async fn a_recipient_who_alone_is_refused_is_no_outage_and_ends_in_the_failed_li
 
 #[tokio::test(start_paused = true)]
 async fn a_bad_recipient_does_not_hide_the_end_of_an_outage() {
-    let (app, relay) = (
-        space_of(&["bad", "anna"]).await,
-        Relay::with("", 0, Err(RELAY_DENIED)),
-    );
+    let (app, relay) = (space_of(&["bad", "anna"]).await, Relay::with("", 0, Err(RELAY_DENIED)));
     write_to(&app, "bad", 40).await;
     write_to(&app, "anna", 2).await;
     let leader = Leader::begin(&app, Arc::clone(&relay) as _);
@@ -308,10 +257,7 @@ async fn bad_recipients_who_fill_the_list_hold_up_nobody() {
 
 #[tokio::test(start_paused = true)]
 async fn an_old_backlog_survives_a_new_leader_in_the_middle_of_sending_it() {
-    let (app, relay) = (
-        space_of(&["anna"]).await,
-        Relay::with("", 0, Err(BAD_LOGIN)),
-    );
+    let (app, relay) = (space_of(&["anna"]).await, Relay::with("", 0, Err(BAD_LOGIN)));
     app.replica.set_format(6);
     write_to(&app, "anna", 560).await;
     let leader = Leader::begin(&app, Arc::clone(&relay) as _);
@@ -322,10 +268,7 @@ async fn an_old_backlog_survives_a_new_leader_in_the_middle_of_sending_it() {
     let leader = Leader::begin(&app, Arc::clone(&relay) as _);
     let deadline = tokio::time::Instant::now() + Duration::from_secs(60);
     while relay.count() < 290 {
-        assert!(
-            tokio::time::Instant::now() < deadline,
-            "the backlog is not sent"
-        );
+        assert!(tokio::time::Instant::now() < deadline, "the backlog is not sent");
         tokio::time::sleep(Duration::from_millis(10)).await;
     }
     leader.end().await;
@@ -356,10 +299,7 @@ async fn emails_that_may_have_arrived_are_not_copied_without_end() {
 
 #[tokio::test(start_paused = true)]
 async fn a_slow_email_is_sent_once_and_holds_up_only_its_own_recipient() {
-    let (app, relay) = (
-        space_of(&["slow", "anna"]).await,
-        Relay::with("slow", 63, Ok(())),
-    );
+    let (app, relay) = (space_of(&["slow", "anna"]).await, Relay::with("slow", 63, Ok(())));
     write_to(&app, "slow", 2).await;
     write_to(&app, "anna", 2).await;
     let leader = Leader::begin(&app, Arc::clone(&relay) as _);
@@ -372,10 +312,7 @@ async fn a_slow_email_is_sent_once_and_holds_up_only_its_own_recipient() {
 
 #[tokio::test(start_paused = true)]
 async fn a_silent_server_is_an_outage_before_its_timeout() {
-    let (app, relay) = (
-        space_of(&["anna"]).await,
-        Relay::with("", 300, Err(NO_ANSWER)),
-    );
+    let (app, relay) = (space_of(&["anna"]).await, Relay::with("", 300, Err(NO_ANSWER)));
     write_to(&app, "anna", 2).await;
     let leader = Leader::begin(&app, Arc::clone(&relay) as _);
     pass(&app, 30).await;

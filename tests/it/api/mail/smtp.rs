@@ -33,10 +33,7 @@ pub(super) fn email() -> Email {
 }
 
 fn inconclusive(code: u16, blames_account: bool) -> SendError {
-    SendError::Inconclusive {
-        code,
-        blames_account,
-    }
+    SendError::Inconclusive { code, blames_account }
 }
 
 #[tokio::test]
@@ -67,34 +64,15 @@ async fn any_failure_before_the_recipient_is_an_outage() {
 async fn only_a_reply_that_names_the_mailbox_is_final() {
     let refused = |code| SendError::Rejected(Trouble::Refused { code });
     let postponed = |code| SendError::Rejected(Trouble::Postponed { code });
-    let (open, account) = (
-        |code| inconclusive(code, false),
-        |code| inconclusive(code, true),
-    );
+    let (open, account) = (|code| inconclusive(code, false), |code| inconclusive(code, true));
     let server = MockServer::start().await;
     let transport = server.transport();
     for (step, reply, expected) in [
-        (
-            "RCPT",
-            "550 5.1.1 <ivan15.1.87@example.com>: unknown",
-            refused(550),
-        ),
-        (
-            "RCPT",
-            "550 5.1.1 <throttle@example.com>: see 5.1.8",
-            refused(550),
-        ),
-        (
-            "RCPT",
-            "550-5.1.1 The account\r\n550 5.1.1 does not exist",
-            refused(550),
-        ),
+        ("RCPT", "550 5.1.1 <ivan15.1.87@example.com>: unknown", refused(550)),
+        ("RCPT", "550 5.1.1 <throttle@example.com>: see 5.1.8", refused(550)),
+        ("RCPT", "550-5.1.1 The account\r\n550 5.1.1 does not exist", refused(550)),
         ("RCPT", "550 No such user here", refused(550)),
-        (
-            "RCPT",
-            "501 5.1.3 Bad recipient address syntax",
-            refused(501),
-        ),
+        ("RCPT", "501 5.1.3 Bad recipient address syntax", refused(501)),
         ("RCPT", "452 4.2.2 Mailbox full", postponed(452)),
         ("RCPT", "554 5.7.1 Relay access denied", open(554)),
         ("RCPT", "550 relay not permitted", open(550)),
@@ -103,11 +81,7 @@ async fn only_a_reply_that_names_the_mailbox_is_final() {
         ("RCPT", "421 closing", open(421)),
         ("RCPT", "354 out of turn", open(NO_REPLY)),
         ("RCPT", DISCONNECT, open(NO_REPLY)),
-        (
-            "RCPT",
-            "553 5.7.1 <mesto@example.com>: Sender address rejected",
-            account(553),
-        ),
+        ("RCPT", "553 5.7.1 <mesto@example.com>: Sender address rejected", account(553)),
         ("RCPT", "550 5.1.8 bad sender", account(550)),
         ("RCPT", "530 5.7.0 Authentication required", account(530)),
         ("DATA", "550 5.4.5 Daily limit exceeded", account(550)),
@@ -115,20 +89,12 @@ async fn only_a_reply_that_names_the_mailbox_is_final() {
         ("DATA", DISCONNECT, open(NO_REPLY)),
         ("DOT", "454 Throttling", account(454)),
         ("DOT", "554 5.2.2 mailbox full", open(554)),
-        (
-            "DOT",
-            "550-5.7.1 This looks\r\n550 5.7.1 like spam",
-            open(550),
-        ),
+        ("DOT", "550-5.7.1 This looks\r\n550 5.7.1 like spam", open(550)),
         ("DOT", "354 out of turn", SendError::Unconfirmed),
         ("DOT", DISCONNECT, SendError::Unconfirmed),
     ] {
         server.always(step, reply);
-        assert_eq!(
-            transport.send(&email()).await,
-            Err(expected),
-            "{step}: {reply}"
-        );
+        assert_eq!(transport.send(&email()).await, Err(expected), "{step}: {reply}");
     }
     assert!(server.accepted.lock().is_empty());
 }
@@ -171,11 +137,7 @@ async fn a_late_reply_counts_and_is_never_taken_for_that_of_the_next_email() {
         assert_eq!(result, expected, "{step} after {seconds} s");
         server.always("DOT", "451 4.3.0 try again");
         let next = transport.send(&email()).await;
-        assert_eq!(
-            next,
-            Err(inconclusive(451, false)),
-            "{step} after {seconds} s"
-        );
+        assert_eq!(next, Err(inconclusive(451, false)), "{step} after {seconds} s");
     }
 }
 
@@ -229,14 +191,10 @@ fn the_helo_name_comes_from_the_public_url_or_the_sender() {
 /// The subject as a mail program shows it (RFC 2047): encoded words are decoded, and the spaces between two are dropped.
 pub(super) fn shown_subject(message: &str) -> String {
     let unfolded = message.replace("\n ", " ");
-    let raw = unfolded
-        .lines()
-        .find_map(|line| line.strip_prefix("Subject: "));
+    let raw = unfolded.lines().find_map(|line| line.strip_prefix("Subject: "));
     let (mut shown, mut spaces, mut after_encoded) = (String::new(), String::new(), false);
     for word in raw.expect("a subject").split(' ') {
-        let encoded = word
-            .strip_prefix("=?utf-8?b?")
-            .and_then(|it| it.strip_suffix("?="));
+        let encoded = word.strip_prefix("=?utf-8?b?").and_then(|it| it.strip_suffix("?="));
         if !word.is_empty() {
             if !(after_encoded && encoded.is_some()) {
                 shown.push_str(&spaces);
@@ -267,17 +225,11 @@ async fn a_subject_stays_the_text_that_it_was() {
         &"Место =? у окна ".repeat(20),
         "Booking confirmed: Café, 10:00–12:00",
     ] {
-        let sent = Email {
-            subject: subject.to_owned(),
-            ..email()
-        };
+        let sent = Email { subject: subject.to_owned(), ..email() };
         assert_eq!(transport.send(&sent).await, Ok(()));
         let message = server.accepted.lock().pop().expect("a message");
         assert_eq!(shown_subject(&message), subject);
-        assert!(
-            message.is_ascii() && !message.contains("\nBcc"),
-            "{message}"
-        );
+        assert!(message.is_ascii() && !message.contains("\nBcc"), "{message}");
         assert!(message.lines().all(|line| line.len() <= 78), "{message}");
     }
 }
@@ -314,9 +266,7 @@ async fn an_address_that_looks_like_a_status_code_stops_no_other_email() {
     ] {
         assert!(message.contains(header), "{header} in {message}");
     }
-    let types = message
-        .lines()
-        .filter_map(|line| line.strip_prefix("Content-Type: "));
+    let types = message.lines().filter_map(|line| line.strip_prefix("Content-Type: "));
     let types: Vec<_> = types.filter_map(|it| it.split(';').next()).collect();
     let expected = [
         "multipart/mixed",
@@ -328,11 +278,6 @@ async fn an_address_that_looks_like_a_status_code_stops_no_other_email() {
     ];
     assert_eq!(types, expected);
     // The invitation is inside the alternative, whose last boundary ends with two hyphens.
-    let (before, _) = message
-        .split_once("--\n--")
-        .expect("the end of the alternative");
-    assert!(
-        before.contains("text/calendar; charset=utf-8; method=REQUEST"),
-        "{message}"
-    );
+    let (before, _) = message.split_once("--\n--").expect("the end of the alternative");
+    assert!(before.contains("text/calendar; charset=utf-8; method=REQUEST"), "{message}");
 }

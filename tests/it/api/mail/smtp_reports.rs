@@ -26,9 +26,7 @@ async fn check_stops_after_the_sender_and_a_test_email_returns_the_reply() {
     let transport = server.transport();
     assert_eq!(transport.check().await, Ok(()));
     until("QUIT", || server.commands.lock().len() == 4).await;
-    let verbs: Vec<String> = (server.commands.lock().iter())
-        .map(|it| it[..4].to_owned())
-        .collect();
+    let verbs: Vec<String> = (server.commands.lock().iter()).map(|it| it[..4].to_owned()).collect();
     assert_eq!(verbs, ["EHLO", "AUTH", "MAIL", "QUIT"]);
 
     server.always("DOT", "250 2.0.0 Ok: queued as 4F2");
@@ -82,10 +80,7 @@ async fn report_names_the_step_and_quotes_the_reply() {
 async fn report_hides_a_password_that_the_server_echoes() {
     let server = MockServer::start().await;
     let sent = BASE64_STANDARD.encode(format!("\0mesto\0{SMTP_PASSWORD}"));
-    let echo = format!(
-        "535-{sent} \u{1b}\r\n535 {SMTP_PASSWORD} in {}",
-        &sent[..24]
-    );
+    let echo = format!("535-{sent} \u{1b}\r\n535 {SMTP_PASSWORD} in {}", &sent[..24]);
     server.always("AUTH", &echo);
     let report = server.transport().check().await.expect_err("a refusal");
     let reply = report.reply.as_deref();
@@ -95,28 +90,18 @@ async fn report_hides_a_password_that_the_server_echoes() {
 #[tokio::test]
 async fn wrong_port_encryption_or_name_is_reported() {
     let (server, (_socket, port)) = (MockServer::start().await, closed_port());
-    let with_tls = |tls| SmtpOptions {
-        tls,
-        ..server.options()
-    };
-    let closed = SmtpOptions {
-        port,
-        ..server.options()
-    };
-    for (options, problem) in [
-        (closed, SmtpProblem::Connection),
-        (with_tls(SmtpTls::StartTls), SmtpProblem::Tls),
-    ] {
+    let with_tls = |tls| SmtpOptions { tls, ..server.options() };
+    let closed = SmtpOptions { port, ..server.options() };
+    for (options, problem) in
+        [(closed, SmtpProblem::Connection), (with_tls(SmtpTls::StartTls), SmtpProblem::Tls)]
+    {
         let report = transport(options).check().await.expect_err("a failure");
         assert_eq!(report.problem, problem, "{report}");
         assert!(report.reply.is_some(), "{report}");
     }
     let commands = server.commands.lock().clone();
     assert!(!commands.iter().any(|it| it.starts_with("AUTH")));
-    let two_lines = SmtpOptions {
-        helo_name: "a\r\nNOOP".to_owned(),
-        ..server.options()
-    };
+    let two_lines = SmtpOptions { helo_name: "a\r\nNOOP".to_owned(), ..server.options() };
     let made = SmtpTransport::new(two_lines, "a@example.com".parse().expect("an address"));
     let problem = made.err().map(|report| report.problem);
     assert_eq!(problem, Some(SmtpProblem::InvalidName));

@@ -24,9 +24,7 @@ async fn after_requests(relay: &Arc<Relay>, names: &[&str]) -> Fixture {
     for name in names {
         let email = format!("{name}@example.com");
         app.register(&email).await;
-        let asked = app
-            .send(post("/api/v1/password-resets").json(&json!({"email": email})))
-            .await;
+        let asked = app.send(post("/api/v1/password-resets").json(&json!({"email": email}))).await;
         assert_eq!(asked.status, StatusCode::ACCEPTED, "{asked:?}");
     }
     pass(&app, 1).await;
@@ -38,11 +36,7 @@ async fn status(app: &Fixture) -> [u64; 3] {
     let state = outbox(app).await;
     let number = |field: &str| state[field].as_u64().expect("a number");
     let outage = metric(app, "mesto_mail_outage").await;
-    [
-        number("token_emails_waiting"),
-        number("token_emails_failed"),
-        outage,
-    ]
+    [number("token_emails_waiting"), number("token_emails_failed"), outage]
 }
 
 #[tokio::test(start_paused = true)]

@@ -43,11 +43,8 @@ impl Club {
         (date, from, to): (&str, i64, i64),
         mut body: Value,
     ) -> Response {
-        (body["desk"], body["starts_at"], body["ends_at"]) = (
-            self.room.clone().into(),
-            local(date, from).into(),
-            local(date, to).into(),
-        );
+        (body["desk"], body["starts_at"], body["ends_at"]) =
+            (self.room.clone().into(), local(date, from).into(), local(date, to).into());
         self.call(name, post("/api/v1/bookings").json(&body)).await
     }
 
@@ -58,17 +55,9 @@ impl Club {
     pub(crate) async fn set_capacity(&self, capacity: u16) {
         let mut space = self.read("spaces/berlin/export").await;
         let desks = space["halls"][0]["desks"].as_array_mut().expect("desks");
-        desks
-            .iter_mut()
-            .find(|it| it["label"] == "R")
-            .expect("the room")["capacity"] = capacity.into();
-        self.app
-            .succeeds(
-                put("/api/v1/admin/spaces/berlin")
-                    .token(OPERATOR)
-                    .json(&space),
-            )
-            .await;
+        desks.iter_mut().find(|it| it["label"] == "R").expect("the room")["capacity"] =
+            capacity.into();
+        self.app.succeeds(put("/api/v1/admin/spaces/berlin").token(OPERATOR).json(&space)).await;
     }
 
     pub(crate) async fn verify(&self, name: &str) {
@@ -113,10 +102,7 @@ impl Club {
 
 /// The path of a booking, with a suffix.
 pub(crate) fn path(booking: &Value, suffix: &str) -> String {
-    format!(
-        "/api/v1/bookings/{}{suffix}",
-        booking["id"].as_str().expect("an id")
-    )
+    format!("/api/v1/bookings/{}{suffix}", booking["id"].as_str().expect("an id"))
 }
 
 /// Invites these people, by the names of their addresses.
@@ -140,10 +126,7 @@ fn token_of(emails: &[Email], name: &str) -> String {
 fn calendar_of(emails: &[Email], name: &str) -> Vec<String> {
     let dates = super::mail::calendar_app::CalendarApp::of(&email(name), emails).occurrences();
     let local = |it: jiff::Timestamp| {
-        it.in_tz("Europe/Berlin")
-            .expect("a zone")
-            .strftime("%m-%d %H:%M")
-            .to_string()
+        it.in_tz("Europe/Berlin").expect("a zone").strftime("%m-%d %H:%M").to_string()
     };
     dates.into_iter().map(|it| local(it.starts)).collect()
 }

@@ -12,16 +12,13 @@ async fn club() -> Club {
     let club = Club::new(&["anna"]).await;
     club.app.front_desk("desk@example.com", "berlin").await;
     club.rules(json!({"public_requests": true})).await;
-    club.change("spaces/berlin", json!({"visibility": "members"}))
-        .await;
+    club.change("spaces/berlin", json!({"visibility": "members"})).await;
     club
 }
 
 async fn ask(club: &Club, name: &str, desk: &str, hour: i64) -> Response {
     let body = json!({"desk": desk, "starts_at": local("03-03", hour), "name": "Buy at spam.example", "email": email(name)});
-    club.app
-        .send(post("/api/v1/spaces/berlin/requests").json(&body))
-        .await
+    club.app.send(post("/api/v1/spaces/berlin/requests").json(&body)).await
 }
 
 async fn link(club: &Club, name: &str, hour: i64) -> Value {
@@ -32,25 +29,17 @@ async fn link(club: &Club, name: &str, hour: i64) -> Value {
 }
 
 async fn follow(club: &Club, verb: &str, link: &Value) -> Response {
-    club.app
-        .send(post(&format!("/api/v1/requests/{verb}")).json(link))
-        .await
+    club.app.send(post(&format!("/api/v1/requests/{verb}")).json(link)).await
 }
 
 #[tokio::test]
 async fn a_request_holds_nothing_until_it_is_confirmed_and_then_awaits_staff() {
     let club = club().await;
-    let (first, second) = (
-        link(&club, "zyzzyva", 9).await,
-        link(&club, "other", 9).await,
-    );
+    let (first, second) = (link(&club, "zyzzyva", 9).await, link(&club, "other", 9).await);
     assert!(!club.stores("zyzzyva"));
     let booking = succeeded(follow(&club, "confirm", &first).await);
     assert_eq!(booking["approval"], "pending");
-    assert_eq!(
-        succeeded(follow(&club, "confirm", &first).await)["id"],
-        booking["id"]
-    );
+    assert_eq!(succeeded(follow(&club, "confirm", &first).await)["id"], booking["id"]);
     let late = follow(&club, "confirm", &second).await;
     late.is_problem(409, "slot_taken");
     assert!(!late.text.contains(&club.desk), "{late:?}");
@@ -62,25 +51,11 @@ async fn a_request_holds_nothing_until_it_is_confirmed_and_then_awaits_staff() {
         [",zyzzyva,Buy at spam.example,,outside_guest,room,hours,,1,"]
     );
     let internal = json!({"title": "Internal", "attendees": [{"name": "Internal"}]});
-    succeeded(
-        club.call("desk", patch(&path(&booking, "")).json(&internal))
-            .await,
-    );
-    assert!(
-        !follow(&club, "confirm", &first)
-            .await
-            .text
-            .contains("Internal")
-    );
-    assert_eq!(
-        succeeded(follow(&club, "withdraw", &first).await)["status"],
-        "cancelled"
-    );
+    succeeded(club.call("desk", patch(&path(&booking, "")).json(&internal)).await);
+    assert!(!follow(&club, "confirm", &first).await.text.contains("Internal"));
+    assert_eq!(succeeded(follow(&club, "withdraw", &first).await)["status"], "cancelled");
     // A link makes one booking only.
-    assert_eq!(
-        succeeded(follow(&club, "confirm", &first).await)["status"],
-        "cancelled"
-    );
+    assert_eq!(succeeded(follow(&club, "confirm", &first).await)["status"], "cancelled");
     club.book("anna", &club.room, "03-03", (9, 10)).await;
 }
 
@@ -106,53 +81,30 @@ async fn no_email_carries_a_strangers_text() {
 #[tokio::test]
 async fn a_link_is_good_for_its_own_request_for_an_hour() {
     let club = club().await;
-    ask(&club, "guest", &club.desk, 9)
-        .await
-        .is_problem(404, "not_found");
-    let (old, closed) = (
-        link(&club, "guest", 9).await,
-        link(&club, "guest", 10).await,
-    );
+    ask(&club, "guest", &club.desk, 9).await.is_problem(404, "not_found");
+    let (old, closed) = (link(&club, "guest", 9).await, link(&club, "guest", 10).await);
     let token = old["token"].as_str().expect("a token");
-    club.app
-        .send(get("/api/v1/bookings").token(token))
-        .await
-        .is_problem(401, "unauthenticated");
-    follow(&club, "confirm", &json!({"token": token[1..]}))
-        .await
-        .is_problem(422, "token_invalid");
-    follow(&club, "withdraw", &old)
-        .await
-        .is_problem(422, "token_invalid");
+    club.app.send(get("/api/v1/bookings").token(token)).await.is_problem(401, "unauthenticated");
+    follow(&club, "confirm", &json!({"token": token[1..]})).await.is_problem(422, "token_invalid");
+    follow(&club, "withdraw", &old).await.is_problem(422, "token_invalid");
 
     club.rules(json!({"public_requests": false})).await;
-    follow(&club, "confirm", &closed)
-        .await
-        .is_problem(404, "not_found");
+    follow(&club, "confirm", &closed).await.is_problem(404, "not_found");
     club.rules(json!({"public_requests": true})).await;
     club.app.clock.advance_ms(3_600_001);
-    follow(&club, "confirm", &old)
-        .await
-        .is_problem(422, "token_invalid");
+    follow(&club, "confirm", &old).await.is_problem(422, "token_invalid");
 }
 
 #[tokio::test]
 async fn the_page_shows_the_open_rooms_and_nothing_else_of_a_private_space() {
     let club = club().await;
-    club.meeting("anna", ("03-03", 9, 10), json!({"title": "Zyzzyva"}))
-        .await;
-    let page = club
-        .app
-        .send(get("/spaces/berlin/request?date=2026-03-03"))
-        .await;
+    club.meeting("anna", ("03-03", 9, 10), json!({"title": "Zyzzyva"})).await;
+    let page = club.app.send(get("/spaces/berlin/request?date=2026-03-03")).await;
     assert!(page.text.contains(&club.room), "{page:?}");
     for secret in [club.desk.as_str(), "Zyzzyva", "anna", "Loft"] {
         assert!(!page.text.contains(secret), "{secret}");
     }
-    club.app
-        .send(get("/api/v1/spaces/berlin"))
-        .await
-        .is_problem(404, "not_found");
+    club.app.send(get("/api/v1/spaces/berlin")).await.is_problem(404, "not_found");
 }
 
 #[tokio::test]
@@ -163,30 +115,15 @@ async fn a_thousand_requests_send_few_emails_and_write_nothing() {
     let token = club.token("anna").await;
     let (before, mut sent) = (index().await, Vec::new());
     for number in 0..1_000 {
-        let name = if number < 500 {
-            format!("victim+{number}")
-        } else {
-            format!("guest{number}")
-        };
+        let name = if number < 500 { format!("victim+{number}") } else { format!("guest{number}") };
         let response = ask(&club, &name, &club.room, 9).await;
-        assert!(
-            [202, 429].contains(&response.status.as_u16()),
-            "{response:?}"
-        );
+        assert!([202, 429].contains(&response.status.as_u16()), "{response:?}");
         sent.extend(club.app.take_email());
     }
     assert_eq!(
-        (
-            sent.iter()
-                .filter(|(to, _)| to.starts_with("victim"))
-                .count(),
-            sent.len()
-        ),
+        (sent.iter().filter(|(to, _)| to.starts_with("victim")).count(), sent.len()),
         (3, 19)
     );
-    assert_eq!(
-        club.app.send(get("/api/v1/me").token(&token)).await.index(),
-        before
-    );
+    assert_eq!(club.app.send(get("/api/v1/me").token(&token)).await.index(), before);
     club.book("anna", &club.room, "03-03", (9, 10)).await;
 }

@@ -21,17 +21,8 @@ async fn ask_in_room(club: &Club, questions: Value) {
     let hall = &mut space["halls"][0];
     hall["zones"] = json!([{"name": "Rooms", "kind": "quiet", "rules": {"questions": questions}}]);
     let desks = hall["desks"].as_array_mut().expect("desks");
-    desks
-        .iter_mut()
-        .find(|it| it["label"] == "R")
-        .expect("the room")["zone"] = "Rooms".into();
-    club.app
-        .succeeds(
-            put("/api/v1/admin/spaces/berlin")
-                .token(OPERATOR)
-                .json(&space),
-        )
-        .await;
+    desks.iter_mut().find(|it| it["label"] == "R").expect("the room")["zone"] = "Rooms".into();
+    club.app.succeeds(put("/api/v1/admin/spaces/berlin").token(OPERATOR).json(&space)).await;
 }
 
 async fn newest(club: &Club, name: &str) -> Value {
@@ -49,108 +40,53 @@ async fn calls_that_need_no_answers_take_them() {
 
     let seats = json!([{"desk": club.desk}, {"desk": club.room, "email": email("boris")}]);
     let mut group = json!({"starts_at": local("03-03", 9), "seats": seats});
-    let bare = succeeded(
-        club.call("anna", post("/api/v1/bookings/group").json(&group))
-            .await,
-    );
-    (group["starts_at"], group["answers"]) = (
-        local("03-04", 9).into(),
-        json!({"purpose": "Audit", "lunches": 2}),
-    );
-    succeeded(
-        club.call("anna", post("/api/v1/bookings/group").json(&group))
-            .await,
-    );
+    let bare = succeeded(club.call("anna", post("/api/v1/bookings/group").json(&group)).await);
+    (group["starts_at"], group["answers"]) =
+        (local("03-04", 9).into(), json!({"purpose": "Audit", "lunches": 2}));
+    succeeded(club.call("anna", post("/api/v1/bookings/group").json(&group)).await);
     assert_eq!(newest(&club, "anna").await["answers"], answers);
-    assert_eq!(
-        newest(&club, "boris").await["answers"],
-        json!({"lunches": 2})
-    );
+    assert_eq!(newest(&club, "boris").await["answers"], json!({"lunches": 2}));
 
     let wait = json!({"desk": club.desk, "starts_at": local("03-03", 9), "answers": {"purpose": "Zyzzyva"}});
-    let left = succeeded(
-        club.call("boris", post("/api/v1/waitlist").json(&wait))
-            .await,
-    );
+    let left = succeeded(club.call("boris", post("/api/v1/waitlist").json(&wait)).await);
     let leave = crate::api::fixture::delete(&format!(
         "/api/v1/waitlist/{}",
         left["id"].as_str().expect("an id")
     ));
     succeeded(club.call("boris", leave).await);
     assert!(!club.stores("Zyzzyva"));
-    succeeded(
-        club.call("boris", post("/api/v1/waitlist").json(&wait))
-            .await,
-    );
-    succeeded(
-        club.call("anna", post(&path(&bare["bookings"][0], "/cancel")))
-            .await,
-    );
+    succeeded(club.call("boris", post("/api/v1/waitlist").json(&wait)).await);
+    succeeded(club.call("anna", post(&path(&bare["bookings"][0], "/cancel"))).await);
     assert_eq!(newest(&club, "boris").await["answers"], wait["answers"]);
 
     let series = json!({"desk": club.desk, "starts_at": local("03-10", 9), "rrule": "FREQ=DAILY;COUNT=2", "answers": answers});
-    let series = succeeded(
-        club.call("anna", post("/api/v1/bookings/series").json(&series))
-            .await,
-    );
-    let series = format!(
-        "/api/v1/bookings/series/{}",
-        series["id"].as_str().expect("an id")
-    );
-    succeeded(
-        club.call("anna", patch(&series).json(&json!({"desk": club.room})))
-            .await,
-    );
+    let series = succeeded(club.call("anna", post("/api/v1/bookings/series").json(&series)).await);
+    let series = format!("/api/v1/bookings/series/{}", series["id"].as_str().expect("an id"));
+    succeeded(club.call("anna", patch(&series).json(&json!({"desk": club.room}))).await);
     let changed = succeeded(
-        club.call(
-            "anna",
-            patch(&series).json(&json!({"answers": {"lunches": 3}})),
-        )
-        .await,
+        club.call("anna", patch(&series).json(&json!({"answers": {"lunches": 3}}))).await,
     );
     assert_eq!(changed["bookings"][1]["answers"], json!({"lunches": 3}));
 
-    let code = club
-        .read(&format!("desks/{}/check-in-code", club.desk))
-        .await;
+    let code = club.read(&format!("desks/{}/check-in-code", club.desk)).await;
     let scan = post(&format!("/api/v1/desks/{}/check-in", club.desk));
-    let scanned = club
-        .call(
-            "anna",
-            scan.json(&json!({"code": code["code"], "answers": answers})),
-        )
-        .await;
+    let scanned =
+        club.call("anna", scan.json(&json!({"code": code["code"], "answers": answers}))).await;
     assert_eq!(succeeded(scanned)["answers"], answers);
 
-    let hosted = club
-        .meeting("anna", ("03-20", 9, 10), json!({"guest": {"name": "Zed"}}))
-        .await;
-    succeeded(
-        club.call(
-            "anna",
-            patch(&path(&hosted, "")).json(&json!({"answers": {}})),
-        )
-        .await,
-    );
+    let hosted = club.meeting("anna", ("03-20", 9, 10), json!({"guest": {"name": "Zed"}})).await;
+    succeeded(club.call("anna", patch(&path(&hosted, "")).json(&json!({"answers": {}}))).await);
 }
 
 #[tokio::test]
 async fn a_numbered_key_does_not_answer_another_question() {
     let club = Club::new(&["anna"]).await;
-    club.rules(json!({"questions": [question("question_1", "Purpose", "text")]}))
-        .await;
+    club.rules(json!({"questions": [question("question_1", "Purpose", "text")]})).await;
     ask_in_room(&club, json!([question("question_1", "Lunches", "number")])).await;
     let body = json!({"desk": club.desk, "starts_at": local("03-03", 9), "answers": {"question_1": "Audit"}});
-    let booking = succeeded(
-        club.call("anna", post("/api/v1/bookings").json(&body))
-            .await,
-    );
-    let moved = club
-        .call(
-            "anna",
-            patch(&path(&booking, "")).json(&json!({"desk": club.room})),
-        )
-        .await;
+    let booking = succeeded(club.call("anna", post("/api/v1/bookings").json(&body)).await);
+    let moved =
+        club.call("anna", patch(&path(&booking, "")).json(&json!({"desk": club.room}))).await;
     moved.is_problem(422, "invalid_fields");
 
     let mut browser = Browser::signed_in_as(&club.app, &email("anna")).await;
@@ -158,46 +94,25 @@ async fn a_numbered_key_does_not_answer_another_question() {
     let id = booking["id"].as_str().expect("an id");
     let (room, from, to) = (&club.room, local("03-03", 9), local("03-03", 10));
     let page = browser
-        .open(&format!(
-            "/spaces/berlin/book?desk={room}&starts_at={from}&ends_at={to}&moving={id}"
-        ))
+        .open(&format!("/spaces/berlin/book?desk={room}&starts_at={from}&ends_at={to}&moving={id}"))
         .await;
     let action = format!("/bookings/{id}/move");
     let asked = browser.submit(&page.form(&action)).await.form(&action);
     assert_eq!(asked.value("answers/question_1"), "");
-    assert_eq!(
-        browser
-            .submit(&asked.fill("answers/question_1", "1.000"))
-            .await
-            .status,
-        303
-    );
-    assert_eq!(
-        newest(&club, "anna").await["answers"],
-        json!({"question_1": 1000})
-    );
+    assert_eq!(browser.submit(&asked.fill("answers/question_1", "1.000")).await.status, 303);
+    assert_eq!(newest(&club, "anna").await["answers"], json!({"question_1": 1000}));
 }
 
 #[tokio::test]
 async fn a_group_answers_two_questions_that_have_the_same_numbered_key() {
     let club = Club::new(&["anna", "boris"]).await;
-    club.rules(json!({"questions": [question("question_1", "Purpose", "text")]}))
-        .await;
+    club.rules(json!({"questions": [question("question_1", "Purpose", "text")]})).await;
     ask_in_room(&club, json!([question("question_1", "Lunches", "number")])).await;
     let seats = json!([{"desk": club.desk}, {"desk": club.room, "email": email("boris")}]);
     let group = json!({"starts_at": local("03-03", 9), "seats": seats, "answers": {"question_1": "Audit", "question_1_2": 2}});
-    succeeded(
-        club.call("anna", post("/api/v1/bookings/group").json(&group))
-            .await,
-    );
-    assert_eq!(
-        newest(&club, "anna").await["answers"],
-        json!({"question_1": "Audit"})
-    );
-    assert_eq!(
-        newest(&club, "boris").await["answers"],
-        json!({"question_1": 2})
-    );
+    succeeded(club.call("anna", post("/api/v1/bookings/group").json(&group)).await);
+    assert_eq!(newest(&club, "anna").await["answers"], json!({"question_1": "Audit"}));
+    assert_eq!(newest(&club, "boris").await["answers"], json!({"question_1": 2}));
 }
 
 #[tokio::test]
@@ -205,16 +120,9 @@ async fn a_series_that_moves_to_new_questions_keeps_each_dates_answers() {
     let club = Club::new(&["anna"]).await;
     let purpose = question("purpose", "Purpose", "text");
     club.rules(json!({"questions": [purpose]})).await;
-    ask_in_room(
-        &club,
-        json!([purpose, question("lunches", "Lunches", "number")]),
-    )
-    .await;
+    ask_in_room(&club, json!([purpose, question("lunches", "Lunches", "number")])).await;
     let series = json!({"desk": club.desk, "starts_at": local("03-10", 9), "rrule": "FREQ=DAILY;COUNT=2", "answers": {"purpose": "Audit"}});
-    let series = succeeded(
-        club.call("anna", post("/api/v1/bookings/series").json(&series))
-            .await,
-    );
+    let series = succeeded(club.call("anna", post("/api/v1/bookings/series").json(&series)).await);
     let edit =
         patch(&path(&series["bookings"][1], "")).json(&json!({"answers": {"purpose": "Review"}}));
     succeeded(club.call("anna", edit).await);
@@ -224,17 +132,11 @@ async fn a_series_that_moves_to_new_questions_keeps_each_dates_answers() {
     let asked = browser.submit(&form).await.form(&form.action);
     let sent = browser.submit(&asked.fill("answers/lunches", "3")).await;
     assert_eq!(sent.status, 303, "{}", sent.text);
-    assert_eq!(
-        newest(&club, "anna").await["answers"],
-        json!({"purpose": "Review", "lunches": 3})
-    );
+    assert_eq!(newest(&club, "anna").await["answers"], json!({"purpose": "Review", "lunches": 3}));
     // An answer that is edited holds for all later dates.
     let form = browser.series_sheet(&page).await;
     browser.submit(&form.fill("answers/purpose", "Party")).await;
-    assert_eq!(
-        newest(&club, "anna").await["answers"],
-        json!({"purpose": "Party", "lunches": 3})
-    );
+    assert_eq!(newest(&club, "anna").await["answers"], json!({"purpose": "Party", "lunches": 3}));
 }
 
 #[tokio::test]
@@ -248,9 +150,7 @@ async fn the_pages_never_give_a_key_twice() {
             .open("/admin/spaces/berlin")
             .await
             .form_with("/admin/spaces/berlin", "rules/questions/0/label");
-        let saved = browser
-            .submit(&form.fill("rules/questions/0/label", label))
-            .await;
+        let saved = browser.submit(&form.fill("rules/questions/0/label", label)).await;
         assert_eq!(saved.status, 303, "{}", saved.text);
         let key =
             club.read("spaces/berlin/export").await["rules"]["questions"][0]["key"].to_string();
@@ -263,10 +163,9 @@ async fn an_entry_by_staff_needs_no_approval() {
     let club = Club::new(&["anna", "boris"]).await;
     club.app.front_desk(&email("desk"), "berlin").await;
     club.rules(json!({"approval": true})).await;
-    for (by, date, approval) in [
-        ("desk", "03-03", Value::Null),
-        ("boris", "03-04", "pending".into()),
-    ] {
+    for (by, date, approval) in
+        [("desk", "03-03", Value::Null), ("boris", "03-04", "pending".into())]
+    {
         let taken = club.book("anna", &club.room, date, (9, 10)).await;
         let wait = json!({"desk": club.room, "starts_at": local(date, 9), "user": email("boris")});
         succeeded(club.call(by, post("/api/v1/waitlist").json(&wait)).await);
@@ -287,11 +186,7 @@ async fn a_member_cannot_undo_a_decision_of_staff() {
         let mut undo = browser.open(&page).await.form(&format!("{page}/cancel"));
         undo.action = format!("{page}/undo");
         succeeded(
-            club.call(
-                "desk",
-                post(&path(&booking, verb)).json(&json!({"reason": "Closed"})),
-            )
-            .await,
+            club.call("desk", post(&path(&booking, verb)).json(&json!({"reason": "Closed"}))).await,
         );
         assert_eq!(browser.submit(&undo).await.status, 403);
         let shown = browser.open(&format!("{page}?done=cancelled")).await;

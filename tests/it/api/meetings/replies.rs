@@ -39,28 +39,16 @@ impl Club {
 #[tokio::test]
 async fn an_invitation_names_the_host_and_the_place_and_has_text_only_from_a_trusted_host() {
     let club = club().await;
-    club.change(
-        "spaces/berlin",
-        json!({"address": "Torstraße 1\n10119 Berlin"}),
-    )
-    .await;
+    club.change("spaces/berlin", json!({"address": "Torstraße 1\n10119 Berlin"})).await;
     let silent = json!({"booked": false});
-    succeeded(
-        club.call("boris", put("/api/v1/me/notifications").json(&silent))
-            .await,
-    );
+    succeeded(club.call("boris", put("/api/v1/me/notifications").json(&silent)).await);
     let body = json!({"title": "Zyzzyva", "description": "https://video.example/x", "attendees": people(&["boris", "otto"])});
     for (date, is_trusted) in [("03-03", false), ("03-04", true)] {
         club.meeting("anna", (date, 9, 10), body.clone()).await;
         let emails = club.emails().await;
         for (name, has_text) in [("boris", true), ("otto", is_trusted)] {
             let sent = to(&emails, name)[0];
-            let event = sent
-                .calendar
-                .as_ref()
-                .expect("an event")
-                .0
-                .replace("\r\n ", "");
+            let event = sent.calendar.as_ref().expect("an event").0.replace("\r\n ", "");
             assert_eq!(sent.reply_to, Some(email("anna")));
             assert_eq!(sent.unsubscribe.is_some(), name == "otto");
             for part in [
@@ -92,18 +80,12 @@ async fn an_invitation_names_the_host_and_the_place_and_has_text_only_from_a_tru
 async fn people_reply_by_their_link_and_a_new_time_asks_again() {
     let (club, mut inbox) = (club().await, Vec::new());
     let booking = club
-        .meeting(
-            "anna",
-            ("03-03", 9, 10),
-            json!({"attendees": people(&["boris", "otto"])}),
-        )
+        .meeting("anna", ("03-03", 9, 10), json!({"attendees": people(&["boris", "otto"])}))
         .await;
     club.deliver(&mut inbox).await;
     let [boris, otto] = ["boris", "otto"].map(|it| token_of(&inbox, it));
     Browser::new(&club.app)
-        .open(&format!(
-            "/attendance?token={otto}&do=accepted&response=accepted"
-        ))
+        .open(&format!("/attendance?token={otto}&do=accepted&response=accepted"))
         .await;
     assert_eq!(club.responses(&booking).await, [Value::Null, Value::Null]);
     succeeded(club.reply(&boris, "accepted").await);
@@ -111,19 +93,11 @@ async fn people_reply_by_their_link_and_a_new_time_asks_again() {
     succeeded(club.reply(&otto, "declined").await);
     assert_eq!(club.responses(&booking).await, ["accepted", "declined"]);
     assert_eq!(club.deliver(&mut inbox).await, 2);
-    assert!(
-        to(&inbox, "anna")[1]
-            .subject
-            .starts_with("Declined: otto@example.com")
-    );
+    assert!(to(&inbox, "anna")[1].subject.starts_with("Declined: otto@example.com"));
     assert_eq!(calendar_of(&inbox, "otto"), [""; 0]);
 
     succeeded(
-        club.call(
-            "anna",
-            patch(&path(&booking, "")).json(&json!({"title": "Same time"})),
-        )
-        .await,
+        club.call("anna", patch(&path(&booking, "")).json(&json!({"title": "Same time"}))).await,
     );
     assert_eq!(club.responses(&booking).await, ["accepted", "declined"]);
     succeeded(
@@ -141,9 +115,7 @@ async fn people_reply_by_their_link_and_a_new_time_asks_again() {
 #[tokio::test]
 async fn one_reply_is_for_a_series_or_for_one_date() {
     let (club, mut inbox) = (club().await, Vec::new());
-    let series = club
-        .weekly("2026-03-17", json!({"attendees": people(&["otto"])}))
-        .await;
+    let series = club.weekly("2026-03-17", json!({"attendees": people(&["otto"])})).await;
     club.deliver(&mut inbox).await;
     let token = token_of(&inbox, "otto");
     succeeded(club.reply(&token, "declined").await);
@@ -151,10 +123,7 @@ async fn one_reply_is_for_a_series_or_for_one_date() {
     succeeded(club.reply(&token, "accepted").await);
     let one =
         json!({"token": token, "response": "declined", "booking": series["bookings"][1]["id"]});
-    let shown = club
-        .app
-        .succeeds(post("/api/v1/attendance").json(&one))
-        .await;
+    let shown = club.app.succeeds(post("/api/v1/attendance").json(&one)).await;
     assert_eq!(
         [0, 1, 2].map(|at| shown["dates"][at]["response"].clone()),
         ["accepted", "declined", "accepted"]
@@ -169,30 +138,16 @@ async fn a_stale_revoked_or_foreign_link_changes_nothing() {
     let body = json!({"attendees": people(&["otto", "olga"])});
     let (booking, other) = (
         club.meeting("anna", ("03-03", 9, 10), body.clone()).await,
-        club.meeting(
-            "anna",
-            ("03-04", 9, 10),
-            json!({"attendees": people(&["oleg"])}),
-        )
-        .await,
+        club.meeting("anna", ("03-04", 9, 10), json!({"attendees": people(&["oleg"])})).await,
     );
     let emails = club.emails().await;
     let [otto, olga, oleg] = ["otto", "olga", "oleg"].map(|it| token_of(&emails, it));
     // The end of a token has the attendee's number.
-    for forged in [
-        format!("{}{}", &otto[..30], &olga[30..]),
-        String::new(),
-        "я".repeat(36),
-    ] {
-        club.reply(&forged, "accepted")
-            .await
-            .is_problem(422, "token_invalid");
+    for forged in [format!("{}{}", &otto[..30], &olga[30..]), String::new(), "я".repeat(36)] {
+        club.reply(&forged, "accepted").await.is_problem(422, "token_invalid");
     }
     let foreign = json!({"token": otto, "response": "declined", "booking": other["id"]});
-    club.app
-        .send(post("/api/v1/attendance").json(&foreign))
-        .await
-        .is_problem(422, "token_invalid");
+    club.app.send(post("/api/v1/attendance").json(&foreign)).await.is_problem(422, "token_invalid");
     succeeded(
         club.call(
             "anna",
@@ -200,26 +155,18 @@ async fn a_stale_revoked_or_foreign_link_changes_nothing() {
         )
         .await,
     );
-    club.reply(&olga, "accepted")
-        .await
-        .is_problem(422, "token_invalid");
+    club.reply(&olga, "accepted").await.is_problem(422, "token_invalid");
     succeeded(club.call("anna", post(&path(&other, "/cancel"))).await);
-    club.reply(&oleg, "accepted")
-        .await
-        .is_problem(409, "booking_cancelled");
+    club.reply(&oleg, "accepted").await.is_problem(409, "booking_cancelled");
     club.go_to("03-03", 11).await;
-    club.reply(&otto, "accepted")
-        .await
-        .is_problem(409, "already_started");
+    club.reply(&otto, "accepted").await.is_problem(409, "already_started");
     for (token, message) in [
         (olga, "no longer invited"),
         (oleg, "was cancelled"),
         (otto, "is over"),
         ("x".to_owned(), "does not work"),
     ] {
-        let page = Browser::new(&club.app)
-            .open(&format!("/attendance?token={token}"))
-            .await;
+        let page = Browser::new(&club.app).open(&format!("/attendance?token={token}")).await;
         assert!(page.text.contains(message), "{}", page.text);
     }
     assert_eq!(club.responses(&booking).await, [Value::Null]);
@@ -231,10 +178,8 @@ async fn an_outsider_opts_out_and_in_again() {
     let body = json!({"attendees": people(&["otto"])});
     let booking = club.meeting("anna", ("03-03", 9, 10), body.clone()).await;
     club.deliver(&mut inbox).await;
-    let (mut otto, link) = (
-        Browser::new(&club.app),
-        format!("/attendance?token={}", token_of(&inbox, "otto")),
-    );
+    let (mut otto, link) =
+        (Browser::new(&club.app), format!("/attendance?token={}", token_of(&inbox, "otto")));
     for (action, date, count) in [("stop", "03-04", 1), ("resume", "03-05", 3)] {
         let form = otto.open(&link).await.form("/attendance");
         otto.submit(&form.fill("do", action)).await;
@@ -254,16 +199,10 @@ async fn whoever_arrives_keeps_the_room() {
     club.rules(json!({"check_in": {"opens_minutes_before": 15, "release_minutes_after": 10}}))
         .await;
     let door = succeeded(
-        club.admin_post(
-            "devices",
-            &json!({"name": "Door", "kind": "door", "space": "berlin"}),
-        )
-        .await,
+        club.admin_post("devices", &json!({"name": "Door", "kind": "door", "space": "berlin"}))
+            .await,
     );
-    let code = club
-        .read(&format!("desks/{}/check-in-code", club.room))
-        .await["code"]
-        .clone();
+    let code = club.read(&format!("desks/{}/check-in-code", club.room)).await["code"].clone();
     for (date, way) in [
         ("03-03", "link"),
         ("03-04", "code"),
@@ -272,21 +211,14 @@ async fn whoever_arrives_keeps_the_room() {
         ("03-10", "nobody"),
     ] {
         let booking = club
-            .meeting(
-                "anna",
-                (date, 9, 10),
-                json!({"attendees": people(&["otto", "boris"])}),
-            )
+            .meeting("anna", (date, 9, 10), json!({"attendees": people(&["otto", "boris"])}))
             .await;
         let by_link = || async {
             post("/api/v1/attendance/check-in")
                 .json(&json!({"token": token_of(&club.emails().await, "otto")}))
         };
         let early = by_link().await;
-        club.app
-            .send(early.clone())
-            .await
-            .is_problem(409, "check_in_too_early");
+        club.app.send(early.clone()).await.is_problem(409, "check_in_too_early");
         club.go_to(date, 9).await;
         let entry =
             post("/api/v1/spaces/berlin/entries").token(door["token"].as_str().expect("a token"));
@@ -300,15 +232,10 @@ async fn whoever_arrives_keeps_the_room() {
                 )
                 .await,
             ),
-            "door" => {
-                club.app
-                    .succeeds(entry.json(&json!({"email": email("otto")})))
-                    .await
+            "door" => club.app.succeeds(entry.json(&json!({"email": email("otto")}))).await,
+            "desk" => {
+                succeeded(club.call("desk", post(&path(&booking, "/attendees/0/check-in"))).await)
             }
-            "desk" => succeeded(
-                club.call("desk", post(&path(&booking, "/attendees/0/check-in")))
-                    .await,
-            ),
             _ => Value::Null,
         };
         club.app.clock.advance_ms(600_000);
@@ -323,12 +250,8 @@ async fn whoever_arrives_keeps_the_room() {
 async fn an_organiser_who_lists_themselves_takes_one_seat() {
     let club = club().await;
     club.set_capacity(3).await;
-    club.meeting(
-        "anna",
-        ("03-03", 9, 10),
-        json!({"attendees": people(&["anna", "otto", "olga"])}),
-    )
-    .await;
+    club.meeting("anna", ("03-03", 9, 10), json!({"attendees": people(&["anna", "otto", "olga"])}))
+        .await;
 }
 
 #[tokio::test]
@@ -340,16 +263,9 @@ async fn a_requester_is_answered_in_their_language_with_the_reason_and_can_check
         let mut browser = Browser::new(&club.app);
         browser.language = "de";
         let address = format!("/spaces/berlin/request?desk={}&date=2026-{date}", club.room);
-        let form = browser
-            .open(&address)
-            .await
-            .form_with("/spaces/berlin/request", "email");
-        let form = form
-            .fill("starts_at", &local(date, 9))
-            .fill("ends_at", &local(date, 10));
-        browser
-            .submit(&form.fill("name", "Rita").fill("email", &email("rita")))
-            .await;
+        let form = browser.open(&address).await.form_with("/spaces/berlin/request", "email");
+        let form = form.fill("starts_at", &local(date, 9)).fill("ends_at", &local(date, 10));
+        browser.submit(&form.fill("name", "Rita").fill("email", &email("rita"))).await;
         let sent = club.app.mail_queue.take().expect("an email");
         let text = sent.render("https://mesto.example").text;
         assert!(
@@ -357,10 +273,7 @@ async fn a_requester_is_answered_in_their_language_with_the_reason_and_can_check
             "{text}"
         );
         let token = json!({"token": sent.token.reveal()});
-        let booking = club
-            .app
-            .succeeds(post("/api/v1/requests/confirm").json(&token))
-            .await;
+        let booking = club.app.succeeds(post("/api/v1/requests/confirm").json(&token)).await;
         succeeded(club.call("desk", post(&path(&booking, "/approve"))).await);
         requests.push((token, booking));
     }
@@ -374,11 +287,8 @@ async fn a_requester_is_answered_in_their_language_with_the_reason_and_can_check
     assert!(feed.text.contains("SUMMARY:Rita\r\n"), "{}", feed.text);
     club.emails().await;
     succeeded(
-        club.call(
-            "desk",
-            post(&path(&requests[1].1, "/cancel")).json(&json!({"reason": "Leak"})),
-        )
-        .await,
+        club.call("desk", post(&path(&requests[1].1, "/cancel")).json(&json!({"reason": "Leak"})))
+            .await,
     );
     let block = json!({"desks": [club.room], "starts_at": local("03-05", 8), "ends_at": local("03-05", 12), "reason": "Paint", "cancel_bookings": true});
     succeeded(club.admin_post("spaces/berlin/blocks", &block).await);
@@ -390,9 +300,6 @@ async fn a_requester_is_answered_in_their_language_with_the_reason_and_can_check
         told[1].text
     );
     club.go_to("03-03", 9).await;
-    let arrived = club
-        .app
-        .succeeds(post("/api/v1/requests/check-in").json(&requests[0].0))
-        .await;
+    let arrived = club.app.succeeds(post("/api/v1/requests/check-in").json(&requests[0].0)).await;
     assert!(arrived["checked_in_at"].is_string());
 }

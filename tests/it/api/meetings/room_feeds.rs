@@ -10,9 +10,7 @@ use crate::api::{
 #[tokio::test]
 async fn a_rooms_feed_shows_busy_times_while_its_member_may_see_them() {
     let club = Club::new(&["anna", "boris"]).await;
-    let booking = club
-        .meeting("anna", ("03-03", 9, 10), json!({"title": "Zyzzyva"}))
-        .await;
+    let booking = club.meeting("anna", ("03-03", 9, 10), json!({"title": "Zyzzyva"})).await;
     let address = format!("/api/v1/desks/{}/calendar-token", club.room);
     let open = async || {
         succeeded(club.call("boris", post(&address)).await)["path"]
@@ -24,20 +22,12 @@ async fn a_rooms_feed_shows_busy_times_while_its_member_may_see_them() {
     let first = open().await;
     let feed = club.app.send(get(&first)).await.text;
     assert!(feed.contains("DTSTART:20260303T080000Z"), "{feed}");
-    for private in [
-        "Zyzzyva",
-        "anna",
-        "usr_",
-        booking["id"].as_str().expect("an id"),
-    ] {
+    for private in ["Zyzzyva", "anna", "usr_", booking["id"].as_str().expect("an id")] {
         assert!(!feed.contains(private), "{feed}");
     }
     assert_eq!(status(&first.replace(&club.room, &club.desk)).await, 401);
     let (_, query) = first.split_once('?').expect("a token");
-    assert_eq!(
-        status(&format!("/api/v1/me/calendar.ics?{query}")).await,
-        401
-    );
+    assert_eq!(status(&format!("/api/v1/me/calendar.ics?{query}")).await, 401);
 
     let second = open().await;
     assert_eq!([status(&first).await, status(&second).await], [401, 200]);

@@ -22,32 +22,18 @@ fn addresses(booking: &Value) -> Vec<&str> {
 #[tokio::test]
 async fn new_weekdays_leave_cancelled_weeks_and_moved_dates_alone() {
     let club = club().await;
-    let series = club
-        .weekly("2026-03-31", json!({"except": ["2026-03-10"]}))
-        .await;
-    succeeded(
-        club.call("anna", post(&path(&series["bookings"][1], "/cancel")))
-            .await,
-    );
+    let series = club.weekly("2026-03-31", json!({"except": ["2026-03-10"]})).await;
+    succeeded(club.call("anna", post(&path(&series["bookings"][1], "/cancel"))).await);
     let once =
         patch(&path(&series["bookings"][2], "")).json(&json!({"starts_at": local("03-26", 9)}));
     succeeded(club.call("anna", once).await);
     for (weekdays, dates) in [
         (json!(["wed"]), vec!["03-04", "03-26", "04-01"]),
         (json!(["tue"]), vec!["03-03", "03-26", "03-31"]),
-        (
-            json!(["tue", "wed"]),
-            vec!["03-03", "03-04", "03-25", "03-26", "03-31", "04-01"],
-        ),
+        (json!(["tue", "wed"]), vec!["03-03", "03-04", "03-25", "03-26", "03-31", "04-01"]),
     ] {
-        let changed = succeeded(
-            club.change_series(&series, json!({"weekdays": weekdays}))
-                .await,
-        );
-        assert_eq!(
-            Vec::from_iter(starts(&changed).iter().map(|it| &it[..5])),
-            dates
-        );
+        let changed = succeeded(club.change_series(&series, json!({"weekdays": weekdays})).await);
+        assert_eq!(Vec::from_iter(starts(&changed).iter().map(|it| &it[..5])), dates);
     }
 }
 
@@ -56,33 +42,21 @@ async fn a_date_moves_to_an_earlier_day_of_its_week() {
     let club = club().await;
     let body =
         json!({"desk": club.room, "starts_at": local("03-12", 9), "rrule": "FREQ=WEEKLY;COUNT=2"});
-    let series = succeeded(
-        club.call("anna", post("/api/v1/bookings/series").json(&body))
-            .await,
-    );
-    let changed = club
-        .change_series(&series, json!({"from": "2026-03-12", "weekdays": ["tue"]}))
-        .await;
+    let series = succeeded(club.call("anna", post("/api/v1/bookings/series").json(&body)).await);
+    let changed =
+        club.change_series(&series, json!({"from": "2026-03-12", "weekdays": ["tue"]})).await;
     assert_eq!(starts(&succeeded(changed)), ["03-10 09:00", "03-17 09:00"]);
 }
 
 #[tokio::test]
 async fn added_dates_continue_the_last_change_without_those_who_declined() {
     let club = club().await;
-    let series = club
-        .weekly("2026-03-17", json!({"attendees": people(&["old", "away"])}))
-        .await;
+    let series = club.weekly("2026-03-17", json!({"attendees": people(&["old", "away"])})).await;
     let later =
         json!({"from": "2026-03-17", "start_time": "12:00", "attendees": people(&["new", "away"])});
     succeeded(club.change_series(&series, later).await);
-    succeeded(
-        club.reply(&token_of(&club.emails().await, "away"), "declined")
-            .await,
-    );
-    let longer = succeeded(
-        club.change_series(&series, json!({"until": "2026-03-24"}))
-            .await,
-    );
+    succeeded(club.reply(&token_of(&club.emails().await, "away"), "declined").await);
+    let longer = succeeded(club.change_series(&series, json!({"until": "2026-03-24"})).await);
     assert_eq!(starts(&longer)[3], "03-24 12:00");
     assert_eq!(addresses(&longer["bookings"][3]), ["new"]);
 }
@@ -104,9 +78,7 @@ async fn an_attendee_who_was_invited_late_is_told_of_every_date() {
     let (club, mut inbox) = (club().await, Vec::new());
     let names = Vec::from_iter((0..21).map(|it| format!("guest{it}")));
     let invited = Vec::from_iter(names.iter().map(String::as_str));
-    let series = club
-        .weekly("2026-03-17", json!({"attendees": people(&invited)}))
-        .await;
+    let series = club.weekly("2026-03-17", json!({"attendees": people(&invited)})).await;
     club.deliver(&mut inbox).await;
     assert!(to(&inbox, "guest20").is_empty());
     let date = |number: usize, suffix| path(&series["bookings"][number], suffix);
@@ -130,37 +102,18 @@ async fn declined_weekdays_leave_the_rule_as_it_was() {
     let club = club().await;
     club.rules(json!({"approval": true})).await;
     let series = club.weekly("2026-03-10", json!({})).await;
-    succeeded(
-        club.call("desk", post(&series_path(&series, "/approve")))
-            .await,
-    );
-    succeeded(
-        club.change_series(&series, json!({"weekdays": ["wed", "thu"]}))
-            .await,
-    );
-    succeeded(
-        club.call("desk", post(&series_path(&series, "/decline")))
-            .await,
-    );
-    let longer = succeeded(
-        club.change_series(&series, json!({"until": "2026-03-19"}))
-            .await,
-    );
-    assert_eq!(
-        starts(&longer),
-        ["03-03 09:00", "03-10 09:00", "03-17 09:00"]
-    );
+    succeeded(club.call("desk", post(&series_path(&series, "/approve"))).await);
+    succeeded(club.change_series(&series, json!({"weekdays": ["wed", "thu"]})).await);
+    succeeded(club.call("desk", post(&series_path(&series, "/decline"))).await);
+    let longer = succeeded(club.change_series(&series, json!({"until": "2026-03-19"})).await);
+    assert_eq!(starts(&longer), ["03-03 09:00", "03-10 09:00", "03-17 09:00"]);
 }
 
 #[tokio::test]
 async fn the_form_changes_only_the_people_who_were_edited() {
     let club = club().await;
-    let series = club
-        .weekly(
-            "2026-03-17",
-            json!({"attendees": people(&["always", "leaving"])}),
-        )
-        .await;
+    let series =
+        club.weekly("2026-03-17", json!({"attendees": people(&["always", "leaving"])})).await;
     for (date, names) in [(1, &["always", "leaving", "once"][..]), (2, &[])] {
         let edit =
             patch(&path(&series["bookings"][date], "")).json(&json!({"attendees": people(names)}));
@@ -169,23 +122,13 @@ async fn the_form_changes_only_the_people_who_were_edited() {
     let page = series_path(&series, "").replace("/api/v1/bookings", "");
     let mut anna = Browser::signed_in_as(&club.app, &email("anna")).await;
     let form = anna.series_sheet(&page).await;
-    let sent = anna
-        .submit(&form.fill("attendees", &["always", "new"].map(email).join("\n")))
-        .await;
+    let sent = anna.submit(&form.fill("attendees", &["always", "new"].map(email).join("\n"))).await;
     assert_eq!(sent.status, 303, "{}", sent.text);
     let shown = succeeded(club.call("anna", get(&series_path(&series, ""))).await);
-    let dates = shown["bookings"]
-        .as_array()
-        .expect("bookings")
-        .iter()
-        .map(addresses);
+    let dates = shown["bookings"].as_array().expect("bookings").iter().map(addresses);
     assert_eq!(
         Vec::from_iter(dates),
-        [
-            vec!["always", "new"],
-            vec!["always", "once", "new"],
-            vec!["new"]
-        ]
+        [vec!["always", "new"], vec!["always", "once", "new"], vec!["new"]]
     );
 }
 
@@ -195,13 +138,8 @@ async fn a_year_of_dates_takes_long_answers() {
     let keys = ["a", "b", "c", "d", "e"];
     let questions = keys.map(|key| json!({"key": key, "label": key, "type": "text"}));
     club.rules(json!({"questions": questions})).await;
-    let series = club
-        .weekly("2027-02-23", json!({"weekdays": ["tue", "wed"]}))
-        .await;
+    let series = club.weekly("2027-02-23", json!({"weekdays": ["tue", "wed"]})).await;
     let answers = Value::from_iter(keys.map(|key| (key, "Ж".repeat(100))));
-    let changed = succeeded(
-        club.change_series(&series, json!({"answers": answers}))
-            .await,
-    );
+    let changed = succeeded(club.change_series(&series, json!({"answers": answers})).await);
     assert_eq!(changed["bookings"][100]["answers"], answers);
 }

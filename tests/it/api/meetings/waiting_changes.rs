@@ -12,9 +12,7 @@ use crate::api::{
 async fn with_approved(rules: Value, answers: Value) -> (Club, Value) {
     let club = Club::with_front_desk(&["anna", "boris"]).await;
     club.rules(rules).await;
-    let booking = club
-        .meeting("anna", ("03-10", 9, 11), json!({"answers": answers}))
-        .await;
+    let booking = club.meeting("anna", ("03-10", 9, 11), json!({"answers": answers})).await;
     succeeded(club.call("desk", post(&path(&booking, "/approve"))).await);
     club.emails().await;
     (club, booking)
@@ -26,22 +24,14 @@ fn span(date: &str, from: i64, to: i64) -> Value {
 
 impl Club {
     async fn ask_for(&self, booking: &Value, body: Value) -> Value {
-        succeeded(
-            self.call("anna", patch(&path(booking, "")).json(&body))
-                .await,
-        )
+        succeeded(self.call("anna", patch(&path(booking, "")).json(&body)).await)
     }
 
     /// Whether Boris can have the room for an hour.
     async fn is_free(&self, date: &str, hour: i64) -> bool {
-        let response = self
-            .try_meeting("boris", (date, hour, hour + 1), json!({}))
-            .await;
+        let response = self.try_meeting("boris", (date, hour, hour + 1), json!({})).await;
         if response.status.is_success() {
-            succeeded(
-                self.call("boris", post(&path(&response.body, "/cancel")))
-                    .await,
-            );
+            succeeded(self.call("boris", post(&path(&response.body, "/cancel"))).await);
         } else {
             response.is_problem(409, "slot_taken");
         }
@@ -51,12 +41,9 @@ impl Club {
 
 #[tokio::test]
 async fn a_change_that_is_not_approved_returns_to_the_approved_booking() {
-    for (date, from, until) in [
-        ("03-10", 9, 13),
-        ("03-10", 10, 12),
-        ("03-09", 14, 15),
-        ("04-02", 9, 10),
-    ] {
+    for (date, from, until) in
+        [("03-10", 9, 13), ("03-10", 10, 12), ("03-09", 14, 15), ("04-02", 9, 10)]
+    {
         for ending in ["decline", "take back", "expire", "block"] {
             let (club, booking) = with_approved(json!({"approval": true}), json!({})).await;
             let waiting = club.ask_for(&booking, span(date, from, until)).await;
@@ -65,14 +52,8 @@ async fn a_change_that_is_not_approved_returns_to_the_approved_booking() {
                 (&json!("pending"), &booking["ends_at"])
             );
             assert!(!club.is_free("03-10", 9).await && !club.is_free(date, until - 1).await);
-            let listed = club
-                .read("bookings?space=berlin&order=start&status=active")
-                .await;
-            assert_eq!(
-                listed["items"].as_array().map(Vec::len),
-                Some(1),
-                "{listed}"
-            );
+            let listed = club.read("bookings?space=berlin&order=start&status=active").await;
+            assert_eq!(listed["items"].as_array().map(Vec::len), Some(1), "{listed}");
             match ending {
                 "decline" => drop(succeeded(
                     club.call(
@@ -131,27 +112,15 @@ async fn the_approved_time_keeps_its_allowance_and_its_user() {
             .is_problem(409, "quota_exceeded");
     }
     succeeded(club.call("desk", post(&path(&booking, "/decline"))).await);
-    assert_eq!(
-        club.lines_with("03", "allowance").await,
-        ["anna plan_allowance 2/2"]
-    );
-    assert_eq!(
-        club.lines_with("04", "allowance").await,
-        ["anna plan_allowance 0/2"]
-    );
+    assert_eq!(club.lines_with("03", "allowance").await, ["anna plan_allowance 2/2"]);
+    assert_eq!(club.lines_with("04", "allowance").await, ["anna plan_allowance 0/2"]);
 
     let desks = club.add_desks(1).await;
     let seat = club.book("boris", &club.desk, "03-10", (9, 10)).await;
+    succeeded(club.call("desk", post(&format!("/api/v1/bookings/{seat}/approve"))).await);
     succeeded(
-        club.call("desk", post(&format!("/api/v1/bookings/{seat}/approve")))
+        club.call("boris", patch(&format!("/api/v1/bookings/{seat}")).json(&span("03-11", 9, 10)))
             .await,
-    );
-    succeeded(
-        club.call(
-            "boris",
-            patch(&format!("/api/v1/bookings/{seat}")).json(&span("03-11", 9, 10)),
-        )
-        .await,
     );
     club.try_book("boris", &desks[0], "03-10", (9, 10))
         .await
@@ -161,29 +130,17 @@ async fn the_approved_time_keeps_its_allowance_and_its_user() {
 #[tokio::test]
 async fn staff_are_told_of_new_answers_and_see_the_approved_ones() {
     let lunches = json!({"key": "lunches", "label": "Lunches", "type": "number"});
-    let (club, booking) = with_approved(
-        json!({"approval": true, "questions": [lunches]}),
-        json!({"lunches": 0}),
-    )
-    .await;
-    let changed = club
-        .ask_for(&booking, json!({"answers": {"lunches": 18}}))
-        .await;
+    let (club, booking) =
+        with_approved(json!({"approval": true, "questions": [lunches]}), json!({"lunches": 0}))
+            .await;
+    let changed = club.ask_for(&booking, json!({"answers": {"lunches": 18}})).await;
     assert_eq!(
         (&changed["approval"], &changed["approved_answers"]),
         (&json!("approved"), &json!({"lunches": 0}))
     );
-    assert!(
-        to(&club.emails().await, "desk")[0]
-            .subject
-            .contains("answers")
-    );
+    assert!(to(&club.emails().await, "desk")[0].subject.contains("answers"));
     club.ask_for(&booking, span("03-10", 9, 12)).await;
-    let queue = crate::pages::admin::admin(&club.app)
-        .await
-        .open("/admin/requests")
-        .await
-        .text;
+    let queue = crate::pages::admin::admin(&club.app).await.open("/admin/requests").await.text;
     assert!(
         queue.contains("Approved before") && queue.contains("Lunches: 0") && queue.contains("18"),
         "{queue}"
@@ -214,10 +171,7 @@ async fn undo_keeps_an_approval_and_a_move_out_of_approval_is_an_event() {
     club.rules(json!({"approval": false})).await;
     club.ask_for(&request, span("03-13", 9, 10)).await;
     let audit = club.read("audit?limit=2").await.to_string();
-    assert!(
-        audit.contains("\"approved\"") && audit.contains("\"moved\""),
-        "{audit}"
-    );
+    assert!(audit.contains("\"approved\"") && audit.contains("\"moved\""), "{audit}");
 }
 
 impl Club {
@@ -236,13 +190,7 @@ async fn a_waiver_while_a_change_waits_outlasts_the_return() {
     assert_eq!(club.lines_with("03", "over ").await, [""; 0]);
 
     club.ask_for(&booking, span("03-11", 9, 10)).await;
-    succeeded(
-        club.call(
-            "desk",
-            crate::api::fixture::delete(&path(&booking, "/waive")),
-        )
-        .await,
-    );
+    succeeded(club.call("desk", crate::api::fixture::delete(&path(&booking, "/waive"))).await);
     assert_eq!(club.decide(&booking, "/decline").await["waived"], false);
     assert_eq!(club.lines_with("03", "over ").await.len(), 1);
 }
@@ -255,17 +203,10 @@ async fn a_new_time_zone_also_moves_the_approved_time_into_its_month() {
     let booking = club.meeting("anna", ("03-31", 16, 17), json!({})).await;
     club.decide(&booking, "/approve").await;
     club.ask_for(&booking, span("03-30", 9, 10)).await;
-    club.change("spaces/berlin", json!({"time_zone": "Pacific/Auckland"}))
-        .await;
+    club.change("spaces/berlin", json!({"time_zone": "Pacific/Auckland"})).await;
     club.decide(&booking, "/decline").await;
-    assert_eq!(
-        club.lines_with("03", "allowance").await,
-        ["anna plan_allowance 0/9"]
-    );
-    assert_eq!(
-        club.lines_with("04", "allowance").await,
-        ["anna plan_allowance 1/9"]
-    );
+    assert_eq!(club.lines_with("03", "allowance").await, ["anna plan_allowance 0/9"]);
+    assert_eq!(club.lines_with("04", "allowance").await, ["anna plan_allowance 1/9"]);
 }
 
 #[tokio::test]
@@ -284,12 +225,8 @@ async fn the_approved_day_stays_charged() {
 async fn replies_stay_until_a_new_time_is_approved() {
     let (club, booking) = with_approved(json!({"approval": true}), json!({})).await;
     club.verify("anna").await;
-    club.ask_for(&booking, json!({"attendees": people(&["otto"])}))
-        .await;
-    succeeded(
-        club.reply(&token_of(&club.emails().await, "otto"), "accepted")
-            .await,
-    );
+    club.ask_for(&booking, json!({"attendees": people(&["otto"])})).await;
+    succeeded(club.reply(&token_of(&club.emails().await, "otto"), "accepted").await);
     for (verb, response) in [("/decline", json!("accepted")), ("/approve", Value::Null)] {
         club.ask_for(&booking, span("03-11", 9, 10)).await;
         club.decide(&booking, verb).await;
@@ -300,15 +237,11 @@ async fn replies_stay_until_a_new_time_is_approved() {
 #[tokio::test]
 async fn a_return_to_the_room_keeps_the_answers_from_before_the_change() {
     let lunches = json!({"key": "lunches", "label": "Lunches", "type": "number"});
-    let (club, booking) = with_approved(
-        json!({"approval": true, "questions": [lunches]}),
-        json!({"lunches": 0}),
-    )
-    .await;
-    club.ask_for(&booking, json!({"answers": {"lunches": 18}}))
-        .await;
-    club.ask_for(&booking, json!({"desk": club.desk, "answers": {}}))
-        .await;
+    let (club, booking) =
+        with_approved(json!({"approval": true, "questions": [lunches]}), json!({"lunches": 0}))
+            .await;
+    club.ask_for(&booking, json!({"answers": {"lunches": 18}})).await;
+    club.ask_for(&booking, json!({"desk": club.desk, "answers": {}})).await;
     let back = club.decide(&booking, "/decline").await;
     assert_eq!(
         [&back["answers"], &back["approved_answers"]],
@@ -326,18 +259,14 @@ async fn erasing_a_guests_account_leaves_the_hosts_description() {
     let booking = club.meeting("anna", ("03-10", 9, 10), body).await;
     club.erase("boris").await;
     let shown = succeeded(club.call("anna", get(&path(&booking, ""))).await);
-    assert_eq!(
-        [&shown["guest"]["email"], &shown["description"]],
-        [&Value::Null, &json!("Agenda")]
-    );
+    assert_eq!([&shown["guest"]["email"], &shown["description"]], [&Value::Null, &json!("Agenda")]);
 }
 
 #[tokio::test]
 async fn a_guests_approved_time_keeps_the_hosts_allowance() {
     for (verb, march, april) in [("/decline", "2/2", "0/2"), ("/approve", "0/2", "1/2")] {
         let club = Club::with_front_desk(&["anna"]).await;
-        club.rules(json!({"approval": true, "guests_per_member": 1}))
-            .await;
+        club.rules(json!({"approval": true, "guests_per_member": 1})).await;
         let plan = json!({"name": "Host", "allowances": [hours(2, "room")], "charge_guests": true});
         club.app.give_plan(&email("anna"), &plan).await;
         let guest = json!({"guest": {"name": "Otto"}});

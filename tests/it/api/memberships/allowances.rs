@@ -28,8 +28,7 @@ async fn a_day_is_spent_once_however_much_is_booked_on_it() {
 #[tokio::test]
 async fn one_day_pays_for_all_kinds_of_its_allowance() {
     let club = Club::new(&["anna"]).await;
-    club.plan("anna", &[json!({"unit": "days", "amount": 1})])
-        .await;
+    club.plan("anna", &[json!({"unit": "days", "amount": 1})]).await;
     let desk = club.book("anna", &club.desk, "03-09", (9, 10)).await;
     club.book("anna", &club.room, "03-09", (9, 10)).await;
     club.cancel("anna", &desk).await;
@@ -40,18 +39,14 @@ async fn one_day_pays_for_all_kinds_of_its_allowance() {
 #[tokio::test]
 async fn a_day_of_25_hours_is_one_day_and_one_of_23_ends_at_its_midnight() {
     let club = Club::new(&["anna"]).await;
-    club.plan("anna", &[days(9, "desk"), hours(99, "room")])
-        .await;
+    club.plan("anna", &[days(9, "desk"), hours(99, "room")]).await;
     for place in [&club.desk, &club.room] {
         club.book("anna", place, "10-25", (0, 24)).await;
         club.book("anna", place, "03-29", (1, 25)).await;
     }
     assert_eq!(club.balances("anna", "10").await, "plan 1/9, plan 25/99");
     assert_eq!(club.balances("anna", "03").await, "plan 2/9, plan 23/99");
-    assert_eq!(
-        club.read("usage?month=2026-10").await["members"][0]["days"]["desk"],
-        1
-    );
+    assert_eq!(club.read("usage?month=2026-10").await["members"][0]["days"]["desk"], 1);
 }
 
 #[tokio::test]
@@ -59,10 +54,7 @@ async fn a_booking_across_the_end_of_a_month_needs_both_months() {
     let club = Club::new(&["anna"]).await;
     club.plan("anna", &[hours(3, "desk")]).await;
     let quota = club.is_refused("anna", &club.desk, "04-30", (22, 28)).await;
-    assert_eq!(
-        (&quota["month"], &quota["left_minutes"]),
-        (&json!("2026-05"), &json!(180))
-    );
+    assert_eq!((&quota["month"], &quota["left_minutes"]), (&json!("2026-05"), &json!(180)));
     assert_eq!(club.balances("anna", "04").await, "plan 0/3");
     club.book("anna", &club.desk, "04-30", (22, 27)).await;
     assert_eq!(club.balances("anna", "04").await, "plan 2/3");
@@ -76,23 +68,15 @@ async fn overage_is_counted_and_goes_first_when_time_comes_back() {
     let first = club.book("anna", &club.room, "03-09", (9, 11)).await;
     let spans = json!([{"starts_at": local("03-10", 9), "ends_at": local("03-10", 12)}]);
     let check = post("/api/v1/bookings/check").token(&club.token("anna").await);
-    let check = club
-        .app
-        .succeeds(check.json(&json!({"desk": club.room, "intervals": spans})))
-        .await;
+    let check =
+        club.app.succeeds(check.json(&json!({"desk": club.room, "intervals": spans}))).await;
     assert_eq!(
-        (
-            &check["uses"][0]["quantity"],
-            &check["uses"][0]["is_overage"]
-        ),
+        (&check["uses"][0]["quantity"], &check["uses"][0]["is_overage"]),
         (&json!(3), &json!(true))
     );
     club.book("anna", &club.room, "03-10", (9, 12)).await;
     assert_eq!(club.balances("anna", "03").await, "plan 2/2+3");
-    assert_eq!(
-        club.read("usage").await["members"][0]["overage"],
-        json!({"hours": 3, "days": 0})
-    );
+    assert_eq!(club.read("usage").await["members"][0]["overage"], json!({"hours": 3, "days": 0}));
     club.cancel("anna", &first).await;
     assert_eq!(club.balances("anna", "03").await, "plan 2/2+1");
 }
@@ -101,8 +85,7 @@ async fn overage_is_counted_and_goes_first_when_time_comes_back() {
 async fn the_monthly_cap_is_not_lifted_by_overage_or_a_pass() {
     let club = Club::new(&["anna"]).await;
     club.plan("anna", &[with_overage(hours(1, "desk"))]).await;
-    club.change("plans/anna", json!({"hours_per_month": 2}))
-        .await;
+    club.change("plans/anna", json!({"hours_per_month": 2})).await;
     club.pass("anna", days(5, "desk")).await;
     assert_eq!(
         club.is_refused("anna", &club.desk, "03-09", (9, 12)).await["kind"],
@@ -127,9 +110,7 @@ async fn earlier_bookings_count_imported_ones_spend_no_pass_and_both_can_still_b
     let booking = club.book("boris", &club.desk, "03-09", (9, 10)).await;
     club.plan("boris", &[days(0, "desk")]).await;
     succeeded(club.try_move("boris", &booking, "03-12", (9, 15)).await);
-    club.try_move("boris", &booking, "03-12", (20, 26))
-        .await
-        .is_problem(409, "quota_exceeded");
+    club.try_move("boris", &booking, "03-12", (20, 26)).await.is_problem(409, "quota_exceeded");
 }
 
 #[tokio::test]
@@ -144,11 +125,7 @@ async fn a_series_is_judged_with_its_earlier_dates_and_refused_whole() {
     };
     let refused = club.app.send(series("2026-04-03")).await;
     refused.is_problem(409, "conflicts");
-    assert_eq!(
-        refused.body["conflicts"].as_array().map(Vec::len),
-        Some(1),
-        "{refused:?}"
-    );
+    assert_eq!(refused.body["conflicts"].as_array().map(Vec::len), Some(1), "{refused:?}");
     assert_eq!(club.balances("anna", "03").await, "plan 0/1, pass 0/2");
     club.app.succeeds(series("2026-04-02")).await;
     assert_eq!(club.balances("anna", "04").await, "plan 1/1, pass 2/2");
@@ -157,13 +134,9 @@ async fn a_series_is_judged_with_its_earlier_dates_and_refused_whole() {
 #[tokio::test]
 async fn guests_are_charged_to_their_host_only_where_the_plan_says_so() {
     let club = Club::new(&["anna"]).await;
-    club.change(
-        "spaces/berlin",
-        json!({"rules": {"days_ahead": 30, "guests_per_member": 5}}),
-    )
-    .await;
-    club.plan("anna", &[json!({"unit": "days", "amount": 2})])
+    club.change("spaces/berlin", json!({"rules": {"days_ahead": 30, "guests_per_member": 5}}))
         .await;
+    club.plan("anna", &[json!({"unit": "days", "amount": 2})]).await;
     let token = club.token("anna").await;
     let guest = |date: &str| {
         let body =
@@ -173,13 +146,9 @@ async fn guests_are_charged_to_their_host_only_where_the_plan_says_so() {
     club.book("anna", &club.desk, "03-09", (9, 10)).await;
     let first = club.app.succeeds(guest("03-09")).await;
     assert_eq!(club.balances("anna", "03").await, "plan 1/2");
-    club.change("plans/anna", json!({"charge_guests": true}))
-        .await;
+    club.change("plans/anna", json!({"charge_guests": true})).await;
     assert_eq!(club.balances("anna", "03").await, "plan 2/2");
-    club.app
-        .send(guest("03-10"))
-        .await
-        .is_problem(409, "quota_exceeded");
+    club.app.send(guest("03-10")).await.is_problem(409, "quota_exceeded");
     club.cancel("anna", id(&first)).await;
     club.app.succeeds(guest("03-10")).await;
 }
@@ -197,16 +166,12 @@ async fn a_no_show_is_charged_where_the_space_says_so() {
         )
         .await;
         // A client that does not know the rule keeps it.
-        club.change("spaces/berlin", json!({"rules": {"check_in": check_in}}))
-            .await;
+        club.change("spaces/berlin", json!({"rules": {"check_in": check_in}})).await;
         let booking = club.book("anna", &club.desk, date, (9, 17)).await;
         club.go_to(date, 10).await;
         let call = get(&format!("/api/v1/bookings/{booking}")).token(&club.token("anna").await);
         assert_eq!(club.app.succeeds(call).await["status"], "past");
-        assert_eq!(
-            club.balances("anna", "03").await,
-            format!("plan 0/0, {expected}")
-        );
+        assert_eq!(club.balances("anna", "03").await, format!("plan 0/0, {expected}"));
     }
     // The day is paid for, so coming late costs no second one.
     club.book("anna", &club.desk, "03-04", (12, 17)).await;
@@ -219,23 +184,11 @@ async fn a_plan_that_contradicts_itself_is_refused_and_changes_nothing() {
     club.plan("anna", &[days(2, "room")]).await;
     let before = club.read("plans").await;
     for (change, pointer) in [
-        (
-            json!({"allowances": [days(1, "desk"), hours(1, "desk")]}),
-            "/allowances",
-        ),
-        (
-            json!({"allowances": [days(1, "desk"), {"unit": "hours", "amount": 1}]}),
-            "/allowances",
-        ),
+        (json!({"allowances": [days(1, "desk"), hours(1, "desk")]}), "/allowances"),
+        (json!({"allowances": [days(1, "desk"), {"unit": "hours", "amount": 1}]}), "/allowances"),
         (json!({"kinds": ["desk"]}), "/allowances"),
-        (
-            json!({"allowances": [{"unit": "days", "amount": -1}]}),
-            "/allowances/0/amount",
-        ),
-        (
-            json!({"allowances": [days(1, "sofa")]}),
-            "/allowances/0/kinds/0",
-        ),
+        (json!({"allowances": [{"unit": "days", "amount": -1}]}), "/allowances/0/amount"),
+        (json!({"allowances": [days(1, "sofa")]}), "/allowances/0/kinds/0"),
     ] {
         is_bad_field(&club.admin_patch("plans/anna", &change).await, pointer);
     }
@@ -244,9 +197,7 @@ async fn a_plan_that_contradicts_itself_is_refused_and_changes_nothing() {
         json!({"unit": "weeks", "amount": 1}),
         json!({"unit": "hours", "amount": 1.5}),
     ] {
-        let response = club
-            .admin_patch("plans/anna", &json!({"allowances": [allowance]}))
-            .await;
+        let response = club.admin_patch("plans/anna", &json!({"allowances": [allowance]})).await;
         assert!(response.status.is_client_error(), "{response:?}");
     }
     assert_eq!(club.read("plans").await, before);
@@ -262,9 +213,7 @@ async fn format_7_refuses_allowances_and_books_across_a_clock_change_as_before()
         ("teams", json!({"name": "Acme"})),
         ("users/anna@example.com/passes", days(1, "desk")),
     ] {
-        club.admin_post(path, &body)
-            .await
-            .is_problem(409, "upgrade_pending");
+        club.admin_post(path, &body).await.is_problem(409, "upgrade_pending");
     }
     club.plan("anna", &[]).await;
     club.change(
@@ -272,10 +221,6 @@ async fn format_7_refuses_allowances_and_books_across_a_clock_change_as_before()
         json!({"allowances": [], "charge_guests": false, "hours_per_month": 30}),
     )
     .await;
-    club.change(
-        "settings",
-        json!({"default_plan": null, "verify_email": false}),
-    )
-    .await;
+    club.change("settings", json!({"default_plan": null, "verify_email": false})).await;
     club.book("anna", &club.desk, "10-25", (0, 24)).await;
 }

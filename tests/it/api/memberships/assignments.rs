@@ -37,8 +37,7 @@ impl Office {
 
     fn change(&self, token: &str, action: &str, from: &str, until: &str) -> Call {
         let call = post(&format!("/api/v1/desks/{}/{action}", self.desk));
-        call.token(token)
-            .json(&json!({"from": from, "until": until}))
+        call.token(token).json(&json!({"from": from, "until": until}))
     }
 
     async fn is_offered(&self) -> bool {
@@ -57,12 +56,7 @@ impl Office {
 #[tokio::test]
 async fn only_the_owner_books_an_assigned_desk_and_nobody_else_learns_who_that_is() {
     let office = Office::new().await;
-    let Office {
-        app,
-        desk,
-        anna,
-        boris,
-    } = &office;
+    let Office { app, desk, anna, boris } = &office;
     // A client that knows nothing of assignments moves the desk.
     let mut document = nevsky();
     document["halls"][0]["desks"][0]["x"] = json!(41);
@@ -86,16 +80,11 @@ async fn only_the_owner_books_an_assigned_desk_and_nobody_else_learns_who_that_i
 #[tokio::test]
 async fn a_release_feeds_the_waitlist_and_booked_days_cannot_be_taken_back() {
     let office = Office::new().await;
-    let Office {
-        app, anna, boris, ..
-    } = &office;
+    let Office { app, anna, boris, .. } = &office;
     office.boris_waits().await;
-    app.succeeds(office.change(anna, "release", "2026-03-04", "2026-03-05"))
-        .await;
+    app.succeeds(office.change(anna, "release", "2026-03-04", "2026-03-05")).await;
     assert_eq!(active_bookings(app, boris).await, 0);
-    let released = app
-        .succeeds(office.change(anna, "release", TOMORROW, TOMORROW))
-        .await;
+    let released = app.succeeds(office.change(anna, "release", TOMORROW, TOMORROW)).await;
     let days = |from: u8, until: u8| json!({"from": format!("2026-03-0{from}T00:00:00+03:00"), "until": format!("2026-03-0{until}T00:00:00+03:00")});
     assert_eq!(released["releases"], json!([days(3, 6)]));
     assert_eq!(active_bookings(app, boris).await, 1);
@@ -103,35 +92,20 @@ async fn a_release_feeds_the_waitlist_and_booked_days_cannot_be_taken_back() {
 
     let all = office.change(anna, "take-back", TOMORROW, "9999-01-01");
     app.send(all).await.is_problem(409, "slot_taken");
-    app.succeeds(office.change(anna, "take-back", "2026-03-04", "2026-03-04"))
-        .await;
+    app.succeeds(office.change(anna, "take-back", "2026-03-04", "2026-03-04")).await;
     let mine = app.succeeds(get("/api/v1/me/desks").token(anna)).await;
-    assert_eq!(
-        mine["items"][0]["releases"],
-        json!([days(3, 4), days(5, 6)])
-    );
+    assert_eq!(mine["items"][0]["releases"], json!([days(3, 4), days(5, 6)]));
     let audit = get("/api/v1/admin/audit?kind=desk_taken_back").token(OPERATOR);
-    assert_eq!(
-        app.succeeds(audit).await["items"][0]["what"]["desk"],
-        office.desk
-    );
+    assert_eq!(app.succeeds(audit).await["items"][0]["what"]["desk"], office.desk);
 }
 
 #[tokio::test]
 async fn a_booking_must_lie_wholly_within_a_release() {
     let office = Office::new().await;
-    let Office {
-        app,
-        desk,
-        anna,
-        boris,
-    } = &office;
-    app.succeeds(office.change(anna, "release", &at("12:00"), &at("14:00")))
-        .await;
+    let Office { app, desk, anna, boris } = &office;
+    app.succeeds(office.change(anna, "release", &at("12:00"), &at("14:00"))).await;
     for (from, to) in [("11:00", "13:00"), ("13:00", "15:00")] {
-        app.book(boris, desk, from, to)
-            .await
-            .is_problem(409, "desk_assigned");
+        app.book(boris, desk, from, to).await.is_problem(409, "desk_assigned");
     }
     assert_eq!(app.book(boris, desk, "12:00", "14:00").await.status, 201);
 }
@@ -139,9 +113,7 @@ async fn a_booking_must_lie_wholly_within_a_release() {
 #[tokio::test]
 async fn only_the_owner_and_staff_release_a_desk_and_bad_times_are_refused() {
     let office = Office::new().await;
-    let Office {
-        app, anna, boris, ..
-    } = &office;
+    let Office { app, anna, boris, .. } = &office;
     let staff = app.front_desk("desk@example.com", "nevsky").await;
     for action in ["release", "take-back"] {
         let by = |token| office.change(token, action, TOMORROW, TOMORROW);
@@ -163,9 +135,7 @@ async fn only_the_owner_and_staff_release_a_desk_and_bad_times_are_refused() {
 #[tokio::test]
 async fn erasing_the_owner_frees_the_desk() {
     let office = Office::new().await;
-    let Office {
-        app, anna, boris, ..
-    } = &office;
+    let Office { app, anna, boris, .. } = &office;
     office.boris_waits().await;
     let export = app.succeeds(get("/api/v1/me/export").token(anna)).await;
     assert_eq!(export["desks"][0]["label"], "A-1");
@@ -177,9 +147,7 @@ async fn erasing_the_owner_frees_the_desk() {
 #[tokio::test]
 async fn a_removed_desk_leaves_its_owner() {
     for was_booked in [false, true] {
-        let Office {
-            app, desk, anna, ..
-        } = Office::new().await;
+        let Office { app, desk, anna, .. } = Office::new().await;
         if was_booked {
             let booked = app.book(&anna, &desk, "10:00", "11:00").await.body;
             let cancel = format!("/api/v1/bookings/{}/cancel", id(&booked));

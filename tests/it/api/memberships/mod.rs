@@ -44,10 +44,7 @@ pub(super) fn id(body: &Value) -> &str {
 #[track_caller]
 fn is_bad_field(response: &Response, pointer: &str) {
     response.is_problem(422, "invalid_fields");
-    assert_eq!(
-        response.body["errors"][0]["pointer"], pointer,
-        "{response:?}"
-    );
+    assert_eq!(response.body["errors"][0]["pointer"], pointer, "{response:?}");
 }
 
 /// A second space, which never closes, in Berlin. Returns its desk and its room.

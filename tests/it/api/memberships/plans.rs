@@ -8,9 +8,7 @@ use crate::api::fixture::{Call, Fixture, OPERATOR, at, booking, delete, get, pat
 const ANNA: &str = "anna@example.com";
 
 fn change_plan(name: &str, change: &Value) -> Call {
-    patch(&format!("{PLANS}/{name}"))
-        .token(OPERATOR)
-        .json(change)
+    patch(&format!("{PLANS}/{name}")).token(OPERATOR).json(change)
 }
 
 async fn left_minutes(app: &Fixture, token: &str, query: &str) -> Value {
@@ -30,9 +28,7 @@ async fn a_plan_is_deleted_only_once_it_has_no_members() {
     let app = Fixture::with_space().await;
     member_with_hours(&app, 5).await;
     let boris = app.member("boris@example.com").await;
-    let user = app
-        .succeeds(set_plan("boris@example.com", &json!("FLEX")))
-        .await;
+    let user = app.succeeds(set_plan("boris@example.com", &json!("FLEX"))).await;
     let list = app.succeeds(get(PLANS).token(OPERATOR)).await;
     assert_eq!(user["plan"], list["items"][0]["id"]);
     let remove = || delete(&format!("{PLANS}/Flex")).token(OPERATOR);
@@ -57,23 +53,11 @@ async fn bad_plans_are_refused_by_field_and_changes_keep_the_rest() {
     let create = |body: Value| post(PLANS).token(OPERATOR).json(&body);
     for (body, pointer) in [
         (json!({"name": " "}), "/name"),
-        (
-            json!({"name": "A", "spaces": ["nevsky", "moon"]}),
-            "/spaces/1",
-        ),
-        (
-            json!({"name": "A", "spaces": ["berlin"], "zones": ["Quiet"]}),
-            "/zones/0",
-        ),
+        (json!({"name": "A", "spaces": ["nevsky", "moon"]}), "/spaces/1"),
+        (json!({"name": "A", "spaces": ["berlin"], "zones": ["Quiet"]}), "/zones/0"),
         (json!({"name": "A", "kinds": ["sofa"]}), "/kinds/0"),
-        (
-            json!({"name": "A", "hours_per_month": 10_000}),
-            "/hours_per_month",
-        ),
-        (
-            json!({"name": "A", "hours_per_month": -1}),
-            "/hours_per_month",
-        ),
+        (json!({"name": "A", "hours_per_month": 10_000}), "/hours_per_month"),
+        (json!({"name": "A", "hours_per_month": -1}), "/hours_per_month"),
     ] {
         is_bad_field(&app.send(create(body)).await, pointer);
     }
@@ -81,13 +65,8 @@ async fn bad_plans_are_refused_by_field_and_changes_keep_the_rest() {
     let twin = app.send(create(json!({"name": "flex "}))).await;
     twin.is_problem(409, "plan_name_taken");
 
-    let changed = app
-        .succeeds(change_plan("Flex", &json!({"kinds": ["room"]})))
-        .await;
-    assert_eq!(
-        (&changed["hours_per_month"], &changed["version"]),
-        (&json!(5), &json!(2))
-    );
+    let changed = app.succeeds(change_plan("Flex", &json!({"kinds": ["room"]}))).await;
+    assert_eq!((&changed["hours_per_month"], &changed["version"]), (&json!(5), &json!(2)));
     let late = change_plan("Flex", &json!({"name": "Old"})).header("if-match", "\"v1\"");
     app.send(late).await.is_problem(412, "version_mismatch");
 }
@@ -100,30 +79,10 @@ async fn a_plan_limits_spaces_zones_and_kinds() {
     app.give_plan(ANNA, &json!({"name": "Flex"})).await;
     let places = [&desks[0], &desks[2], &far, &room];
     for (spaces, zones, kinds, allowed) in [
-        (
-            json!(["nevsky"]),
-            json!([]),
-            json!([]),
-            [true, true, false, false],
-        ),
-        (
-            json!([]),
-            json!(["quiet"]),
-            json!([]),
-            [true, false, false, false],
-        ),
-        (
-            json!([]),
-            json!([]),
-            json!(["room"]),
-            [false, false, false, true],
-        ),
-        (
-            json!(["berlin"]),
-            json!([]),
-            json!(["desk"]),
-            [false, false, true, false],
-        ),
+        (json!(["nevsky"]), json!([]), json!([]), [true, true, false, false]),
+        (json!([]), json!(["quiet"]), json!([]), [true, false, false, false]),
+        (json!([]), json!([]), json!(["room"]), [false, false, false, true]),
+        (json!(["berlin"]), json!([]), json!(["desk"]), [false, false, true, false]),
     ] {
         let terms = json!({"spaces": spaces, "zones": zones, "kinds": kinds});
         app.succeeds(change_plan("Flex", &terms)).await;
@@ -151,16 +110,11 @@ async fn monthly_hours_follow_moves_and_cancellations() {
     assert_eq!(left_minutes(&app, &anna, "").await, 60);
     let refused = app.book(&anna, &desks[0], "15:00", "17:00").await;
     refused.is_problem(409, "quota_exceeded");
-    assert_eq!(
-        refused.body["quota"],
-        json!({"kind": "hours_per_month", "max": 4})
-    );
+    assert_eq!(refused.body["quota"], json!({"kind": "hours_per_month", "max": 4}));
 
     let uri = format!("/api/v1/bookings/{}", id(&first));
     let until = |end| patch(&uri).token(&anna).json(&json!({"ends_at": at(end)}));
-    app.send(until("15:00"))
-        .await
-        .is_problem(409, "quota_exceeded");
+    app.send(until("15:00")).await.is_problem(409, "quota_exceeded");
     app.succeeds(until("14:00")).await;
     assert_eq!(left_minutes(&app, &anna, "").await, 0);
 
@@ -168,8 +122,7 @@ async fn monthly_hours_follow_moves_and_cancellations() {
     let stricter = json!({"hours_per_month": 1, "kinds": ["room"]});
     app.succeeds(change_plan("Flex", &stricter)).await;
     app.succeeds(until("12:00")).await;
-    app.succeeds(post(&format!("{uri}/cancel")).token(&anna))
-        .await;
+    app.succeeds(post(&format!("{uri}/cancel")).token(&anna)).await;
     assert_eq!(left_minutes(&app, &anna, "").await, 60);
 }
 
@@ -198,18 +151,13 @@ async fn a_series_and_a_group_count_against_the_allowance() {
     let refused = app.send(series("FREQ=WEEKLY;INTERVAL=2;COUNT=3")).await;
     refused.is_problem(409, "conflicts");
     let conflicts = refused.body["conflicts"].as_array().expect("conflicts");
-    assert_eq!(
-        (conflicts.len(), &conflicts[0]["code"]),
-        (1, &json!("quota_exceeded"))
-    );
+    assert_eq!((conflicts.len(), &conflicts[0]["code"]), (1, &json!("quota_exceeded")));
     app.succeeds(series("FREQ=WEEKLY;INTERVAL=2;COUNT=2")).await;
 
     let (boris, desks) = (app.member("boris@example.com").await, app.desks().await);
     let seats = json!([{"desk": desks[0]}, {"desk": desks[1], "email": ANNA}]);
     let group = json!({"starts_at": at("10:00"), "ends_at": at("13:00"), "seats": seats});
-    let refused = app
-        .send(post("/api/v1/bookings/group").token(&boris).json(&group))
-        .await;
+    let refused = app.send(post("/api/v1/bookings/group").token(&boris).json(&group)).await;
     refused.is_problem(409, "conflicts");
     assert_eq!(refused.body["conflicts"][0]["code"], "quota_exceeded");
 }
@@ -226,9 +174,7 @@ async fn the_waitlist_passes_over_a_member_without_hours_until_there_are_some() 
             wish["space"] = json!("nevsky");
             post("/api/v1/waitlist").token(&anna).json(&wish)
         };
-        app.send(wait("15:00"))
-            .await
-            .is_problem(409, "quota_exceeded");
+        app.send(wait("15:00")).await.is_problem(409, "quota_exceeded");
         app.succeeds(wait("14:00")).await;
         let elsewhere = app.book(&anna, &far, "18:00", "19:00").await.body;
         let cancel =
@@ -258,24 +204,16 @@ async fn a_running_booking_follows_the_allowance_and_leaving_early_returns_hours
     let anna = app.access(ANNA).await;
     let uri = format!("/api/v1/bookings/{}", id(&booked));
     let change = |body: Value| patch(&uri).token(&anna).json(&body);
-    for longer in [
-        json!({"ends_at": at("15:00")}),
-        json!({"desk": desks[1], "ends_at": at("15:00")}),
-    ] {
-        app.send(change(longer))
-            .await
-            .is_problem(409, "quota_exceeded");
+    for longer in
+        [json!({"ends_at": at("15:00")}), json!({"desk": desks[1], "ends_at": at("15:00")})]
+    {
+        app.send(change(longer)).await.is_problem(409, "quota_exceeded");
     }
     app.succeeds(change(json!({"desk": desks[1]}))).await;
     assert_eq!(left_minutes(&app, &anna, "").await, 0);
     app.succeeds(post(&format!("{uri}/end")).token(&anna)).await;
     assert_eq!(left_minutes(&app, &anna, "").await, 120);
-    let usage = app
-        .succeeds(get("/api/v1/admin/usage").token(OPERATOR))
-        .await;
+    let usage = app.succeeds(get("/api/v1/admin/usage").token(OPERATOR)).await;
     let row = &usage["members"][0];
-    assert_eq!(
-        (&row["minutes"]["desk"], &row["upcoming_minutes"]),
-        (&json!(90), &json!(30))
-    );
+    assert_eq!((&row["minutes"]["desk"], &row["upcoming_minutes"]), (&json!(90), &json!(30)));
 }

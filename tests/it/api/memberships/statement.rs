@@ -13,8 +13,7 @@ async fn the_statement_has_one_line_for_each_thing_to_invoice() {
         json!({"slot_minutes": 30, "rules": {"days_ahead": 30, "guests_per_member": 1}}),
     )
     .await;
-    club.team(&["anna", "boris"], &[with_overage(hours(2, "room"))])
-        .await;
+    club.team(&["anna", "boris"], &[with_overage(hours(2, "room"))]).await;
     club.plan("anna", &[days(1, "desk")]).await;
     club.plan("idle", &[hours(5, "desk")]).await;
     club.set("anna", json!({"display_name": "=Anna"})).await;
@@ -28,11 +27,7 @@ async fn the_statement_has_one_line_for_each_thing_to_invoice() {
     for_guest["guest"] = json!({"name": "Gil"});
     for (name, body) in [("boris", half_hour(&club.room)), ("carl", for_guest)] {
         club.app
-            .succeeds(
-                post("/api/v1/bookings")
-                    .token(&club.token(name).await)
-                    .json(&body),
-            )
+            .succeeds(post("/api/v1/bookings").token(&club.token(name).await).json(&body))
             .await;
     }
     club.book("carl", &club.room, "03-13", (9, 12)).await;
@@ -52,20 +47,11 @@ async fn the_statement_has_one_line_for_each_thing_to_invoice() {
         ]
     );
     let file = |query: &str| {
-        club.app
-            .send(get(&format!("/api/v1/admin/exports/statement?{query}")).token(OPERATOR))
+        club.app.send(get(&format!("/api/v1/admin/exports/statement?{query}")).token(OPERATOR))
     };
+    assert!(file("separator=semicolon").await.text.contains(";hours;2;2;0,5;tem_"));
     assert!(
-        file("separator=semicolon")
-            .await
-            .text
-            .contains(";hours;2;2;0,5;tem_")
-    );
-    assert!(
-        file("format=xlsx")
-            .await
-            .header("content-disposition")
-            .contains("statement-2026-03.xlsx")
+        file("format=xlsx").await.header("content-disposition").contains("statement-2026-03.xlsx")
     );
     let team = &club.read("usage?by=team").await["teams"][1];
     assert_eq!(

@@ -12,12 +12,9 @@ async fn usage_counts_the_time_that_was_used_by_kind_and_local_month() {
     let app = Fixture::with_space().await;
     let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
     let (desk, room) = berlin(&app).await;
-    app.give_plan("anna@example.com", &json!({"name": "=Flex"}))
-        .await;
+    app.give_plan("anna@example.com", &json!({"name": "=Flex"})).await;
     let rename = json!({"display_name": "Smith, \"Anna\""});
-    let user = app
-        .succeeds(patch("/api/v1/me").token(&anna).json(&rename))
-        .await;
+    let user = app.succeeds(patch("/api/v1/me").token(&anna).json(&rename)).await;
     app.book(&anna, &desks[0], "10:00", "12:00").await;
     app.book(&anna, &room, "13:00", "16:00").await;
     let cancelled = app.book(&anna, &desks[0], "18:00", "20:00").await.body;
@@ -32,10 +29,7 @@ async fn usage_counts_the_time_that_was_used_by_kind_and_local_month() {
     let march = app.succeeds(usage("")).await;
     assert_eq!(march["month"], "2026-03");
     let row = &march["members"][0];
-    assert_eq!(
-        row["minutes"],
-        json!({"desk": 120, "room": 90, "parking": 0})
-    );
+    assert_eq!(row["minutes"], json!({"desk": 120, "room": 90, "parking": 0}));
     assert_eq!(row["upcoming_minutes"], 90 + 60);
     let april = app.succeeds(usage("?month=2026-04")).await;
     assert_eq!(april["members"][0]["upcoming_minutes"], 180);
@@ -46,12 +40,8 @@ async fn usage_counts_the_time_that_was_used_by_kind_and_local_month() {
         id(&user)
     );
     assert_eq!(csv.lines().skip(1).collect::<Vec<_>>(), [line]);
-    app.send(usage("?month=2026-13"))
-        .await
-        .is_problem(400, "invalid_query");
-    app.send(usage("?space=moon"))
-        .await
-        .is_problem(404, "not_found");
+    app.send(usage("?month=2026-13")).await.is_problem(400, "invalid_query");
+    app.send(usage("?space=moon")).await.is_problem(404, "not_found");
 }
 
 #[tokio::test]
@@ -68,52 +58,30 @@ async fn guests_keep_to_the_plan_and_are_counted_apart() {
         body["guest"] = json!({"name": "Guest"});
         post("/api/v1/bookings").token(&anna).json(&body)
     };
-    app.send(for_guest(&desks[2]))
-        .await
-        .is_problem(409, "not_in_plan");
+    app.send(for_guest(&desks[2])).await.is_problem(409, "not_in_plan");
     app.succeeds(for_guest(&desks[1])).await;
-    assert_eq!(
-        app.book(&anna, &desks[0], "10:00", "11:00").await.status,
-        201
-    );
+    assert_eq!(app.book(&anna, &desks[0], "10:00", "11:00").await.status, 201);
     app.clock.advance_ms(48 * HOUR_MS);
 
-    let usage = app
-        .succeeds(get("/api/v1/admin/usage").token(OPERATOR))
-        .await;
+    let usage = app.succeeds(get("/api/v1/admin/usage").token(OPERATOR)).await;
     let row = &usage["members"][0];
-    assert_eq!(
-        (&row["minutes"]["desk"], &row["guest_minutes"]["desk"]),
-        (&json!(60), &json!(180))
-    );
+    assert_eq!((&row["minutes"]["desk"], &row["guest_minutes"]["desk"]), (&json!(60), &json!(180)));
 }
 
 #[tokio::test]
 async fn a_name_stays_text_where_a_spreadsheet_splits_at_semicolons() {
     let (app, name, mut space) = (Fixture::new(), "x;=1+1; @A1,-2", nevsky());
     space["halls"][0]["desks"][0]["label"] = name.into();
-    app.succeeds(
-        put("/api/v1/admin/spaces/nevsky")
-            .token(OPERATOR)
-            .json(&space),
-    )
-    .await;
+    app.succeeds(put("/api/v1/admin/spaces/nevsky").token(OPERATOR).json(&space)).await;
     let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
-    app.succeeds(
-        patch("/api/v1/me")
-            .token(&anna)
-            .json(&json!({"display_name": name})),
-    )
-    .await;
+    app.succeeds(patch("/api/v1/me").token(&anna).json(&json!({"display_name": name}))).await;
     app.book(&anna, &desks[0], "10:00", "12:00").await;
     for path in [
         "usage?format=csv",
         "spaces/nevsky/analytics?format=csv&from=2026-03&to=2026-03",
         "exports/members",
     ] {
-        let csv = app
-            .send(get(&format!("/api/v1/admin/{path}")).token(OPERATOR))
-            .await;
+        let csv = app.send(get(&format!("/api/v1/admin/{path}")).token(OPERATOR)).await;
         assert!(csv.text.contains("x;'=1+1; '@A1,'-2"), "{csv:?}");
     }
 }

@@ -61,31 +61,19 @@ async fn telling_routes(visibility: &str) -> BTreeSet<String> {
     let day = format!("/api/v1/spaces/hidden/availability?date={TOMORROW}");
     let tag = app.send(get(&day)).await.header("etag").to_owned();
     let hide = patch("/api/v1/admin/spaces/hidden").token(OPERATOR);
-    let hidden = app
-        .send(hide.json(&json!({"visibility": visibility})))
-        .await;
+    let hidden = app.send(hide.json(&json!({"visibility": visibility}))).await;
     assert_eq!(hidden.body["visibility"], visibility, "{hidden:?}");
     let mut browser = Browser::new(&app);
     let form = browser.open("/sign-in").await.form("/sign-in");
 
-    let api = TABLE
-        .iter()
-        .map(|(method, path, _)| (*method, (*path).to_owned()));
-    let pages = page_routes()
-        .into_iter()
-        .flat_map(|path| [("GET", path.clone()), ("POST", path)]);
+    let api = TABLE.iter().map(|(method, path, _)| (*method, (*path).to_owned()));
+    let pages = page_routes().into_iter().flat_map(|path| [("GET", path.clone()), ("POST", path)]);
     let mut telling = BTreeSet::new();
     for (method, route) in api.chain(pages) {
         for (names, space) in [(&by_slug, "absent"), (&by_id, "spc_00000000zz000")] {
             // A member's request fills the caches first.
-            let warm = format!(
-                "/api/v1/spaces/{}/availability?date={TOMORROW}",
-                names.space
-            );
-            assert_eq!(
-                app.send(get(&warm).token(&member)).await.status,
-                StatusCode::OK
-            );
+            let warm = format!("/api/v1/spaces/{}/availability?date={TOMORROW}", names.space);
+            assert_eq!(app.send(get(&warm).token(&member)).await.status, StatusCode::OK);
             let absent = Names {
                 space: space.to_owned(),
                 hall: "hal_00000000zz000".to_owned(),
@@ -115,9 +103,7 @@ async fn secret_space(app: &Fixture) -> (Names, Names, String) {
     document["name"] = SECRET.into();
     document["halls"][0]["name"] = SECRET.into();
     document["halls"][0]["desks"][0]["label"] = SECRET.into();
-    let made = put("/api/v1/admin/spaces/hidden")
-        .token(OPERATOR)
-        .json(&document);
+    let made = put("/api/v1/admin/spaces/hidden").token(OPERATOR).json(&document);
     let made = app.send(made).await.body;
     let image = put(&format!("/api/v1/admin/spaces/hidden/halls/{SECRET}/image"));
     app.send(image.token(OPERATOR).bare_body(&png(1, 4))).await;
@@ -172,11 +158,7 @@ fn page_routes() -> BTreeSet<String> {
 /// The API refuses parameters that a route does not take, so each route gets several queries.
 fn queries(route: &str) -> &'static [&'static str] {
     if route.contains("{space}") {
-        &[
-            "",
-            "?date={date}",
-            "?date={date}&desk={desk}&hall={hall}&starts_at={from}&ends_at={to}",
-        ]
+        &["", "?date={date}", "?date={date}&desk={desk}&hall={hall}&starts_at={from}&ends_at={to}"]
     } else {
         &["", "?space={space}&desk={desk}"]
     }
@@ -188,11 +170,7 @@ fn request(
     (method, route, query): (&str, &str, &str),
     names: &Names,
 ) -> Call {
-    let id = if route.contains("/desks/") {
-        &names.desk
-    } else {
-        &names.booking
-    };
+    let id = if route.contains("/desks/") { &names.desk } else { &names.booking };
     let mut uri = format!("{route}{query}");
     for (parameter, value) in [
         ("{space}", &*names.space),
@@ -218,10 +196,7 @@ fn request(
     ] {
         uri = uri.replace(parameter, value);
     }
-    assert!(
-        !uri.contains('{'),
-        "teach this test the parameter of {route}"
-    );
+    assert!(!uri.contains('{'), "teach this test the parameter of {route}");
     let call = other(method, &uri);
     match (route.starts_with("/api/"), method) {
         (true, "GET" | "DELETE") => call,
@@ -229,10 +204,7 @@ fn request(
             call.json(&json!({"space": names.space, "desk": names.desk, "starts_at": at("14:00")}))
         }
         (false, "POST") => {
-            let form = form
-                .clone()
-                .fill("space", &names.space)
-                .fill("desk", &names.desk);
+            let form = form.clone().fill("space", &names.space).fill("desk", &names.desk);
             browser
                 .with_headers(call)
                 .header("origin", &format!("http://{HOST}"))
@@ -274,9 +246,8 @@ fn comparable(response: Option<&Response>, names: &Names) -> String {
     for field in ["name=\"form\" value=\"", "name=\"key\" value=\""] {
         let mut parts = text.split(field);
         let first = parts.next().unwrap_or_default().to_owned();
-        text = parts.fold(first, |all, part| {
-            all + part.split_once('"').map_or("", |(_, rest)| rest)
-        });
+        text =
+            parts.fold(first, |all, part| all + part.split_once('"').map_or("", |(_, rest)| rest));
     }
     for name in [&names.hall, &names.desk, &names.booking] {
         text = text.replace(name, "*");

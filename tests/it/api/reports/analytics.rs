@@ -72,18 +72,10 @@ async fn occupancy_is_booked_time_over_open_time() {
     assert_eq!(body["desks"][1]["desk"], desks[2]);
     let given_up = row(&body, "desks", "desk", &json!(desks[3]));
     assert_eq!(
-        (
-            &given_up["bookings"],
-            &given_up["cancelled"],
-            &given_up["minutes"]
-        ),
+        (&given_up["bookings"], &given_up["cancelled"], &given_up["minutes"]),
         (&json!(0), &json!(1), &json!(0))
     );
-    assert_eq!(
-        row(&body, "desks", "desk", &json!(desks[1]))["bookings"],
-        0,
-        "it was moved away"
-    );
+    assert_eq!(row(&body, "desks", "desk", &json!(desks[1]))["bookings"], 0, "it was moved away");
 
     let quiet = row(&body, "zones", "zone_name", &json!("Quiet"));
     assert_eq!(
@@ -96,45 +88,18 @@ async fn occupancy_is_booked_time_over_open_time() {
         (&Value::Null, &json!(1), &json!(0))
     );
 
-    assert_eq!(
-        row(&body, "weekdays", "weekday", &json!("tue"))["minutes"],
-        300
-    );
-    assert_eq!(
-        row(&body, "weekdays", "weekday", &json!("fri"))["open_minutes"],
-        5 * 3 * 840
-    );
+    assert_eq!(row(&body, "weekdays", "weekday", &json!("tue"))["minutes"], 300);
+    assert_eq!(row(&body, "weekdays", "weekday", &json!("fri"))["open_minutes"], 5 * 3 * 840);
     let sunday = row(&body, "weekdays", "weekday", &json!("sun"));
-    assert_eq!(
-        (&sunday["open_minutes"], &sunday["occupancy_permille"]),
-        (&json!(0), &Value::Null)
-    );
-    for (hour, minutes) in [
-        (10, 60),
-        (11, 60),
-        (13, 60),
-        (20, 60),
-        (21, 60),
-        (12, 0),
-        (8, 0),
-    ] {
-        assert_eq!(
-            row(&body, "hours", "hour", &json!(hour))["minutes"],
-            minutes,
-            "{hour}"
-        );
+    assert_eq!((&sunday["open_minutes"], &sunday["occupancy_permille"]), (&json!(0), &Value::Null));
+    for (hour, minutes) in [(10, 60), (11, 60), (13, 60), (20, 60), (21, 60), (12, 0), (8, 0)] {
+        assert_eq!(row(&body, "hours", "hour", &json!(hour))["minutes"], minutes, "{hour}");
     }
-    assert_eq!(
-        row(&body, "hours", "hour", &json!(9))["open_minutes"],
-        5 * 21 * 60
-    );
+    assert_eq!(row(&body, "hours", "hour", &json!(9))["open_minutes"], 5 * 21 * 60);
 
     // All three were made between one and three days before.
     let leads = row(&body, "lead_times", "from_hours", &json!(24));
-    assert_eq!(
-        (&leads["under_hours"], &leads["bookings"]),
-        (&json!(72), &json!(3))
-    );
+    assert_eq!((&leads["under_hours"], &leads["bookings"]), (&json!(72), &json!(3)));
     assert_eq!(body["desks_left_out"], 0);
 }
 
@@ -152,34 +117,23 @@ async fn a_hall_a_zone_and_other_months_are_looked_at_alone() {
         (&attic["total"]["minutes"], &attic["total"]["open_minutes"]),
         (&json!(0), &json!(OPEN_MINUTES))
     );
-    let none = ask(&app, "from=2026-03&to=2026-03&hall=Attic&zone=Quiet")
-        .await
-        .body;
+    let none = ask(&app, "from=2026-03&to=2026-03&hall=Attic&zone=Quiet").await.body;
     assert_eq!(
-        (
-            &none["total"]["open_minutes"],
-            &none["total"]["occupancy_permille"]
-        ),
+        (&none["total"]["open_minutes"], &none["total"]["occupancy_permille"]),
         (&json!(0), &Value::Null)
     );
 
     let year = ask(&app, "from=2026-01&to=2026-12").await.body;
     assert_eq!(year["months"].as_array().map(Vec::len), Some(12));
     assert_eq!(
-        (
-            &year["months"][1]["bookings"],
-            &year["months"][2]["bookings"]
-        ),
+        (&year["months"][1]["bookings"], &year["months"][2]["bookings"]),
         (&json!(0), &json!(3))
     );
     assert_eq!(year["total"]["minutes"], 300);
 
     // A desk that is out of service is listed as long as it was booked in these months.
     let off = patch(&format!("/api/v1/admin/desks/{}", desks[0])).token(OPERATOR);
-    assert_eq!(
-        app.send(off.json(&json!({"active": false}))).await.status,
-        StatusCode::OK
-    );
+    assert_eq!(app.send(off.json(&json!({"active": false}))).await.status, StatusCode::OK);
     let march = ask(&app, "from=2026-03&to=2026-03").await.body;
     assert_eq!(march["desks"].as_array().map(Vec::len), Some(5));
     assert_eq!(march["desks"][0]["active"], false);
@@ -194,18 +148,12 @@ async fn a_zone_with_hours_of_its_own_has_a_measure_of_its_own() {
     let hours = json!({"mon": [["09:30", "11:30"]]});
     document["halls"][0]["zones"][0]["rules"] = json!({"opening_hours": hours});
     let put = crate::api::fixture::put("/api/v1/admin/spaces/nevsky").token(OPERATOR);
-    assert_eq!(
-        app.send(put.json(&document)).await.status,
-        StatusCode::CREATED
-    );
+    assert_eq!(app.send(put.json(&document)).await.status, StatusCode::CREATED);
     let body = ask(&app, "from=2026-03&to=2026-03&zone=Quiet").await.body;
     // Five Mondays of two hours, at two desks.
     assert_eq!(body["total"]["open_minutes"], 2 * 5 * 120);
     for (hour, minutes) in [(9, 30), (10, 60), (11, 30), (12, 0)] {
-        assert_eq!(
-            row(&body, "hours", "hour", &json!(hour))["open_minutes"],
-            2 * 5 * minutes
-        );
+        assert_eq!(row(&body, "hours", "hour", &json!(hour))["open_minutes"], 2 * 5 * minutes);
     }
     let all = ask(&app, "from=2026-03&to=2026-03").await.body;
     assert_eq!(all["total"]["open_minutes"], 2 * 5 * 120 + 3 * OPEN_MINUTES);
@@ -223,59 +171,29 @@ async fn tables_come_as_csv() {
     let lines: Vec<&str> = csv.text.lines().collect();
     assert_eq!(lines.len(), 6, "{}", csv.text);
     assert!(lines[0].starts_with("desk,label,hall,zone,active,bookings,cancelled,"));
-    assert!(
-        lines[1].starts_with(&format!("{},A-1,", desks[0])),
-        "{}",
-        lines[1]
-    );
-    assert!(
-        lines[1].ends_with(&format!(",2,0,0,180,{OPEN_MINUTES},9,0,0")),
-        "{}",
-        lines[1]
-    );
+    assert!(lines[1].starts_with(&format!("{},A-1,", desks[0])), "{}", lines[1]);
+    assert!(lines[1].ends_with(&format!(",2,0,0,180,{OPEN_MINUTES},9,0,0")), "{}", lines[1]);
 
     for (accept, kind) in [
         ("application/json, text/csv", "application/json"),
         ("text/csv;q=0", "application/json"),
-        (
-            "application/json;q=0.5, text/csv",
-            "text/csv; charset=utf-8",
-        ),
+        ("application/json;q=0.5, text/csv", "text/csv; charset=utf-8"),
     ] {
         let call = get(&format!("{ANALYTICS}?from=2026-03&to=2026-03")).token(OPERATOR);
         let response = app.send(call.header("accept", accept)).await;
         assert_eq!(response.header("content-type"), kind, "{accept}");
     }
-    let call = get(&format!(
-        "{ANALYTICS}?from=2026-03&to=2026-03&table=weekdays"
-    ))
-    .token(OPERATOR);
+    let call = get(&format!("{ANALYTICS}?from=2026-03&to=2026-03&table=weekdays")).token(OPERATOR);
     let by_accept = app.send(call.header("accept", "text/csv, */*;q=0.1")).await;
-    assert!(
-        by_accept.text.contains("\r\ntue,300,"),
-        "{}",
-        by_accept.text
-    );
-    for (table, rows) in [
-        ("zones", 4),
-        ("months", 2),
-        ("weekdays", 8),
-        ("hours", 25),
-        ("lead_times", 10),
-    ] {
-        let csv = ask(
-            &app,
-            &format!("from=2026-03&to=2026-03&format=csv&table={table}"),
-        )
-        .await;
+    assert!(by_accept.text.contains("\r\ntue,300,"), "{}", by_accept.text);
+    for (table, rows) in
+        [("zones", 4), ("months", 2), ("weekdays", 8), ("hours", 25), ("lead_times", 10)]
+    {
+        let csv = ask(&app, &format!("from=2026-03&to=2026-03&format=csv&table={table}")).await;
         assert_eq!(csv.text.lines().count(), rows, "{table}: {}", csv.text);
         let columns = |line: &str| line.matches(',').count();
         let head = csv.text.lines().next().expect("a header");
-        assert!(
-            csv.text.lines().all(|line| columns(line) == columns(head)),
-            "{}",
-            csv.text
-        );
+        assert!(csv.text.lines().all(|line| columns(line) == columns(head)), "{}", csv.text);
     }
 }
 
@@ -284,17 +202,13 @@ async fn erasing_an_account_keeps_the_numbers() {
     let (app, _, anna) = used().await;
     // Her two hours are past, and she has another one to come.
     app.clock.advance_ms(2 * 86_400_000);
-    let fresh = app.sign_in("anna@example.com").await["access_token"]
-        .as_str()
-        .expect("a token")
-        .to_owned();
+    let fresh =
+        app.sign_in("anna@example.com").await["access_token"].as_str().expect("a token").to_owned();
     assert_ne!(fresh, anna);
     let desks = app.desks().await;
     let body = json!({"desk": desks[1], "starts_at": "2026-03-05T10:00:00+03:00"});
     assert_eq!(
-        app.send(post("/api/v1/bookings").token(&fresh).json(&body))
-            .await
-            .status,
+        app.send(post("/api/v1/bookings").token(&fresh).json(&body)).await.status,
         StatusCode::CREATED
     );
     let before = ask(&app, "from=2026-03&to=2026-03").await.body;
@@ -303,10 +217,7 @@ async fn erasing_an_account_keeps_the_numbers() {
     let erased = app.send(erase).await;
     assert!(erased.status.is_success(), "{erased:?}");
     let after = ask(&app, "from=2026-03&to=2026-03").await.body;
-    assert_eq!(
-        (&after["total"]["bookings"], &after["total"]["cancelled"]),
-        (&json!(3), &json!(2))
-    );
+    assert_eq!((&after["total"]["bookings"], &after["total"]["cancelled"]), (&json!(3), &json!(2)));
     assert_eq!(after["total"]["minutes"], 300);
 }
 
@@ -325,13 +236,9 @@ async fn invalid_queries_name_their_errors() {
         "from=2026-03&to=2026-03&hall=",
         "from=2026-03&to=2026-03&desk=A-1",
     ] {
-        let bad = app
-            .send(get(&format!("{ANALYTICS}?{query}")).token(OPERATOR))
-            .await;
+        let bad = app.send(get(&format!("{ANALYTICS}?{query}")).token(OPERATOR)).await;
         bad.is_problem(400, "invalid_query");
     }
     let nowhere = get("/api/v1/admin/spaces/arbat/analytics?from=2026-03&to=2026-03");
-    app.send(nowhere.token(OPERATOR))
-        .await
-        .is_problem(404, "not_found");
+    app.send(nowhere.token(OPERATOR)).await.is_problem(404, "not_found");
 }

@@ -47,9 +47,7 @@ async fn story() -> (Fixture, String) {
     assert_eq!(app.send(cancel).await.status, StatusCode::OK);
     let boris = ask(&app, "/api/v1/admin/users/boris@example.com").await["id"].clone();
     let body = json!({"user": boris, "desk": desks[2], "starts_at": "2026-03-03T12:00:00+03:00"});
-    let booked = app
-        .send(post("/api/v1/bookings").token(&root).json(&body))
-        .await;
+    let booked = app.send(post("/api/v1/bookings").token(&root).json(&body)).await;
     assert_eq!(booked.status, StatusCode::CREATED);
     (app, id)
 }
@@ -69,24 +67,16 @@ async fn the_audit_log_lists_actor_event_and_time_by_log_index() {
     assert_eq!(newest["what"]["starts_at"], "2026-03-03T10:00:00+03:00");
     let listed = ask(&app, "/api/v1/admin/bookings?status=cancelled").await;
     let listed = &listed["items"][0];
-    assert_eq!(
-        (&listed["id"], &listed["index"]),
-        (&json!(id), &newest["index"])
-    );
+    assert_eq!((&listed["id"], &listed["index"]), (&json!(id), &newest["index"]));
 
     let by_root = all(&app, "&actor=root@example.com").await;
     assert!(kinds(&by_root).contains(&"booked"), "{by_root:?}");
     let of_root = all(&app, "&account=root@example.com").await;
-    assert_eq!(
-        kinds(&of_root),
-        ["session_opened", "role_set", "registered"]
-    );
+    assert_eq!(kinds(&of_root), ["session_opened", "role_set", "registered"]);
     assert_eq!(of_root[1]["actor"], "operator");
     let by_operator = all(&app, "&actor=operator&space=nevsky").await;
     assert!(
-        by_operator
-            .iter()
-            .all(|record| record["actor"] == "operator" && record["user"].is_null())
+        by_operator.iter().all(|record| record["actor"] == "operator" && record["user"].is_null())
     );
     assert!(
         kinds(&by_operator).contains(&"space_changed")
@@ -95,10 +85,8 @@ async fn the_audit_log_lists_actor_event_and_time_by_log_index() {
     assert_eq!(kinds(&all(&app, "&kind=moved").await), ["moved"]);
     assert!(all(&app, "&kind=webhook_made").await.is_empty());
     let everything = all(&app, "").await;
-    let indexes: Vec<u64> = everything
-        .iter()
-        .map(|r| r["index"].as_u64().expect("an index"))
-        .collect();
+    let indexes: Vec<u64> =
+        everything.iter().map(|r| r["index"].as_u64().expect("an index")).collect();
     assert!(indexes.is_sorted_by(|a, b| a >= b));
     let (from, to) = (indexes[3], indexes[1]);
     let between = all(&app, &format!("&from={from}&to={to}")).await;
@@ -113,9 +101,7 @@ async fn the_audit_log_lists_actor_event_and_time_by_log_index() {
         ("?space=arbat", 404, "not_found"),
         ("?actor=nobody@example.com", 404, "not_found"),
     ] {
-        let bad = app
-            .send(get(&format!("{AUDIT}{query}")).token(OPERATOR))
-            .await;
+        let bad = app.send(get(&format!("{AUDIT}{query}")).token(OPERATOR)).await;
         bad.is_problem(status, code);
     }
 }
@@ -125,10 +111,7 @@ async fn the_audit_log_lists_actor_event_and_time_by_log_index() {
 async fn node_and_client_both_verify_the_chain() {
     let (app, _) = story().await;
     let proof = ask(&app, &format!("{AUDIT}/proof")).await;
-    assert_eq!(
-        (&proof["intact"], &proof["complete"]),
-        (&json!(true), &json!(true))
-    );
+    assert_eq!((&proof["intact"], &proof["complete"]), (&json!(true), &json!(true)));
     assert_eq!(
         (&proof["records"], &proof["chain"]),
         (&proof["head"]["records"], &proof["head"]["chain"])
@@ -155,17 +138,9 @@ async fn node_and_client_both_verify_the_chain() {
 
     // From a hash that is not of this ledger nothing follows.
     let first = &records[0];
-    let forged = format!(
-        "{}.{}.1.{}",
-        first["index"],
-        first["ordinal"],
-        "ab".repeat(32)
-    );
+    let forged = format!("{}.{}.1.{}", first["index"], first["ordinal"], "ab".repeat(32));
     let broken = ask(&app, &format!("{AUDIT}/proof?cursor={forged}")).await;
-    assert_eq!(
-        (&broken["intact"], &broken["complete"]),
-        (&json!(false), &json!(false))
-    );
+    assert_eq!((&broken["intact"], &broken["complete"]), (&json!(false), &json!(false)));
     assert_eq!(broken["broken"]["index"], records[1]["index"]);
     let good = format!(
         "{}.{}.1.{}",
@@ -174,10 +149,7 @@ async fn node_and_client_both_verify_the_chain() {
         first["chain"].as_str().expect("a hash")
     );
     let rest = ask(&app, &format!("{AUDIT}/proof?cursor={good}")).await;
-    assert_eq!(
-        (&rest["complete"], &rest["records"]),
-        (&json!(true), &proof["records"])
-    );
+    assert_eq!((&rest["complete"], &rest["records"]), (&json!(true), &proof["records"]));
     let bad = get(&format!("{AUDIT}/proof?cursor=1.0.x")).token(OPERATOR);
     app.send(bad).await.is_problem(400, "invalid_cursor");
 }

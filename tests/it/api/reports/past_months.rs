@@ -18,9 +18,7 @@ async fn report(club: &Club, query: &str) -> Value {
 }
 
 async fn remove(club: &Club, path: String) {
-    club.app
-        .succeeds(delete(&format!("/api/v1/admin/{path}")).token(OPERATOR))
-        .await;
+    club.app.succeeds(delete(&format!("/api/v1/admin/{path}")).token(OPERATOR)).await;
 }
 
 /// The desk is booked for all of its hours in March, in a zone.
@@ -39,10 +37,7 @@ async fn full_march(format: u32) -> Club {
         json!({"user": email("anna"), "desk": club.desk, "starts_at": local(&date, 8), "ends_at": local(&date, 16)})
     });
     let import = json!({"space": "berlin", "bookings": Value::from_iter(rows)});
-    assert_eq!(
-        succeeded(club.admin_post("bookings/import", &import).await)["accepted"],
-        31
-    );
+    assert_eq!(succeeded(club.admin_post("bookings/import", &import).await)["accepted"], 31);
     club.go_to("04-10", 12).await;
     club
 }
@@ -68,26 +63,15 @@ async fn edit_everything(club: &Club, before: &[Value]) {
         match step {
             0 => club.open_daily("08:00", "12:00").await,
             1 => drop(
-                club.change(
-                    "spaces/berlin",
-                    json!({"closures": [{"date": "2026-03-09"}]}),
-                )
-                .await,
+                club.change("spaces/berlin", json!({"closures": [{"date": "2026-03-09"}]})).await,
             ),
             2 => drop(club.add_desks(3).await),
             3 => club.edit_desk("kind", json!("parking")).await,
             4 => club.edit_desk("zone", Value::Null).await,
-            5 => drop(
-                club.edit_space(|it| it["halls"][0]["zones"] = json!([]))
-                    .await,
-            ),
+            5 => drop(club.edit_space(|it| it["halls"][0]["zones"] = json!([])).await),
             6 => remove(club, "spaces/berlin/halls/Attic".to_owned()).await,
             7 => drop(
-                club.change(
-                    &format!("desks/{}", club.room),
-                    json!({"active": step == 0}),
-                )
-                .await,
+                club.change(&format!("desks/{}", club.room), json!({"active": step == 0})).await,
             ),
             _ => remove(club, format!("desks/{}", club.desk)).await,
         }
@@ -102,11 +86,7 @@ async fn edit_everything(club: &Club, before: &[Value]) {
 async fn no_edit_changes_a_past_month() {
     let club = full_march(9).await;
     let before = reports(&club).await;
-    assert_eq!(
-        before[2]["total"]["occupancy_permille"], 1000,
-        "{}",
-        before[2]
-    );
+    assert_eq!(before[2]["total"]["occupancy_permille"], 1000, "{}", before[2]);
     edit_everything(&club, &before).await;
 }
 
@@ -114,18 +94,12 @@ async fn no_edit_changes_a_past_month() {
 async fn a_month_of_format_8_keeps_the_figures_that_it_showed_at_the_upgrade() {
     let club = full_march(8).await;
     club.open_daily("08:00", "12:00").await;
-    club.change(&format!("desks/{}", club.desk), json!({"active": false}))
-        .await;
+    club.change(&format!("desks/{}", club.desk), json!({"active": false})).await;
     let before = reports(&club).await;
-    assert_eq!(
-        before[2]["total"]["occupancy_permille"], 2000,
-        "{}",
-        before[2]
-    );
+    assert_eq!(before[2]["total"]["occupancy_permille"], 2000, "{}", before[2]);
     club.app.replica.set_format(9);
     club.open_daily("06:00", "22:00").await;
-    club.change(&format!("desks/{}", club.desk), json!({"active": true}))
-        .await;
+    club.change(&format!("desks/{}", club.desk), json!({"active": true})).await;
     edit_everything(&club, &before).await;
 }
 
@@ -137,7 +111,6 @@ async fn an_edit_counts_from_its_day_on_and_no_desk_is_more_than_full() {
     assert_eq!(april().await["open_minutes"], (9 * 8 + 21 * 4) * 60);
     club.open_daily("00:00", "24:00").await;
     club.book("anna", &club.desk, "04-11", (0, 168)).await;
-    club.change(&format!("desks/{}", club.desk), json!({"active": false}))
-        .await;
+    club.change(&format!("desks/{}", club.desk), json!({"active": false})).await;
     assert_eq!(april().await["occupancy_permille"], 1000);
 }

@@ -16,9 +16,7 @@ async fn free(app: &Fixture) -> usize {
     let response = app.send(get(&tomorrow())).await;
     assert_eq!(response.status, StatusCode::OK, "{}", response.text);
     let desks = response.body["desks"].as_array().expect("desks").iter();
-    desks
-        .map(|desk| desk["free"].as_array().map_or(0, Vec::len))
-        .sum()
+    desks.map(|desk| desk["free"].as_array().map_or(0, Vec::len)).sum()
 }
 
 #[tokio::test]
@@ -83,9 +81,7 @@ async fn availability_is_sent_again_only_when_its_etag_changes() {
     let desks = app.desks().await;
     let tag = app.send(get(&tomorrow())).await.header("etag").to_owned();
     let again = async || {
-        let response = app
-            .send(get(&tomorrow()).header("if-none-match", &tag))
-            .await;
+        let response = app.send(get(&tomorrow()).header("if-none-match", &tag)).await;
         assert!(response.index() > 0, "it tells the index all the same");
         (response.status, response.text.is_empty())
     };

@@ -36,18 +36,12 @@ async fn a_blocked_desk_is_neither_offered_nor_booked() {
     let uri = format!("/api/v1/spaces/nevsky/availability?date={TOMORROW}");
     let free = app.send(get(&uri)).await.body;
     let rows = free["desks"].as_array().expect("desks");
-    let row = |desk: &String| {
-        rows.iter()
-            .find(|row| row["desk"] == **desk)
-            .expect("a row")
-    };
+    let row = |desk: &String| rows.iter().find(|row| row["desk"] == **desk).expect("a row");
     assert_eq!(row(&desks[0])["free"], json!([0, 1, 2, 12, 13]));
     assert_eq!(row(&desks[2])["free"].as_array().map(Vec::len), Some(14));
 
     let id = made.body["id"].as_str().expect("an id");
-    let gone = app
-        .send(delete(&format!("{BLOCKS}/{id}")).token(OPERATOR))
-        .await;
+    let gone = app.send(delete(&format!("{BLOCKS}/{id}")).token(OPERATOR)).await;
     assert_eq!(gone.status, StatusCode::NO_CONTENT, "{gone:?}");
     let booked = app.book(&anna, &desks[0], "11:00", "12:00").await;
     assert_eq!(booked.status, StatusCode::CREATED, "{booked:?}");
@@ -70,10 +64,7 @@ async fn bookings_in_the_way_are_listed_or_cancelled_with_the_block() {
         json!([{"booking": booked.body["id"], "desk": desks[0],
                 "starts_at": "2026-03-03T09:00:00Z", "ends_at": "2026-03-03T10:00:00Z"}])
     );
-    assert_eq!(
-        app.send(get(BLOCKS).token(OPERATOR)).await.body["items"],
-        json!([])
-    );
+    assert_eq!(app.send(get(BLOCKS).token(OPERATOR)).await.body["items"], json!([]));
 
     body["cancel_bookings"] = true.into();
     let made = app.send(create(&body).key("once")).await;
@@ -85,10 +76,7 @@ async fn bookings_in_the_way_are_listed_or_cancelled_with_the_block() {
     body["reason"] = "another".into();
     let other = app.send(create(&body).key("once")).await;
     other.is_problem(422, "idempotency_key_reused");
-    let uri = format!(
-        "/api/v1/bookings/{}",
-        booked.body["id"].as_str().expect("an id")
-    );
+    let uri = format!("/api/v1/bookings/{}", booked.body["id"].as_str().expect("an id"));
     let shown = app.send(get(&uri).token(&anna)).await;
     assert_eq!(shown.body["status"], "cancelled");
 }
@@ -103,15 +91,10 @@ async fn blocks_are_listed_page_by_page() {
         let response = app.send(create(&block(&[&desks[0]], hour, &to))).await;
         made.push(response.body["id"].clone());
     }
-    let first = app
-        .send(get(&format!("{BLOCKS}?limit=2")).token(OPERATOR))
-        .await;
+    let first = app.send(get(&format!("{BLOCKS}?limit=2")).token(OPERATOR)).await;
     let ids = |page: &Value| {
         let items = page["items"].as_array().expect("items").clone();
-        items
-            .iter()
-            .map(|item| item["id"].clone())
-            .collect::<Vec<_>>()
+        items.iter().map(|item| item["id"].clone()).collect::<Vec<_>>()
     };
     assert_eq!(ids(&first.body), made[..2]);
     let cursor = first.body["next_cursor"].as_str().expect("there is more");
@@ -127,15 +110,10 @@ async fn only_administrators_and_operators_manage_blocks() {
     let member = app.member("anna@example.com").await;
     let admin = app.admin("root@example.com").await;
     let desks = app.desks().await;
-    let made = app
-        .send(create(&block(&[&desks[0]], "10:00", "11:00")))
-        .await;
+    let made = app.send(create(&block(&[&desks[0]], "10:00", "11:00"))).await;
     let one = format!("{BLOCKS}/{}", made.body["id"].as_str().expect("an id"));
     let calls = [
-        (
-            post(BLOCKS).json(&block(&[&desks[1]], "10:00", "11:00")),
-            201,
-        ),
+        (post(BLOCKS).json(&block(&[&desks[1]], "10:00", "11:00")), 201),
         (get(BLOCKS), 200),
         (delete(&one), 204),
     ];
@@ -157,27 +135,12 @@ async fn invalid_block_names_its_errors() {
     for (name, value, pointer, code) in [
         ("desks", json!([]), "/desks", "out_of_range"),
         ("desks", json!(["A-1"]), "/desks/0", "malformed"),
-        (
-            "desks",
-            json!(vec![&desks[0]; 65]),
-            "/desks",
-            "out_of_range",
-        ),
+        ("desks", json!(vec![&desks[0]; 65]), "/desks", "out_of_range"),
         ("ends_at", json!(at("10:00")), "/ends_at", "out_of_range"),
-        (
-            "ends_at",
-            json!("2032-01-01T00:00:00Z"),
-            "/ends_at",
-            "out_of_range",
-        ),
+        ("ends_at", json!("2032-01-01T00:00:00Z"), "/ends_at", "out_of_range"),
         ("starts_at", json!("tomorrow"), "/starts_at", "malformed"),
         ("reason", json!("x".repeat(41)), "/reason", "too_long"),
-        (
-            "cancel_bookings",
-            json!("yes"),
-            "/cancel_bookings",
-            "wrong_type",
-        ),
+        ("cancel_bookings", json!("yes"), "/cancel_bookings", "wrong_type"),
         ("why", json!("x"), "/why", "unknown_field"),
     ] {
         let mut body = good();
@@ -197,9 +160,7 @@ async fn invalid_block_names_its_errors() {
     app.send(create(&past)).await.is_problem(422, "in_the_past");
     let mut stranger = good();
     stranger["desks"] = json!(["dsk_0000000000000"]);
-    app.send(create(&stranger))
-        .await
-        .is_problem(404, "not_found");
+    app.send(create(&stranger)).await.is_problem(404, "not_found");
     let elsewhere = post("/api/v1/admin/spaces/arbat/blocks").token(OPERATOR);
     let elsewhere = app.send(elsewhere.json(&good())).await;
     elsewhere.is_problem(404, "not_found");

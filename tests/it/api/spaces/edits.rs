@@ -20,12 +20,7 @@ async fn a_member_is_told_when_their_desk_goes_out_of_service_comes_back_or_is_r
     club.book("boris", &club.room, "03-10", (9, 12)).await;
     club.emails().await;
     for (field, value, mark, said) in [
-        (
-            "active",
-            json!(false),
-            json!("out_of_service"),
-            "This place is out of service.",
-        ),
+        ("active", json!(false), json!("out_of_service"), "This place is out of service."),
         ("active", json!(true), Value::Null, "can be used again"),
         ("label", json!("P9"), Value::Null, "Desk: P9,"),
         ("kind", json!("parking"), Value::Null, "Parking space: P9,"),
@@ -55,16 +50,8 @@ async fn nobody_is_a_no_show_or_bound_by_the_deadline_while_the_space_is_closed(
     let late = club.book("boris", &club.room, "03-03", (9, 17)).await;
     let closed = club.book("anna", &club.desk, "03-04", (11, 12)).await;
     club.open_daily("10:00", "20:00").await;
-    club.change(
-        "spaces/berlin",
-        json!({"closures": [{"date": "2026-03-04"}]}),
-    )
-    .await;
-    assert!(
-        last_text(&club, "anna")
-            .await
-            .contains("The space is closed")
-    );
+    club.change("spaces/berlin", json!({"closures": [{"date": "2026-03-04"}]})).await;
+    assert!(last_text(&club, "anna").await.contains("The space is closed"));
     club.go_to("03-03", 9).await;
     club.app.clock.advance_ms(15 * 60_000);
     club.app.service.fire_due_timers().await;
@@ -74,10 +61,7 @@ async fn nobody_is_a_no_show_or_bound_by_the_deadline_while_the_space_is_closed(
         (&json!("active"), &json!("partly_closed"))
     );
     let moved = succeeded(club.try_move("anna", &closed, "03-05", (11, 12)).await);
-    assert!(
-        moved["unavailable"].is_null() && moved["check_in"].is_object(),
-        "{moved}"
-    );
+    assert!(moved["unavailable"].is_null() && moved["check_in"].is_object(), "{moved}");
     club.cancel("boris", &late).await;
 }
 
@@ -97,17 +81,11 @@ async fn an_edit_reaches_every_booking_and_ends_offers_that_cannot_be_used() {
     let first = club.book("anna", &club.desk, "03-10", (9, 12)).await;
     let wait = club.wait("boris", &club.desk, "03-10", true).await;
     club.cancel("anna", &first).await;
-    club.change(&format!("desks/{}", club.desk), json!({"active": false}))
-        .await;
-    let last = succeeded(
-        club.call("carl", get("/api/v1/bookings?order=-start&limit=1"))
-            .await,
-    );
+    club.change(&format!("desks/{}", club.desk), json!({"active": false})).await;
+    let last = succeeded(club.call("carl", get("/api/v1/bookings?order=-start&limit=1")).await);
     assert_eq!(last["items"][0]["unavailable"], "out_of_service");
     assert_eq!(
-        club.call("boris", post(&format!("/api/v1/waitlist/{wait}/confirm")))
-            .await
-            .status,
+        club.call("boris", post(&format!("/api/v1/waitlist/{wait}/confirm"))).await.status,
         404
     );
 }
@@ -120,11 +98,7 @@ async fn a_wait_for_a_desk_ends_when_it_becomes_a_parking_space() {
     club.edit_desk("kind", json!("parking")).await;
     club.cancel("anna", &booking).await;
     assert!(club.active("boris").await.is_empty());
-    assert!(
-        last_text(&club, "boris")
-            .await
-            .contains("no longer offered")
-    );
+    assert!(last_text(&club, "boris").await.contains("no longer offered"));
 }
 
 #[tokio::test]
@@ -134,9 +108,7 @@ async fn availability_lists_long_slots_for_a_short_time_and_nothing_that_is_too_
     let free = async |query: &str| {
         let day = club
             .app
-            .succeeds(get(&format!(
-                "/api/v1/spaces/berlin/availability?kind=desk&{query}"
-            )))
+            .succeeds(get(&format!("/api/v1/spaces/berlin/availability?kind=desk&{query}")))
             .await;
         day["desks"][0]["free"].as_array().map_or(0, Vec::len)
     };
@@ -158,8 +130,7 @@ async fn availability_lists_long_slots_for_a_short_time_and_nothing_that_is_too_
     assert_eq!(free("date=2026-03-04").await, 7);
     club.go_to("03-04", 0).await;
     assert_eq!(free("date=2026-03-06&from=10:00&to=12:00").await, 2);
-    club.change("spaces/berlin", json!({"slot_minutes": 1440}))
-        .await;
+    club.change("spaces/berlin", json!({"slot_minutes": 1440})).await;
     assert_eq!(free("date=2026-03-06&from=10:00&to=12:00").await, 1);
     assert_eq!(free("date=2026-03-06&from=21:00&to=22:00").await, 0);
 }
@@ -169,8 +140,7 @@ async fn an_unavailable_booking_without_a_check_in_costs_nothing_and_an_undone_e
  {
     let club = Club::new(&["anna"]).await;
     let check_in = json!({"opens_minutes_before": 30, "release_minutes_after": 15});
-    club.rules(json!({"check_in": check_in, "charge_no_shows": true}))
-        .await;
+    club.rules(json!({"check_in": check_in, "charge_no_shows": true})).await;
     club.plan("anna", &[with_overage(hours(0, "desk"))]).await;
     let booking = club.book("anna", &club.desk, "03-04", (9, 17)).await;
     let window = club.booking("anna", &booking).await["check_in"].take();
@@ -202,8 +172,7 @@ async fn without_check_in_a_closed_day_costs_nothing_and_a_shorter_day_is_charge
     club.open_daily("08:00", "16:00").await;
     for dates in [["2026-03-04", "2026-03-05"], ["2026-03-04", "2026-03-20"]] {
         let closures = dates.map(|date| json!({"date": date}));
-        club.change("spaces/berlin", json!({"closures": closures}))
-            .await;
+        club.change("spaces/berlin", json!({"closures": closures})).await;
     }
     succeeded(club.try_move("anna", &bookings[1], "03-04", (9, 12)).await);
     club.go_to("03-06", 0).await;

@@ -115,14 +115,8 @@ async fn a_document_has_night_hours_and_a_range_of_closures() {
     assert_eq!(book(&app, &anna, &desk, from, to).await.body["slots"], 8);
 
     for (closure, said) in [
-        (
-            json!({"date": "2027-01-08", "until": "2027-01-01"}),
-            "before",
-        ),
-        (
-            json!({"date": "2027-01-01", "until": "9999-01-01"}),
-            "at most 50",
-        ),
+        (json!({"date": "2027-01-08", "until": "2027-01-01"}), "before"),
+        (json!({"date": "2027-01-01", "until": "9999-01-01"}), "at most 50"),
         (json!({"date": "2027-05-03T14:00"}), "block"),
     ] {
         let refused = change(&app, json!({"closures": [closure]})).await;

@@ -21,12 +21,7 @@ fn renamed(name: &str, zones: Value) -> Value {
 }
 
 async fn save(app: &Fixture, space: &Value) -> Response {
-    app.send(
-        put("/api/v1/admin/spaces/nevsky")
-            .token(OPERATOR)
-            .json(space),
-    )
-    .await
+    app.send(put("/api/v1/admin/spaces/nevsky").token(OPERATOR).json(space)).await
 }
 
 #[tokio::test]
@@ -53,12 +48,7 @@ async fn a_hall_with_too_many_long_closures_is_refused_whole() {
 #[tokio::test]
 async fn limits_count_stored_items_that_the_request_omits() {
     let app = Fixture::new();
-    assert_eq!(
-        save(&app, &renamed("Nevsky", zones(0..10, 120)))
-            .await
-            .status,
-        201
-    );
+    assert_eq!(save(&app, &renamed("Nevsky", zones(0..10, 120))).await.status, 201);
     let before = app.state();
     let mut crowded = renamed("Other", json!([]));
     let desk = |number| json!({"label": format!("C-{number}"), "x": 1, "y": 1});
@@ -69,10 +59,7 @@ async fn limits_count_stored_items_that_the_request_omits() {
         (crowded, "500"),
     ] {
         let refused = save(&app, &space).await;
-        assert!(
-            refused.status.is_client_error() && refused.text.contains(limit),
-            "{refused:?}"
-        );
+        assert!(refused.status.is_client_error() && refused.text.contains(limit), "{refused:?}");
         assert_eq!(refused.body["outcome"], "not_applied");
         assert_eq!(app.state(), before);
     }

@@ -37,58 +37,25 @@ async fn a_space_without_bookings_is_gone_and_nothing_that_named_it_fails() {
         made.push(operate(&app, call).await);
     }
     let wait = json!({"desk": desks[0], "starts_at": at("10:00"), "ends_at": at("11:00")});
-    made.push(
-        app.send(post("/api/v1/waitlist").token(&anna).json(&wait))
-            .await,
-    );
-    assert!(
-        made.iter().all(|it| it.status == StatusCode::CREATED),
-        "{made:?}"
-    );
+    made.push(app.send(post("/api/v1/waitlist").token(&anna).json(&wait)).await);
+    assert!(made.iter().all(|it| it.status == StatusCode::CREATED), "{made:?}");
 
     for _ in 0..2 {
-        assert_eq!(
-            operate(&app, delete(SPACE).key("k")).await.body,
-            removed("deleted", 0)
-        );
+        assert_eq!(operate(&app, delete(SPACE).key("k")).await.body, removed("deleted", 0));
     }
-    operate(&app, delete(SPACE))
-        .await
-        .is_problem(404, "not_found");
+    operate(&app, delete(SPACE)).await.is_problem(404, "not_found");
     operate(&app, block).await.is_problem(404, "not_found");
-    assert_eq!(
-        app.send(get("/api/v1/waitlist").token(&anna)).await.body["items"],
-        json!([])
-    );
-    assert_eq!(
-        app.send(get("/api/v1/me").token(&staff)).await.body["role"],
-        "member"
-    );
+    assert_eq!(app.send(get("/api/v1/waitlist").token(&anna)).await.body["items"], json!([]));
+    assert_eq!(app.send(get("/api/v1/me").token(&staff)).await.body["role"], "member");
     let late = json!({"email": "late@example.com", "password": "a long password", "invite": made[1].body["token"]});
-    assert_eq!(
-        app.send(post("/api/v1/users").json(&late)).await.body["code"],
-        "invite_invalid"
-    );
-    for list in [
-        "audit",
-        "audit/proof",
-        "webhooks",
-        "invites",
-        "users",
-        "outbox",
-    ] {
+    assert_eq!(app.send(post("/api/v1/users").json(&late)).await.body["code"], "invite_invalid");
+    for list in ["audit", "audit/proof", "webhooks", "invites", "users", "outbox"] {
         let response = operate(&app, get(&format!("/api/v1/admin/{list}"))).await;
         assert_eq!(response.status, StatusCode::OK, "{list}: {response:?}");
     }
     let mut root = admin(&app).await;
-    for page in [
-        "audit", "webhooks", "invites", "users", "bookings", "spaces",
-    ] {
-        assert_eq!(
-            root.open(&format!("/admin/{page}")).await.status,
-            StatusCode::OK,
-            "{page}"
-        );
+    for page in ["audit", "webhooks", "invites", "users", "bookings", "spaces"] {
+        assert_eq!(root.open(&format!("/admin/{page}")).await.status, StatusCode::OK, "{page}");
     }
     app.create_space().await;
 }
@@ -109,49 +76,22 @@ async fn bookings_ahead_refuse_until_told_and_the_desk_is_archived() {
     assert_eq!(app.state(), before);
 
     let cancel = json!({"cancel_bookings": true, "notice": "The desk is broken"});
-    assert_eq!(
-        operate(&app, delete(&desk).json(&cancel)).await.body,
-        removed("archived", 1)
-    );
+    assert_eq!(operate(&app, delete(&desk).json(&cancel)).await.body, removed("archived", 1));
     let mine = app.send(get("/api/v1/bookings").token(&anna)).await;
-    assert!(
-        mine.text.contains("A-1") && mine.text.contains("The desk is broken"),
-        "{mine:?}"
-    );
+    assert!(mine.text.contains("A-1") && mine.text.contains("The desk is broken"), "{mine:?}");
     assert_eq!(app.desks().await, desks[1..]);
-    let free = app
-        .send(get(&format!(
-            "/api/v1/spaces/nevsky/availability?date={TOMORROW}"
-        )))
-        .await;
+    let free = app.send(get(&format!("/api/v1/spaces/nevsky/availability?date={TOMORROW}"))).await;
     assert!(!free.text.contains(&desks[0]));
-    app.book(&anna, &desks[0], "14:00", "15:00")
-        .await
-        .is_problem(409, "desk_inactive");
+    app.book(&anna, &desks[0], "14:00", "15:00").await.is_problem(409, "desk_inactive");
     let wait = json!({"desk": desks[0], "starts_at": at("10:00"), "ends_at": at("11:00")});
-    app.send(post("/api/v1/waitlist").token(&anna).json(&wait))
-        .await
-        .is_problem(404, "not_found");
-    operate(&app, put(SPACE).json(&nevsky()))
-        .await
-        .is_problem(409, "archived");
-    operate(&app, patch(&desk).json(&json!({"active": true})))
-        .await
-        .is_problem(409, "archived");
+    app.send(post("/api/v1/waitlist").token(&anna).json(&wait)).await.is_problem(404, "not_found");
+    operate(&app, put(SPACE).json(&nevsky())).await.is_problem(409, "archived");
+    operate(&app, patch(&desk).json(&json!({"active": true}))).await.is_problem(409, "archived");
     let archived = operate(&app, get(&format!("{SPACE}/archived"))).await;
-    assert_eq!(
-        archived.body,
-        json!({"halls": [], "desks": [{"id": desks[0], "name": "A-1"}]})
-    );
+    assert_eq!(archived.body, json!({"halls": [], "desks": [{"id": desks[0], "name": "A-1"}]}));
 
-    assert_eq!(
-        operate(&app, post(&format!("{desk}/restore"))).await.status,
-        204
-    );
-    assert_eq!(
-        app.book(&anna, &desks[0], "14:00", "15:00").await.status,
-        201
-    );
+    assert_eq!(operate(&app, post(&format!("{desk}/restore"))).await.status, 204);
+    assert_eq!(app.book(&anna, &desks[0], "14:00", "15:00").await.status, 201);
 }
 
 #[tokio::test]
@@ -163,39 +103,24 @@ async fn an_archived_space_keeps_its_history_and_statistics() {
     app.clock.advance_ms(31 * 24 * 3_600_000);
     let anna = app.access("anna@example.com").await;
     let reads = || async {
-        let mut statistics = operate(
-            &app,
-            get(&format!("{SPACE}/analytics?from=2026-03&to=2026-03")),
-        )
-        .await;
+        let mut statistics =
+            operate(&app, get(&format!("{SPACE}/analytics?from=2026-03&to=2026-03"))).await;
         assert_eq!(statistics.status, StatusCode::OK, "{statistics:?}");
         statistics.body["space"].take();
-        (
-            statistics.body,
-            app.send(get("/api/v1/bookings").token(&anna)).await.body,
-        )
+        (statistics.body, app.send(get("/api/v1/bookings").token(&anna)).await.body)
     };
     let before = reads().await;
     for path in [&format!("{SPACE}/halls/Main"), SPACE] {
-        assert_eq!(
-            operate(&app, delete(path)).await.body,
-            removed("archived", 0)
-        );
+        assert_eq!(operate(&app, delete(path)).await.body, removed("archived", 0));
     }
     assert_eq!(reads().await, before);
-    assert_eq!(
-        app.send(get("/api/v1/spaces").token(&anna)).await.body["items"],
-        json!([])
-    );
+    assert_eq!(app.send(get("/api/v1/spaces").token(&anna)).await.body["items"], json!([]));
     for path in ["", "/people", "/events", "/availability?date=2026-03-05"] {
         app.send(get(&format!("/api/v1/spaces/nevsky{path}")).token(&anna))
             .await
             .is_problem(404, "not_found");
     }
-    assert_eq!(
-        operate(&app, get("/api/v1/admin/spaces")).await.body["items"][0]["archived"],
-        true
-    );
+    assert_eq!(operate(&app, get("/api/v1/admin/spaces")).await.body["items"][0]["archived"], true);
     let mut root = admin(&app).await;
     for page in [
         "spaces/nevsky",
@@ -203,11 +128,7 @@ async fn an_archived_space_keeps_its_history_and_statistics() {
         "spaces/nevsky/statistics",
         "bookings?space=nevsky",
     ] {
-        assert_eq!(
-            root.open(&format!("/admin/{page}")).await.status,
-            StatusCode::OK,
-            "{page}"
-        );
+        assert_eq!(root.open(&format!("/admin/{page}")).await.status, StatusCode::OK, "{page}");
     }
 
     let mut browser = Browser::signed_in_as(&app, "anna@example.com").await;
@@ -216,17 +137,11 @@ async fn an_archived_space_keeps_its_history_and_statistics() {
         assert_eq!(browser.open(page).await.status, StatusCode::OK, "{page}");
     }
 
-    operate(
-        &app,
-        post(&format!("/api/v1/admin/desks/{}/restore", desks[0])),
-    )
-    .await
-    .is_problem(409, "archived");
+    operate(&app, post(&format!("/api/v1/admin/desks/{}/restore", desks[0])))
+        .await
+        .is_problem(409, "archived");
     for path in [&format!("{SPACE}/halls/Main"), SPACE] {
-        assert_eq!(
-            operate(&app, post(&format!("{path}/restore"))).await.status,
-            204
-        );
+        assert_eq!(operate(&app, post(&format!("{path}/restore"))).await.status, 204);
     }
     assert_eq!(app.desks().await, desks);
 }
@@ -237,25 +152,17 @@ async fn names_of_deleted_halls_and_desks_are_free_but_a_desk_that_was_left_is_a
     let desks = app.desks().await;
     let anna = app.member("anna@example.com").await;
     let booking = app.book(&anna, &desks[0], "10:00", "12:00").await;
-    let moved = patch(booking.header("location"))
-        .token(&anna)
-        .json(&json!({"desk": desks[1]}));
+    let moved = patch(booking.header("location")).token(&anna).json(&json!({"desk": desks[1]}));
     assert_eq!(app.send(moved).await.status, StatusCode::OK);
     let desk = |number: usize| format!("/api/v1/admin/desks/{}", desks[number]);
     for path in [desk(2), format!("{SPACE}/halls/Attic")] {
-        assert_eq!(
-            operate(&app, delete(&path)).await.body,
-            removed("deleted", 0)
-        );
+        assert_eq!(operate(&app, delete(&path)).await.body, removed("deleted", 0));
         operate(&app, get(&path)).await.is_problem(404, "not_found");
     }
     let again = operate(&app, put(SPACE).json(&nevsky())).await;
     assert_eq!(again.body["halls"][1]["name"], "Attic", "{again:?}");
     assert!(!app.desks().await.contains(&desks[2]) && app.desks().await.len() == 4);
-    assert_eq!(
-        operate(&app, delete(&desk(0))).await.body,
-        removed("archived", 0)
-    );
+    assert_eq!(operate(&app, delete(&desk(0))).await.body, removed("archived", 0));
 }
 
 #[tokio::test]
@@ -267,15 +174,11 @@ async fn a_running_booking_at_an_archived_desk_runs_on_but_no_longer() {
     app.clock.advance_ms(25 * 3_600_000);
     let anna = app.access("anna@example.com").await;
     let desk = delete(&format!("/api/v1/admin/desks/{}", desks[0]));
-    operate(&app, desk.clone())
-        .await
-        .is_problem(409, "bookings_ahead");
+    operate(&app, desk.clone()).await.is_problem(409, "bookings_ahead");
     let told = desk.json(&json!({"cancel_bookings": true}));
     assert_eq!(operate(&app, told).await.body, removed("archived", 0));
     let change = patch(booking.header("location")).token(&anna);
-    let longer = app
-        .send(change.clone().json(&json!({"ends_at": at("14:00")})))
-        .await;
+    let longer = app.send(change.clone().json(&json!({"ends_at": at("14:00")}))).await;
     longer.is_problem(409, "desk_inactive");
     let moved = app.send(change.json(&json!({"desk": desks[1]}))).await;
     assert_eq!(moved.status, StatusCode::OK, "{moved:?}");

@@ -9,17 +9,14 @@ use crate::api::{
 };
 
 async fn file(club: &Club, month: &str) -> String {
-    let call = get(&format!(
-        "/api/v1/admin/exports/statement?month=2026-{month}"
-    ));
+    let call = get(&format!("/api/v1/admin/exports/statement?month=2026-{month}"));
     club.app.send(call.token(OPERATOR)).await.text
 }
 
 #[tokio::test]
 async fn a_closed_month_stays_and_each_later_change_is_corrected_once() {
     let club = Club::new(&["anna", "boris"]).await;
-    club.change("spaces/berlin", json!({"slot_minutes": 30}))
-        .await;
+    club.change("spaces/berlin", json!({"slot_minutes": 30})).await;
     club.plan("anna", &[with_overage(hours(2, "room"))]).await;
     let [first, second] = [
         club.book("anna", &club.room, "03-09", (9, 12)).await,
@@ -38,22 +35,14 @@ async fn a_closed_month_stays_and_each_later_change_is_corrected_once() {
 
     club.waive(&first).await;
     club.import("boris", "D", &["03-11", "01-05"]).await;
-    club.set(
-        "anna",
-        json!({"display_name": "Another name", "email": email("anna2")}),
-    )
-    .await;
+    club.set("anna", json!({"display_name": "Another name", "email": email("anna2")})).await;
     let corrections = [
         "anna2 correction -1 over -2 plan_allowance 03",
         "boris correction 2 unlimited 01",
         "boris correction 2 unlimited 03",
     ];
     assert_eq!(club.lines_with("04", "correction").await, corrections);
-    assert!(
-        file(&club, "04")
-            .await
-            .contains(",correction,room,hours,,-1,-2,usr_")
-    );
+    assert!(file(&club, "04").await.contains(",correction,room,hours,,-1,-2,usr_"));
     assert_eq!(club.lines_with("05", "correction").await, [""; 0]);
     club.go_to("06-01", 0).await;
     assert_eq!(succeeded(club.close("03").await), closed);
@@ -68,11 +57,7 @@ async fn a_closed_month_stays_and_each_later_change_is_corrected_once() {
     );
     assert_eq!(file(&club, "03").await, open);
     let events = club.read("audit?kind=month_closed").await;
-    assert_eq!(
-        events["items"].as_array().map(Vec::len),
-        Some(2),
-        "{events}"
-    );
+    assert_eq!(events["items"].as_array().map(Vec::len), Some(2), "{events}");
 }
 
 #[tokio::test]
@@ -98,8 +83,5 @@ async fn a_large_month_is_closed_in_steps_with_every_payer() {
     assert_eq!(club.lines("03").await, open);
     club.go_to("05-01", 9).await;
     succeeded(club.close("04").await);
-    assert_eq!(
-        club.lines_with("04", "gil").await,
-        ["gil correction -1 outside_guest 03"]
-    );
+    assert_eq!(club.lines_with("04", "gil").await, ["gil correction -1 outside_guest 03"]);
 }

@@ -28,8 +28,7 @@ fn assert_refused(response: &Response, why: &str) {
 /// Anna's team pays for her 4 room hours on 4 March, and she leaves it on the 10th.
 async fn with_leaver() -> (Club, String) {
     let club = Club::with_front_desk(&["anna"]).await;
-    club.team(&["anna"], &[with_overage(hours(5, "room"))])
-        .await;
+    club.team(&["anna"], &[with_overage(hours(5, "room"))]).await;
     let booking = club.book("anna", &club.room, "03-04", (9, 13)).await;
     club.go_to("03-10", 9).await;
     club.set("anna", json!({"team": null})).await;
@@ -45,10 +44,7 @@ async fn a_team_pays_for_a_leavers_time_that_is_added_afterwards() {
     succeeded(club.visit(&club.room, "03-09", (9, 11)).await);
     club.import("anna", "R", &["03-05"]).await;
     succeeded(club.visit(&club.room, "03-11", (9, 12)).await);
-    assert_eq!(
-        club.lines("03").await[1..],
-        ["Acme team_allowance 5/5 over 3", "anna unlimited 3"]
-    );
+    assert_eq!(club.lines("03").await[1..], ["Acme team_allowance 5/5 over 3", "anna unlimited 3"]);
 }
 
 #[tokio::test]
@@ -120,25 +116,15 @@ async fn a_visit_is_refused_where_it_would_be_invoiced_wrongly() {
     let club = Club::with_front_desk(&["anna"]).await;
     club.plan("anna", &[with_overage(days(1, "desk"))]).await;
     let booking = club.book("anna", &club.desk, "03-04", (9, 10)).await;
-    assert_refused(
-        &club.visit(&club.desk, "02-26", (9, 10)).await,
-        "no account",
-    );
-    club.change("settings", json!({"anonymize_after_days": 32}))
-        .await;
+    assert_refused(&club.visit(&club.desk, "02-26", (9, 10)).await, "no account");
+    club.change("settings", json!({"anonymize_after_days": 32})).await;
     club.go_to("04-10", 9).await;
-    assert_refused(
-        &club.visit(&club.desk, "03-04", (14, 15)).await,
-        "anonymous",
-    );
+    assert_refused(&club.visit(&club.desk, "03-04", (14, 15)).await, "anonymous");
     let waiver =
         post(&format!("/api/v1/bookings/{booking}/waive")).json(&json!({"reason": "Noise"}));
     assert_refused(&club.call("desk", waiver).await, "anonymous");
     club.go_to("12-10", 9).await;
-    assert_refused(
-        &club.visit(&club.desk, "04-09", (9, 10)).await,
-        "check the year",
-    );
+    assert_refused(&club.visit(&club.desk, "04-09", (9, 10)).await, "check the year");
 }
 
 #[tokio::test]
@@ -146,18 +132,14 @@ async fn an_import_does_not_charge_a_date_of_an_anonymous_month_again() {
     let club = Club::new(&["anna"]).await;
     club.plan("anna", &[with_overage(days(1, "desk"))]).await;
     club.book("anna", &club.desk, "03-04", (9, 10)).await;
-    club.change("settings", json!({"anonymize_after_days": 32}))
-        .await;
+    club.change("settings", json!({"anonymize_after_days": 32})).await;
     club.go_to("04-10", 9).await;
     let file = "email,desk,start,end\n\
         anna@example.com,D,2026-03-04 14:00,2026-03-04 15:00\n\
         anna@example.com,R,2026-03-04 14:00,2026-03-04 15:00\n";
     let report = imports::send(&club.app, OPERATOR, "bookings", file.as_bytes()).await;
     assert!(report.text.contains("anonymous_month"), "{}", report.text);
-    assert_eq!(
-        club.lines("03").await[1..],
-        ["anna plan_allowance 1/1", "anna unlimited 1"]
-    );
+    assert_eq!(club.lines("03").await[1..], ["anna plan_allowance 1/1", "anna unlimited 1"]);
 }
 
 #[tokio::test]
@@ -168,8 +150,7 @@ async fn a_new_time_zone_leaves_past_bookings_in_their_month() {
     club.go_to("04-05", 9).await;
     succeeded(club.close("03").await);
     let before = [club.lines("03").await, club.lines("04").await];
-    club.change("spaces/berlin", json!({"time_zone": "Pacific/Auckland"}))
-        .await;
+    club.change("spaces/berlin", json!({"time_zone": "Pacific/Auckland"})).await;
     assert_eq!([club.lines("03").await, club.lines("04").await], before);
 }
 
@@ -182,23 +163,14 @@ async fn an_erased_members_correction_keeps_its_name_and_its_reason_for_a_time()
     club.erase("anna").await;
     club.go_to("05-02", 9).await;
     succeeded(club.close("04").await);
-    assert_eq!(
-        club.waive(&booking).await["waiver_reason"],
-        "The projector was broken"
-    );
+    assert_eq!(club.waive(&booking).await["waiver_reason"], "The projector was broken");
     for (date, name) in [("06-20", "anna"), ("08-02", "?")] {
         club.go_to(date, 9).await;
         let lines = club.lines("05").await;
-        assert!(
-            lines[0].starts_with(&format!("{name} correction")),
-            "{lines:?}"
-        );
+        assert!(lines[0].starts_with(&format!("{name} correction")), "{lines:?}");
     }
     let shown = club.booking("desk", &booking).await;
-    assert_eq!(
-        (&shown["waived"], &shown["waiver_reason"]),
-        (&json!(true), &Value::Null)
-    );
+    assert_eq!((&shown["waived"], &shown["waiver_reason"]), (&json!(true), &Value::Null));
 }
 
 #[tokio::test]
@@ -207,25 +179,15 @@ async fn an_assigned_desk_counts_once_a_month_and_not_while_it_is_archived() {
     // A desk with a past is archived, and not deleted.
     club.import("anna", "D", &["02-09"]).await;
     let path = format!("desks/{}", club.desk);
-    for (date, owner) in [
-        ("03-03", Some("anna")),
-        ("04-04", None),
-        ("04-10", Some("anna")),
-    ] {
+    for (date, owner) in [("03-03", Some("anna")), ("04-04", None), ("04-10", Some("anna"))] {
         club.go_to(date, 9).await;
-        club.change(&path, json!({"assigned_to": owner.map(email)}))
-            .await;
+        club.change(&path, json!({"assigned_to": owner.map(email)})).await;
     }
     // It is still 30 April in UTC.
     club.go_to("05-01", 1).await;
-    club.app
-        .succeeds(delete(&format!("/api/v1/admin/{path}")).token(OPERATOR))
-        .await;
+    club.app.succeeds(delete(&format!("/api/v1/admin/{path}")).token(OPERATOR)).await;
     club.go_to("07-05", 9).await;
-    succeeded(
-        club.admin_post(&format!("{path}/restore"), &json!({}))
-            .await,
-    );
+    succeeded(club.admin_post(&format!("{path}/restore"), &json!({})).await);
     let mut lines = Vec::new();
     for month in ["04", "05", "06", "07"] {
         lines.extend(club.lines(month).await);
@@ -249,10 +211,7 @@ async fn the_usage_of_a_past_month_has_that_months_plan() {
     club.book("anna", &club.desk, "03-04", (9, 10)).await;
     club.go_to("04-10", 9).await;
     club.set("anna", json!({"plan": "boris"})).await;
-    assert_eq!(
-        club.read("usage?month=2026-03").await["members"][0]["plan"],
-        "anna"
-    );
+    assert_eq!(club.read("usage?month=2026-03").await["members"][0]["plan"], "anna");
 }
 
 #[tokio::test]

@@ -31,17 +31,12 @@ impl Club {
                 number => format!("{mark}{number}"),
             };
             let is_team = text("payer").starts_with("tem_");
-            let who = [
-                if is_team { text("team") } else { text("email") },
-                text("name"),
-                "?".to_owned(),
-            ];
+            let who =
+                [if is_team { text("team") } else { text("email") }, text("name"), "?".to_owned()];
             let dates =
                 Some(format!("{}..{}", text("from"), text("until"))).filter(|it| it != "..");
             let parts = [
-                who.into_iter()
-                    .find(|it| !it.is_empty())
-                    .unwrap_or_default(),
+                who.into_iter().find(|it| !it.is_empty()).unwrap_or_default(),
                 text("item"),
                 number("used", "") + &number("included", "/"),
                 number("overage", "over "),
@@ -52,12 +47,7 @@ impl Club {
             Vec::from_iter(parts.into_iter().filter(|it| !it.is_empty())).join(" ")
         };
         let statement = self.read(&format!("statements/2026-{month}")).await;
-        statement["lines"]
-            .as_array()
-            .expect("lines")
-            .iter()
-            .map(show)
-            .collect()
+        statement["lines"].as_array().expect("lines").iter().map(show).collect()
     }
 
     /// The lines of a month that contain a word.
@@ -75,9 +65,7 @@ impl Club {
 
     pub(crate) async fn waive(&self, booking: &str) -> Value {
         let call = post(&format!("/api/v1/bookings/{booking}/waive")).token(OPERATOR);
-        self.app
-            .succeeds(call.json(&json!({"reason": "The projector was broken"})))
-            .await
+        self.app.succeeds(call.json(&json!({"reason": "The projector was broken"}))).await
     }
 
     /// A booking by the front desk `desk`, with more fields.
@@ -88,13 +76,9 @@ impl Club {
         (from, to): (i64, i64),
         mut body: Value,
     ) -> Response {
-        (body["desk"], body["starts_at"], body["ends_at"]) = (
-            place.into(),
-            local(date, from).into(),
-            local(date, to).into(),
-        );
-        self.call("desk", post("/api/v1/bookings").json(&body))
-            .await
+        (body["desk"], body["starts_at"], body["ends_at"]) =
+            (place.into(), local(date, from).into(), local(date, to).into());
+        self.call("desk", post("/api/v1/bookings").json(&body)).await
     }
 
     pub(crate) async fn with_front_desk(members: &[&str]) -> Self {

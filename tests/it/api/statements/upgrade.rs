@@ -12,8 +12,7 @@ use crate::api::{
 async fn a_month_of_format_8_keeps_its_lines_through_the_upgrade_and_the_closing() {
     let club = Club::in_format(8, &["anna", "boris", "carl"]).await;
     club.app.front_desk(&email("desk"), "berlin").await;
-    club.team(&["anna", "boris"], &[with_overage(hours(2, "room"))])
-        .await;
+    club.team(&["anna", "boris"], &[with_overage(hours(2, "room"))]).await;
     club.plan("carl", &[with_overage(days(0, "desk"))]).await;
     club.pass("carl", days(1, "desk")).await;
     club.book("boris", &club.room, "03-09", (9, 14)).await;
@@ -23,8 +22,7 @@ async fn a_month_of_format_8_keeps_its_lines_through_the_upgrade_and_the_closing
         club.walk_in("gil", date, (9, 10)).await;
     }
     club.set("boris", json!({"team": null})).await;
-    club.change("settings", json!({"anonymize_after_days": 32}))
-        .await;
+    club.change("settings", json!({"anonymize_after_days": 32})).await;
     club.go_to("04-05", 9).await;
     let mut lines = vec![
         "Acme team_allowance 2/2 over 3",
@@ -38,10 +36,7 @@ async fn a_month_of_format_8_keeps_its_lines_through_the_upgrade_and_the_closing
     let usage = club.read("usage?month=2026-03").await["members"].take();
     club.close("03").await.is_problem(409, "upgrade_pending");
     let waive = post(&format!("/api/v1/bookings/{last}/waive")).token(OPERATOR);
-    club.app
-        .send(waive.json(&json!({"reason": "Ill"})))
-        .await
-        .is_problem(409, "upgrade_pending");
+    club.app.send(waive.json(&json!({"reason": "Ill"}))).await.is_problem(409, "upgrade_pending");
 
     club.app.replica.set_format(NEWEST);
     assert_eq!(club.lines("03").await, lines);

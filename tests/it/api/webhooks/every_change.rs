@@ -11,10 +11,7 @@ use crate::api::{
 
 fn findings(club: &Club) -> Vec<String> {
     let diagnosis = club.app.service.diagnosis(&mesto_service::Admin::Operator);
-    let stopped = diagnosis
-        .findings
-        .into_iter()
-        .filter(|it| it.kind == "webhook_stopped");
+    let stopped = diagnosis.findings.into_iter().filter(|it| it.kind == "webhook_stopped");
     stopped.map(|it| it.detail).collect()
 }
 
@@ -25,9 +22,7 @@ async fn removals_titles_and_moves_to_another_space_are_events() {
     let booking = club.book("anna", &club.room, "03-03", (9, 10)).await;
     make(&club.app, json!({"url": receiver.url})).await;
     let leader = Leader::begin(&club.app);
-    club.app
-        .succeeds(delete(&format!("/api/v1/admin/desks/{}", club.desk)).token(OPERATOR))
-        .await;
+    club.app.succeeds(delete(&format!("/api/v1/admin/desks/{}", club.desk)).token(OPERATOR)).await;
     let change = |body: Value| patch(&format!("/api/v1/bookings/{booking}")).json(&body);
     succeeded(club.call("anna", change(json!({"title": "Secret"}))).await);
     let elsewhere = json!({"desk": club.app.desks().await[0], "starts_at": local("03-03", 9)});
@@ -46,36 +41,22 @@ async fn removals_titles_and_moves_to_another_space_are_events() {
     assert_eq!(receiver.kinds(), kinds);
     let bodies = Vec::from_iter(receiver.taken.lock().iter().map(Taken::json));
     assert_eq!(bodies[3]["data"]["desk"], club.desk);
-    assert!(
-        bodies[5..].iter().all(|it| it["data"]["moved"] == true),
-        "{bodies:?}"
-    );
+    assert!(bodies[5..].iter().all(|it| it["data"]["moved"] == true), "{bodies:?}");
     assert!(!format!("{bodies:?}").contains("Secret"));
 }
 
 #[tokio::test]
 async fn an_event_about_an_account_names_its_user() {
     let (club, receiver) = (Club::new(&["anna"]).await, Receiver::start().await);
-    make(
-        &club.app,
-        json!({"url": receiver.url, "events": ["plan_set", "role_set", "barred"]}),
-    )
-    .await;
+    make(&club.app, json!({"url": receiver.url, "events": ["plan_set", "role_set", "barred"]}))
+        .await;
     let leader = Leader::begin(&club.app);
     club.plan("anna", &[]).await;
-    let anna = club
-        .set("anna", json!({"status": "disabled", "role": "admin"}))
-        .await;
+    let anna = club.set("anna", json!({"status": "disabled", "role": "admin"})).await;
     receiver.has_taken(3).await;
     leader.end().await;
     assert_eq!(receiver.taken.lock()[1].json()["data"]["role"], "admin");
-    assert!(
-        receiver
-            .taken
-            .lock()
-            .iter()
-            .all(|it| it.json()["data"]["user"] == anna["id"])
-    );
+    assert!(receiver.taken.lock().iter().all(|it| it.json()["data"]["user"] == anna["id"]));
 }
 
 #[tokio::test]
@@ -89,17 +70,11 @@ async fn a_ping_or_a_new_url_ends_the_wait_and_a_disabled_webhook_is_a_finding()
         .json(&json!({"url": format!("{}&b", receiver.url)}));
     // The clock stands still, so no wait ends by itself.
     for (correction, delivered) in [(ping(), 2), (new_url, 3)] {
-        receiver
-            .responses
-            .lock()
-            .push_back(StatusCode::SERVICE_UNAVAILABLE);
+        receiver.responses.lock().push_back(StatusCode::SERVICE_UNAVAILABLE);
         club.app.succeeds(ping()).await;
         settled(&club.app, &id, "a failure", |it| it["failing"].is_object()).await;
         club.app.succeeds(correction).await;
-        settled(&club.app, &id, "a delivery", |it| {
-            it["delivered"] == delivered
-        })
-        .await;
+        settled(&club.app, &id, "a delivery", |it| it["delivered"] == delivered).await;
     }
     assert!(findings(&club).is_empty());
     receiver.responses.lock().push_back(StatusCode::GONE);
@@ -108,24 +83,17 @@ async fn a_ping_or_a_new_url_ends_the_wait_and_a_disabled_webhook_is_a_finding()
     leader.end().await;
     assert_eq!(
         findings(&club),
-        [format!(
-            "the webhook {id} is disabled: its receiver responded with 410"
-        )]
+        [format!("the webhook {id} is disabled: its receiver responded with 410")]
     );
 }
 
 #[tokio::test]
 async fn a_wider_filter_brings_no_old_event_and_a_skip_drops_waiting_replays() {
     let (club, receiver) = (Club::new(&["anna"]).await, Receiver::start().await);
-    let hook = make(
-        &club.app,
-        json!({"url": receiver.url, "events": ["cancelled"]}),
-    )
-    .await;
+    let hook = make(&club.app, json!({"url": receiver.url, "events": ["cancelled"]})).await;
     let path = format!("webhooks/{}", text(&hook, "id"));
     let booking = club.book("anna", &club.desk, "03-03", (9, 10)).await;
-    club.change(&path, json!({"events": ["booked", "cancelled"]}))
-        .await;
+    club.change(&path, json!({"events": ["booked", "cancelled"]})).await;
     club.cancel("anna", &booking).await;
     let leader = Leader::begin(&club.app);
     receiver.has_taken(1).await;
@@ -137,9 +105,6 @@ async fn a_wider_filter_brings_no_old_event_and_a_skip_drops_waiting_replays() {
     let replay = post(&format!("/api/v1/admin/{path}/messages/{message}/replay"));
     club.app.succeeds(replay.token(OPERATOR)).await;
     assert_ne!(club.read(&path).await["replaying"], json!([]));
-    succeeded(
-        club.admin_post(&format!("{path}/replay"), &json!({"from_index": 1_000}))
-            .await,
-    );
+    succeeded(club.admin_post(&format!("{path}/replay"), &json!({"from_index": 1_000})).await);
     assert_eq!(club.read(&path).await["replaying"], json!([]));
 }

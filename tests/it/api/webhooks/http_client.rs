@@ -36,22 +36,14 @@ fn to(url: &str) -> Post {
         id: MessageId::assigned(1, 0),
         url: url.parse().expect("a URL"),
         body: "{}".to_owned(),
-        signed: Signed {
-            at_s: 1,
-            signature: "v1,".to_owned(),
-        },
+        signed: Signed { at_s: 1, signature: "v1,".to_owned() },
     }
 }
 
 #[tokio::test]
 async fn only_checked_addresses_are_called() {
     let receiver = Receiver::start().await;
-    let port = receiver
-        .url
-        .split([':', '/'])
-        .nth(4)
-        .expect("a port")
-        .to_owned();
+    let port = receiver.url.split([':', '/']).nth(4).expect("a port").to_owned();
     // However an address of this machine is written, nobody calls it who was not told to.
     let strict = client(&[], Arc::new(SystemResolver));
     for host in [
@@ -68,22 +60,12 @@ async fn only_checked_addresses_are_called() {
         for scheme in ["http", "https"] {
             let post = to(&format!("{scheme}://{host}:{port}/"));
             let response = strict.deliver(&post).await;
-            assert_eq!(
-                response,
-                Err(Trouble::Forbidden.into()),
-                "{scheme}://{host}"
-            );
+            assert_eq!(response, Err(Trouble::Forbidden.into()), "{scheme}://{host}");
         }
     }
     // Hosts other than the test's receiver go to the check alone, so that a broken client cannot call them.
     let passes = |url: &str| could_ever_call(&[], &url.parse().expect("a URL"));
-    for host in [
-        "[::1]",
-        "[::]",
-        "169.254.169.254",
-        "10.0.0.1",
-        "[fd00:ec2::254]",
-    ] {
+    for host in ["[::1]", "[::]", "169.254.169.254", "10.0.0.1", "[fd00:ec2::254]"] {
         assert!(
             !passes(&format!("http://{host}/")) && !passes(&format!("https://{host}/")),
             "{host}"
@@ -94,30 +76,19 @@ async fn only_checked_addresses_are_called() {
     let rebinding = ScriptedResolver::new(&[&["127.0.0.1", "::ffff:127.0.0.1"], &["127.0.0.1"]]);
     let only_one = client(&["127.0.0.2"], Arc::clone(&rebinding) as _);
     let url = format!("http://rebind.example:{port}/");
-    assert_eq!(
-        only_one.deliver(&to(&url)).await,
-        Err(Trouble::Forbidden.into())
-    );
+    assert_eq!(only_one.deliver(&to(&url)).await, Err(Trouble::Forbidden.into()));
     assert_eq!(rebinding.asked.load(Ordering::Relaxed), 1);
-    assert_eq!(
-        only_one.deliver(&to(&url)).await,
-        Err(Trouble::Forbidden.into())
-    );
+    assert_eq!(only_one.deliver(&to(&url)).await, Err(Trouble::Forbidden.into()));
     let unknown = only_one.deliver(&to(&url)).await;
     assert_eq!(unknown, Err(Trouble::Unresolved.into()));
     assert!(receiver.taken.lock().is_empty());
     // Of several addresses, only an allowed one is called. This forbidden one would accept the connection and never
     // respond.
-    let _forbidden = TcpListener::bind(format!("127.0.0.2:{port}"))
-        .await
-        .expect("the same port");
+    let _forbidden = TcpListener::bind(format!("127.0.0.2:{port}")).await.expect("the same port");
     let several = ScriptedResolver::new(&[&["127.0.0.2", "127.0.0.1"]]);
     let loopback = client(&["127.0.0.1"], several);
     assert_eq!(loopback.deliver(&to(&url)).await, Ok(()));
-    assert_eq!(
-        receiver.taken.lock()[0].header("host"),
-        format!("rebind.example:{port}")
-    );
+    assert_eq!(receiver.taken.lock()[0].header("host"), format!("rebind.example:{port}"));
 }
 
 #[tokio::test]
@@ -155,9 +126,7 @@ async fn a_redirect_is_not_followed_and_a_dead_end_is_told_apart() {
     let free = TcpListener::bind("127.0.0.1:0").await.expect("a port");
     let port = free.local_addr().expect("an address").port();
     drop(free);
-    let nobody = client
-        .deliver(&to(&format!("http://127.0.0.1:{port}/")))
-        .await;
+    let nobody = client.deliver(&to(&format!("http://127.0.0.1:{port}/"))).await;
     assert_eq!(nobody, Err(Trouble::Unreachable.into()));
     // An `https` URL never falls back to plain HTTP when the receiver has no TLS.
     let bare = receiver.url.replace("http://", "https://");
@@ -185,10 +154,7 @@ async fn a_closed_connection_is_a_failure_only_if_it_was_new() {
     let client = client(&["127.0.0.1"], Arc::new(SystemResolver));
     let once = raw_receiver(b"HTTP/1.1 204 No Content\r\n\r\n".to_vec()).await;
     for _ in 0..3 {
-        assert_eq!(
-            client.deliver(&to(&format!("http://{once}/"))).await,
-            Ok(())
-        );
+        assert_eq!(client.deliver(&to(&format!("http://{once}/"))).await, Ok(()));
     }
     let never = raw_receiver(Vec::new()).await;
     for (scheme, trouble) in [("http", Trouble::Unreachable), ("https", Trouble::Tls)] {
@@ -203,10 +169,7 @@ async fn a_response_body_that_never_ends_does_not_fail_a_delivery() {
     for bytes in [1, 1 << 20] {
         let head = b"HTTP/1.1 200 OK\r\ncontent-length: 999999999\r\n\r\n";
         let endless = raw_receiver([head.to_vec(), vec![b'x'; bytes]].concat()).await;
-        assert_eq!(
-            client.deliver(&to(&format!("http://{endless}/"))).await,
-            Ok(())
-        );
+        assert_eq!(client.deliver(&to(&format!("http://{endless}/"))).await, Ok(()));
     }
 }
 
@@ -241,22 +204,11 @@ fn too_many_requests(other_headers: &str, retry_after: &str) -> Vec<u8> {
 async fn retry_after_delays_the_next_attempt_within_a_bound() {
     let app = Fixture::with_space().await;
     let leader = Leader::begin(&app);
-    for (value, seconds) in [
-        ("3600", 3_600..=3_600),
-        ("31536000", 43_200..=43_200),
-        ("0", 5..=7),
-    ] {
+    for (value, seconds) in [("3600", 3_600..=3_600), ("31536000", 43_200..=43_200), ("0", 5..=7)] {
         let address = raw_receiver(too_many_requests("", value)).await;
-        let id = text(
-            &make(&app, json!({"url": format!("http://{address}/")})).await,
-            "id",
-        );
-        app.send(post(&format!("{HOOKS}/{id}/ping")).token(OPERATOR))
-            .await;
-        let seen = settled(&app, &id, "a failure", |hook| {
-            hook["failing"]["status"] == 429
-        })
-        .await;
+        let id = text(&make(&app, json!({"url": format!("http://{address}/")})).await, "id");
+        app.send(post(&format!("{HOOKS}/{id}/ping")).token(OPERATOR)).await;
+        let seen = settled(&app, &id, "a failure", |hook| hook["failing"]["status"] == 429).await;
         let second = |field: &str| {
             let at = seen["failing"][field].as_str().expect("a time");
             at.parse::<jiff::Timestamp>().expect("a time").as_second()

@@ -87,31 +87,19 @@ async fn a_bucket_that_is_absent_full_or_silent_raises_the_alarm_and_holds_up_no
     cluster.ready().await;
     cluster.space("house", 1).await;
     let people = cluster.people("crowd", 1).await;
-    cluster
-        .hurried(cluster.alarm(1, Some("NoSuchBucket: create the bucket")))
-        .await;
+    cluster.hurried(cluster.alarm(1, Some("NoSuchBucket: create the bucket"))).await;
     for verb in ["restore", "verify"] {
         let command = with_credentials(mesto(&cluster, &[verb, "s3://bucket/mesto"], &url));
         let error = tokio::task::block_in_place(|| error_of(command));
-        assert!(
-            error.contains("NoSuchBucket") && !error.contains(TOKEN),
-            "{error}"
-        );
+        assert!(error.contains("NoSuchBucket") && !error.contains(TOKEN), "{error}");
     }
     server.lock().mood = Mood::Full;
-    cluster
-        .hurried(cluster.alarm(1, Some("QuotaExceeded")))
-        .await;
+    cluster.hurried(cluster.alarm(1, Some("QuotaExceeded"))).await;
     assert_eq!(cluster.book_day(1, &people, 1).await, 24);
 
-    *server.lock() = Server {
-        mood: Mood::Silent,
-        requests: 0,
-    };
+    *server.lock() = Server { mood: Mood::Silent, requests: 0 };
     let hangs = || async { server.lock().requests > 0 };
-    cluster
-        .hurried(cluster.until("a request hangs", hangs))
-        .await;
+    cluster.hurried(cluster.until("a request hangs", hangs)).await;
     assert_eq!(cluster.book_day(1, &people, 2).await, 24);
     assert!(cluster.series(1, "mesto_backup_age_seconds").await > 0);
     cluster.terminate(1);

@@ -19,8 +19,7 @@ impl Cluster {
         let writing = || async {
             let number = NEXT.fetch_add(1, Ordering::Relaxed);
             let space = json!({"slug": format!("house-{number}"), "name": "Test", "time_zone": "UTC", "opening_hours": {"mon": [["09:00", "18:00"]]}});
-            self.post(number % 3 + 1, "/admin/spaces", OPERATOR, &space)
-                .await;
+            self.post(number % 3 + 1, "/admin/spaces", OPERATOR, &space).await;
             tokio::time::sleep(Duration::from_millis(300)).await;
             condition()
         };

@@ -40,10 +40,7 @@ async fn damage_is_refused(mut cluster: Cluster, flags: &[&str]) -> Cluster {
     let middle = &log[log.len() - 2];
     for file in [&base, middle] {
         let whole = fs::read(file).expect("our own file");
-        let mode = fs::metadata(file)
-            .expect("our own file")
-            .permissions()
-            .mode();
+        let mode = fs::metadata(file).expect("our own file").permissions().mode();
         assert_eq!(mode & 0o777, 0o600);
         let mut flipped = whole.clone();
         flipped[whole.len() - 20] ^= 4;
@@ -66,16 +63,11 @@ async fn damage_is_refused(mut cluster: Cluster, flags: &[&str]) -> Cluster {
     both_fail(&format!("gap: entries {missing} to"));
     let before = (missing - 1).to_string();
     let printed = cluster.done(&[&["restore", &archive, "--until", &before], flags].concat());
-    assert!(
-        printed.contains(&format!("up to index {before} ")),
-        "{printed}"
-    );
+    assert!(printed.contains(&format!("up to index {before} ")), "{printed}");
     cluster.destroy_disks();
 
     fs::write(middle, whole).expect("our own file");
-    let verified = cluster
-        .mesto(&[&["verify", &archive], flags].concat())
-        .output();
+    let verified = cluster.mesto(&[&["verify", &archive], flags].concat()).output();
     let verified = verified.expect("mesto runs");
     assert!(verified.status.success(), "{verified:?}");
     assert_eq!(verified.stderr, b"", "only a terminal gets progress bars");
@@ -154,10 +146,7 @@ async fn an_encrypted_archive_shows_nothing_and_opens_only_with_its_key() {
         for verb in ["restore", "verify"] {
             cluster.fails(&[verb, source], "give the secret key with --identity");
             cluster.fails(&[verb, source, "--identity", &next_identity], "wrong key");
-            cluster.fails(
-                &[verb, source, "--identity", text(&config)],
-                "not a secret key",
-            );
+            cluster.fails(&[verb, source, "--identity", text(&config)], "not a secret key");
         }
     }
     cluster.done(&["verify", text(&base), "--identity", &identity]);
@@ -169,17 +158,9 @@ async fn an_encrypted_archive_shows_nothing_and_opens_only_with_its_key() {
     fs::write(&config, settings).expect("our own file");
     cluster.spawn(1);
     cluster.ready().await;
-    cluster
-        .until("a second base", || async { bases().len() == 2 })
-        .await;
+    cluster.until("a second base", || async { bases().len() == 2 }).await;
     cluster.terminate(1);
-    cluster.done(&[
-        "verify",
-        text(&own),
-        "--latest",
-        "--identity",
-        &next_identity,
-    ]);
+    cluster.done(&["verify", text(&own), "--latest", "--identity", &next_identity]);
 
     let settings = fs::read_to_string(&config).expect("our own file");
     fs::write(&config, settings.replace("recipient =", "# recipient =")).expect("our own file");

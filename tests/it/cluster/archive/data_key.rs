@@ -30,30 +30,18 @@ async fn verify_names_the_data_key_and_says_whether_it_is_there() {
         fs::write(&key_file, &keys).expect("our own file");
         let printed = cluster.done(&["verify", source]);
         let line = format!("{id} is needed, and is in {}", text(&key_file));
-        assert!(
-            printed.contains(&line) && printed.ends_with("sound\n"),
-            "{printed}"
-        );
+        assert!(printed.contains(&line) && printed.ends_with("sound\n"), "{printed}");
 
         fs::write(&key_file, &old_keys).expect("our own file");
         let printed = cluster.done(&["verify", source]);
         let line = format!("{id} is needed, and is missing");
-        assert!(
-            printed.contains(&line) && !printed.contains("sound"),
-            "{printed}"
-        );
+        assert!(printed.contains(&line) && !printed.contains("sound"), "{printed}");
         cluster.fails(&["restore", source], &id.to_string());
 
         let mut elsewhere = cluster.mesto(&["verify", source]);
-        let output = elsewhere
-            .env("MESTO_CONFIG", "absent.toml")
-            .output()
-            .expect("mesto runs");
+        let output = elsewhere.env("MESTO_CONFIG", "absent.toml").output().expect("mesto runs");
         let printed = String::from_utf8_lossy(&output.stdout);
         let line = format!("{id} is needed, and was not looked for");
-        assert!(
-            output.status.success() && printed.contains(&line),
-            "{printed}"
-        );
+        assert!(output.status.success() && printed.contains(&line), "{printed}");
     }
 }

@@ -37,13 +37,7 @@ async fn a_deleted_segment_raises_the_alarm_and_is_shipped_again_beside_a_new_ba
     cluster.alarm(leader, Some("had a gap")).await;
     cluster.bases_become(&own, 2).await;
     cluster.shipped().await;
-    assert_eq!(
-        cluster
-            .done(&["verify", text(&own)])
-            .matches("chain ")
-            .count(),
-        2
-    );
+    assert_eq!(cluster.done(&["verify", text(&own)]).matches("chain ").count(), 2);
     for id in cluster.ids() {
         cluster.hurried(cluster.alarm(id, None)).await;
     }
@@ -90,9 +84,7 @@ async fn every_kind_of_loss_in_an_encrypted_archive_heals_also_if_the_node_was_s
             let is_new = |base: &_| !before.contains(base);
             files(&own.join("bases")).iter().any(is_new)
         };
-        cluster
-            .until(&format!("harm {number} is repaired"), is_repaired)
-            .await;
+        cluster.until(&format!("harm {number} is repaired"), is_repaired).await;
         cluster.alarm(1, Some("had a gap")).await;
         cluster.shipped().await;
         cluster.done(&["verify", text(&own), "--latest", "--identity", &identity]);
@@ -106,9 +98,7 @@ async fn every_kind_of_loss_in_an_encrypted_archive_heals_also_if_the_node_was_s
 #[ignore = "long; scripts/verify runs it"]
 async fn a_loss_that_the_log_cannot_make_up_for_gets_a_new_base() {
     let compacting = "snapshot_every_entries = 100\nkeep_log_entries = 5\n";
-    let mut cluster = Cluster::prepare(1, &format!("{compacting}{TO_DIRECTORY}"))
-        .begin()
-        .await;
+    let mut cluster = Cluster::prepare(1, &format!("{compacting}{TO_DIRECTORY}")).begin().await;
     let people = fill(&cluster).await;
     for day in 3..=9 {
         cluster.book_day(1, &people, day).await;

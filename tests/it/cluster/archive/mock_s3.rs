@@ -47,9 +47,7 @@ impl Bucket {
         let kind = if is_list { "LIST" } else { method.as_str() };
         self.requests.push(kind.to_owned());
         let authorization = headers["authorization"].to_str().expect("text");
-        if self
-            .access_key
-            .is_some_and(|key| !authorization.contains(&format!("Credential={key}/")))
+        if self.access_key.is_some_and(|key| !authorization.contains(&format!("Credential={key}/")))
         {
             return refuse(StatusCode::FORBIDDEN, "InvalidAccessKeyId");
         }
@@ -67,8 +65,7 @@ impl Bucket {
             }
             // Bulk deletes are refused, as by some real servers.
             "DELETE" => {
-                self.objects
-                    .remove(uri.path().trim_start_matches("/bucket/"));
+                self.objects.remove(uri.path().trim_start_matches("/bucket/"));
                 StatusCode::NO_CONTENT.into_response()
             }
             _ => refuse(StatusCode::NOT_IMPLEMENTED, "NotImplemented"),
@@ -93,10 +90,7 @@ impl Bucket {
                 ),
             });
         }
-        format!(
-            "<ListBucketResult>{}</ListBucketResult>",
-            String::from_iter(items)
-        )
+        format!("<ListBucketResult>{}</ListBucketResult>", String::from_iter(items))
     }
 }
 

@@ -20,24 +20,16 @@ async fn a_bulk_cancellation_is_undone_and_the_two_histories_stay_apart() {
     assert_eq!(booked.len(), 24);
     tokio::time::sleep(Duration::from_millis(1_100)).await;
     let now_s = Timestamp::now().as_second();
-    let day = |days: i64| {
-        Timestamp::from_second(now_s + days * 86_400)
-            .expect("a time")
-            .to_string()
-    };
+    let day =
+        |days: i64| Timestamp::from_second(now_s + days * 86_400).expect("a time").to_string();
     let all = json!({"space": "house", "starts_at": day(0), "ends_at": day(4)});
-    let cancelled = cluster
-        .post(1, "/admin/bookings/cancel", OPERATOR, &all)
-        .await;
+    let cancelled = cluster.post(1, "/admin/bookings/cancel", OPERATOR, &all).await;
     assert_eq!(cancelled.status, 200, "{cancelled:?}");
     assert!(cluster.active(1, &people[0]).await.is_empty());
     // The audit log tells the operator when it happened.
     let audit = cluster.get(1, "/admin/audit?limit=1", OPERATOR).await.body;
     let record = &audit["items"][0];
-    let at: Timestamp = record["at"]
-        .as_str()
-        .and_then(|at| at.parse().ok())
-        .expect("a time");
+    let at: Timestamp = record["at"].as_str().and_then(|at| at.parse().ok()).expect("a time");
     let index = record["index"].as_u64().expect("an index");
     let end = cluster.shipped().await;
     let old = cluster.own_archive().await;

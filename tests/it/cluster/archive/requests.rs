@@ -26,10 +26,7 @@ impl Cluster {
                 command.env_remove(name);
             }
         }
-        command.env(
-            "AWS_SHARED_CREDENTIALS_FILE",
-            self.folder().join("credentials"),
-        );
+        command.env("AWS_SHARED_CREDENTIALS_FILE", self.folder().join("credentials"));
         self.spawn_as(id, command);
     }
 
@@ -38,8 +35,7 @@ impl Cluster {
         let index = self.shipped().await;
         for id in self.running() {
             let knows = || async { self.series(id, "mesto_backup_index").await >= index };
-            self.until("every node knows the archive's end", knows)
-                .await;
+            self.until("every node knows the archive's end", knows).await;
         }
     }
 }
@@ -48,11 +44,7 @@ impl Cluster {
 fn allowed_since(began: Instant) -> usize {
     let skips = cfg!(debug_assertions) && std::env::var_os("MESTO_TEST_REAL_TIME").is_none();
     let passed = began.elapsed() + MINUTE * 9 / 10 * u32::from(skips);
-    passed
-        .as_millis()
-        .div_ceil(30_000)
-        .try_into()
-        .expect("a few")
+    passed.as_millis().div_ceil(30_000).try_into().expect("a few")
 }
 
 async fn start(size: u64, bucket: Bucket) -> (Cluster, Arc<Mutex<Bucket>>) {
@@ -84,15 +76,10 @@ async fn an_idle_cluster_sends_at_most_two_requests_a_minute_and_still_finds_a_l
     cluster.until("the leader checks", has_checked).await;
     let requests = bucket.lock().requests.clone();
     assert!(requests.len() <= allowed_since(began), "{requests:?}");
-    assert_eq!(
-        cluster.series(leader, "mesto_raft_applied_index").await,
-        applied
-    );
+    assert_eq!(cluster.series(leader, "mesto_raft_applied_index").await, applied);
 
     bucket.lock().objects.clear();
-    cluster
-        .hurried(cluster.alarm(leader, Some("had a gap")))
-        .await;
+    cluster.hurried(cluster.alarm(leader, Some("had a gap"))).await;
     let has_base = || async { bucket.lock().names(".base").len() == 1 };
     cluster.until("a new base", has_base).await;
 }
@@ -109,10 +96,7 @@ async fn a_write_every_ten_seconds_costs_few_listings_and_refused_puts_back_off(
         cluster.pass(MINUTE / 6).await;
     }
     let requests = bucket.lock().requests.clone();
-    assert!(
-        bucket.lock().count("LIST") <= allowed_since(began),
-        "{requests:?}"
-    );
+    assert!(bucket.lock().count("LIST") <= allowed_since(began), "{requests:?}");
     assert!(bucket.lock().count("PUT") >= 6, "{requests:?}");
     for id in cluster.ids() {
         assert!(!cluster.logged(id).contains("continuous backup is behind"));
@@ -126,36 +110,27 @@ async fn a_write_every_ten_seconds_costs_few_listings_and_refused_puts_back_off(
     cluster.until("the leader tries again", has_retried).await;
     let requests = bucket.lock().requests.clone();
     assert!((2..=10).contains(&requests.len()), "{requests:?}");
-    cluster
-        .alarm(cluster.leader().await, Some("AccessDenied"))
-        .await;
+    cluster.alarm(cluster.leader().await, Some("AccessDenied")).await;
     bucket.lock().refuses_puts = false;
     cluster.hurried(cluster.known_to_be_shipped()).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn checksums_are_sent_unless_turned_off_and_renewed_credentials_need_no_restart() {
-    let locked = Bucket {
-        wants_checksum: Some(true),
-        access_key: Some("first"),
-        ..Bucket::default()
-    };
+    let locked =
+        Bucket { wants_checksum: Some(true), access_key: Some("first"), ..Bucket::default() };
     let (mut cluster, bucket) = start(1, locked).await;
     cluster.shipped().await;
 
     bucket.lock().access_key = Some("second");
     cluster.space("one", 1).await;
-    cluster
-        .hurried(cluster.alarm(1, Some("InvalidAccessKeyId")))
-        .await;
+    cluster.hurried(cluster.alarm(1, Some("InvalidAccessKeyId"))).await;
     cluster.set_access_key("second");
     cluster.hurried(cluster.shipped()).await;
 
     bucket.lock().wants_checksum = Some(false);
     cluster.space("two", 1).await;
-    cluster
-        .hurried(cluster.alarm(1, Some("check backup.s3_checksums")))
-        .await;
+    cluster.hurried(cluster.alarm(1, Some("check backup.s3_checksums"))).await;
     cluster.terminate(1);
     cluster.change_settings("[backup]\n", "[backup]\ns3_checksums = false\n");
     cluster.spawn_for_s3(1);
@@ -172,10 +147,7 @@ async fn a_bucket_without_bulk_deletes_is_pruned_one_by_one() {
     let (folder, _) = base.rsplit_once('/').expect("a folder");
     let old = (1..60).map(|day| format!("{folder}/{:020}-1-{}.base", 0, day * 86_400_000_u64));
     let old = Vec::from_iter(old);
-    bucket
-        .lock()
-        .objects
-        .extend(old.iter().map(|name| (name.clone(), "old".into())));
+    bucket.lock().objects.extend(old.iter().map(|name| (name.clone(), "old".into())));
     cluster.spawn_for_s3(1);
     let is_pruned = || async { !bucket.lock().objects.contains_key(&old[0]) };
     cluster.until("the oldest base is removed", is_pruned).await;

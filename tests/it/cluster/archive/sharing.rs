@@ -32,15 +32,11 @@ async fn a_leader_that_never_saw_the_share_writes_nothing_and_keeps_its_alarm() 
     let own = cluster.own_archive().await;
     for id in cluster.ids() {
         let has_seen = || async { cluster.series(id, "mesto_backup_index").await > 0 };
-        cluster
-            .until("every node has found the archive", has_seen)
-            .await;
+        cluster.until("every node has found the archive", has_seen).await;
     }
     let mount_point = cluster.folder().join("unmounted");
     fs::create_dir(&mount_point).expect("our own folder");
-    cluster
-        .restart_differing(3, "\"archive\"", "\"unmounted\"")
-        .await;
+    cluster.restart_differing(3, "\"archive\"", "\"unmounted\"").await;
     cluster.make_leader(3).await;
     cluster.space("house", 1).await;
     cluster.alarm(3, Some("the cluster's marker")).await;
@@ -66,13 +62,8 @@ async fn a_voter_learns_of_the_marker_from_the_others_and_remembers_it() {
     let mut cluster = Cluster::start(&format!("{STEADY}{TO_DIRECTORY}")).await;
     cluster.make_leader(1).await;
     cluster.shipped().await;
-    let (own, seen) = (
-        cluster.own_archive().await,
-        cluster.data(3).join("backup-folder"),
-    );
-    cluster
-        .until("node 3 has seen it", || async { seen.exists() })
-        .await;
+    let (own, seen) = (cluster.own_archive().await, cluster.data(3).join("backup-folder"));
+    cluster.until("node 3 has seen it", || async { seen.exists() }).await;
     cluster.terminate(3);
     fs::remove_file(&seen).expect("our own file");
     fs::rename(cluster.archive(), cluster.folder().join("away")).expect("our own folder");
@@ -80,10 +71,7 @@ async fn a_voter_learns_of_the_marker_from_the_others_and_remembers_it() {
     cluster.ready().await;
     cluster.make_leader(3).await;
     cluster.alarm(3, Some("the cluster's marker")).await;
-    assert_eq!(
-        fs::read_to_string(seen).expect("it was written"),
-        text(&own)
-    );
+    assert_eq!(fs::read_to_string(seen).expect("it was written"), text(&own));
     assert!(!Path::new(&cluster.archive()).exists());
 }
 
@@ -92,10 +80,8 @@ async fn a_voter_learns_of_the_marker_from_the_others_and_remembers_it() {
 async fn a_leader_with_another_recipient_ships_nothing_until_the_voters_agree() {
     let (key, other_key) = (Identity::generate(), Identity::generate());
     let [recipient, other] = [&key, &other_key].map(|key| key.to_public().to_string());
-    let mut cluster = Cluster::start(&format!(
-        "{STEADY}{TO_DIRECTORY}recipient = \"{recipient}\"\n"
-    ))
-    .await;
+    let mut cluster =
+        Cluster::start(&format!("{STEADY}{TO_DIRECTORY}recipient = \"{recipient}\"\n")).await;
     let identity = identity_file(&cluster, "key.txt", &key);
     cluster.shipped().await;
     let own = cluster.own_archive().await;

@@ -26,10 +26,7 @@ async fn book_on(cluster: &Cluster, person: &Person, first: &Cell, log: &Mutex<V
         let key = format!("{}-{hour}", first.desk);
         let made = cluster.book_surely(person, &cell, &key, 1).await;
         assert_eq!(made.status, 201, "{made:?}");
-        log.lock().push(Acknowledged {
-            at: Instant::now(),
-            booking: made.body["id"].to_string(),
-        });
+        log.lock().push(Acknowledged { at: Instant::now(), booking: made.body["id"].to_string() });
         tokio::time::sleep(Duration::from_millis(10)).await;
     }
 }
@@ -66,26 +63,14 @@ async fn all_disks_destroyed_under_load_lose_at_most_five_seconds_across_a_chang
     for person in &people {
         let mut hours = BTreeSet::new();
         for booking in cluster.active(2, person).await {
-            assert!(
-                hours.insert(booking["starts_at"].to_string()),
-                "doubled: {booking}"
-            );
+            assert!(hours.insert(booking["starts_at"].to_string()), "doubled: {booking}");
             restored.insert(booking["id"].to_string());
         }
     }
     let log = log.into_inner();
-    let lost: Vec<_> = log
-        .iter()
-        .filter(|made| !restored.contains(&made.booking))
-        .collect();
-    let lost_for = lost
-        .first()
-        .map_or(Duration::ZERO, |made| destroyed_at - made.at);
-    eprintln!(
-        "lost {} of {} bookings: the last {lost_for:?}",
-        lost.len(),
-        log.len()
-    );
+    let lost: Vec<_> = log.iter().filter(|made| !restored.contains(&made.booking)).collect();
+    let lost_for = lost.first().map_or(Duration::ZERO, |made| destroyed_at - made.at);
+    eprintln!("lost {} of {} bookings: the last {lost_for:?}", lost.len(), log.len());
     assert!(lost.len() < log.len() && lost_for <= Duration::from_secs(5));
     assert!(
         restored.len() <= log.len() - lost.len() + people.len(),
@@ -97,10 +82,7 @@ async fn all_disks_destroyed_under_load_lose_at_most_five_seconds_across_a_chang
     let start: jiff::Timestamp = firsts[0].starts_at.parse().expect("a time");
     firsts[0].starts_at = start.to_string();
     let again = cluster.book_surely(&people[0], &firsts[0], &key, 3).await;
-    assert!(
-        restored.contains(&again.body["id"].to_string()),
-        "{again:?}"
-    );
+    assert!(restored.contains(&again.body["id"].to_string()), "{again:?}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -114,9 +96,7 @@ async fn an_archive_that_is_away_raises_the_alarm_and_misses_nothing_when_it_is_
     let own = cluster.own_archive().await;
     for id in cluster.ids() {
         let has_seen = || async { cluster.series(id, "mesto_backup_index").await > 0 };
-        cluster
-            .until("every node has found the archive", has_seen)
-            .await;
+        cluster.until("every node has found the archive", has_seen).await;
     }
     let away = cluster.folder().join("unmounted");
     fs::rename(cluster.archive(), &away).expect("our own folder");
@@ -154,9 +134,7 @@ async fn a_node_that_stops_ships_the_rest_and_old_chains_are_pruned() {
     let mut cluster = Cluster::prepare(1, &settings).begin().await;
     let own = cluster.own_archive().await;
     let bases = || files(&own.join("bases"));
-    cluster
-        .until("there is a base", || async { bases().len() == 1 })
-        .await;
+    cluster.until("there is a base", || async { bases().len() == 1 }).await;
     cluster.space("house", 1).await;
     let people = cluster.people("crowd", 1).await;
     cluster.book_day(1, &people, 1).await;
@@ -174,13 +152,8 @@ async fn a_node_that_stops_ships_the_rest_and_old_chains_are_pruned() {
     cluster.spawn(1);
     cluster.ready().await;
     let is_pruned = || async { !expired.exists() && bases().len() == 2 };
-    cluster
-        .until("a new base is written, and the oldest pruned", is_pruned)
-        .await;
+    cluster.until("a new base is written, and the oldest pruned", is_pruned).await;
     assert_eq!(text(&bases()[0]), needed);
     let digest = &cluster.view(1).await.expect("a response")["digest"];
-    assert!(
-        until_stop.contains(digest.as_str().expect("a digest")),
-        "{until_stop}"
-    );
+    assert!(until_stop.contains(digest.as_str().expect("a digest")), "{until_stop}");
 }

@@ -42,18 +42,13 @@ fn lose_volume(cluster: &mut Cluster, id: u64, is_whole: bool) {
 async fn await_member_lists(cluster: &Cluster) {
     let has_list = |id| cluster.data(id).with_extension("members").exists();
     cluster
-        .until("the members are noted", async || {
-            cluster.running().into_iter().all(has_list)
-        })
+        .until("the members are noted", async || cluster.running().into_iter().all(has_list))
         .await;
 }
 
 /// The details of the doctor's findings of one kind.
 fn findings(cluster: &Cluster, kind: &str) -> Vec<String> {
-    let output = cluster
-        .mesto(&["doctor", "--json"])
-        .output()
-        .expect("mesto runs");
+    let output = cluster.mesto(&["doctor", "--json"]).output().expect("mesto runs");
     let diagnosis: serde_json::Value = serde_json::from_slice(&output.stdout).unwrap_or_default();
     let all = diagnosis["findings"].as_array().into_iter().flatten();
     all.filter(|finding| finding["kind"] == kind)
@@ -62,9 +57,7 @@ fn findings(cluster: &Cluster, kind: &str) -> Vec<String> {
 }
 
 async fn await_findings(cluster: &Cluster, kind: &str) -> Vec<String> {
-    cluster
-        .until(kind, async || !findings(cluster, kind).is_empty())
-        .await;
+    cluster.until(kind, async || !findings(cluster, kind).is_empty()).await;
     findings(cluster, kind)
 }
 
@@ -86,9 +79,7 @@ async fn assert_waits(cluster: &mut Cluster, id: u64, cause: &str) {
 async fn nodes_form_a_cluster_replace_a_lost_volume_grow_and_shrink() {
     let mut cluster = formed().await;
     cluster
-        .until("a link is printed", async || {
-            cluster.logged(1).contains("first administrator")
-        })
+        .until("a link is printed", async || cluster.logged(1).contains("first administrator"))
         .await;
     cluster.space("house", 1).await;
     let anna = cluster.person("anna").await;
@@ -112,12 +103,7 @@ async fn nodes_form_a_cluster_replace_a_lost_volume_grow_and_shrink() {
     assert!(down[0].contains(&cluster.address(fourth)), "{down:?}");
     let refusal = cluster.try_done(&["cluster", "remove-node", "--id", "4"]);
     assert!(refusal.is_err_and(|it| it.to_string().contains("Name one with --peer")));
-    cluster.done(&[
-        "cluster",
-        "remove-node",
-        "--peer",
-        &cluster.addresses(fourth).1,
-    ]);
+    cluster.done(&["cluster", "remove-node", "--peer", &cluster.addresses(fourth).1]);
     await_voters(&cluster, 3).await;
 
     // The cluster grows again, and the node finds its old volume.
@@ -138,11 +124,7 @@ async fn without_a_majority_of_the_data_nodes_wait_for_a_person() {
     lose_volume(&mut cluster, 1, true);
     lose_volume(&mut cluster, 2, true);
     // A survivor needs a moment to notice that it is alone.
-    cluster
-        .until("node 3 stops serving", async || {
-            !cluster.answers(3, "/readyz").await
-        })
-        .await;
+    cluster.until("node 3 stops serving", async || !cluster.answers(3, "/readyz").await).await;
     assert_waits(&mut cluster, 2, "only the first listed node").await;
     assert_waits(&mut cluster, 1, "node 3 belongs to").await;
 
@@ -159,10 +141,8 @@ async fn without_a_majority_of_the_data_nodes_wait_for_a_person() {
 async fn an_archive_keeps_empty_nodes_from_making_a_new_cluster() {
     let archive = tempfile::tempdir().expect("a folder");
     fs::create_dir(archive.path().join("log")).expect("our own folder");
-    let mut cluster = prepare(&format!(
-        "[backup]\nto = {:?}",
-        archive.path().display().to_string()
-    ));
+    let mut cluster =
+        prepare(&format!("[backup]\nto = {:?}", archive.path().display().to_string()));
     for id in [2, 3] {
         cluster.spawn(id);
     }
@@ -207,12 +187,7 @@ async fn a_volume_that_returns_after_its_replacement_joins_again_and_is_kept() {
     fs::rename(&data, &volume).expect("our own folder");
     // With a token, so that the rate limit does not delay the second replacement.
     let token = cluster.done(&["cluster", "token"]);
-    cluster.done(&[
-        "rejoin",
-        "--node",
-        "3",
-        token.lines().next().expect("a token"),
-    ]);
+    cluster.done(&["rejoin", "--node", "3", token.lines().next().expect("a token")]);
     cluster.spawn(3);
     await_voters(&cluster, 3).await;
     cluster.kill(3);
@@ -245,10 +220,7 @@ async fn another_machine_a_removed_one_and_one_that_lists_only_itself_stay_out()
     alone["nodes"].as_array_mut().expect("nodes").drain(..2);
     write(&cluster, &alone.to_string());
     let refusal = cluster.serve(3).output().expect("mesto runs");
-    assert!(
-        String::from_utf8_lossy(&refusal.stderr).contains("lists 1 of 3"),
-        "{refusal:?}"
-    );
+    assert!(String::from_utf8_lossy(&refusal.stderr).contains("lists 1 of 3"), "{refusal:?}");
 
     fs::remove_dir_all(cluster.data(3)).expect("our own folder");
     let elsewhere = format!("{peer}\"\npeer_listen = \"127.0.0.1:{}", free_ports(1)[0]);

@@ -91,9 +91,7 @@ fn old_nodes_give_way_to_a_new_machine_that_was_restored_at_one_of_their_address
         assert!(!old.iter().any(Machine::is_ready));
         old.iter().all(|it| it.has_problem("other_cluster"))
     });
-    until("the restored node serves on", || {
-        new.is_ready() && new.has_problem("other_cluster")
-    });
+    until("the restored node serves on", || new.is_ready() && new.has_problem("other_cluster"));
 
     // The new machine has other secrets, so an old one needs a token.
     old[0].kill();
@@ -143,14 +141,10 @@ fn meet_after_a_pause(others: &[Machine], start: impl FnOnce() -> Machine) {
     }
     until("the majority serves alone", || {
         !first.is_ready()
-            && others
-                .iter()
-                .all(|it| it.is_ready() && it.has_problem("other_cluster"))
+            && others.iter().all(|it| it.is_ready() && it.has_problem("other_cluster"))
     });
     first.kill();
-    until("the alarm ends", || {
-        !others.iter().any(|it| it.has_problem("other_cluster"))
-    });
+    until("the alarm ends", || !others.iter().any(|it| it.has_problem("other_cluster")));
 }
 
 #[test]
@@ -161,18 +155,14 @@ fn a_wiped_machine_begins_no_cluster_at_a_members_address() {
     first.serve();
     let refusal = first.run("cluster init --timeout-s 60", 1);
     assert!(refusal.contains("mesto rejoin"), "{refusal}");
-    until("it names the remedy", || {
-        first.readiness().contains("mesto rejoin")
-    });
+    until("it names the remedy", || first.readiness().contains("mesto rejoin"));
     first.kill();
 
     // With no file left, only the calls of the members tell it.
     let mut new = first.successor();
     new.set_up("init", 0);
     new.serve();
-    until("it names the remedy", || {
-        new.readiness().contains("mesto rejoin")
-    });
+    until("it names the remedy", || new.readiness().contains("mesto rejoin"));
     assert!(!new.is_ready() && !new.read("log").contains("register?invite="));
     new.kill();
     new.run(&format!("rejoin {}", second.token("")), 0);
@@ -205,27 +195,18 @@ fn the_command_that_the_doctor_names_ends_fencing_by_a_successor() {
     restore_and_serve(first, &file);
     first.run("admin grant member@example.com --timeout-s 60", 0);
     old.iter_mut().for_each(Machine::serve);
-    until("the old nodes give way", || {
-        old[0].readiness().contains("unfence")
-    });
+    until("the old nodes give way", || old[0].readiness().contains("unfence"));
 
     let said = old[0].mesto("doctor").output().expect("mesto runs").stdout;
     let said = String::from_utf8(said).expect("text");
-    let command = said
-        .split('`')
-        .find(|words| words.ends_with("--accept-double-bookings"));
+    let command = said.split('`').find(|words| words.ends_with("--accept-double-bookings"));
     let command = &command.expect(&said)["mesto ".len()..];
     let (without_flag, _) = command.rsplit_once(' ').expect("a flag");
-    assert!(
-        old[0]
-            .run(without_flag, 1)
-            .contains("--accept-double-bookings")
-    );
+    assert!(old[0].run(without_flag, 1).contains("--accept-double-bookings"));
     assert!(first.run(command, 1).contains("cluster to keep"));
     old[0].run(command, 0);
     until("they serve, and the alarm stays", || {
-        old.iter()
-            .all(|it| it.is_ready() && it.has_problem("other_cluster"))
+        old.iter().all(|it| it.is_ready() && it.has_problem("other_cluster"))
     });
     until("the successor gives way", || !first.is_ready());
 }

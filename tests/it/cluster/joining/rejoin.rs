@@ -29,15 +29,11 @@ fn listing(folder: &Path) -> Vec<(String, u64)> {
 /// Flips one byte in the first records of the log.
 fn flip_a_byte(data: &Path) {
     let mut segments = listing(&data.join("db/journal")).into_iter();
-    let (path, _) = segments
-        .find(|(_, bytes)| *bytes > 4_096)
-        .expect("a segment");
+    let (path, _) = segments.find(|(_, bytes)| *bytes > 4_096).expect("a segment");
     let file = fs::File::options().read(true).write(true).open(path);
     let (file, mut byte) = (file.expect("our own file"), [0]);
-    file.read_exact_at(&mut byte, 300)
-        .expect("it is long enough");
-    file.write_all_at(&[byte[0] ^ 1], 300)
-        .expect("it is writable");
+    file.read_exact_at(&mut byte, 300).expect("it is long enough");
+    file.write_all_at(&[byte[0] ^ 1], 300).expect("it is writable");
 }
 
 /// Flips one byte in the first block of the state's newest table. The store still opens, and the running node's scrub finds it.
@@ -48,18 +44,13 @@ fn flip_a_byte_of_a_table(data: &Path) {
     let entries = entries.expect("it is sound");
     // A key holds the table's id, the number of a blob, and that of a piece. The blob with the highest number is a table's filter.
     let is_filter = |key: &[u8]| key.len() == 17 && key[9..13] == [0xff; 4];
-    let (filter, _) = entries
-        .iter()
-        .rfind(|(key, _)| is_filter(key))
-        .expect("a table");
+    let (filter, _) = entries.iter().rfind(|(key, _)| is_filter(key)).expect("a table");
     let key = [&filter[..9], &[0_u8; 8][..]].concat();
     let block = engine.get(Tree::State, &key).expect("it is sound");
     let mut block = block.expect("a table has a block");
     block[8] ^= 1;
     let block = mesto_storage::Value::try_from(block).expect("it is as long as before");
-    engine
-        .insert(Tree::State, &key, block)
-        .expect("it is writable");
+    engine.insert(Tree::State, &key, block).expect("it is writable");
 }
 
 #[test]
@@ -72,10 +63,7 @@ fn a_rejoin_needs_a_stopped_node_and_a_majority_and_can_be_repeated() {
     second.kill();
     let before = listing(&third.path(""));
     let refusal = third.run("rejoin --timeout-s 2", 1);
-    assert!(
-        refusal.contains("majority") && refusal.contains("nothing was changed"),
-        "{refusal}"
-    );
+    assert!(refusal.contains("majority") && refusal.contains("nothing was changed"), "{refusal}");
     assert_eq!(listing(&third.path("")), before);
 
     // The secrets are gone, and the first run is cut short after the cluster has admitted it.
@@ -124,21 +112,14 @@ fn a_read_only_member_that_was_wiped_and_removed_stays_read_only() {
 async fn a_node_of_a_file_that_lists_all_rejoins_and_starts_under_its_old_number() {
     let mut cluster = Cluster::start("").await;
     cluster.space("house", 2).await;
-    let (people, config) = (
-        cluster.people("crowd", 1).await,
-        fs::read(cluster.config()).ok(),
-    );
+    let (people, config) = (cluster.people("crowd", 1).await, fs::read(cluster.config()).ok());
     for new_id in [4, 5] {
         cluster.kill(2);
         cluster.done(&["rejoin", "--node", "2", "--timeout-s", "60"]);
         cluster.spawn(2);
         let check = ["cluster", "status", "--check"];
-        let is_healthy = async || {
-            cluster
-                .mesto(&check)
-                .output()
-                .is_ok_and(|it| it.status.success())
-        };
+        let is_healthy =
+            async || cluster.mesto(&check).output().is_ok_and(|it| it.status.success());
         cluster.until("three vote", is_healthy).await;
         assert_eq!(cluster.view(2).await.expect("a response")["node"], new_id);
     }
@@ -159,9 +140,7 @@ fn a_store_that_is_damaged_at_the_start_is_repaired_once_the_others_have_a_major
     flip_a_byte(&third.path("data"));
     third.serve();
     third.await_log("as soon as the others have a majority");
-    until("it is alive", || {
-        third.get("/livez").starts_with("HTTP/1.1 200")
-    });
+    until("it is alive", || third.get("/livez").starts_with("HTTP/1.1 200"));
     assert!(third.readiness().contains("repairs itself"));
     assert!(first.doctor().contains("(waiting_to_repair, node 3)"));
     assert!(!third.path("data.old-1").exists());
@@ -223,9 +202,5 @@ fn a_finished_init_or_join_is_repeated_and_changes_nothing() {
         assert_eq!(listing(&machine.path("")), before);
     }
     assert!(second.set_up("init", 1).contains("mesto rejoin"));
-    assert!(
-        first
-            .set_up("init --acme-domain example.com", 1)
-            .contains("exists already")
-    );
+    assert!(first.set_up("init --acme-domain example.com", 1).contains("exists already"));
 }

@@ -15,19 +15,12 @@ const ROUNDS: usize = 9;
 async fn hours_at(cluster: &Cluster, space: &str, token: &str) -> Vec<Value> {
     cluster.space(space, 1).await;
     let cells = cluster.cells(space, 2, token).await;
-    cells
-        .iter()
-        .map(|it| json!({"desk": it.desk, "starts_at": it.starts_at}))
-        .collect()
+    cells.iter().map(|it| json!({"desk": it.desk, "starts_at": it.starts_at})).collect()
 }
 
 async fn allowances(cluster: &Cluster, token: &str, hour: &Value) -> Value {
     let month = &hour["starts_at"].as_str().expect("a time")[..7];
-    cluster
-        .get(2, &format!("/me/plan?month={month}"), token)
-        .await
-        .body["allowances"]
-        .clone()
+    cluster.get(2, &format!("/me/plan?month={month}"), token).await.body["allowances"].clone()
 }
 
 fn of_hours(amount: usize) -> Value {
@@ -38,62 +31,32 @@ fn of_hours(amount: usize) -> Value {
 async fn the_last_hour_of_a_team_and_the_last_pass_each_have_one_winner() {
     let cluster = Cluster::start("").await;
     let nodes = cluster.ids();
-    let (anna, boris, carl) = join3(
-        cluster.person("anna"),
-        cluster.person("boris"),
-        cluster.person("carl"),
-    )
-    .await;
+    let (anna, boris, carl) =
+        join3(cluster.person("anna"), cluster.person("boris"), cluster.person("carl")).await;
     let (north, south) = (
         hours_at(&cluster, "north", &anna.token).await,
         hours_at(&cluster, "south", &anna.token).await,
     );
     assert_eq!(
-        cluster
-            .post(1, "/admin/teams", OPERATOR, &json!({"name": "Acme"}))
-            .await
-            .status,
+        cluster.post(1, "/admin/teams", OPERATOR, &json!({"name": "Acme"})).await.status,
         201
     );
     let plan = json!({"name": "None", "allowances": of_hours(0)["allowances"]});
-    assert_eq!(
-        cluster
-            .post(1, "/admin/plans", OPERATOR, &plan)
-            .await
-            .status,
-        201
-    );
-    change(
-        &cluster,
-        "/admin/settings",
-        &json!({"default_plan": "None"}),
-    )
-    .await;
+    assert_eq!(cluster.post(1, "/admin/plans", OPERATOR, &plan).await.status, 201);
+    change(&cluster, "/admin/settings", &json!({"default_plan": "None"})).await;
     for name in ["anna", "boris"] {
-        change(
-            &cluster,
-            &format!("/admin/users/{name}@example.org"),
-            &json!({"team": "Acme"}),
-        )
-        .await;
+        change(&cluster, &format!("/admin/users/{name}@example.org"), &json!({"team": "Acme"}))
+            .await;
     }
     let cancel = async |node, token: &str, booking: &Value| {
-        let path = format!(
-            "/bookings/{}/cancel",
-            booking["id"].as_str().expect("an id")
-        );
-        let response = cluster
-            .call(node, Method::POST, &path, Some(token), None, None)
-            .await;
+        let path = format!("/bookings/{}/cancel", booking["id"].as_str().expect("an id"));
+        let response = cluster.call(node, Method::POST, &path, Some(token), None, None).await;
         assert_eq!(response.expect("the node answers").status, 200);
     };
     change(&cluster, "/admin/teams/Acme", &of_hours(1)).await;
     let pass = json!({"unit": "hours", "amount": 1});
     assert_eq!(
-        cluster
-            .post(1, "/admin/users/carl@example.org/passes", OPERATOR, &pass)
-            .await
-            .status,
+        cluster.post(1, "/admin/users/carl@example.org/passes", OPERATOR, &pass).await.status,
         201
     );
 
@@ -105,27 +68,14 @@ async fn the_last_hour_of_a_team_and_the_last_pass_each_have_one_winner() {
                 cluster.post(other, "/bookings", &second.token, &south[1]),
             )
             .await;
-            let (winner, won, lost) = if a.status == 201 {
-                (first, a, b)
-            } else {
-                (second, b, a)
-            };
-            assert!(
-                won.status == 201 && lost.code() == "quota_exceeded",
-                "{won:?} {lost:?}"
-            );
-            assert_eq!(
-                allowances(&cluster, &winner.token, &north[0]).await[1]["used"],
-                1
-            );
+            let (winner, won, lost) = if a.status == 201 { (first, a, b) } else { (second, b, a) };
+            assert!(won.status == 201 && lost.code() == "quota_exceeded", "{won:?} {lost:?}");
+            assert_eq!(allowances(&cluster, &winner.token, &north[0]).await[1]["used"], 1);
             cancel(one, &winner.token, &won.body).await;
         }
 
         // Carl's cancellation offers Anna a desk, while Boris asks for the team's only hour.
-        let taken = cluster
-            .post(1, "/bookings", &carl.token, &north[0])
-            .await
-            .body;
+        let taken = cluster.post(1, "/bookings", &carl.token, &north[0]).await.body;
         let wait = cluster.post(1, "/waitlist", &anna.token, &north[0]).await;
         assert_eq!(wait.status, 201, "{wait:?}");
         let ((), booked) = join(
@@ -134,25 +84,15 @@ async fn the_last_hour_of_a_team_and_the_last_pass_each_have_one_winner() {
         )
         .await;
         let annas = async || {
-            cluster
-                .get(3, "/bookings?status=active", &anna.token)
-                .await
-                .body["items"][0]
-                .clone()
+            cluster.get(3, "/bookings?status=active", &anna.token).await.body["items"][0].clone()
         };
         assert_eq!(annas().await.is_null(), booked.status == 201, "{booked:?}");
-        assert_eq!(
-            allowances(&cluster, &anna.token, &north[0]).await[1]["used"],
-            1
-        );
+        assert_eq!(allowances(&cluster, &anna.token, &north[0]).await[1]["used"], 1);
         if booked.status == 201 {
             // The hour that he gives back is Anna's before he can ask again.
             cancel(other, &boris.token, &booked.body).await;
             assert_eq!(
-                cluster
-                    .post(one, "/bookings", &boris.token, &south[1])
-                    .await
-                    .code(),
+                cluster.post(one, "/bookings", &boris.token, &south[1]).await.code(),
                 "quota_exceeded"
             );
         }

@@ -43,11 +43,7 @@ async fn surely(
 #[tokio::test(flavor = "multi_thread")]
 async fn a_waiver_and_an_import_that_race_with_closing_are_each_counted_once() {
     let mut cluster = Cluster::start("").await;
-    let desk = cluster
-        .try_space("house", 1)
-        .await
-        .expect("a space")
-        .remove(0);
+    let desk = cluster.try_space("house", 1).await.expect("a space").remove(0);
     let file = String::from_iter((0..MEMBERS).map(|it| format!("m{it}@example.org\n")));
     let import = cluster.endpoint(1).request(
         Method::POST,
@@ -56,17 +52,11 @@ async fn a_waiver_and_an_import_that_race_with_closing_are_each_counted_once() {
         None,
         None,
     );
-    let imported = import
-        .header("content-type", "text/csv")
-        .body(format!("email\n{file}"))
-        .send()
-        .await;
+    let imported =
+        import.header("content-type", "text/csv").body(format!("email\n{file}")).send().await;
     assert_eq!(imported.expect("a response").status(), 200);
-    let created = cluster
-        .get(1, "/admin/users/m0@example.org", OPERATOR)
-        .await
-        .body["created_at"]
-        .take();
+    let created =
+        cluster.get(1, "/admin/users/m0@example.org", OPERATOR).await.body["created_at"].take();
     let now: Timestamp = created.as_str().expect("a time").parse().expect("a time");
     let first_of = |round: i64| {
         (now.to_zoned_datetime(TimeZone::UTC)
@@ -87,21 +77,10 @@ async fn a_waiver_and_an_import_that_race_with_closing_are_each_counted_once() {
                 json!({"space": "house", "bookings": Vec::from_iter([0, MEMBERS - 1].into_iter().zip(hours).map(row))}),
             )
         };
-        surely(
-            &cluster,
-            0,
-            "/admin/bookings/import",
-            &format!("before-{round}"),
-            rows([1, 2]),
-        )
-        .await;
-        let newest = cluster
-            .get(1, "/admin/bookings?limit=2", OPERATOR)
-            .await
-            .body;
-        let waived = newest["items"][usize::from(round % 2 == 0)]["id"]
-            .as_str()
-            .expect("an id");
+        surely(&cluster, 0, "/admin/bookings/import", &format!("before-{round}"), rows([1, 2]))
+            .await;
+        let newest = cluster.get(1, "/admin/bookings?limit=2", OPERATOR).await.body;
+        let waived = newest["items"][usize::from(round % 2 == 0)]["id"].as_str().expect("an id");
         let (leader, node) = (cluster.leader().await, round.unsigned_abs());
         let pid = cluster.pid(leader);
         let keys = ["close", "waive", "import"].map(|it| format!("{it}-{round}"));
@@ -111,20 +90,8 @@ async fn a_waiver_and_an_import_that_race_with_closing_are_each_counted_once() {
         ];
         let (closed, ..) = join4(
             surely(&cluster, node, &paths[0], &keys[0], None),
-            surely(
-                &cluster,
-                node + 1,
-                &paths[1],
-                &keys[1],
-                Some(json!({"reason": "Noise"})),
-            ),
-            surely(
-                &cluster,
-                node + 2,
-                "/admin/bookings/import",
-                &keys[2],
-                rows([3, 4]),
-            ),
+            surely(&cluster, node + 1, &paths[1], &keys[1], Some(json!({"reason": "Noise"}))),
+            surely(&cluster, node + 2, "/admin/bookings/import", &keys[2], rows([3, 4])),
             async {
                 tokio::time::sleep(Duration::from_millis(15 * node)).await;
                 Cluster::kill_pid(pid);
@@ -137,11 +104,7 @@ async fn a_waiver_and_an_import_that_race_with_closing_are_each_counted_once() {
 
         let read = async |node, round| {
             cluster
-                .get(
-                    node,
-                    &format!("/admin/statements/{}", month_of(round)),
-                    OPERATOR,
-                )
+                .get(node, &format!("/admin/statements/{}", month_of(round)), OPERATOR)
                 .await
                 .body
         };
@@ -149,16 +112,10 @@ async fn a_waiver_and_an_import_that_race_with_closing_are_each_counted_once() {
             assert_eq!(read(node, round).await, closed);
         }
         let next = read(leader, round + 1).await;
-        let own = closed["lines"]
-            .as_array()
-            .expect("lines")
-            .iter()
-            .filter(|it| it["corrects"].is_null());
+        let own =
+            closed["lines"].as_array().expect("lines").iter().filter(|it| it["corrects"].is_null());
         let corrections = next["lines"].as_array().expect("lines").iter();
-        let hours: i64 = own
-            .chain(corrections)
-            .map(|it| it["used"].as_i64().expect("hours"))
-            .sum();
+        let hours: i64 = own.chain(corrections).map(|it| it["used"].as_i64().expect("hours")).sum();
         assert_eq!(hours, 2 - 1 + 2, "{closed} {next}");
     }
 }

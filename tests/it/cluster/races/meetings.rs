@@ -17,54 +17,29 @@ use super::{
 async fn with_rooms(count: usize, rules: Value) -> (Cluster, Vec<String>) {
     let cluster = Cluster::start("").await;
     let rooms = cluster.try_space("house", count).await.expect("a space");
-    let mut space = cluster
-        .get(1, "/admin/spaces/house/export", OPERATOR)
-        .await
-        .body;
+    let mut space = cluster.get(1, "/admin/spaces/house/export", OPERATOR).await.body;
     space["rules"] = rules;
     for number in 0..count {
         space["halls"][0]["desks"][number]["kind"] = "room".into();
     }
     let put = cluster
-        .call(
-            1,
-            Method::PUT,
-            "/admin/spaces/house",
-            Some(OPERATOR),
-            None,
-            Some(&space),
-        )
+        .call(1, Method::PUT, "/admin/spaces/house", Some(OPERATOR), None, Some(&space))
         .await;
     assert_eq!(put.expect("a response").status, 200);
     (cluster, rooms)
 }
 
 fn path(booking: &Value, suffix: &str) -> String {
-    format!(
-        "/bookings/{}{suffix}",
-        booking["id"].as_str().expect("an id")
-    )
+    format!("/bookings/{}{suffix}", booking["id"].as_str().expect("an id"))
 }
 
 /// The tokens in the emails that the nodes have written to files.
 fn emailed_tokens(cluster: &Cluster) -> BTreeSet<String> {
-    let folders = cluster
-        .ids()
-        .into_iter()
-        .map(|id| cluster.data(id).join("mail"))
-        .filter(|it| it.is_dir());
+    let folders =
+        cluster.ids().into_iter().map(|id| cluster.data(id).join("mail")).filter(|it| it.is_dir());
     let token = |file| {
-        let text = fs::read_to_string(file)
-            .ok()?
-            .replace("=\r\n", "")
-            .replace("=3D", "=");
-        Some(
-            text.split_once("token=")?
-                .1
-                .split_once(char::is_whitespace)?
-                .0
-                .to_owned(),
-        )
+        let text = fs::read_to_string(file).ok()?.replace("=\r\n", "").replace("=3D", "=");
+        Some(text.split_once("token=")?.1.split_once(char::is_whitespace)?.0.to_owned())
     };
     folders
         .flat_map(|it| folders::files(&it))
@@ -90,15 +65,8 @@ async fn requests_and_decisions_have_one_winner() {
             cluster.post(other, &withdraw, &anna, &nothing)
         );
         // An approved booking can be cancelled too; a withdrawn one is never approved.
-        let expected = if approved.status == 200 {
-            json!("approved")
-        } else {
-            Value::Null
-        };
-        assert!(
-            approved.status == 200 || approved.code() == "not_pending",
-            "{approved:?}"
-        );
+        let expected = if approved.status == 200 { json!("approved") } else { Value::Null };
+        assert!(approved.status == 200 || approved.code() == "not_pending", "{approved:?}");
         assert_eq!(
             (&withdrawn.body["status"], &withdrawn.body["approval"]),
             (&json!("cancelled"), &expected)
@@ -108,14 +76,7 @@ async fn requests_and_decisions_have_one_winner() {
             (wish["name"], wish["email"]) =
                 (name.into(), format!("{name}{round}@example.org").into());
             let asked = cluster
-                .call(
-                    node,
-                    Method::POST,
-                    "/spaces/house/requests",
-                    None,
-                    None,
-                    Some(&wish),
-                )
+                .call(node, Method::POST, "/spaces/house/requests", None, None, Some(&wish))
                 .await;
             assert_eq!(asked.expect("a response").status, 202);
         }
@@ -128,23 +89,13 @@ async fn requests_and_decisions_have_one_winner() {
         let confirm = async |node, token: &str| {
             let link = json!({"token": token});
             cluster
-                .call(
-                    node,
-                    Method::POST,
-                    "/requests/confirm",
-                    None,
-                    None,
-                    Some(&link),
-                )
+                .call(node, Method::POST, "/requests/confirm", None, None, Some(&link))
                 .await
                 .expect("a response")
         };
         let (a, b) = tokio::join!(confirm(other, &links[0]), confirm(one, &links[1]));
         let (won, lost) = if a.status == 201 { (a, b) } else { (b, a) };
-        assert!(
-            won.status == 201 && lost.code() == "slot_taken",
-            "{won:?} {lost:?}"
-        );
+        assert!(won.status == 201 && lost.code() == "slot_taken", "{won:?} {lost:?}");
         used.extend(links);
     }
 }
@@ -155,19 +106,13 @@ async fn a_display_and_a_member_cannot_both_have_the_room() {
     let [today, ..] = slots_of_a_day(&cluster).await;
     let (people, nodes) = (cluster.people("anna", 9).await, cluster.ids());
     let display = json!({"name": "Tablet", "kind": "display", "space": "house", "desks": rooms});
-    let display = cluster
-        .post(1, "/admin/devices", OPERATOR, &display)
-        .await
-        .body;
+    let display = cluster.post(1, "/admin/devices", OPERATOR, &display).await.body;
     let client = reqwest::Client::builder()
         .no_proxy()
         .redirect(reqwest::redirect::Policy::none())
         .build()
         .expect("a client");
-    let mut cookies = format!(
-        "mesto_display={}",
-        display["token"].as_str().expect("a token")
-    );
+    let mut cookies = format!("mesto_display={}", display["token"].as_str().expect("a token"));
     for (round, room) in rooms.iter().enumerate() {
         let (base, other) = (cluster.url(nodes[round % 3], ""), nodes[round / 3]);
         let page = client
@@ -176,48 +121,29 @@ async fn a_display_and_a_member_cannot_both_have_the_room() {
             .send()
             .await
             .expect("a page");
-        for cookie in page
-            .headers()
-            .get_all("set-cookie")
-            .iter()
-            .filter(|_| round == 0)
-        {
+        for cookie in page.headers().get_all("set-cookie").iter().filter(|_| round == 0) {
             cookies = format!(
                 "{cookies}; {}",
-                cookie
-                    .to_str()
-                    .expect("text")
-                    .split(';')
-                    .next()
-                    .expect("a cookie")
+                cookie.to_str().expect("text").split(';').next().expect("a cookie")
             );
         }
         let forms =
             crate::pages::browser::forms_in(&page.text().await.expect("text"), "/display/press");
-        let form = forms
-            .iter()
-            .find(|it| it.value("id") == room)
-            .expect("a button that books");
+        let form = forms.iter().find(|it| it.value("id") == room).expect("a button that books");
         let press = client
             .post(format!("{base}/display/press"))
             .header("cookie", &cookies)
             .header("origin", &base);
-        let press = press
-            .header("content-type", "application/x-www-form-urlencoded")
-            .body(form.body());
+        let press =
+            press.header("content-type", "application/x-www-form-urlencoded").body(form.body());
         let wish = json!({"desk": room, "starts_at": today});
         let (pressed, booked) = tokio::join!(
             press.send(),
             cluster.post(other, "/bookings", &people[round].token, &wish)
         );
         assert_eq!(pressed.expect("a response").status(), 303);
-        let active = cluster
-            .get(3, &format!("/admin/bookings?desk={room}"), OPERATOR)
-            .await
-            .body;
-        let [winner] = &active["items"].as_array().expect("items")[..] else {
-            panic!("{active}")
-        };
+        let active = cluster.get(3, &format!("/admin/bookings?desk={room}"), OPERATOR).await.body;
+        let [winner] = &active["items"].as_array().expect("items")[..] else { panic!("{active}") };
         assert_eq!(
             winner["guest"]["name"] == "Tablet",
             booked.code() == "slot_taken",
@@ -241,10 +167,7 @@ async fn approving_and_expiry_have_one_winner() {
     let hours = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"].map(|day| {
         (
             day.to_owned(),
-            json!([[
-                format!("12:{:02}", utc.minute()),
-                format!("14:{:02}", utc.minute())
-            ]]),
+            json!([[format!("12:{:02}", utc.minute()), format!("14:{:02}", utc.minute())]]),
         )
     });
     let space = json!({"time_zone": format!("Etc/GMT{:+}", utc.hour() - 12), "opening_hours": serde_json::Map::from_iter(hours), "rules": {"approval": true}});
@@ -252,12 +175,7 @@ async fn approving_and_expiry_have_one_winner() {
     let mut requests = Vec::new();
     for (room, person) in rooms.iter().zip(&anna) {
         let wish = json!({"desk": room, "starts_at": start.to_string()});
-        requests.push(
-            cluster
-                .post(1, "/bookings", &person.token, &wish)
-                .await
-                .body,
-        );
+        requests.push(cluster.post(1, "/bookings", &person.token, &wish).await.body);
     }
     let ahead = Timestamp::now().duration_until(start) - SignedDuration::from_secs(1);
     for id in cluster.ids() {
@@ -276,10 +194,7 @@ async fn approving_and_expiry_have_one_winner() {
             Duration::try_from(Timestamp::now().duration_until(at)).unwrap_or_default(),
         )
         .await;
-        let (node, approve) = (
-            cluster.ids()[number % 3],
-            path(&requests[number], "/approve"),
-        );
+        let (node, approve) = (cluster.ids()[number % 3], path(&requests[number], "/approve"));
         let approved = cluster.post(node, &approve, OPERATOR, &json!({})).await;
         assert_eq!(
             decided(number).await["status"] == "active",
@@ -295,33 +210,20 @@ async fn approving_and_expiry_have_one_winner() {
 #[tokio::test(flavor = "multi_thread")]
 async fn an_approved_time_and_a_waiting_change_are_never_given_twice() {
     let (cluster, rooms) = with_rooms(1, json!({"approval": true})).await;
-    let (anna, boris) = (
-        cluster.person("anna").await.token,
-        cluster.person("boris").await.token,
-    );
-    let (nodes, nothing, cells) = (
-        cluster.ids(),
-        json!({}),
-        cluster.cells("house", 2, &anna).await,
-    );
+    let (anna, boris) = (cluster.person("anna").await.token, cluster.person("boris").await.token);
+    let (nodes, nothing, cells) =
+        (cluster.ids(), json!({}), cluster.cells("house", 2, &anna).await);
     for round in 0..9 {
         let [old, new] = [0, 1]
             .map(|it| json!({"desk": rooms[0], "starts_at": cells[2 * round + it].starts_at}));
         let booking = cluster.post(1, "/bookings", &anna, &old).await.body;
-        cluster
-            .post(1, &path(&booking, "/approve"), OPERATOR, &nothing)
-            .await;
+        cluster.post(1, &path(&booking, "/approve"), OPERATOR, &nothing).await;
         let [one, two, three] = [0, 1, 2].map(|it| nodes[(round + it) % 3]);
         let own = path(&booking, "");
-        let moved = cluster
-            .call(one, Method::PATCH, &own, Some(&anna), None, Some(&new))
-            .await;
+        let moved = cluster.call(one, Method::PATCH, &own, Some(&anna), None, Some(&new)).await;
         assert_eq!(moved.expect("a response").body["approval"], "pending");
-        let verbs = [
-            ["/approve", "/decline"],
-            ["/decline", "/approve"],
-            ["/decline", "/cancel"],
-        ][round / 3]
+        let verbs = [["/approve", "/decline"], ["/decline", "/approve"], ["/decline", "/cancel"]]
+            [round / 3]
             .map(|it| path(&booking, it));
         let (_, _, took_old, took_new) = tokio::join!(
             cluster.post(one, &verbs[0], OPERATOR, &nothing),

@@ -21,11 +21,7 @@ async fn the_last_hour_and_a_released_desk_each_have_one_winner() {
     let (anna, boris) = (cluster.person("anna").await, cluster.person("boris").await);
     let nodes = cluster.ids();
     let space = cluster.get(1, "/spaces/house", OPERATOR).await.body;
-    let desk = |number: usize| {
-        space["halls"][0]["desks"][number]["id"]
-            .as_str()
-            .expect("an id")
-    };
+    let desk = |number: usize| space["halls"][0]["desks"][number]["id"].as_str().expect("an id");
     // The hours of one day, which lie in one month.
     let cells = cluster.cells("house", 2, &anna.token).await;
     let cells: Vec<_> = cells.iter().filter(|cell| cell.desk == desk(0)).collect();
@@ -33,27 +29,11 @@ async fn the_last_hour_and_a_released_desk_each_have_one_winner() {
         |desk: &str, number: usize| json!({"desk": desk, "starts_at": cells[number].starts_at});
 
     let plan = json!({"name": "Flex", "hours_per_month": 0});
-    assert_eq!(
-        cluster
-            .post(2, "/admin/plans", OPERATOR, &plan)
-            .await
-            .status,
-        201
-    );
-    change(
-        &cluster,
-        "/admin/users/anna@example.org",
-        &json!({"plan": "Flex"}),
-    )
-    .await;
+    assert_eq!(cluster.post(2, "/admin/plans", OPERATOR, &plan).await.status, 201);
+    change(&cluster, "/admin/users/anna@example.org", &json!({"plan": "Flex"})).await;
     let mut free: Vec<usize> = (0..cells.len()).collect();
     for round in 1..=ROUNDS {
-        change(
-            &cluster,
-            "/admin/plans/Flex",
-            &json!({"hours_per_month": round}),
-        )
-        .await;
+        change(&cluster, "/admin/plans/Flex", &json!({"hours_per_month": round})).await;
         let wishes: Vec<Value> = free[..3].iter().map(|at| hour(desk(0), *at)).collect();
         let calls = nodes.iter().zip(&wishes);
         let calls = calls.map(|(node, wish)| cluster.post(*node, "/bookings", &anna.token, wish));
@@ -70,13 +50,7 @@ async fn the_last_hour_and_a_released_desk_each_have_one_winner() {
         ["release", "take-back"].map(|it| format!("/desks/{}/{it}", desk(1)));
     for (round, cell) in cells.iter().enumerate().take(ROUNDS) {
         let absence = json!({"from": cell.starts_at, "until": cells[round + 1].starts_at});
-        assert_eq!(
-            cluster
-                .post(1, &release, &anna.token, &absence)
-                .await
-                .status,
-            200
-        );
+        assert_eq!(cluster.post(1, &release, &anna.token, &absence).await.status, 200);
         let wish = hour(desk(1), round);
         let back = cluster.post(nodes[round % 3], &take_back, &anna.token, &absence);
         let booked = cluster.post(nodes[round / 3 % 3], "/bookings", &boris.token, &wish);

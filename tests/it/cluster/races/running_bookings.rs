@@ -14,10 +14,7 @@ const ROUNDS: usize = 9;
 /// midnights from today's on.
 pub(super) async fn slots_of_a_day(cluster: &Cluster) -> [String; 3] {
     let now = Timestamp::now();
-    let zone = format!(
-        "Etc/GMT{:+}",
-        now.to_zoned_datetime(TimeZone::UTC).hour() - 12
-    );
+    let zone = format!("Etc/GMT{:+}", now.to_zoned_datetime(TimeZone::UTC).hour() - 12);
     let rules = json!({"book_running_slot": true});
     let change = json!({"time_zone": zone, "slot_minutes": 1440, "rules": rules});
     let path = "/admin/spaces/house";
@@ -65,25 +62,17 @@ async fn extending_and_leaving_early_have_one_winner() {
             cancel(other, rival, taken.body["id"].as_str()).await;
             assert_eq!(extend(one).await.status, 200);
         } else {
-            assert_eq!(
-                (extended.status.as_u16(), taken.code()),
-                (200, "slot_taken")
-            );
+            assert_eq!((extended.status.as_u16(), taken.code()), (200, "slot_taken"));
         }
 
         // The slot is never free between the owner and the waitlist, so the rival gets it on no node.
         let waits = cluster.post(other, "/waitlist", waiter, &wish).await;
         assert_eq!(waits.status, 201, "{waits:?}");
-        let grabs = nodes
-            .iter()
-            .map(|node| cluster.post(*node, "/bookings", rival, &next));
+        let grabs = nodes.iter().map(|node| cluster.post(*node, "/bookings", rival, &next));
         let (ended, grabs) =
             tokio::join!(cluster.post(one, &end, owner, &nothing), join_all(grabs));
         assert_eq!(ended.body["slots"], 1, "{ended:?}");
-        assert!(
-            grabs.iter().all(|it| it.code() == "slot_taken"),
-            "{grabs:?}"
-        );
+        assert!(grabs.iter().all(|it| it.code() == "slot_taken"), "{grabs:?}");
         let promoted = cluster.active(other, &people[2]).await;
         assert_eq!(promoted.len(), 1, "{promoted:?}");
         assert_eq!(promoted[0]["index"], ended.body["index"]);

@@ -51,10 +51,7 @@ async fn user_with_totp(machine: &Machine) -> (String, String) {
 fn content(path: &Path) -> Vec<u8> {
     if let Ok(entries) = fs::read_dir(path) {
         let paths = entries.map(|entry| entry.expect("an entry").path());
-        return paths
-            .map(|path| content(&path))
-            .collect::<Vec<_>>()
-            .concat();
+        return paths.map(|path| content(&path)).collect::<Vec<_>>().concat();
     }
     let bytes = fs::read(path).expect("a file");
     let blocks = bytes.chunks(4_096).filter(|block| **block != [0; 4_096]);
@@ -101,10 +98,7 @@ async fn a_data_directory_and_a_backup_hold_no_key() {
         // Three signing keys, the webhook key and the TOTP secret at least.
         assert!(keys.len() >= 5, "{place}: {}", keys.len());
         assert!(keys.iter().any(|key| key.len() == 20), "{place}");
-        assert!(
-            keys.iter()
-                .any(|key| tokens::verify(&token, key, 0).is_ok())
-        );
+        assert!(keys.iter().any(|key| tokens::verify(&token, key, 0).is_ok()));
         let texts = file.lines().chain([&*totp]).map(str::as_bytes);
         for key in keys.iter().map(Vec::as_slice).chain(texts) {
             assert_eq!(positions(&bytes, key).next(), None, "{place}");
@@ -149,10 +143,7 @@ async fn a_lost_key_is_reported_and_a_restore_without_it_must_be_asked_for() {
     fs::rename(old.path("data.key"), old.path("kept")).expect("our own file");
     old.serve();
     old.await_log("is missing");
-    for command in [
-        "cluster wait --timeout-s 1",
-        "cluster rotate data-key --timeout-s 1",
-    ] {
+    for command in ["cluster wait --timeout-s 1", "cluster rotate data-key --timeout-s 1"] {
         let refused = old.run(command, 1);
         assert!(refused.contains("data key"), "{refused}");
     }
@@ -216,9 +207,7 @@ async fn a_deleted_key_file_that_cannot_be_written_again_is_a_problem() {
 
     fs::create_dir(machine.path("data.key.partial")).expect("our own folder");
     fs::rename(machine.path("data.key"), machine.path("kept")).expect("our own file");
-    until("it is reported", || {
-        machine.readiness().contains("data_key")
-    });
+    until("it is reported", || machine.readiness().contains("data_key"));
     assert!(machine.doctor().contains("key file is gone"));
     assert!(machine.is_ready());
 

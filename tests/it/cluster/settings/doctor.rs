@@ -11,9 +11,7 @@ const ENDED: &str = "Subject: Resolved";
 
 fn kinds(diagnosis: &Value) -> Vec<&str> {
     let findings = diagnosis["findings"].as_array().expect("findings").iter();
-    findings
-        .map(|it| it["kind"].as_str().expect("a kind"))
-        .collect()
+    findings.map(|it| it["kind"].as_str().expect("a kind")).collect()
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -25,34 +23,19 @@ async fn the_doctor_answers_with_all_some_or_no_nodes_up() {
         kinds(&cluster.json("doctor --json")),
         ["mail_not_sent", "no_backup", "metrics_open"]
     );
-    assert!(
-        cluster
-            .typed("doctor", "", 0)
-            .contains("mesto config set backup.to")
-    );
-    assert!(
-        cluster
-            .typed("cluster status --check", "", 0)
-            .contains("no_backup")
-    );
+    assert!(cluster.typed("doctor", "", 0).contains("mesto config set backup.to"));
+    assert!(cluster.typed("cluster status --check", "", 0).contains("no_backup"));
 
     cluster.kill(1);
     assert_eq!(cluster.finding("member_down").await["node"], 1);
     cluster.finding("no_fault_tolerance").await;
-    assert!(
-        cluster
-            .typed("doctor", "", 1)
-            .contains("voters that can fail now: 0")
-    );
+    assert!(cluster.typed("doctor", "", 1).contains("voters that can fail now: 0"));
 
     cluster.kill(2);
     cluster.finding("no_majority").await;
     let ready = cluster.http.get(cluster.url(3, "/readyz")).send().await;
     let ready = ready.expect("a response").text().await.expect("a body");
-    assert!(
-        ready.contains("no majority") && !ready.contains("127.0.0.1"),
-        "{ready}"
-    );
+    assert!(ready.contains("no majority") && !ready.contains("127.0.0.1"), "{ready}");
 
     cluster.kill(3);
     assert_eq!(kinds(&cluster.json("doctor --json")), ["member_down"; 3]);
@@ -66,22 +49,14 @@ async fn the_alarm_of_a_member_that_the_file_does_not_list_fails_the_check() {
     cluster.spawn(id);
     cluster.typed(&format!("cluster wait --live --node {id}"), "", 0);
     cluster.add(id, 1);
-    cluster
-        .restart_with(id, "[storage]\nlow_disk_mb = 1_000_000_000\n")
-        .await;
+    cluster.restart_with(id, "[storage]\nlow_disk_mb = 1_000_000_000\n").await;
     fs::write(cluster.config(), listed).expect("it is writable");
     assert_eq!(cluster.finding("disk_low").await["node"], id);
-    assert!(
-        cluster
-            .typed("cluster status --check", "", 1)
-            .contains("disk_low")
-    );
+    assert!(cluster.typed("cluster status --check", "", 1).contains("disk_low"));
     let one = format!("cluster status --server {}", cluster.address(1));
     let is_passed_on =
         || async { cluster.json(&format!("{one} --json"))["healthy"] == json!(false) };
-    cluster
-        .until("node 1 passes the alarm on", is_passed_on)
-        .await;
+    cluster.until("node 1 passes the alarm on", is_passed_on).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -95,10 +70,7 @@ async fn an_unfinished_rotation_is_a_problem_until_it_is_repeated() {
     machine.serve();
     machine.run("cluster wait", 0);
     let output = machine.mesto("doctor").output().expect("mesto runs");
-    assert!(
-        String::from_utf8_lossy(&output.stdout).contains("unfinished_rotation"),
-        "{output:?}"
-    );
+    assert!(String::from_utf8_lossy(&output.stdout).contains("unfinished_rotation"), "{output:?}");
     machine.run("cluster status --check", 1);
     machine.run("cluster rotate secret", 0);
     machine.run("doctor", 0);
@@ -111,31 +83,20 @@ async fn a_lasting_problem_and_a_lost_majority_are_emailed_once_and_so_is_their_
     cluster.person("boris").await;
     cluster.person("vera").await;
     cluster.typed("admin grant vera@example.org", "", 0);
-    cluster.typed(
-        &format!("config set {} mail.alert_after_s=4", mail_to(&server)),
-        "",
-        0,
-    );
+    cluster.typed(&format!("config set {} mail.alert_after_s=4", mail_to(&server)), "", 0);
     cluster.converge().await;
 
     cluster.kill(3);
-    cluster
-        .await_emails(&server, &format!("{BEGAN}: member_down"), 1)
-        .await;
+    cluster.await_emails(&server, &format!("{BEGAN}: member_down"), 1).await;
     // The node that has sent it goes too, and the last one does not repeat it.
     let has_heard = || async {
         fs::read_to_string(cluster.data(2).join("notes.json"))
             .is_ok_and(|it| it.contains("member_down"))
     };
-    cluster
-        .until("node 2 has heard of the alert", has_heard)
-        .await;
+    cluster.until("node 2 has heard of the alert", has_heard).await;
     cluster.kill(1);
     cluster.await_emails(&server, "no_majority", 1).await;
-    assert_eq!(
-        count(&server, "Booking has probably stopped"),
-        count(&server, "no_majority")
-    );
+    assert_eq!(count(&server, "Booking has probably stopped"), count(&server, "no_majority"));
     cluster.spawn(1);
     cluster.spawn(3);
     let has_ended = |problem: &str| {
@@ -143,22 +104,11 @@ async fn a_lasting_problem_and_a_lost_majority_are_emailed_once_and_so_is_their_
         let ends = accepted.iter().filter(|email| email.contains(ENDED));
         ends.filter(|email| email.contains(problem)).count()
     };
-    let problems = [
-        "no_majority",
-        "member_down (node 1)",
-        "member_down (node 3)",
-    ];
-    cluster
-        .until("all ends are told", || async {
-            problems.map(has_ended) == [1; 3]
-        })
-        .await;
+    let problems = ["no_majority", "member_down (node 1)", "member_down (node 3)"];
+    cluster.until("all ends are told", || async { problems.map(has_ended) == [1; 3] }).await;
     for problem in ["member_down (node 3):", "member_down (node 1):"] {
         assert_eq!(count(&server, problem), 1, "{problem}");
     }
-    assert_eq!(
-        count(&server, "To: vera@"),
-        count(&server, BEGAN) + count(&server, ENDED)
-    );
+    assert_eq!(count(&server, "To: vera@"), count(&server, BEGAN) + count(&server, ENDED));
     assert_eq!(count(&server, "To: boris@"), 0);
 }

@@ -19,9 +19,7 @@ async fn another_node_sends_the_emails_of_a_leader_that_cannot_reach_the_server(
     cluster.typed(&format!("config set {}", mail_to(&server)), "", 0);
 
     let (_socket, port) = closed_port();
-    cluster
-        .restart_with(3, &format!("[mail]\nsmtp_port = {port}\n"))
-        .await;
+    cluster.restart_with(3, &format!("[mail]\nsmtp_port = {port}\n")).await;
     cluster.lead(3).await;
     cluster.book_one(&member).await;
 
@@ -36,11 +34,7 @@ async fn another_node_ships_the_backup_of_a_leader_that_has_lost_its_mount() {
     cluster.limits.until = PATIENCE;
     let archive = cluster.folder().join("archive");
     fs::create_dir(&archive).expect("the folder is writable");
-    cluster.typed(
-        &format!("config set backup.to={}", archive.display()),
-        "",
-        0,
-    );
+    cluster.typed(&format!("config set backup.to={}", archive.display()), "", 0);
     let has_base =
         || async { cluster.json("doctor --json")["backup"]["base_time_ms"].as_u64() > Some(0) };
     cluster.until("a base is written", has_base).await;
@@ -56,13 +50,9 @@ async fn another_node_ships_the_backup_of_a_leader_that_has_lost_its_mount() {
     let is_shipped = || async {
         let response = cluster.http.get(cluster.url(1, "/metrics")).send().await;
         let metrics = response.expect("it serves").text().await.expect("a body");
-        let index = metrics
-            .lines()
-            .find_map(|line| line.strip_prefix("mesto_backup_index "));
+        let index = metrics.lines().find_map(|line| line.strip_prefix("mesto_backup_index "));
         index.and_then(|index| index.parse().ok()) >= applied
     };
-    cluster
-        .until("the new entries are shipped", is_shipped)
-        .await;
+    cluster.until("the new entries are shipped", is_shipped).await;
     assert_ne!(cluster.leader().await, 3);
 }

@@ -34,10 +34,7 @@ impl Cluster {
     #[track_caller]
     fn typed(&self, line: &str, input: &str, code: i32) -> String {
         let mut command = self.mesto(&line.split(' ').collect::<Vec<_>>());
-        command
-            .stdin(Stdio::piped())
-            .stdout(Stdio::piped())
-            .stderr(Stdio::piped());
+        command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
         let mut child = command.spawn().expect("mesto runs");
         let mut stdin = child.stdin.take().expect("a pipe");
         stdin.write_all(input.as_bytes()).expect("it is read");
@@ -76,8 +73,7 @@ impl Cluster {
     }
 
     async fn no_finding(&self, kind: &str) {
-        self.until(kind, || async { self.find(kind).is_none() })
-            .await;
+        self.until(kind, || async { self.find(kind).is_none() }).await;
     }
 
     fn find(&self, kind: &str) -> Option<Value> {
@@ -113,15 +109,12 @@ impl Cluster {
     async fn book_one(&self, person: &Person) {
         let cells = self.cells("house", 0, &person.token).await;
         let key = format!("{} {}", cells[0].desk, cells[0].starts_at).replace(' ', "-");
-        let booked = self
-            .book_surely(person, &cells[0], &key, self.running()[0])
-            .await;
+        let booked = self.book_surely(person, &cells[0], &key, self.running()[0]).await;
         assert_eq!(booked.status, 201, "{booked:?}");
     }
 
     async fn await_emails(&self, server: &MockServer, text: &str, wanted: usize) {
         let what = format!("{wanted} emails with {text:?} are sent");
-        self.until(&what, || async { count(server, text) >= wanted })
-            .await;
+        self.until(&what, || async { count(server, text) >= wanted }).await;
     }
 }

@@ -9,11 +9,7 @@ async fn production(server: &MockServer) -> (Cluster, crate::cluster::api::Perso
     let cluster = Cluster::prepare(1, "").begin().await;
     let anna = cluster.with_member().await;
     let archive = cluster.folder().join("archive").display().to_string();
-    cluster.typed(
-        &format!("config set {} backup.to={archive}", mail_to(server)),
-        "",
-        0,
-    );
+    cluster.typed(&format!("config set {} backup.to={archive}", mail_to(server)), "", 0);
     cluster.book_one(&anna).await;
     cluster.await_emails(server, "text/calendar", 1).await;
     cluster.await_archive().await;
@@ -50,18 +46,12 @@ async fn mail_and_backup_return_with_a_restore() {
     let (mut old, anna, archive) = production(&server).await;
     old.terminate(1);
     let (new, printed) = Cluster::restored(&archive).await;
-    assert!(
-        printed.contains(&format!("127.0.0.1:{}", server.port)),
-        "{printed}"
-    );
+    assert!(printed.contains(&format!("127.0.0.1:{}", server.port)), "{printed}");
     let before = count(&server, "text/calendar");
     new.book_one(&anna).await;
     new.await_emails(&server, "text/calendar", before + 1).await;
     new.await_archive().await;
-    assert_eq!(
-        (folders(&archive), new.find("old_cluster_alive")),
-        (2, None)
-    );
+    assert_eq!((folders(&archive), new.find("old_cluster_alive")), (2, None));
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -97,10 +87,7 @@ async fn a_drill_reaches_nobody_with_or_without_the_flag() {
     copy.terminate(1);
     let lost = copy.folder().join("lost");
     fs::rename(copy.data(1), &lost).expect("our own folder");
-    let recover = format!(
-        "recover {} --node 1 --yes-i-accept-data-loss",
-        lost.display()
-    );
+    let recover = format!("recover {} --node 1 --yes-i-accept-data-loss", lost.display());
     assert!(copy.typed(&recover, "", 0).contains("sends no email"));
     copy.spawn(1);
     copy.ready().await;

@@ -49,10 +49,7 @@ impl Owner {
     /// Often in the hours in which a month has ended in one space only.
     fn pick_start(&mut self, is_past: bool) -> Timestamp {
         let hours = if self.rng.one_in(4) { 30 } else { 24 * 30 };
-        let away = self
-            .rng
-            .between(if is_past { 6 } else { 1 }, hours)
-            .cast_signed();
+        let away = self.rng.between(if is_past { 6 } else { 1 }, hours).cast_signed();
         let hour = self.now().as_second() / 3_600 + if is_past { -away } else { away };
         Timestamp::UNIX_EPOCH + SignedDuration::from_hours(hour)
     }
@@ -65,33 +62,23 @@ impl Owner {
             *self.rng.pick(&[None, Some("Acme"), Some("Acme")]),
         );
         let user = self
-            .must(
-                &format!("PATCH /admin/users/{address}"),
-                json!({"plan": plan, "team": team}),
-            )
+            .must(&format!("PATCH /admin/users/{address}"), json!({"plan": plan, "team": team}))
             .await;
         self.members.push(text(&user["id"]).to_owned());
     }
 
     async fn replace_member(&mut self) {
-        let (user, now) = (
-            self.members.swap_remove(self.rng.index(self.members.len())),
-            self.now(),
-        );
-        self.must(&format!("DELETE /admin/users/{user}"), Value::Null)
-            .await;
-        self.sales
-            .retain(|_, it| it.member.as_ref() != Some(&user) || it.starts <= now);
+        let (user, now) =
+            (self.members.swap_remove(self.rng.index(self.members.len())), self.now());
+        self.must(&format!("DELETE /admin/users/{user}"), Value::Null).await;
+        self.sales.retain(|_, it| it.member.as_ref() != Some(&user) || it.starts <= now);
         self.add_member().await;
     }
 
     async fn book(&mut self) {
         let (space, is_room, is_past) =
             (self.rng.index(2), !self.rng.one_in(3), self.rng.one_in(4));
-        let (starts, hours) = (
-            self.pick_start(is_past),
-            self.rng.between(1, 5).cast_signed(),
-        );
+        let (starts, hours) = (self.pick_start(is_past), self.rng.between(1, 5).cast_signed());
         let member = Some(self.pick_member()).filter(|_| !self.rng.one_in(8));
         let guest = (member.is_none() || self.rng.one_in(8))
             .then(|| json!({"name": format!("Guest {}", self.rng.below(3))}));
@@ -140,26 +127,20 @@ impl Owner {
                 member: Some(member),
                 is_waived: false,
             };
-            self.sales
-                .insert(text(&items(&newest["items"])[0]["id"]).to_owned(), sale);
+            self.sales.insert(text(&items(&newest["items"])[0]["id"]).to_owned(), sale);
         }
     }
 
     fn pick_booking(&mut self, is_wanted: impl Fn(&Sale) -> bool) -> Option<String> {
-        let all = Vec::from_iter(
-            self.sales
-                .iter()
-                .filter(|(_, it)| is_wanted(it))
-                .map(|(id, _)| id),
-        );
+        let all =
+            Vec::from_iter(self.sales.iter().filter(|(_, it)| is_wanted(it)).map(|(id, _)| id));
         (!all.is_empty()).then(|| (*self.rng.pick(&all)).clone())
     }
 
     async fn cancel(&mut self) {
         let now = self.now();
         if let Some(id) = self.pick_booking(|it| it.starts > now) {
-            self.must(&format!("POST /bookings/{id}/cancel"), Value::Null)
-                .await;
+            self.must(&format!("POST /bookings/{id}/cancel"), Value::Null).await;
             self.sales.remove(&id);
         }
     }
@@ -169,19 +150,10 @@ impl Owner {
         let Some(id) = self.pick_booking(|it| it.is_waived == is_waived) else {
             return;
         };
-        let (method, body) = if is_waived {
-            ("DELETE", Value::Null)
-        } else {
-            ("POST", json!({"reason": "Noise"}))
-        };
-        if self
-            .call(&format!("{method} /bookings/{id}/waive"), body)
-            .await
-            .is_some()
-        {
-            self.sales
-                .entry(id)
-                .and_modify(|it| it.is_waived = !is_waived);
+        let (method, body) =
+            if is_waived { ("DELETE", Value::Null) } else { ("POST", json!({"reason": "Noise"})) };
+        if self.call(&format!("{method} /bookings/{id}/waive"), body).await.is_some() {
+            self.sales.entry(id).and_modify(|it| it.is_waived = !is_waived);
         } else {
             let booking = self.must(&format!("GET /bookings/{id}"), Value::Null).await;
             self.require(booking["anonymous"] == true, "a waiver is refused", booking);
@@ -197,25 +169,21 @@ impl Owner {
             *self.rng.pick(&[None, Some("Small"), Some("Large")]),
             *self.rng.pick(&[None, Some("Acme"), Some("Beta")]),
         );
-        let next = (self.now() + SignedDuration::from_hours(24 * 33))
-            .strftime("%Y-%m-01")
-            .to_string();
+        let next =
+            (self.now() + SignedDuration::from_hours(24 * 33)).strftime("%Y-%m-01").to_string();
         let (field, value) = match self.rng.below(6) {
             0 | 1 => ("plan", json!(plan)),
             2 | 3 => ("team", json!(team)),
             4 => ("next_plan", json!({"plan": plan, "from": next})),
             _ => ("next_team", json!({"team": team, "from": next})),
         };
-        self.call(&format!("PATCH {path}"), json!({field: value}))
-            .await?;
+        self.call(&format!("PATCH {path}"), json!({field: value})).await?;
         Some((format!("PATCH {path}"), json!({field: old[field]})))
     }
 
     async fn change_allowances(&mut self) {
         let (path, allowances) = (
-            *self
-                .rng
-                .pick(&["plans/Small", "plans/Large", "teams/Acme", "teams/Beta"]),
+            *self.rng.pick(&["plans/Small", "plans/Large", "teams/Acme", "teams/Beta"]),
             self.pick_allowances(),
         );
         let more = if path == "plans/Large" {
@@ -223,11 +191,8 @@ impl Owner {
         } else {
             json!({})
         };
-        self.must(
-            &format!("PATCH /admin/{path}"),
-            merged(json!({"allowances": allowances}), more),
-        )
-        .await;
+        self.must(&format!("PATCH /admin/{path}"), merged(json!({"allowances": allowances}), more))
+            .await;
     }
 
     async fn give_pass(&mut self) -> Option<(String, Value)> {
@@ -249,10 +214,8 @@ impl Owner {
         let passes = self.must(&format!("GET {path}"), Value::Null).await;
         let pass = &passes["items"][0];
         if pass.is_object() {
-            self.must(&format!("DELETE {path}/{}", text(&pass["id"])), Value::Null)
-                .await;
-            self.passes
-                .retain(|name, _| pass["name"] != *name || pass["used"] != 0);
+            self.must(&format!("DELETE {path}/{}", text(&pass["id"])), Value::Null).await;
+            self.passes.retain(|name, _| pass["name"] != *name || pass["used"] != 0);
         }
     }
 
@@ -262,12 +225,8 @@ impl Owner {
             Some(self.pick_member()).filter(|_| !self.rng.one_in(3)),
         );
         let old = self.must(&format!("GET {path}"), Value::Null).await;
-        self.must(&format!("PATCH {path}"), json!({"assigned_to": owner}))
-            .await;
-        Some((
-            format!("PATCH {path}"),
-            json!({"assigned_to": old["assigned_to"]}),
-        ))
+        self.must(&format!("PATCH {path}"), json!({"assigned_to": owner})).await;
+        Some((format!("PATCH {path}"), json!({"assigned_to": old["assigned_to"]})))
     }
 
     async fn act_and_undo(&mut self) {
@@ -319,14 +278,9 @@ impl Owner {
     /// A booking that has begun keeps its dates.
     async fn move_space(&mut self) {
         let (zone, now) = (*self.rng.pick(&[ZONES[0], "Europe/Lisbon"]), self.now());
-        self.must("PATCH /admin/spaces/space0", json!({"time_zone": zone}))
-            .await;
+        self.must("PATCH /admin/spaces/space0", json!({"time_zone": zone})).await;
         self.zones[0] = zone;
-        for sale in self
-            .sales
-            .values_mut()
-            .filter(|it| it.space == 0 && it.starts > now)
-        {
+        for sale in self.sales.values_mut().filter(|it| it.space == 0 && it.starts > now) {
             sale.zone = zone;
         }
     }
@@ -336,33 +290,15 @@ impl Owner {
             .strftime("%Y-%m")
             .to_string();
         let has_ended = self.zones.iter().all(|zone| {
-            self.now()
-                .in_tz(zone)
-                .expect("a zone")
-                .strftime("%Y-%m")
-                .to_string()
-                > month
+            self.now().in_tz(zone).expect("a zone").strftime("%Y-%m").to_string() > month
         });
         let before = self.statements().await;
-        let closed = self
-            .call(
-                &format!("POST /admin/statements/{month}/close"),
-                Value::Null,
-            )
-            .await;
-        self.require(
-            closed.is_some() == has_ended,
-            "a month is closed at the wrong time",
-            &month,
-        );
-        for (open, _) in before
-            .into_iter()
-            .zip(MONTHS)
-            .filter(|(_, it)| has_ended && **it <= *month)
+        let closed = self.call(&format!("POST /admin/statements/{month}/close"), Value::Null).await;
+        self.require(closed.is_some() == has_ended, "a month is closed at the wrong time", &month);
+        for (open, _) in
+            before.into_iter().zip(MONTHS).filter(|(_, it)| has_ended && **it <= *month)
         {
-            self.closed
-                .entry(text(&open["month"]).to_owned())
-                .or_insert(open);
+            self.closed.entry(text(&open["month"]).to_owned()).or_insert(open);
         }
     }
 
@@ -373,36 +309,25 @@ impl Owner {
         if until.strftime("%m").to_string() != self.now().strftime("%m").to_string()
             && self.rng.chance(0.5)
         {
-            until = until
-                .strftime("%Y-%m-01T01:00:00Z")
-                .to_string()
-                .parse()
-                .expect("a time");
+            until = until.strftime("%Y-%m-01T01:00:00Z").to_string().parse().expect("a time");
         }
         let until = until
             .max(self.now())
             .min(LAST_DAY.parse().expect("a time"))
             .as_millisecond()
             .unsigned_abs();
-        while let Some(due) = self
-            .app
-            .look(|store| query::head(store).next_due)
-            .filter(|it| it.as_ms() <= until)
+        while let Some(due) =
+            self.app.look(|store| query::head(store).next_due).filter(|it| it.as_ms() <= until)
         {
-            self.app
-                .clock
-                .set_ms(due.as_ms().max(self.now().as_millisecond().unsigned_abs()));
+            self.app.clock.set_ms(due.as_ms().max(self.now().as_millisecond().unsigned_abs()));
             self.app.service.fire_due_timers().await;
         }
         self.app.clock.set_ms(until);
         self.token = self.app.access(&email("owner")).await;
         for (id, sale) in &mut self.sales {
-            let booking = self
-                .app
-                .look(|store| query::booking(store, id.parse().ok()?));
+            let booking = self.app.look(|store| query::booking(store, id.parse().ok()?));
             sale.is_no_show = booking.is_some_and(|it| it.released_at.is_some());
-            self.seen
-                .extend(sale.is_no_show.then(|| "a no-show".to_owned()));
+            self.seen.extend(sale.is_no_show.then(|| "a no-show".to_owned()));
         }
     }
 }

@@ -90,10 +90,8 @@ impl Owner {
                 .push([0, 1].map(|at| text(&space["halls"][0]["desks"][at]["id"]).to_owned()));
         }
         for name in ["plans/Small", "plans/Large", "teams/Acme", "teams/Beta"] {
-            let ((list, name), allowances) = (
-                name.split_once('/').expect("two parts"),
-                owner.pick_allowances(),
-            );
+            let ((list, name), allowances) =
+                (name.split_once('/').expect("two parts"), owner.pick_allowances());
             owner
                 .must(
                     &format!("POST /admin/{list}"),
@@ -115,19 +113,9 @@ impl Owner {
 
     async fn ask(&self, request: &str, body: &Value) -> Response {
         let (method, path) = request.split_once(' ').expect("a method and a path");
-        let token = if path.starts_with("/admin") {
-            OPERATOR
-        } else {
-            &self.token
-        };
+        let token = if path.starts_with("/admin") { OPERATOR } else { &self.token };
         let call = other(method, &format!("/api/v1{path}")).token(token);
-        self.app
-            .send(if body.is_null() {
-                call
-            } else {
-                call.json(body)
-            })
-            .await
+        self.app.send(if body.is_null() { call } else { call.json(body) }).await
     }
 
     /// The body of a request that succeeds, which it need not.
@@ -161,11 +149,7 @@ impl Owner {
     pub(super) async fn statements(&self) -> Vec<Value> {
         let mut all = Vec::new();
         for month in MONTHS {
-            all.push(
-                self.ask(&format!("GET /admin/statements/{month}"), &Value::Null)
-                    .await
-                    .body,
-            );
+            all.push(self.ask(&format!("GET /admin/statements/{month}"), &Value::Null).await.body);
         }
         all
     }
@@ -189,13 +173,12 @@ impl Owner {
                 }
             }
         }
-        let lines = Vec::from_iter(statements.iter().flat_map(|it| {
-            items(&it["lines"])
+        let lines = Vec::from_iter(
+            statements
                 .iter()
-                .map(|line| (text(&it["month"]), line))
-        }));
-        self.seen
-            .extend(lines.iter().map(|(_, line)| text(&line["item"]).to_owned()));
+                .flat_map(|it| items(&it["lines"]).iter().map(|line| (text(&it["month"]), line))),
+        );
+        self.seen.extend(lines.iter().map(|(_, line)| text(&line["item"]).to_owned()));
         let (mut hours, mut days, mut passes) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
         for (month, line) in lines {
             let note = text(&line["note"]);
@@ -206,20 +189,14 @@ impl Owner {
                 || line["unit"] == "hours" && line["kinds"] == json!(["room"])
             {
                 let month = line["corrects"].as_str().unwrap_or(month).to_owned();
-                let sums = if line["unit"] == "days" {
-                    &mut days
-                } else {
-                    &mut hours
-                };
+                let sums = if line["unit"] == "days" { &mut days } else { &mut hours };
                 *sums.entry(month).or_default() +=
                     line["used"].as_i64().unwrap_or(0) + line["overage"].as_i64().unwrap_or(0);
             }
         }
         passes.retain(|_, sum| *sum != 0);
         let sold = BTreeMap::from_iter(
-            self.passes
-                .iter()
-                .map(|(name, it)| (name.clone(), it["amount"].as_i64().unwrap_or(0))),
+            self.passes.iter().map(|(name, it)| (name.clone(), it["amount"].as_i64().unwrap_or(0))),
         );
         self.require(
             passes == sold,
@@ -250,10 +227,7 @@ impl Owner {
 
     /// The local date of each hour of the rooms or desks in a month that is not waived.
     fn charged_hours(&self, month: &str, is_room: bool) -> Vec<(&String, &Sale, String)> {
-        let sales = self
-            .sales
-            .iter()
-            .filter(|(_, it)| !it.is_waived && it.is_room == is_room);
+        let sales = self.sales.iter().filter(|(_, it)| !it.is_waived && it.is_room == is_room);
         let hours = sales.flat_map(|(id, sale)| {
             (0..sale.hours).map(move |hour| {
                 let at = (sale.starts + SignedDuration::from_hours(hour)).in_tz(sale.zone);
@@ -265,9 +239,7 @@ impl Owner {
 
     fn hours(&self, month: &str, with_no_shows: bool) -> i64 {
         let hours = self.charged_hours(month, true).into_iter();
-        hours
-            .map(|(_, it, _)| i64::from(with_no_shows || !it.is_no_show))
-            .sum()
+        hours.map(|(_, it, _)| i64::from(with_no_shows || !it.is_no_show)).sum()
     }
 
     /// The dates on which each member and each guest had a desk.

@@ -54,10 +54,7 @@ async fn check_months(first: u64, seeds: u64) {
         "a no-show",
         "an anonymous booking",
     ];
-    let missing = Vec::from_iter(
-        cases
-            .into_iter()
-            .filter(|it| seeds >= FULL_SEEDS && !seen.contains(*it)),
-    );
+    let missing =
+        Vec::from_iter(cases.into_iter().filter(|it| seeds >= FULL_SEEDS && !seen.contains(*it)));
     assert_eq!(missing, [""; 0], "never reached");
 }

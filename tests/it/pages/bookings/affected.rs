@@ -11,16 +11,11 @@ async fn taking_a_booked_desk_out_of_service_asks_first() {
     club.app.admin(&email("ada")).await;
     let booking = club.book("anna", &club.desk, "03-10", (9, 12)).await;
     let hall = club.read("spaces/berlin/halls/Loft").await["id"].take();
-    let path = format!(
-        "/admin/spaces/berlin/halls/{}",
-        hall.as_str().expect("an id")
-    );
+    let path = format!("/admin/spaces/berlin/halls/{}", hall.as_str().expect("an id"));
     let mut ada = Browser::signed_in_as(&club.app, &email("ada")).await;
     let editor = ada.open(&path).await;
     assert_eq!(
-        ada.submit(&editor.form(&format!("{path}/desks/{}", club.room)))
-            .await
-            .status,
+        ada.submit(&editor.form(&format!("{path}/desks/{}", club.room))).await.status,
         303,
         "nobody has the room"
     );
@@ -34,15 +29,8 @@ async fn taking_a_booked_desk_out_of_service_asks_first() {
     assert!(club.booking("anna", &booking).await["unavailable"].is_null());
     assert_eq!(ada.submit(&asked.form(&action)).await.status, 303);
     let mut anna = Browser::signed_in_as(&club.app, &email("anna")).await;
-    for page in [
-        "/".to_owned(),
-        "/bookings".to_owned(),
-        format!("/bookings/{booking}"),
-    ] {
-        assert!(
-            anna.open(&page).await.text.contains("Out of service"),
-            "{page}"
-        );
+    for page in ["/".to_owned(), "/bookings".to_owned(), format!("/bookings/{booking}")] {
+        assert!(anna.open(&page).await.text.contains("Out of service"), "{page}");
     }
 }
 
@@ -54,25 +42,14 @@ async fn a_bulk_cancel_shows_its_bookings_and_keeps_the_time_closed_by_default()
     club.wait("boris", &club.desk, "03-10", false).await;
     let mut ada = Browser::signed_in_as(&club.app, &email("ada")).await;
     let page = ada.open("/admin/spaces/berlin/clear?date=2026-03-10").await;
-    assert!(
-        page.text.contains("name=\"block\" value=\"yes\" checked"),
-        "{}",
-        page.text
-    );
+    assert!(page.text.contains("name=\"block\" value=\"yes\" checked"), "{}", page.text);
     let form = page.form("/admin/spaces/berlin/clear").fill("block", "yes");
-    let preview = ada
-        .submit(&form.clone().fill("preview", "yes").fill("sure", "yes"))
-        .await;
+    let preview = ada.submit(&form.clone().fill("preview", "yes").fill("sure", "yes")).await;
     assert!(
         preview.text.contains("anna@example.com · D · ") && club.active("anna").await.len() == 1,
         "{}",
         preview.text
     );
-    assert!(
-        ada.submit(&form.fill("sure", "yes"))
-            .await
-            .text
-            .contains("The time stays closed")
-    );
+    assert!(ada.submit(&form.fill("sure", "yes")).await.text.contains("The time stays closed"));
     assert!(club.active("anna").await.is_empty() && club.active("boris").await.is_empty());
 }

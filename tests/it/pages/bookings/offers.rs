@@ -11,13 +11,8 @@ use crate::{
 };
 
 async fn put_space(club: &Club, space: &Value) -> Value {
-    let path = format!(
-        "/api/v1/admin/spaces/{}",
-        space["slug"].as_str().expect("a slug")
-    );
-    club.app
-        .succeeds(put(&path).token(OPERATOR).json(space))
-        .await
+    let path = format!("/api/v1/admin/spaces/{}", space["slug"].as_str().expect("a slug"));
+    club.app.succeeds(put(&path).token(OPERATOR).json(space)).await
 }
 
 #[tokio::test]
@@ -28,31 +23,13 @@ async fn home_offers_the_space_of_the_plan_and_nothing_past_the_allowance() {
         space["slug"] = slug.into();
         last = put_space(&club, &space).await;
     }
-    club.app
-        .give_plan(
-            &email("anna"),
-            &json!({"name": "Fifth", "spaces": [last["id"]]}),
-        )
-        .await;
-    let home = Browser::signed_in_as(&club.app, &email("anna"))
-        .await
-        .open("/")
-        .await;
-    assert!(
-        !home.links("/spaces/fifth/book").is_empty(),
-        "{}",
-        home.text
-    );
+    club.app.give_plan(&email("anna"), &json!({"name": "Fifth", "spaces": [last["id"]]})).await;
+    let home = Browser::signed_in_as(&club.app, &email("anna")).await.open("/").await;
+    assert!(!home.links("/spaces/fifth/book").is_empty(), "{}", home.text);
 
     club.plan("boris", &[hours(1, "desk")]).await;
     let mut boris = Browser::signed_in_as(&club.app, &email("boris")).await;
-    assert!(
-        !boris
-            .open("/")
-            .await
-            .links("/spaces/berlin/book")
-            .is_empty()
-    );
+    assert!(!boris.open("/").await.links("/spaces/berlin/book").is_empty());
     club.book("boris", &club.desk, "03-10", (9, 10)).await;
     let home = boris.open("/").await;
     assert!(home.links("/spaces/berlin/book").is_empty() && home.text.contains("nothing is left"));
@@ -66,24 +43,13 @@ async fn an_alternative_room_holds_the_people() {
     space["halls"][0]["desks"] = json!([room("A", 40, 8), room("B", 120, 3), room("C", 300, 10)]);
     let taken = put_space(&club, &space).await["halls"][0]["desks"][0]["id"].clone();
     let mut body = json!({"desk": taken, "starts_at": local("03-03", 9)});
-    succeeded(
-        club.call("boris", post("/api/v1/bookings").json(&body))
-            .await,
-    );
+    succeeded(club.call("boris", post("/api/v1/bookings").json(&body)).await);
     for (attendees, expected) in [(7, "C"), (0, "C"), (2, "BC")] {
         body["attendees"] =
             Value::from_iter((0..attendees).map(|it| json!({"name": format!("Person {it}")})));
-        let refused = club
-            .call("anna", post("/api/v1/bookings").json(&body))
-            .await;
-        let offered = refused.body["alternatives"]
-            .as_array()
-            .expect("alternatives")
-            .iter();
-        assert_eq!(
-            String::from_iter(offered.filter_map(|it| it["label"].as_str())),
-            expected
-        );
+        let refused = club.call("anna", post("/api/v1/bookings").json(&body)).await;
+        let offered = refused.body["alternatives"].as_array().expect("alternatives").iter();
+        assert_eq!(String::from_iter(offered.filter_map(|it| it["label"].as_str())), expected);
     }
 }
 
@@ -97,18 +63,14 @@ async fn a_display_says_until_when_its_room_is_free_or_taken() {
     let code = succeeded(club.admin_post(&pairing, &json!({})).await);
     let mut tablet = Browser::new(&club.app);
     let form = tablet.open("/display").await.form("/display");
-    tablet
-        .submit(&form.fill("code", code["code"].as_str().expect("a code")))
-        .await;
+    tablet.submit(&form.fill("code", code["code"].as_str().expect("a code"))).await;
     club.book("anna", &club.room, "03-03", (10, 11)).await;
     club.book("boris", &club.room, "03-03", (11, 12)).await;
     let block = json!({"desks": [club.room], "starts_at": "2026-03-03T08:00:00+01:00", "ends_at": "2026-03-03T08:15:00+01:00", "reason": "Cleaning"});
     succeeded(club.admin_post("spaces/berlin/blocks", &block).await);
-    for (hour, minute, expected) in [
-        (7, 31, "Free until 08:00"),
-        (8, 16, "Free until 10:00"),
-        (10, 5, "Taken until 12:00"),
-    ] {
+    for (hour, minute, expected) in
+        [(7, 31, "Free until 08:00"), (8, 16, "Free until 10:00"), (10, 5, "Taken until 12:00")]
+    {
         club.go_to("03-03", hour).await;
         club.app.clock.advance_ms(minute * 60_000);
         let screen = tablet.open("/display").await.text;
@@ -119,14 +81,9 @@ async fn a_display_says_until_when_its_room_is_free_or_taken() {
 #[tokio::test]
 async fn a_space_that_is_released_from_noon_is_shown_as_it_can_be_booked() {
     let club = Club::new(&["anna", "boris"]).await;
-    club.change("spaces/berlin", json!({"slot_minutes": 1_440}))
-        .await;
+    club.change("spaces/berlin", json!({"slot_minutes": 1_440})).await;
     club.rules(json!({"book_running_slot": true})).await;
-    club.change(
-        &format!("desks/{}", club.desk),
-        json!({"assigned_to": email("anna")}),
-    )
-    .await;
+    club.change(&format!("desks/{}", club.desk), json!({"assigned_to": email("anna")})).await;
     club.go_to("03-03", 12).await;
     let release = post(&format!("/api/v1/desks/{}/release", club.desk));
     succeeded(
@@ -137,19 +94,13 @@ async fn a_space_that_is_released_from_noon_is_shown_as_it_can_be_booked() {
         .await,
     );
     let free = succeeded(
-        club.call(
-            "boris",
-            get("/api/v1/spaces/berlin/availability?date=2026-03-03"),
-        )
-        .await,
+        club.call("boris", get("/api/v1/spaces/berlin/availability?date=2026-03-03")).await,
     );
     assert!(free.to_string().contains(&club.desk), "{free}");
     let mut boris = Browser::signed_in_as(&club.app, &email("boris")).await;
     let plan = boris.open("/spaces/berlin?date=2026-03-03").await;
     assert!(
-        plan.links("/spaces/berlin/book")
-            .iter()
-            .any(|it| it.contains(&club.desk)),
+        plan.links("/spaces/berlin/book").iter().any(|it| it.contains(&club.desk)),
         "{}",
         plan.text
     );

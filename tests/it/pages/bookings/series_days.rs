@@ -26,14 +26,8 @@ async fn every_day_follows_the_hours_and_closures_of_the_desks_zone() {
             "/spaces/nevsky/again?desk={desk}&starts_at=2026-03-13T07:00:00Z&ends_at=2026-03-13T08:00:00Z"
         );
         let form = anna.open(&friday).await.form("/series");
-        let booked = anna
-            .submit(&form.fill("every", "day").fill("until", "2026-03-16"))
-            .await;
+        let booked = anna.submit(&form.fill("every", "day").fill("until", "2026-03-16")).await;
         let series = anna.follow(&booked).await.text;
-        assert_eq!(
-            series.matches("class=\"booking-what\"").count(),
-            dates,
-            "{series}"
-        );
+        assert_eq!(series.matches("class=\"booking-what\"").count(), dates, "{series}");
     }
 }

@@ -11,16 +11,10 @@ use crate::{
 async fn a_cancellation_deadline_is_said_before_booking_and_cancel_goes_with_it() {
     let club = Club::new(&["anna"]).await;
     let check_in = json!({"opens_minutes_before": 30, "release_minutes_after": 15});
-    club.rules(json!({"cancel_notice_minutes": 3 * 1440, "check_in": check_in}))
-        .await;
+    club.rules(json!({"cancel_notice_minutes": 3 * 1440, "check_in": check_in})).await;
     let mut browser = Browser::signed_in_as(&club.app, &email("anna")).await;
     for (date, before, after, can_cancel) in [
-        (
-            "03-04",
-            "be able to cancel or move this booking",
-            "The cancellation deadline was",
-            false,
-        ),
+        ("03-04", "be able to cancel or move this booking", "The cancellation deadline was", false),
         (
             "03-10",
             "You can cancel or change a booking up to",
@@ -28,26 +22,13 @@ async fn a_cancellation_deadline_is_said_before_booking_and_cancel_goes_with_it(
             true,
         ),
     ] {
-        let time = format!(
-            "desk={}&starts_at={}&ends_at={}",
-            club.desk,
-            local(date, 9),
-            local(date, 10)
-        );
+        let time =
+            format!("desk={}&starts_at={}&ends_at={}", club.desk, local(date, 9), local(date, 10));
         for form in ["again", "together", "book"] {
-            let page = browser
-                .open(&format!("/spaces/berlin/{form}?{time}"))
-                .await
-                .text;
-            assert!(
-                page.contains(before) && page.contains("Check in within 15"),
-                "{form}: {page}"
-            );
+            let page = browser.open(&format!("/spaces/berlin/{form}?{time}")).await.text;
+            assert!(page.contains(before) && page.contains("Check in within 15"), "{form}: {page}");
         }
-        let form = browser
-            .open(&format!("/spaces/berlin/book?{time}"))
-            .await
-            .form("/bookings");
+        let form = browser.open(&format!("/spaces/berlin/book?{time}")).await.form("/bookings");
         let booked = browser.submit(&form).await;
         let cancel = booked.header("location").replace("?done=booked", "/cancel");
         let page = browser.follow(&booked).await;
@@ -57,13 +38,7 @@ async fn a_cancellation_deadline_is_said_before_booking_and_cancel_goes_with_it(
         }
     }
     let any = browser.open("/").await.form("/spaces/berlin/any-desk");
-    assert!(
-        browser
-            .submit(&any)
-            .await
-            .header("location")
-            .starts_with("/spaces/berlin/book?")
-    );
+    assert!(browser.submit(&any).await.header("location").starts_with("/spaces/berlin/book?"));
 }
 
 #[tokio::test]
@@ -75,10 +50,7 @@ async fn a_cancellation_tells_of_the_desk_from_the_waitlist_and_offers_no_undo_t
     let own = club.book("anna", &other, "03-10", (9, 12)).await;
     club.cancel("boris", &first).await;
     let mut browser = Browser::signed_in_as(&club.app, &email("anna")).await;
-    let cancel = browser
-        .open("/bookings")
-        .await
-        .form(&format!("/bookings/{own}/cancel"));
+    let cancel = browser.open("/bookings").await.form(&format!("/bookings/{own}/cancel"));
     let cancelled = browser.submit(&cancel).await;
     let page = browser.follow(&cancelled).await;
     assert!(
@@ -98,15 +70,10 @@ async fn extending_is_offered_only_where_it_would_work() {
     club.rules(json!({"cancel_notice_minutes": 3 * 1440})).await;
     let mut browser = Browser::signed_in_as(&club.app, &email("anna")).await;
     let plan = browser
-        .open(&format!(
-            "/spaces/berlin?date=2026-03-03&from=09:00&to=10:00&moving={own}"
-        ))
+        .open(&format!("/spaces/berlin?date=2026-03-03&from=09:00&to=10:00&moving={own}"))
         .await;
     let offered = plan.links("/spaces/berlin/book");
-    assert!(
-        !offered.is_empty() && offered.iter().all(|it| !it.contains(&other)),
-        "{offered:?}"
-    );
+    assert!(!offered.is_empty() && offered.iter().all(|it| !it.contains(&other)), "{offered:?}");
 
     club.go_to("03-03", 9).await;
     let page = format!("/bookings/{own}");
@@ -125,9 +92,7 @@ async fn extending_is_offered_only_where_it_would_work() {
 async fn an_end_that_the_clocks_skip_is_the_end_of_the_gap() {
     let club = Club::new(&["anna"]).await;
     let mut browser = Browser::signed_in_as(&club.app, &email("anna")).await;
-    let plan = browser
-        .open("/spaces/berlin?date=2026-03-29&from=01:00&to=02:00")
-        .await;
+    let plan = browser.open("/spaces/berlin?date=2026-03-29&from=01:00&to=02:00").await;
     let link = plan.links("/spaces/berlin/book").remove(0);
     let form = browser.open(&link).await.form("/bookings");
     assert_eq!(

@@ -16,25 +16,17 @@ fn at(day_and_time: &str) -> String {
 }
 
 async fn newest(app: &Fixture) -> Value {
-    app.succeeds(get("/api/v1/admin/bookings").token(OPERATOR))
-        .await["items"][0]
-        .clone()
+    app.succeeds(get("/api/v1/admin/bookings").token(OPERATOR)).await["items"][0].clone()
 }
 
 #[tokio::test]
 async fn a_date_that_is_changed_and_not_applied_is_the_one_that_is_booked() {
     let app = Fixture::with_space().await;
     let (mut admin, desks) = (office(&app).await, app.desks().await);
-    for (path, who, desk) in [
-        (BOOK, "user", &desks[0]),
-        ("/spaces/nevsky/guest", "guest/name", &desks[1]),
-    ] {
-        let form = admin
-            .open(path)
-            .await
-            .form(path)
-            .fill(who, "tom fis")
-            .fill("desk", desk);
+    for (path, who, desk) in
+        [(BOOK, "user", &desks[0]), ("/spaces/nevsky/guest", "guest/name", &desks[1])]
+    {
+        let form = admin.open(path).await.form(path).fill(who, "tom fis").fill("desk", desk);
         let form = form
             .fill("starts_at", &at("02T12:00"))
             .fill("ends_at", &at("02T14:00"))
@@ -64,11 +56,7 @@ async fn a_name_that_fits_several_people_books_for_nobody() {
         .fill("user", "Fischer")
         .fill("desk", &app.desks().await[0]);
     let refused = admin.submit(&form.fill("starts_at", &at("02T12:00"))).await;
-    assert!(
-        refused.text.contains("Several people match"),
-        "{}",
-        refused.text
-    );
+    assert!(refused.text.contains("Several people match"), "{}", refused.text);
     assert!(newest(&app).await.is_null());
 }
 
@@ -85,22 +73,12 @@ async fn a_walk_in_has_the_named_host_or_none_and_can_be_undone_for_a_while() {
             .fill("guest/name", "Walter")
             .fill("host", host);
         let seated = admin
-            .submit(&form.fill(
-                "place",
-                &format!("{desk} {} {}", at("02T10:00"), at("02T12:00")),
-            ))
+            .submit(&form.fill("place", &format!("{desk} {} {}", at("02T10:00"), at("02T12:00"))))
             .await;
         let (page, booking) = (admin.follow(&seated).await, newest(&app).await);
-        assert!(
-            notice(&page).contains("Walter is seated at A-"),
-            "{}",
-            page.text
-        );
+        assert!(notice(&page).contains("Walter is seated at A-"), "{}", page.text);
         (
-            page.form(&format!(
-                "/admin/bookings/{}/undo",
-                booking["id"].as_str().expect("an id")
-            )),
+            page.form(&format!("/admin/bookings/{}/undo", booking["id"].as_str().expect("an id"))),
             booking,
         )
     };
@@ -133,61 +111,34 @@ async fn a_check_in_that_is_undone_is_awaited_again() {
     let app = Fixture::with_space().await;
     let rules =
         json!({"rules": {"check_in": {"opens_minutes_before": 5, "release_minutes_after": 5}}});
-    app.succeeds(
-        patch("/api/v1/admin/spaces/nevsky")
-            .token(OPERATOR)
-            .json(&rules),
-    )
-    .await;
+    app.succeeds(patch("/api/v1/admin/spaces/nevsky").token(OPERATOR).json(&rules)).await;
     let (mut admin, anna) = (office(&app).await, app.member("anna@example.com").await);
     let wanted = json!({"desk": app.desks().await[0], "starts_at": at("02T10:00")});
-    let booked = app
-        .succeeds(post("/api/v1/bookings").token(&anna).json(&wanted))
-        .await;
+    let booked = app.succeeds(post("/api/v1/bookings").token(&anna).json(&wanted)).await;
     let path = format!("/admin/bookings/{}", booked["id"].as_str().expect("an id"));
-    let form = admin
-        .open("/admin/today?q=anna")
-        .await
-        .form(&format!("{path}/arrival"));
+    let form = admin.open("/admin/today?q=anna").await.form(&format!("{path}/arrival"));
     let arrived = admin.submit(&form).await;
     assert!(arrived.header("location").contains("q=anna"));
     let page = admin.follow(&arrived).await;
-    assert!(
-        notice(&page).contains("anna@example.com checked in at A-"),
-        "{}",
-        page.text
-    );
+    assert!(notice(&page).contains("anna@example.com checked in at A-"), "{}", page.text);
     admin.submit(&page.form(&format!("{path}/undo"))).await;
     assert!(newest(&app).await["checked_in_at"].is_null());
     app.clock.advance_ms(35 * 60_000);
     app.service.fire_due_timers().await;
-    assert!(
-        admin
-            .open("/admin/today")
-            .await
-            .text
-            .contains("<section id=\"today-no-show\"")
-    );
+    assert!(admin.open("/admin/today").await.text.contains("<section id=\"today-no-show\""));
 }
 
 #[tokio::test]
 async fn any_free_desk_is_booked_once_and_fits_the_allowance() {
     let app = Fixture::with_space().await;
     let mut anna = Browser::signed_in(&app, "anna@example.com").await;
-    app.give_plan(
-        "anna@example.com",
-        &json!({"name": "Small", "hours_per_month": 2}),
-    )
-    .await;
+    app.give_plan("anna@example.com", &json!({"name": "Small", "hours_per_month": 2})).await;
     let form = anna
         .open("/spaces/nevsky?date=2026-03-04&from=10:00")
         .await
         .form("/spaces/nevsky/any-desk");
     let (first, again) = (anna.submit(&form).await, anna.submit(&form).await);
-    assert!(
-        first.header("location").starts_with("/bookings/"),
-        "{first:?}"
-    );
+    assert!(first.header("location").starts_with("/bookings/"), "{first:?}");
     assert_eq!(first.header("location"), again.header("location"));
     let booked = newest(&app).await;
     assert_eq!(
@@ -200,19 +151,9 @@ async fn any_free_desk_is_booked_once_and_fits_the_allowance() {
 async fn a_zones_rules_are_set_in_hours_and_stated_in_sentences() {
     let app = Fixture::with_space().await;
     let mut admin = office(&app).await;
-    let links = admin
-        .open("/admin/spaces/nevsky")
-        .await
-        .links("/admin/spaces/nevsky/halls/");
-    let path = links
-        .iter()
-        .find(|link| link.contains("/zones/"))
-        .expect("a zone");
-    let form = admin
-        .open(path)
-        .await
-        .form(path)
-        .fill("rules/book_running_slot", "");
+    let links = admin.open("/admin/spaces/nevsky").await.links("/admin/spaces/nevsky/halls/");
+    let path = links.iter().find(|link| link.contains("/zones/")).expect("a zone");
+    let form = admin.open(path).await.form(path).fill("rules/book_running_slot", "");
     let saved = admin.submit(&form.fill("rules/longest_slots", "3")).await;
     let page = admin.follow(&saved).await.text;
     assert!(

@@ -17,12 +17,8 @@ const USERS: &str = "/admin/users";
 /// An administrator's browser, in a space with two plans and three imported members.
 async fn office(app: &Fixture) -> Browser<'_> {
     for name in ["Flex", "Fixed"] {
-        app.succeeds(
-            post("/api/v1/admin/plans")
-                .token(OPERATOR)
-                .json(&json!({"name": name})),
-        )
-        .await;
+        app.succeeds(post("/api/v1/admin/plans").token(OPERATOR).json(&json!({"name": name})))
+            .await;
     }
     let file = "email,name,plan\nzoe@example.com,Zoë Fischer,Flex\ntom@example.com,Tom Fischer,\nkate@example.com,Kate <b>Kim,Flex\n";
     send(app, OPERATOR, "members", file.as_bytes()).await;
@@ -31,23 +27,16 @@ async fn office(app: &Fixture) -> Browser<'_> {
 }
 
 async fn account(app: &Fixture, name: &str) -> Value {
-    app.succeeds(get(&format!("/api/v1/admin/users/{name}@example.com")).token(OPERATOR))
-        .await
+    app.succeeds(get(&format!("/api/v1/admin/users/{name}@example.com")).token(OPERATOR)).await
 }
 
 async fn id_of(app: &Fixture, name: &str) -> String {
-    account(app, name).await["id"]
-        .as_str()
-        .expect("an id")
-        .to_owned()
+    account(app, name).await["id"].as_str().expect("an id").to_owned()
 }
 
 /// The message after an action, with its form.
 pub(super) fn notice(page: &Response) -> &str {
-    let rest = page
-        .text
-        .split_once("class=\"banner done toast\"")
-        .map_or("", |(_, rest)| rest);
+    let rest = page.text.split_once("class=\"banner done toast\"").map_or("", |(_, rest)| rest);
     rest.split("class=\"close\"").next().unwrap_or("")
 }
 
@@ -64,15 +53,8 @@ async fn the_directory_searches_filters_and_sorts() {
         ("offset=4294967295", &[]),
     ] {
         let page = admin.open(&format!("{USERS}?{query}")).await;
-        let cells = page
-            .text
-            .split("<td>")
-            .filter_map(|cell| cell.split_once("example.com</td>"));
-        assert_eq!(
-            cells.map(|(name, _)| name).collect::<Vec<_>>(),
-            expected,
-            "{query}"
-        );
+        let cells = page.text.split("<td>").filter_map(|cell| cell.split_once("example.com</td>"));
+        assert_eq!(cells.map(|(name, _)| name).collect::<Vec<_>>(), expected, "{query}");
         assert!(page.text.contains("4 in all") && !page.text.contains("<b>Kim"));
     }
 }
@@ -82,22 +64,14 @@ async fn a_change_of_many_plans_keeps_the_search_and_can_be_undone() {
     let app = Fixture::with_space().await;
     let mut admin = office(&app).await;
     let plans = async || {
-        [
-            account(&app, "zoe").await["plan"].clone(),
-            account(&app, "tom").await["plan"].clone(),
-        ]
+        [account(&app, "zoe").await["plan"].clone(), account(&app, "tom").await["plan"].clone()]
     };
     let before = plans().await;
     let page = admin.open(&format!("{USERS}?q=fischer")).await;
     let selected = format!("{} {}", id_of(&app, "zoe").await, id_of(&app, "tom").await);
     let form = page.forms(USERS).pop().expect("the table's form");
-    let sent = admin
-        .submit(&form.fill("users", &selected).fill("plan", "Fixed"))
-        .await;
-    assert!(
-        sent.header("location")
-            .starts_with("/admin/users?q=fischer&done=")
-    );
+    let sent = admin.submit(&form.fill("users", &selected).fill("plan", "Fixed")).await;
+    assert!(sent.header("location").starts_with("/admin/users?q=fischer&done="));
     let page = admin.follow(&sent).await;
     assert!(notice(&page).contains("for 2 people"), "{}", page.text);
     let [zoe, tom] = plans().await;
@@ -133,22 +107,11 @@ async fn a_members_page_changes_details_and_erases_only_when_confirmed() {
         .find(|it| !it.value("email").is_empty())
         .expect("the details");
     let refused = admin
-        .submit(
-            &details
-                .clone()
-                .fill("email", "zoe@example.com")
-                .fill("note", "Has a key"),
-        )
+        .submit(&details.clone().fill("email", "zoe@example.com").fill("note", "Has a key"))
         .await;
     assert!(refused.text.contains("already has an account"));
     assert!(refused.text.contains("Has a key"), "the input is kept");
-    admin
-        .submit(
-            &details
-                .fill("email", "thomas@example.com")
-                .fill("note", "Has a key"),
-        )
-        .await;
+    admin.submit(&details.fill("email", "thomas@example.com").fill("note", "Has a key")).await;
     assert_eq!(account(&app, "thomas").await["note"], "Has a key");
 
     let erase = page.form(&format!("{path}/erase"));
@@ -156,10 +119,7 @@ async fn a_members_page_changes_details_and_erases_only_when_confirmed() {
     let erased = admin.submit(&erase.fill("sure", "yes")).await;
     assert!(notice(&admin.follow(&erased).await).contains("Tom Fischer is deleted"));
     let page = admin.open(&path).await.text;
-    assert!(
-        !page.contains("Fischer") && !page.contains("Has a key"),
-        "{page}"
-    );
+    assert!(!page.contains("Fischer") && !page.contains("Has a key"), "{page}");
 }
 
 #[tokio::test]
@@ -172,35 +132,13 @@ async fn the_front_desk_reads_members_only_where_the_setting_is_on() {
     for page in [USERS, &path] {
         assert_eq!(desk.open(page).await.status, 404);
     }
-    assert!(
-        !desk
-            .open("/admin/today?q=fischer")
-            .await
-            .text
-            .contains("Tom Fischer")
-    );
+    assert!(!desk.open("/admin/today?q=fischer").await.text.contains("Tom Fischer"));
 
-    let guide = admin
-        .open("/admin/setup/access")
-        .await
-        .form("/admin/setup/access");
-    admin
-        .submit(
-            &guide
-                .fill("policy", "invitation")
-                .fill("front_desk_sees_members", "yes"),
-        )
-        .await;
-    let settings = app
-        .succeeds(get("/api/v1/admin/settings").token(OPERATOR))
-        .await;
+    let guide = admin.open("/admin/setup/access").await.form("/admin/setup/access");
+    admin.submit(&guide.fill("policy", "invitation").fill("front_desk_sees_members", "yes")).await;
+    let settings = app.succeeds(get("/api/v1/admin/settings").token(OPERATOR)).await;
     assert_eq!(settings["registration"]["policy"], "invitation");
-    assert!(
-        desk.open("/admin/today?q=fischer")
-            .await
-            .text
-            .contains("Tom Fischer")
-    );
+    assert!(desk.open("/admin/today?q=fischer").await.text.contains("Tom Fischer"));
     let page = desk.open(&path).await;
     assert!(page.text.contains("tom@example.com") && page.forms(&path).is_empty());
     let token = page.form("/preferences");

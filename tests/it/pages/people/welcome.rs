@@ -24,19 +24,12 @@ async fn an_invitation_greets_asks_about_the_name_and_signs_in() {
         let page = browser.open(link.reveal()).await;
         assert!(page.text.contains("Fischer</h1>"), "{}", page.text);
         let form = page.form("/password-reset").fill("password", PASSWORD);
-        let set = browser
-            .submit(&form.fill("show_on_plan", if is_shown { "yes" } else { "" }))
-            .await;
+        let set =
+            browser.submit(&form.fill("show_on_plan", if is_shown { "yes" } else { "" })).await;
         assert_eq!(set.header("location"), "/");
         assert_eq!(browser.open("/profile").await.status, 200);
         assert_eq!(account(&app, name).await["show_on_plan"], is_shown);
-        assert!(
-            !Browser::new(&app)
-                .open(link.reveal())
-                .await
-                .text
-                .contains("Fischer")
-        );
+        assert!(!Browser::new(&app).open(link.reveal()).await.text.contains("Fischer"));
     }
 }
 
@@ -49,21 +42,11 @@ async fn an_invitation_from_the_page_is_emailed_and_its_member_gets_the_pages_la
     let (to, token) = app.take_email().expect("the invitation");
 
     let mut browser = Browser::new(&app);
-    let german = browser
-        .open("/register")
-        .await
-        .form("/preferences")
-        .fill("language", "de");
+    let german = browser.open("/register").await.form("/preferences").fill("language", "de");
     browser.submit(&german).await;
-    let page = browser
-        .open(&format!("/register?invite={token}&email={to}"))
-        .await;
+    let page = browser.open(&format!("/register?invite={token}&email={to}")).await;
     assert!(page.text.contains("Willkommen bei"));
-    browser
-        .submit(&page.form("/register").fill("password", PASSWORD))
-        .await;
-    let own = app
-        .succeeds(get("/api/v1/me/notifications").token(&app.access(&to).await))
-        .await;
+    browser.submit(&page.form("/register").fill("password", PASSWORD)).await;
+    let own = app.succeeds(get("/api/v1/me/notifications").token(&app.access(&to).await)).await;
     assert_eq!(own["language"], json!("de"));
 }

@@ -14,24 +14,12 @@ async fn the_page_asks_before_it_adds_a_provider_without_domains() {
     let (app, provider) = (Fixture::new(), Provider::start().await);
     let mut root = admin(&app).await;
     let form = root.open(PAGE).await.form(PAGE);
-    let form = form
-        .fill("name", "A")
-        .fill("issuer", &provider.issuer)
-        .fill("client_id", "mesto");
+    let form = form.fill("name", "A").fill("issuer", &provider.issuer).fill("client_id", "mesto");
     let asked = root.submit(&form).await;
-    assert!(
-        asked.status == 422 && asked.text.contains(QUESTION),
-        "{}",
-        asked.text
-    );
-    assert_eq!(
-        app.succeeds(get(PROVIDERS).token(OPERATOR)).await["items"],
-        json!([])
-    );
+    assert!(asked.status == 422 && asked.text.contains(QUESTION), "{}", asked.text);
+    assert_eq!(app.succeeds(get(PROVIDERS).token(OPERATOR)).await["items"], json!([]));
 
-    let saved = root
-        .submit(&asked.form(PAGE).fill("any_domain", "yes"))
-        .await;
+    let saved = root.submit(&asked.form(PAGE).fill("any_domain", "yes")).await;
     assert!(root.follow(&saved).await.text.contains(NOTE));
 }
 
@@ -45,9 +33,7 @@ async fn the_page_asks_again_only_when_a_change_admits_other_people() {
 
     let other = Provider::start().await;
     let moved = root.open(page).await.form(page);
-    let moved = moved
-        .fill("issuer", &other.issuer)
-        .fill("client_secret", SECRET);
+    let moved = moved.fill("issuer", &other.issuer).fill("client_secret", SECRET);
     let asked = root.submit(&moved).await;
     assert!(asked.text.contains(QUESTION) && asked.text.contains("name=\"any_domain\""));
 

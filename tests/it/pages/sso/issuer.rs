@@ -16,19 +16,11 @@ async fn an_issuer_with_a_final_slash_is_stored_as_the_provider_spells_it() {
     let made = app.send(post(PROVIDERS).token(OPERATOR).json(&body)).await;
     assert_eq!(made.body["issuer"], issuer, "{made:?}");
     let path = made.header("location").to_owned();
-    let setup = Setup {
-        app,
-        provider,
-        path,
-    };
+    let setup = Setup { app, provider, path };
 
     // None of these is another issuer, so none needs the secret again.
     let bare = issuer.trim_end_matches('/');
-    let change = |typed: &str| {
-        patch(&setup.path)
-            .token(OPERATOR)
-            .json(&json!({"issuer": typed}))
-    };
+    let change = |typed: &str| patch(&setup.path).token(OPERATOR).json(&json!({"issuer": typed}));
     for typed in [&discovery, bare, &issuer] {
         assert_eq!(setup.app.succeeds(change(typed)).await["issuer"], issuer);
     }
@@ -37,10 +29,7 @@ async fn an_issuer_with_a_final_slash_is_stored_as_the_provider_spells_it() {
     let refused = setup.app.send(change(elsewhere)).await;
     assert_eq!(refused.body["errors"][0]["pointer"], "/client_secret");
     let body = json!({"name": "B", "issuer": elsewhere, "client_id": "mesto"});
-    let refused = setup
-        .app
-        .send(post(PROVIDERS).token(OPERATOR).json(&body))
-        .await;
+    let refused = setup.app.send(post(PROVIDERS).token(OPERATOR).json(&body)).await;
     assert_eq!(refused.body["errors"][0]["code"], "discovery_failed");
 
     assert_eq!(setup.account(&person("1", ANNA)).await["email"], ANNA);

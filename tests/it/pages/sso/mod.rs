@@ -38,17 +38,11 @@ impl Setup {
         let (app, provider) = (Fixture::new(), Provider::start().await);
         app.replica.set_format(format);
         let path = add(&app, &provider).await;
-        Self {
-            app,
-            provider,
-            path,
-        }
+        Self { app, provider, path }
     }
 
     async fn change(&self, change: Value) {
-        self.app
-            .succeeds(patch(&self.path).token(OPERATOR).json(&change))
-            .await;
+        self.app.succeeds(patch(&self.path).token(OPERATOR).json(&change)).await;
     }
 
     /// Goes to the provider, and returns the path of the callback.
@@ -68,9 +62,7 @@ impl Setup {
     async fn account(&self, claims: &Value) -> Value {
         let (browser, response) = self.sign_in(claims).await;
         assert_eq!(response.status, 303, "{}", response.text);
-        self.app
-            .succeeds(get("/api/v1/me").token(&browser.cookies["mesto_access"]))
-            .await
+        self.app.succeeds(get("/api/v1/me").token(&browser.cookies["mesto_access"])).await
     }
 
     /// Asserts that the claims are refused with these words, and that nothing is stored.
@@ -87,8 +79,7 @@ impl Setup {
     }
 
     fn stored(&self) -> Vec<mesto_booking::Pair> {
-        self.app
-            .look(|store| store.scan(&[], &[], Order::Ascending, usize::MAX))
+        self.app.look(|store| store.scan(&[], &[], Order::Ascending, usize::MAX))
     }
 
     async fn with_password(&self, email: &str) -> Response {
@@ -126,13 +117,7 @@ fn anna_with(name: &str, value: impl Into<Value>) -> Value {
 async fn a_sign_in_begins_on_one_node_and_ends_once_on_another() {
     let setup = Setup::new().await;
     let (mut first, before) = (Browser::new(&setup.app), setup.stored());
-    assert!(
-        first
-            .open("/sign-in")
-            .await
-            .text
-            .contains("Sign in with Acme &lt;ID&gt;")
-    );
+    assert!(first.open("/sign-in").await.text.contains("Sign in with Acme &lt;ID&gt;"));
     let callback = setup.begin(&mut first, &anna_with("name", "Anna")).await;
     assert!(setup.stored() == before);
 
@@ -148,26 +133,14 @@ async fn a_sign_in_begins_on_one_node_and_ends_once_on_another() {
     let profile = second.open("/profile").await;
     assert!(profile.text.contains("value=\"Anna\"") && profile.text.contains("has no password"));
     let change = json!({"current_password": PASSWORD, "new_password": PASSWORD});
-    let change = post("/api/v1/me/password")
-        .token(&second.cookies["mesto_access"])
-        .json(&change);
-    assert_eq!(
-        other_node.send(change).await.body["errors"][0]["code"],
-        "no_password"
-    );
+    let change = post("/api/v1/me/password").token(&second.cookies["mesto_access"]).json(&change);
+    assert_eq!(other_node.send(change).await.body["errors"][0]["code"], "no_password");
     assert_eq!(first.open(&callback).await.status, 400, "a replay");
     assert_eq!(setup.app.look(|store| query::totals(store).sessions), 1);
-    setup
-        .with_password(ANNA)
-        .await
-        .is_problem(401, "bad_credentials");
+    setup.with_password(ANNA).await.is_problem(401, "bad_credentials");
 
-    let sent = first
-        .open("/sign-in/providers/1?next=//other.example")
-        .await;
-    let callback = setup
-        .provider
-        .grant(sent.header("location"), &person("1", ANNA));
+    let sent = first.open("/sign-in/providers/1?next=//other.example").await;
+    let callback = setup.provider.grant(sent.header("location"), &person("1", ANNA));
     let mut altered = Browser::new(&setup.app);
     altered.cookies = first.cookies.clone();
     let cookie = altered.cookies.get_mut("mesto_sign_in").expect("a cookie");
@@ -207,53 +180,27 @@ async fn only_a_verified_address_joins_an_account_and_locks_out_its_registrant()
     let earlier = setup.app.member(ANNA).await;
     let id = setup.app.succeeds(get("/api/v1/me").token(&earlier)).await["id"].clone();
     let wanted = json!({"name": "t", "scopes": ["read"]});
-    let made = setup
-        .app
-        .succeeds(post("/api/v1/me/tokens").token(&earlier).json(&wanted))
-        .await;
+    let made = setup.app.succeeds(post("/api/v1/me/tokens").token(&earlier).json(&wanted)).await;
     turn_on(&setup.app, &earlier).await;
-    setup
-        .refuses(&anna_with("email_verified", false), "has not verified")
-        .await;
+    setup.refuses(&anna_with("email_verified", false), "has not verified").await;
 
     assert_eq!(setup.account(&person("1", ANNA)).await["id"], id);
-    setup
-        .with_password(ANNA)
-        .await
-        .is_problem(401, "bad_credentials");
+    setup.with_password(ANNA).await.is_problem(401, "bad_credentials");
     for token in [&earlier, made["token"].as_str().expect("a token")] {
-        assert_eq!(
-            setup.app.send(get("/api/v1/me").token(token)).await.status,
-            401
-        );
+        assert_eq!(setup.app.send(get("/api/v1/me").token(token)).await.status, 401);
     }
 
     // The provider gives the address to somebody else, and then gives Anna a new one.
     setup.refuses(&person("2", ANNA), "linked to another").await;
     let moved = setup.account(&person("1", "a@example.com")).await;
-    assert_eq!(
-        (&moved["id"], &moved["email"]),
-        (&id, &json!("a@example.com"))
-    );
+    assert_eq!((&moved["id"], &moved["email"]), (&id, &json!("a@example.com")));
     assert_ne!(setup.account(&person("2", ANNA)).await["id"], id);
 
     let user = "/api/v1/admin/users/a@example.com";
-    setup
-        .app
-        .succeeds(delete(&format!("{user}/identities")).token(OPERATOR))
-        .await;
+    setup.app.succeeds(delete(&format!("{user}/identities")).token(OPERATOR)).await;
     assert_eq!(setup.account(&person("3", "a@example.com")).await["id"], id);
-    setup
-        .app
-        .succeeds(
-            patch(user)
-                .token(OPERATOR)
-                .json(&json!({"status": "disabled"})),
-        )
-        .await;
-    setup
-        .refuses(&person("3", "a@example.com"), "suspended")
-        .await;
+    setup.app.succeeds(patch(user).token(OPERATOR).json(&json!({"status": "disabled"}))).await;
+    setup.refuses(&person("3", "a@example.com"), "suspended").await;
 }
 
 #[tokio::test]
@@ -287,9 +234,7 @@ async fn an_administrator_with_an_unverified_address_is_asked_for_the_second_fac
 #[tokio::test]
 async fn claims_set_role_and_plan_but_keep_the_last_administrator() {
     let setup = Setup::new().await;
-    let plan = post("/api/v1/admin/plans")
-        .token(OPERATOR)
-        .json(&json!({"name": "Flex"}));
+    let plan = post("/api/v1/admin/plans").token(OPERATOR).json(&json!({"name": "Flex"}));
     let plan = setup.app.succeeds(plan).await["id"].clone();
     setup
         .change(json!({
@@ -311,48 +256,22 @@ async fn domains_and_the_switch_decide_who_gets_an_account_and_erasure_forgets_t
     let setup = Setup::new().await;
     let other = Provider::start().await;
     let listing = json!({"domains": ["example.com"]});
-    setup
-        .app
-        .succeeds(
-            patch(&add(&setup.app, &other).await)
-                .token(OPERATOR)
-                .json(&listing),
-        )
-        .await;
+    setup.app.succeeds(patch(&add(&setup.app, &other).await).token(OPERATOR).json(&listing)).await;
     setup.refuses(&person("1", ANNA), "domain").await;
-    setup
-        .change(json!({"domains": ["example.com"], "create_accounts": false}))
-        .await;
-    setup
-        .refuses(&person("1", "anna@example.org"), "domain")
-        .await;
+    setup.change(json!({"domains": ["example.com"], "create_accounts": false})).await;
+    setup.refuses(&person("1", "anna@example.org"), "domain").await;
     setup.refuses(&person("1", ANNA), "no account").await;
 
     let invitation = json!({"email": ANNA, "role": "admin"});
-    setup
-        .app
-        .succeeds(
-            post("/api/v1/admin/invites")
-                .token(OPERATOR)
-                .json(&invitation),
-        )
-        .await;
+    setup.app.succeeds(post("/api/v1/admin/invites").token(OPERATOR).json(&invitation)).await;
     let (browser, _) = setup.sign_in(&person("subject-of-anna", ANNA)).await;
     let token = &browser.cookies["mesto_access"];
-    let export = setup
-        .app
-        .succeeds(get("/api/v1/me/export").token(token))
-        .await;
+    let export = setup.app.succeeds(get("/api/v1/me/export").token(token)).await;
     assert_eq!(export["user"]["role"], "admin");
     assert_eq!(export["identities"][0]["subject"], "subject-of-anna");
     setup.app.succeeds(delete("/api/v1/me").token(token)).await;
     let holds = |bytes: &[u8]| String::from_utf8_lossy(bytes).contains("subject-of-anna");
-    assert!(
-        !setup
-            .stored()
-            .iter()
-            .any(|(key, value)| holds(key) || holds(value))
-    );
+    assert!(!setup.stored().iter().any(|(key, value)| holds(key) || holds(value)));
 }
 
 #[tokio::test]
@@ -361,34 +280,19 @@ async fn passwords_can_be_off_only_while_there_is_a_provider() {
     let app = &setup.app;
     app.register(ANNA).await;
     let turn = |enabled: bool| {
-        put("/api/v1/admin/password-sign-in")
-            .token(OPERATOR)
-            .json(&json!({"enabled": enabled}))
+        put("/api/v1/admin/password-sign-in").token(OPERATOR).json(&json!({"enabled": enabled}))
     };
     app.succeeds(turn(false)).await;
     for (path, body) in [
-        (
-            "sessions",
-            json!({"email": ANNA, "password": "a wrong password"}),
-        ),
-        (
-            "users",
-            json!({"email": "b@example.com", "password": PASSWORD}),
-        ),
+        ("sessions", json!({"email": ANNA, "password": "a wrong password"})),
+        ("users", json!({"email": "b@example.com", "password": PASSWORD})),
         ("password-resets", json!({"email": ANNA})),
-        (
-            "password-resets/confirm",
-            json!({"token": "t", "password": PASSWORD}),
-        ),
+        ("password-resets/confirm", json!({"token": "t", "password": PASSWORD})),
     ] {
         let refused = app.send(post(&format!("/api/v1/{path}")).json(&body)).await;
         refused.is_problem(403, "passwords_off");
     }
-    for path in [
-        "/sign-in",
-        "/register",
-        mesto_service::mail::PASSWORD_RESET_PATH,
-    ] {
+    for path in ["/sign-in", "/register", mesto_service::mail::PASSWORD_RESET_PATH] {
         let page = Browser::new(app).open(path).await;
         assert!(
             page.forms(path).is_empty() && page.links("/sign-in/providers/1").len() == 1,
@@ -397,15 +301,11 @@ async fn passwords_can_be_off_only_while_there_is_a_provider() {
     }
     setup.account(&person("2", "b@example.com")).await;
     let remove = delete(&setup.path).token(OPERATOR);
-    app.send(remove.clone())
-        .await
-        .is_problem(409, "provider_needed");
+    app.send(remove.clone()).await.is_problem(409, "provider_needed");
     app.succeeds(turn(true)).await;
     app.sign_in(ANNA).await;
     app.succeeds(remove).await;
-    app.send(turn(false))
-        .await
-        .is_problem(409, "provider_needed");
+    app.send(turn(false)).await.is_problem(409, "provider_needed");
 }
 
 #[tokio::test]
@@ -414,21 +314,10 @@ async fn saving_checks_discovery_and_the_secret_is_never_shown() {
     let mut root = super::admin::admin(&setup.app).await;
     let page = setup.path.trim_start_matches("/api/v1");
     let shown = root.open(page).await;
-    assert!(
-        shown
-            .text
-            .contains("http://desks.example/sign-in/providers/1/callback")
-    );
+    assert!(shown.text.contains("http://desks.example/sign-in/providers/1/callback"));
     let form = shown.form(page).fill("create_accounts", "yes");
-    let elsewhere = form
-        .clone()
-        .fill("issuer", &format!("{}/", setup.provider.issuer));
-    assert!(
-        root.submit(&elsewhere)
-            .await
-            .text
-            .contains("Enter the client secret again")
-    );
+    let elsewhere = form.clone().fill("issuer", &format!("{}/", setup.provider.issuer));
+    assert!(root.submit(&elsewhere).await.text.contains("Enter the client secret again"));
     let refused = root.submit(&elsewhere.fill("client_secret", SECRET)).await;
     assert!(
         refused.status == 422 && refused.text.contains("unexpected issuer"),
@@ -442,11 +331,7 @@ async fn saving_checks_discovery_and_the_secret_is_never_shown() {
     assert_eq!(list.body["items"][0]["name"], "New");
     let audit = root.open("/admin/audit").await;
     assert!(audit.text.contains("Identity provider saved"));
-    assert!(
-        [shown, refused, list, audit]
-            .iter()
-            .all(|it| !it.text.contains(SECRET))
-    );
+    assert!([shown, refused, list, audit].iter().all(|it| !it.text.contains(SECRET)));
 }
 
 #[tokio::test]
@@ -462,17 +347,14 @@ async fn a_new_address_keeps_the_second_factor_and_its_reset_ends_an_older_ident
     turn_on(app, &session).await;
     let change = patch(&format!("/api/v1/admin/users/{ANNA}")).token(OPERATOR);
     app.succeeds(change.json(&json!({"email": NEW}))).await;
-    app.succeeds(post("/api/v1/password-resets").json(&json!({"email": NEW})))
-        .await;
+    app.succeeds(post("/api/v1/password-resets").json(&json!({"email": NEW}))).await;
     let token = app.mail_queue.take_newest_to(NEW).expect("an email").token;
     let body = json!({"token": token.reveal(), "password": "another long password"});
-    app.succeeds(post("/api/v1/password-resets/confirm").json(&body))
-        .await;
+    app.succeeds(post("/api/v1/password-resets/confirm").json(&body)).await;
     assert_ne!(setup.account(&person("1", ANNA)).await["id"], id);
 
     let change = patch(&format!("/api/v1/admin/users/{NEW}")).token(OPERATOR);
-    app.succeeds(change.json(&json!({"email": "b@example.com"})))
-        .await;
+    app.succeeds(change.json(&json!({"email": "b@example.com"}))).await;
     let (browser, asked) = setup.sign_in(&person("2", "b@example.com")).await;
     asked.form("/sign-in/code");
     assert!(!browser.cookies.contains_key("mesto_access"));

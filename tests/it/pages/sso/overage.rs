@@ -44,11 +44,7 @@ async fn a_withheld_claim_keeps_role_and_plan_and_a_missing_one_does_not() {
     ] {
         setup.account(&anna_with("groups", json!(["boss"]))).await;
         let anna = setup.account(&claims).await;
-        assert_eq!(
-            (&anna["role"], &anna["plan"]),
-            (&json!(role), plan),
-            "{claims}"
-        );
+        assert_eq!((&anna["role"], &anna["plan"]), (&json!(role), plan), "{claims}");
     }
 }
 
@@ -56,18 +52,13 @@ async fn a_withheld_claim_keeps_role_and_plan_and_a_missing_one_does_not() {
 async fn a_new_account_with_a_withheld_claim_is_a_member_with_the_default_plan() {
     let (setup, plans) = mapping_groups().await;
     let anna = setup.account(&overage()).await;
-    assert_eq!(
-        (&anna["role"], &anna["plan"]),
-        (&json!("member"), &plans[1])
-    );
+    assert_eq!((&anna["role"], &anna["plan"]), (&json!("member"), &plans[1]));
 }
 
 #[tokio::test]
 async fn the_team_claim_names_a_team_and_a_withheld_one_keeps_it() {
     let setup = Setup::new().await;
-    let team = post("/api/v1/admin/teams")
-        .token(OPERATOR)
-        .json(&json!({"name": "Acme"}));
+    let team = post("/api/v1/admin/teams").token(OPERATOR).json(&json!({"name": "Acme"}));
     let team = setup.app.succeeds(team).await["id"].clone();
     setup.change(json!({"team_claim": "groups"})).await;
     setup.provider.mock.lock().userinfo = person("1", ANNA);

@@ -61,10 +61,7 @@ impl Provider {
         });
         let mock = Arc::<Mutex<Mock>>::default();
         let router = Router::new()
-            .route(
-                "/.well-known/openid-configuration",
-                get(|| async { Json(discovery) }),
-            )
+            .route("/.well-known/openid-configuration", get(|| async { Json(discovery) }))
             .route("/keys", get(keys))
             .route("/token", post(token))
             .route(
@@ -74,11 +71,7 @@ impl Provider {
             .with_state(Arc::clone(&mock));
         let server =
             tokio::spawn(async { axum::serve(listener, router).await.expect("it serves") });
-        Self {
-            issuer,
-            mock,
-            server,
-        }
+        Self { issuer, mock, server }
     }
 
     /// Grants an authorization request, and returns the path to which the browser goes back. `claims` replace the right ones.
@@ -95,12 +88,7 @@ impl Provider {
         }
         let back = url::Url::parse(&request["redirect_uri"]).expect("a URL");
         let mut mock = self.mock.lock();
-        let path = format!(
-            "{}?code={}&state={}",
-            back.path(),
-            mock.grants.len(),
-            request["state"]
-        );
+        let path = format!("{}?code={}&state={}", back.path(), mock.grants.len(), request["state"]);
         mock.grants.push((request, all));
         path
     }
@@ -113,9 +101,7 @@ impl Drop for Provider {
 }
 
 fn query(text: &str) -> Query {
-    form_urlencoded::parse(text.as_bytes())
-        .into_owned()
-        .collect()
+    form_urlencoded::parse(text.as_bytes()).into_owned().collect()
 }
 
 fn encoded(bytes: impl AsRef<[u8]>) -> String {
@@ -135,29 +121,16 @@ async fn keys(State(mock): Shared) -> Json<Value> {
 async fn token(State(mock): Shared, headers: HeaderMap, body: String) -> (StatusCode, Json<Value>) {
     let (sent, mock) = (query(&body), mock.lock());
     let (request, claims) = &mock.grants[sent["code"].parse::<usize>().expect("a code")];
-    let basic = format!(
-        "Basic {}",
-        BASE64_STANDARD.encode(format!("mesto:{SECRET}"))
-    );
+    let basic = format!("Basic {}", BASE64_STANDARD.encode(format!("mesto:{SECRET}")));
     if headers.get("authorization").is_none_or(|it| *it != basic)
         || request["code_challenge"] != encoded(Sha256::digest(&sent["code_verifier"]))
         || request["redirect_uri"] != sent["redirect_uri"]
     {
-        return (
-            StatusCode::BAD_REQUEST,
-            Json(json!({"error": "invalid_grant"})),
-        );
+        return (StatusCode::BAD_REQUEST, Json(json!({"error": "invalid_grant"})));
     }
     let header = json!({"alg": "EdDSA", "kid": mock.keys.0.to_string()});
-    let signed = format!(
-        "{}.{}",
-        encoded(header.to_string()),
-        encoded(claims.to_string())
-    );
-    let id_token = format!(
-        "{signed}.{}",
-        encoded(key(mock.keys.1).sign(signed.as_bytes()))
-    );
+    let signed = format!("{}.{}", encoded(header.to_string()), encoded(claims.to_string()));
+    let id_token = format!("{signed}.{}", encoded(key(mock.keys.1).sign(signed.as_bytes())));
     (
         StatusCode::OK,
         Json(json!({"access_token": "a", "token_type": "Bearer", "id_token": id_token})),

@@ -81,9 +81,7 @@ fn names(argument: &Arg) -> Vec<String> {
     let aliases = argument.get_all_aliases().unwrap_or_default();
     let long = argument.get_long().into_iter().chain(aliases);
     let short = argument.get_short().map(|name| format!("-{name}{value}"));
-    long.map(|name| format!("--{name}{value}"))
-        .chain(short)
-        .collect()
+    long.map(|name| format!("--{name}{value}")).chain(short).collect()
 }
 
 fn describe(surface: &mut Surface, path: &str, command: &Command) {
@@ -134,10 +132,7 @@ fn the_commands_of_the_releases_remain() {
 }
 
 fn with_backup(change: impl FnOnce(Command) -> Command) -> Vec<String> {
-    breaks(
-        FORMAT_6,
-        CommandLine::command().mut_subcommand("backup", change),
-    )
+    breaks(FORMAT_6, CommandLine::command().mut_subcommand("backup", change))
 }
 
 fn with_backup_flag(id: &str, change: fn(Arg) -> Arg) -> Vec<String> {
@@ -151,10 +146,7 @@ fn breaking_changes_are_reported() {
     let renamed = with_backup_flag("local", |flag| flag.long("stale"));
     assert_eq!(renamed, ["gone: mesto backup --local"]);
     let variable = with_backup_flag("config", |flag| flag.env("CONFIG"));
-    assert_eq!(
-        variable,
-        ["gone: mesto backup --config VALUE from MESTO_CONFIG"]
-    );
+    assert_eq!(variable, ["gone: mesto backup --config VALUE from MESTO_CONFIG"]);
     let once = with_backup_flag("server", |flag| flag.action(ArgAction::Set));
     assert_eq!(once, ["gone: mesto backup --server VALUE repeated"]);
     let required = with_backup(|backup| backup.arg(Arg::new("new").long("new").required(true)));

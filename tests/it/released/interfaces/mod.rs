@@ -34,8 +34,5 @@ fn assert_compatible(breaks: &[String]) {
 
 #[track_caller]
 fn assert_reported(breaks: &[String], expected: &str) {
-    assert!(
-        breaks.iter().any(|line| line == expected),
-        "{expected:?} is not among {breaks:#?}"
-    );
+    assert!(breaks.iter().any(|line| line == expected), "{expected:?} is not among {breaks:#?}");
 }

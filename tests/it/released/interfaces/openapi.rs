@@ -138,11 +138,7 @@ impl<'a> Walk<'a> {
 }
 
 fn surface(document: &Value) -> Surface {
-    let mut walk = Walk {
-        document,
-        surface: Surface::default(),
-        ancestors: Vec::new(),
-    };
+    let mut walk = Walk { document, surface: Surface::default(), ancestors: Vec::new() };
     for (path, operations) in members(&document["paths"]) {
         for (method, operation) in members(operations) {
             walk.operation(&format!("{method} {path}"), operation);
@@ -240,14 +236,9 @@ fn additions_are_compatible() {
         ("SCHEMAS/BookingBody/properties/guest", guest),
         ("SCHEMAS/LanguageBody/enum", json!(["en", "ru", "zh"])),
         ("BOOK/responses/429", json!({})),
-        (
-            "/components/parameters/Idempotency-Key/schema/maxLength",
-            json!(512),
-        ),
+        ("/components/parameters/Idempotency-Key/schema/maxLength", json!(512)),
     ]
     .into_iter()
-    .fold(excerpt(), |document, (pointer, value)| {
-        changed(document, pointer, value)
-    });
+    .fold(excerpt(), |document, (pointer, value)| changed(document, pointer, value));
     assert_compatible(&surface(&excerpt()).broken_by(&surface(&today)));
 }

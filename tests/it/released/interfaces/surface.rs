@@ -21,8 +21,7 @@ impl Surface {
 
     /// A demand with a number: the greater, the stricter.
     pub(super) fn limit(&mut self, offer: &str, what: impl Into<String>, strictness: i64) {
-        self.demands
-            .insert((offer.to_owned(), what.into()), strictness);
+        self.demands.insert((offer.to_owned(), what.into()), strictness);
     }
 
     /// The changes in `today` that break a user of this surface.

@@ -62,16 +62,9 @@ impl Scripted {
     }
 
     async fn sign_in(&self, name: &str) -> String {
-        let (email, password) = (
-            format!("{name}@example.com"),
-            format!("{name}-example-password"),
-        );
+        let (email, password) = (format!("{name}@example.com"), format!("{name}-example-password"));
         let credentials = json!({ "email": email, "password": password });
-        let session = json_of(
-            self.request(1, Method::POST, "/sessions")
-                .json(&credentials),
-        )
-        .await;
+        let session = json_of(self.request(1, Method::POST, "/sessions").json(&credentials)).await;
         text(&session["access_token"]).to_owned()
     }
 
@@ -142,12 +135,7 @@ async fn up_serves_and_upgrades_what_a_killed_release_left() {
     for node in (1..=3).cycle().take(BOOKINGS) {
         cluster.book(node, &member).await;
     }
-    let view = json_of(
-        cluster
-            .request(1, Method::GET, "/cluster")
-            .bearer_auth(&admin),
-    )
-    .await;
+    let view = json_of(cluster.request(1, Method::GET, "/cluster").bearer_auth(&admin)).await;
     let audit = format!("/admin/audit?limit=100&to={}", view["applied"]);
     let contents = async |cluster: &Scripted, node| {
         let feed = body_of(cluster.request(node, Method::GET, text(&feed["path"]))).await;
@@ -159,12 +147,9 @@ async fn up_serves_and_upgrades_what_a_killed_release_left() {
         })
     };
     let before = contents(&cluster, 1).await;
-    for (name, at_least) in [
-        ("accounts", 2),
-        ("audit", BOOKINGS),
-        ("bookings", BOOKINGS),
-        ("feed", BOOKINGS),
-    ] {
+    for (name, at_least) in
+        [("accounts", 2), ("audit", BOOKINGS), ("bookings", BOOKINGS), ("feed", BOOKINGS)]
+    {
         assert!(before[name][at_least - 1] != Value::Null, "{before}");
     }
     for node in ["1", "2", "3"] {

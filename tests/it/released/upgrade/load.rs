@@ -40,9 +40,7 @@ impl Load {
         let tokens = people.iter().map(|person| person.token.clone());
         let seats: Vec<(String, String)> = tokens.zip(desks).collect();
         let nodes = cluster.ids().into_iter();
-        let mut urls: Vec<String> = nodes
-            .map(|id| cluster.url(id, "/api/v1/bookings"))
-            .collect();
+        let mut urls: Vec<String> = nodes.map(|id| cluster.url(id, "/api/v1/bookings")).collect();
         let http = cluster.http.clone();
 
         let (stop, mut stopped) = oneshot::channel();

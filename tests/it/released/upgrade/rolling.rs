@@ -58,8 +58,7 @@ impl Upgrade {
     async fn lead(&self, id: u64) {
         if self.cluster.leader().await != id {
             let to = id.to_string();
-            self.cluster
-                .done(&["cluster", "transfer-leader", "--to", &to]);
+            self.cluster.done(&["cluster", "transfer-leader", "--to", &to]);
         }
         self.settle(&format!("node {id} leads")).await;
     }
@@ -143,11 +142,7 @@ async fn released_nodes_are_upgraded_under_load() {
     let load = Load::start(&cluster, "house", &people).await;
     let digests = Digests::watch(&cluster);
     let began = Instant::now();
-    let mut upgrade = Upgrade {
-        cluster,
-        digests,
-        began,
-    };
+    let mut upgrade = Upgrade { cluster, digests, began };
 
     // Each binary leads the other, and each is stopped both as leader and as follower, and killed as leader.
     upgrade.lead(2).await;
@@ -225,10 +220,7 @@ async fn assert_exactly_these(cluster: &Cluster, people: &[Person], booked: &[Bo
 fn assert_no_gap(booked: &[Booked], began: Instant) {
     let mut times: Vec<_> = booked.iter().map(|it| it.acknowledged).collect();
     times.sort();
-    let gap = times
-        .windows(2)
-        .map(|pair| (pair[1] - pair[0], pair[0] - began))
-        .max();
+    let gap = times.windows(2).map(|pair| (pair[1] - pair[0], pair[0] - began)).max();
     let slowest = booked.iter().map(|it| it.acknowledged - it.sent).max();
     let ((gap, gap_at), slowest) = gap.zip(slowest).expect("there are bookings");
     let retried = booked.iter().filter(|it| it.tries > 1).count();

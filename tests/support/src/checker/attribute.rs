@@ -45,10 +45,8 @@ pub fn attribute(operations: &mut [Operation]) -> Result<(), Violation> {
         return Ok(());
     }
     strangers.sort_by_key(|stranger| stranger.met.at);
-    let candidates: Vec<Vec<usize>> = strangers
-        .iter()
-        .map(|stranger| candidates(stranger, operations))
-        .collect();
+    let candidates: Vec<Vec<usize>> =
+        strangers.iter().map(|stranger| candidates(stranger, operations)).collect();
     let mut maker_of: Vec<Option<usize>> = vec![None; strangers.len()];
     let mut taken: BTreeMap<usize, usize> = BTreeMap::new();
     for number in 0..strangers.len() {
@@ -95,18 +93,13 @@ fn strangers(operations: &[Operation], makers: &BTreeMap<Id, usize>) -> Vec<Stra
             if makers.contains_key(&view.booking) {
                 continue;
             }
-            let stranger = found
-                .entry(view.booking.clone())
-                .or_insert_with(|| Stranger {
-                    booking: view.booking.clone(),
-                    user: operation.action().user().cloned(),
-                    met: Met {
-                        at: answer.at,
-                        index: answer.index,
-                    },
-                    as_made: None,
-                    witness: number,
-                });
+            let stranger = found.entry(view.booking.clone()).or_insert_with(|| Stranger {
+                booking: view.booking.clone(),
+                user: operation.action().user().cloned(),
+                met: Met { at: answer.at, index: answer.index },
+                as_made: None,
+                witness: number,
+            });
             stranger.note(answer.at, answer.index);
             if view.version == 1 || !moved.contains(&view.booking) {
                 stranger.as_made = Some((view.desk.clone(), view.slots.clone()));
@@ -135,9 +128,7 @@ impl Stranger {
 /// The unknown creates that may have made it, in the order of their calls.
 fn candidates(stranger: &Stranger, operations: &[Operation]) -> Vec<usize> {
     let may = |operation: &Operation| match operation.action() {
-        Action::Create {
-            user, desk, slots, ..
-        } => {
+        Action::Create { user, desk, slots, .. } => {
             let fits =
                 |(seen_desk, seen_slots): &(Id, Vec<u64>)| seen_desk == desk && seen_slots == slots;
             operation.answer.is_none()
@@ -148,10 +139,7 @@ fn candidates(stranger: &Stranger, operations: &[Operation]) -> Vec<usize> {
         _ => false,
     };
     let numbers = operations.iter().enumerate();
-    numbers
-        .filter(|(_, operation)| may(operation))
-        .map(|(number, _)| number)
-        .collect()
+    numbers.filter(|(_, operation)| may(operation)).map(|(number, _)| number).collect()
 }
 
 /// Finds a create for a booking, moving others to other creates where that is needed (Kuhn's algorithm).
@@ -162,10 +150,7 @@ fn augment(
     tried: &mut [bool],
 ) -> bool {
     // The first that is free, lest an earlier booking be moved to a later create without need.
-    if let Some(create) = candidates[stranger]
-        .iter()
-        .find(|create| !taken.contains_key(create))
-    {
+    if let Some(create) = candidates[stranger].iter().find(|create| !taken.contains_key(create)) {
         taken.insert(*create, stranger);
         return true;
     }

@@ -49,18 +49,11 @@ pub fn merged(history: &History) -> Result<Vec<Operation>, Violation> {
     let mut tries: BTreeMap<(Option<&Id>, &Id), Vec<&Record>> = BTreeMap::new();
     let mut operations = Vec::with_capacity(history.records.len());
     for record in &history.records {
-        if record
-            .answer
-            .as_ref()
-            .is_some_and(|answer| answer.at < record.call)
-        {
+        if record.answer.as_ref().is_some_and(|answer| answer.at < record.call) {
             return Err(Violation::of("an answer came before its call", [record]));
         }
         match record.action.key() {
-            Some(key) => tries
-                .entry((record.action.user(), key))
-                .or_default()
-                .push(record),
+            Some(key) => tries.entry((record.action.user(), key)).or_default().push(record),
             None => operations.extend(operation(&[record])?),
         }
     }
@@ -83,28 +76,19 @@ fn operation(tries: &[&Record]) -> Result<Option<Operation>, Violation> {
         let outcome = record.answer.as_ref().map(|answer| &answer.outcome);
         outcome == Some(&Outcome::Refused(Refusal::NotApplied))
     };
-    let effective: Vec<&Record> = tries
-        .iter()
-        .filter(|record| !idle(record))
-        .copied()
-        .collect();
+    let effective: Vec<&Record> = tries.iter().filter(|record| !idle(record)).copied().collect();
     let Some(call) = effective.iter().map(|record| record.call).min() else {
         return Ok(None);
     };
-    let settling: Vec<&Answer> = effective
-        .iter()
-        .filter_map(|record| record.answer.as_ref())
-        .collect();
+    let settling: Vec<&Answer> =
+        effective.iter().filter_map(|record| record.answer.as_ref()).collect();
     let answer = settling.iter().min_by_key(|answer| answer.at).copied();
     if let Some(answer) = answer
         && settling
             .iter()
             .any(|other| other.outcome != answer.outcome || other.index != answer.index)
     {
-        return Err(Violation::of(
-            "one idempotency key was given two answers",
-            effective,
-        ));
+        return Err(Violation::of("one idempotency key was given two answers", effective));
     }
     if answer.is_none() && !first.action.is_write() {
         return Ok(None);

@@ -101,9 +101,5 @@ fn judge(history: &History, budget: u64) -> Result<Verdict, Violation> {
             }
         }
     }
-    Ok(Verdict::Linearizable {
-        operations: operations.len(),
-        objects,
-        steps: budget - left,
-    })
+    Ok(Verdict::Linearizable { operations: operations.len(), objects, steps: budget - left })
 }

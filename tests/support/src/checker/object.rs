@@ -99,14 +99,8 @@ impl Object {
         stuck: &Stuck<String>,
     ) -> Violation {
         let items: Vec<(usize, u64)> = match &self.items {
-            Items::Holder(items) => items
-                .iter()
-                .map(|item| (item.operation, item.call))
-                .collect(),
-            Items::Booking(items) => items
-                .iter()
-                .map(|item| (item.operation, item.call))
-                .collect(),
+            Items::Holder(items) => items.iter().map(|item| (item.operation, item.call)).collect(),
+            Items::Booking(items) => items.iter().map(|item| (item.operation, item.call)).collect(),
         };
         let (culprit, _) = items[stuck.item];
         let until = match &self.items {
@@ -138,9 +132,8 @@ fn told<T: std::fmt::Debug>(found: Found<T>) -> Found {
     match found {
         Found::Order => Found::Order,
         Found::OutOfBudget => Found::OutOfBudget,
-        Found::Stuck(stuck) => Found::Stuck(Stuck {
-            item: stuck.item,
-            state: format!("{:?}", stuck.state),
-        }),
+        Found::Stuck(stuck) => {
+            Found::Stuck(Stuck { item: stuck.item, state: format!("{:?}", stuck.state) })
+        }
     }
 }

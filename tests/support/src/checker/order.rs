@@ -22,11 +22,7 @@ pub fn check(history: &History, operations: &[Operation]) -> Result<(), Violatio
     let mut answered: Vec<(u64, u64, &Operation)> = operations
         .iter()
         .filter_map(|operation| {
-            Some((
-                operation.answer.as_ref()?.at,
-                spoken_for(operation)?,
-                operation,
-            ))
+            Some((operation.answer.as_ref()?.at, spoken_for(operation)?, operation))
         })
         .collect();
     answered.sort_by_key(|(at, ..)| *at);
@@ -51,13 +47,10 @@ pub fn check(history: &History, operations: &[Operation]) -> Result<(), Violatio
 }
 
 fn check_minimum(record: &Record) -> Result<(), Violation> {
-    let index = record
-        .answer
-        .as_ref()
-        .and_then(|answer| match answer.outcome {
-            Outcome::Refused(_) => None,
-            _ => answer.index,
-        });
+    let index = record.answer.as_ref().and_then(|answer| match answer.outcome {
+        Outcome::Refused(_) => None,
+        _ => answer.index,
+    });
     match (record.min_index, index) {
         (Some(least), Some(index)) if index < least && !record.action.is_write() => {
             let what = format!("index {least} was asked for, {index} was answered");
@@ -69,10 +62,7 @@ fn check_minimum(record: &Record) -> Result<(), Violation> {
 
 fn check_distinct(operations: &[Operation]) -> Result<(), Violation> {
     let mut by_index: BTreeMap<u64, Vec<&Operation>> = BTreeMap::new();
-    for operation in operations
-        .iter()
-        .filter(|operation| operation.action().is_write())
-    {
+    for operation in operations.iter().filter(|operation| operation.action().is_write()) {
         let Some(index) = spoken_for(operation) else {
             continue;
         };

@@ -133,12 +133,7 @@ impl<'a, S: Step> Run<'a, S> {
 
     /// Processes one node. Returns the point where the search got stuck if no order exists.
     fn step(&mut self) -> Option<Stuck<S::State>> {
-        let Node {
-            item,
-            is_return,
-            next,
-            ..
-        } = self.list.nodes[self.at];
+        let Node { item, is_return, next, .. } = self.list.nodes[self.at];
         match self.turn {
             Turn::Reads if is_return => self.begin(Turn::Must),
             Turn::Must if is_return => {
@@ -201,11 +196,7 @@ impl<'a, S: Step> Run<'a, S> {
     fn note_stuck(&mut self) {
         let item = self.list.nodes[self.first_return].item;
         let time = self.items[item].answer.expect("it has a return");
-        if self
-            .furthest
-            .as_ref()
-            .is_none_or(|(latest, _)| time > *latest)
-        {
+        if self.furthest.as_ref().is_none_or(|(latest, _)| time > *latest) {
             let state = self.state;
             self.furthest = Some((time, Stuck { item, state }));
         }
@@ -259,30 +250,16 @@ impl List {
         }
         // At one tick, calls come before returns: what touches is concurrent.
         events.sort_unstable();
-        let head = |number| Node {
-            item: 0,
-            is_return: false,
-            previous: number,
-            next: number,
-        };
+        let head = |number| Node { item: 0, is_return: false, previous: number, next: number };
         let mut list = Self {
             nodes: vec![head(MUST), head(MAY)],
             call_of: vec![0; items.len()],
             return_of: vec![None; items.len()],
         };
         for (_, is_return, item) in events {
-            let ring = if items[item].answer.is_some() {
-                MUST
-            } else {
-                MAY
-            };
+            let ring = if items[item].answer.is_some() { MUST } else { MAY };
             let (number, previous) = (list.nodes.len(), list.nodes[ring].previous);
-            list.nodes.push(Node {
-                item,
-                is_return,
-                previous,
-                next: ring,
-            });
+            list.nodes.push(Node { item, is_return, previous, next: ring });
             list.link(number);
             if is_return {
                 list.return_of[item] = Some(number);

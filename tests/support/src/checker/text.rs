@@ -112,32 +112,23 @@ fn write_answer(text: &mut String, answer: &Answer) -> std::fmt::Result {
         write!(text, " index={index}")?;
     }
     match &answer.outcome {
-        Outcome::Free(free) => free
-            .iter()
-            .try_for_each(|(desk, slot)| write!(text, " {desk}@{slot}")),
+        Outcome::Free(free) => {
+            free.iter().try_for_each(|(desk, slot)| write!(text, " {desk}@{slot}"))
+        }
         Outcome::Refused(Refusal::SlotTaken(taken)) => {
             taken.iter().try_for_each(|slot| write!(text, " {slot}"))
         }
         Outcome::Refused(Refusal::Version(version)) => write!(text, " {version}"),
         other => other.views().iter().try_for_each(|view| {
             let end = if view.active { "" } else { "!" };
-            let BookingView {
-                booking,
-                desk,
-                slots,
-                version,
-                ..
-            } = view;
+            let BookingView { booking, desk, slots, version, .. } = view;
             write!(text, " {booking}@{desk}:{}/{version}{end}", joined(slots))
         }),
     }
 }
 
 fn joined<T: ToString>(list: &[T]) -> String {
-    list.iter()
-        .map(ToString::to_string)
-        .collect::<Vec<_>>()
-        .join(",")
+    list.iter().map(ToString::to_string).collect::<Vec<_>>().join(",")
 }
 
 fn read_record(line: &str) -> Option<Record> {
@@ -156,13 +147,7 @@ fn read_record(line: &str) -> Option<Record> {
         ("", "?") => None,
         (at, told) => Some(read_answer(at.parse().ok()?, told)?),
     };
-    Some(Record {
-        client,
-        call: call.parse().ok()?,
-        min_index,
-        action,
-        answer,
-    })
+    Some(Record { client, call: call.parse().ok()?, min_index, action, answer })
 }
 
 #[derive(Default)]
@@ -198,53 +183,20 @@ impl<'a> Fields<'a> {
     }
 
     fn action(self, verb: &str) -> Option<Action> {
-        let Self {
-            local,
-            user,
-            booking,
-            desk,
-            desks,
-            slots,
-            key,
-            ..
-        } = self;
+        let Self { local, user, booking, desk, desks, slots, key, .. } = self;
         Some(match verb {
-            "create" => Action::Create {
-                user: user?,
-                desk: desk?,
-                slots: slots?,
-                key,
-            },
-            "cancel" => Action::Cancel {
-                user: user?,
-                booking: booking?,
-                key,
-            },
-            "move" => Action::Move {
-                user: user?,
-                booking: booking?,
-                desk: desk?,
-                slots: slots?,
-                key,
-            },
+            "create" => Action::Create { user: user?, desk: desk?, slots: slots?, key },
+            "cancel" => Action::Cancel { user: user?, booking: booking?, key },
+            "move" => {
+                Action::Move { user: user?, booking: booking?, desk: desk?, slots: slots?, key }
+            }
             "availability" => {
-                let desks = desks?
-                    .split(',')
-                    .filter(|desk| !desk.is_empty())
-                    .map(Id::from)
-                    .collect();
-                Action::Availability {
-                    local,
-                    desks,
-                    slots: slots?,
-                }
+                let desks =
+                    desks?.split(',').filter(|desk| !desk.is_empty()).map(Id::from).collect();
+                Action::Availability { local, desks, slots: slots? }
             }
             "list" => Action::List { local, user: user? },
-            "get" => Action::Get {
-                local,
-                user: user?,
-                booking: booking?,
-            },
+            "get" => Action::Get { local, user: user?, booking: booking? },
             _ => return None,
         })
     }
@@ -254,10 +206,7 @@ fn read_answer(at: u64, told: &str) -> Option<Answer> {
     let mut words = told.split_whitespace().peekable();
     let verb = words.next()?;
     let index = words.next_if(|word| word.starts_with("index="));
-    let index = index
-        .map(|word| word["index=".len()..].parse())
-        .transpose()
-        .ok()?;
+    let index = index.map(|word| word["index=".len()..].parse()).transpose().ok()?;
     let rest: Vec<&str> = words.collect();
     let outcome = match verb {
         "booking" => match rest.as_slice() {
@@ -265,17 +214,10 @@ fn read_answer(at: u64, told: &str) -> Option<Answer> {
             _ => return None,
         },
         "whole" | "part" => Outcome::Bookings {
-            items: rest
-                .iter()
-                .map(|word| read_view(word))
-                .collect::<Option<_>>()?,
+            items: rest.iter().map(|word| read_view(word)).collect::<Option<_>>()?,
             whole: verb == "whole",
         },
-        "free" => Outcome::Free(
-            rest.iter()
-                .map(|word| read_cell(word))
-                .collect::<Option<_>>()?,
-        ),
+        "free" => Outcome::Free(rest.iter().map(|word| read_cell(word)).collect::<Option<_>>()?),
         refusal => Outcome::Refused(read_refusal(refusal, &rest.join(" "))?),
     };
     Some(Answer { at, index, outcome })

@@ -46,25 +46,15 @@ impl Verdict {
 
 impl Violation {
     pub(super) fn of<'a>(what: &str, records: impl IntoIterator<Item = &'a Record>) -> Self {
-        Self {
-            what: what.to_owned(),
-            records: records.into_iter().cloned().collect(),
-        }
+        Self { what: what.to_owned(), records: records.into_iter().cloned().collect() }
     }
 }
 
 impl fmt::Display for Verdict {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Linearizable {
-                operations,
-                objects,
-                steps,
-            } => {
-                write!(
-                    f,
-                    "linearizable: {operations} operations, {objects} objects, {steps} steps"
-                )
+            Self::Linearizable { operations, objects, steps } => {
+                write!(f, "linearizable: {operations} operations, {objects} objects, {steps} steps")
             }
             Self::Violation(violation) => violation.fmt(f),
             Self::OutOfBudget { object, operations } => {
@@ -84,9 +74,7 @@ impl fmt::Display for Violation {
         if left_out > 0 {
             writeln!(f, "  ... {left_out} before")?;
         }
-        let shown = History {
-            records: self.records[left_out..].to_vec(),
-        };
+        let shown = History { records: self.records[left_out..].to_vec() };
         f.write_str(&text::write(&shown))
     }
 }

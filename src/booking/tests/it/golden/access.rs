@@ -23,10 +23,7 @@ pub(crate) fn commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
     let (member, operator, system) = (Actor::Member(user), Actor::Operator, Actor::System);
     let hash = |number| TokenHash::new([number; 32]);
     let step = moment(1, 420).as_ms() / STEP_MS;
-    let code = |step| FactorProof::Code {
-        made: first + 6,
-        step,
-    };
+    let code = |step| FactorProof::Code { made: first + 6, step };
     let named = |name, actor, command: AccessCommand| (name, actor, command.into());
     let invite = |hash, email: Option<&str>| AccessCommand::CreateInvite {
         email: email.map(|email| email.parse().unwrap()),
@@ -59,27 +56,18 @@ pub(crate) fn commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
             },
         ),
         named("create_invite", operator, invite(hash(11), None)),
-        named(
-            "create_invite_for",
-            operator,
-            invite(hash(12), Some("boris@example.org")),
-        ),
+        named("create_invite_for", operator, invite(hash(12), Some("boris@example.org"))),
         named(
             "delete_invite",
             operator,
-            AccessCommand::DeleteInvite {
-                invite: InviteId::from_number((first + 1) << 16),
-            },
+            AccessCommand::DeleteInvite { invite: InviteId::from_number((first + 1) << 16) },
         ),
         named("create_api_token", member, token(hash(13))),
         named("create_another_api_token", member, token(hash(14))),
         named(
             "set_up_second_factor",
             member,
-            AccessCommand::SetUpSecondFactor {
-                user,
-                secret: TotpSecret::new([9; 20]).into(),
-            },
+            AccessCommand::SetUpSecondFactor { user, secret: TotpSecret::new([9; 20]).into() },
         ),
         named(
             "confirm_second_factor",
@@ -125,16 +113,9 @@ pub(crate) fn commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
         named(
             "request_email_verification",
             member,
-            AccessCommand::RequestEmailVerification {
-                user,
-                hash: hash(19),
-            },
+            AccessCommand::RequestEmailVerification { user, hash: hash(19) },
         ),
-        named(
-            "verify_email",
-            system,
-            AccessCommand::VerifyEmail { token: hash(19) },
-        ),
+        named("verify_email", system, AccessCommand::VerifyEmail { token: hash(19) }),
         (
             "register_invited_user",
             system,
@@ -156,18 +137,12 @@ pub(crate) fn commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
         named(
             "reset_password",
             system,
-            AccessCommand::ResetPassword {
-                token: hash(20),
-                password_hash: password(),
-            },
+            AccessCommand::ResetPassword { token: hash(20), password_hash: password() },
         ),
         named(
             "remove_second_factor",
             operator,
-            AccessCommand::RemoveSecondFactor {
-                user,
-                session: None,
-            },
+            AccessCommand::RemoveSecondFactor { user, session: None },
         ),
         named(
             "request_another_password_reset",
@@ -180,10 +155,7 @@ pub(crate) fn commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
         named(
             "set_up_another_second_factor",
             member,
-            AccessCommand::SetUpSecondFactor {
-                user,
-                secret: TotpSecret::new([9; 20]).into(),
-            },
+            AccessCommand::SetUpSecondFactor { user, secret: TotpSecret::new([9; 20]).into() },
         ),
     ]
 }

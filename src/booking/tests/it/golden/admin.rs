@@ -33,10 +33,7 @@ pub(crate) fn commands() -> Vec<(&'static str, Actor, Command)> {
         features: ["window".parse().unwrap()].into(),
         active: true,
     };
-    let desks = vec![
-        floor_desk(Some(desk), "A-13", 300),
-        floor_desk(None, "A-14", 400),
-    ];
+    let desks = vec![floor_desk(Some(desk), "A-13", 300), floor_desk(None, "A-14", 400)];
     let user = UserId::from_number(0x2_0000);
     let interval = Interval::new(moment(5, 600), moment(5, 660)).unwrap();
     vec![

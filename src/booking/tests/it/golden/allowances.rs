@@ -30,22 +30,13 @@ use super::Golden;
 #[test]
 fn allowances_keep_their_bytes() {
     let mut golden = Golden::open("allowances");
-    let (since, user, team, pass) = (
-        Since,
-        UserId::from_number(1),
-        TeamId::from_number(2),
-        PassId::from_number(3),
-    );
-    let (invitation, plan) = (
-        TeamInvitationId::from_number(4),
-        Some(MembershipPlanId::from_number(5)),
-    );
+    let (since, user, team, pass) =
+        (Since, UserId::from_number(1), TeamId::from_number(2), PassId::from_number(3));
+    let (invitation, plan) =
+        (TeamInvitationId::from_number(4), Some(MembershipPlanId::from_number(5)));
     let (name, email): (Name, Email) = ("A".parse().unwrap(), "a@b.cd".parse().unwrap());
-    let (date, month, at) = (
-        "2026-10-25".parse().unwrap(),
-        Month::from_number(6),
-        Instant::from_ms(7),
-    );
+    let (date, month, at) =
+        ("2026-10-25".parse().unwrap(), Month::from_number(6), Instant::from_ms(7));
     let allowance = Allowance {
         unit: Unit::Days,
         amount: Some(8),
@@ -68,10 +59,7 @@ fn allowances_keep_their_bytes() {
                 expected_version: Some(1),
             },
             MembershipCommand::DeleteTeam { since, team },
-            MembershipCommand::InviteToTeam {
-                since,
-                email: email.clone(),
-            },
+            MembershipCommand::InviteToTeam { since, email: email.clone() },
             MembershipCommand::AcceptTeamInvitation { since, invitation },
             MembershipCommand::DeleteTeamInvitation { since, invitation },
             MembershipCommand::RemoveFromTeam { since, user },
@@ -93,11 +81,7 @@ fn allowances_keep_their_bytes() {
             ..PlanChange::default()
         },
     );
-    let next_plan = Some(Some(NextPlan {
-        plan,
-        from: month,
-        starts_at: at,
-    }));
+    let next_plan = Some(Some(NextPlan { plan, from: month, starts_at: at }));
     golden.pin(
         "membership_change",
         MembershipChange {
@@ -120,22 +104,11 @@ fn allowances_keep_their_bytes() {
     );
     golden.pin(
         "team_membership",
-        TeamMembership {
-            joined_index: Default::default(),
-            team,
-            is_manager: true,
-            joined_at: at,
-        },
+        TeamMembership { joined_index: Default::default(), team, is_manager: true, joined_at: at },
     );
     golden.pin(
         "invitation",
-        TeamInvitation {
-            id: invitation,
-            team,
-            email,
-            invited_by: user,
-            expires_at: at,
-        },
+        TeamInvitation { id: invitation, team, email, invited_by: user, expires_at: at },
     );
     golden.pin(
         "pass",
@@ -183,27 +156,14 @@ fn allowances_keep_their_bytes() {
             minutes: 90,
         }),
     );
-    let clock_change = Added(Some(ClockChange {
-        day: 0,
-        minutes: -60,
-    }));
-    golden.pin(
-        "clock_change",
-        LocalStart {
-            date,
-            minute: 1,
-            clock_change,
-        },
-    );
+    let clock_change = Added(Some(ClockChange { day: 0, minutes: -60 }));
+    golden.pin("clock_change", LocalStart { date, minute: 1, clock_change });
     let quota = Quota::Allowance {
         kind,
         month,
         unit: Unit::Hours,
         max: 1,
-        left: Left {
-            days: 2,
-            minutes: 3,
-        },
+        left: Left { days: 2, minutes: 3 },
     };
     golden.pin(
         "refusals",
@@ -221,18 +181,10 @@ fn allowances_keep_their_bytes() {
         vec![
             Identity::TeamSaved { team },
             Identity::TeamDeleted { team },
-            Identity::TeamSet {
-                user,
-                team: Some(team),
-                is_manager: true,
-            },
+            Identity::TeamSet { user, team: Some(team), is_manager: true },
             Identity::TeamInvitationMade { team, invitation },
             Identity::TeamInvitationRemoved { team, invitation },
-            Identity::NextPlanSet {
-                user,
-                plan,
-                from: Some(month),
-            },
+            Identity::NextPlanSet { user, plan, from: Some(month) },
             Identity::PassGiven { user, pass },
             Identity::PassRemoved { user, pass },
         ],

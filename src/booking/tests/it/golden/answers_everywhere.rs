@@ -43,11 +43,7 @@ fn the_new_fields_keep_their_bytes() {
     };
     let attendee = Attendee {
         number: 1,
-        person: Person {
-            email: None,
-            name: None,
-            is_picked: Default::default(),
-        },
+        person: Person { email: None, name: None, is_picked: Default::default() },
         user: None,
         state: Attendance::Removed,
         emailed: true,
@@ -57,13 +53,7 @@ fn the_new_fields_keep_their_bytes() {
         accepted: Default::default(),
     };
     golden.pin("book_at_desk", scan);
-    golden.pin(
-        "create_group",
-        Command::CreateGroup {
-            seats: Vec::new(),
-            answers: answers(),
-        },
-    );
+    golden.pin("create_group", Command::CreateGroup { seats: Vec::new(), answers: answers() });
     golden.pin("series_change", change);
     golden.pin("attendee", attendee);
 }

@@ -15,12 +15,7 @@ use super::Golden;
 fn branding_and_images_keep_their_bytes() {
     let mut golden = Golden::open("branding");
     let (id, accent) = (ImageId([7; 8]), Some(Color([1, 2, 3])));
-    let branding = Branding {
-        name: "Hub".parse().ok(),
-        accent,
-        logo: Some(id),
-        version: 4,
-    };
+    let branding = Branding { name: "Hub".parse().ok(), accent, logo: Some(id), version: 4 };
     golden.pin("branding", branding);
     let change = BrandingChange {
         name: None,
@@ -30,24 +25,10 @@ fn branding_and_images_keep_their_bytes() {
     };
     golden.pin("change", change);
     let owner = ImageOwner::Hall(HallId::from_number(9));
-    let info = ImageInfo {
-        id,
-        owner,
-        format: ImageFormat::Jpeg,
-        width: 4,
-        height: 3,
-        size_bytes: 2,
-    };
-    let part = ImagePart {
-        info,
-        offset: 0,
-        bytes: vec![0xff, 0xd8],
-    };
+    let info =
+        ImageInfo { id, owner, format: ImageFormat::Jpeg, width: 4, height: 3, size_bytes: 2 };
+    let part = ImagePart { info, offset: 0, bytes: vec![0xff, 0xd8] };
     golden.pin("part", part);
-    let record = ImageRecord {
-        info,
-        received_bytes: 2,
-        pending_until: Some(Instant::from_ms(5)),
-    };
+    let record = ImageRecord { info, received_bytes: 2, pending_until: Some(Instant::from_ms(5)) };
     golden.pin("record", record);
 }

@@ -22,41 +22,24 @@ pub(crate) fn commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
     let (user, desk) = (UserId::from_number(0x2_0000), DeskId::from_number(0x5_0000));
     let space = SpaceId::from_number(0x3_0000);
     let mut details = space_details("nevsky");
-    details.rules.check_in = Some(CheckIn {
-        opens_minutes_before: 180,
-        release_minutes_after: 15,
-    });
-    let create = |hour: u64| Command::CreateBooking {
-        for_user: Some(user),
-        desk,
-        placement: place(hour),
-    };
+    details.rules.check_in = Some(CheckIn { opens_minutes_before: 180, release_minutes_after: 15 });
+    let create =
+        |hour: u64| Command::CreateBooking { for_user: Some(user), desk, placement: place(hour) };
     let booking = BookingId::assigned(first + 2, 0);
     let secret = blake3::derive_key("mesto 2026 check-in codes of desks", &[9; 32]);
     vec![
         (
             "put_space_with_check_in",
             Actor::Operator,
-            Command::PutSpace {
-                space: Some(space),
-                details,
-                expected_revision: None,
-            },
+            Command::PutSpace { space: Some(space), details, expected_revision: None },
         ),
-        (
-            "switch_desk_on",
-            Actor::Operator,
-            Command::SetDeskActive { desk, active: true },
-        ),
+        ("switch_desk_on", Actor::Operator, Command::SetDeskActive { desk, active: true }),
         ("create_for_check_in", Actor::Operator, create(8)),
         ("check_in", Actor::Operator, Command::CheckIn { booking }),
         (
             "check_in_at_desk",
             Actor::Member(user),
-            Command::CheckInAtDesk {
-                desk,
-                code: DeskCode::of(&KeySecret::new(secret), desk),
-            },
+            Command::CheckInAtDesk { desk, code: DeskCode::of(&KeySecret::new(secret), desk) },
         ),
         ("create_and_wait", Actor::Operator, create(9)),
     ]
@@ -81,10 +64,7 @@ fn waitlist_commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
         cancel_bookings: false,
         notice: Default::default(),
     };
-    let placements = |hour: u64| ZonePlacements {
-        space: place(hour),
-        zones: Vec::new(),
-    };
+    let placements = |hour: u64| ZonePlacements { space: place(hour), zones: Vec::new() };
     let join = |hour: u64, hold: bool| Command::JoinWaitlist {
         answers: Default::default(),
         for_user: Some(user),
@@ -110,29 +90,15 @@ fn waitlist_commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
         (
             "replace_waits",
             system,
-            Command::ResolveWaitlist {
-                space,
-                waits: vec![(wait(3), Some(placements(14)))],
-            },
+            Command::ResolveWaitlist { space, waits: vec![(wait(3), Some(placements(14)))] },
         ),
         (
             "unblock_and_serve",
             operator,
-            Command::DeleteBlock {
-                space,
-                block: BlockId::assigned(first, 0),
-            },
+            Command::DeleteBlock { space, block: BlockId::assigned(first, 0) },
         ),
-        (
-            "confirm_hold",
-            operator,
-            Command::ConfirmHold { wait: wait(2) },
-        ),
-        (
-            "leave_waitlist",
-            operator,
-            Command::LeaveWaitlist { wait: wait(4) },
-        ),
+        ("confirm_hold", operator, Command::ConfirmHold { wait: wait(2) }),
+        ("leave_waitlist", operator, Command::LeaveWaitlist { wait: wait(4) }),
     ]
 }
 
@@ -154,17 +120,11 @@ pub(crate) fn refusals() -> Vec<Refusal> {
     vec![
         Refusal::CatchingUp,
         Refusal::CheckInOff,
-        Refusal::CheckInTooEarly {
-            opens_at: moment(2, 585),
-        },
-        Refusal::CheckInTooLate {
-            closed_at: moment(2, 630),
-        },
+        Refusal::CheckInTooEarly { opens_at: moment(2, 585) },
+        Refusal::CheckInTooLate { closed_at: moment(2, 630) },
         Refusal::WrongDeskCode,
         Refusal::NoBookingHere,
-        Refusal::SlotFree {
-            desk: DeskId::from_number(0x5_0000),
-        },
+        Refusal::SlotFree { desk: DeskId::from_number(0x5_0000) },
         Refusal::NothingHeld,
         Refusal::NotFound(Kind::Wait),
         Refusal::Invalid(Invalid::CheckIn),

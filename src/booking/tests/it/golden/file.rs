@@ -32,11 +32,7 @@ impl Golden {
             let earlier = unchecked.insert(name.to_owned(), hex.to_owned());
             assert!(earlier.is_none(), "{} has `{name}` twice", path.display());
         }
-        Self {
-            path,
-            unchecked,
-            checked: BTreeSet::new(),
-        }
+        Self { path, unchecked, checked: BTreeSet::new() }
     }
 
     /// Pins the encoding of `value`, and checks that it decodes to `value`.
@@ -71,10 +67,7 @@ impl Golden {
                 "`{name}` in {path} differs from byte {offset} on\npinned: {pinned}\nactual: {actual}"
             );
         } else if env::var("MESTO_GOLDEN").is_ok_and(|mode| mode == "write") {
-            let file = fs::File::options()
-                .create(true)
-                .append(true)
-                .open(&self.path);
+            let file = fs::File::options().create(true).append(true).open(&self.path);
             writeln!(file.unwrap(), "{name} {actual}").unwrap();
         } else {
             panic!("{path} lacks `{name} {actual}`; MESTO_GOLDEN=write appends the line");

@@ -15,10 +15,7 @@ fn a_bookings_text_and_the_retention_keep_their_bytes() {
         waiver_reason: Default::default(),
         title: Some("T".parse().unwrap()),
         guest: Some(StoredGuest {
-            person: Guest {
-                name: "N".parse().unwrap(),
-                email: Some("a@b.c".parse().unwrap()),
-            },
+            person: Guest { name: "N".parse().unwrap(), email: Some("a@b.c".parse().unwrap()) },
             emailed: true,
             timer_due: Instant::from_ms(9),
             missed_change: mesto_booking::format::Added(None),

@@ -66,21 +66,13 @@ fn the_new_commands_keep_their_bytes() {
     );
     let mut link = [3; 27];
     link[16] = 1;
-    let (link, token) = (
-        InvitationToken::from_bytes(&link).unwrap(),
-        TokenHash::new([9; 32]),
-    );
+    let (link, token) = (InvitationToken::from_bytes(&link).unwrap(), TokenHash::new([9; 32]));
     let action = LinkAction::Respond(Response::Declined, Some(booking));
     let dates = Dates::Seen([(booking, 2)].into_iter().collect());
     for (name, command) in [
         (
             "decide_series",
-            MeetingCommand::DecideSeries {
-                since,
-                series,
-                dates,
-                decision: Decision::Approve,
-            },
+            MeetingCommand::DecideSeries { since, series, dates, decision: Decision::Approve },
         ),
         (
             "respond",
@@ -90,48 +82,21 @@ fn the_new_commands_keep_their_bytes() {
                 response: Response::Accepted,
             },
         ),
-        (
-            "use_invitation",
-            MeetingCommand::UseInvitation {
-                since,
-                token: link,
-                action,
-            },
-        ),
-        (
-            "check_in_request",
-            MeetingCommand::CheckInRequest { since, token },
-        ),
-        (
-            "set_room_feed",
-            MeetingCommand::SetRoomFeed {
-                since,
-                desk,
-                token: Some(token),
-            },
-        ),
+        ("use_invitation", MeetingCommand::UseInvitation { since, token: link, action }),
+        ("check_in_request", MeetingCommand::CheckInRequest { since, token }),
+        ("set_room_feed", MeetingCommand::SetRoomFeed { since, desk, token: Some(token) }),
     ] {
         golden.pin(name, Command::from(command));
     }
     let booking = mesto_booking::ids::BookingId::from_number(7);
     golden.pin("undo_creation", Command::UndoCreation { since, booking });
     let action = mesto_booking::meetings::device::DeviceAction::Undo { since, booking };
-    golden.pin(
-        "undo_at_display",
-        Command::from(MeetingCommand::AtDevice { token, action }),
-    );
+    golden.pin("undo_at_display", Command::from(MeetingCommand::AtDevice { token, action }));
     let change = mesto_booking::spaces::room::RoomChange {
         description: Some("Bright".parse().ok()),
         photo: Some(Some(mesto_booking::branding::image::ImageId([7; 8]))),
         approval: Some(Some(true)),
         public_requests: Some(None),
     };
-    golden.pin(
-        "change_room",
-        Command::ChangeRoom {
-            since,
-            desk,
-            change,
-        },
-    );
+    golden.pin("change_room", Command::ChangeRoom { since, desk, change });
 }

@@ -13,10 +13,7 @@ fn an_outage_keeps_its_bytes() {
     let mut golden = Golden::open("mail_outage");
     let (cause, since) = (OutageCause::Login, Instant::from_ms(9));
     let reason = OutageReason { cause, code: 535 };
-    let command = MailCommand::ReportOutage {
-        reason: Some(reason),
-        since: Since,
-    };
+    let command = MailCommand::ReportOutage { reason: Some(reason), since: Since };
     let outbox = MailOutbox {
         cursor: 1,
         waiting: 2,

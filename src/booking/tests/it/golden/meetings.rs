@@ -32,33 +32,16 @@ use crate::world::{World, hour};
 #[test]
 fn meetings_keep_their_bytes() {
     let mut golden = Golden::open("meetings");
-    let (booking, desk, device) = (
-        BookingId::from_number(1),
-        DeskId::from_number(2),
-        DeviceId::from_number(3),
-    );
-    let (space, user, visitor) = (
-        SpaceId::from_number(4),
-        UserId::from_number(5),
-        VisitorId::from_number(6),
-    );
-    let (token, code, at) = (
-        TokenHash::new([7; 32]),
-        TokenHash::new([8; 32]),
-        Instant::from_ms(9),
-    );
+    let (booking, desk, device) =
+        (BookingId::from_number(1), DeskId::from_number(2), DeviceId::from_number(3));
+    let (space, user, visitor) =
+        (SpaceId::from_number(4), UserId::from_number(5), VisitorId::from_number(6));
+    let (token, code, at) = (TokenHash::new([7; 32]), TokenHash::new([8; 32]), Instant::from_ms(9));
     let (title, email): (Title, Email) = ("T".parse().unwrap(), "a@b.cd".parse().unwrap());
     let (placement, expected_version, number) =
         (World::new().place(desk, hour(1, 9)), Some(10), 11);
-    let to = MoveTo {
-        desk: Some(desk),
-        placement,
-        placed_from: 12,
-    };
-    let guest = Guest {
-        name: "G".parse().unwrap(),
-        email: Some(email.clone()),
-    };
+    let to = MoveTo { desk: Some(desk), placement, placed_from: 12 };
+    let guest = Guest { name: "G".parse().unwrap(), email: Some(email.clone()) };
     let person = Person {
         email: Some(email.clone()),
         name: "P".parse().ok(),
@@ -88,21 +71,9 @@ fn meetings_keep_their_bytes() {
         description: Default::default(),
     };
     let commands = [
-        MeetingCommand::Approve {
-            booking,
-            expected_version,
-        },
-        MeetingCommand::Decline {
-            booking,
-            expected_version,
-            reason: "R".parse().ok(),
-        },
-        MeetingCommand::ChangeDetails {
-            booking,
-            change,
-            expected_version,
-            to: Some(to),
-        },
+        MeetingCommand::Approve { booking, expected_version },
+        MeetingCommand::Decline { booking, expected_version, reason: "R".parse().ok() },
+        MeetingCommand::ChangeDetails { booking, change, expected_version, to: Some(to) },
         MeetingCommand::DeclineAttendance { booking },
         MeetingCommand::CheckInAttendee { booking, number },
         MeetingCommand::ExpectVisitor {
@@ -122,35 +93,19 @@ fn meetings_keep_their_bytes() {
             language: Default::default(),
         },
         MeetingCommand::WithdrawRequest { token },
-        MeetingCommand::CreateDevice {
-            settings: settings(DeviceKind::Display),
-            token,
-        },
-        MeetingCommand::ChangeDevice {
-            device,
-            settings: settings(DeviceKind::Door),
-        },
+        MeetingCommand::CreateDevice { settings: settings(DeviceKind::Display), token },
+        MeetingCommand::ChangeDevice { device, settings: settings(DeviceKind::Door) },
         MeetingCommand::DeleteDevice { device },
         MeetingCommand::OfferPairing { device, code },
         MeetingCommand::PairDevice { code, token },
-        MeetingCommand::AtDevice {
-            token,
-            action: DeviceAction::Enter { email },
-        },
+        MeetingCommand::AtDevice { token, action: DeviceAction::Enter { email } },
     ];
     golden.pin("commands", Vec::from(commands.map(Command::from)));
     let actions = vec![
         DeviceAction::CheckIn { booking },
         DeviceAction::BookNow { desk, placement },
-        DeviceAction::Extend {
-            booking,
-            placement,
-            placed_from: 1,
-        },
-        DeviceAction::End {
-            booking,
-            ends_at: at,
-        },
+        DeviceAction::Extend { booking, placement, placed_from: 1 },
+        DeviceAction::End { booking, ends_at: at },
     ];
     golden.pin("actions", actions);
     let change = SeriesChange {
@@ -164,13 +119,7 @@ fn meetings_keep_their_bytes() {
         description: Default::default(),
         former_attendees: Default::default(),
     };
-    golden.pin(
-        "change_series",
-        Command::ChangeSeries {
-            since: Since,
-            change,
-        },
-    );
+    golden.pin("change_series", Command::ChangeSeries { since: Since, change });
     golden.pin(
         "monthly",
         [MonthDay::Date(31), MonthDay::Weekday(-1)].map(|it| Frequency::Monthly(Since, it)),
@@ -221,12 +170,7 @@ fn meetings_keep_their_bytes() {
     };
     golden.pin(
         "attendees",
-        [
-            Attendance::Invited,
-            Attendance::Declined,
-            Attendance::Removed,
-        ]
-        .map(attendee),
+        [Attendance::Invited, Attendance::Declined, Attendance::Removed].map(attendee),
     );
     golden.pin(
         "visitor",
@@ -239,11 +183,7 @@ fn meetings_keep_their_bytes() {
             arrived_at: None,
         },
     );
-    let pairing = Some(Pairing {
-        code,
-        offered_by: Actor::Member(user),
-        offered_at: at,
-    });
+    let pairing = Some(Pairing { code, offered_by: Actor::Member(user), offered_at: at });
     golden.pin(
         "device",
         Device {
@@ -255,10 +195,7 @@ fn meetings_keep_their_bytes() {
             created_at: at,
         },
     );
-    golden.pin(
-        "outcomes",
-        vec![Outcome::Visitor(visitor), Outcome::Device(device)],
-    );
+    golden.pin("outcomes", vec![Outcome::Visitor(visitor), Outcome::Device(device)]);
     golden.pin(
         "refusals",
         vec![
@@ -274,11 +211,7 @@ fn meetings_keep_their_bytes() {
         EventKind::Declined { booking },
         EventKind::StaffEmailDue { booking, user },
         EventKind::DetailsChanged { booking },
-        EventKind::AttendeeEmailDue {
-            booking,
-            number,
-            topic: Topic::Changed,
-        },
+        EventKind::AttendeeEmailDue { booking, number, topic: Topic::Changed },
         EventKind::AttendeeArrived { booking, number },
         EventKind::VisitorExpected { visitor },
         EventKind::VisitorArrived { visitor },
@@ -289,8 +222,5 @@ fn meetings_keep_their_bytes() {
         EventKind::DeviceUsed { device },
     ];
     golden.pin("events", events);
-    golden.pin(
-        "webhook_kinds",
-        Kinds::named(["approval_requested", "visitor_arrived"]).unwrap(),
-    );
+    golden.pin("webhook_kinds", Kinds::named(["approval_requested", "visitor_arrived"]).unwrap());
 }

@@ -36,16 +36,9 @@ fn memberships_keep_their_bytes() {
     };
     let (desk, owner) = (DeskId::from_number(7), UserId::from_number(8));
     let interval = Interval::new(Instant::from_ms(9), Instant::from_ms(10)).expect("in order");
-    let save = MembershipCommand::SavePlan {
-        plan: Some(plan.id),
-        change,
-        expected_version: Some(6),
-    };
-    let assign = MembershipCommand::AssignDesk {
-        desk,
-        owner: Some(owner),
-        active: None,
-    };
+    let save =
+        MembershipCommand::SavePlan { plan: Some(plan.id), change, expected_version: Some(6) };
+    let assign = MembershipCommand::AssignDesk { desk, owner: Some(owner), active: None };
     let delete = MembershipCommand::DeletePlan { plan: plan.id };
     let release = MembershipCommand::ReleaseDesk { desk, interval };
     let take_back = MembershipCommand::TakeBackDesk { desk, interval };

@@ -83,24 +83,15 @@ pub(crate) fn password() -> PasswordHash {
 
 /// One of every command, in an order in which all of them succeed.
 pub(crate) fn commands() -> Vec<(&'static str, Actor, Command)> {
-    let (user, space) = (
-        UserId::from_number(0x2_0000),
-        SpaceId::from_number(0x3_0000),
-    );
+    let (user, space) = (UserId::from_number(0x2_0000), SpaceId::from_number(0x3_0000));
     let (hall, zone) = (HallId::from_number(0x4_0000), ZoneId::from_number(0x4_0001));
-    let (desk, booking) = (
-        DeskId::from_number(0x5_0000),
-        BookingId::from_number(0x6_0000),
-    );
+    let (desk, booking) = (DeskId::from_number(0x5_0000), BookingId::from_number(0x6_0000));
     let (member, operator) = (Actor::Member(user), Actor::Operator);
     let mut commands = vec![
         (
             "install_signing_key",
             Actor::System,
-            Command::InstallSigningKey {
-                secret: KeySecret::new([9; 32]),
-                replaces: None,
-            },
+            Command::InstallSigningKey { secret: KeySecret::new([9; 32]), replaces: None },
         ),
         (
             "register_user",
@@ -118,11 +109,7 @@ pub(crate) fn commands() -> Vec<(&'static str, Actor, Command)> {
         (
             "create_booking",
             member,
-            Command::CreateBooking {
-                for_user: Some(user),
-                desk,
-                placement: placement(),
-            },
+            Command::CreateBooking { for_user: Some(user), desk, placement: placement() },
         ),
         (
             "move_booking",
@@ -138,14 +125,7 @@ pub(crate) fn commands() -> Vec<(&'static str, Actor, Command)> {
                 placed_from: None,
             },
         ),
-        (
-            "cancel_booking",
-            member,
-            Command::CancelBooking {
-                booking,
-                expected_version: None,
-            },
-        ),
+        ("cancel_booking", member, Command::CancelBooking { booking, expected_version: None }),
         (
             "import_bookings",
             operator,
@@ -161,14 +141,7 @@ pub(crate) fn commands() -> Vec<(&'static str, Actor, Command)> {
                 }],
             },
         ),
-        (
-            "set_desk_active",
-            operator,
-            Command::SetDeskActive {
-                desk,
-                active: false,
-            },
-        ),
+        ("set_desk_active", operator, Command::SetDeskActive { desk, active: false }),
         ("noop", Actor::System, Command::Noop),
     ]);
     commands.extend(account_commands(user));
@@ -193,14 +166,9 @@ fn layout_commands(
         kind: "quiet".parse().unwrap(),
         rules: ZoneRules::default(),
     }];
-    draft.plan.walls = vec![Wall {
-        from: Point { x: 0, y: 0 },
-        to: Point { x: 1_000, y: 0 },
-    }];
-    draft.plan.labels = vec![PlanLabel {
-        at: Point { x: 10, y: 20 },
-        text: "Кухня".parse().unwrap(),
-    }];
+    draft.plan.walls = vec![Wall { from: Point { x: 0, y: 0 }, to: Point { x: 1_000, y: 0 } }];
+    draft.plan.labels =
+        vec![PlanLabel { at: Point { x: 10, y: 20 }, text: "Кухня".parse().unwrap() }];
     let desk = DeskDraft {
         id: None,
         zone: Some(zone),
@@ -208,20 +176,14 @@ fn layout_commands(
         at: Point { x: 300, y: 40 },
         rotation_degrees: 90,
         spec: Default::default(),
-        features: ["monitor", "standing"]
-            .map(|feature| feature.parse().unwrap())
-            .into(),
+        features: ["monitor", "standing"].map(|feature| feature.parse().unwrap()).into(),
         active: true,
     };
     vec![
         (
             "put_space",
             Actor::Operator,
-            Command::PutSpace {
-                space: None,
-                details,
-                expected_revision: None,
-            },
+            Command::PutSpace { space: None, details, expected_revision: None },
         ),
         (
             "put_hall",
@@ -237,25 +199,16 @@ fn layout_commands(
         (
             "put_desks",
             Actor::Operator,
-            Command::PutDesks {
-                hall,
-                desks: vec![desk],
-                names_seen: Default::default(),
-            },
+            Command::PutDesks { hall, desks: vec![desk], names_seen: Default::default() },
         ),
     ]
 }
 
 /// Commands of later builds: carried out after the others, in the store as it was when it held something of every kind.
 fn late_commands() -> Vec<(&'static str, Actor, Command)> {
-    let (user, space) = (
-        UserId::from_number(0x2_0000),
-        SpaceId::from_number(0x3_0000),
-    );
+    let (user, space) = (UserId::from_number(0x2_0000), SpaceId::from_number(0x3_0000));
     let member = Actor::Member(user);
-    let open_feed = |byte| Command::OpenFeed {
-        token_hash: TokenHash::new([byte; 32]),
-    };
+    let open_feed = |byte| Command::OpenFeed { token_hash: TokenHash::new([byte; 32]) };
     let mut attic = hall_draft("Мансарда");
     attic.zones = vec![ZoneDraft {
         id: None,
@@ -310,10 +263,7 @@ fn late_commands() -> Vec<(&'static str, Actor, Command)> {
         (
             "delete_block",
             Actor::Operator,
-            Command::DeleteBlock {
-                space,
-                block: BlockId::from_number(0x18_0000),
-            },
+            Command::DeleteBlock { space, block: BlockId::from_number(0x18_0000) },
         ),
         ("open_feed", member, open_feed(3)),
         ("close_feed", member, Command::CloseFeed { user }),
@@ -358,11 +308,7 @@ fn group_and_series_commands(first: u64) -> Vec<(&'static str, Actor, Command)> 
     // The index of the second command here.
     let group = first + 1;
     let activate = Command::SetDeskActive { desk, active: true };
-    let seat = Seat {
-        desk,
-        guest: Some("anna@example.com".parse().unwrap()),
-        placement: at(3),
-    };
+    let seat = Seat { desk, guest: Some("anna@example.com".parse().unwrap()), placement: at(3) };
     let series = Command::CreateSeries {
         for_user: Some(user),
         desk,
@@ -376,18 +322,9 @@ fn group_and_series_commands(first: u64) -> Vec<(&'static str, Actor, Command)> 
         (
             "create_group",
             member,
-            Command::CreateGroup {
-                answers: Default::default(),
-                seats: vec![seat],
-            },
+            Command::CreateGroup { answers: Default::default(), seats: vec![seat] },
         ),
-        (
-            "cancel_group",
-            member,
-            Command::CancelGroup {
-                group: GroupId::from_number(group << 16),
-            },
-        ),
+        ("cancel_group", member, Command::CancelGroup { group: GroupId::from_number(group << 16) }),
         ("create_series", member, series),
         (
             "cancel_series",
@@ -404,11 +341,7 @@ fn group_and_series_commands(first: u64) -> Vec<(&'static str, Actor, Command)> 
 fn advance_mail() -> Command {
     let email = EmailId::from_number(0x6_0000);
     let (trouble, retry_in_ms) = (Some(Trouble::Postponed { code: 451 }), 60_000);
-    let failed = vec![SendAttempt {
-        email,
-        trouble,
-        retry_in_ms,
-    }];
+    let failed = vec![SendAttempt { email, trouble, retry_in_ms }];
     let (from, to) = (0, 0x7_0000);
     MailCommand::AdvanceMail { from, to, failed }.into()
 }
@@ -423,28 +356,14 @@ fn account_commands(user: UserId) -> Vec<(&'static str, Actor, Command)> {
         (
             "update_user",
             member,
-            Command::UpdateUser {
-                user,
-                display_name: None,
-                expected_version: Some(1),
-            },
+            Command::UpdateUser { user, display_name: None, expected_version: Some(1) },
         ),
         (
             "set_role",
             Actor::Operator,
-            Command::SetRole {
-                email: "anna@example.com".parse().unwrap(),
-                role: Role::Admin,
-            },
+            Command::SetRole { email: "anna@example.com".parse().unwrap(), role: Role::Admin },
         ),
-        (
-            "set_user_disabled",
-            Actor::Operator,
-            Command::SetUserDisabled {
-                user,
-                disabled: false,
-            },
-        ),
+        ("set_user_disabled", Actor::Operator, Command::SetUserDisabled { user, disabled: false }),
         (
             "open_session",
             Actor::System,
@@ -460,11 +379,7 @@ fn account_commands(user: UserId) -> Vec<(&'static str, Actor, Command)> {
         (
             "rotate_refresh_token",
             Actor::System,
-            Command::RotateRefreshToken {
-                old,
-                new,
-                ttl_ms: 86_400_000,
-            },
+            Command::RotateRefreshToken { old, new, ttl_ms: 86_400_000 },
         ),
         (
             "change_password",
@@ -477,19 +392,8 @@ fn account_commands(user: UserId) -> Vec<(&'static str, Actor, Command)> {
             },
         ),
         ("close_session", member, Command::CloseSession { session }),
-        (
-            "close_all_sessions",
-            member,
-            Command::CloseAllSessions { user },
-        ),
-        (
-            "set_role_of",
-            Actor::Operator,
-            Command::SetRoleOf {
-                user,
-                role: Role::Admin,
-            },
-        ),
+        ("close_all_sessions", member, Command::CloseAllSessions { user }),
+        ("set_role_of", Actor::Operator, Command::SetRoleOf { user, role: Role::Admin }),
         ("delete_user", member, Command::DeleteUser { user }),
     ]
 }
@@ -524,15 +428,10 @@ pub(crate) fn envelopes() -> Vec<(&'static str, Envelope)> {
     all.extend(group_and_series_commands(first));
     let first = all.len() as u64 + 1;
     all.extend(webhooks::commands(first));
-    let open_feed = Command::OpenFeed {
-        token_hash: TokenHash::new([5; 32]),
-    };
+    let open_feed = Command::OpenFeed { token_hash: TokenHash::new([5; 32]) };
     let member = Actor::Member(UserId::from_number(0x2_0000));
     let (name, envelope) = keyed(("open_feed_drawn", member, open_feed));
-    let draw = Some(Draw {
-        seed: Seed::new([2; 16]),
-        key: KeyId::from_number(0x1_0000),
-    });
+    let draw = Some(Draw { seed: Seed::new([2; 16]), key: KeyId::from_number(0x1_0000) });
     let mut envelopes: Vec<_> = all.into_iter().map(keyed).collect();
     envelopes.push((name, Envelope { draw, ..envelope }));
     envelopes
@@ -585,22 +484,14 @@ fn refusals() -> Vec<Refusal> {
         Refusal::QuotaExceeded(Quota::OpenBookings { max: 2 }),
         Refusal::QuotaExceeded(Quota::HoursPerWeek { max: 40 }),
         Refusal::SlotTaken { taken: interval() },
-        Refusal::UserAlreadyBooked {
-            booking: BookingId::from_number(5 << 16),
-        },
+        Refusal::UserAlreadyBooked { booking: BookingId::from_number(5 << 16) },
         Refusal::NameTaken,
         Refusal::TooShort { min: 2 },
-        Refusal::BufferRequired {
-            taken: interval(),
-            minutes: 30,
-        },
+        Refusal::BufferRequired { taken: interval(), minutes: 30 },
         Refusal::TooLateToCancel { minutes: 1_440 },
         Refusal::Invalid(Invalid::ShortestSlots),
         Refusal::Invalid(Invalid::CancelNotice),
-        Refusal::DeskBlocked {
-            blocked: interval(),
-            reason: Some("Ремонт".parse().unwrap()),
-        },
+        Refusal::DeskBlocked { blocked: interval(), reason: Some("Ремонт".parse().unwrap()) },
         Refusal::BookingsInTheWay {
             bookings: vec![InTheWay {
                 interval: interval(),
@@ -613,14 +504,8 @@ fn refusals() -> Vec<Refusal> {
         Refusal::Invalid(Invalid::BlockLength),
         Refusal::NotFound(Kind::Block),
         Refusal::Conflicts(vec![
-            Conflict {
-                part: 0,
-                refusal: Refusal::SlotTaken { taken: interval() },
-            },
-            Conflict {
-                part: 2,
-                refusal: Refusal::AlreadyInRequest { part: 1 },
-            },
+            Conflict { part: 0, refusal: Refusal::SlotTaken { taken: interval() } },
+            Conflict { part: 2, refusal: Refusal::AlreadyInRequest { part: 1 } },
         ]),
         Refusal::AlreadyInRequest { part: 3 },
         Refusal::OtherSpace,
@@ -638,9 +523,7 @@ fn all_refusals() -> impl Iterator<Item = Refusal> {
         .chain(access::refusals())
         .chain(check_in_and_waitlist::refusals())
         .chain(webhooks::refusals())
-        .chain([Refusal::AlreadyWaiting {
-            wait: WaitId::from_number(0x6_0000),
-        }])
+        .chain([Refusal::AlreadyWaiting { wait: WaitId::from_number(0x6_0000) }])
 }
 
 /// Applies every command in turn. Returns the replies by name, and a store with records of every kind, in which the sessions
@@ -663,11 +546,7 @@ fn history() -> (MemoryStore, Vec<(String, Vec<u8>)>) {
             now: moment(1, 420),
         };
         let reply = apply(store, stamp, &envelope.encode());
-        assert!(
-            decode_reply(&reply).unwrap().result.is_ok(),
-            "{name}: {:?}",
-            decode_reply(&reply)
-        );
+        assert!(decode_reply(&reply).unwrap().result.is_ok(), "{name}: {:?}", decode_reply(&reply));
         replies.push((name.to_owned(), reply));
     }
     (fullest.expect("a session is closed"), replies)
@@ -687,12 +566,7 @@ fn the_first_release_keeps_its_bytes() {
     }
     for (at, refusal) in all_refusals().enumerate() {
         let name = format!("refusal.{at}.{}", refusal.code());
-        let reply = Reply {
-            index: 9,
-            replayed: at % 2 == 1,
-            result: Err(refusal),
-            draw: None,
-        };
+        let reply = Reply { index: 9, replayed: at % 2 == 1, result: Err(refusal), draw: None };
         golden.pin_bytes(&name, &reply.encode());
         assert_eq!(decode_reply(&reply.encode()), Ok(reply));
     }
@@ -705,34 +579,17 @@ fn queries_read_the_pinned_records() {
     let kinds: BTreeSet<u8> = store.iter().map(|(key, _)| key[0]).collect();
     assert_eq!(kinds.len(), 48, "records of every kind: {kinds:02x?}");
     let desk = query::desk(&store, DeskId::from_number(0x5_0000)).unwrap();
-    assert_eq!(
-        (desk.label.as_str(), desk.rotation_degrees, desk.active),
-        ("A-13", 270, true)
-    );
+    assert_eq!((desk.label.as_str(), desk.rotation_degrees, desk.active), ("A-13", 270, true));
     assert_eq!(query::desk_occupied(&store, &desk, interval()).len(), 1);
     // The reminder of a booking at nine, an hour before.
     assert_eq!(query::head(&store).next_due, Some(moment(1, 480)));
     let user = query::user_by_email(&store, &"anna@example.com".parse().unwrap()).unwrap();
     assert_eq!(query::credential(&store, user.id).unwrap().version, 2);
-    assert_eq!(
-        query::session_by_token(&store, TokenHash::new([1; 32]))
-            .unwrap()
-            .user,
-        user.id
-    );
-    let all = query::bookings_of_user(
-        &store,
-        UserId::from_number(0x2_0000),
-        None,
-        None,
-        9,
-        moment(1, 0),
-    );
+    assert_eq!(query::session_by_token(&store, TokenHash::new([1; 32])).unwrap().user, user.id);
+    let all =
+        query::bookings_of_user(&store, UserId::from_number(0x2_0000), None, None, 9, moment(1, 0));
     assert_eq!(all.items.len(), 9);
-    assert_eq!(
-        query::signing_keys(&store)[0].id,
-        KeyId::from_number(0x1_0000)
-    );
+    assert_eq!(query::signing_keys(&store)[0].id, KeyId::from_number(0x1_0000));
 }
 
 #[test]

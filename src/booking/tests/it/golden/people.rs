@@ -74,12 +74,7 @@ fn people_keep_their_bytes() {
     let hash = TokenHash::new([3; 32]);
     golden.pin(
         "request_email_change",
-        Command::from(AccessCommand::RequestEmailChange {
-            since,
-            user,
-            email,
-            hash,
-        }),
+        Command::from(AccessCommand::RequestEmailChange { since, user, email, hash }),
     );
     let factor = SecondFactor {
         secret: TotpSecret::new([4; 20]).into(),
@@ -93,17 +88,11 @@ fn people_keep_their_bytes() {
     golden.pin("purpose", Purpose::EmailChange);
     golden.pin(
         "settings",
-        Settings {
-            front_desk_sees_members: Added(Some(())),
-            ..Settings::default()
-        },
+        Settings { front_desk_sees_members: Added(Some(())), ..Settings::default() },
     );
     golden.pin("undo_check_in", Command::UndoCheckIn { since, booking });
     golden.pin("undo_booking", Command::UndoBooking { since, booking });
-    let events = [
-        Identity::PhoneChanged { user },
-        Identity::NoteChanged { user },
-    ]
-    .map(EventKind::Identity);
+    let events =
+        [Identity::PhoneChanged { user }, Identity::NoteChanged { user }].map(EventKind::Identity);
     golden.pin("events", (events, EventKind::CheckInUndone { booking }));
 }

@@ -23,15 +23,10 @@ fn privacy_and_removal_keep_their_bytes() {
         bookable_by_others: None,
     };
     golden.pin("profile_change", change);
-    let archived = Archived {
-        at: Instant::from_ms(9),
-        with_hall: true,
-    };
+    let archived = Archived { at: Instant::from_ms(9), with_hall: true };
     golden.pin("archived", archived);
-    let progress = Progress {
-        day: Some(UtcDay::from_number(4)),
-        user: Some(UserId::from_number(5)),
-    };
+    let progress =
+        Progress { day: Some(UtcDay::from_number(4)), user: Some(UserId::from_number(5)) };
     golden.pin("unfinished", RemovalState::Unfinished(progress));
     golden.pin("deleted", RemovalState::Deleted);
     let removal = Removal {

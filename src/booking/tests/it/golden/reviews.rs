@@ -29,19 +29,11 @@ fn the_commands_and_events_keep_their_bytes() {
         unavailable,
     };
     let step = Step {
-        from: Progress {
-            space: SpaceId::from_number(3),
-            edit: 5,
-            done: None,
-        },
+        from: Progress { space: SpaceId::from_number(3), edit: 5, done: None },
         reached: Some((interval().starts(), booking)),
-        findings: [
-            None,
-            Some(Unavailable::OutOfService),
-            Some(Unavailable::Closed),
-        ]
-        .map(finding)
-        .into(),
+        findings: [None, Some(Unavailable::OutOfService), Some(Unavailable::Closed)]
+            .map(finding)
+            .into(),
     };
     golden.pin("review_bookings", Command::ReviewBookings { since, step });
     golden.pin("index_history", Command::IndexHistory { since });
@@ -55,10 +47,7 @@ fn the_commands_and_events_keep_their_bytes() {
     golden.pin("emailed_invite", invite);
     golden.pin("place_changed", EventKind::PlaceChanged { booking });
     let group = GroupId::from_number(13);
-    golden.pin(
-        "organiser_email_due",
-        EventKind::OrganiserEmailDue { group },
-    );
+    golden.pin("organiser_email_due", EventKind::OrganiserEmailDue { group });
 }
 
 #[test]

@@ -25,10 +25,7 @@ fn the_commands_and_the_rule_keep_their_bytes() {
         code: "0123456789abcdef".parse().unwrap(),
         placement: placement(),
     };
-    let rules = Rules {
-        book_running_slot: Added(Some(true)),
-        ..Rules::default()
-    };
+    let rules = Rules { book_running_slot: Added(Some(true)), ..Rules::default() };
     golden.pin("end_booking", end);
     golden.pin("book_at_desk", scan);
     golden.pin("rules", rules);

@@ -36,13 +36,8 @@ pub(crate) fn settings() -> ProviderSettings {
 fn single_sign_on_keeps_its_bytes() {
     let mut golden = Golden::open("sso");
     let (id, user) = (ProviderId::from_number(3), UserId::from_number(4));
-    let provider = Provider {
-        id,
-        number: 5,
-        settings: settings(),
-        has_client_secret: true,
-        version: 6,
-    };
+    let provider =
+        Provider { id, number: 5, settings: settings(), has_client_secret: true, version: 6 };
     golden.pin("provider", provider);
     let save = SsoCommand::SaveProvider {
         provider: Some((id, 6)),
@@ -50,10 +45,7 @@ fn single_sign_on_keeps_its_bytes() {
         client_secret: Some(None),
     };
     golden.pin("save_provider", save);
-    golden.pin(
-        "delete_provider",
-        SsoCommand::DeleteProvider { provider: id },
-    );
+    golden.pin("delete_provider", SsoCommand::DeleteProvider { provider: id });
     golden.pin("passwords", SsoCommand::AllowPasswords { allowed: true });
     golden.pin("unlink", SsoCommand::Unlink { user });
     let identity = LinkedIdentity {
@@ -93,10 +85,7 @@ fn single_sign_on_keeps_its_bytes() {
         ..settings()
     };
     golden.pin("format_8.settings", settings);
-    let identity = LinkedIdentity {
-        signed_in_at: Added(Some(Instant::from_ms(9))),
-        ..identity
-    };
+    let identity = LinkedIdentity { signed_in_at: Added(Some(Instant::from_ms(9))), ..identity };
     golden.pin("format_8.identity", identity);
     let session = Session {
         id: SessionId::from_number(2),

@@ -17,11 +17,8 @@ use crate::world::{World, hour};
 #[test]
 fn the_commands_and_events_keep_their_bytes() {
     let mut golden = Golden::open("statements");
-    let (month, booking, user) = (
-        Month::from_number(674),
-        BookingId::from_number(11),
-        UserId::from_number(2),
-    );
+    let (month, booking, user) =
+        (Month::from_number(674), BookingId::from_number(11), UserId::from_number(2));
     let today = LocalDate::new(2026, 3, 2).unwrap();
     let mut world = World::new();
     let desk = world.make_one_desk().2;
@@ -29,24 +26,9 @@ fn the_commands_and_events_keep_their_bytes() {
     for (name, command) in [
         ("close", StatementCommand::Close { month }),
         ("continue_closing", StatementCommand::ContinueClosing),
-        (
-            "waive",
-            StatementCommand::Waive {
-                booking,
-                reason: "Late".parse().unwrap(),
-            },
-        ),
+        ("waive", StatementCommand::Waive { booking, reason: "Late".parse().unwrap() }),
         ("remove_waiver", StatementCommand::RemoveWaiver { booking }),
-        (
-            "book",
-            StatementCommand::Book {
-                is_visit: true,
-                for_user,
-                desk,
-                placement,
-                info: None,
-            },
-        ),
+        ("book", StatementCommand::Book { is_visit: true, for_user, desk, placement, info: None }),
         (
             "record_sales",
             StatementCommand::RecordSales {
@@ -57,13 +39,7 @@ fn the_commands_and_events_keep_their_bytes() {
     ] {
         golden.pin(name, mesto_booking::Command::from(command));
     }
-    golden.pin(
-        "timing",
-        Timing {
-            today,
-            postponed_until: Some(Instant::from_ms(7)),
-        },
-    );
+    golden.pin("timing", Timing { today, postponed_until: Some(Instant::from_ms(7)) });
     golden.pin("month_not_ended", Refusal::MonthNotEnded);
     let exceptions = [
         Exception::Waived,
@@ -78,10 +54,7 @@ fn the_commands_and_events_keep_their_bytes() {
     let (team, from) = (Some(TeamId::from_number(3)), Some(month));
     golden.pin(
         "identities",
-        vec![
-            Identity::NextTeamSet { user, team, from },
-            Identity::MonthClosed { month },
-        ],
+        vec![Identity::NextTeamSet { user, team, from }, Identity::MonthClosed { month }],
     );
 }
 

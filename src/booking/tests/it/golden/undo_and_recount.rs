@@ -16,18 +16,10 @@ use super::{Golden, placement};
 fn the_commands_keep_their_bytes() {
     let mut golden = Golden::open("undo_and_recount");
     let (booking, space) = (BookingId::from_number(7), SpaceId::from_number(3));
-    let restore = Command::RestoreBooking {
-        since: Since,
-        booking,
-        placement: placement(),
-        placed_from: 2,
-    };
+    let restore =
+        Command::RestoreBooking { since: Since, booking, placement: placement(), placed_from: 2 };
     let step = Step {
-        from: Progress {
-            space,
-            revision: 4,
-            done: BookingId::from_number(5),
-        },
+        from: Progress { space, revision: 4, done: BookingId::from_number(5) },
         reached: Some(booking),
         starts: vec![(booking, Instant::from_ms(9), placement().local)],
     };
@@ -40,16 +32,9 @@ fn the_commands_keep_their_bytes() {
             local: placement().local,
         },
         title: None,
-        guest: Added(Some(Some(Guest {
-            name: "N".parse().unwrap(),
-            email: None,
-        }))),
+        guest: Added(Some(Some(Guest { name: "N".parse().unwrap(), email: None }))),
     };
-    let import = Batch::Bookings {
-        space,
-        schedule_revision: 4,
-        rows: vec![row],
-    };
+    let import = Batch::Bookings { space, schedule_revision: 4, rows: vec![row] };
     golden.pin("restore_booking", restore);
     golden.pin("recount", Command::Recount { since: Since, step });
     golden.pin("import_guest", Command::from(import));

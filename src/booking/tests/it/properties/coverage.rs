@@ -11,10 +11,8 @@ fn random_histories_reach_every_refusal_about_bookings() {
     let mut seen: BTreeMap<&str, usize> = BTreeMap::new();
     let mut among: BTreeMap<&str, usize> = BTreeMap::new();
     for _ in 0..900 {
-        let steps = prop::collection::vec(a_step(), 60..90)
-            .new_tree(&mut runner)
-            .unwrap()
-            .current();
+        let steps =
+            prop::collection::vec(a_step(), 60..90).new_tree(&mut runner).unwrap().current();
         let mut pair = Pair::new();
         steps.iter().for_each(|step| pair.step(step));
         for Submitted { answer, .. } in &pair.submitted {
@@ -62,10 +60,7 @@ fn random_histories_reach_every_refusal_about_bookings() {
         "done together",
         "conflicts",
     ] {
-        assert!(
-            seen.get(code).is_some_and(|times| *times >= 10),
-            "{code} is rare: {seen:?}"
-        );
+        assert!(seen.get(code).is_some_and(|times| *times >= 10), "{code} is rare: {seen:?}");
     }
     for code in [
         "already_in_request",

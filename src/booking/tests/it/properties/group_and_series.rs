@@ -62,15 +62,11 @@ impl Model {
                     return Err(refusal);
                 }
                 Err(refusal) => {
-                    let own = self.bookings[before..]
-                        .iter()
-                        .position(|own| match &refusal {
-                            Refusal::SlotTaken { taken } => {
-                                own.desk == *desk && own.interval == *taken
-                            }
-                            Refusal::UserAlreadyBooked { booking } => own.id == *booking,
-                            _ => false,
-                        });
+                    let own = self.bookings[before..].iter().position(|own| match &refusal {
+                        Refusal::SlotTaken { taken } => own.desk == *desk && own.interval == *taken,
+                        Refusal::UserAlreadyBooked { booking } => own.id == *booking,
+                        _ => false,
+                    });
                     let own = own.map(|at| Refusal::AlreadyInRequest { part: numbers[at] });
                     let refusal = own.unwrap_or(refusal);
                     conflicts.push(Conflict { part, refusal });
@@ -85,10 +81,7 @@ impl Model {
     }
 
     fn check_free(&self, user: UserId, placement: &Placement) -> Result<(), Refusal> {
-        let own = self
-            .bookings
-            .iter()
-            .filter(|b| is_active(b) && b.user == user);
+        let own = self.bookings.iter().filter(|b| is_active(b) && b.user == user);
         let in_the_way = own.filter(|b| b.interval.overlaps(placement.interval));
         match in_the_way.min_by_key(|b| b.interval) {
             Some(first) => Err(Refusal::UserAlreadyBooked { booking: first.id }),
@@ -169,18 +162,12 @@ impl Pair {
     pub(crate) fn step_group_or_series(&mut self, step: &Step) {
         match step {
             Step::Group { actor, seats, time } => self.group(*actor, seats, *time),
-            Step::Series {
-                actor,
-                for_user,
-                desk,
-                time,
-                days,
-            } => self.series(*actor, *for_user, *desk, *time, days),
-            Step::CancelGroupOrSeries {
-                actor,
-                group_or_series,
-                from_hour,
-            } => self.cancel_group_or_series(*actor, *group_or_series, *from_hour),
+            Step::Series { actor, for_user, desk, time, days } => {
+                self.series(*actor, *for_user, *desk, *time, days)
+            }
+            Step::CancelGroupOrSeries { actor, group_or_series, from_hour } => {
+                self.cancel_group_or_series(*actor, *group_or_series, *from_hour)
+            }
             _ => unreachable!("other steps are taken elsewhere"),
         }
     }
@@ -204,11 +191,7 @@ impl Pair {
             let nobody = || "nobody@example.com".parse().unwrap();
             let guest = user.map(|user| user.map_or_else(nobody, |user| user.email.unwrap()));
             let placement = self.placed(desk, time);
-            Seat {
-                desk,
-                guest,
-                placement,
-            }
+            Seat { desk, guest, placement }
         };
         let seats_named: Vec<Seat> = seats.iter().map(seat).collect();
         let parts = seats_named.iter().zip(seats).map(|(seat, (_, guest))| {
@@ -225,16 +208,11 @@ impl Pair {
         });
         let parts: Vec<Part> = parts.collect();
         let organiser = |desk| self.model.guest(actor, None, desk);
-        let expected = match parts
-            .first()
-            .map(|(_, desk, first)| (organiser(*desk), first.space))
-        {
+        let expected = match parts.first().map(|(_, desk, first)| (organiser(*desk), first.space)) {
             None => Err(Refusal::Invalid(Invalid::Seats)),
             Some((Err(refusal), _)) => Err(refusal),
             Some((Ok(organiser), space)) => {
-                let made = self
-                    .model
-                    .book_group(index, (actor, organiser), space, &parts);
+                let made = self.model.book_group(index, (actor, organiser), space, &parts);
                 self.enter(made, organiser, |booking| {
                     booking.group = Some(GroupId::assigned(index, 0));
                 })
@@ -243,10 +221,7 @@ impl Pair {
         let seats = seats_named;
         self.compare_all(
             actor,
-            Command::CreateGroup {
-                answers: Default::default(),
-                seats,
-            },
+            Command::CreateGroup { answers: Default::default(), seats },
             expected,
         );
     }
@@ -264,13 +239,7 @@ impl Pair {
         let for_user = for_user.map(|number| self.user(number));
         let occurrence = |days: &u64| {
             let starts_hour = time.starts_hour + 24 * days;
-            self.placed(
-                desk,
-                Time {
-                    starts_hour,
-                    ..time
-                },
-            )
+            self.placed(desk, Time { starts_hour, ..time })
         };
         let occurrences: Vec<Placement> = days.iter().map(occurrence).collect();
         let known = self.model.desks.iter().any(|(id, ..)| *id == desk);
@@ -279,9 +248,7 @@ impl Pair {
             (_, None) => Err(Refusal::Invalid(Invalid::Occurrences)),
             (Ok(_), Some(_)) if !known => Err(Refusal::NotFound(Kind::Desk)),
             (Ok(user), Some(first)) => {
-                let parts = occurrences
-                    .iter()
-                    .map(|placement| (Ok(user), desk, *placement));
+                let parts = occurrences.iter().map(|placement| (Ok(user), desk, *placement));
                 let parts: Vec<Part> = parts.collect();
                 let made = self.model.book_all(index, actor, first.space, &parts, None);
                 self.enter(made, user, |booking| {
@@ -290,11 +257,7 @@ impl Pair {
             }
         };
         let placed = [self.placed(desk, time)];
-        let rule = daily(if occurrences.is_empty() {
-            &placed
-        } else {
-            &occurrences
-        });
+        let rule = daily(if occurrences.is_empty() { &placed } else { &occurrences });
         let command = Command::CreateSeries {
             for_user,
             desk,
@@ -315,15 +278,9 @@ impl Pair {
     ) -> Result<Vec<Booking>, Refusal> {
         let made = made?;
         let ids: Vec<BookingId> = made.iter().map(|booking| booking.id).collect();
-        let own = self
-            .model
-            .bookings
-            .iter_mut()
-            .filter(|b| ids.contains(&b.id));
+        let own = self.model.bookings.iter_mut().filter(|b| ids.contains(&b.id));
         own.for_each(belongs);
-        self.model
-            .groups_and_series
-            .push((owner, made[0].space, ids.clone()));
+        self.model.groups_and_series.push((owner, made[0].space, ids.clone()));
         let own = self.model.bookings.iter().filter(|b| ids.contains(&b.id));
         Ok(own.cloned().collect())
     }
@@ -345,9 +302,7 @@ impl Pair {
         let from = from_hour.map(|hour| moment(1, hour * 60));
         if let Some(group) = group {
             let all = Instant::EPOCH;
-            let expected = self
-                .model
-                .cancel_parts(index, actor, group_or_series, all, Kind::Group);
+            let expected = self.model.cancel_parts(index, actor, group_or_series, all, Kind::Group);
             self.compare_all(actor, Command::CancelGroup { group }, expected);
         } else {
             let series = series.unwrap();
@@ -356,11 +311,7 @@ impl Pair {
             let expected = model.cancel_parts(index, actor, group_or_series, since, Kind::Series);
             self.compare_all(
                 actor,
-                Command::CancelSeries {
-                    series,
-                    from,
-                    until: Default::default(),
-                },
+                Command::CancelSeries { series, from, until: Default::default() },
                 expected,
             );
         }
@@ -380,12 +331,7 @@ impl Pair {
             assert!(listed.iter().all(|b| links(b) == links(&first)));
         }
         let bound = |b: &&Booking| b.group.is_some() || b.series.is_some();
-        let listed: usize = self
-            .model
-            .groups_and_series
-            .iter()
-            .map(|(_, _, ids)| ids.len())
-            .sum();
+        let listed: usize = self.model.groups_and_series.iter().map(|(_, _, ids)| ids.len()).sum();
         assert_eq!(self.model.bookings.iter().filter(bound).count(), listed);
     }
 }

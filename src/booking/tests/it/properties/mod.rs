@@ -83,9 +83,7 @@ impl Pair {
         let model = Model {
             now: world.now,
             users: users.to_vec(),
-            spaces: spaces
-                .map(|space| (space, true, Rules::default(), 1))
-                .to_vec(),
+            spaces: spaces.map(|space| (space, true, Rules::default(), 1)).to_vec(),
             bookings: Vec::new(),
             zone_of: [(desks[1].0, zone)].into(),
             zones: BTreeMap::new(),
@@ -95,52 +93,30 @@ impl Pair {
             desks,
         };
         let replica = world.store.clone();
-        Pair {
-            world,
-            model,
-            replica,
-            submitted: Vec::new(),
-            halls,
-            zone,
-        }
+        Pair { world, model, replica, submitted: Vec::new(), halls, zone }
     }
 
     pub(crate) fn actor(&self, number: usize) -> Actor {
-        if number > USERS {
-            Actor::Operator
-        } else {
-            Actor::Member(self.user(number))
-        }
+        if number > USERS { Actor::Operator } else { Actor::Member(self.user(number)) }
     }
 
     pub(crate) fn user(&self, number: usize) -> UserId {
-        self.model
-            .users
-            .get(number)
-            .map_or(UserId::from_number(7), |(id, ..)| *id)
+        self.model.users.get(number).map_or(UserId::from_number(7), |(id, ..)| *id)
     }
 
     pub(crate) fn desk(&self, number: usize) -> DeskId {
-        self.model
-            .desks
-            .get(number)
-            .map_or(DeskId::from_number(7), |(id, ..)| *id)
+        self.model.desks.get(number).map_or(DeskId::from_number(7), |(id, ..)| *id)
     }
 
     fn booking(&self, number: usize) -> BookingId {
-        self.model
-            .bookings
-            .get(number)
-            .map_or(BookingId::from_number(7), |booking| booking.id)
+        self.model.bookings.get(number).map_or(BookingId::from_number(7), |booking| booking.id)
     }
 
     pub(crate) fn placement(&self, desk: DeskId, time: Time) -> Placement {
         let mut placement = self.world.place(desk, time.interval());
         placement.grid = match time.grid {
             Some(refusal) => Err(refusal),
-            None => Ok(Grid {
-                slots: u16::try_from(time.hours).unwrap(),
-            }),
+            None => Ok(Grid { slots: u16::try_from(time.hours).unwrap() }),
         };
         placement.schedule_revision -= u32::from(time.stale && placement.schedule_revision > 0);
         placement
@@ -196,18 +172,11 @@ impl Pair {
         let shown = format!("{command:?} by {actor:?} at {:?}", self.model.now);
         let bytes = self.envelope(actor, command);
         let answer = bookings_of(self.apply(&bytes));
-        let in_hall = |booking: Booking| Booking {
-            hall: self.halls[&booking.desk],
-            ..booking
-        };
+        let in_hall = |booking: Booking| Booking { hall: self.halls[&booking.desk], ..booking };
         let expected = expected.map(|bookings| bookings.into_iter().map(in_hall).collect());
         assert_eq!(answer, expected, "{shown}");
         let at = self.world.now;
-        self.submitted.push(Submitted {
-            bytes,
-            at,
-            answer: expected,
-        });
+        self.submitted.push(Submitted { bytes, at, answer: expected });
     }
 
     /// A dry run predicts the command's reply, and changes nothing.
@@ -223,20 +192,15 @@ impl Pair {
         }
         self.compare_with_filter(question, placement, expected.is_ok());
         let first = findings.map(|findings| {
-            let broken = findings
-                .into_iter()
-                .filter_map(|finding| match finding.verdict {
-                    Verdict::Broken(refusal) => Some(refusal),
-                    Verdict::Satisfied | Verdict::Open => None,
-                });
+            let broken = findings.into_iter().filter_map(|finding| match finding.verdict {
+                Verdict::Broken(refusal) => Some(refusal),
+                Verdict::Satisfied | Verdict::Open => None,
+            });
             broken.into_iter().next()
         });
         let said = first.unwrap_or_else(Some);
         assert_eq!(said.as_ref(), expected.err(), "{question:?} {placement:?}");
-        assert_eq!(
-            self.world.store, self.replica,
-            "a dry run has changed something"
-        );
+        assert_eq!(self.world.store, self.replica, "a dry run has changed something");
     }
 
     /// Whether a desk is offered to people who have nothing else follows from the same rules.
@@ -244,9 +208,7 @@ impl Pair {
         let (store, now) = (&self.world.store, self.world.now);
         let of_people = [Rule::OpenBookings, Rule::HoursPerWeek, Rule::UserFree];
         let others = findings.iter().filter(|it| !of_people.contains(&it.rule));
-        let broken: Vec<_> = others
-            .filter(|it| it.verdict != Verdict::Satisfied)
-            .collect();
+        let broken: Vec<_> = others.filter(|it| it.verdict != Verdict::Satisfied).collect();
         let desk = query::desk(store, desk).unwrap();
         let offered = DeskFilter::for_anybody(self.world.view()).passes(&desk, placement);
         assert!(broken.is_empty() || !offered, "{broken:?}");
@@ -256,10 +218,7 @@ impl Pair {
         let has_buffer = space.for_zone(zone.as_ref()).details.rules.buffer_minutes > 0;
         // Staff may book the running slot, and others may not.
         let has_started = placement.interval.starts() <= now;
-        assert!(
-            offered || has_buffer || has_started || !broken.is_empty(),
-            "{placement:?}"
-        );
+        assert!(offered || has_buffer || has_started || !broken.is_empty(), "{placement:?}");
     }
 
     /// The desk filter passes exactly the desks that the command would get, whichever desks it saw before.
@@ -315,56 +274,24 @@ impl Pair {
     fn take(&mut self, step: &Step, quiet: bool) {
         let index = self.world.index + 1;
         match *step {
-            Step::Create {
-                actor,
-                for_user,
-                desk,
-                time,
-            } => {
+            Step::Create { actor, for_user, desk, time } => {
                 let (actor, desk) = (self.actor(actor), self.desk(desk));
                 let for_user = for_user.map(|number| self.user(number));
                 let placement = self.placement(desk, time);
                 let expected = self.model.create(index, actor, for_user, desk, &placement);
-                let question = Question {
-                    actor,
-                    for_user,
-                    desk,
-                    moving: None,
-                    for_guest: false,
-                };
+                let question = Question { actor, for_user, desk, moving: None, for_guest: false };
                 if quiet {
                     self.ask(&question, &placement, expected.as_ref());
                 }
-                self.compare(
-                    actor,
-                    Command::CreateBooking {
-                        for_user,
-                        desk,
-                        placement,
-                    },
-                    expected,
-                );
+                self.compare(actor, Command::CreateBooking { for_user, desk, placement }, expected);
             }
-            Step::Move {
-                actor,
-                booking,
-                desk,
-                time,
-                version,
-            } => {
+            Step::Move { actor, booking, desk, time, version } => {
                 let (actor, booking) = (self.actor(actor), self.booking(booking));
                 let desk = desk.map(|number| self.desk(number));
-                let stays_at = self
-                    .model
-                    .bookings
-                    .iter()
-                    .find(|b| b.id == booking)
-                    .map(|b| b.desk);
+                let stays_at = self.model.bookings.iter().find(|b| b.id == booking).map(|b| b.desk);
                 let target = desk.or(stays_at).unwrap_or(self.desk(DESKS));
                 let placement = self.placement(target, time);
-                let expected = self
-                    .model
-                    .move_to(index, actor, booking, desk, &placement, version);
+                let expected = self.model.move_to(index, actor, booking, desk, &placement, version);
                 let question = Question {
                     actor,
                     for_user: None,
@@ -384,17 +311,10 @@ impl Pair {
                 };
                 self.compare(actor, command, expected);
             }
-            Step::Cancel {
-                actor,
-                booking,
-                version,
-            } => {
+            Step::Cancel { actor, booking, version } => {
                 let (actor, booking) = (self.actor(actor), self.booking(booking));
                 let expected = self.model.cancel(index, actor, booking, version);
-                let command = Command::CancelBooking {
-                    booking,
-                    expected_version: version,
-                };
+                let command = Command::CancelBooking { booking, expected_version: version };
                 self.compare(actor, command, expected);
             }
             Step::CheckIn { actor, booking } => {
@@ -414,10 +334,7 @@ impl Pair {
         match *step {
             Step::Bar { user, disabled } => {
                 self.model.users[user].2 = disabled;
-                self.manage(Command::SetUserDisabled {
-                    user: self.user(user),
-                    disabled,
-                });
+                self.manage(Command::SetUserDisabled { user: self.user(user), disabled });
             }
             Step::Promote { user, role } => {
                 let role = match role {
@@ -426,10 +343,7 @@ impl Pair {
                     _ => Role::Member,
                 };
                 self.model.users[user].1 = role;
-                let email = query::user(&self.world.store, self.user(user))
-                    .unwrap()
-                    .email
-                    .unwrap();
+                let email = query::user(&self.world.store, self.user(user)).unwrap().email.unwrap();
                 self.manage(Command::SetRole { email, role });
             }
             Step::SetZone { ref rules } => {
@@ -451,10 +365,7 @@ impl Pair {
             }
             Step::SwitchDesk { desk, active } => {
                 self.model.desks[desk].2 = active;
-                self.manage(Command::SetDeskActive {
-                    desk: self.desk(desk),
-                    active,
-                });
+                self.manage(Command::SetDeskActive { desk: self.desk(desk), active });
             }
             Step::SetRules { space, open, rules } => {
                 let known = &mut self.model.spaces[space];
@@ -471,26 +382,17 @@ impl Pair {
 
     fn block(&mut self, desk: usize, time: Time, cancel_bookings: bool) {
         let (desk, index) = (self.desk(desk), self.world.index + 1);
-        let expected = self
-            .model
-            .block(index, desk, time.interval(), cancel_bookings);
+        let expected = self.model.block(index, desk, time.interval(), cancel_bookings);
         let command = Command::CreateBlock {
             spares_started: Default::default(),
             space: query::desk(&self.world.store, desk).unwrap().space,
-            block: BlockDraft {
-                desks: [desk].into(),
-                interval: time.interval(),
-                reason: None,
-            },
+            block: BlockDraft { desks: [desk].into(), interval: time.interval(), reason: None },
             cancel_bookings,
             notice: Default::default(),
         };
         let bytes = self.envelope(Actor::Operator, command);
         let answer = self.apply(&bytes).map(|outcome| match outcome {
-            Outcome::Blocked {
-                block,
-                bookings_cancelled,
-            } => {
+            Outcome::Blocked { block, bookings_cancelled } => {
                 self.model.blocks.push((block.id, desk, block.interval));
                 (block.interval, bookings_cancelled)
             }
@@ -513,21 +415,14 @@ impl Pair {
             return;
         }
         let bookings = self.model.bookings.clone();
-        assert_eq!(
-            bookings_of(self.apply(&bytes)),
-            answer,
-            "a retry got another answer"
-        );
+        assert_eq!(bookings_of(self.apply(&bytes)), answer, "a retry got another answer");
         self.check_bookings(&bookings);
     }
 
     fn check_bookings(&self, bookings: &[Booking]) {
         for booking in bookings {
             let stored = query::booking(&self.world.store, booking.id).unwrap();
-            let expected = Booking {
-                hall: self.halls[&booking.desk],
-                ..booking.clone()
-            };
+            let expected = Booking { hall: self.halls[&booking.desk], ..booking.clone() };
             assert_eq!(stored, expected);
         }
     }
@@ -536,19 +431,11 @@ impl Pair {
     fn check(&self) {
         assert_eq!(self.world.store, self.replica, "two replicas differ");
         self.check_bookings(&self.model.bookings);
-        let active: Vec<&Booking> = self
-            .model
-            .bookings
-            .iter()
-            .filter(|b| is_active(b))
-            .collect();
+        let active: Vec<&Booking> = self.model.bookings.iter().filter(|b| is_active(b)).collect();
         for (at, a) in active.iter().enumerate() {
             for b in &active[at + 1..] {
                 let apart = !a.interval.overlaps(b.interval);
-                assert!(
-                    apart || (a.desk != b.desk && a.user != b.user),
-                    "{a:?} and {b:?}"
-                );
+                assert!(apart || (a.desk != b.desk && a.user != b.user), "{a:?} and {b:?}");
             }
         }
         for (_, desk, blocked) in &self.model.blocks {
@@ -563,25 +450,15 @@ impl Pair {
         let cancelled = |b: &&Booking| b.cancelled_at.is_some();
         let cancelled = self.model.bookings.iter().filter(cancelled).count();
         assert_eq!(totals.bookings_cancelled, cancelled as u64);
-        assert_eq!(
-            totals.bookings + totals.bookings_cancelled,
-            self.model.bookings.len() as u64
-        );
+        assert_eq!(totals.bookings + totals.bookings_cancelled, self.model.bookings.len() as u64);
     }
 
     /// The sheets hold exactly the active bookings: on every day that they touch, no other.
     fn check_sheets(&self, active: &[&Booking]) {
-        let sheets = |kind: u8| {
-            self.world
-                .store
-                .iter()
-                .filter(move |(key, _)| key[0] == kind)
-                .count()
-        };
+        let sheets =
+            |kind: u8| self.world.store.iter().filter(move |(key, _)| key[0] == kind).count();
         let touched = |key: fn(&Booking) -> u64| {
-            let days = active
-                .iter()
-                .flat_map(|b| b.interval.days().map(|day| (key(b), day)));
+            let days = active.iter().flat_map(|b| b.interval.days().map(|day| (key(b), day)));
             days.collect::<std::collections::BTreeSet<_>>().len()
         };
         assert_eq!(sheets(0x22), touched(|b| b.desk.number()));
@@ -590,18 +467,12 @@ impl Pair {
         for (id, ..) in &self.model.desks {
             let desk = query::desk(&self.world.store, *id).unwrap();
             let row = query::desk_occupied(&self.world.store, &desk, span);
-            let row: Vec<_> = row
-                .iter()
-                .map(|taken| (taken.interval, taken.booking))
-                .collect();
+            let row: Vec<_> = row.iter().map(|taken| (taken.interval, taken.booking)).collect();
             assert_eq!(row, sorted(active, |b| b.desk == *id));
         }
         for (id, ..) in &self.model.users {
             let row = query::stays(&self.world.store, *id, span);
-            let row: Vec<_> = row
-                .iter()
-                .map(|stay| (stay.interval, stay.booking))
-                .collect();
+            let row: Vec<_> = row.iter().map(|stay| (stay.interval, stay.booking)).collect();
             assert_eq!(row, sorted(active, |b| b.user == *id));
         }
     }
@@ -640,29 +511,18 @@ fn make_zone(world: &mut World, desk: DeskId) -> ZoneId {
     let mut draft = hall_draft("main");
     draft.zones = vec![zone_draft(None, ZoneRules::default())];
     let (_, zones) = world.put_hall(desk.space, Some(desk.hall), draft);
-    let draft = DeskDraft {
-        id: Some(desk.id),
-        ..desk_draft(desk.label.as_str(), Some(zones[0]), desk.at)
-    };
+    let draft =
+        DeskDraft { id: Some(desk.id), ..desk_draft(desk.label.as_str(), Some(zones[0]), desk.at) };
     world.put_desks(desk.hall, vec![draft]);
     zones[0]
 }
 
 fn zone_draft(id: Option<ZoneId>, rules: ZoneRules) -> ZoneDraft {
-    ZoneDraft {
-        id,
-        name: "Quiet".parse().unwrap(),
-        kind: "quiet".parse().unwrap(),
-        rules,
-    }
+    ZoneDraft { id, name: "Quiet".parse().unwrap(), kind: "quiet".parse().unwrap(), rules }
 }
 
 fn sorted(active: &[&Booking], wanted: impl Fn(&Booking) -> bool) -> Vec<(Interval, BookingId)> {
-    let mut row: Vec<_> = active
-        .iter()
-        .filter(|b| wanted(b))
-        .map(|b| (b.interval, b.id))
-        .collect();
+    let mut row: Vec<_> = active.iter().filter(|b| wanted(b)).map(|b| (b.interval, b.id)).collect();
     row.sort();
     row
 }

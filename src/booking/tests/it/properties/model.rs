@@ -255,11 +255,8 @@ impl Model {
     ) -> Result<(), Refusal> {
         let moving = leaving.map(|leaving| leaving.booking.id);
         let interval = placement.interval;
-        let (_, space, active) = self
-            .desks
-            .iter()
-            .find(|(id, ..)| *id == desk)
-            .ok_or(Refusal::NotFound(Kind::Desk))?;
+        let (_, space, active) =
+            self.desks.iter().find(|(id, ..)| *id == desk).ok_or(Refusal::NotFound(Kind::Desk))?;
         let running = leaving.map(|leaving| &leaving.booking);
         let running = running.filter(|booking| booking.interval.starts() <= self.now);
         if let Some(booking) = running {
@@ -338,11 +335,7 @@ impl Model {
         {
             return Err(Refusal::TooShort { min });
         }
-        let others = || {
-            self.bookings
-                .iter()
-                .filter(|b| is_active(b) && Some(b.id) != moving)
-        };
+        let others = || self.bookings.iter().filter(|b| is_active(b) && Some(b.id) != moving);
         let theirs = || others().filter(|b| b.user == user && b.space == *space);
         let here = self.zone_of.get(&desk).copied();
         let has_quotas = user != UserId::NOBODY && !shrinks;
@@ -402,11 +395,7 @@ impl Model {
                 b.interval.starts() < interval.ends() && interval.starts() < b.interval.ends()
             })
         };
-        if let Some(taken) = overlapping()
-            .filter(|b| b.desk == desk)
-            .map(|b| b.interval)
-            .min()
-        {
+        if let Some(taken) = overlapping().filter(|b| b.desk == desk).map(|b| b.interval).min() {
             return Err(Refusal::SlotTaken { taken });
         }
         let minutes = rules.buffer_minutes;
@@ -429,13 +418,9 @@ impl Model {
         if let Some(taken) = too_close {
             return Err(Refusal::BufferRequired { taken, minutes });
         }
-        let first = overlapping()
-            .filter(|b| b.user == user && !shrinks)
-            .min_by_key(|b| b.interval);
+        let first = overlapping().filter(|b| b.user == user && !shrinks).min_by_key(|b| b.interval);
         match first {
-            Some(booking) => Err(Refusal::UserAlreadyBooked {
-                booking: booking.id,
-            }),
+            Some(booking) => Err(Refusal::UserAlreadyBooked { booking: booking.id }),
             None => Ok(()),
         }
     }
@@ -484,10 +469,7 @@ impl Model {
     fn limits(&self, desk: DeskId) -> Rules {
         let (_, space, _) = self.desks.iter().find(|(id, ..)| *id == desk).unwrap();
         let rules = self.spaces[*space].2;
-        let zone = self
-            .zone_of
-            .get(&desk)
-            .and_then(|zone| self.zones.get(zone));
+        let zone = self.zone_of.get(&desk).and_then(|zone| self.zones.get(zone));
         zone.map_or(rules, |zone| zone.limits(rules))
     }
 
@@ -520,11 +502,7 @@ impl Model {
         if !in_the_way.iter().all(may_go) {
             let mut bookings: Vec<InTheWay> = in_the_way
                 .iter()
-                .map(|b| InTheWay {
-                    interval: b.interval,
-                    desk,
-                    booking: b.id,
-                })
+                .map(|b| InTheWay { interval: b.interval, desk, booking: b.id })
                 .collect();
             bookings.sort();
             let more = false;
@@ -576,9 +554,7 @@ impl Model {
             return Err(Refusal::Forbidden);
         }
         if version.is_some_and(|version| version != old.version) {
-            return Err(Refusal::VersionMismatch {
-                current: old.version,
-            });
+            return Err(Refusal::VersionMismatch { current: old.version });
         }
         if old.cancelled_at.is_some() {
             return Err(Refusal::BookingCancelled);
@@ -591,16 +567,10 @@ impl Model {
         if desk == old.desk && placement.interval == old.interval {
             return Ok(old);
         }
-        let leaving = Leaving {
-            booking: old.clone(),
-            by_member: !self.manages(actor, Some(old.space)),
-        };
+        let leaving =
+            Leaving { booking: old.clone(), by_member: !self.manages(actor, Some(old.space)) };
         self.check((actor, old.user), desk, placement, Some(&leaving))?;
-        let zone = if shrinks {
-            old.zone
-        } else {
-            self.zone_of.get(&desk).copied()
-        };
+        let zone = if shrinks { old.zone } else { self.zone_of.get(&desk).copied() };
         let mut check_in = self.window(desk, placement.interval);
         if has_started && old.checked_in_at.is_some() {
             check_in = old.check_in;
@@ -617,19 +587,13 @@ impl Model {
         }
         let starts = placement.interval.starts();
         let is_soon = starts <= old.interval.starts()
-            || old
-                .checked_in_at
-                .is_some_and(|at| starts.ms_since(at) <= 12 * HOUR_MS);
+            || old.checked_in_at.is_some_and(|at| starts.ms_since(at) <= 12 * HOUR_MS);
         let is_same_visit = old.space == placement.space
             && (old.interval.overlaps(placement.interval) && is_soon
                 || check_in.is_some_and(|it| it.contains(self.now)));
         let booking = &mut self.bookings[at];
         let stays_checked_in = is_same_visit && old.checked_in_at.is_some();
-        booking.check_in = if stays_checked_in {
-            old.check_in
-        } else {
-            check_in
-        };
+        booking.check_in = if stays_checked_in { old.check_in } else { check_in };
         booking.checked_in_at = old.checked_in_at.filter(|_| has_started || is_same_visit);
         if !shrinks && old.group.is_some() && actor == Actor::Member(old.user) {
             booking.accepted.0 = Some(());
@@ -667,9 +631,7 @@ impl Model {
         let (now, booking) = (self.now, &mut self.bookings[at]);
         if booking.cancelled_at.is_none() {
             if version.is_some_and(|version| version != booking.version) {
-                return Err(Refusal::VersionMismatch {
-                    current: booking.version,
-                });
+                return Err(Refusal::VersionMismatch { current: booking.version });
             }
             if booking.interval.starts() <= now && !declines {
                 return Err(Refusal::AlreadyStarted);

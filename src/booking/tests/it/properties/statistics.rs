@@ -24,11 +24,7 @@ pub(crate) fn check(store: &MemoryStore, bookings: &[Booking]) {
     for ((space, month, desk), counts) in &expected {
         let row = query::desk_months(store, *space, *month);
         let found = row.iter().find(|(id, _)| id == desk);
-        assert_eq!(
-            found.map(|(_, counts)| counts),
-            Some(counts),
-            "{desk} in {month}"
-        );
+        assert_eq!(found.map(|(_, counts)| counts), Some(counts), "{desk} in {month}");
     }
 }
 
@@ -50,10 +46,7 @@ fn count(counts: &mut Counts, booking: &Booking) {
         counts.by_weekday[usize::try_from(weekday).expect("small")] += 1;
         counts.by_hour[usize::try_from(hour).expect("small")] += 1;
     }
-    let (made, starts) = (
-        booking.created_at.as_ms(),
-        booking.interval.starts().as_ms(),
-    );
+    let (made, starts) = (booking.created_at.as_ms(), booking.interval.starts().as_ms());
     let bucket = match starts.checked_sub(made) {
         None | Some(0) => 0,
         Some(ms) => match ms / 3_600_000 {

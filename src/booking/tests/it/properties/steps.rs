@@ -121,14 +121,8 @@ fn a_time() -> impl Strategy<Value = Time> {
         1 => Just(Some(GridRefusal::Closed)),
     ];
     let hours = prop_oneof![8 => 1u64..4, 1 => 20u64..60, 1 => 165u64..172];
-    (6u64..80, hours, grid, prop::bool::weighted(0.06)).prop_map(
-        |(starts_hour, hours, grid, stale)| Time {
-            starts_hour,
-            hours,
-            grid,
-            stale,
-        },
-    )
+    (6u64..80, hours, grid, prop::bool::weighted(0.06))
+        .prop_map(|(starts_hour, hours, grid, stale)| Time { starts_hour, hours, grid, stale })
 }
 
 fn some_rules() -> impl Strategy<Value = Rules> {
@@ -179,11 +173,8 @@ fn some_rules() -> impl Strategy<Value = Rules> {
 
 /// Rules of a zone: each of some rules is its own, or left to the space.
 fn some_zone_rules() -> impl Strategy<Value = ZoneRules> {
-    (
-        some_rules(),
-        prop::collection::vec(prop::bool::weighted(0.35), 10),
-    )
-        .prop_map(|(rules, own)| ZoneRules {
+    (some_rules(), prop::collection::vec(prop::bool::weighted(0.35), 10)).prop_map(
+        |(rules, own)| ZoneRules {
             minimum_notice_minutes: own[0].then_some(rules.minimum_notice_minutes),
             days_ahead: own[1].then_some(rules.days_ahead),
             longest_slots: own[2].then_some(rules.longest_slots),
@@ -201,7 +192,8 @@ fn some_zone_rules() -> impl Strategy<Value = ZoneRules> {
             approval: Default::default(),
             public_requests: Default::default(),
             questions: Default::default(),
-        })
+        },
+    )
 }
 
 pub(crate) fn a_step() -> impl Strategy<Value = Step> {

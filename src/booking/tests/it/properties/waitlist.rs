@@ -114,12 +114,7 @@ impl Model {
         let may = self.may_sit(user, interval, None) && self.is_desk_free(desk, interval, None);
         if may {
             let until = None;
-            self.bookings.push(Sits {
-                interval,
-                desk,
-                user,
-                until,
-            });
+            self.bookings.push(Sits { interval, desk, user, until });
         }
         may
     }
@@ -129,10 +124,7 @@ impl Model {
         let mut would_do = self.desks.iter().filter(|desk| takes(&entry, **desk));
         let is_same = |it: &Waits| (it.user, it.desk) == (user, entry.desk);
         let may = self.may_sit(user, interval, None)
-            && !self
-                .waits
-                .iter()
-                .any(|it| is_same(it) && it.interval.overlaps(interval))
+            && !self.waits.iter().any(|it| is_same(it) && it.interval.overlaps(interval))
             && would_do.all(|desk| !self.is_desk_free(*desk, interval, None));
         if may {
             self.waits.push(entry);
@@ -176,8 +168,7 @@ impl Model {
         let starts = if desk == booking.desk {
             booking.interval.starts()
         } else {
-            self.now
-                .minus_ms(self.now.as_ms() % mesto_booking::instant::HOUR_MS)
+            self.now.minus_ms(self.now.as_ms() % mesto_booking::instant::HOUR_MS)
         };
         let left = Interval::new(self.now.plus_ms(1), interval.ends());
         let may = interval.starts() == starts
@@ -185,17 +176,10 @@ impl Model {
             && self.is_desk_free(desk, interval, Some(booking));
         if may {
             self.end(booking);
-            self.bookings.push(Sits {
-                interval,
-                desk,
-                ..booking
-            });
+            self.bookings.push(Sits { interval, desk, ..booking });
             self.follow(booking);
             let used = Interval::new(booking.interval.starts(), starts);
-            self.bookings.extend(used.map(|interval| Sits {
-                interval,
-                ..booking
-            }));
+            self.bookings.extend(used.map(|interval| Sits { interval, ..booking }));
             self.promote(&[booking]);
         }
         may
@@ -216,12 +200,7 @@ impl Model {
         if may {
             // Moving a held booking confirms it.
             self.end(booking);
-            self.bookings.push(Sits {
-                interval,
-                desk,
-                until: None,
-                ..booking
-            });
+            self.bookings.push(Sits { interval, desk, until: None, ..booking });
             self.follow(booking);
             self.promote(&[booking]);
         }
@@ -322,12 +301,7 @@ impl Model {
         };
         let until = self.now.plus_ms(HOLD_MS).min(interval.starts());
         let until = Some(until).filter(|_| wait.hold);
-        self.bookings.push(Sits {
-            interval,
-            desk,
-            user,
-            until,
-        });
+        self.bookings.push(Sits { interval, desk, user, until });
         let at = self.waits.iter().position(|it| it.id == wait.id).unwrap();
         if until.is_some() {
             self.waits[at].held = until;
@@ -376,14 +350,7 @@ impl Pair {
             late: Vec::new(),
             promoted: 0,
         };
-        Pair {
-            world,
-            model,
-            users,
-            space,
-            hall,
-            done: BTreeMap::new(),
-        }
+        Pair { world, model, users, space, hall, done: BTreeMap::new() }
     }
 
     fn submit(&mut self, user: UserId, command: Command) -> Result<Outcome, Refusal> {
@@ -414,17 +381,9 @@ impl Pair {
                 };
                 let command = commands::cancel(self.booking_id(sits));
                 let expected = self.model.cancel(sits);
-                (
-                    "cancelled",
-                    expected,
-                    self.submit(sits.user, command).is_ok(),
-                )
+                ("cancelled", expected, self.submit(sits.user, command).is_ok())
             }
-            Step::Move {
-                booking,
-                desk,
-                time,
-            } => {
+            Step::Move { booking, desk, time } => {
                 let Some(sits) = nth(&self.model.bookings, booking) else {
                     return;
                 };
@@ -455,11 +414,7 @@ impl Pair {
                 };
                 let expected = self.model.confirm(wait);
                 let command = Command::ConfirmHold { wait: wait.id };
-                (
-                    "confirmed",
-                    expected,
-                    self.submit(wait.user, command).is_ok(),
-                )
+                ("confirmed", expected, self.submit(wait.user, command).is_ok())
             }
             Step::Pass { minutes } => {
                 self.model.pass(minutes);
@@ -473,15 +428,7 @@ impl Pair {
     }
 
     fn wait(&mut self, step: Step) -> (&'static str, bool, bool) {
-        let Step::Wait {
-            user,
-            desk,
-            time,
-            hold,
-        } = step
-        else {
-            panic!("another step")
-        };
+        let Step::Wait { user, desk, time, hold } = step else { panic!("another step") };
         let (user, interval) = (self.users[user], interval(time));
         let desk = desk.map(|desk| self.model.desks[desk]);
         let placement = self.world.place(self.model.desks[0], interval);
@@ -493,14 +440,7 @@ impl Pair {
             Err(_) => WaitId::from_number(0),
         };
         let held = None;
-        let expected = self.model.wait(Waits {
-            id,
-            user,
-            desk,
-            interval,
-            hold,
-            held,
-        });
+        let expected = self.model.wait(Waits { id, user, desk, interval, hold, held });
         ("waited", expected, answer.is_ok())
     }
 
@@ -598,19 +538,10 @@ fn random_waitlist_histories_cover_every_step() {
             *done.entry(name).or_default() += times;
         }
     }
-    for name in [
-        "booked",
-        "cancelled",
-        "moved",
-        "moved what was held",
-        "waited",
-        "left",
-        "confirmed",
-    ] {
-        assert!(
-            done.get(name).is_some_and(|times| *times >= 10),
-            "{name} is rare: {done:?}"
-        );
+    for name in
+        ["booked", "cancelled", "moved", "moved what was held", "waited", "left", "confirmed"]
+    {
+        assert!(done.get(name).is_some_and(|times| *times >= 10), "{name} is rare: {done:?}");
     }
     assert!(promoted >= 100, "{promoted} were served");
 }

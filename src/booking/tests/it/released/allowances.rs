@@ -24,9 +24,7 @@ use crate::{
 
 fn submit(world: &mut World, actor: Actor, command: MembershipCommand) -> Result<Outcome, Refusal> {
     let since = Since;
-    world
-        .submit(actor, Command::Membership { since, command })
-        .result
+    world.submit(actor, Command::Membership { since, command }).result
 }
 
 pub(super) fn world() -> World {
@@ -40,17 +38,11 @@ pub(super) fn world() -> World {
         rules: Default::default(),
     }];
     let (hall, zones) = world.put_hall(space, None, draft);
-    let kept = world.put_desks(
-        hall,
-        vec![desk_draft("A-1", Some(zones[0]), Point { x: 100, y: 100 })],
-    )[0];
+    let kept =
+        world.put_desks(hall, vec![desk_draft("A-1", Some(zones[0]), Point { x: 100, y: 100 })])[0];
     let (anna, boris) = (world.register("anna"), world.register("boris"));
-    let (since, staff, manager, member) = (
-        Since,
-        Actor::Operator,
-        Actor::Member(anna),
-        Actor::Member(boris),
-    );
+    let (since, staff, manager, member) =
+        (Since, Actor::Operator, Actor::Member(anna), Actor::Member(boris));
     let one_day = Allowance {
         unit: Unit::Days,
         amount: Some(1),
@@ -97,11 +89,7 @@ pub(super) fn world() -> World {
 
     let invite = |world: &mut World| {
         let email = "boris@example.com".parse().unwrap();
-        submit(
-            world,
-            manager,
-            MembershipCommand::InviteToTeam { since, email },
-        )
+        submit(world, manager, MembershipCommand::InviteToTeam { since, email })
     };
     for accepts in [false, true] {
         let Ok(Outcome::TeamInvitation(made)) = invite(&mut world) else {
@@ -131,24 +119,11 @@ pub(super) fn world() -> World {
     book(&mut world, 2).unwrap();
     book(&mut world, 3).unwrap_err();
     let (user, pass) = (boris, pass.id);
-    submit(
-        &mut world,
-        staff,
-        MembershipCommand::RemovePass { since, user, pass },
-    )
-    .unwrap();
+    submit(&mut world, staff, MembershipCommand::RemovePass { since, user, pass }).unwrap();
 
-    let delete = || MembershipCommand::DeleteTeam {
-        since,
-        team: team.id,
-    };
+    let delete = || MembershipCommand::DeleteTeam { since, team: team.id };
     submit(&mut world, staff, delete()).unwrap_err();
-    submit(
-        &mut world,
-        manager,
-        MembershipCommand::RemoveFromTeam { since, user },
-    )
-    .unwrap();
+    submit(&mut world, manager, MembershipCommand::RemoveFromTeam { since, user }).unwrap();
     world.must(staff, set_team(None));
     submit(&mut world, staff, delete()).unwrap();
 
@@ -175,11 +150,6 @@ pub(super) fn world() -> World {
         default_plan: Added(Some(Some(plan.id))),
     };
     world.must(staff, Command::Access(settings));
-    submit(
-        &mut world,
-        staff,
-        MembershipCommand::DeletePlan { plan: plan.id },
-    )
-    .unwrap_err();
+    submit(&mut world, staff, MembershipCommand::DeletePlan { plan: plan.id }).unwrap_err();
     world
 }

@@ -51,8 +51,6 @@ impl Variants {
             .filter(|command| !accepted.contains(command))
             .map(|(tag, inner)| format!("command {tag}.{inner}"));
         let refusals = (0..self.refusals).filter(|tag| !refused.contains(tag));
-        commands
-            .chain(refusals.map(|tag| format!("refusal {tag}")))
-            .collect()
+        commands.chain(refusals.map(|tag| format!("refusal {tag}"))).collect()
     }
 }

@@ -74,47 +74,36 @@ fn texts() -> World {
     let hall = world.make_hall(space, "main");
     let desks = world.make_desks(hall, &["A-1"]);
 
-    try_texts(&mut world, DisplayName::MAX_CHARS, |n| {
-        Command::RegisterUser {
-            email: format!("user-{n}@example.com").parse().unwrap(),
-            display_name: PLACEHOLDER.parse().ok(),
-            password_hash: password(),
-            invite: None,
-        }
+    try_texts(&mut world, DisplayName::MAX_CHARS, |n| Command::RegisterUser {
+        email: format!("user-{n}@example.com").parse().unwrap(),
+        display_name: PLACEHOLDER.parse().ok(),
+        password_hash: password(),
+        invite: None,
     });
-    try_texts(&mut world, DisplayName::MAX_CHARS, |_| {
-        Command::UpdateUser {
-            user,
-            display_name: PLACEHOLDER.parse().ok(),
-            expected_version: None,
-        }
+    try_texts(&mut world, DisplayName::MAX_CHARS, |_| Command::UpdateUser {
+        user,
+        display_name: PLACEHOLDER.parse().ok(),
+        expected_version: None,
     });
-    try_texts(&mut world, ClientLabel::MAX_CHARS, |n| {
-        Command::OpenSession {
-            user,
-            credential_version: 1,
-            refresh_token_hash: TokenHash::new([n; 32]),
-            ttl_ms: 60_000,
-            label: PLACEHOLDER.parse().ok(),
-            factor: None,
-        }
+    try_texts(&mut world, ClientLabel::MAX_CHARS, |n| Command::OpenSession {
+        user,
+        credential_version: 1,
+        refresh_token_hash: TokenHash::new([n; 32]),
+        ttl_ms: 60_000,
+        label: PLACEHOLDER.parse().ok(),
+        factor: None,
     });
     try_texts(&mut world, Label::MAX_CHARS, |_| {
-        commands::put_desks(
-            hall,
-            vec![desk_draft(PLACEHOLDER, None, Point { x: 50, y: 50 })],
-        )
+        commands::put_desks(hall, vec![desk_draft(PLACEHOLDER, None, Point { x: 50, y: 50 })])
     });
     let put_hall = |draft| commands::put_hall(space, None, draft);
-    try_texts(&mut world, Name::MAX_CHARS, |_| {
-        put_hall(hall_draft(PLACEHOLDER))
-    });
+    try_texts(&mut world, Name::MAX_CHARS, |_| put_hall(hall_draft(PLACEHOLDER)));
     try_texts(&mut world, Label::MAX_CHARS, |n| {
         let mut draft = hall_draft(&format!("hall {n}"));
-        draft.plan.labels.push(PlanLabel {
-            at: Point { x: 1, y: 1 },
-            text: PLACEHOLDER.parse().unwrap(),
-        });
+        draft
+            .plan
+            .labels
+            .push(PlanLabel { at: Point { x: 1, y: 1 }, text: PLACEHOLDER.parse().unwrap() });
         put_hall(draft)
     });
     try_texts(&mut world, Name::MAX_CHARS, |n| {
@@ -185,10 +174,8 @@ fn try_texts(world: &mut World, max_chars: usize, command: impl Fn(u8) -> Comman
 fn counts() -> World {
     let mut world = World::new();
     let space = world.make_space("nevsky", |details| {
-        details.rules.check_in = Some(CheckIn {
-            opens_minutes_before: 15,
-            release_minutes_after: 5,
-        });
+        details.rules.check_in =
+            Some(CheckIn { opens_minutes_before: 15, release_minutes_after: 5 });
     });
     let hall = world.make_hall(space, "hall 0");
     let put_hall =

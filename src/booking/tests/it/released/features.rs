@@ -68,10 +68,7 @@ fn keys() -> World {
     let mut world = World::new();
     let key = |byte| Wrappable::Clear(KeySecret::new([byte; 32]));
     let private = || PrivateKey::new(vec![7; 20]).into();
-    let wrapped = |byte| Wrapped {
-        key: DataKeyId([1; 8]),
-        bytes: vec![byte; 3],
-    };
+    let wrapped = |byte| Wrapped { key: DataKeyId([1; 8]), bytes: vec![byte; 3] };
     let signing_key = |secret, revoke| RotationCommand::SigningKey { secret, revoke };
     let secret = KeySecret::new([3; 32]);
     for command in [
@@ -94,10 +91,7 @@ fn keys() -> World {
             email: None,
             credentials: private(),
         }),
-        AcmeRecord::Challenges(vec![Challenge {
-            domain: "a.test".to_owned(),
-            digest: [1; 32],
-        }]),
+        AcmeRecord::Challenges(vec![Challenge { domain: "a.test".to_owned(), digest: [1; 32] }]),
         AcmeRecord::Certificate(Certificate {
             directory: "d".to_owned(),
             key: private(),
@@ -117,11 +111,7 @@ fn keys() -> World {
         world.must(Actor::Operator, activate.into());
     }
     let stored = query::stored_keys(&world.store, None, 10).into_iter();
-    let values = stored.map(|(place, old)| Rewrapped {
-        place,
-        old: old.digest(),
-        new: wrapped(8),
-    });
+    let values = stored.map(|(place, old)| Rewrapped { place, old: old.digest(), new: wrapped(8) });
     let rewrap = RotationCommand::Rewrap(values.collect());
     world.must(Actor::Operator, rewrap.into());
     world.submit(Actor::Operator, signing_key(key(9), false).into());
@@ -131,10 +121,7 @@ fn keys() -> World {
 fn guests() -> World {
     let (mut world, desks, anna) = office(Some(2));
     let (member, token) = (Actor::Member(anna), TokenHash::new([1; 32]));
-    let verification = AccessCommand::RequestEmailVerification {
-        user: anna,
-        hash: token,
-    };
+    let verification = AccessCommand::RequestEmailVerification { user: anna, hash: token };
     world.must(member, verification.into());
     world.must(Actor::System, AccessCommand::VerifyEmail { token }.into());
     let profile = Command::ChangeProfile {
@@ -187,11 +174,7 @@ fn rooms() -> World {
         draft.spec.kind = kind.stored();
         draft
     };
-    let kinds = [
-        ("R-1", DeskKind::Room),
-        ("R-2", DeskKind::Room),
-        ("P-1", DeskKind::Parking),
-    ];
+    let kinds = [("R-1", DeskKind::Room), ("R-2", DeskKind::Room), ("P-1", DeskKind::Parking)];
     let hall = query::desk(&world.store, desks[0]).unwrap().hall;
     let others = world.put_desks(hall, kinds.map(draft).into());
     for desk in desks.iter().chain(&others) {
@@ -246,11 +229,7 @@ fn memberships() -> World {
     let release = |interval| MembershipCommand::ReleaseDesk { desk, interval };
     let take_back = |interval| MembershipCommand::TakeBackDesk { desk, interval };
     submit(&mut world, release(hour(3, 9))).unwrap_err();
-    let assign = MembershipCommand::AssignDesk {
-        desk,
-        owner: Some(anna),
-        active: None,
-    };
+    let assign = MembershipCommand::AssignDesk { desk, owner: Some(anna), active: None };
     submit(&mut world, assign).unwrap();
     try_booking(&mut world, boris, desk, hour(3, 9));
     for day in [3, 4] {
@@ -276,18 +255,11 @@ fn removal() -> World {
         },
     };
     world.must(Actor::Operator, remove(Target::Desk(desks[2]), false));
-    for target in [
-        Target::Desk(desk.id),
-        Target::Hall(desk.hall),
-        Target::Space(desk.space),
-    ] {
+    for target in [Target::Desk(desk.id), Target::Hall(desk.hall), Target::Space(desk.space)] {
         try_booking(&mut world, anna, desk.id, hour(2, 9));
         world.submit(Actor::Operator, remove(target, false));
         world.must(Actor::Operator, remove(target, true));
-        let switch_on = Command::SetDeskActive {
-            desk: desk.id,
-            active: true,
-        };
+        let switch_on = Command::SetDeskActive { desk: desk.id, active: true };
         world.submit(Actor::Operator, switch_on);
         try_booking(&mut world, anna, desk.id, hour(2, 9));
         let since = Since;
@@ -359,10 +331,7 @@ fn images() -> World {
     let picture = upload(&mut world, ImageOwner::Hall(hall), 1);
     for image in [Some(picture), None] {
         let since = Since;
-        world.must(
-            Actor::Operator,
-            Command::SetHallImage { since, hall, image },
-        );
+        world.must(Actor::Operator, Command::SetHallImage { since, hall, image });
     }
     let change = BrandingChange {
         name: Some("Hub".parse().ok()),
@@ -453,12 +422,7 @@ fn undo_and_recount() -> World {
     let booking = world.book(user, desk, interval);
     world.must(Actor::Member(user), commands::cancel(booking));
     let placement = world.place(desk, interval);
-    let restore = Command::RestoreBooking {
-        since: Since,
-        booking,
-        placement,
-        placed_from: 2,
-    };
+    let restore = Command::RestoreBooking { since: Since, booking, placement, placed_from: 2 };
     world.must(Actor::Member(user), restore);
 
     let mut details = query::space(&world.store, space).unwrap().details;

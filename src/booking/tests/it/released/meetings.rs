@@ -32,10 +32,7 @@ use crate::{
 const STAFF: Actor = Actor::Operator;
 
 fn guest() -> Guest {
-    Guest {
-        name: "Guest".parse().unwrap(),
-        email: "guest@example.org".parse().ok(),
-    }
+    Guest { name: "Guest".parse().unwrap(), email: "guest@example.org".parse().ok() }
 }
 
 fn token(byte: u8) -> TokenHash {
@@ -56,30 +53,16 @@ pub(super) fn world() -> World {
 
     let booking = world.book(anna, room, hour(1, 9));
     devices(&mut world, (space, room), booking);
-    let approve = |booking| {
-        MeetingCommand::Approve {
-            booking,
-            expected_version: None,
-        }
-        .into()
-    };
+    let approve = |booking| MeetingCommand::Approve { booking, expected_version: None }.into();
     world.must(STAFF, approve(booking));
     attendees(&mut world, booking, (anna, boris));
     recurring_event(&mut world, room, (anna, boris));
     let booking = world.book(anna, room, hour(1, 10));
     world.must(
         STAFF,
-        MeetingCommand::Decline {
-            booking,
-            expected_version: None,
-            reason: None,
-        }
-        .into(),
+        MeetingCommand::Decline { booking, expected_version: None, reason: None }.into(),
     );
-    assert_eq!(
-        world.submit(STAFF, approve(booking)).result,
-        Err(Refusal::NotPending)
-    );
+    assert_eq!(world.submit(STAFF, approve(booking)).result, Err(Refusal::NotPending));
 
     let placement = world.place(room, hour(1, 11));
     let confirm = MeetingCommand::ConfirmRequest {
@@ -91,10 +74,7 @@ pub(super) fn world() -> World {
         language: Default::default(),
     };
     world.must(Actor::System, confirm.into());
-    world.must(
-        Actor::System,
-        MeetingCommand::WithdrawRequest { token: token(1) }.into(),
-    );
+    world.must(Actor::System, MeetingCommand::WithdrawRequest { token: token(1) }.into());
 
     let expect = MeetingCommand::ExpectVisitor {
         space,
@@ -123,25 +103,13 @@ fn attendees(world: &mut World, booking: BookingId, (anna, boris): (UserId, User
             attendees: Some(names.iter().map(person).collect()),
             ..DetailsChange::default()
         };
-        MeetingCommand::ChangeDetails {
-            booking,
-            change,
-            expected_version: None,
-            to: None,
-        }
-        .into()
+        MeetingCommand::ChangeDetails { booking, change, expected_version: None, to: None }.into()
     };
     let crowded = world.submit(Actor::Member(anna), invite(&["boris", "outsider", "third"]));
     assert_eq!(crowded.result, Err(Refusal::OverCapacity { capacity: 3 }));
     world.must(Actor::Member(anna), invite(&["boris", "outsider"]));
-    world.must(
-        Actor::Member(boris),
-        MeetingCommand::DeclineAttendance { booking }.into(),
-    );
-    world.must(
-        STAFF,
-        MeetingCommand::CheckInAttendee { booking, number: 1 }.into(),
-    );
+    world.must(Actor::Member(boris), MeetingCommand::DeclineAttendance { booking }.into());
+    world.must(STAFF, MeetingCommand::CheckInAttendee { booking, number: 1 }.into());
 }
 
 fn devices(world: &mut World, (space, room): (SpaceId, DeskId), pending: BookingId) {
@@ -153,65 +121,24 @@ fn devices(world: &mut World, (space, room): (SpaceId, DeskId), pending: Booking
         shows_titles: false,
     };
     let create = |kind, byte| {
-        MeetingCommand::CreateDevice {
-            settings: settings(kind),
-            token: token(byte),
-        }
-        .into()
+        MeetingCommand::CreateDevice { settings: settings(kind), token: token(byte) }.into()
     };
     let Outcome::Device(device) = world.must(STAFF, create(DeviceKind::Display, 2)) else {
         panic!("another outcome")
     };
-    let settings = DeviceSettings {
-        shows_titles: true,
-        ..settings(DeviceKind::Display)
-    };
-    world.must(
-        STAFF,
-        MeetingCommand::ChangeDevice { device, settings }.into(),
-    );
-    world.must(
-        STAFF,
-        MeetingCommand::OfferPairing {
-            device,
-            code: token(3),
-        }
-        .into(),
-    );
-    world.must(
-        Actor::System,
-        MeetingCommand::PairDevice {
-            code: token(3),
-            token: token(4),
-        }
-        .into(),
-    );
+    let settings = DeviceSettings { shows_titles: true, ..settings(DeviceKind::Display) };
+    world.must(STAFF, MeetingCommand::ChangeDevice { device, settings }.into());
+    world.must(STAFF, MeetingCommand::OfferPairing { device, code: token(3) }.into());
+    world
+        .must(Actor::System, MeetingCommand::PairDevice { code: token(3), token: token(4) }.into());
 
-    let press = |byte, action| {
-        MeetingCommand::AtDevice {
-            token: token(byte),
-            action,
-        }
-        .into()
-    };
+    let press = |byte, action| MeetingCommand::AtDevice { token: token(byte), action }.into();
     let placement = world.place(room, hour(1, 7));
     for (action, refusal) in [
-        (
-            DeviceAction::CheckIn { booking: pending },
-            Refusal::ApprovalPending,
-        ),
-        (
-            DeviceAction::BookNow {
-                desk: room,
-                placement,
-            },
-            Refusal::ApprovalRequired,
-        ),
+        (DeviceAction::CheckIn { booking: pending }, Refusal::ApprovalPending),
+        (DeviceAction::BookNow { desk: room, placement }, Refusal::ApprovalRequired),
     ] {
-        assert_eq!(
-            world.submit(Actor::System, press(4, action)).result,
-            Err(refusal)
-        );
+        assert_eq!(world.submit(Actor::System, press(4, action)).result, Err(refusal));
     }
     world.must(STAFF, MeetingCommand::DeleteDevice { device }.into());
     world.must(STAFF, create(DeviceKind::Door, 5));
@@ -253,13 +180,7 @@ fn series(world: &mut World, user: UserId, desk: DeskId) {
         description: Default::default(),
         former_attendees: Default::default(),
     };
-    world.must(
-        Actor::Member(user),
-        Command::ChangeSeries {
-            since: Since,
-            change,
-        },
-    );
+    world.must(Actor::Member(user), Command::ChangeSeries { since: Since, change });
 }
 
 /// The commands of format 9, on a series with an attendee.
@@ -276,89 +197,38 @@ fn recurring_event(world: &mut World, room: DeskId, (anna, boris): (UserId, User
         }],
     };
     let (rule, answers, details) = (daily(&occurrences), Added(None), Added(Some(details)));
-    let create = Command::CreateSeries {
-        for_user: None,
-        desk: room,
-        rule,
-        occurrences,
-        answers,
-        details,
-    };
+    let create =
+        Command::CreateSeries { for_user: None, desk: room, rule, occurrences, answers, details };
     let Outcome::Series { series, bookings } = world.must(Actor::Member(anna), create) else {
         panic!("another outcome")
     };
     let (since, series, dates) = (Since, series.id, Dates::Between(moment(0, 0), moment(9, 0)));
     world.must(
         STAFF,
-        MeetingCommand::DecideSeries {
-            since,
-            series,
-            dates,
-            decision: Decision::Approve,
-        }
-        .into(),
+        MeetingCommand::DecideSeries { since, series, dates, decision: Decision::Approve }.into(),
     );
     let (meeting, response) = (Meeting::Series(series), Response::Declined);
-    world.must(
-        Actor::Member(boris),
-        MeetingCommand::Respond {
-            since,
-            meeting,
-            response,
-        }
-        .into(),
-    );
+    world.must(Actor::Member(boris), MeetingCommand::Respond { since, meeting, response }.into());
     let secret = KeySecret::new([7; 32]);
-    world.must(
-        Actor::Operator,
-        RotationCommand::DeskCodes { secret }.into(),
-    );
+    world.must(Actor::Operator, RotationCommand::DeskCodes { secret }.into());
     let attendee = &query::attendees(&world.store, &bookings[0])[0];
     let link = query::invitation_token(&world.store, &bookings[0], attendee).unwrap();
     let action = LinkAction::Respond(Response::Accepted, None);
-    world.must(
-        Actor::System,
-        MeetingCommand::UseInvitation {
-            since,
-            token: link,
-            action,
-        }
-        .into(),
-    );
-    let feed = MeetingCommand::SetRoomFeed {
-        since,
-        desk: bookings[0].desk,
-        token: Some(token(9)),
-    };
+    world.must(Actor::System, MeetingCommand::UseInvitation { since, token: link, action }.into());
+    let feed = MeetingCommand::SetRoomFeed { since, desk: bookings[0].desk, token: Some(token(9)) };
     world.must(Actor::Member(boris), feed.into());
     let change = mesto_booking::spaces::room::RoomChange {
         description: Some("Bright".parse().ok()),
         ..Default::default()
     };
-    world.must(
-        Actor::Operator,
-        Command::ChangeRoom {
-            since,
-            desk: room,
-            change,
-        },
-    );
-    world.must(
-        Actor::Member(anna),
-        Command::UndoCreation {
-            since,
-            booking: bookings[0].id,
-        },
-    );
+    world.must(Actor::Operator, Command::ChangeRoom { since, desk: room, change });
+    world.must(Actor::Member(anna), Command::UndoCreation { since, booking: bookings[0].id });
 }
 
 fn requester_checks_in(world: &mut World) {
     let space = world.make_space("moika", |it| {
         it.rules.public_requests = Added(Some(()));
-        it.rules.check_in = Some(CheckIn {
-            opens_minutes_before: 15,
-            release_minutes_after: 5,
-        });
+        it.rules.check_in = Some(CheckIn { opens_minutes_before: 15, release_minutes_after: 5 });
     });
     let hall = world.make_hall(space, "main");
     let mut draft = desk_draft("R-1", None, Point { x: 100, y: 100 });
@@ -375,21 +245,7 @@ fn requester_checks_in(world: &mut World) {
     };
     world.must(Actor::System, confirm.into());
     let booking = query::booking_of_request(&world.store, token).unwrap().id;
-    world.must(
-        STAFF,
-        MeetingCommand::Approve {
-            booking,
-            expected_version: None,
-        }
-        .into(),
-    );
+    world.must(STAFF, MeetingCommand::Approve { booking, expected_version: None }.into());
     world.now = hour(9, 9).starts();
-    world.must(
-        Actor::System,
-        MeetingCommand::CheckInRequest {
-            since: Since,
-            token,
-        }
-        .into(),
-    );
+    world.must(Actor::System, MeetingCommand::CheckInRequest { since: Since, token }.into());
 }

@@ -128,9 +128,8 @@ fn every_format_decides_as_its_release_did() {
     for Release { format, trace, .. } in releases() {
         let histories = trace::read(trace);
         let differences = histories.iter();
-        let differences: Vec<_> = differences
-            .filter_map(|history| first_difference(format, history))
-            .collect();
+        let differences: Vec<_> =
+            differences.filter_map(|history| first_difference(format, history)).collect();
         let shown = differences.join("\n");
         assert!(differences.is_empty(), "format {format}:\n{shown}");
     }

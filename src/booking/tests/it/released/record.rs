@@ -32,9 +32,8 @@ fn record_the_trace_of_this_build() {
         .chain(edge_cases::worlds())
         .chain(features::worlds())
         .chain(random_histories());
-    let histories: Vec<History> = worlds
-        .map(|(name, world)| History::decide(NEWEST, &name, world.log))
-        .collect();
+    let histories: Vec<History> =
+        worlds.map(|(name, world)| History::decide(NEWEST, &name, world.log)).collect();
     let variants = Variants::of_this_build();
     let missing = variants.missing_from(&histories);
     assert!(missing.is_empty(), "add to features.rs: {missing:?}");
@@ -66,9 +65,7 @@ fn scenarios() -> Vec<(String, World)> {
 fn golden_commands() -> [(String, World); 2] {
     let envelopes = crate::golden::envelopes();
     let early = crate::golden::commands().len();
-    let erasure = envelopes
-        .iter()
-        .position(|(name, _)| *name == "close_session");
+    let erasure = envelopes.iter().position(|(name, _)| *name == "close_session");
     let run = |skipped: std::ops::Range<usize>| {
         let mut world = World::new();
         for (at, (_, envelope)) in envelopes.iter().enumerate() {

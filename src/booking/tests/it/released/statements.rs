@@ -25,13 +25,7 @@ use crate::{
 };
 
 fn change_membership(world: &mut World, command: MembershipCommand) -> Outcome {
-    world.must(
-        Actor::Operator,
-        Command::Membership {
-            since: Since,
-            command,
-        },
-    )
+    world.must(Actor::Operator, Command::Membership { since: Since, command })
 }
 
 pub(crate) fn world() -> World {
@@ -40,39 +34,20 @@ pub(crate) fn world() -> World {
     let [anna, boris] = ["anna", "boris"].map(|name| world.register(name));
     let (since, staff, today) = (Since, Actor::Operator, local_of(moment(0, 0)).date);
     let month = Month::of(today);
-    let allowance = Allowance {
-        unit: Unit::Hours,
-        amount: Some(1),
-        kinds: Default::default(),
-        overage: false,
-    };
-    let change = PlanChange {
-        name: "Flex".parse().ok(),
-        ..PlanChange::default()
-    };
+    let allowance =
+        Allowance { unit: Unit::Hours, amount: Some(1), kinds: Default::default(), overage: false };
+    let change = PlanChange { name: "Flex".parse().ok(), ..PlanChange::default() };
     let Outcome::MembershipPlan(plan) = change_membership(
         &mut world,
-        MembershipCommand::SavePlan {
-            plan: None,
-            change,
-            expected_version: None,
-        },
+        MembershipCommand::SavePlan { plan: None, change, expected_version: None },
     ) else {
         panic!("a plan is saved");
     };
-    let change = TeamChange {
-        name: "Acme".parse().ok(),
-        allowances: Some(vec![allowance]),
-        zones: None,
-    };
+    let change =
+        TeamChange { name: "Acme".parse().ok(), allowances: Some(vec![allowance]), zones: None };
     let Outcome::Team(team) = change_membership(
         &mut world,
-        MembershipCommand::SaveTeam {
-            since,
-            team: None,
-            change,
-            expected_version: None,
-        },
+        MembershipCommand::SaveTeam { since, team: None, change, expected_version: None },
     ) else {
         panic!("a team is saved");
     };
@@ -82,10 +57,7 @@ pub(crate) fn world() -> World {
             next_team: Added(next_team),
             ..MembershipChange::default()
         };
-        let details = Added(Some(DetailsChange {
-            membership,
-            ..DetailsChange::default()
-        }));
+        let details = Added(Some(DetailsChange { membership, ..DetailsChange::default() }));
         Command::ChangeUser {
             user,
             role: None,
@@ -96,50 +68,28 @@ pub(crate) fn world() -> World {
         }
     };
     world.must(staff, set_terms(anna, Some(plan.id), Some(team.id), None));
-    let details = Added(Some(PassDetails {
-        name: "Trial".parse().ok(),
-        given_on: today,
-    }));
+    let details = Added(Some(PassDetails { name: "Trial".parse().ok(), given_on: today }));
     change_membership(
         &mut world,
-        MembershipCommand::GivePass {
-            since,
-            user: boris,
-            allowance,
-            expires_on: None,
-            details,
-        },
+        MembershipCommand::GivePass { since, user: boris, allowance, expires_on: None, details },
     );
     let book = |world: &mut World, user, interval, is_visit, info| {
         let (for_user, placement) = (Some(user), world.place(desk, interval));
         match world.must(
             staff,
-            StatementCommand::Book {
-                is_visit,
-                for_user,
-                desk,
-                placement,
-                info,
-            }
-            .into(),
+            StatementCommand::Book { is_visit, for_user, desk, placement, info }.into(),
         ) {
             Outcome::Booking(booking) => booking.id,
             other => panic!("{other:?}"),
         }
     };
-    let guest = Some(Guest {
-        name: "Gil".parse().unwrap(),
-        email: None,
-    });
+    let guest = Some(Guest { name: "Gil".parse().unwrap(), email: None });
     book(
         &mut world,
         UserId::NOBODY,
         hour(2, 9),
         false,
-        Some(NewInfo {
-            guest,
-            ..NewInfo::default()
-        }),
+        Some(NewInfo { guest, ..NewInfo::default() }),
     );
     book(&mut world, boris, hour(2, 10), false, None);
     let [_, booking] = [11, 12].map(|at| book(&mut world, anna, hour(2, at), false, None));
@@ -154,39 +104,19 @@ pub(crate) fn world() -> World {
     world.must(staff, StatementCommand::RemoveWaiver { booking }.into());
     book(&mut world, anna, hour(3, 9), true, None);
     let (after, passes) = (UserId::NOBODY, Vec::new());
-    world.must(
-        Actor::System,
-        StatementCommand::RecordSales { after, passes }.into(),
-    );
+    world.must(Actor::System, StatementCommand::RecordSales { after, passes }.into());
 
     keep_for(&mut world, Some(365), Some(32));
     pass_until(&mut world, moment(70, 0));
-    world.must(
-        staff,
-        StatementCommand::Close {
-            month: month.next(),
-        }
-        .into(),
-    );
+    world.must(staff, StatementCommand::Close { month: month.next() }.into());
     world.must(Actor::System, StatementCommand::ContinueClosing.into());
-    let assign = MembershipCommand::AssignDesk {
-        desk,
-        owner: Some(anna),
-        active: None,
-    };
+    let assign = MembershipCommand::AssignDesk { desk, owner: Some(anna), active: None };
     change_membership(&mut world, assign);
     book(&mut world, anna, hour(71, 9), false, None);
     book(&mut world, anna, hour(4, 9), true, None);
     let from = Month::in_utc_at(moment(70, 0).plus_ms(62 * DAY_MS));
-    let starts_at = mesto_booking::memberships::month::in_utc(from)
-        .unwrap()
-        .starts();
-    let next = NextTeam {
-        team: Some(team.id),
-        is_manager: true,
-        from,
-        starts_at,
-    };
+    let starts_at = mesto_booking::memberships::month::in_utc(from).unwrap().starts();
+    let next = NextTeam { team: Some(team.id), is_manager: true, from, starts_at };
     world.must(staff, set_terms(anna, None, None, Some(Some(next))));
     world
 }

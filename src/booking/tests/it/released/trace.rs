@@ -34,18 +34,9 @@ impl History {
         let decide = |(index, now, command): (u64, Instant, Vec<u8>)| {
             let reply = apply(&mut store, Stamp { format, index, now }, &command);
             let state = hash(&store);
-            Entry {
-                index,
-                now,
-                command,
-                reply,
-                state,
-            }
+            Entry { index, now, command, reply, state }
         };
-        History {
-            name: name.to_owned(),
-            entries: log.into_iter().map(decide).collect(),
-        }
+        History { name: name.to_owned(), entries: log.into_iter().map(decide).collect() }
     }
 }
 
@@ -75,10 +66,7 @@ pub(super) fn read(file: &[u8]) -> Vec<History> {
     let mut histories = Vec::new();
     for line in io::read_to_string(GzDecoder::new(file)).unwrap().lines() {
         if let Some(name) = line.strip_prefix("# ") {
-            histories.push(History {
-                name: name.to_owned(),
-                entries: Vec::new(),
-            });
+            histories.push(History { name: name.to_owned(), entries: Vec::new() });
             continue;
         }
         let fields: Vec<&str> = line.split(' ').collect();

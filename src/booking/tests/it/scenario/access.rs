@@ -42,12 +42,9 @@ impl Story {
                     emailed: Default::default(),
                 },
             ),
-            [who, "uninvites", invite] => (
-                self.actor(who),
-                AccessCommand::DeleteInvite {
-                    invite: self.invite(invite),
-                },
-            ),
+            [who, "uninvites", invite] => {
+                (self.actor(who), AccessCommand::DeleteInvite { invite: self.invite(invite) })
+            }
             [who, "mints", secret] => (
                 self.actor(who),
                 AccessCommand::CreateApiToken {
@@ -90,10 +87,7 @@ impl Story {
             ),
             [name, "forgot", "the", "password", token] => (
                 self.actor_option(line, Actor::System),
-                AccessCommand::RequestPasswordReset {
-                    email: email(name),
-                    hash: hash(token),
-                },
+                AccessCommand::RequestPasswordReset { email: email(name), hash: hash(token) },
             ),
             ["reset", "with", token] => (
                 self.actor_option(line, Actor::System),
@@ -138,13 +132,8 @@ impl Story {
         }
         let shown = self.time(line.options.get("code")?);
         let factor = query::second_factor(&self.world.store, self.user(user));
-        let made = line
-            .number("made")
-            .unwrap_or(factor.map_or(0, |factor| factor.made));
-        Some(FactorProof::Code {
-            made,
-            step: shown.as_ms() / STEP_MS,
-        })
+        let made = line.number("made").unwrap_or(factor.map_or(0, |factor| factor.made));
+        Some(FactorProof::Code { made, step: shown.as_ms() / STEP_MS })
     }
 
     /// `i1` is the first invitation of the story.
@@ -167,10 +156,7 @@ impl Story {
             Role::Admin => "admin".to_owned(),
             Role::FrontDesk(space) => {
                 let known = self.spaces.iter().find(|(_, id)| **id == space);
-                format!(
-                    "front_desk of {}",
-                    known.map_or("nowhere", |(slug, _)| slug)
-                )
+                format!("front_desk of {}", known.map_or("nowhere", |(slug, _)| slug))
             }
         }
     }
@@ -181,9 +167,9 @@ impl Story {
             .email
             .as_ref()
             .map_or("anybody", |email| email.as_str().split('@').next().unwrap());
-        let used = invite.used.map_or(String::new(), |used| {
-            format!(", used by {}", self.name_of_user(used.by))
-        });
+        let used = invite
+            .used
+            .map_or(String::new(), |used| format!(", used by {}", self.name_of_user(used.by)));
         format!(
             "i{} for {whom} as {} until {}{used}",
             number.unwrap() + 1,
@@ -222,11 +208,7 @@ impl Story {
     pub(crate) fn list_api_tokens(&self, user: &str) -> String {
         let tokens = query::api_tokens_of_user(&self.world.store, self.user(user));
         let shown: Vec<String> = tokens.iter().map(|t| self.show_api_token(t)).collect();
-        if shown.is_empty() {
-            "none".to_owned()
-        } else {
-            shown.join("\n")
-        }
+        if shown.is_empty() { "none".to_owned() } else { shown.join("\n") }
     }
 
     /// Formats the ledger's events about accounts, settings and invitations after a log index.
@@ -242,16 +224,9 @@ impl Story {
                 Actor::Operator => "operator",
                 Actor::System => "system",
             };
-            let whom = what
-                .user()
-                .map(|user| format!(" {}", self.name_of_user(user)));
+            let whom = what.user().map(|user| format!(" {}", self.name_of_user(user)));
             let (name, whom) = (what.name(), whom.unwrap_or_default());
-            writeln!(
-                text,
-                "{}.{} {who}: {name}{whom}",
-                event.index, event.ordinal
-            )
-            .unwrap();
+            writeln!(text, "{}.{} {who}: {name}{whom}", event.index, event.ordinal).unwrap();
         }
         text
     }
@@ -261,11 +236,7 @@ impl Story {
             None => "none".to_owned(),
             Some(factor) => format!(
                 "{}, {} to recover with",
-                if factor.confirmed_at.is_some() {
-                    "on"
-                } else {
-                    "not confirmed"
-                },
+                if factor.confirmed_at.is_some() { "on" } else { "not confirmed" },
                 factor.recovery.len()
             ),
         }
@@ -277,49 +248,34 @@ pub(crate) fn show_settings(settings: &Settings) -> String {
         Registration::Open => "open".to_owned(),
         Registration::Invitation => "by invitation".to_owned(),
         Registration::Domains(domains) => {
-            let names: Vec<&str> = domains
-                .iter()
-                .map(mesto_booking::text::MailDomain::as_str)
-                .collect();
+            let names: Vec<&str> =
+                domains.iter().map(mesto_booking::text::MailDomain::as_str).collect();
             format!("domains {}", names.join("+"))
         }
     };
-    let verify = if settings.verify_email {
-        ", verified"
-    } else {
-        ""
-    };
+    let verify = if settings.verify_email { ", verified" } else { "" };
     let language = settings.language.tag();
-    format!(
-        "settings {registration}{verify}, {language}, v{}",
-        settings.version
-    )
+    format!("settings {registration}{verify}, {language}, v{}", settings.version)
 }
 
 fn settings(line: &Line<'_>) -> AccessCommand {
-    let registration = line
-        .options
-        .get("registration")
-        .map(|policy| match *policy {
-            "open" => Registration::Open,
-            "invitation" => Registration::Invitation,
-            domains => Registration::Domains(
-                domains
-                    .split(',')
-                    .filter(|domain| !domain.is_empty())
-                    .map(|domain| domain.parse().unwrap())
-                    .collect(),
-            ),
-        });
+    let registration = line.options.get("registration").map(|policy| match *policy {
+        "open" => Registration::Open,
+        "invitation" => Registration::Invitation,
+        domains => Registration::Domains(
+            domains
+                .split(',')
+                .filter(|domain| !domain.is_empty())
+                .map(|domain| domain.parse().unwrap())
+                .collect(),
+        ),
+    });
     AccessCommand::ChangeSettings {
         front_desk_sees_members: Default::default(),
         retention: Default::default(),
         registration,
         verify_email: line.options.get("verify").map(|verify| *verify == "yes"),
-        language: line
-            .options
-            .get("language")
-            .map(|tag| tag.parse().expect("a language tag")),
+        language: line.options.get("language").map(|tag| tag.parse().expect("a language tag")),
         expected_version: line.small("version"),
         refuse_common_passwords: Default::default(),
         default_plan: Default::default(),

@@ -32,10 +32,7 @@ impl Story {
                     plan: mesto_booking::format::Added(None),
                     user: self.user(user),
                     role: line.options.get("role").map(|role| role_named(role)),
-                    disabled: line
-                        .options
-                        .get("suspended")
-                        .map(|suspended| *suspended == "yes"),
+                    disabled: line.options.get("suspended").map(|suspended| *suspended == "yes"),
                     expected_version,
                 },
             ),
@@ -67,10 +64,7 @@ impl Story {
     }
 
     fn hall(&self, name: &str) -> HallId {
-        self.halls
-            .get(name)
-            .copied()
-            .unwrap_or(HallId::from_number(0))
+        self.halls.get(name).copied().unwrap_or(HallId::from_number(0))
     }
 
     fn zone(&self, name: &str) -> ZoneId {
@@ -94,16 +88,10 @@ impl Story {
         let mut draft = hall_draft(name);
         draft.plan.width = line.small("width").unwrap_or(draft.plan.width);
         let zones = line.options.get("zones").copied();
-        let zones: Vec<&str> = zones
-            .into_iter()
-            .flat_map(|names| names.split(','))
-            .collect();
+        let zones: Vec<&str> = zones.into_iter().flat_map(|names| names.split(',')).collect();
         let known = old.map_or_else(Vec::new, |hall| hall.zones);
         let zone = |name: &&str| ZoneDraft {
-            id: known
-                .iter()
-                .find(|zone| zone.name.as_str() == *name)
-                .map(|zone| zone.id),
+            id: known.iter().find(|zone| zone.name.as_str() == *name).map(|zone| zone.id),
             name: name.parse().unwrap(),
             kind: "quiet".parse().unwrap(),
             rules: ZoneRules {
@@ -127,10 +115,7 @@ impl Story {
                 ..FloorDesk::new(label.parse().unwrap(), Point { x, y: 0 })
             }
         };
-        FloorDraft {
-            hall: draft,
-            desks: desks.iter().zip(1..).map(desk).collect(),
-        }
+        FloorDraft { hall: draft, desks: desks.iter().zip(1..).map(desk).collect() }
     }
 
     /// Records a floor's desks under their current labels.
@@ -140,9 +125,7 @@ impl Story {
         let desks = query::desks_of_hall(&self.world.store, &hall);
         let here: BTreeSet<_> = desks.iter().map(|desk| desk.id).collect();
         self.desks.retain(|_, desk| !here.contains(desk));
-        let named = desks
-            .into_iter()
-            .map(|desk| (desk.label.to_string(), desk.id));
+        let named = desks.into_iter().map(|desk| (desk.label.to_string(), desk.id));
         self.desks.extend(named);
     }
 
@@ -196,10 +179,8 @@ impl Story {
             let page = query::bookings_by_start(store, space, &filter, after, limit, now);
             (page.items, page.next.map(|(_, id)| id))
         };
-        let mut text: String = items
-            .iter()
-            .map(|booking| self.show_booking(booking) + "\n")
-            .collect();
+        let mut text: String =
+            items.iter().map(|booking| self.show_booking(booking) + "\n").collect();
         if let Some(next) = next {
             writeln!(text, "more after {}", self.name_of(next)).unwrap();
         }
@@ -243,9 +224,7 @@ impl Story {
             mesto_booking::Actor::Operator.into(),
         )
         .unwrap();
-        details
-            .notice
-            .map_or("nothing".to_owned(), |notice| notice.to_string())
+        details.notice.map_or("nothing".to_owned(), |notice| notice.to_string())
     }
 }
 

@@ -36,20 +36,11 @@ impl Story {
                 let interval = self.interval(interval);
                 let seat = |text: &&str| self.seat(text, interval, line);
                 let seats = seats.iter().map(seat).collect();
-                (
-                    self.actor(who),
-                    Command::CreateGroup {
-                        answers: Default::default(),
-                        seats,
-                    },
-                )
+                (self.actor(who), Command::CreateGroup { answers: Default::default(), seats })
             }
-            [who, "dissolves", group] => (
-                self.actor(who),
-                Command::CancelGroup {
-                    group: self.group(group),
-                },
-            ),
+            [who, "dissolves", group] => {
+                (self.actor(who), Command::CancelGroup { group: self.group(group) })
+            }
             // `anna repeats A-1 10:00-11:00 days=1,2,4`: days after the interval's own.
             [who, "repeats", desk, interval] => {
                 let desk = self.desk(desk);
@@ -88,20 +79,15 @@ impl Story {
 
     /// `A-1`, or `A-1/boris` for another.
     fn seat(&self, text: &str, interval: Interval, line: &Line<'_>) -> Seat {
-        let (label, guest) = text
-            .split_once('/')
-            .map_or((text, None), |(label, guest)| (label, Some(email(guest))));
+        let (label, guest) =
+            text.split_once('/').map_or((text, None), |(label, guest)| (label, Some(email(guest))));
         let desk = self.desk(label);
         let mut placement = self.placement(desk, interval, line);
         if placement.space.number() == 0 {
             // A desk that is not there is placed by the space of the others.
             placement.space = self.space("nevsky");
         }
-        Seat {
-            desk,
-            guest,
-            placement,
-        }
+        Seat { desk, guest, placement }
     }
 
     /// `g1` is the first group of the story.
@@ -152,10 +138,8 @@ fn large() -> (World, Vec<DeskId>, Vec<Email>) {
     });
     let space = world.make_space("nevsky", |details| {
         details.rules.days_ahead = 366;
-        details.rules.check_in = Some(CheckIn {
-            opens_minutes_before: 15,
-            release_minutes_after: 15,
-        });
+        details.rules.check_in =
+            Some(CheckIn { opens_minutes_before: 15, release_minutes_after: 15 });
     });
     let mut draft = hall_draft("main");
     draft.zones = vec![ZoneDraft {
@@ -207,11 +191,7 @@ fn largest_group_and_series_and_their_replies_fit_the_store() {
     let anna = Actor::Member(user);
     let command = group(&world, &desks, &emails);
     fits_a_command(anna, &command);
-    let Outcome::Group {
-        group: made,
-        bookings,
-    } = world.must(anna, command)
-    else {
+    let Outcome::Group { group: made, bookings } = world.must(anna, command) else {
         panic!("no group")
     };
     let ids: Vec<_> = bookings.iter().map(|booking| booking.id).collect();
@@ -221,32 +201,14 @@ fn largest_group_and_series_and_their_replies_fit_the_store() {
 
     let command = series(&world, desks[0]);
     fits_a_command(anna, &command);
-    let Outcome::Series {
-        series: made,
-        bookings,
-    } = world.must(anna, command)
-    else {
+    let Outcome::Series { series: made, bookings } = world.must(anna, command) else {
         panic!("no series")
     };
-    assert_eq!(
-        query::series(&world.store, made.id),
-        Some((made.clone(), bookings))
-    );
+    assert_eq!(query::series(&world.store, made.id), Some((made.clone(), bookings)));
     let (series, from) = (made.id, None);
-    world.must(
-        anna,
-        Command::CancelSeries {
-            series,
-            from,
-            until: Default::default(),
-        },
-    );
+    world.must(anna, Command::CancelSeries { series, from, until: Default::default() });
     world.assert_values_fit();
-    assert!(
-        world.largest_value() > MAX_VALUE_BYTES * 3 / 4,
-        "{}",
-        world.largest_value()
-    );
+    assert!(world.largest_value() > MAX_VALUE_BYTES * 3 / 4, "{}", world.largest_value());
 }
 
 #[test]
@@ -283,13 +245,7 @@ fn conflicts_fit_the_store(character: &str, with_reason: usize) {
     let reasons = |world: &mut World, command| match world.submit(anna, command).result {
         Err(Refusal::Conflicts(conflicts)) => {
             let with_reason = conflicts.iter().filter(|conflict| {
-                matches!(
-                    &conflict.refusal,
-                    Refusal::DeskBlocked {
-                        reason: Some(_),
-                        ..
-                    }
-                )
+                matches!(&conflict.refusal, Refusal::DeskBlocked { reason: Some(_), .. })
             });
             (conflicts.len(), with_reason.count())
         }

@@ -33,14 +33,7 @@ impl Story {
                 let mut details = old.map_or_else(blank, |space| space.details);
                 set_details(&mut details, line);
                 let expected_revision = line.small("revision");
-                (
-                    operator,
-                    Command::PutSpace {
-                        space,
-                        details,
-                        expected_revision,
-                    },
-                )
+                (operator, Command::PutSpace { space, details, expected_revision })
             }
             ["hall", name, "in", space] => {
                 let hall = self.halls.get(name).copied();
@@ -102,10 +95,7 @@ impl Story {
             ),
             [who, "switches", desk, state @ ("on" | "off")] => (
                 self.actor(who),
-                Command::SetDeskActive {
-                    desk: self.desk(desk),
-                    active: state == "on",
-                },
+                Command::SetDeskActive { desk: self.desk(desk), active: state == "on" },
             ),
             _ => return None,
         })
@@ -123,9 +113,7 @@ impl Story {
             })
             .unwrap_or_default();
         for (option, text) in &line.options {
-            let Some(rule) = option
-                .strip_prefix(name)
-                .and_then(|rest| rest.strip_prefix('.'))
+            let Some(rule) = option.strip_prefix(name).and_then(|rest| rest.strip_prefix('.'))
             else {
                 continue;
             };
@@ -157,14 +145,7 @@ impl Story {
         });
         let spacing = line.small("spacing").unwrap_or(10);
         let desk = |(label, n): (&&str, u16)| {
-            let mut draft = desk_draft(
-                label,
-                zone,
-                Point {
-                    x: n * spacing,
-                    y: 0,
-                },
-            );
+            let mut draft = desk_draft(label, zone, Point { x: n * spacing, y: 0 });
             draft.id = self.desks.get(*label).copied();
             draft.features = line.names("features").collect();
             draft
@@ -191,14 +172,9 @@ fn set_details(details: &mut SpaceDetails, line: &Line<'_>) {
     if let Some(text) = line.options.get("check_in") {
         rules.check_in = check_in(text);
     }
-    details.open = line
-        .options
-        .get("open")
-        .map_or(details.open, |open| *open == "yes");
-    details.slug = line
-        .options
-        .get("slug")
-        .map_or(details.slug.clone(), |slug| slug.parse().unwrap());
+    details.open = line.options.get("open").map_or(details.open, |open| *open == "yes");
+    details.slug =
+        line.options.get("slug").map_or(details.slug.clone(), |slug| slug.parse().unwrap());
 }
 
 /// `15/30`: from 15 minutes before the start until 30 after it; `no`.

@@ -30,9 +30,7 @@ impl Story {
                     .pending_emails()
                     .into_iter()
                     .map(|notification| self::attempt(notification.email, trouble));
-                let failed = attempt
-                    .filter(|attempt| attempt.trouble.is_some())
-                    .collect();
+                let failed = attempt.filter(|attempt| attempt.trouble.is_some()).collect();
                 let ahead = line.number("ahead").unwrap_or(0);
                 let to = EmailId::assigned(self.world.index + 1 + ahead, 0).number();
                 (system, MailCommand::AdvanceMail { from, to, failed })
@@ -42,9 +40,7 @@ impl Story {
                     .failed()
                     .into_iter()
                     .filter(|email| email.retry_at.is_some_and(|at| at <= self.world.now));
-                let emails = due
-                    .map(|email| self::attempt(email.email, trouble(line)))
-                    .collect();
+                let emails = due.map(|email| self::attempt(email.email, trouble(line))).collect();
                 (system, MailCommand::SettleEmails { emails })
             }
             ["report", "outage"] => {
@@ -107,9 +103,9 @@ impl Story {
         }
         for failed in self.failed() {
             let (about, tries) = (self.about(failed.email), failed.attempts);
-            let next = failed.retry_at.map_or("given up".to_owned(), |at| {
-                format!("next at {}", show_time(at))
-            });
+            let next = failed
+                .retry_at
+                .map_or("given up".to_owned(), |at| format!("next at {}", show_time(at)));
             writeln!(text, "failed: {about}, {tries} tries, {next}").unwrap();
         }
         let outbox = query::mail_outbox(&self.world.store);
@@ -117,11 +113,7 @@ impl Story {
             let (since, code) = (show_time(outage.since), outage.reason.code);
             writeln!(text, "outage since {since}: {code}").unwrap();
         }
-        let waiting = self
-            .failed()
-            .iter()
-            .filter(|it| it.retry_at.is_some())
-            .count();
+        let waiting = self.failed().iter().filter(|it| it.retry_at.is_some()).count();
         let counted = (usize::from(outbox.waiting), usize::from(outbox.dead));
         assert_eq!(counted, (waiting, self.failed().len() - waiting));
         text
@@ -157,9 +149,5 @@ fn trouble(line: &Line<'_>) -> Option<Trouble> {
 }
 
 fn attempt(email: EmailId, trouble: Option<Trouble>) -> SendAttempt {
-    SendAttempt {
-        email,
-        trouble,
-        retry_in_ms: 60_000,
-    }
+    SendAttempt { email, trouble, retry_in_ms: 60_000 }
 }

@@ -26,12 +26,7 @@ fn every_booking_scenario_gets_its_expected_replies() {
         .map(|entry| entry.unwrap().path())
         .collect();
     files.sort();
-    assert!(
-        files.len() >= 8,
-        "only {} scenarios in {}",
-        files.len(),
-        folder.display()
-    );
+    assert!(files.len() >= 8, "only {} scenarios in {}", files.len(), folder.display());
     let failures: String = files.iter().map(|file| run(file)).collect();
     assert!(failures.is_empty(), "\n{failures}");
 }
@@ -60,17 +55,10 @@ fn run_script(name: &str, script: &str) -> String {
     let mut story = Story::new();
     let mut failures = String::new();
     let lines: Vec<&str> = script.lines().collect();
-    for (at, line) in lines
-        .iter()
-        .enumerate()
-        .filter(|(_, line)| is_command(line))
-    {
+    for (at, line) in lines.iter().enumerate().filter(|(_, line)| is_command(line)) {
         let answer = story.run_line(line);
-        let expected: Vec<&str> = lines[at + 1..]
-            .iter()
-            .take_while(|l| l.starts_with("  "))
-            .map(|l| &l[2..])
-            .collect();
+        let expected: Vec<&str> =
+            lines[at + 1..].iter().take_while(|l| l.starts_with("  ")).map(|l| &l[2..]).collect();
         let answer: Vec<&str> = answer.lines().collect();
         if answer != expected {
             let (got, want) = (answer.join("\n    "), expected.join("\n    "));

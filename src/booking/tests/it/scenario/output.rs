@@ -44,11 +44,7 @@ impl Story {
         let mut text = String::new();
         for event in events {
             let what = match event.kind {
-                EventKind::Booked {
-                    booking,
-                    desk,
-                    interval,
-                } => {
+                EventKind::Booked { booking, desk, interval } => {
                     format!(
                         "{} booked {} {}",
                         self.name_of(booking),
@@ -56,13 +52,7 @@ impl Story {
                         show(interval)
                     )
                 }
-                EventKind::Moved {
-                    booking,
-                    from_desk,
-                    from,
-                    to_desk,
-                    to,
-                } => format!(
+                EventKind::Moved { booking, from_desk, from, to_desk, to } => format!(
                     "{} moved from {} {} to {} {}",
                     self.name_of(booking),
                     self.label(from_desk),
@@ -70,11 +60,7 @@ impl Story {
                     self.label(to_desk),
                     show(to)
                 ),
-                EventKind::Cancelled {
-                    booking,
-                    desk,
-                    interval,
-                } => {
+                EventKind::Cancelled { booking, desk, interval } => {
                     format!(
                         "{} cancelled {} {}",
                         self.name_of(booking),
@@ -89,21 +75,13 @@ impl Story {
                 | EventKind::HeldFor { .. }
                 | EventKind::HoldConfirmed { .. }
                 | EventKind::HoldExpired { .. }) => self.event_of_waiting(waiting),
-                EventKind::CheckedIn {
-                    booking,
-                    desk,
-                    interval,
-                } => format!(
+                EventKind::CheckedIn { booking, desk, interval } => format!(
                     "{} checked in {} {}",
                     self.name_of(booking),
                     self.label(desk),
                     show(interval)
                 ),
-                EventKind::NoShow {
-                    booking,
-                    desk,
-                    interval,
-                } => format!(
+                EventKind::NoShow { booking, desk, interval } => format!(
                     "{} no-show {} {}",
                     self.name_of(booking),
                     self.label(desk),
@@ -119,11 +97,7 @@ impl Story {
                 EventKind::FeedOpened { .. } | EventKind::FeedClosed { .. } => {
                     unreachable!("feeds are in no space")
                 }
-                EventKind::Blocked {
-                    block,
-                    desks,
-                    interval,
-                } => format!(
+                EventKind::Blocked { block, desks, interval } => format!(
                     "{} blocks {} {}",
                     self.name_of_block(block),
                     self.labels(&desks),
@@ -155,14 +129,10 @@ impl Story {
                 | EventKind::DeviceUsed { .. }) => {
                     format!("{kind:?}")
                 }
-                EventKind::ReminderDue {
-                    booking, interval, ..
-                } => format!("reminder of {} {}", self.name_of(booking), show(interval)),
-                EventKind::Unblocked {
-                    block,
-                    desks,
-                    interval,
-                } => format!(
+                EventKind::ReminderDue { booking, interval, .. } => {
+                    format!("reminder of {} {}", self.name_of(booking), show(interval))
+                }
+                EventKind::Unblocked { block, desks, interval } => format!(
                     "{} unblocks {} {}",
                     self.name_of_block(block),
                     self.labels(&desks),
@@ -216,9 +186,7 @@ impl Story {
     }
 
     pub(crate) fn near(&self, desk: &str, interval: &str) -> String {
-        let free = self
-            .world
-            .alternatives(self.desk(desk), self.interval(interval));
+        let free = self.world.alternatives(self.desk(desk), self.interval(interval));
         free.join(" ")
     }
 
@@ -240,11 +208,8 @@ impl Story {
             limit,
             self.world.now,
         );
-        let mut text: String = page
-            .items
-            .iter()
-            .map(|booking| self.show_booking(booking) + "\n")
-            .collect();
+        let mut text: String =
+            page.items.iter().map(|booking| self.show_booking(booking) + "\n").collect();
         if let Some(next) = page.next {
             writeln!(text, "more before {}", self.name_of(next)).unwrap();
         }
@@ -254,15 +219,8 @@ impl Story {
     pub(crate) fn list_sessions(&self, user: &str) -> String {
         let sessions = query::sessions_of_user(&self.world.store, self.user(user));
         let name = |id: SessionId| self.sessions.iter().position(|known| *known == id).unwrap() + 1;
-        let shown: Vec<String> = sessions
-            .iter()
-            .map(|s| format!("s{}", name(s.id)))
-            .collect();
-        if shown.is_empty() {
-            "none".to_owned()
-        } else {
-            shown.join(" ")
-        }
+        let shown: Vec<String> = sessions.iter().map(|s| format!("s{}", name(s.id))).collect();
+        if shown.is_empty() { "none".to_owned() } else { shown.join(" ") }
     }
 
     pub(crate) fn totals(&self) -> String {
@@ -276,11 +234,7 @@ impl Story {
     /// Formats the number of stored replies under clients' keys and under nodes' keys.
     pub(crate) fn answers(&self) -> String {
         let of = |key_space| {
-            self.world
-                .store
-                .iter()
-                .filter(|(key, _)| key.starts_with(&[0x40, key_space]))
-                .count()
+            self.world.store.iter().filter(|(key, _)| key.starts_with(&[0x40, key_space])).count()
         };
         format!("clients {} nodes {}", of(0), of(1))
     }
@@ -301,18 +255,13 @@ impl Story {
             Outcome::Done => "done".to_owned(),
             Outcome::SigningKey(id) => {
                 let number = self.keys.iter().position(|known| known == id).unwrap() + 1;
-                format!(
-                    "key {number} of {}",
-                    query::signing_keys(&self.world.store).len()
-                )
+                format!("key {number} of {}", query::signing_keys(&self.world.store).len())
             }
             Outcome::User(user) => {
                 let email = user.email.as_ref().map_or("nobody", |email| email.as_str());
                 let role = self.show_role(user.role);
-                let name = user
-                    .display_name
-                    .as_ref()
-                    .map_or(String::new(), |name| format!(" {name:?}"));
+                let name =
+                    user.display_name.as_ref().map_or(String::new(), |name| format!(" {name:?}"));
                 let suspended = if user.is_active() { "" } else { " suspended" };
                 let verified = user.email_verified_at.map_or("", |_| " verified");
                 format!(
@@ -321,20 +270,13 @@ impl Story {
                     user.version
                 )
             }
-            Outcome::Erased {
-                bookings_cancelled,
-                more,
-            } => {
+            Outcome::Erased { bookings_cancelled, more } => {
                 format!(
                     "erased, {bookings_cancelled} cancelled{}",
                     if *more { ", more to do" } else { "" }
                 )
             }
-            Outcome::Session {
-                id,
-                user,
-                expires_at,
-            } => {
+            Outcome::Session { id, user, expires_at } => {
                 let number = self.sessions.iter().position(|known| known == id).unwrap() + 1;
                 format!(
                     "session s{number} of {} until {}",
@@ -342,9 +284,9 @@ impl Story {
                     show_time(*expires_at)
                 )
             }
-            Outcome::Space {
-                schedule_revision, ..
-            } => format!("space revision {schedule_revision}"),
+            Outcome::Space { schedule_revision, .. } => {
+                format!("space revision {schedule_revision}")
+            }
             Outcome::Hall { zones, version, .. } => {
                 format!("hall v{version}, {} zones", zones.len())
             }
@@ -365,29 +307,22 @@ impl Story {
             Outcome::Desks(ids) => format!("desks {}", ids.len()),
             Outcome::Booking(booking) => self.show_booking(booking),
             Outcome::Waiting(wait) => self.show_wait(wait),
-            Outcome::Blocked {
-                block,
-                bookings_cancelled,
-            } => format!("{}, {bookings_cancelled} cancelled", self.show_block(block)),
-            Outcome::BulkCancelled {
-                cancelled,
-                resume_at,
-            } => {
+            Outcome::Blocked { block, bookings_cancelled } => {
+                format!("{}, {bookings_cancelled} cancelled", self.show_block(block))
+            }
+            Outcome::BulkCancelled { cancelled, resume_at } => {
                 let more = resume_at.map(|at| format!(", more from {}", show_time(at)));
                 format!("cleared {cancelled}{}", more.unwrap_or_default())
             }
-            Outcome::Removed {
-                state,
-                bookings_cancelled,
-            } => format!("{state:?}, {bookings_cancelled} cancelled"),
+            Outcome::Removed { state, bookings_cancelled } => {
+                format!("{state:?}, {bookings_cancelled} cancelled")
+            }
             Outcome::Settings(settings) => show_settings(settings),
             Outcome::Invite(invite) => self.show_invite(invite),
             Outcome::ApiToken(token) => self.show_api_token(token),
-            Outcome::OneTimeToken { user, expires_at } => format!(
-                "email to {} until {}",
-                self.name_of_user(*user),
-                show_time(*expires_at)
-            ),
+            Outcome::OneTimeToken { user, expires_at } => {
+                format!("email to {} until {}", self.name_of_user(*user), show_time(*expires_at))
+            }
             Outcome::SecondFactor { .. } => "codes".to_owned(),
             Outcome::Group { group, bookings } => {
                 let organiser = self.name_of_user(group.organiser);
@@ -407,11 +342,7 @@ impl Story {
                     series.rule
                 )
             }
-            Outcome::Imported {
-                accepted,
-                refused,
-                first_refusals,
-            } => {
+            Outcome::Imported { accepted, refused, first_refusals } => {
                 let mut text = format!("imported {accepted}, refused {refused}");
                 for (row, refusal) in first_refusals {
                     write!(text, "\nrow {row}: {}", self.refusal(refusal)).unwrap();
@@ -428,23 +359,15 @@ impl Story {
             Ok(findings) => findings,
             Err(refusal) => return format!("refused {}", self.refusal(&refusal)),
         };
-        let shown = findings
-            .iter()
-            .filter_map(|finding| match &finding.verdict {
-                Verdict::Satisfied => None,
-                Verdict::Open => Some(format!("{}: ?", finding.rule.name())),
-                Verdict::Broken(refusal) => Some(format!(
-                    "{}: {}",
-                    finding.rule.name(),
-                    self.refusal(refusal)
-                )),
-            });
+        let shown = findings.iter().filter_map(|finding| match &finding.verdict {
+            Verdict::Satisfied => None,
+            Verdict::Open => Some(format!("{}: ?", finding.rule.name())),
+            Verdict::Broken(refusal) => {
+                Some(format!("{}: {}", finding.rule.name(), self.refusal(refusal)))
+            }
+        });
         let shown: Vec<String> = shown.collect();
-        if shown.is_empty() {
-            format!("all {} kept", findings.len())
-        } else {
-            shown.join("\n")
-        }
+        if shown.is_empty() { format!("all {} kept", findings.len()) } else { shown.join("\n") }
     }
 
     fn show_block(&self, block: &Block) -> String {
@@ -478,10 +401,8 @@ impl Story {
             }
         }
         for (desk, sheet) in query::blocked(store, space) {
-            let names: Vec<String> = sheet
-                .iter()
-                .map(|blocked| self.name_of_block(blocked.block))
-                .collect();
+            let names: Vec<String> =
+                sheet.iter().map(|blocked| self.name_of_block(blocked.block)).collect();
             writeln!(text, "{}: {}", self.label(desk), names.join(" ")).unwrap();
         }
         text
@@ -538,9 +459,7 @@ impl Story {
             }
             Refusal::TooLateToCancel { minutes } => format!("{minutes} minutes"),
             Refusal::DeskBlocked { blocked, reason } => {
-                let reason = reason
-                    .as_ref()
-                    .map_or(String::new(), |why| format!(" {why}"));
+                let reason = reason.as_ref().map_or(String::new(), |why| format!(" {why}"));
                 format!("{}{reason}", show(*blocked))
             }
             Refusal::SlotFree { desk } => self.label(*desk),
@@ -577,17 +496,9 @@ pub(crate) fn show_time(time: Instant) -> String {
     let minutes = (time.as_ms() - moment(1, 0).as_ms()) / MINUTE_MS;
     let (day, of_day) = (minutes * MINUTE_MS / DAY_MS + 1, minutes % 1440);
     let clock = format!("{:02}:{:02}", of_day / 60, of_day % 60);
-    if day == 1 {
-        clock
-    } else {
-        format!("{day}T{clock}")
-    }
+    if day == 1 { clock } else { format!("{day}T{clock}") }
 }
 
 pub(crate) fn show(interval: Interval) -> String {
-    format!(
-        "{}-{}",
-        show_time(interval.starts()),
-        show_time(interval.ends())
-    )
+    format!("{}-{}", show_time(interval.starts()), show_time(interval.ends()))
 }

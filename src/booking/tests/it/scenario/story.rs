@@ -46,10 +46,7 @@ impl<'a> Line<'a> {
     fn parse(line: &'a str) -> Line<'a> {
         let (options, words): (Vec<&str>, Vec<&str>) =
             line.split_whitespace().partition(|word| word.contains('='));
-        let options = options
-            .into_iter()
-            .map(|word| word.split_once('=').unwrap())
-            .collect();
+        let options = options.into_iter().map(|word| word.split_once('=').unwrap()).collect();
         Line { words, options }
     }
 
@@ -60,9 +57,7 @@ impl<'a> Line<'a> {
     /// The names that an option lists, with commas between them.
     pub(crate) fn names(&self, option: &str) -> impl Iterator<Item = Amenity> {
         let names = self.options.get(option).into_iter();
-        names
-            .flat_map(|names| names.split(','))
-            .map(|name| name.parse().unwrap())
+        names.flat_map(|names| names.split(',')).map(|name| name.parse().unwrap())
     }
 
     pub(crate) fn small<T: TryFrom<u64>>(&self, option: &str) -> Option<T> {
@@ -149,12 +144,7 @@ impl Story {
             (None, _) => self.world.submit(actor, command),
             (Some(key), Actor::Member(user)) => {
                 let body = line.options.get("body").unwrap_or(&"");
-                self.world.submit_as(
-                    actor,
-                    DedupKey::for_user(user, key),
-                    body.as_bytes(),
-                    command,
-                )
+                self.world.submit_as(actor, DedupKey::for_user(user, key), body.as_bytes(), command)
             }
             (Some(key), _) => {
                 let body = line.options.get("body").unwrap_or(&"");
@@ -211,31 +201,17 @@ impl Story {
                     expected_version,
                 },
             ),
-            [
-                who,
-                "makes",
-                user,
-                role @ ("admin" | "member" | "front_desk"),
-            ] => (
+            [who, "makes", user, role @ ("admin" | "member" | "front_desk")] => (
                 self.actor(who),
-                Command::SetRole {
-                    email: email(user),
-                    role: self.role(role, line),
-                },
+                Command::SetRole { email: email(user), role: self.role(role, line) },
             ),
             [who, verb @ ("bars" | "admits"), user] => (
                 self.actor(who),
-                Command::SetUserDisabled {
-                    user: self.user(user),
-                    disabled: verb == "bars",
-                },
+                Command::SetUserDisabled { user: self.user(user), disabled: verb == "bars" },
             ),
-            [who, "erases", user] => (
-                self.actor(who),
-                Command::DeleteUser {
-                    user: self.user(user),
-                },
-            ),
+            [who, "erases", user] => {
+                (self.actor(who), Command::DeleteUser { user: self.user(user) })
+            }
             [who, "changes", "password", "of", user] => (
                 self.actor(who),
                 Command::ChangePassword {
@@ -272,37 +248,23 @@ impl Story {
                     ttl_ms,
                 },
             ),
-            [who, "opens", "feed", token] => (
-                self.actor(who),
-                Command::OpenFeed {
-                    token_hash: hash(token),
-                },
-            ),
-            [who, "closes", "feed", "of", user] => (
-                self.actor(who),
-                Command::CloseFeed {
-                    user: self.user(user),
-                },
-            ),
-            [who, "closes", "all", "of", user] => (
-                self.actor(who),
-                Command::CloseAllSessions {
-                    user: self.user(user),
-                },
-            ),
-            [who, "closes", session] => (
-                self.actor(who),
-                Command::CloseSession {
-                    session: self.session(session),
-                },
-            ),
+            [who, "opens", "feed", token] => {
+                (self.actor(who), Command::OpenFeed { token_hash: hash(token) })
+            }
+            [who, "closes", "feed", "of", user] => {
+                (self.actor(who), Command::CloseFeed { user: self.user(user) })
+            }
+            [who, "closes", "all", "of", user] => {
+                (self.actor(who), Command::CloseAllSessions { user: self.user(user) })
+            }
+            [who, "closes", session] => {
+                (self.actor(who), Command::CloseSession { session: self.session(session) })
+            }
             [who, "installs", "key", secret] => (
                 self.actor(who),
                 Command::InstallSigningKey {
                     secret: KeySecret::new(*hash(secret).expose()),
-                    replaces: line
-                        .small::<usize>("replaces")
-                        .map(|number| self.keys[number - 1]),
+                    replaces: line.small::<usize>("replaces").map(|number| self.keys[number - 1]),
                 },
             ),
             _ => return None,
@@ -355,12 +317,9 @@ impl Story {
                     },
                 )
             }
-            [who, "checks", "in", "to", booking] => (
-                self.actor(who),
-                Command::CheckIn {
-                    booking: self.booking(booking),
-                },
-            ),
+            [who, "checks", "in", "to", booking] => {
+                (self.actor(who), Command::CheckIn { booking: self.booking(booking) })
+            }
             [who, "checks", "in", "at", label] => {
                 let desk = self.desk(label);
                 let code = match line.options.get("code") {
@@ -394,10 +353,7 @@ impl Story {
             ["time", "passes"] => (Actor::System, Command::Noop),
             [who, "cancels", booking] => (
                 self.actor(who),
-                Command::CancelBooking {
-                    booking: self.booking(booking),
-                    expected_version,
-                },
+                Command::CancelBooking { booking: self.booking(booking), expected_version },
             ),
             [who, "imports", "into", space, ref rows @ ..] => {
                 let space = self.space(space);
@@ -419,9 +375,7 @@ impl Story {
     /// `anna/A-1/10:00-11:00`
     fn import_row(&self, row: &str) -> ImportRow {
         let parts: Vec<&str> = row.split('/').collect();
-        let [user, desk, interval] = parts[..] else {
-            panic!("not a row: {row}")
-        };
+        let [user, desk, interval] = parts[..] else { panic!("not a row: {row}") };
         import_row(self.user(user), self.desk(desk), self.interval(interval), 1)
     }
 
@@ -433,9 +387,7 @@ impl Story {
             Some(&"outside") => placement.grid = Err(GridRefusal::OutsideOpeningHours),
             Some(&"closed") => placement.grid = Err(GridRefusal::Closed),
             Some(slots) => {
-                placement.grid = Ok(Grid {
-                    slots: slots.parse().unwrap(),
-                });
+                placement.grid = Ok(Grid { slots: slots.parse().unwrap() });
             }
         }
         if let Some(revision) = line.small("revision") {
@@ -467,10 +419,7 @@ impl Story {
             (Outcome::Hall { id, .. }, [_, "draws", name, ..]) => self.name_desks_of(name, *id),
             (Outcome::Desks(ids), ["desks", "in", _, labels @ ..]) => {
                 self.desks.extend(
-                    labels
-                        .iter()
-                        .map(|label| (*label).to_owned())
-                        .zip(ids.iter().copied()),
+                    labels.iter().map(|label| (*label).to_owned()).zip(ids.iter().copied()),
                 );
             }
             (Outcome::Booking(booking), _) if !self.bookings.contains(&booking.id) => {
@@ -478,13 +427,11 @@ impl Story {
             }
             (Outcome::Group { group, bookings }, _) if !self.groups.contains(&group.id) => {
                 self.groups.push(group.id);
-                self.bookings
-                    .extend(bookings.iter().map(|booking| booking.id));
+                self.bookings.extend(bookings.iter().map(|booking| booking.id));
             }
             (Outcome::Series { series, bookings }, _) if !self.series.contains(&series.id) => {
                 self.series.push(series.id);
-                self.bookings
-                    .extend(bookings.iter().map(|booking| booking.id));
+                self.bookings.extend(bookings.iter().map(|booking| booking.id));
             }
             (Outcome::Session { id, .. }, _) if !self.sessions.contains(id) => {
                 self.sessions.push(*id);
@@ -520,47 +467,30 @@ impl Story {
     }
 
     pub(crate) fn actor_option(&self, line: &Line<'_>, otherwise: Actor) -> Actor {
-        line.options
-            .get("by")
-            .map_or(otherwise, |name| self.actor(name))
+        line.options.get("by").map_or(otherwise, |name| self.actor(name))
     }
 
     pub(crate) fn user(&self, name: &str) -> UserId {
-        self.users
-            .get(name)
-            .copied()
-            .unwrap_or(UserId::from_number(0))
+        self.users.get(name).copied().unwrap_or(UserId::from_number(0))
     }
 
     pub(crate) fn space(&self, name: &str) -> SpaceId {
-        self.spaces
-            .get(name)
-            .copied()
-            .unwrap_or(SpaceId::from_number(0))
+        self.spaces.get(name).copied().unwrap_or(SpaceId::from_number(0))
     }
 
     pub(crate) fn desk(&self, label: &str) -> DeskId {
-        self.desks
-            .get(label)
-            .copied()
-            .unwrap_or(DeskId::from_number(0))
+        self.desks.get(label).copied().unwrap_or(DeskId::from_number(0))
     }
 
     pub(crate) fn booking(&self, name: &str) -> BookingId {
         let number: usize = name[1..].parse().unwrap();
-        self.bookings
-            .get(number - 1)
-            .copied()
-            .unwrap_or(BookingId::from_number(0))
+        self.bookings.get(number - 1).copied().unwrap_or(BookingId::from_number(0))
     }
 
     /// `x1` is the first block of the story.
     pub(crate) fn block(&self, name: &str) -> BlockId {
         let number: usize = name[1..].parse().unwrap();
-        self.blocks
-            .get(number - 1)
-            .copied()
-            .unwrap_or(BlockId::from_number(0))
+        self.blocks.get(number - 1).copied().unwrap_or(BlockId::from_number(0))
     }
 
     pub(crate) fn name_of_block(&self, block: BlockId) -> String {
@@ -570,10 +500,7 @@ impl Story {
 
     pub(crate) fn session(&self, name: &str) -> SessionId {
         let number: usize = name[1..].parse().unwrap();
-        self.sessions
-            .get(number - 1)
-            .copied()
-            .unwrap_or(SessionId::from_number(0))
+        self.sessions.get(number - 1).copied().unwrap_or(SessionId::from_number(0))
     }
 
     pub(crate) fn name_of(&self, booking: BookingId) -> String {
@@ -584,24 +511,17 @@ impl Story {
     }
 
     pub(crate) fn label(&self, desk: DeskId) -> String {
-        query::desk(&self.world.store, desk)
-            .unwrap()
-            .label
-            .to_string()
+        query::desk(&self.world.store, desk).unwrap().label.to_string()
     }
 
     pub(crate) fn name_of_user(&self, id: UserId) -> &str {
-        self.users
-            .iter()
-            .find(|(_, known)| **known == id)
-            .map_or("a stranger", |(name, _)| name)
+        self.users.iter().find(|(_, known)| **known == id).map_or("a stranger", |(name, _)| name)
     }
 
     pub(crate) fn time(&self, text: &str) -> Instant {
         let (day, clock) = text.split_once('T').unwrap_or(("1", text));
-        let (hours, minutes) = clock
-            .split_once(':')
-            .unwrap_or_else(|| panic!("not a time: {text}"));
+        let (hours, minutes) =
+            clock.split_once(':').unwrap_or_else(|| panic!("not a time: {text}"));
         moment(
             day.parse().unwrap(),
             hours.parse::<u64>().unwrap() * 60 + minutes.parse::<u64>().unwrap(),
@@ -609,9 +529,7 @@ impl Story {
     }
 
     pub(crate) fn interval(&self, text: &str) -> Interval {
-        let (from, to) = text
-            .split_once('-')
-            .unwrap_or_else(|| panic!("not an interval: {text}"));
+        let (from, to) = text.split_once('-').unwrap_or_else(|| panic!("not an interval: {text}"));
         Interval::new(self.time(from), self.time(to)).unwrap()
     }
 }

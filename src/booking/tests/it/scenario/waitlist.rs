@@ -36,18 +36,12 @@ impl Story {
                     },
                 )
             }
-            [who, "leaves", wait] => (
-                self.actor(who),
-                Command::LeaveWaitlist {
-                    wait: self.wait(wait),
-                },
-            ),
-            [who, "confirms", wait] => (
-                self.actor(who),
-                Command::ConfirmHold {
-                    wait: self.wait(wait),
-                },
-            ),
+            [who, "leaves", wait] => {
+                (self.actor(who), Command::LeaveWaitlist { wait: self.wait(wait) })
+            }
+            [who, "confirms", wait] => {
+                (self.actor(who), Command::ConfirmHold { wait: self.wait(wait) })
+            }
             ["lists", "are", "placed", "anew"] => self.resolve_command(line),
             _ => return None,
         })
@@ -62,16 +56,10 @@ impl Story {
         let cannot = line.options.get("cannot").map(|name| self.wait(name));
         let anew = |wait: Wait| {
             let placements = self.placements(wait.wanted.hall, wait.placements.interval(), line);
-            (
-                wait.id,
-                Some(placements).filter(|_| cannot != Some(wait.id)),
-            )
+            (wait.id, Some(placements).filter(|_| cannot != Some(wait.id)))
         };
         let waits = waits.into_iter().map(anew).collect();
-        let actor = line
-            .options
-            .get("by")
-            .map_or(Actor::System, |who| self.actor(who));
+        let actor = line.options.get("by").map_or(Actor::System, |who| self.actor(who));
         let space = space.id;
         (actor, Command::ResolveWaitlist { space, waits })
     }
@@ -79,9 +67,8 @@ impl Story {
     /// A desk by its label, a hall by its name, or `hall/zone`.
     fn wanted(&self, what: &str, line: &Line<'_>) -> Wanted {
         let store = &self.world.store;
-        let (name, zone) = what
-            .split_once('/')
-            .map_or((what, None), |(hall, zone)| (hall, Some(zone)));
+        let (name, zone) =
+            what.split_once('/').map_or((what, None), |(hall, zone)| (hall, Some(zone)));
         let hall = self.halls.get(name).copied();
         let zone = zone.map(|zone| {
             let hall = query::hall(store, hall.unwrap()).unwrap();
@@ -92,10 +79,7 @@ impl Story {
         let of_desk = query::desk(store, desk).map(|desk| desk.hall);
         let some_hall = self.halls.values().next().copied();
         Wanted {
-            hall: hall
-                .or(of_desk)
-                .or(some_hall)
-                .unwrap_or(HallId::from_number(0)),
+            hall: hall.or(of_desk).or(some_hall).unwrap_or(HallId::from_number(0)),
             zone,
             desk: hall.is_none().then_some(desk),
             kind: Default::default(),
@@ -109,11 +93,7 @@ impl Story {
         let placed = |desk: Option<DeskId>| -> Placement {
             let desk = desk.unwrap_or(DeskId::from_number(0));
             let mut placement = self.world.place(desk, interval);
-            if line
-                .options
-                .get("grid")
-                .is_some_and(|grid| *grid == "closed")
-            {
+            if line.options.get("grid").is_some_and(|grid| *grid == "closed") {
                 placement.grid = Err(GridRefusal::Closed);
             }
             if let Some(revision) = line.small("revision") {
@@ -123,12 +103,7 @@ impl Story {
         };
         let desks = query::desks_of_hall(store, &hall);
         let rules = query::zone_rules_of_space(store, hall.space);
-        let in_zone = |zone| {
-            desks
-                .iter()
-                .find(|desk| desk.zone == zone)
-                .map(|desk| desk.id)
-        };
+        let in_zone = |zone| desks.iter().find(|desk| desk.zone == zone).map(|desk| desk.id);
         // All desks of a space whose zones have no rules are placed alike.
         let plain = desks.iter().find(|desk| {
             let zone = desk.zone.and_then(|zone| rules.get(&zone));
@@ -138,10 +113,7 @@ impl Story {
             .keys()
             .filter(|zone| hall.zones.iter().any(|known| known.id == **zone))
             .map(|zone| (*zone, placed(in_zone(Some(*zone)))));
-        ZonePlacements {
-            space: placed(plain.map(|desk| desk.id)),
-            zones: zones.collect(),
-        }
+        ZonePlacements { space: placed(plain.map(|desk| desk.id)), zones: zones.collect() }
     }
 
     /// Names the bookings that the last entry made for those who waited.
@@ -183,11 +155,7 @@ impl Story {
         let desk = wanted.desk.map(|desk| self.label(desk));
         let what = desk.or(zone).unwrap_or(hall.name.as_str().to_owned());
         let held = wait.held.map_or(String::new(), |held| {
-            format!(
-                " held {} until {}",
-                self.name_of(held.booking),
-                show_time(held.until)
-            )
+            format!(" held {} until {}", self.name_of(held.booking), show_time(held.until))
         });
         format!(
             "{} {} {what} {} place {position}{held}",
@@ -237,36 +205,19 @@ impl Story {
                 format!("{} ended {}", self.name_of_wait(*wait), why.name())
             }
             EventKind::Promoted { wait, booking, .. } => {
-                format!(
-                    "{} promoted {}",
-                    self.name_of_wait(*wait),
-                    self.name_of(*booking)
-                )
+                format!("{} promoted {}", self.name_of_wait(*wait), self.name_of(*booking))
             }
-            EventKind::HeldFor {
-                wait,
-                booking,
-                until,
-                ..
-            } => format!(
+            EventKind::HeldFor { wait, booking, until, .. } => format!(
                 "{} held {} until {}",
                 self.name_of_wait(*wait),
                 self.name_of(*booking),
                 show_time(*until)
             ),
             EventKind::HoldConfirmed { wait, booking, .. } => {
-                format!(
-                    "{} confirmed {}",
-                    self.name_of_wait(*wait),
-                    self.name_of(*booking)
-                )
+                format!("{} confirmed {}", self.name_of_wait(*wait), self.name_of(*booking))
             }
             EventKind::HoldExpired { wait, booking, .. } => {
-                format!(
-                    "{} expired {}",
-                    self.name_of_wait(*wait),
-                    self.name_of(*booking)
-                )
+                format!("{} expired {}", self.name_of_wait(*wait), self.name_of(*booking))
             }
             other => panic!("not about waiting: {other:?}"),
         }

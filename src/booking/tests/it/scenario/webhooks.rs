@@ -30,10 +30,7 @@ impl Story {
                 let space = (space != "all").then(|| self.space(space));
                 let url = url.parse().unwrap();
                 let kinds = kinds.flatten();
-                (
-                    self.actor(who),
-                    WebhookCommand::Create { space, url, kinds },
-                )
+                (self.actor(who), WebhookCommand::Create { space, url, kinds })
             }
             [who, "changes", "hook", hook] => {
                 let command = WebhookCommand::Change {
@@ -62,17 +59,11 @@ impl Story {
             }
             [who, "replays", hook] => {
                 let (webhook, index) = (self.hook(hook), line.number("from").unwrap());
-                (
-                    self.actor(who),
-                    WebhookCommand::ReplayFrom { webhook, index },
-                )
+                (self.actor(who), WebhookCommand::ReplayFrom { webhook, index })
             }
             [who, "replays", hook, message] => {
                 let (webhook, message) = (self.hook(hook), place(message));
-                (
-                    self.actor(who),
-                    WebhookCommand::ReplayOne { webhook, message },
-                )
+                (self.actor(who), WebhookCommand::ReplayOne { webhook, message })
             }
             ["deliver", hook] => {
                 let webhook = self.hook(hook);
@@ -94,10 +85,7 @@ impl Story {
         let mut to = MessageId::assigned(self.world.index + 1 + ahead, 0).number();
         let again = found.as_ref().map_or(Vec::new(), |hook| hook.again.clone());
         let wanted = found.map_or(Vec::new(), |hook| self.behind(&hook));
-        let failed = line
-            .options
-            .get("trouble")
-            .map(|word| (trouble(word), 60_000));
+        let failed = line.options.get("trouble").map(|word| (trouble(word), 60_000));
         let take = line.small("take").unwrap_or(wanted.len());
         if failed.is_some()
             && let Some((id, _)) = wanted.get(take)
@@ -119,11 +107,7 @@ impl Story {
         let from = MessageId::from_number(hook.cursor).origin();
         let records = query::ledger(&self.world.store, from, 1_000).into_iter();
         let named = |event: Event| (MessageId::assigned(event.index, event.ordinal), event);
-        records
-            .map(|record| record.event)
-            .filter(|event| hook.wants(event))
-            .map(named)
-            .collect()
+        records.map(|record| record.event).filter(|event| hook.wants(event)).map(named).collect()
     }
 
     /// Formats all webhooks, each with its pending events.
@@ -155,15 +139,8 @@ impl Story {
     }
 
     pub(crate) fn show_webhook(&self, hook: &Webhook) -> String {
-        let number = self
-            .hooks
-            .iter()
-            .position(|known| *known == hook.id)
-            .unwrap()
-            + 1;
-        let space = hook
-            .space
-            .map_or("all".to_owned(), |id| self.name_of_space(id));
+        let number = self.hooks.iter().position(|known| *known == hook.id).unwrap() + 1;
+        let space = hook.space.map_or("all".to_owned(), |id| self.name_of_space(id));
         let state = match hook.state {
             State::Active => "active",
             State::Paused => "paused",
@@ -211,9 +188,7 @@ fn kinds(names: &str) -> Option<Kinds> {
 fn trouble(word: &str) -> Trouble {
     match word {
         "timeout" => Trouble::TimedOut,
-        status => Trouble::Answered {
-            status: status.parse().unwrap(),
-        },
+        status => Trouble::Answered { status: status.parse().unwrap() },
     }
 }
 
@@ -229,10 +204,7 @@ fn show_place(message: MessageId) -> String {
 
 /// Two webhooks: one that fails, and one that is gone again. `first` is the index at which the first is made.
 pub(crate) fn commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
-    let (webhook, other) = (
-        WebhookId::assigned(first, 0),
-        WebhookId::assigned(first + 1, 0),
-    );
+    let (webhook, other) = (WebhookId::assigned(first, 0), WebhookId::assigned(first + 1, 0));
     let create = |space, kinds| WebhookCommand::Create {
         space,
         url: "https://example.com/hooks?a=b".parse().unwrap(),
@@ -266,28 +238,15 @@ pub(crate) fn commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
         of("delete_webhook", WebhookCommand::Delete { webhook: other }),
         of(
             "rotate_webhook_secret",
-            WebhookCommand::RotateSecret {
-                webhook,
-                overlap_ms: 24 * HOUR_MS,
-            },
+            WebhookCommand::RotateSecret { webhook, overlap_ms: 24 * HOUR_MS },
         ),
         of("ping_webhook", WebhookCommand::Ping { webhook }),
         of(
             "replay_one",
-            WebhookCommand::ReplayOne {
-                webhook,
-                message: MessageId::from_number(0x6_0000),
-            },
+            WebhookCommand::ReplayOne { webhook, message: MessageId::from_number(0x6_0000) },
         ),
-        (
-            "advance_webhook",
-            Actor::System,
-            WebhookCommand::Advance { webhook, progress }.into(),
-        ),
-        of(
-            "replay_from",
-            WebhookCommand::ReplayFrom { webhook, index: 5 },
-        ),
+        ("advance_webhook", Actor::System, WebhookCommand::Advance { webhook, progress }.into()),
+        of("replay_from", WebhookCommand::ReplayFrom { webhook, index: 5 }),
         (
             "advance_webhook_that_fails",
             Actor::System,

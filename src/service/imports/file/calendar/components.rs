@@ -77,8 +77,7 @@ pub(super) fn split(unfolded: &str) -> Result<File, FileError> {
             "X-WR-TIMEZONE" if !value.is_empty() => calendar.zone = Some(value.to_owned()),
             "END" if is("VCALENDAR") => {
                 let closed = std::mem::take(&mut calendar);
-                file.calendars
-                    .extend(Some(closed).filter(|it| !it.events.is_empty()));
+                file.calendars.extend(Some(closed).filter(|it| !it.events.is_empty()));
                 is_closed = true;
             }
             _ => {}

@@ -14,10 +14,7 @@ use crate::imports::file::{Problem, places};
 const MAX_EVENT_BYTES: usize = 256 << 10;
 
 fn parameter<'a>(property: &'a Property<'_>, name: &str) -> Option<&'a str> {
-    let found = property
-        .params
-        .iter()
-        .find(|it| it.key.as_str().eq_ignore_ascii_case(name))?;
+    let found = property.params.iter().find(|it| it.key.as_str().eq_ignore_ascii_case(name))?;
     Some(found.val.as_ref()?.as_str())
 }
 
@@ -45,38 +42,25 @@ pub(super) struct Event<'a> {
 
 impl<'a> Event<'a> {
     pub(super) fn empty(calendar: &'a Calendar, zones: &'a Zones) -> Self {
-        Self {
-            properties: Vec::new(),
-            calendar,
-            zones,
-        }
+        Self { properties: Vec::new(), calendar, zones }
     }
 
     pub(super) fn parse(text: &'a str, calendar: &'a Calendar, zones: &'a Zones) -> Option<Self> {
         let text = Some(text).filter(|text| text.len() <= MAX_EVENT_BYTES)?;
         let properties = parser::read_calendar_simple(text).ok()?.pop()?.properties;
-        Some(Self {
-            properties,
-            calendar,
-            zones,
-        })
+        Some(Self { properties, calendar, zones })
     }
 
     fn all(&self, name: &'static str) -> impl Iterator<Item = &Property<'a>> {
-        self.properties
-            .iter()
-            .filter(move |it| it.name.as_str() == name)
+        self.properties.iter().filter(move |it| it.name.as_str() == name)
     }
 
     pub(super) fn text(&self, name: &'static str) -> Option<&str> {
-        self.all(name)
-            .map(|it| it.val.as_str())
-            .find(|it| !it.is_empty())
+        self.all(name).map(|it| it.val.as_str()).find(|it| !it.is_empty())
     }
 
     fn says(&self, name: &'static str, value: &str) -> bool {
-        self.text(name)
-            .is_some_and(|it| it.eq_ignore_ascii_case(value))
+        self.text(name).is_some_and(|it| it.eq_ignore_ascii_case(value))
     }
 
     pub(super) fn parameter_of(&self, property: &'static str, name: &str) -> Option<&str> {
@@ -85,9 +69,7 @@ impl<'a> Event<'a> {
 
     pub(super) fn when(&self, name: &'static str) -> Result<Option<When>, Problem> {
         let property = self.all(name).next();
-        property
-            .map(|it| self.parse_when(it, it.val.as_str()))
-            .transpose()
+        property.map(|it| self.parse_when(it, it.val.as_str())).transpose()
     }
 
     fn parse_when(&self, property: &Property<'_>, value: &str) -> Result<When, Problem> {
@@ -98,11 +80,8 @@ impl<'a> Event<'a> {
     /// The attendees that are rooms, or else those that are people. Some programs mark a room only by naming it as the location.
     fn attendees(&self, rooms: bool) -> impl Iterator<Item = &Property<'a>> {
         let location = self.text("LOCATION").unwrap_or_default().split(';');
-        let names: Vec<&str> = location
-            .map(str::trim)
-            .filter(|it| !it.is_empty())
-            .take(16)
-            .collect();
+        let names: Vec<&str> =
+            location.map(str::trim).filter(|it| !it.is_empty()).take(16).collect();
         let is_room = move |it: &Property<'_>| {
             has(it, "CUTYPE", &["ROOM", "RESOURCE"]) || has(it, "CN", &names)
         };
@@ -114,11 +93,7 @@ impl<'a> Event<'a> {
         let mut people = self.attendees(false);
         let only = people.next().filter(|_| people.next().is_none());
         let organizer = self.text("ORGANIZER").filter(|_| !self.calendar.is_own);
-        address(
-            organizer
-                .or(only.map(|it| it.val.as_str()))
-                .unwrap_or_default(),
-        )
+        address(organizer.or(only.map(|it| it.val.as_str())).unwrap_or_default())
     }
 
     pub(super) fn is_called_off(&self) -> bool {
@@ -146,14 +121,11 @@ impl<'a> Event<'a> {
         let [summary, location] =
             ["SUMMARY", "LOCATION"].map(|it| self.text(it).unwrap_or_default());
         // Mesto writes "title · desk, space" and "space, hall", and each name may have commas.
-        let own = location
-            .match_indices(", ")
-            .take(16)
-            .find_map(|(at, comma)| {
-                let front = summary.strip_suffix(&location[..at])?.strip_suffix(comma)?;
-                let (title, desk) = front.rsplit_once(" · ").unwrap_or(("", front));
-                Some((desk, &location[at + comma.len()..], title))
-            });
+        let own = location.match_indices(", ").take(16).find_map(|(at, comma)| {
+            let front = summary.strip_suffix(&location[..at])?.strip_suffix(comma)?;
+            let (title, desk) = front.rsplit_once(" · ").unwrap_or(("", front));
+            Some((desk, &location[at + comma.len()..], title))
+        });
         match own.filter(|_| self.calendar.is_own) {
             Some((desk, hall, title)) => (desk.to_owned(), hall, title),
             None => (self.desks(), "", summary),
@@ -185,9 +157,8 @@ impl<'a> Event<'a> {
     }
 
     fn start_and_length(&self) -> Result<(When, Span), Problem> {
-        let start = self
-            .when("DTSTART")?
-            .ok_or_else(|| problem("missing", "the event has no start"))?;
+        let start =
+            self.when("DTSTART")?.ok_or_else(|| problem("missing", "the event has no start"))?;
         let end = self.when("DTEND")?;
         let (start, end) = match end {
             Some(end) if self.is_all_day() && start.is_midnight() && end.is_midnight() => {
@@ -199,9 +170,7 @@ impl<'a> Event<'a> {
             (Some(end), _) => {
                 let seconds = end.zoned(start.zone.as_ref()).zip(start.zoned(None));
                 let seconds = seconds.map(|(end, start)| start.duration_until(&end).as_secs());
-                seconds
-                    .and_then(|it| Span::new().try_seconds(it).ok())
-                    .ok_or_else(invalid)?
+                seconds.and_then(|it| Span::new().try_seconds(it).ok()).ok_or_else(invalid)?
             }
             (None, Some(duration)) => duration.parse().map_err(|_| invalid())?,
             (None, None) if start.is_date => Span::new().days(1),
@@ -218,10 +187,7 @@ impl<'a> Event<'a> {
         {
             return Err(problem("malformed", &format!("the event has {name} twice")));
         }
-        if let Some(name) = ["RDATE", "EXRULE"]
-            .into_iter()
-            .find(|it| self.text(it).is_some())
-        {
+        if let Some(name) = ["RDATE", "EXRULE"].into_iter().find(|it| self.text(it).is_some()) {
             return Err(unsupported(&format!("{name} is not supported")));
         }
         let (start, length) = self.start_and_length()?;
@@ -244,17 +210,13 @@ impl<'a> Event<'a> {
     /// The cells of the start and the end of an event that is refused. They never lose its time zone.
     pub(super) fn times_as_written(&self) -> (String, String) {
         let first = self.start_and_length().ok();
-        first
-            .and_then(|(start, length)| start.cells(length))
-            .unwrap_or_else(|| {
-                let written = |name| {
-                    let zone = self
-                        .parameter_of(name, "TZID")
-                        .or(self.calendar.zone.as_deref());
-                    Vec::from_iter(self.text(name).into_iter().chain(zone)).join(" ")
-                };
-                (written("DTSTART"), written("DTEND"))
-            })
+        first.and_then(|(start, length)| start.cells(length)).unwrap_or_else(|| {
+            let written = |name| {
+                let zone = self.parameter_of(name, "TZID").or(self.calendar.zone.as_deref());
+                Vec::from_iter(self.text(name).into_iter().chain(zone)).join(" ")
+            };
+            (written("DTSTART"), written("DTEND"))
+        })
     }
 }
 

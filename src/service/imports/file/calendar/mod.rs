@@ -45,9 +45,7 @@ pub(super) fn join_folded_letters(bytes: &[u8]) -> Cow<'_, [u8]> {
 
 /// Adds to `problems` the rows of events that cannot be imported.
 pub(super) fn read(text: &str, problems: &mut BTreeMap<u32, Problem>) -> Result<Cells, FileError> {
-    let file = components::split(&parser::unfold(
-        &text.replace("\r\n", "\n").replace('\r', "\n"),
-    ))?;
+    let file = components::split(&parser::unfold(&text.replace("\r\n", "\n").replace('\r', "\n")))?;
     let versions = Versions::of(&file);
     let (mut cells, mut number, mut rules) = (Cells::default(), 0, 0);
     cells.push(number, HEADER)?;
@@ -88,11 +86,7 @@ pub(super) fn read(text: &str, problems: &mut BTreeMap<u32, Problem>) -> Result<
 }
 
 fn problem(code: &'static str, detail: &str) -> Problem {
-    Problem {
-        column: None,
-        code,
-        detail: detail.to_owned(),
-    }
+    Problem { column: None, code, detail: detail.to_owned() }
 }
 
 fn unsupported(why: &str) -> Problem {

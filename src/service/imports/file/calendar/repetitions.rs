@@ -55,14 +55,9 @@ pub(super) fn repetitions(rule: &str, start: &When) -> Result<Vec<Date>, Problem
         Ends::Count(count) => dates.get((count as usize).saturating_sub(1)).copied(),
         Ends::On(date) => civil(date),
         Ends::At(at) => {
-            let at = i64::try_from(at.as_ms())
-                .ok()
-                .and_then(|ms| Timestamp::from_millisecond(ms).ok());
-            let zone = start
-                .zone
-                .clone()
-                .filter(|_| !ends_by_clock)
-                .unwrap_or(TimeZone::UTC);
+            let at =
+                i64::try_from(at.as_ms()).ok().and_then(|ms| Timestamp::from_millisecond(ms).ok());
+            let zone = start.zone.clone().filter(|_| !ends_by_clock).unwrap_or(TimeZone::UTC);
             at.map(|at| zone.to_datetime(at)).and_then(|until| {
                 if until.time() < start.local.time() {
                     until.date().yesterday().ok()

@@ -84,13 +84,8 @@ fn zone(observances: &[Observance<'_>]) -> Option<TimeZone> {
 
 /// Reads `+0100` and `-053000`.
 fn offset(text: &str) -> Option<Offset> {
-    let (sign, digits) = text
-        .split_at_checked(1)
-        .filter(|it| matches!(it.0, "+" | "-"))?;
-    let all = match (
-        digits.len(),
-        i32::try_from(digits.parse::<u32>().ok()?).ok()?,
-    ) {
+    let (sign, digits) = text.split_at_checked(1).filter(|it| matches!(it.0, "+" | "-"))?;
+    let all = match (digits.len(), i32::try_from(digits.parse::<u32>().ok()?).ok()?) {
         (4, all) => all * 100,
         (6, all) => all,
         _ => return None,
@@ -104,9 +99,7 @@ impl Observance<'_> {
     fn onsets(&self, from: Offset) -> Option<Vec<DateTime>> {
         let start: DateTime = self.start.parse().ok()?;
         let dates = self.dates.iter().flat_map(|it| it.split(','));
-        let mut onsets = dates
-            .map(|it| it.parse().ok())
-            .collect::<Option<Vec<DateTime>>>()?;
+        let mut onsets = dates.map(|it| it.parse().ok()).collect::<Option<Vec<DateTime>>>()?;
         onsets.push(start);
         let Some(rule) = &self.rule else {
             return Some(onsets);
@@ -125,10 +118,7 @@ impl Observance<'_> {
                     day = Some((nth.transpose().ok()?, weekday(name)?));
                 }
                 ("BYMONTHDAY", list) if list.len() < 100 => {
-                    days = list
-                        .split(',')
-                        .map(|it| it.parse().ok())
-                        .collect::<Option<_>>()?;
+                    days = list.split(',').map(|it| it.parse().ok()).collect::<Option<_>>()?;
                 }
                 ("COUNT", number) => count = number.parse().ok()?,
                 ("UNTIL", at) => {
@@ -162,9 +152,7 @@ fn day_in_month(year: i16, month: i8, day: Option<(Option<i8>, u8)>, days: &[i8]
         let first = Date::new(year, month, 1).ok().filter(|_| days.is_empty())?;
         return first.nth_weekday_of_month(nth, wanted(weekday)?).ok();
     }
-    let dates = days
-        .iter()
-        .filter_map(|it| Date::new(year, month, *it).ok());
+    let dates = days.iter().filter_map(|it| Date::new(year, month, *it).ok());
     let mut dates = dates.filter(|date| day.is_none_or(|it| wanted(it.1) == Some(date.weekday())));
     dates.next().filter(|_| dates.next().is_none())
 }
@@ -193,10 +181,7 @@ fn tzif(changes: &BTreeMap<i64, (Offset, Offset)>) -> Option<Vec<u8>> {
     };
     let times: Vec<u8> = changes.keys().flat_map(|it| it.to_be_bytes()).collect();
     // Readers skip the first block, which has 32-bit times.
-    let blocks = [
-        block(&[], &[], &offsets[..1])?,
-        block(&times, &indexes, &offsets)?,
-        b"\n\n".to_vec(),
-    ];
+    let blocks =
+        [block(&[], &[], &offsets[..1])?, block(&times, &indexes, &offsets)?, b"\n\n".to_vec()];
     Some(blocks.concat())
 }

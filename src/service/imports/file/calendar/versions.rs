@@ -44,8 +44,7 @@ fn repetition(event: &Event<'_>) -> Result<Option<When>, Problem> {
 
 /// Finds the `UID` without parsing the event, since most events have their own.
 fn uid_line(text: &str) -> Option<&str> {
-    text.lines()
-        .find(|line| line.starts_with("UID") && line.len() > "UID:".len())
+    text.lines().find(|line| line.starts_with("UID") && line.len() > "UID:".len())
 }
 
 impl Versions {

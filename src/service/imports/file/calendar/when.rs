@@ -48,19 +48,13 @@ impl When {
             })?),
             None => None,
         };
-        Ok(Self {
-            local,
-            zone,
-            is_date,
-        })
+        Ok(Self { local, zone, is_date })
     }
 
     /// A time without a zone is taken to be in `default`, or else in UTC, where every day has 24 hours.
     pub(super) fn zoned(&self, default: Option<&TimeZone>) -> Option<ZonedDateTime> {
         let zone = self.zone.as_ref().or(default).cloned();
-        self.local
-            .to_zoned_datetime(zone.unwrap_or(TimeZone::UTC))
-            .ok()
+        self.local.to_zoned_datetime(zone.unwrap_or(TimeZone::UTC)).ok()
     }
 
     pub(super) fn timestamp(&self) -> Option<Timestamp> {
@@ -72,18 +66,11 @@ impl When {
     }
 
     pub(super) fn into_date(self) -> Self {
-        Self {
-            zone: None,
-            is_date: true,
-            ..self
-        }
+        Self { zone: None, is_date: true, ..self }
     }
 
     pub(super) fn on(&self, date: Date) -> Self {
-        Self {
-            local: date.to_datetime(self.local.time()),
-            ..self.clone()
-        }
+        Self { local: date.to_datetime(self.local.time()), ..self.clone() }
     }
 
     /// Its date in the zone of `start`.
@@ -102,14 +89,7 @@ impl When {
             let last = end.date().yesterday().ok()?.max(start.date());
             return Some((start.date().to_string(), last.to_string()));
         }
-        let format = if self.zone.is_some() {
-            "%Y-%m-%d %H:%M:%S%:z"
-        } else {
-            "%Y-%m-%d %H:%M:%S"
-        };
-        Some((
-            start.strftime(format).to_string(),
-            end.strftime(format).to_string(),
-        ))
+        let format = if self.zone.is_some() { "%Y-%m-%d %H:%M:%S%:z" } else { "%Y-%m-%d %H:%M:%S" };
+        Some((start.strftime(format).to_string(), end.strftime(format).to_string()))
     }
 }

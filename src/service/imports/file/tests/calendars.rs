@@ -11,10 +11,7 @@ fn read(events: &[&str]) -> Vec<String> {
     });
     let file = format!("BEGIN:VCALENDAR|{}END:VCALENDAR", String::from_iter(events));
     let lines = lines(file.replace('|', "\r\n"), Kind::Bookings);
-    lines
-        .iter()
-        .map(|line| line.replace("a@b.c|01|", ""))
-        .collect()
+    lines.iter().map(|line| line.replace("a@b.c|01|", "")).collect()
 }
 
 #[test]
@@ -56,12 +53,7 @@ fn a_series_keeps_its_local_time_and_its_exceptions() {
         format!("UID:s|DTSTART;TZID=Europe/Berlin:20270315T090000|DURATION:PT1H|RRULE:{rule}")
     };
     let moved = "UID:s|RECURRENCE-ID:20270322T080000Z|DTSTART:20270323T120000Z|DURATION:PT1H";
-    for end in [
-        "COUNT=4",
-        "UNTIL=20270412T065959Z",
-        "UNTIL=20270405T090000",
-        "UNTIL=20270405",
-    ] {
+    for end in ["COUNT=4", "UNTIL=20270412T065959Z", "UNTIL=20270405T090000", "UNTIL=20270405"] {
         let rule = format!("FREQ=WEEKLY;WKST=SU;{end}|EXDATE;TZID=Europe/Berlin:20270329T090000");
         assert_eq!(
             read(&[moved, &series(&rule)]),
@@ -73,17 +65,10 @@ fn a_series_keeps_its_local_time_and_its_exceptions() {
             "{end}"
         );
     }
-    for rule in [
-        "FREQ=DAILY",
-        "FREQ=DAILY;COUNT=999",
-        "FREQ=DAILY;UNTIL=20300101",
-        "FREQ=YEARLY;COUNT=2",
-    ] {
-        assert_eq!(
-            read(&[&series(rule)]),
-            ["1: unsupported_recurrence"],
-            "{rule}"
-        );
+    for rule in
+        ["FREQ=DAILY", "FREQ=DAILY;COUNT=999", "FREQ=DAILY;UNTIL=20300101", "FREQ=YEARLY;COUNT=2"]
+    {
+        assert_eq!(read(&[&series(rule)]), ["1: unsupported_recurrence"], "{rule}");
     }
 }
 
@@ -97,9 +82,7 @@ fn calendar(head: &str, event: &str) -> String {
 }
 
 fn only(head: &str, event: &str) -> String {
-    lines(calendar(head, event), Kind::Bookings)
-        .join("\n")
-        .replace("1: a@b.c|", "")
+    lines(calendar(head, event), Kind::Bookings).join("\n").replace("1: a@b.c|", "")
 }
 
 #[test]
@@ -108,16 +91,8 @@ fn a_declined_event_is_not_booked() {
     let accepted = "ATTENDEE;CUTYPE=ROOM;CN=02;PARTSTAT=ACCEPTED:mailto:02@b.c";
     for (attendees, desk, status) in [
         (declined, "01", "|cancelled"),
-        (
-            "ATTENDEE;CN=01;PARTSTAT=declined:mailto:01@b.c",
-            "01",
-            "|cancelled",
-        ),
-        (
-            "ATTENDEE;PARTSTAT=DECLINED:mailto:A@b.c",
-            "01",
-            "|cancelled",
-        ),
+        ("ATTENDEE;CN=01;PARTSTAT=declined:mailto:01@b.c", "01", "|cancelled"),
+        ("ATTENDEE;PARTSTAT=DECLINED:mailto:A@b.c", "01", "|cancelled"),
         ("ATTENDEE;PARTSTAT=DECLINED:mailto:colleague@b.c", "01", ""),
         (&format!("{declined}|{accepted}"), "02", ""),
     ] {
@@ -126,10 +101,7 @@ fn a_declined_event_is_not_booked() {
     }
     let event = format!("{HOUR}|LOCATION:01");
     assert_eq!(only("METHOD:COUNTER", &event), "1: not_a_booking");
-    assert_eq!(
-        only("", &format!("{event}|STATUS:DRAFT")),
-        "1: malformed|status"
-    );
+    assert_eq!(only("", &format!("{event}|STATUS:DRAFT")), "1: malformed|status");
 }
 
 #[test]
@@ -137,24 +109,14 @@ fn only_the_latest_version_of_an_event_is_booked() {
     let version = |more: &str| format!("UID:u|{HOUR}|{more}");
     for (later, earlier) in [
         ("SEQUENCE:10", "SEQUENCE:9"),
-        (
-            "SEQUENCE:1|DTSTAMP:20270101T000000Z",
-            "DTSTAMP:20270102T000000Z",
-        ),
+        ("SEQUENCE:1|DTSTAMP:20270101T000000Z", "DTSTAMP:20270102T000000Z"),
         ("DTSTAMP:20270102T000000Z", "DTSTAMP:20270101T000000Z"),
     ] {
         let lines = read(&[&version(later), &version(earlier)]);
-        assert_eq!(
-            lines,
-            [format!("1: {BOOKED}"), "2: superseded".into()],
-            "{later}"
-        );
+        assert_eq!(lines, [format!("1: {BOOKED}"), "2: superseded".into()], "{later}");
     }
     let joined = [("REQUEST", "u"), ("CANCEL", "u"), ("REQUEST", "other")].map(|(method, uid)| {
-        calendar(
-            &format!("METHOD:{method}"),
-            &format!("UID:{uid}|LOCATION:01|{HOUR}"),
-        )
+        calendar(&format!("METHOD:{method}"), &format!("UID:{uid}|LOCATION:01|{HOUR}"))
     });
     assert_eq!(
         lines(joined.concat(), Kind::Bookings),
@@ -178,14 +140,8 @@ fn a_change_of_a_series_is_read_or_refused() {
         read(&[&series, &moved(";RANGE=THISANDFUTURE")]),
         ["1: unsupported_recurrence", "2: unsupported_recurrence"]
     );
-    assert_eq!(
-        read(&[&format!("{series}|EXRULE:FREQ=WEEKLY")]),
-        ["1: unsupported_recurrence"]
-    );
-    assert_eq!(
-        read(&[&format!("{series}|RRULE:FREQ=WEEKLY;COUNT=2")]),
-        ["1: malformed"]
-    );
+    assert_eq!(read(&[&format!("{series}|EXRULE:FREQ=WEEKLY")]), ["1: unsupported_recurrence"]);
+    assert_eq!(read(&[&format!("{series}|RRULE:FREQ=WEEKLY;COUNT=2")]), ["1: malformed"]);
     let lines = read(&[&format!("{series}|STATUS:CANCELLED"), &moved("")]);
     assert_eq!(lines[1], "2: 2027-03-17 09:00Z|2027-03-17 10:00Z|cancelled");
 }
@@ -193,19 +149,10 @@ fn a_change_of_a_series_is_read_or_refused() {
 /// The example of RFC 5545, section 3.8.5.3.
 #[test]
 fn the_first_day_of_the_week_changes_a_series() {
-    for (first, days) in [
-        ("MO", ["05", "10", "19", "24"]),
-        ("SU", ["05", "17", "19", "31"]),
-    ] {
+    for (first, days) in [("MO", ["05", "10", "19", "24"]), ("SU", ["05", "17", "19", "31"])] {
         let rule = format!("FREQ=WEEKLY;INTERVAL=2;COUNT=4;BYDAY=TU,SU;WKST={first}");
-        let lines = read(&[&format!(
-            "DTSTART:19970805T090000|DURATION:PT1H|RRULE:{rule}"
-        )]);
-        assert_eq!(
-            Vec::from_iter(lines.iter().map(|it| &it[11..13])),
-            days,
-            "{lines:?}"
-        );
+        let lines = read(&[&format!("DTSTART:19970805T090000|DURATION:PT1H|RRULE:{rule}")]);
+        assert_eq!(Vec::from_iter(lines.iter().map(|it| &it[11..13])), days, "{lines:?}");
     }
 }
 
@@ -214,10 +161,7 @@ fn a_line_may_be_folded_inside_a_letter() {
     let file = calendar("", &format!("{HOUR}|LOCATION:Büro €"));
     for at in file.find('ü').unwrap()..file.find('€').unwrap() + 3 {
         let folded = [&file.as_bytes()[..at], b"\r\n ", &file.as_bytes()[at..]].concat();
-        assert_eq!(
-            lines(folded, Kind::Bookings),
-            [format!("1: a@b.c|Büro €|{BOOKED}")]
-        );
+        assert_eq!(lines(folded, Kind::Bookings), [format!("1: a@b.c|Büro €|{BOOKED}")]);
     }
 }
 
@@ -231,18 +175,8 @@ fn time_zones_come_from_cldr_or_from_the_file() {
     };
     let (winter, summer) = (["-0400", "-0500"], ["-0500", "-0400"]);
     let parts = [
-        part(
-            "STANDARD",
-            "16010101T020000",
-            winter,
-            "BYDAY=1SU;BYMONTH=11",
-        ),
-        part(
-            "DAYLIGHT",
-            "19870405T020000",
-            summer,
-            "BYDAY=1SU;BYMONTH=4;UNTIL=20060402T070000Z",
-        ),
+        part("STANDARD", "16010101T020000", winter, "BYDAY=1SU;BYMONTH=11"),
+        part("DAYLIGHT", "19870405T020000", summer, "BYDAY=1SU;BYMONTH=4;UNTIL=20060402T070000Z"),
         part(
             "DAYLIGHT",
             "20070311T020000",
@@ -250,10 +184,8 @@ fn time_zones_come_from_cldr_or_from_the_file() {
             "BYMONTH=3;BYDAY=SU;BYMONTHDAY=8,9,10,11,12,13,14",
         ),
     ];
-    let head = format!(
-        "BEGIN:VTIMEZONE|TZID:(UTC-05:00) Here\\, there|{}END:VTIMEZONE",
-        parts.concat()
-    );
+    let head =
+        format!("BEGIN:VTIMEZONE|TZID:(UTC-05:00) Here\\, there|{}END:VTIMEZONE", parts.concat());
     for (zone, day, expected) in [
         ("\"(UTC-05:00) Here, there\"", "20270313", "14:00Z"),
         ("\"(UTC-05:00) Here, there\"", "20270314", "13:00Z"),
@@ -262,17 +194,12 @@ fn time_zones_come_from_cldr_or_from_the_file() {
         ("Nepal Standard Time", "20270315", "03:15Z"),
         ("Russia Time Zone 3", "20270315", "05:00Z"),
     ] {
-        let line = only(
-            &head,
-            &format!("LOCATION:01|DTSTART;TZID={zone}:{day}T090000|DURATION:PT1H"),
-        );
+        let line =
+            only(&head, &format!("LOCATION:01|DTSTART;TZID={zone}:{day}T090000|DURATION:PT1H"));
         assert_eq!(line.get(14..20), Some(expected), "{zone} {day}: {line}");
     }
     let floating = "LOCATION:01|DTSTART:20270315T180000|DURATION:PT1H";
-    assert_eq!(
-        only("X-WR-TIMEZONE:Asia/Tokyo", floating),
-        format!("01|{BOOKED}")
-    );
+    assert_eq!(only("X-WR-TIMEZONE:Asia/Tokyo", floating), format!("01|{BOOKED}"));
 }
 
 #[test]
@@ -290,22 +217,14 @@ fn an_online_meeting_is_no_desk() {
         "LOCATION:D-1\\; https://example.com/j/1",
         "LOCATION:Microsoft Teams-Besprechung|ATTENDEE;CUTYPE=ROOM;CN=D-1:mailto:d@b.c",
     ] {
-        assert_eq!(
-            only("", &format!("{HOUR}|{place}")),
-            format!("D-1|{BOOKED}"),
-            "{place}"
-        );
+        assert_eq!(only("", &format!("{HOUR}|{place}")), format!("D-1|{BOOKED}"), "{place}");
     }
 }
 
 #[test]
 fn a_refused_event_keeps_its_zone_and_is_refused_again() {
     for (zone, rule, written) in [
-        (
-            "America/New_York",
-            "|RRULE:FREQ=DAILY",
-            "2027-03-15 09:00:00-04:00",
-        ),
+        ("America/New_York", "|RRULE:FREQ=DAILY", "2027-03-15 09:00:00-04:00"),
         ("Moon", "", "20270315T090000 Moon"),
     ] {
         let times =
@@ -315,9 +234,6 @@ fn a_refused_event_keeps_its_zone_and_is_refused_again() {
         let refused = String::from_utf8(table.refused_csv([(1, "why".into())])).unwrap();
         assert!(refused.contains(written), "{refused}");
         let again = Table::read(refused.as_bytes(), Kind::Bookings, &Options::default()).unwrap();
-        assert!(
-            again.rows().unwrap().next().unwrap().record.is_err(),
-            "{refused}"
-        );
+        assert!(again.rows().unwrap().next().unwrap().record.is_err(), "{refused}");
     }
 }

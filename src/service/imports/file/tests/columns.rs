@@ -24,14 +24,8 @@ fn times_are_read_from_their_own_columns() {
     ] {
         assert_eq!(one(columns, row), HOUR, "{columns}: {row}");
     }
-    assert_eq!(
-        one("Date;Time", "2027-03-15;1-3pm"),
-        "2027-03-15 13:00|2027-03-15 15:00"
-    );
-    assert_eq!(
-        one("Date;Time", "2027-03-15;9-5pm"),
-        "2027-03-15 09:00|2027-03-15 17:00"
-    );
+    assert_eq!(one("Date;Time", "2027-03-15;1-3pm"), "2027-03-15 13:00|2027-03-15 15:00");
+    assert_eq!(one("Date;Time", "2027-03-15;9-5pm"), "2027-03-15 09:00|2027-03-15 17:00");
     assert_eq!(one("Date;Time", "2027-03-15;All day"), DAY);
     assert_eq!(one("Date;Time", "2027-03-15;09:00"), "missing|Time");
     assert_eq!(one("Date;Time", "2027-03-15;morning"), "invalid_date|Time");
@@ -57,27 +51,16 @@ fn a_column_that_looks_like_times_is_never_ignored() {
             one(&format!("Date;{column}"), &format!("2027-03-15;{cell}")),
             format!("unread_column|{column}")
         );
-        let options = Options {
-            named_columns: vec![(column.to_lowercase(), None)],
-            ..Options::default()
-        };
+        let options =
+            Options { named_columns: vec![(column.to_lowercase(), None)], ..Options::default() };
         let file = format!("email;desk;Date;{column}\na@b.c;1;2027-03-15;{cell}");
         assert_eq!(
             lines_with(file.as_bytes(), Kind::Bookings, &options).unwrap(),
             [format!("2: a@b.c|1|{DAY}")]
         );
     }
-    assert_eq!(
-        one(
-            "Date;Price;Created at;Note",
-            "2027-03-15;4.50;2027-03-15 08:12;for 2"
-        ),
-        DAY
-    );
-    assert_eq!(
-        one("Start;End;Arrival", "2027-03-15 09:00;10:00;09:05"),
-        HOUR
-    );
+    assert_eq!(one("Date;Price;Created at;Note", "2027-03-15;4.50;2027-03-15 08:12;for 2"), DAY);
+    assert_eq!(one("Start;End;Arrival", "2027-03-15 09:00;10:00;09:05"), HOUR);
 }
 
 #[test]
@@ -86,25 +69,15 @@ fn a_zone_in_a_header_or_a_column_converts_the_times() {
         ("Start (UTC);End (UTC)", "2027-03-15 09:00;10:00"),
         ("start_utc;end_utc", "2027-03-15 09:00;10:00"),
         ("Start [GMT+3];End [GMT+3]", "2027-03-15 12:00;13:00"),
-        (
-            "Start (America/New_York);End (Eastern Standard Time)",
-            "2027-03-15 05:00;06:00",
-        ),
+        ("Start (America/New_York);End (Eastern Standard Time)", "2027-03-15 05:00;06:00"),
         ("Date (UTC);From;To", "2027-03-15;09:00;10:00"),
         ("Date;Time (UTC)", "2027-03-15;09:00-10:00"),
         ("Start;End;Time zone", "2027-03-15 18:00;19:00;Asia/Tokyo"),
     ] {
-        assert_eq!(
-            one(columns, row),
-            "2027-03-15 09:00Z|2027-03-15 10:00Z",
-            "{columns}"
-        );
+        assert_eq!(one(columns, row), "2027-03-15 09:00Z|2027-03-15 10:00Z", "{columns}");
     }
     assert_eq!(one("Date (UTC)", "2027-03-15"), DAY);
-    assert_eq!(
-        one("Start (UTC);End", "2027-03-15 09:00;10:00"),
-        "unknown_time_zone|End"
-    );
+    assert_eq!(one("Start (UTC);End", "2027-03-15 09:00;10:00"), "unknown_time_zone|End");
     assert_eq!(
         one("Start;End;Time zone", "2027-03-15 09:00;10:00;EST"),
         "unknown_time_zone|Time zone"
@@ -113,13 +86,7 @@ fn a_zone_in_a_header_or_a_column_converts_the_times() {
 
 #[test]
 fn any_other_remark_is_read_or_refused() {
-    assert_eq!(
-        one(
-            "Start (local time);End [required]",
-            "2027-03-15 09:00;10:00"
-        ),
-        HOUR
-    );
+    assert_eq!(one("Start (local time);End [required]", "2027-03-15 09:00;10:00"), HOUR);
     assert!(one("Date (MM/DD/YYYY)", "04/05/2027").starts_with("2027-04-05"));
     assert!(one("Datum (TT.MM.JJJJ)", "04.05.2027").starts_with("2027-05-04"));
     assert_eq!(
@@ -139,21 +106,12 @@ fn dates_at_midnight_are_days() {
     let [first, second] = ["2027-03-15 00:00:00", "2027-03-16 00:00:00"];
     let two_days = "2027-03-15 00:00|2027-03-17 00:00";
     assert_eq!(one("date", first), DAY);
-    assert_eq!(
-        one("Start date;End date", &format!("{first};{second}")),
-        two_days
-    );
+    assert_eq!(one("Start date;End date", &format!("{first};{second}")), two_days);
     let rows = [&*format!("{first};{first}"), &format!("{first};{second}")];
     assert_eq!(read("start;end", &rows, None).unwrap(), [DAY, two_days]);
     let outlook = "Start Date;Start Time;End Date;End Time;All day event";
-    assert_eq!(
-        one(outlook, "3/15/2027;12:00:00 AM;3/16/2027;12:00:00 AM;True"),
-        DAY
-    );
-    assert_eq!(
-        one(outlook, "3/15/2027;9:00 AM;3/15/2027;10:00 AM;False"),
-        HOUR
-    );
+    assert_eq!(one(outlook, "3/15/2027;12:00:00 AM;3/16/2027;12:00:00 AM;True"), DAY);
+    assert_eq!(one(outlook, "3/15/2027;9:00 AM;3/15/2027;10:00 AM;False"), HOUR);
 }
 
 #[test]
@@ -172,17 +130,10 @@ fn every_status_column_counts() {
             "{columns}"
         );
     }
-    assert_eq!(
-        one("Date;Outcome", "2027-03-15;Canceled"),
-        "unread_column|Outcome"
-    );
+    assert_eq!(one("Date;Outcome", "2027-03-15;Canceled"), "unread_column|Outcome");
     assert_eq!(
         lines("label,status\n1,Out of service\n2,free\n3,red", Kind::Desks),
-        [
-            "2: 1|active=false",
-            "3: 2|active=true",
-            "4: malformed|status"
-        ]
+        ["2: 1|active=false", "3: 2|active=true", "4: malformed|status"]
     );
 }
 
@@ -192,54 +143,30 @@ fn the_members_of_slack_and_microsoft_365_are_read() {
         ann,a@b.c,Member,1,0,U1,Ann Lee,ann\ndan,d@b.c,Deactivated,0,0,U2,Dan Ito,dan\neve,e@b.c,Primary Owner,1,1,U3,Eve Roy,";
     assert_eq!(
         lines(slack, Kind::Members),
-        [
-            "2: a@b.c|Ann Lee",
-            "3: d@b.c|Dan Ito|inactive",
-            "4: e@b.c|Eve Roy"
-        ]
+        ["2: a@b.c|Ann Lee", "3: d@b.c|Dan Ito|inactive", "4: e@b.c|Eve Roy"]
     );
     let microsoft = "Block credential,Display name,First name,Last name,State,User principal name\n\
         False,Ann Lee,Ann,Lee,WA,a@b.c\nTrue,Dan Ito,Dan,Ito,,d@b.c\nFalse,Eve,,,,e_x.y#EXT#@b.c";
     assert_eq!(
         lines(microsoft, Kind::Members),
-        [
-            "2: a@b.c|Ann Lee",
-            "3: d@b.c|Dan Ito|inactive",
-            "4: malformed|User principal name"
-        ]
+        ["2: a@b.c|Ann Lee", "3: d@b.c|Dan Ito|inactive", "4: malformed|User principal name"]
     );
 }
 
 #[test]
 fn cells_that_contradict_each_other_are_refused() {
     for (columns, row, read) in [
-        (
-            "Date;From;To",
-            "2027-03-15;2026-12-01 09:00;10:00",
-            "invalid_date|Date",
-        ),
+        ("Date;From;To", "2027-03-15;2026-12-01 09:00;10:00", "invalid_date|Date"),
         ("Date;From;To", "2027-03-15;2027-03-15 09:00;10:00", HOUR),
-        (
-            "Date;From;To",
-            "2027-03-15;1:00;3:00 PM",
-            "2027-03-15 13:00|2027-03-15 15:00",
-        ),
-        (
-            "Start;End;Zone",
-            "2027-03-15 09:00;10:00;America/New_York",
-            "unread_column|Zone",
-        ),
+        ("Date;From;To", "2027-03-15;1:00;3:00 PM", "2027-03-15 13:00|2027-03-15 15:00"),
+        ("Start;End;Zone", "2027-03-15 09:00;10:00;America/New_York", "unread_column|Zone"),
         (
             "Start;End;Start time zone;End time zone",
             "2027-03-15 09:00;10:00;Asia/Tokyo;Asia/Tokyo",
             "2027-03-15 00:00Z|2027-03-15 01:00Z",
         ),
         ("Date;Guest", "2027-03-15;2", "malformed|Guest"),
-        (
-            "Date;Guest;Title",
-            "2027-03-15;yes;Interview",
-            "missing|Guest",
-        ),
+        ("Date;Guest;Title", "2027-03-15;yes;Interview", "missing|Guest"),
     ] {
         assert_eq!(one(columns, row), read, "{columns}: {row}");
     }

@@ -13,20 +13,11 @@ fn legacy(letter: char) -> u8 {
 
 #[test]
 fn separators_encodings_and_line_ends_do_not_matter() {
-    let russian = [
-        "Список участников\n\nЭл. почта;ФИО;Роль\n",
-        "Анна Иванова",
-        "Администратор",
-    ];
+    let russian = ["Список участников\n\nЭл. почта;ФИО;Роль\n", "Анна Иванова", "Администратор"];
     let german = ["Liste\n;;\n E-MAIL ;Name;role\n", "Jörg Müller", "admin"];
     for [head, name, role] in [russian, german] {
-        for (separator, end) in [
-            (";", "\r\n"),
-            (",", "\n"),
-            ("\t", "\r"),
-            ("|", "\n"),
-            ("~", "\n"),
-        ] {
+        for (separator, end) in [(";", "\r\n"), (",", "\n"), ("\t", "\r"), ("|", "\n"), ("~", "\n")]
+        {
             let text = format!("{head}\u{a0}a@example.com; \"{name}\";{role}\n;;\n\nb@example.com");
             let text = text.replace(';', separator).replace('\n', end);
             let wide = |text: &str, bytes: fn(u16) -> [u8; 2]| {
@@ -42,10 +33,8 @@ fn separators_encodings_and_line_ends_do_not_matter() {
                 text.chars().map(legacy).collect(),
             ];
             for file in files {
-                let expected = [
-                    format!("4: a@example.com|{name}|Admin"),
-                    "7: b@example.com".into(),
-                ];
+                let expected =
+                    [format!("4: a@example.com|{name}|Admin"), "7: b@example.com".into()];
                 assert_eq!(lines(&file, Kind::Members), expected, "{file:?}");
             }
         }
@@ -56,27 +45,15 @@ fn separators_encodings_and_line_ends_do_not_matter() {
 fn the_headers_of_other_products_are_known() {
     let times = "2027-03-15 09:00,2027-03-15 10:00";
     for (file, expected) in [
-        (
-            "User,Area,Space,Enter,Leave\na@b.c,Loft,07,",
-            "a@b.c|Loft|07",
-        ),
-        (
-            "User,Name,Area,Space,Enter,Leave\na@b.c,Ann Lee,Loft,07,",
-            "a@b.c|Ann Lee|Loft|07",
-        ),
+        ("User,Area,Space,Enter,Leave\na@b.c,Loft,07,", "a@b.c|Loft|07"),
+        ("User,Name,Area,Space,Enter,Leave\na@b.c,Ann Lee,Loft,07,", "a@b.c|Ann Lee|Loft|07"),
         ("User,Resource,Begin,End\nAnn Lee,07,", "Ann Lee|07"),
-        (
-            "Фамилия,Имя,Зал,Место,Начало,Окончание\nЛи,Анна,Лофт,07,",
-            "Анна Ли|Лофт|07",
-        ),
+        ("Фамилия,Имя,Зал,Место,Начало,Окончание\nЛи,Анна,Лофт,07,", "Анна Ли|Лофт|07"),
     ] {
         let expected = format!("2: {expected}|2027-03-15 09:00|2027-03-15 10:00");
         assert_eq!(lines(format!("{file}{times}"), Kind::Bookings), [expected]);
     }
-    assert_eq!(
-        lines("Username,Role\na@b.c,User", Kind::Members),
-        ["2: a@b.c|Member"]
-    );
+    assert_eq!(lines("Username,Role\na@b.c,User", Kind::Members), ["2: a@b.c|Member"]);
     let desks = "Name,Location,Capacity,Features,x,y\nOrion,Loft,8.0,\"TV; whiteboard\",10,20\nA,Loft,many\nB,Loft,,,1\n#N/A\nTotal,,8";
     assert_eq!(
         lines(desks, Kind::Desks),
@@ -96,43 +73,25 @@ fn unknown_columns_can_be_previewed_and_assigned() {
     let table = Table::read(file, Kind::Desks, &Options::default()).unwrap();
     assert_eq!(table.ignored(), ["Sali", "Tunnus", "Laji"]);
     assert_eq!(table.preview(5)[0].cells, ["EG", "01", "desk"]);
-    assert_eq!(
-        table.rows().unwrap_err(),
-        FileError::MissingColumns(vec![Field::Label])
-    );
+    assert_eq!(table.rows().unwrap_err(), FileError::MissingColumns(vec![Field::Label]));
     let assign = |columns: &[(usize, Field)]| Options {
-        columns: columns
-            .iter()
-            .map(|(at, field)| (*at, Some(*field)))
-            .collect(),
+        columns: columns.iter().map(|(at, field)| (*at, Some(*field))).collect(),
         ..Options::default()
     };
     let options = assign(&[(0, Field::Hall), (1, Field::Label)]);
-    assert_eq!(
-        lines_with(file, Kind::Desks, &options).unwrap(),
-        ["3: EG|01"]
-    );
-    let without_header = lines_with(
-        b"a@b.c,Ann\nd@e.f,Dan",
-        Kind::Members,
-        &assign(&[(0, Field::Email)]),
-    );
+    assert_eq!(lines_with(file, Kind::Desks, &options).unwrap(), ["3: EG|01"]);
+    let without_header =
+        lines_with(b"a@b.c,Ann\nd@e.f,Dan", Kind::Members, &assign(&[(0, Field::Email)]));
     assert_eq!(without_header.unwrap(), ["1: a@b.c", "2: d@e.f"]);
 }
 
 #[test]
 fn refused_rows_come_back_with_their_reasons_and_without_passwords() {
     let file = b"name,Password,email\nAnn,hunter2,a@b.c\n=1+1,hunter2,\nLee, Dan,hunter2,d@e.f\n";
-    let options = Options {
-        columns: vec![(1, Some(Field::Plan))],
-        ..Options::default()
-    };
+    let options = Options { columns: vec![(1, Some(Field::Plan))], ..Options::default() };
     let table = Table::read(file, Kind::Members, &options).unwrap();
     let rows: Vec<_> = table.rows().unwrap().map(line).collect();
-    assert_eq!(
-        rows,
-        ["2: a@b.c|Ann", "3: missing|email", "4: too_many_cells"]
-    );
+    assert_eq!(rows, ["2: a@b.c|Ann", "3: missing|email", "4: too_many_cells"]);
     assert!(!format!("{table:?} {:?}", table.preview(9)).contains("hunter2"));
     let refused = table.refused_csv([(4, "ragged".into()), (3, "no address".into())]);
     assert_eq!(
@@ -144,14 +103,8 @@ fn refused_rows_come_back_with_their_reasons_and_without_passwords() {
 #[test]
 fn a_file_that_cannot_be_read_names_the_cause() {
     let refusal = |file: &[u8]| refusal(file, Kind::Members);
-    for file in [
-        "email,name\na@b.c,\"Ann\nd@e.f,Dan",
-        "email,name\na@b.c,\"Ann\nd@e.f,\"Dan\"\n",
-    ] {
-        assert_eq!(
-            refusal(file.as_bytes()),
-            FileError::UnclosedQuote { row: 2 }
-        );
+    for file in ["email,name\na@b.c,\"Ann\nd@e.f,Dan", "email,name\na@b.c,\"Ann\nd@e.f,\"Dan\"\n"] {
+        assert_eq!(refusal(file.as_bytes()), FileError::UnclosedQuote { row: 2 });
     }
     let rows = |rows: usize| format!("email\n{}", "a\n".repeat(rows)).into_bytes();
     for (file, code) in [
@@ -160,15 +113,9 @@ fn a_file_that_cannot_be_read_names_the_cause() {
         (b"\xd0\xcf\x11\xe0\xa1\xb1".to_vec(), "unsupported_format"),
         (vec![0; 100], "unsupported_format"),
         (b"PK\x03\x04 cut off".to_vec(), "unreadable_file"),
-        (
-            b"email,name\na@b.c,J\xc3\xb6rg\nd@e.f,J\xf6rg".to_vec(),
-            "unreadable_file",
-        ),
+        (b"email,name\na@b.c,J\xc3\xb6rg\nd@e.f,J\xf6rg".to_vec(), "unreadable_file"),
         (b"email,E-Mail\na@b.c,d@e.f".to_vec(), "duplicate_column"),
-        (
-            "email,".repeat(MAX_COLUMNS + 1).into_bytes(),
-            "too_many_columns",
-        ),
+        ("email,".repeat(MAX_COLUMNS + 1).into_bytes(), "too_many_columns"),
         (vec![b'a'; MAX_FILE_BYTES + 1], "file_too_large"),
         (rows(MAX_ROWS + 1), "too_many_rows"),
     ] {
@@ -176,10 +123,7 @@ fn a_file_that_cannot_be_read_names_the_cause() {
     }
     let full = Table::read(&rows(MAX_ROWS), Kind::Members, &Options::default());
     assert_eq!(full.unwrap().row_count(), MAX_ROWS);
-    assert_eq!(
-        lines("email,email\na@b.c,a@b.c\nemail,email", Kind::Members),
-        ["2: a@b.c"]
-    );
+    assert_eq!(lines("email,email\na@b.c,a@b.c\nemail,email", Kind::Members), ["2: a@b.c"]);
 }
 
 proptest! {

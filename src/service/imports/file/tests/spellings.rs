@@ -12,15 +12,9 @@ pub(super) fn read(
 ) -> Result<Vec<String>, &'static str> {
     let rows = rows.iter().flat_map(|row| ["\na@b.c;1;", *row]);
     let file = format!("email;desk;{columns}{}", String::from_iter(rows));
-    let options = Options {
-        date_order,
-        ..Options::default()
-    };
+    let options = Options { date_order, ..Options::default() };
     let lines = lines_with(file.as_bytes(), Kind::Bookings, &options)?;
-    Ok(lines
-        .iter()
-        .map(|line| line[3..].trim_start_matches("a@b.c|1|").to_owned())
-        .collect())
+    Ok(lines.iter().map(|line| line[3..].trim_start_matches("a@b.c|1|").to_owned()).collect())
 }
 
 pub(super) fn one(columns: &str, row: &str) -> String {
@@ -79,22 +73,13 @@ fn a_time_is_read_in_its_usual_spellings() {
         "09:00-12:00",
         "15 March 09:00",
     ] {
-        assert_eq!(
-            one("start;end", &format!("{start};15:00")),
-            "invalid_date|start",
-            "{start}"
-        );
+        assert_eq!(one("start;end", &format!("{start};15:00")), "invalid_date|start", "{start}");
     }
 }
 
 #[test]
 fn mar_is_march_or_tuesday() {
-    for date in [
-        "mar. 16 mars 2027",
-        "mar, 16 mar 2027",
-        "mar 16/03/2027",
-        "Mar 16, 2027",
-    ] {
+    for date in ["mar. 16 mars 2027", "mar, 16 mar 2027", "mar 16/03/2027", "Mar 16, 2027"] {
         assert!(one("date", date).starts_with("2027-03-16 "), "{date}");
     }
     assert!(one("date", "lundi 1er mars 2027").starts_with("2027-03-01 "));
@@ -116,27 +101,15 @@ fn the_end_of_a_day_is_the_next_midnight() {
             "{end}"
         );
     }
-    assert_eq!(
-        one("start;end", "2027-03-15 09:00;2027-03-16"),
-        "missing|end"
-    );
-    assert_eq!(
-        one("start;end", "2027-03-15;2027-03-16"),
-        "2027-03-15 00:00|2027-03-17 00:00"
-    );
+    assert_eq!(one("start;end", "2027-03-15 09:00;2027-03-16"), "missing|end");
+    assert_eq!(one("start;end", "2027-03-15;2027-03-16"), "2027-03-15 00:00|2027-03-17 00:00");
     assert_eq!(
         one("date;status", "2027-03-15;Canceled"),
         "2027-03-15 00:00|2027-03-16 00:00|cancelled"
     );
-    assert_eq!(
-        one("Date;From;To", "2027-03-15;9;10:59:59"),
-        "2027-03-15 09:00|2027-03-15 11:00"
-    );
+    assert_eq!(one("Date;From;To", "2027-03-15;9;10:59:59"), "2027-03-15 09:00|2027-03-15 11:00");
     assert_eq!(one("Date;From;To", "2027-03-15;;11:00"), "missing|From");
-    let apart = one(
-        "Start date;Start time;End date;End time",
-        "2027-03-15;22:00;2027-03-16;02:00",
-    );
+    let apart = one("Start date;Start time;End date;End time", "2027-03-15;22:00;2027-03-16;02:00");
     assert_eq!(apart, "2027-03-15 22:00|2027-03-16 02:00");
 }
 
@@ -144,10 +117,7 @@ fn the_end_of_a_day_is_the_next_midnight() {
 fn a_date_among_ends_with_times_is_ambiguous() {
     let rows = ["2027-03-15;2027-03-16", "2027-03-17;2027-03-17 12:00"];
     let lines = read("start;end", &rows, None).unwrap();
-    assert_eq!(
-        lines,
-        ["invalid_date|end", "2027-03-17 00:00|2027-03-17 12:00"]
-    );
+    assert_eq!(lines, ["invalid_date|end", "2027-03-17 00:00|2027-03-17 12:00"]);
 }
 
 #[test]
@@ -156,22 +126,10 @@ fn the_whole_file_decides_the_order_of_day_and_month() {
         |rows: &[&str], order| read("date", rows, order).map(|lines| lines[0][..10].to_owned());
     assert_eq!(first(&["04/05/2027"], None), Err("ambiguous_dates"));
     assert_eq!(first(&["05/05/2027"], None).unwrap(), "2027-05-05");
-    assert_eq!(
-        first(&["04/05/2027", "13/05/2027"], None).unwrap(),
-        "2027-05-04"
-    );
-    assert_eq!(
-        first(&["04/05/2027", "05/13/2027"], None).unwrap(),
-        "2027-04-05"
-    );
-    assert_eq!(
-        first(&["13/05/2027", "05/13/2027"], None),
-        Err("mixed_dates")
-    );
-    assert_eq!(
-        first(&["04/05/2027"], Some(DateOrder::MonthFirst)).unwrap(),
-        "2027-04-05"
-    );
+    assert_eq!(first(&["04/05/2027", "13/05/2027"], None).unwrap(), "2027-05-04");
+    assert_eq!(first(&["04/05/2027", "05/13/2027"], None).unwrap(), "2027-04-05");
+    assert_eq!(first(&["13/05/2027", "05/13/2027"], None), Err("mixed_dates"));
+    assert_eq!(first(&["04/05/2027"], Some(DateOrder::MonthFirst)).unwrap(), "2027-04-05");
 }
 
 proptest! {

@@ -32,34 +32,23 @@ fn workbook(sheets: [&str; 2], is_1904: bool, shared: &str) -> Vec<u8> {
         r#"<workbook xmlns:r="{kind}"><workbookPr date1904="{}"/><sheets><sheet name="One" r:id="a"/><sheet name="Two" r:id="b"/></sheets></workbook>"#,
         u8::from(is_1904)
     );
-    let to_sheets = [
-        link("a", "worksheet", "worksheets/1.xml"),
-        link("b", "worksheet", "worksheets/2.xml"),
-    ];
+    let to_sheets =
+        [link("a", "worksheet", "worksheets/1.xml"), link("b", "worksheet", "worksheets/2.xml")];
     zipped(&[
-        (
-            "_rels/.rels",
-            &links(&link("w", "officeDocument", "xl/workbook.xml")),
-        ),
+        ("_rels/.rels", &links(&link("w", "officeDocument", "xl/workbook.xml"))),
         ("xl/workbook.xml", &book),
         ("xl/_rels/workbook.xml.rels", &links(&to_sheets.concat())),
         ("xl/styles.xml", styles),
-        (
-            "xl/sharedStrings.xml",
-            &format!("<sst><si><t>{shared}</t></si></sst>"),
-        ),
+        ("xl/sharedStrings.xml", &format!("<sst><si><t>{shared}</t></si></sst>")),
         ("xl/worksheets/1.xml", &one),
         ("xl/worksheets/2.xml", &two),
     ])
 }
 
 fn row(texts: &[&str], numbers: &[(u8, f64)]) -> String {
-    let texts = texts
-        .iter()
-        .map(|text| format!(r#"<c t="inlineStr"><is><t>{text}</t></is></c>"#));
-    let numbers = numbers
-        .iter()
-        .map(|(style, value)| format!(r#"<c s="{style}"><v>{value}</v></c>"#));
+    let texts = texts.iter().map(|text| format!(r#"<c t="inlineStr"><is><t>{text}</t></is></c>"#));
+    let numbers =
+        numbers.iter().map(|(style, value)| format!(r#"<c s="{style}"><v>{value}</v></c>"#));
     format!("<row>{}</row>", String::from_iter(texts.chain(numbers)))
 }
 
@@ -90,12 +79,7 @@ fn dates_and_numbers_are_read_as_the_sheet_shows_them() {
 fn two_lists_and_other_archives_are_refused() {
     let list = row(&["hall", "label"], &[]) + &row(&["Loft", "1"], &[]);
     let error = refusal(workbook([&list, &list], false, ""), Kind::Desks);
-    assert!(
-        error
-            .to_string()
-            .contains(r#""One" and "Two" each have such a list"#),
-        "{error}"
-    );
+    assert!(error.to_string().contains(r#""One" and "Two" each have such a list"#), "{error}");
     let error = refusal(zipped(&[("content.xml", "")]), Kind::Desks);
     assert_eq!(error, FileError::UnsupportedFormat("OpenDocument (ODS)"));
 }
@@ -104,11 +88,8 @@ fn two_lists_and_other_archives_are_refused() {
 fn a_small_file_cannot_take_much_memory() {
     let repeated = r#"<row><c t="s"><v>0</v></c></row>"#.repeat(30_000);
     let shared = workbook([&repeated, ""], false, &"x".repeat(1 << 20));
-    let format = format!(
-        r#"<numFmt formatCode="{}"/>{}"#,
-        "0".repeat(100_000),
-        "<xf/>".repeat(10_000)
-    );
+    let format =
+        format!(r#"<numFmt formatCode="{}"/>{}"#, "0".repeat(100_000), "<xf/>".repeat(10_000));
     let styles = zipped(&[("xl/workbook.xml", ""), ("xl/styles.xml", &format)]);
     for file in [shared, styles] {
         assert_eq!(refusal(file, Kind::Desks), FileError::UnpacksTooLarge);
@@ -120,10 +101,7 @@ fn a_small_file_cannot_take_much_memory() {
         file[at..at + 4].copy_from_slice(&1_u32.to_le_bytes());
     }
     let code = refusal(file, Kind::Desks).code();
-    assert!(
-        matches!(code, "unpacks_too_large" | "unreadable_file"),
-        "{code}"
-    );
+    assert!(matches!(code, "unpacks_too_large" | "unreadable_file"), "{code}");
 }
 
 /// Adds a sheet whose rows have commas between their cells.
@@ -139,32 +117,18 @@ fn sheet<'a>(book: &'a mut Workbook, name: &str, rows: &[&str]) -> &'a mut Works
 fn no_sheet_with_the_list_is_dropped() {
     let mut book = Workbook::new();
     sheet(&mut book, "People", &["email,name", "a@b.c,Ann"]);
-    sheet(
-        &mut book,
-        "March",
-        &["email,desk,date", "a@b.c,1,2027-03-15"],
-    );
-    sheet(
-        &mut book,
-        "April",
-        &["email,desk,date,title", "a@b.c,2,2027-04-15,Talk"],
-    );
+    sheet(&mut book, "March", &["email,desk,date", "a@b.c,1,2027-03-15"]);
+    sheet(&mut book, "April", &["email,desk,date,title", "a@b.c,2,2027-04-15,Talk"]);
     sheet(&mut book, "May", &["a@b.c,3,2027-05-15,Talk"]);
     let file = book.save_to_buffer().unwrap();
     let names = ["March", "April", "May"].map(String::from);
-    assert_eq!(
-        refusal(&file, Kind::Bookings),
-        FileError::SeveralSheets(names.into())
-    );
+    assert_eq!(refusal(&file, Kind::Bookings), FileError::SeveralSheets(names.into()));
     assert_eq!(lines(&file, Kind::Members), ["2: a@b.c|Ann"]);
     let of = |name: &str| {
         lines_with(
             &file,
             Kind::Bookings,
-            &Options {
-                sheet: Some(name.into()),
-                ..Options::default()
-            },
+            &Options { sheet: Some(name.into()), ..Options::default() },
         )
     };
     assert!(of("march").unwrap()[0].starts_with("2: a@b.c|1|2027-03-15"));
@@ -193,52 +157,27 @@ fn a_label_is_read_as_its_format_shows_it() {
     assert_eq!(formatted(1.0, &"0".repeat(20)), "2: malformed|label");
     let mut book = Workbook::new();
     let format = Format::new().set_num_format("\"A-\"@");
-    sheet(&mut book, "Desks", &["label"])
-        .write_with_format(1, 0, "x", &format)
-        .unwrap();
-    assert_eq!(
-        lines(book.save_to_buffer().unwrap(), Kind::Desks),
-        ["2: A-x"]
-    );
+    sheet(&mut book, "Desks", &["label"]).write_with_format(1, 0, "x", &format).unwrap();
+    assert_eq!(lines(book.save_to_buffer().unwrap(), Kind::Desks), ["2: A-x"]);
 }
 
 #[test]
 fn a_merged_value_holds_for_each_of_its_rows() {
     let mut book = Workbook::new();
-    let desks = sheet(
-        &mut book,
-        "Desks",
-        &["", "label,kind", "Orion", "Vega", "", "1"],
-    );
-    desks
-        .merge_range(0, 0, 0, 1, "All desks", &Format::new())
-        .unwrap();
-    desks
-        .merge_range(2, 1, 4, 1, "room", &Format::new())
-        .unwrap();
+    let desks = sheet(&mut book, "Desks", &["", "label,kind", "Orion", "Vega", "", "1"]);
+    desks.merge_range(0, 0, 0, 1, "All desks", &Format::new()).unwrap();
+    desks.merge_range(2, 1, 4, 1, "room", &Format::new()).unwrap();
     let bookings = sheet(
         &mut book,
         "Bookings",
-        &[
-            "email,desk,date,from,to",
-            "a@b.c,1,2027-03-15",
-            "d@b.c,2,2027-03-15",
-        ],
+        &["email,desk,date,from,to", "a@b.c,1,2027-03-15", "d@b.c,2,2027-03-15"],
     );
     for (column, time) in [(3, "09:00"), (4, "10:00")] {
-        bookings
-            .merge_range(1, column, 2, column, time, &Format::new())
-            .unwrap();
+        bookings.merge_range(1, column, 2, column, time, &Format::new()).unwrap();
     }
     let file = book.save_to_buffer().unwrap();
-    assert_eq!(
-        lines(&file, Kind::Desks),
-        ["3: Orion|room", "4: Vega|room", "6: 1"]
-    );
-    assert_eq!(
-        lines(&file, Kind::Bookings)[1],
-        "3: d@b.c|2|2027-03-15 09:00|2027-03-15 10:00"
-    );
+    assert_eq!(lines(&file, Kind::Desks), ["3: Orion|room", "4: Vega|room", "6: 1"]);
+    assert_eq!(lines(&file, Kind::Bookings)[1], "3: d@b.c|2|2027-03-15 09:00|2027-03-15 10:00");
 }
 
 #[test]

@@ -46,10 +46,7 @@ fn rate(name: &str, head: &Cells, kind: Kind, options: &Options) -> Rated {
     let fit = |kind| {
         let (header, first) = headers::find(kind, head);
         // Assignments by index are meant for the sheet that the administrator has seen.
-        let options = Options {
-            columns: Vec::new(),
-            ..options.clone()
-        };
+        let options = Options { columns: Vec::new(), ..options.clone() };
         let columns = headers::columns(kind, head, (header, first), &options);
         Fit {
             has_rows: first < head.len(),
@@ -75,14 +72,9 @@ pub(super) fn choose(
     kind: Kind,
     options: &Options,
 ) -> Result<Sheets, FileError> {
-    let all = workbook
-        .file
-        .sheets_metadata()
-        .iter()
-        .filter(|it| it.typ == SheetType::WorkSheet);
-    let all: Vec<(String, bool)> = all
-        .map(|it| (it.name.clone(), it.visible == SheetVisible::Visible))
-        .collect();
+    let all = workbook.file.sheets_metadata().iter().filter(|it| it.typ == SheetType::WorkSheet);
+    let all: Vec<(String, bool)> =
+        all.map(|it| (it.name.clone(), it.visible == SheetVisible::Visible)).collect();
     if all.len() > MAX_SHEETS || all.iter().any(|it| it.0.chars().count() > MAX_NAME_CHARS) {
         let why = format!(
             "a workbook may have {MAX_SHEETS} sheets, with names of up to {MAX_NAME_CHARS} characters"
@@ -110,23 +102,13 @@ pub(super) fn choose(
             None => (filled.first().ok_or(FileError::Empty)?.clone(), Vec::new()),
         },
     };
-    Ok(Sheets {
-        chosen,
-        filled,
-        rivals,
-    })
+    Ok(Sheets { chosen, filled, rivals })
 }
 
 /// The sheet that fits best, and all that could hold rows of the same list.
 fn best(rated: &[Rated]) -> Option<(String, Vec<String>)> {
     let rank = |it: &&Rated| {
-        (
-            !it.fit.has_rows,
-            !it.fit.is_complete,
-            it.is_other_list,
-            Reverse(it.fit.known),
-            it.width,
-        )
+        (!it.fit.has_rows, !it.fit.is_complete, it.is_other_list, Reverse(it.fit.known), it.width)
     };
     let best = rated.iter().min_by_key(rank)?;
     let is_rival = |it: &&Rated| {

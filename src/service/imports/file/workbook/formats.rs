@@ -38,40 +38,23 @@ impl Format {
     fn of(code: &str) -> Self {
         let is_plain = code.is_empty() || code == "@" || code.eq_ignore_ascii_case("general");
         // The library's arithmetic overflows with the long runs of digits that fractions and seconds can have.
-        let digits = code
-            .split(';')
-            .map(|it| it.matches(['0', '#', '?']).count())
-            .max();
-        let most_digits = if code.contains(['/', 's', 'S']) {
-            8
-        } else {
-            15
-        };
+        let digits = code.split(';').map(|it| it.matches(['0', '#', '?']).count()).max();
+        let most_digits = if code.contains(['/', 's', 'S']) { 8 } else { 15 };
         let is_bounded = code.len() <= MAX_CODE_BYTES && digits <= Some(most_digits);
         let shown = match is_bounded.then(|| NumberFormat::parse(code)) {
             _ if is_plain => Shown::AsItIs,
             Some(Ok(format)) => Shown::By(format),
             _ => Shown::Unknown,
         };
-        Self {
-            shows_time: code.contains(':'),
-            shown,
-        }
+        Self { shows_time: code.contains(':'), shown }
     }
 }
 
 impl Formats {
     pub(super) fn new(is_1904: bool) -> Self {
-        let date_system = if is_1904 {
-            DateSystem::Date1904
-        } else {
-            DateSystem::Date1900
-        };
+        let date_system = if is_1904 { DateSystem::Date1904 } else { DateSystem::Date1900 };
         Self {
-            options: FormatOptions {
-                date_system,
-                ..FormatOptions::default()
-            },
+            options: FormatOptions { date_system, ..FormatOptions::default() },
             formats: Vec::new(),
             of_style: Vec::new(),
         }
@@ -81,10 +64,7 @@ impl Formats {
     pub(super) fn load(&mut self, styles: &[Style]) {
         let mut known = HashMap::new();
         for style in styles.iter().skip(self.of_style.len()) {
-            let code = style
-                .number_format
-                .as_ref()
-                .map_or("", |it| &it.format_code);
+            let code = style.number_format.as_ref().map_or("", |it| &it.format_code);
             self.of_style.push(*known.entry(code).or_insert_with(|| {
                 self.formats.push(Format::of(code));
                 self.formats.len() - 1
@@ -129,11 +109,8 @@ impl Formats {
         match (self.get(style).map(|it| &it.shown), number) {
             (Some(Shown::Unknown), Some(_)) => None,
             (Some(Shown::By(format)), Some(number)) => {
-                let range = if format.is_date_format() {
-                    0.0..MAX_DAYS
-                } else {
-                    -MAX_EXACT..MAX_EXACT
-                };
+                let range =
+                    if format.is_date_format() { 0.0..MAX_DAYS } else { -MAX_EXACT..MAX_EXACT };
                 let text =
                     format.try_format(Some(number).filter(|it| range.contains(it))?, &self.options);
                 text.ok().filter(|it| !it.trim().is_empty()).map(Cow::Owned)
@@ -150,10 +127,7 @@ impl Formats {
 
 /// A text under a format such as `"A-"@`.
 fn with_literals<'a>(format: &NumberFormat, text: Cow<'a, str>) -> Option<Cow<'a, str>> {
-    let section = format
-        .sections()
-        .iter()
-        .find(|it| it.has_text_placeholder());
+    let section = format.sections().iter().find(|it| it.has_text_placeholder());
     let Some(section) = section.filter(|_| !text.is_empty()) else {
         return Some(text);
     };
@@ -176,11 +150,7 @@ fn with_literals<'a>(format: &NumberFormat, text: Cow<'a, str>) -> Option<Cow<'a
 fn date_text(days: f64, shows_time: bool, is_1904: bool) -> Option<String> {
     let exact = SignedDuration::try_from_secs_f64((days * 86_400.0).round());
     let seconds = exact.ok().filter(|it| !it.is_negative())?.as_secs();
-    let of_day = if seconds <= DAY_SECONDS {
-        seconds
-    } else {
-        seconds % DAY_SECONDS
-    };
+    let of_day = if seconds <= DAY_SECONDS { seconds } else { seconds % DAY_SECONDS };
     let time = match (of_day / 3_600, of_day / 60 % 60, of_day % 60) {
         (hour, minute, 0) => format!("{hour:02}:{minute:02}"),
         (hour, minute, second) => format!("{hour:02}:{minute:02}:{second:02}"),
@@ -188,15 +158,7 @@ fn date_text(days: f64, shows_time: bool, is_1904: bool) -> Option<String> {
     if seconds <= DAY_SECONDS {
         return Some(time);
     }
-    let epoch = if is_1904 {
-        civil::date(1904, 1, 1)
-    } else {
-        civil::date(1899, 12, 30)
-    };
+    let epoch = if is_1904 { civil::date(1904, 1, 1) } else { civil::date(1899, 12, 30) };
     let date = epoch.checked_add(SignedDuration::from_secs(seconds)).ok()?;
-    Some(if of_day == 0 && !shows_time {
-        date.to_string()
-    } else {
-        format!("{date} {time}")
-    })
+    Some(if of_day == 0 && !shows_time { date.to_string() } else { format!("{date} {time}") })
 }

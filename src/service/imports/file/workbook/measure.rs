@@ -20,10 +20,7 @@ struct Budget {
 
 impl Budget {
     fn spend(&mut self, bytes: usize, tags: usize) -> Result<(), FileError> {
-        let left = self
-            .bytes
-            .checked_sub(bytes)
-            .zip(self.tags.checked_sub(tags));
+        let left = self.bytes.checked_sub(bytes).zip(self.tags.checked_sub(tags));
         (self.bytes, self.tags) = left.ok_or(FileError::UnpacksTooLarge)?;
         Ok(())
     }
@@ -37,19 +34,10 @@ pub(super) fn measure(bytes: &[u8]) -> Result<Counter, FileError> {
         return Err(FileError::UnpacksTooLarge);
     }
     check_format(&archive)?;
-    let mut all = Budget {
-        bytes: MAX_UNPACKED_BYTES,
-        tags: 16_000_000,
-    };
+    let mut all = Budget { bytes: MAX_UNPACKED_BYTES, tags: 16_000_000 };
     // The library keeps these parts in memory.
-    let mut strings = Budget {
-        bytes: 48 << 20,
-        tags: 4_000_000,
-    };
-    let mut descriptions = Budget {
-        bytes: 8 << 20,
-        tags: 200_000,
-    };
+    let mut strings = Budget { bytes: 48 << 20, tags: 4_000_000 };
+    let mut descriptions = Budget { bytes: 8 << 20, tags: 200_000 };
     let (mut described, mut buffer) = (Vec::new(), vec![0; 64 << 10]);
     let mut counter = Counter::default();
     for index in 0..archive.len() {
@@ -58,9 +46,8 @@ pub(super) fn measure(bytes: &[u8]) -> Result<Counter, FileError> {
         if !usize::try_from(part.size()).is_ok_and(|stated| stated <= all.bytes) {
             return Err(FileError::UnpacksTooLarge);
         }
-        let describes = ["styles.xml", ".rels", "workbook", "theme1.xml"]
-            .iter()
-            .any(|it| name.contains(it));
+        let describes =
+            ["styles.xml", ".rels", "workbook", "theme1.xml"].iter().any(|it| name.contains(it));
         loop {
             let chunk = match part.read(&mut buffer) {
                 Ok(0) => break,
@@ -145,10 +132,7 @@ fn longest_attribute(xml: &[u8]) -> usize {
 
 fn check_format(archive: &ZipArchive<Cursor<&[u8]>>) -> Result<(), FileError> {
     let has = |end: &str| {
-        archive
-            .file_names()
-            .flatten()
-            .any(|name| name.to_ascii_lowercase().ends_with(end))
+        archive.file_names().flatten().any(|name| name.to_ascii_lowercase().ends_with(end))
     };
     let others = [
         ("workbook.bin", "XLSB"),

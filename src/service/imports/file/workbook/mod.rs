@@ -30,11 +30,7 @@ pub(super) fn read(
     let counts = measure::measure(bytes)?;
     let file = Xlsx::new(Cursor::new(bytes)).map_err(damaged)?;
     let formats = Formats::new(file.has_1904_epoch());
-    let mut workbook = Workbook {
-        file,
-        formats,
-        text_bytes_left: super::MAX_UNPACKED_BYTES,
-    };
+    let mut workbook = Workbook { file, formats, text_bytes_left: super::MAX_UNPACKED_BYTES };
     let sheets = choice::choose(&mut workbook, kind, options)?;
     let mut layout = Layout::of(&mut workbook, &sheets.chosen, &counts)?;
     // The fields of the columns decide how their numbers are read.
@@ -50,10 +46,7 @@ pub(super) fn read(
         layout.header_number = header.map_or(0, |row| head.number(row));
         layout.columns = headers::columns(kind, &head, (header, first), options)?.0;
     }
-    Ok((
-        workbook.cells(&sheets.chosen, &layout, Some(problems))?,
-        sheets,
-    ))
+    Ok((workbook.cells(&sheets.chosen, &layout, Some(problems))?, sheets))
 }
 
 /// The library's message may quote a cell, so it is not passed on.

@@ -40,18 +40,12 @@ impl Layout {
     ) -> Result<Self, FileError> {
         let mut layout = Self::default();
         if counts.merges > 0 {
-            let ranges = workbook
-                .file
-                .merge_cells_by_sheet_name(name)
-                .map_err(damaged)?;
+            let ranges = workbook.file.merge_cells_by_sheet_name(name).map_err(damaged)?;
             let tall = ranges.into_iter().filter(|it| it.end.0 > it.start.0);
             layout.merges = tall.map(|it| (it.start, it.end.0)).collect();
         }
         if counts.lacks_results {
-            let mut reader = workbook
-                .file
-                .worksheet_cells_reader(name)
-                .map_err(damaged)?;
+            let mut reader = workbook.file.worksheet_cells_reader(name).map_err(damaged)?;
             while let Some(cell) = reader.next_cell_with_formula_metadata().map_err(damaged)? {
                 if cell.formula.is_some() && cell.value == DataRef::Empty {
                     layout.formulas.insert(cell.pos);
@@ -162,19 +156,13 @@ impl Workbook<'_> {
                     let column = column.map(|it| it.header.clone());
                     problems.insert(
                         number,
-                        Problem {
-                            column,
-                            code: "malformed",
-                            detail: why.to_owned(),
-                        },
+                        Problem { column, code: "malformed", detail: why.to_owned() },
                     );
                 }
                 // The error of a formula keeps the row refused when it is downloaded, and the rows that are merged with it.
                 Cow::Borrowed("#VALUE!")
             });
-            let left = self
-                .text_bytes_left
-                .checked_sub(text.len().max(stored_bytes));
+            let left = self.text_bytes_left.checked_sub(text.len().max(stored_bytes));
             self.text_bytes_left = left.ok_or(FileError::UnpacksTooLarge)?;
             let text = without_guards(text);
             // A stray cell far to the right has no header, so nothing that could be imported is lost with it.

@@ -56,10 +56,7 @@ async fn nodes_found_and_replace_nothing_beside_another_members_data() {
     for (id, volume) in swapped {
         unmount(&mut cluster, id, volume);
     }
-    copy(
-        &cluster.folder().join("volume-2"),
-        &cluster.folder().join("pod-3"),
-    );
+    copy(&cluster.folder().join("volume-2"), &cluster.folder().join("pod-3"));
     for id in [1, 2] {
         mount(&cluster, id, id);
         cluster.spawn(id);
@@ -78,9 +75,7 @@ fn emails_about_repair(cluster: &Cluster) -> usize {
     let paths = files(cluster.folder()).into_iter();
     let emails = paths.filter(|path| path.extension().is_some_and(|ending| ending == "eml"));
     let texts = emails.filter_map(|path| fs::read_to_string(path).ok());
-    texts
-        .filter(|text| text.contains("repaired (node 4)"))
-        .count()
+    texts.filter(|text| text.contains("repaired (node 4)")).count()
 }
 
 /// The first two nodes have restarted without their volumes. One is replaced, and the other waits.
@@ -94,20 +89,14 @@ async fn after_two_missing_mounts() -> Cluster {
     await_voters(&cluster, 3).await;
     let repaired = await_findings(&cluster, "repaired").await;
     assert!(repaired[0].contains(&cluster.address(1)), "{repaired:?}");
-    cluster
-        .until("it is emailed", async || emails_about_repair(&cluster) > 0)
-        .await;
+    cluster.until("it is emailed", async || emails_about_repair(&cluster) > 0).await;
 
     // A sender that dies before the others have heard of its email has it sent again.
     let has_heard = |id| {
         fs::read_to_string(cluster.data(id).join("notes.json"))
             .is_ok_and(|notes| notes.contains("repaired 4"))
     };
-    cluster
-        .until("the others know of the email", async || {
-            has_heard(1) && has_heard(3)
-        })
-        .await;
+    cluster.until("the others know of the email", async || has_heard(1) && has_heard(3)).await;
 
     unmount(&mut cluster, 2, 2);
     assert_waits(&mut cluster, 2, "a person must agree").await;

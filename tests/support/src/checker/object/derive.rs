@@ -24,11 +24,7 @@ pub fn objects(operations: &[Operation], clock: Clock) -> Result<Vec<Object>, Vi
             if operation.action().is_write() == writes
                 && let Some((call, answer)) = moments[number]
             {
-                derivation.now = Now {
-                    operation: number,
-                    call,
-                    answer,
-                };
+                derivation.now = Now { operation: number, call, answer };
                 derivation.derive(operation)?;
             }
         }
@@ -69,9 +65,8 @@ fn moments(operations: &[Operation], clock: Clock) -> Vec<Option<(u64, Option<u6
             (Some(_), _) if operation.action().is_local() => None,
             (Some(_), _) => Some((from, Some(u64::MAX))),
             (None, Some(met)) => {
-                let until = met
-                    .index
-                    .map_or(u64::MAX, |index| index.saturating_mul(2).saturating_add(1));
+                let until =
+                    met.index.map_or(u64::MAX, |index| index.saturating_mul(2).saturating_add(1));
                 Some((from.min(until), Some(until)))
             }
             (None, None) => Some((from, None)),
@@ -128,20 +123,10 @@ impl Derivation {
                     (None, Some(_)) => continue,
                 },
             };
-            let user = operation
-                .action()
-                .user()
-                .expect("a write has a user")
-                .clone();
-            self.slots_of
-                .entry(user.clone())
-                .or_default()
-                .extend(&place.1);
+            let user = operation.action().user().expect("a write has a user").clone();
+            self.slots_of.entry(user.clone()).or_default().extend(&place.1);
             let named = operation.made.as_ref().or(operation.action().booking());
-            self.bookings_of
-                .entry(user)
-                .or_default()
-                .extend(named.cloned());
+            self.bookings_of.entry(user).or_default().extend(named.cloned());
             self.places_of[booking as usize].insert(place);
         }
     }
@@ -162,10 +147,7 @@ impl Derivation {
 
     fn place(&mut self, desk: &Id, slots: &[u64]) -> u32 {
         let next = u32::try_from(self.places.len()).expect("fewer places than that");
-        *self
-            .places
-            .entry((desk.clone(), slots.to_vec()))
-            .or_insert(next)
+        *self.places.entry((desk.clone(), slots.to_vec())).or_insert(next)
     }
 
     fn holder(&mut self, name: Name, step: HolderStep) {
@@ -179,10 +161,7 @@ impl Derivation {
 
     fn standing(&mut self, booking: &Id, step: BookingStep) {
         let item = self.item(step);
-        let object = self.object(
-            Name::Booking(booking.clone()),
-            || Items::Booking(Vec::new()),
-        );
+        let object = self.object(Name::Booking(booking.clone()), || Items::Booking(Vec::new()));
         match &mut object.items {
             Items::Booking(items) => items.push(item),
             Items::Holder(_) => unreachable!("names of slots and of bookings differ"),
@@ -190,27 +169,15 @@ impl Derivation {
     }
 
     fn item<S>(&self, step: S) -> Item<S> {
-        let Now {
-            operation,
-            call,
-            answer,
-        } = self.now;
-        Item {
-            operation,
-            call,
-            answer,
-            step,
-        }
+        let Now { operation, call, answer } = self.now;
+        Item { operation, call, answer, step }
     }
 
     fn object(&mut self, name: Name, items: fn() -> Items) -> &mut Object {
         let next = self.objects.len();
         let number = *self.by_name.entry(name.clone()).or_insert(next);
         if number == next {
-            self.objects.push(Object {
-                name,
-                items: items(),
-            });
+            self.objects.push(Object { name, items: items() });
         }
         &mut self.objects[number]
     }
@@ -218,53 +185,22 @@ impl Derivation {
     fn derive(&mut self, operation: &Operation) -> Result<(), Violation> {
         let wrong = |what: &str| Err(Violation::of(what, [&operation.record]));
         match (operation.action(), operation.outcome()) {
-            (
-                Action::Create {
-                    user, desk, slots, ..
-                },
-                None,
-            ) => self.made(user, desk, slots, operation.made.as_ref()),
-            (
-                Action::Create {
-                    user, desk, slots, ..
-                },
-                Some(Outcome::Booking(view)),
-            ) => {
+            (Action::Create { user, desk, slots, .. }, None) => {
+                self.made(user, desk, slots, operation.made.as_ref())
+            }
+            (Action::Create { user, desk, slots, .. }, Some(Outcome::Booking(view))) => {
                 if view.desk != *desk || view.slots != *slots || !view.active || view.version != 1 {
                     return wrong("another booking was made than was asked for");
                 }
                 self.made(user, desk, slots, Some(&view.booking));
             }
-            (
-                Action::Create {
-                    user, desk, slots, ..
-                },
-                Some(Outcome::Refused(refusal)),
-            ) => {
+            (Action::Create { user, desk, slots, .. }, Some(Outcome::Refused(refusal))) => {
                 self.not_placed(user, desk, slots, None, refusal);
             }
-            (
-                Action::Move {
-                    user,
-                    booking,
-                    desk,
-                    slots,
-                    ..
-                },
-                None,
-            ) => {
+            (Action::Move { user, booking, desk, slots, .. }, None) => {
                 self.moved(user, booking, desk, slots, None);
             }
-            (
-                Action::Move {
-                    user,
-                    booking,
-                    desk,
-                    slots,
-                    ..
-                },
-                Some(Outcome::Booking(view)),
-            ) => {
+            (Action::Move { user, booking, desk, slots, .. }, Some(Outcome::Booking(view))) => {
                 if view.booking != *booking
                     || view.desk != *desk
                     || view.slots != *slots
@@ -274,16 +210,7 @@ impl Derivation {
                 }
                 self.moved(user, booking, desk, slots, Some(view.version));
             }
-            (
-                Action::Move {
-                    user,
-                    booking,
-                    desk,
-                    slots,
-                    ..
-                },
-                Some(Outcome::Refused(refusal)),
-            ) => {
+            (Action::Move { user, booking, desk, slots, .. }, Some(Outcome::Refused(refusal))) => {
                 self.not_placed(user, desk, slots, Some(booking), refusal);
                 self.refused(booking, refusal);
             }
@@ -386,11 +313,7 @@ impl Derivation {
     }
 
     fn times_of(&self, number: u32) -> BTreeSet<u64> {
-        self.places_of[number as usize]
-            .iter()
-            .flat_map(|(_, slots)| slots)
-            .copied()
-            .collect()
+        self.places_of[number as usize].iter().flat_map(|(_, slots)| slots).copied().collect()
     }
 
     /// Derives the steps that a refused desk and slots imply. `own` is the booking that was to be moved there.
@@ -436,37 +359,22 @@ impl Derivation {
 
     /// A booking was seen, active or not.
     fn shown(&mut self, user: &Id, view: &BookingView) {
-        let BookingView {
-            booking,
-            desk,
-            slots,
-            active,
-            version,
-        } = view;
+        let BookingView { booking, desk, slots, active, version } = view;
         let (number, place, version) = (self.booking(booking), self.place(desk, slots), *version);
         if *active {
             for slot in slots {
                 self.holder(Name::Desk(desk.clone(), *slot), HolderStep::HeldBy(number));
                 self.holder(Name::User(user.clone(), *slot), HolderStep::HeldBy(number));
             }
-            self.standing(
-                booking,
-                BookingStep::Stands(Standing::Active { place, version }),
-            );
+            self.standing(booking, BookingStep::Stands(Standing::Active { place, version }));
         } else {
             for (desk, slot) in self.cells_of(number) {
                 self.holder(Name::Desk(desk, slot), HolderStep::NotHeldBy(number));
             }
             for slot in self.times_of(number) {
-                self.holder(
-                    Name::User(user.clone(), slot),
-                    HolderStep::NotHeldBy(number),
-                );
+                self.holder(Name::User(user.clone(), slot), HolderStep::NotHeldBy(number));
             }
-            self.standing(
-                booking,
-                BookingStep::Stands(Standing::Cancelled { place, version }),
-            );
+            self.standing(booking, BookingStep::Stands(Standing::Cancelled { place, version }));
         }
     }
 

@@ -35,20 +35,18 @@ impl Step for HolderStep {
     fn apply(&self, state: Holder) -> Option<Holder> {
         match *self {
             Self::Take(booking) => state.is_none().then_some(Some(booking)),
-            Self::Enter(booking) => state
-                .is_none_or(|holder| holder == booking)
-                .then_some(Some(booking)),
+            Self::Enter(booking) => {
+                state.is_none_or(|holder| holder == booking).then_some(Some(booking))
+            }
             Self::Leave(booking) => Some(state.filter(|holder| *holder != booking)),
             Self::Free => state.is_none().then_some(state),
             Self::Held => state.is_some().then_some(state),
             Self::HeldBy(booking) => (state == Some(booking)).then_some(state),
             Self::NotHeldBy(booking) => (state != Some(booking)).then_some(state),
-            Self::HeldByOther(booking) => state
-                .is_some_and(|holder| holder != booking)
-                .then_some(state),
-            Self::FreeBut(booking) => state
-                .is_none_or(|holder| holder == booking)
-                .then_some(state),
+            Self::HeldByOther(booking) => {
+                state.is_some_and(|holder| holder != booking).then_some(state)
+            }
+            Self::FreeBut(booking) => state.is_none_or(|holder| holder == booking).then_some(state),
         }
     }
 
@@ -114,9 +112,9 @@ impl Step for BookingStep {
                 let fits = told.is_none_or(|told| told == (place, version));
                 fits.then_some(Cancelled { place, version })
             }
-            (Self::Cancel(told), Cancelled { place, version }) => told
-                .is_none_or(|told| told == (place, version))
-                .then_some(state),
+            (Self::Cancel(told), Cancelled { place, version }) => {
+                told.is_none_or(|told| told == (place, version)).then_some(state)
+            }
             (Self::Stands(seen), _) => (seen == state).then_some(state),
             (Self::Inactive, Absent | Cancelled { .. }) => Some(state),
             (Self::IsCancelled, Cancelled { .. }) => Some(state),
