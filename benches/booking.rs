@@ -69,7 +69,8 @@ fn applying(criterion: &mut Criterion) {
 }
 
 fn coding(criterion: &mut Criterion) {
-    let (desk, user) = (DeskId::from_number(5 << 16), UserId::from_number(2 << 16));
+    let desk = DeskId::from_number(5 << 16);
+    let user = UserId::from_number(2 << 16);
     let envelope = Envelope {
         month: Default::default(),
         timing: Default::default(),

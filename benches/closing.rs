@@ -47,7 +47,8 @@ async fn add_members(cluster: &Cluster, members: usize) {
 
 async fn fill_month(cluster: &Cluster, desks: &[String], members: usize, first: Timestamp) {
     let row = |number: usize| {
-        let (member, day) = (number / DAYS, number % DAYS);
+        let member = number / DAYS;
+        let day = number % DAYS;
         let hour = i64::try_from((day * 2 + member / DESKS / 24) * 24 + member / DESKS % 24)
             .expect("an hour");
         json!({"user": format!("m{member}@example.org"), "desk": desks[member % DESKS], "starts_at": (first + SignedDuration::from_hours(hour)).to_string()})
@@ -70,7 +71,8 @@ async fn keep_booking(
     let mut times = Vec::new();
     while !is_done.get() {
         *next += SignedDuration::from_hours(1);
-        let (body, began) = (json!({"desk": desk, "starts_at": next.to_string()}), Instant::now());
+        let body = json!({"desk": desk, "starts_at": next.to_string()});
+        let began = Instant::now();
         let booked =
             cluster.post(times.len() as u64 % 3 + 1, "/bookings", &person.token, &body).await;
         assert_eq!(booked.status, 201, "{booked:?}");
@@ -95,7 +97,8 @@ async fn run(members: usize) {
     println!("| lines | closing, ms | bookings meanwhile | their p99, ms |");
     println!("|---|---|---|---|");
     for ago in (1..=MONTHS).rev() {
-        let (follower, is_done) = (cluster.leader().await % 3 + 1, Cell::new(false));
+        let follower = cluster.leader().await % 3 + 1;
+        let is_done = Cell::new(false);
         let path = format!("/admin/statements/{}/close", first_of(ago).strftime("%Y-%m"));
         let close = async {
             let began = Instant::now();
@@ -110,8 +113,8 @@ async fn run(members: usize) {
         let ((closed, took), times) = join(close, join_all(load)).await;
         let mut times = times.concat();
         times.sort_unstable();
-        let (lines, p99) =
-            (closed["lines"].as_array().expect("lines").len(), times[times.len() * 99 / 100]);
+        let lines = closed["lines"].as_array().expect("lines").len();
+        let p99 = times[times.len() * 99 / 100];
         println!("| {lines} | {} | {} | {} |", took.as_millis(), times.len(), p99.as_millis());
         assert!(lines >= 2 * members, "the month is not complete");
         assert!(took < CLOSING_MAX && p99 < P99_MAX, "closing is too slow");

@@ -141,7 +141,9 @@ async fn measure(
     desks: &[String],
     starts: &[String],
 ) -> bool {
-    let (mut gaps, mut failed_once, mut failed_twice) = (Vec::new(), 0, 0);
+    let mut gaps = Vec::new();
+    let mut failed_once = 0;
+    let mut failed_twice = 0;
     for (people, desks) in people.chunks_exact(CLIENTS).zip(desks.chunks_exact(CLIENTS)) {
         let leader = cluster.leader().await;
         let survivor = cluster.ids().into_iter().find(|id| *id != leader);
@@ -149,7 +151,8 @@ async fn measure(
         let stop = AtomicBool::new(false);
         let pid = cluster.pid(leader);
         let (runs, at) = {
-            let (shared, stop) = (&*cluster, &stop);
+            let shared = &*cluster;
+            let stop = &stop;
             let clients = people.iter().zip(desks).enumerate().map(|(number, (person, desk))| {
                 let mut through = shared.ids();
                 through.rotate_left(number);
@@ -223,7 +226,8 @@ async fn run(events: usize) {
     for round in 0..events * SIGNALS.len() {
         people.extend(cluster.people(&format!("round-{round}"), CLIENTS).await);
     }
-    let (mut desks, mut starts) = (Vec::new(), Vec::new());
+    let mut desks = Vec::new();
+    let mut starts = Vec::new();
     for day in 1..DAYS {
         let of_day = cluster.cells("house", day, &people[0].token).await;
         let first = of_day[0].desk.clone();

@@ -81,7 +81,8 @@ impl Clients {
 
     /// The next booking: everybody on one day, then on the next; after a year an hour later.
     fn next(&mut self) -> (Person, Cell) {
-        let (turn, who) = (self.booked / PEOPLE, self.booked % PEOPLE);
+        let turn = self.booked / PEOPLE;
+        let who = self.booked % PEOPLE;
         self.booked += 1;
         let day = i64::try_from(turn % DAYS).expect("a day of the year");
         let date = self.first + jiff::Span::new().days(day);
@@ -100,7 +101,8 @@ impl Clients {
         other: impl Future<Output = T>,
     ) -> (T, Latencies) {
         let mut other = std::pin::pin!(other);
-        let (mut done, mut latencies) = (None, Vec::new());
+        let mut done = None;
+        let mut latencies = Vec::new();
         let mut under_way = FuturesUnordered::new();
         let mut ticks = tokio::time::interval(EVERY);
         ticks.set_missed_tick_behavior(MissedTickBehavior::Burst);
@@ -128,7 +130,8 @@ impl Clients {
 /// Runs a command of `mesto` beside all else; it must succeed. The leader is named first, so it is the one that builds a snapshot.
 async fn run(cluster: &Cluster, words: &[&str]) -> String {
     let mut command = cluster.mesto(words);
-    let (mut members, leader) = (MEMBERS, cluster.leader().await);
+    let mut members = MEMBERS;
+    let leader = cluster.leader().await;
     members.sort_by_key(|id| *id != leader);
     for id in members {
         command.args(["--server", &cluster.address(id)]);
@@ -179,7 +182,8 @@ fn resident_kib(pid: u32) -> u64 {
 fn usage(pid: u32) -> (f64, f64) {
     let read = |file| fs::read_to_string(format!("/proc/{pid}/{file}")).expect("it runs");
     let number = |text: &str| text.trim().parse::<f64>().expect("a number");
-    let (stat, io) = (read("stat"), read("io"));
+    let stat = read("stat");
+    let io = read("io");
     let (_, fields) = stat.rsplit_once(')').expect("the name ends");
     // utime and stime, in ticks of 10 ms.
     let ticks: f64 = fields.split_whitespace().skip(11).take(2).map(number).sum();
@@ -198,7 +202,8 @@ async fn cost(cluster: &Cluster) -> (f64, f64) {
             used.into_iter().fold((0.0, 0.0), |sum, one| (sum.0 + one.0, sum.1 + one.1));
         (view["applied"].as_f64().expect("an index"), cpu_ms, bytes)
     };
-    let (first, last) = (after(6).await, after(24).await);
+    let first = after(6).await;
+    let last = after(24).await;
     let entries = last.0 - first.0;
     ((last.1 - first.1) / entries, (last.2 - first.2) / entries)
 }
@@ -223,7 +228,8 @@ async fn restart(cluster: &mut Cluster) -> Duration {
 
 async fn measure(cluster: &mut Cluster, clients: &mut Clients, had: u64, size: u64) {
     let began = Instant::now();
-    let (missing, from) = ((size - had).to_string(), had.to_string());
+    let missing = (size - had).to_string();
+    let from = had.to_string();
     let fill = ["--users", USERS, "--fill", &missing, "--fill-from", &from];
     let filled = load(cluster, &fill).await;
     let import = filled["bookings_per_second"].as_f64().expect("a rate");

@@ -253,7 +253,8 @@ impl Node {
     fn looking_ahead(self) -> Work {
         let mut n = 0;
         Box::new(move || {
-            let (month, day) = (4 + n / 28, 1 + n % 28);
+            let month = 4 + n / 28;
+            let day = 1 + n % 28;
             let uri = format!("/api/v1/spaces/guard/availability?date=2026-{month:02}-{day:02}");
             drop(black_box(self.answer("GET", &uri, "none", &Value::Null)));
             n += 1;
@@ -264,7 +265,8 @@ impl Node {
     fn booking(self) -> Work {
         let mut n = 0;
         Box::new(move || {
-            let (day, hour) = (3 + n / 14, 8 + n % 14);
+            let day = 3 + n / 14;
+            let hour = 8 + n % 14;
             let desk = &self.desks[n % DESKS];
             let body = json!({"desk": desk, "starts_at": format!("2026-03-{day:02}T{hour:02}:00:00+03:00")});
             self.answer("POST", "/api/v1/bookings", &format!("booking-{n}"), &body);

@@ -56,7 +56,8 @@ async fn upload(
     let pid = cluster.pid(node);
     // This sets the process's peak back to its present size.
     fs::write(format!("/proc/{pid}/clear_refs"), "5").expect("it is our own child");
-    let (before_kib, began) = (status_kib(pid, "VmRSS:"), Instant::now());
+    let before_kib = status_kib(pid, "VmRSS:");
+    let began = Instant::now();
     let url = cluster.url(node, &format!("/api/v1/admin/{path}"));
     let request = cluster.http.request(method, url).bearer_auth(OPERATOR);
     let response = request.timeout(15 * IMPORT_MAX).body(file).send().await;
@@ -94,8 +95,10 @@ async fn meanwhile<T>(
     cells: &mut impl Iterator<Item = Cell>,
     work: impl Future<Output = T>,
 ) -> (T, Duration) {
-    let (mut work, mut schedule) = (Box::pin(work), tokio::time::interval(BOOKING_INTERVAL));
-    let (mut running, mut latencies) = (FuturesUnordered::new(), Vec::new());
+    let mut work = Box::pin(work);
+    let mut schedule = tokio::time::interval(BOOKING_INTERVAL);
+    let mut running = FuturesUnordered::new();
+    let mut latencies = Vec::new();
     let result = loop {
         tokio::select! {
             biased;
@@ -121,12 +124,14 @@ async fn imports(rows: usize) -> bool {
     let cluster = Cluster::start("").await;
     cluster.space("house", DESKS).await;
     cluster.space("other", 1).await;
-    let (person, node) = (cluster.person("anna").await, cluster.leader().await);
+    let person = cluster.person("anna").await;
+    let node = cluster.leader().await;
     let mut cells = Vec::new();
     for day in 1..360 {
         cells.extend(cluster.cells("other", day, &person.token).await);
     }
-    let (mut cells, mut are_kept) = (cells.into_iter(), true);
+    let mut cells = cells.into_iter();
+    let mut are_kept = true;
     for (what, path, file, counted) in [
         ("members", "members", members(rows), "created"),
         ("bookings, dry run", "bookings?space=house&dry_run=true", bookings(rows), "created"),
@@ -137,7 +142,8 @@ async fn imports(rows: usize) -> bool {
         let work = upload(&cluster, node, Method::POST, &path, file);
         let (done, p99) = meanwhile((&cluster, node, &person), &mut cells, work).await;
         assert_eq!(done.body[counted], rows, "{}", done.body);
-        let (seconds, p99_ms) = (done.time.as_secs_f64(), p99.as_millis());
+        let seconds = done.time.as_secs_f64();
+        let p99_ms = p99.as_millis();
         println!("| {what} | {rows} | {seconds:.1} | {} | {p99_ms} |", done.memory_mib);
         are_kept &= done.time < IMPORT_MAX && done.memory_mib < MEMORY_MAX_MIB && p99 < P99_MAX;
     }
@@ -189,7 +195,8 @@ fn huge_picture() -> Vec<u8> {
     let pixels = pixels.finish().expect("it is in memory");
     let mut png = b"\x89PNG\r\n\x1a\n".to_vec();
     for (kind, data) in [(b"IHDR", header), (b"IDAT", pixels), (b"IEND", Vec::new())] {
-        let (chunk, mut crc) = ([kind, &data[..]].concat(), Crc::new());
+        let chunk = [kind, &data[..]].concat();
+        let mut crc = Crc::new();
         crc.update(&chunk);
         png.extend(u32::try_from(data.len()).expect("it is small").to_be_bytes());
         png.extend(chunk.into_iter().chain(crc.sum().to_be_bytes()));
@@ -199,7 +206,8 @@ fn huge_picture() -> Vec<u8> {
 
 /// Whether the bounds were kept.
 async fn refusals() -> bool {
-    let (import, image) = ("imports/members", "spaces/house/halls/Hall/image");
+    let import = "imports/members";
+    let image = "spaces/house/halls/Hall/image";
     let files = [
         ("a byte too many", Method::POST, import, vec![b'a'; MAX_FILE_BYTES + 1]),
         ("a row too many", Method::POST, import, members(MAX_ROWS + 1)),
@@ -212,7 +220,8 @@ async fn refusals() -> bool {
     for (what, method, path, file) in files {
         let kib = file.len() / 1_024;
         let done = upload(&cluster, 1, method, path, file).await;
-        let (ms, detail) = (done.time.as_millis(), &done.body["detail"]);
+        let ms = done.time.as_millis();
+        let detail = &done.body["detail"];
         println!("| {what} | {kib} | {ms} | {} | {} {detail} |", done.memory_mib, done.status);
         are_kept &= matches!(done.status, 413 | 422);
         are_kept &= done.time < REFUSAL_MAX && done.memory_mib < MEMORY_MAX_MIB;

@@ -28,7 +28,9 @@ const LATENCY_MAX: Duration = Duration::from_secs(5);
 /// Accepts every email, and reports its recipient.
 async fn serve_smtp(stream: TcpStream, accepted: mpsc::Sender<String>) -> std::io::Result<()> {
     let (reader, mut writer) = stream.into_split();
-    let (mut lines, mut to, mut is_data) = (BufReader::new(reader).lines(), String::new(), false);
+    let mut lines = BufReader::new(reader).lines();
+    let mut to = String::new();
+    let mut is_data = false;
     writer.write_all(b"220 bench\r\n").await?;
     while let Some(line) = lines.next_line().await? {
         if is_data && line != "." {
@@ -103,7 +105,8 @@ async fn run(length: Duration) {
     // The member goes on after the flood, when its last state is sent.
     let end = Instant::now() + length;
     let confirmations = async {
-        let (mut latencies, mut others) = (Vec::new(), 0);
+        let mut latencies = Vec::new();
+        let mut others = 0;
         for cell in cells.take_while(|_| Instant::now() < end + LATENCY_MAX) {
             let began = Instant::now();
             let booked = cluster.book(2, &member, cell, None).await.expect("the node answers");
@@ -123,10 +126,13 @@ async fn run(length: Duration) {
     };
     let (moves, (latencies, others)) =
         tokio::join!(flood(&cluster, &people, series, end), confirmations);
-    let (median, slowest) = (latencies[latencies.len() / 2], latencies[latencies.len() - 1]);
+    let median = latencies[latencies.len() / 2];
+    let slowest = latencies[latencies.len() - 1];
     println!("| moves | emails of the flood | confirmations | median, ms | slowest, ms |");
     println!("|---|---|---|---|---|");
-    let (count, median_ms, slowest_ms) = (latencies.len(), median.as_millis(), slowest.as_millis());
+    let count = latencies.len();
+    let median_ms = median.as_millis();
+    let slowest_ms = slowest.as_millis();
     println!("| {moves} | {others} | {count} | {median_ms} | {slowest_ms} |");
     assert!(slowest < LATENCY_MAX, "a confirmation was late");
 }

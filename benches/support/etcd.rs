@@ -29,7 +29,8 @@ impl Etcd {
     }
 
     fn spawn(&self, member: usize) -> Child {
-        let (client, peer) = (self.url(2 * member), self.url(2 * member + 1));
+        let client = self.url(2 * member);
+        let peer = self.url(2 * member + 1);
         let all = (0..MEMBERS).map(|it| format!("m{it}={}", self.url(2 * it + 1)));
         Command::new("etcd")
             .current_dir(self.folder.path())
@@ -61,7 +62,8 @@ impl Etcd {
         let began = Instant::now();
         loop {
             assert!(began.elapsed() < PATIENCE, "etcd does not serve");
-            let (mut leader, mut all_serve) = (None, true);
+            let mut leader = None;
+            let mut all_serve = true;
             for member in 0..MEMBERS {
                 all_serve &= self.put(member).await;
                 let status = self.post(member, "maintenance/status", &json!({})).await;
@@ -78,7 +80,8 @@ impl Etcd {
 
     /// Writes until told to stop, and returns the longest time between two acknowledgements.
     async fn write_until(&self, mut member: usize, stop: &AtomicBool) -> Duration {
-        let (mut last, mut longest) = (Instant::now(), Duration::ZERO);
+        let mut last = Instant::now();
+        let mut longest = Duration::ZERO;
         loop {
             assert!(last.elapsed() < PATIENCE, "etcd does not come back");
             if self.put(member).await {
@@ -123,7 +126,8 @@ pub(crate) async fn kill_leaders(events: usize) -> Vec<Duration> {
     etcd.children = (0..MEMBERS).map(|member| etcd.spawn(member)).collect();
     let mut gaps = Vec::new();
     for _ in 0..events {
-        let (leader, stop) = (etcd.leader().await, AtomicBool::new(false));
+        let leader = etcd.leader().await;
+        let stop = AtomicBool::new(false);
         let pid = etcd.children[leader].id();
         let clients = (0..MEMBERS).map(|member| etcd.write_until(member, &stop));
         let kill = async {

@@ -111,7 +111,8 @@ impl Space {
     fn fill(&mut self, days: u64) {
         let rows: Vec<ImportRow> = (0..days * HOURS_PER_DAY * DESKS)
             .map(|n| {
-                let (slot, desk) = (n / DESKS, n % DESKS);
+                let slot = n / DESKS;
+                let desk = n % DESKS;
                 let hour = slot / HOURS_PER_DAY * 24 + slot % HOURS_PER_DAY;
                 self.row(desk, hour)
             })
@@ -217,7 +218,8 @@ impl Space {
 
     /// A booking of the `n`-th free hour: after the filled hours of a day, desk by desk.
     pub(crate) fn create(&self, n: u64) -> Vec<u8> {
-        let (slot, desk) = (n / DESKS, n % DESKS);
+        let slot = n / DESKS;
+        let desk = n % DESKS;
         let free = 24 - HOURS_PER_DAY;
         let hour = slot / free * 24 + HOURS_PER_DAY + slot % free;
         let ImportRow { user, desk, interval, .. } = self.row(desk, hour);
@@ -227,7 +229,8 @@ impl Space {
 
 fn desk(number: u64) -> DeskDraft {
     let at = |n: u64| u16::try_from(n * 10).expect("a small number");
-    let (x, y) = (at(number % 20), at(number / 20));
+    let x = at(number % 20);
+    let y = at(number / 20);
     let label = format!("D-{number}").parse().expect("a good label");
     DeskDraft::new(label, Point { x, y })
 }
@@ -239,7 +242,8 @@ pub(crate) fn hour_of(hour: u64) -> Interval {
 
 /// The local start of an interval. The space is in UTC.
 fn local(interval: Interval) -> LocalStart {
-    let (starts, epoch) = (interval.starts(), LocalDate::new(1970, 1, 1).expect("a date"));
+    let starts = interval.starts();
+    let epoch = LocalDate::new(1970, 1, 1).expect("a date");
     let minute = u16::try_from(starts.as_ms() % DAY_MS / 60_000).expect("a minute of a day");
     LocalStart::new(epoch.plus_days(starts.day().number()).expect("a date"), minute)
 }

@@ -134,7 +134,8 @@ impl Backup {
             return Ok(None);
         }
         let bytes = usize::try_from(rest).map_or(PIECE_BYTES, |rest| rest.min(PIECE_BYTES));
-        let (reader, offset) = (Arc::clone(&self.reader), self.offset);
+        let reader = Arc::clone(&self.reader);
+        let offset = self.offset;
         let read = move |piece: &mut Vec<u8>| reader.read_at(offset, piece).map(|()| true);
         let piece = self.blocking.run(vec![0; bytes], read).await?;
         let piece = piece.map_err(io::Error::other)?;

@@ -140,7 +140,8 @@ mod tests {
 
     fn recorder(capacity: usize, round_trip: Duration, gate: &Arc<Semaphore>) -> (Queue, Sizes) {
         let sizes = Sizes::default();
-        let (recorded, gate) = (Arc::clone(&sizes), Arc::clone(gate));
+        let recorded = Arc::clone(&sizes);
+        let gate = Arc::clone(gate);
         let (queue, run) = batcher(
             capacity,
             move || window::slots(LOG_SLOTS, round_trip),

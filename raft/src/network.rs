@@ -222,7 +222,8 @@ impl RaftNetworkV2<Types> for Client {
         cancel: impl Future<Output = ReplicationClosed> + Send + 'static,
         option: RPCOption,
     ) -> Result<SnapshotResponse<Types>, StreamingError<Types>> {
-        let (retention, target) = (self.network.retention.clone(), self.target);
+        let retention = self.network.retention.clone();
+        let target = self.target;
         let index_of = |meta: &SnapshotMeta| meta.last_log_id.map_or(0, |id| id.index);
         retention.begin(target, index_of(&snapshot.meta));
         let mut is_held = false;

@@ -334,7 +334,8 @@ async fn restore_cluster(
         term: old.term.max(term) + 1,
         index: old.index + INDEX_LEAP + u64::try_from(further).unwrap_or_default(),
     };
-    let (digest, old_time_ms) = (first.state.digest().to_string(), first.state.applied().now_ms);
+    let digest = first.state.digest().to_string();
+    let old_time_ms = first.state.applied().now_ms;
     let reset_time_ms = options.as_ref().filter(|it| it.reset_time).map(|it| it.now_ms);
     let mut history = History::default();
     if let Some(options) = options {

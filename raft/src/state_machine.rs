@@ -136,7 +136,8 @@ impl AppliedRecord {
 
     /// The highest node id that has been used.
     pub(crate) fn last_node(&self) -> NodeId {
-        let (members, removed) = (self.members.nodes.keys().next_back(), self.removed.last());
+        let members = self.members.nodes.keys().next_back();
+        let removed = self.removed.last();
         members.max(removed).copied().max(self.admissions.last_node()).unwrap_or(0)
     }
 

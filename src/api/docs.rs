@@ -44,7 +44,8 @@ pub(super) async fn openapi(headers: HeaderMap) -> Response<Body> {
 ))]
 pub(super) async fn problems() -> Response<Body> {
     let row = |code: &Code| {
-        let (name, title) = (code.as_str(), code.title());
+        let name = code.as_str();
+        let title = code.title();
         let retry = if code.retryable() { "yes" } else { "no" };
         let status = code.status().as_u16();
         format!(

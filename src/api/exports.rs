@@ -47,7 +47,8 @@ impl Parameters for ExportQuery {
             Some("xlsx") => Format::Xlsx,
             Some(_) => return Err(bad_query("format", "it must be csv or xlsx")),
         };
-        let (from, until) = (date(query, "from")?, date(query, "until")?);
+        let from = date(query, "from")?;
+        let until = date(query, "until")?;
         if from.zip(until).is_some_and(|(from, until)| until < from) {
             return Err(bad_query("until", "it must not be before from"));
         }

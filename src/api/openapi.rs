@@ -394,7 +394,8 @@ fn common_codes(path: &str, method: &Method, operation: &Map<String, Value>) -> 
     }
     codes.extend([Code::InvalidQuery, Code::InvalidHeader]);
     codes.extend([Code::NoLeader, Code::IndexNotReached, Code::Unavailable]);
-    let (token, is_read) = (token_of(operation), only_reads(path, method));
+    let token = token_of(operation);
+    let is_read = only_reads(path, method);
     if token != Token::Ignored {
         codes.extend([Code::Unauthenticated, Code::TokenExpired]);
     }

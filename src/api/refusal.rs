@@ -223,7 +223,8 @@ fn part_json(part: &RefusedPart) -> Value {
         shown.insert("booking".to_owned(), booking.to_string().into());
     }
     if let Some((interval, zone)) = &part.when {
-        let (starts_at, ends_at) = (interval.starts(), interval.ends());
+        let starts_at = interval.starts();
+        let ends_at = interval.ends();
         shown.insert("starts_at".to_owned(), show_instant(starts_at, zone).into());
         shown.insert("ends_at".to_owned(), show_instant(ends_at, zone).into());
     }

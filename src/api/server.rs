@@ -99,8 +99,11 @@ pub async fn serve_with_limits(
             },
             () = &mut stop => break,
         };
-        let (server, router, tls) = (server.clone(), router.clone(), tls.clone());
-        let (watcher, mut accepting) = (connections.watcher(), accepting.subscribe());
+        let server = server.clone();
+        let router = router.clone();
+        let tls = tls.clone();
+        let watcher = connections.watcher();
+        let mut accepting = accepting.subscribe();
         tokio::spawn(async move {
             let opening = tokio::time::timeout(handshake_timeout, open(stream, tls, router));
             let opened = tokio::select! {

@@ -89,7 +89,8 @@ impl Branch {
     }
 
     fn next(&self, kind: &str, origin: Option<String>) -> Self {
-        let (cluster, tag) = (&self.folder[..CLUSTER_ID_CHARS], random_u64() >> 32);
+        let cluster = &self.folder[..CLUSTER_ID_CHARS];
+        let tag = random_u64() >> 32;
         Self {
             changes: self.changes + 1,
             folder: format!("{cluster}-{kind}-{tag:08x}"),
@@ -135,7 +136,8 @@ mod tests {
 
     #[test]
     fn a_branch_survives_a_restart_and_its_name_tells_where_it_began() {
-        let (data, cluster) = (tempfile::tempdir().expect("a folder"), "a".repeat(32));
+        let data = tempfile::tempdir().expect("a folder");
+        let cluster = "a".repeat(32);
         let first = Branch::load(data.path(), &cluster);
         let moved = first.moved(17);
         moved.store(data.path()).expect("it is writable");

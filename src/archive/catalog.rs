@@ -270,7 +270,9 @@ impl Archive {
         link: Option<Link>,
         recipient: Option<&Recipient>,
     ) -> anyhow::Result<Segment> {
-        let (folder, first, last) = (hour_folder(time_ms), segment.first(), segment.last());
+        let folder = hour_folder(time_ms);
+        let first = segment.first();
+        let last = segment.last();
         let hashes = link.map(|it| format!(".{:016x}-{:016x}", it.previous, it.hash));
         let hashes = hashes.unwrap_or_default();
         let name = format!("{folder}/{first:020}-{last:020}-{time_ms}{hashes}.log");
@@ -376,7 +378,8 @@ impl Catalog {
 
     /// The segments that lead from `base` to the index `target`, as far as they go without a gap.
     pub(crate) fn replay(&self, base: &Base, target: u64) -> Replay<'_> {
-        let (mut segments, mut last) = (Vec::new(), base.index);
+        let mut segments = Vec::new();
+        let mut last = base.index;
         let mut rest = &self.segments[..];
         while last < target {
             let reachable;
@@ -414,7 +417,8 @@ mod tests {
             written.expect("it is writable");
         }
         for (first, last) in segments {
-            let (hour, time_ms) = (hour_folder(last * HOUR_MS), last * HOUR_MS);
+            let hour = hour_folder(last * HOUR_MS);
+            let time_ms = last * HOUR_MS;
             let name = format!("{hour}/{first:020}-{last:020}-{time_ms}.log");
             archive.write(name, None, |_| Ok(())).expect("it is writable");
         }
@@ -437,7 +441,8 @@ mod tests {
             ("log/h/1-2-3.copy.log", None),
             ("log/h/1-2-3.log.age", None),
         ] {
-            let (name, bytes) = (name.to_owned(), 1);
+            let name = name.to_owned();
+            let bytes = 1;
             let parsed = Segment::parse(Object { name, bytes });
             assert_eq!(parsed.map(|it| it.link), expected);
         }

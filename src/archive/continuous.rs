@@ -49,7 +49,8 @@ impl ContinuousBackup {
         tokio::spawn(run.clone().watch(node.clone(), id, settings.ship_every));
         let (stop, stopped) = mpsc::channel();
         let backup = Self { node: node.clone(), run: run.clone(), stop };
-        let (node, data_dir) = (node.clone(), data_dir.to_owned());
+        let node = node.clone();
+        let data_dir = data_dir.to_owned();
         let ship = move || {
             shipper::run((node, id), &data_dir, settings, (run, settings_differ), &stopped);
         };

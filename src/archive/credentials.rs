@@ -260,11 +260,13 @@ mod tests {
         };
         let found = |variables: &[(&str, &str)]| {
             let access = read_with(&options, variables).expect("they are complete");
-            let (keys, url) = (access.credentials.current(), access.endpoint.expect("it is set"));
+            let keys = access.credentials.current();
+            let url = access.endpoint.expect("it is set");
             format!("{} {} {} {url}", keys.key_id, keys.secret_key, access.region)
         };
         assert_eq!(found(&[]), "stored-id stored-secret stored-1 https://stored.example/");
-        let (region, url) = (("AWS_REGION", "own-1"), ("AWS_ENDPOINT_URL", "http://own.example"));
+        let region = ("AWS_REGION", "own-1");
+        let url = ("AWS_ENDPOINT_URL", "http://own.example");
         assert_eq!(found(&[KEY, SECRET, region, url]), "id hidden own-1 http://own.example/");
         assert!(read_with(&options, &[KEY]).is_err(), "two sources are not mixed");
         assert!(!format!("{options:?}").contains("stored-secret"));

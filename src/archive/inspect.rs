@@ -69,12 +69,14 @@ fn within_timeout<T: Send + 'static>(
     settings: &Settings,
     work: impl FnOnce(Settings) -> anyhow::Result<T> + Send + 'static,
 ) -> anyhow::Result<T> {
-    let (own, (send, result)) = (settings.clone(), mpsc::channel());
+    let own = settings.clone();
+    let (send, result) = mpsc::channel();
     thread::Builder::new()
         .name("backup-check".to_owned())
         .spawn(move || drop(send.send(work(own))))
         .context("cannot start a thread")?;
-    let (location, seconds) = (&settings.location, TIMEOUT.as_secs());
+    let location = &settings.location;
+    let seconds = TIMEOUT.as_secs();
     let result = result.recv_timeout(TIMEOUT).ok();
     result.with_context(|| format!("{location} did not answer within {seconds} s"))?
 }

@@ -68,8 +68,11 @@ impl Maintenance {
         if self.job.is_some() || !self.base_backoff.is_over() {
             return Ok(false);
         }
-        let (node, run, archive) = (self.node.clone(), self.run.clone(), archive.clone());
-        let (recipient, newest) = (self.settings.recipient.clone(), newest.cloned());
+        let node = self.node.clone();
+        let run = self.run.clone();
+        let archive = archive.clone();
+        let recipient = self.settings.recipient.clone();
+        let newest = newest.cloned();
         self.begin(Task::Base, move || {
             let building = node.clone();
             let backup = wait(async move { building.backup().await })?;
@@ -104,12 +107,15 @@ impl Maintenance {
         let Some(now_ms) = trusted_time_ms(&self.node) else {
             return Ok(());
         };
-        let (full_every_ms, keep_ms) = (self.settings.full_every_ms, self.settings.keep_ms);
+        let full_every_ms = self.settings.full_every_ms;
+        let keep_ms = self.settings.keep_ms;
         let expired = move |bases: &[Base]| {
             let written_ms: Vec<u64> = bases.iter().map(|base| base.written_ms).collect();
             retention::expired(&written_ms, now_ms, full_every_ms, keep_ms)
         };
-        let (archive, run, has_work) = (archive.clone(), self.run.clone(), expired(bases) > 0);
+        let archive = archive.clone();
+        let run = self.run.clone();
+        let has_work = expired(bases) > 0;
         self.begin(Task::Pruning, move || {
             let mut bases = if has_work { archive.bases()? } else { Vec::new() };
             let count = if run.is_current() { expired(&bases) } else { 0 };

@@ -128,7 +128,8 @@ fn cause(error: object_store::Error) -> String {
 
 impl Store for Bucket {
     fn folders(&self, folder: &str) -> anyhow::Result<Vec<String>> {
-        let (client, root) = (self.client.clone(), self.path(folder)?);
+        let client = self.client.clone();
+        let root = self.path(folder)?;
         let request = async move { client.list_with_delimiter(Some(&root)).await };
         let folders = self.call("list", request)?.common_prefixes;
         let names = folders.iter().filter_map(Path::filename);
@@ -136,7 +137,8 @@ impl Store for Bucket {
     }
 
     fn list(&self, folder: &str, after: &str) -> anyhow::Result<Vec<Object>> {
-        let (client, folder) = (self.client.clone(), self.path(folder)?);
+        let client = self.client.clone();
+        let folder = self.path(folder)?;
         let after = self.path(after)?;
         let offset = after.clone();
         // Folder by folder: given an offset that names a folder, SeaweedFS skips the files in it.
@@ -165,7 +167,8 @@ impl Store for Bucket {
     }
 
     fn read(&self, name: &str, range: Range<u64>) -> anyhow::Result<Bytes> {
-        let (client, path) = (self.client.clone(), self.path(name)?);
+        let client = self.client.clone();
+        let path = self.path(name)?;
         let request = async move { client.get_range(&path, range).await };
         self.call(&format!("read {name} in"), request)
     }
@@ -204,7 +207,8 @@ impl Parts {
         let upload = match &mut self.upload {
             Some(upload) => upload,
             None => {
-                let (client, path) = (self.bucket.client.clone(), self.path.clone());
+                let client = self.bucket.client.clone();
+                let path = self.path.clone();
                 let request = async move { client.put_multipart(&path).await };
                 self.upload.insert(self.bucket.call("write to", request)?)
             }
@@ -234,8 +238,10 @@ impl Upload for Parts {
         if self.upload.is_some() {
             self.send_piece()?;
         }
-        let (client, path) = (self.bucket.client.clone(), self.path.clone());
-        let (upload, piece) = (self.upload.take(), std::mem::take(&mut self.piece));
+        let client = self.bucket.client.clone();
+        let path = self.path.clone();
+        let upload = self.upload.take();
+        let piece = std::mem::take(&mut self.piece);
         let request = async move {
             let Some(mut upload) = upload else {
                 return client.put(&path, piece.into()).await;

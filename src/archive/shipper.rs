@@ -79,7 +79,8 @@ pub(super) fn run(
         Location::Directory(folder) => (DIRECTORY, Some(Marker::new(folder, data_dir))),
         Location::S3 { .. } => (BUCKET, None),
     };
-    let (place, now) = (peers::place(&location, &settings.s3), clock::monotonic());
+    let place = peers::place(&location, &settings.s3);
+    let now = clock::monotonic();
     let mut shipper = Shipper {
         maintenance: Maintenance::new(node.clone(), settings.clone(), run.clone()),
         view: View::new(Inventory::load(data_dir, &place)),
@@ -363,7 +364,8 @@ impl Shipper {
         if !self.may_write(peers)? {
             return Ok(());
         }
-        let (now, mut shipped) = (clock::monotonic(), Ok(true));
+        let now = clock::monotonic();
+        let mut shipped = Ok(true);
         if self.ship_at <= now {
             shipped = self.ship(archive);
             if matches!(shipped, Ok(true)) {
@@ -512,7 +514,8 @@ impl Shipper {
 
     /// Begins a base if one is due. `is_needed` means that the log cannot continue from the archive's end.
     fn begin_base(&mut self, archive: &Archive, is_needed: bool) -> anyhow::Result<()> {
-        let (newest, settings) = (self.view.bases.last(), &self.settings);
+        let newest = self.view.bases.last();
+        let settings = &self.settings;
         let is_outdated = |base: &Base| {
             let is_old = |now_ms: u64| now_ms.abs_diff(base.written_ms) >= settings.full_every_ms;
             !base.is_for(settings.recipient.as_ref())

@@ -264,7 +264,8 @@ pub(crate) fn may_move_to(
     desk: DeskId,
     interval: Interval,
 ) -> Result<(), Refusal> {
-    let (stays, is_own) = (desk == booking.desk, actor == Actor::Member(booking.user));
+    let stays = desk == booking.desk;
+    let is_own = actor == Actor::Member(booking.user);
     if !stays && !is_own && !manages_desk(store, authority(store, actor)?, desk) {
         return Err(Refusal::Forbidden);
     }

@@ -689,7 +689,8 @@ impl std::fmt::Display for Quota {
             Quota::Guests { max } => write!(f, "{max} open bookings for guests"),
             Quota::HoursPerMonth { max } => write!(f, "{max} hours a month"),
             Quota::Allowance { kind, month, left, .. } => {
-                let (kind, Left { days, minutes }) = (kind.name(), left);
+                let kind = kind.name();
+                let Left { days, minutes } = left;
                 write!(
                     f,
                     "all {kind} allowances together have {days} days and {minutes} minutes left in {month}"

@@ -86,7 +86,8 @@ fn reset_statements(store: &mut dyn StoreMut, now: Instant) {
     let Some(today) = LocalDate::from_days(now.day().number()) else {
         return;
     };
-    let (month, latest) = (Month::of(today), today.plus_days(1).unwrap_or(today));
+    let month = Month::of(today);
+    let latest = today.plus_days(1).unwrap_or(today);
     closed::reopen_from(store, Month::in_utc_at(now.plus_ms(DAY_MS)));
     let bring_back =
         |date: &mut Option<LocalDate>| *date = date.map(|it| if it > latest { today } else { it });

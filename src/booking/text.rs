@@ -307,7 +307,8 @@ fn time_zone(text: &str) -> Option<String> {
 /// The dot-atom form of RFC 5322 (no quoting, no comments), and a domain of host-name labels.
 fn email(text: &str) -> Option<String> {
     let at = text.bytes().position(|byte| byte == b'@')?;
-    let (local, domain) = (&text.as_bytes()[..at], &text[at + 1..]);
+    let local = &text.as_bytes()[..at];
+    let domain = &text[at + 1..];
     let is_allowed = |b: &u8| b.is_ascii_alphanumeric() || b"!#$%&'*+-/=?^_`{|}~".contains(b);
     let atom = |a: &[u8]| !a.is_empty() && a.iter().all(is_allowed);
     let good = local.len() <= 64 && local.split(|b| *b == b'.').all(atom) && is_domain(domain);

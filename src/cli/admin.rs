@@ -205,7 +205,8 @@ fn unverified_warning(email: &str, account: &Value) -> Option<String> {
 /// Registers with an invitation, so that the account gets its role in the same log entry.
 async fn create(args: &CreateArgs) -> anyhow::Result<()> {
     let AccountArgs { email, cluster } = &args.grant.account;
-    let (client, password) = (cluster.client()?, args.password.choose()?);
+    let client = cluster.client()?;
+    let password = args.password.choose()?;
     let invitation = create_invitation(&client, &args.grant, 1).await?;
     let body = json!({ "email": email, "password": password, "display_name": args.name, "invite": invitation.token });
     let anonymous = client.clone().without_token();
@@ -273,7 +274,8 @@ async fn create_invitation(
 
 async fn reset_password(args: &ResetPasswordArgs) -> anyhow::Result<()> {
     let AccountArgs { email, cluster } = &args.account;
-    let (client, password) = (cluster.client()?, args.password.choose()?);
+    let client = cluster.client()?;
+    let password = args.password.choose()?;
     let path = format!("{}/password", account_to_rescue(&client, email).await?);
     let mut body = json!({ "password": password });
     // A node of an earlier release refuses the field.
@@ -295,7 +297,8 @@ async fn reset_password(args: &ResetPasswordArgs) -> anyhow::Result<()> {
 }
 
 async fn reset_totp(args: &AccountArgs) -> anyhow::Result<()> {
-    let (client, email) = (args.cluster.client()?, &args.email);
+    let client = args.cluster.client()?;
+    let email = &args.email;
     let path = format!("{}/totp", account_to_rescue(&client, email).await?);
     let answer = client.send(Method::DELETE, &path, None).await?;
     if answer.status == 404 {
@@ -308,7 +311,8 @@ async fn reset_totp(args: &AccountArgs) -> anyhow::Result<()> {
 }
 
 async fn unlink(args: &AccountArgs) -> anyhow::Result<()> {
-    let (client, email) = (args.cluster.client()?, &args.email);
+    let client = args.cluster.client()?;
+    let email = &args.email;
     let path = format!("{}/identities", account_to_rescue(&client, email).await?);
     client.expect(Method::DELETE, &path, None).await?;
     say(&format!("{email} is linked to no identity provider"));
@@ -316,7 +320,8 @@ async fn unlink(args: &AccountArgs) -> anyhow::Result<()> {
 }
 
 async fn passwords(args: &PasswordsArgs) -> anyhow::Result<()> {
-    let (client, body) = (args.cluster.client()?, json!({ "enabled": args.state == "on" }));
+    let client = args.cluster.client()?;
+    let body = json!({ "enabled": args.state == "on" });
     client.expect(Method::PUT, "/api/v1/admin/password-sign-in", Some(&body)).await?;
     say(&format!("passwords are {}", args.state));
     Ok(())

@@ -27,7 +27,8 @@ pub(super) async fn bootstrap(
         }
         let first = client.nodes().first();
         let first = first.context("the configuration names no node")?.clone();
-        let (only, path) = (client.clone().only(first), "/api/v1/cluster/init");
+        let only = client.clone().only(first);
+        let path = "/api/v1/cluster/init";
         let error = match only.expect(Method::POST, path, Some(&json!({}))).await {
             Ok(answer) => {
                 let id = answer["cluster_id"].as_str().unwrap_or("(without an id)");

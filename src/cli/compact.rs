@@ -60,7 +60,8 @@ pub(super) fn run(args: &CompactArgs) -> anyhow::Result<ExitCode> {
              so they can name only people who were active or erased then"
         ));
     }
-    let (mail, has_state) = (data.join("mail"), report.applied_index > 0);
+    let mail = data.join("mail");
+    let has_state = report.applied_index > 0;
     let spool = config.mail.spool.as_ref().filter(|it| **it != mail);
     let mut folders = spool.into_iter().chain([&mail]);
     folders

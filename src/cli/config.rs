@@ -84,7 +84,8 @@ pub(super) async fn run(command: ConfigCommand) -> anyhow::Result<()> {
 pub(super) async fn mail(
     MailCommand::Test { address, cluster }: MailCommand,
 ) -> anyhow::Result<()> {
-    let (client, body) = (cluster.client()?.patient(), json!({ "to": address }));
+    let client = cluster.client()?.patient();
+    let body = json!({ "to": address });
     let answer = client.send(Method::POST, "/api/v1/cluster/test-email", Some(&body));
     let body = success(answer.await?, "no email was sent")?;
     say(&format!("the mail server took the email: {}", text(&body["reply"])));
@@ -119,7 +120,8 @@ async fn show(cluster: &ClusterArgs, is_json: bool) -> anyhow::Result<()> {
 }
 
 async fn change(cluster: &ClusterArgs, changes: Map<String, Value>) -> anyhow::Result<()> {
-    let (client, changes) = (cluster.client()?.patient(), Value::from(changes));
+    let client = cluster.client()?.patient();
+    let changes = Value::from(changes);
     let answer = client.send(Method::PATCH, PATH, Some(&changes)).await?;
     let body = success(answer, "nothing was changed")?;
     let is_changed = |setting: &&Value| changes.get(text(&setting["key"])).is_some();
@@ -208,7 +210,8 @@ fn parse_values(arguments: &[String]) -> anyhow::Result<Map<String, Value>> {
 }
 
 fn read_line(key: &str) -> anyhow::Result<String> {
-    let (stdin, mut line) = (io::stdin(), String::new());
+    let stdin = io::stdin();
+    let mut line = String::new();
     let _hidden = stdin.is_terminal().then(|| {
         print_error(&format!("{key}:"));
         ConfigSecret::of_key(key).and_then(|_| NoEcho::new())

@@ -103,7 +103,8 @@ impl FakeCluster {
         let nodes: Vec<FakeNode> = (1..=count).map(FakeNode::start).collect();
         let directory = tempfile::tempdir().expect("a temporary directory");
         let entries = nodes.iter().zip(1..).map(|(node, id)| {
-            let (http, data) = (node.address, format!("data/node-{id}"));
+            let http = node.address;
+            let data = format!("data/node-{id}");
             format!("[[nodes]]\nid = {id}\nhttp = \"{http}\"\npeer = \"127.0.0.1:{id}\"\ndata = \"{data}\"\n")
         });
         std::fs::write(directory.path().join("cluster.toml"), entries.collect::<String>())
@@ -177,10 +178,8 @@ async fn remember(State(memory): State<Shared>, request: Request, next: Next) ->
     };
     let refused = {
         let mut memory = memory.lock();
-        let (key, token) = (
-            header(request.headers(), "idempotency-key"),
-            header(request.headers(), "authorization"),
-        );
+        let key = header(request.headers(), "idempotency-key");
+        let token = header(request.headers(), "authorization");
         memory.requests.push((request.method().to_string(), request.uri().to_string(), key, token));
         let refuse = memory.unavailable > 0;
         memory.unavailable = memory.unavailable.saturating_sub(1);

@@ -78,7 +78,8 @@ impl ImportArgs {
 pub(super) async fn run(args: &ImportArgs) -> anyhow::Result<ExitCode> {
     let name = args.file.display();
     let file = read(&args.file).with_context(|| format!("cannot import {name}"))?;
-    let (client, path) = (args.cluster.client()?, args.path());
+    let client = args.cluster.client()?;
+    let path = args.path();
     let mut failover = Failover::new(&client, &Method::POST, &path);
     let answer = loop {
         let node = failover.node()?;
@@ -118,7 +119,8 @@ fn read(path: &Path) -> anyhow::Result<Bytes> {
 
 /// Draws a bar, or writes a line now and then, until it is dropped.
 async fn show_progress(client: &Client, node: &Address) -> std::convert::Infallible {
-    let (bar, mut written) = (progress::rows("importing"), Instant::now());
+    let bar = progress::rows("importing");
+    let mut written = Instant::now();
     let path = format!("{PATH}?consistency=local");
     loop {
         tokio::time::sleep(POLL_INTERVAL).await;
@@ -166,7 +168,8 @@ fn preview(report: &Value, kind: Kind) -> Vec<String> {
 /// A line for each problem, and then the counts.
 fn summary(report: &Value, is_dry_run: bool) -> Vec<String> {
     let count = |name: &str| report[name].as_u64().unwrap_or_default();
-    let (mut lines, mut unlisted) = (Vec::new(), count("refused"));
+    let mut lines = Vec::new();
+    let mut unlisted = count("refused");
     if let Some(sheet) = report["sheet"].as_str() {
         lines.push(format!("the sheet “{}” is read", sheet.replace(char::is_control, " ")));
     }

@@ -60,7 +60,8 @@ pub(super) fn run(args: &ServeArgs) -> anyhow::Result<ExitCode> {
     let folder = config.data_dir(node);
     super::owner::check_store(&folder)?;
     auto_join::check_list(&config, node)?;
-    let (mut id, set_log_level) = (node.id, start_log(&config.log)?);
+    let mut id = node.id;
+    let set_log_level = start_log(&config.log)?;
     let is_replaced = if let Some(failure) = self_repair::earlier_failure() {
         let repair = self_repair::repair(&args.config, &config, node, failure);
         clients.block_on(Box::pin(repair))?;
@@ -112,7 +113,8 @@ pub(super) fn choose_node<'a>(
     path: &Path,
     wanted: Option<u64>,
 ) -> anyhow::Result<Result<&'a NodeSettings, ExitCode>> {
-    let (path, ids) = (path.display(), ids(config));
+    let path = path.display();
+    let ids = ids(config);
     match (wanted, &config.nodes[..]) {
         (Some(id), _) => {
             let node = config.node_or_replacement(id).map(Ok);

@@ -216,7 +216,8 @@ pub(super) async fn join(args: &JoinArgs) -> anyhow::Result<ExitCode> {
     );
 
     let _lock = machine.lock_dir()?;
-    let (data, marker) = (draft.data_dir(&draft.nodes[0]), draft.nodes[0].join_marker());
+    let data = draft.data_dir(&draft.nodes[0]);
+    let marker = draft.nodes[0].join_marker();
     let is_repeat = marker.exists();
     let is_new = !data.exists();
     if !is_repeat {

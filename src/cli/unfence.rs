@@ -23,9 +23,11 @@ pub(super) struct UnfenceArgs {
 }
 
 pub(super) async fn run(args: &UnfenceArgs) -> anyhow::Result<()> {
-    let (client, rival) = (args.cluster.client()?, args.rival.trim().to_ascii_lowercase());
+    let client = args.cluster.client()?;
+    let rival = args.rival.trim().to_ascii_lowercase();
     // The rival may answer at an address of the configuration, so each node is first asked for its cluster.
-    let (mut nodes, mut failure) = (BTreeMap::new(), None);
+    let mut nodes = BTreeMap::new();
+    let mut failure = None;
     for node in client.nodes() {
         match view_of(&client, node, Instant::now()).await {
             Ok(view) => {

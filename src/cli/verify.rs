@@ -84,7 +84,8 @@ mod tests {
 
     fn verify(directory: &Path) -> anyhow::Result<String> {
         let directory = directory.to_owned();
-        let (identity, latest) = (None, false);
+        let identity = None;
+        let latest = false;
         run(&VerifyArgs { directory, identity, latest }).map(|code| format!("{code:?}"))
     }
 

@@ -83,7 +83,8 @@ impl BackupSettings {
             ("backup.s3_region", region.and_then(Result::err)),
         ];
         errors.into_iter().filter_map(|(key, error)| {
-            let (key, message) = (key.to_owned(), error?.to_string());
+            let key = key.to_owned();
+            let message = error?.to_string();
             Some(Problem { key, message })
         })
     }

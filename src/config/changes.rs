@@ -10,7 +10,8 @@ use super::RENAMED_KEYS;
 ///
 /// The texts are compared, not the parsed settings, so a new key needs no code here. A renamed key counts under its current name.
 pub fn changed_keys(before: &str, after: &str) -> Vec<String> {
-    let (before, after) = (current_values(before), current_values(after));
+    let before = current_values(before);
+    let after = current_values(after);
     let keys: BTreeSet<&String> = before.keys().chain(after.keys()).collect();
     keys.into_iter().filter(|key| before.get(*key) != after.get(*key)).cloned().collect()
 }

@@ -553,7 +553,8 @@ impl Config {
     /// The limits of the HTTP server and the service layer.
     pub fn limits(&self) -> Limits {
         let bytes = |kb: u64| usize::try_from(kb.saturating_mul(1_024)).unwrap_or(usize::MAX);
-        let (http, sign_in) = (&self.http, &self.sign_in);
+        let http = &self.http;
+        let sign_in = &self.sign_in;
         Limits {
             requests_in_flight: http.max_inflight_requests,
             writes_per_account: http.writes_per_account,

@@ -98,7 +98,8 @@ impl Config {
     /// Returns this configuration with other `[mail]`, `[backup]` and `[webhooks]` values, and the problems with those values.
     /// A key that this build does not know is ignored, because a later build may have stored it.
     pub fn with_values(&self, values: &Values) -> (Self, Vec<Problem>) {
-        let (known, mut problems) = (default_values(), Vec::new());
+        let known = default_values();
+        let mut problems = Vec::new();
         let usable = values.iter().filter(|&(key, value)| {
             let error = Tables::parse([(key, value)]).err();
             let problem = error

@@ -99,7 +99,8 @@ fn limits_come_from_the_file() {
 fn a_renamed_key_works_under_either_name_but_not_under_both() {
     let shown = |text: &str| format!("{:?}", with(text).expect("sound"));
     for (old, new) in RENAMED_KEYS {
-        let (released, current) = (format!("{old} = 7"), format!("{new} = 7"));
+        let released = format!("{old} = 7");
+        let current = format!("{new} = 7");
         assert_eq!(shown(&released), shown(&current));
         assert_ne!(shown(&released), shown(""));
         assert_eq!(changed_keys(&released, &current), [""; 0]);

@@ -63,7 +63,8 @@ impl TlsSettings {
     pub(super) fn check(&mut self) -> Vec<Problem> {
         let mut problems = Vec::new();
         let mut note = |key: &str, message: &str| {
-            let (key, message) = (format!("tls.{key}"), message.to_owned());
+            let key = format!("tls.{key}");
+            let message = message.to_owned();
             problems.push(Problem { key, message });
         };
         match (&self.cert_file, &self.key_file) {

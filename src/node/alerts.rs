@@ -47,7 +47,8 @@ pub(super) async fn email_alerts(
     loop {
         notes.lock().alerts.clone_from(alerts.counters());
         tokio::time::sleep(2 * CHECK_INTERVAL).await;
-        let (current, view) = (settings.current(), service.replica().cluster());
+        let current = settings.current();
+        let view = service.replica().cluster();
         let reports = service.node_reports();
         reports.values().for_each(|it| alerts.merge(&it.alerts));
         let has_server = reports.values().any(|it| it.mail == MailRoute::Smtp);
@@ -70,7 +71,8 @@ pub(super) async fn email_alerts(
         let results = join_all(sending).await;
         let sent = results.iter().filter(|it| matches!(it, Ok(Ok(())))).count();
         if sent > 0 {
-            let (began, ended) = (due.began.len(), due.ended.len());
+            let began = due.began.len();
+            let ended = due.ended.len();
             tracing::info!(began, ended, sent, "emailed an alert to the administrators");
             alerts.note_sent(&due);
         } else {

@@ -70,7 +70,8 @@ impl<'a> AutoJoin<'a> {
 
     /// Ends when the node has a cluster, and returns whether it has bootstrapped that.
     pub(super) async fn run(&self, node: &Node) -> Result<bool, MustJoin> {
-        let (mut serving_since, mut said) = (None, String::new());
+        let mut serving_since = None;
+        let mut said = String::new();
         loop {
             let is_empty = node.status().cluster.is_none();
             let is_misplaced = is_empty && foreign_data_owner(self.config, self.own).is_some();

@@ -44,7 +44,9 @@ impl Backup {
     }
 
     async fn run_with(self, settings: BackupSettings, mut stop: watch::Receiver<bool>) {
-        let (node, id, differs) = (&self.node, self.id, Arc::clone(&self.differs));
+        let node = &self.node;
+        let id = self.id;
+        let differs = Arc::clone(&self.differs);
         let start =
             |it| ContinuousBackup::start(node, id, &self.data_dir, it, &self.metrics, differs);
         let started = settings.for_shipper().and_then(|it| it.map(start).transpose());
@@ -62,7 +64,8 @@ impl Backup {
     /// Keeps [`Backup::differs`] up to date.
     pub(super) async fn compare_settings(self, service: Arc<Service>) {
         loop {
-            let (view, reports) = (service.replica().cluster(), service.node_reports());
+            let view = service.replica().cluster();
+            let reports = service.node_reports();
             let mut voters = view.nodes.iter().filter(|node| node.voter && node.up);
             let mut settings = BTreeSet::new();
             let is_known = voters.all(|node| {

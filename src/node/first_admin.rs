@@ -43,7 +43,8 @@ pub(super) async fn print_link(service: Arc<Service>, site: String) {
 }
 
 async fn invite(service: &Service) -> Result<Option<String>, Failure> {
-    let (operator, everybody) = (Admin::Operator, UserSearch::default());
+    let operator = Admin::Operator;
+    let everybody = UserSearch::default();
     let users = service.users(&Staff::Operator, Consistency::Linearizable, &everybody, None, 1);
     if !users.await?.value.items.is_empty() {
         return Ok(None);

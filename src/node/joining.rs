@@ -65,7 +65,9 @@ pub(super) fn setup(
     secrets: &Arc<Secrets>,
     folder: &Path,
 ) -> anyhow::Result<impl Fn() -> Result<String, String> + use<>> {
-    let (config, settings, secrets) = (config.clone(), shared_settings(text)?, Arc::clone(secrets));
+    let config = config.clone();
+    let settings = shared_settings(text)?;
+    let secrets = Arc::clone(secrets);
     let seen_file = folder.join(SEEN_FILE);
     Ok(move || {
         let (secret, token) = (secrets.cluster.lock().clone(), secrets.operator.lock().clone());
@@ -89,7 +91,8 @@ pub(super) fn setup(
 
 /// Keeps the lists of members up to date: the one in the data directory `folder`, and the one beside it.
 pub(super) async fn note_members(node: Node, settings: NodeSettings, folder: PathBuf) {
-    let (mut noted, mut has_warned) = (None, false);
+    let mut noted = None;
+    let mut has_warned = false;
     while !node.has_lost_directory() {
         if let Some(list) = node.member_list().filter(|list| noted.as_ref() != Some(list)) {
             match tokio::task::block_in_place(|| write_members(&folder, &list)) {

@@ -75,7 +75,8 @@ impl Mail {
     }
 
     fn note_servers(&self) {
-        let (members, reports) = (self.replica.cluster().nodes, self.replica.member_reports());
+        let members = self.replica.cluster().nodes;
+        let reports = self.replica.member_reports();
         let servers = &mut self.notes.lock().mail_servers;
         for (id, report) in reports {
             if matches!(report.mail, MailRoute::Smtp | MailRoute::Incomplete) {
@@ -144,7 +145,8 @@ impl Mail {
 
     /// Passes emails on to a member with a mail server while this node has none, and takes those of the others.
     pub(super) async fn pass_on(self: Arc<Self>, node: Node, service: Arc<Service>) {
-        let (receiver, settings) = (Arc::downgrade(&service), Arc::downgrade(&self.settings));
+        let receiver = Arc::downgrade(&service);
+        let settings = Arc::downgrade(&self.settings);
         node.handle_messages(move |message| {
             let current = settings.upgrade().map(|settings| settings.current());
             current.is_some_and(|current| matches!(current.route, Route::Server(_)))

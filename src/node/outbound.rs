@@ -54,10 +54,12 @@ impl Outbound {
             metrics: BackupMetrics::default(),
             differs: Arc::new(AtomicBool::new(true)),
         };
-        let (metrics, noted) = (backup.metrics.clone(), Arc::clone(&notes));
+        let metrics = backup.metrics.clone();
+        let noted = Arc::clone(&notes);
         let replacement = Replacement::read(data_dir);
         let address = own.http.to_string();
-        let (http, folder) = (own.http.clone(), data_dir.to_owned());
+        let http = own.http.clone();
+        let folder = data_dir.to_owned();
         let reporter = node.clone();
         let settings = LiveSettings::new(config, http, folder, Arc::clone(&replica), keys)
             .with_drill(Arc::clone(&drill))
@@ -110,8 +112,10 @@ impl Outbound {
 
     /// Starts the tasks that need the service.
     pub(super) fn serve(&mut self, service: &Arc<Service>) {
-        let (settings, mail) = (|| Arc::clone(&self.settings), || Arc::clone(&self.mail));
-        let (service, notes) = (|| Arc::clone(service), || Arc::clone(&self.notes));
+        let settings = || Arc::clone(&self.settings);
+        let mail = || Arc::clone(&self.mail);
+        let service = || Arc::clone(service);
+        let notes = || Arc::clone(&self.notes);
         let node = || self.backup.node.clone();
         service().set_configurator(settings());
         self.watchers = vec![

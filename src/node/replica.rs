@@ -434,7 +434,8 @@ mod tests {
     async fn reader_that_hits_damage_stops_and_ends_the_node() {
         let (replica, unreadable) = alone().await;
         let state = replica.node.state();
-        let (mut import, mut digest) = (state.import().expect("it begins"), Digest::EMPTY);
+        let mut import = state.import().expect("it begins");
+        let mut digest = Digest::EMPTY;
         for key in [&b"a key"[..], b"some other key"] {
             digest.add(key, &[]);
             import.put_page(vec![(key.to_vec(), vec![])]).expect("it is written");

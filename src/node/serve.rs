@@ -76,7 +76,8 @@ pub async fn serve(
     let data = Arc::new(data);
     let clock = Arc::new(SystemClock);
     let secrets = Secrets::load(&config, https.clone(), Arc::clone(&data_keys))?;
-    let ((key, other_keys), transport) = (secrets.cluster_keys(), secrets.transport.clone());
+    let (key, other_keys) = secrets.cluster_keys();
+    let transport = secrets.transport.clone();
     progress.step("checking the log, and loading the state");
     let starting =
         Node::start(parts(&config, id, &data, Arc::clone(&clock), key.clone(), transport.clone()));
@@ -173,7 +174,8 @@ pub async fn serve(
         Arc::clone(&data_keys),
     )));
     registry.register_collector(Box::new(outbound.backup_metrics()));
-    let (mut tls, mut renewing) = (None, None);
+    let mut tls = None;
+    let mut renewing = None;
     if let Some(https) = https {
         registry.register_collector(Box::new(CertificateMetrics(Arc::clone(&https))));
         renewing = Acme::start(&https, &service)?;

@@ -22,7 +22,8 @@ pub(super) struct StartProgress(mpsc::Sender<&'static str>);
 
 impl StartProgress {
     pub(super) fn begin(mut step: &'static str) -> Self {
-        let ((sender, steps), began) = (mpsc::channel(), Instant::now());
+        let (sender, steps) = mpsc::channel();
+        let began = Instant::now();
         let mut due = began + REPORT_INTERVAL;
         let report = move || {
             loop {

@@ -29,7 +29,9 @@ pub(crate) fn logo_url(logo: ImageId) -> String {
 
 /// The API has the picture too, but does not know a browser's session.
 pub(crate) fn hall_image_url(hall: &Hall) -> Option<String> {
-    let (space, id, image) = (hall.space, hall.id, hall.image.0?);
+    let space = hall.space;
+    let id = hall.id;
+    let image = hall.image.0?;
     Some(format!("/spaces/{space}/halls/{id}/image?v={image}"))
 }
 
@@ -53,12 +55,16 @@ pub(crate) async fn accent(Path(name): Path<String>) -> Response<Body> {
 /// Overrides four tokens of `mesto.css`, under the same selectors.
 fn style_sheet(accent: Color) -> String {
     let tokens = |it: Palette| {
-        let (brand, on_brand, link, soft) = (it.accent, it.on_accent, it.link, it.tint);
+        let brand = it.accent;
+        let on_brand = it.on_accent;
+        let link = it.link;
+        let soft = it.tint;
         format!(
             "{{ --brand: {brand}; --on-brand: {on_brand}; --link: {link}; --brand-soft: {soft}; }}"
         )
     };
-    let (light, dark) = (tokens(Palette::light(accent)), tokens(Palette::dark(accent)));
+    let light = tokens(Palette::light(accent));
+    let dark = tokens(Palette::dark(accent));
     format!(
         ":root {light}\n\
          @media screen and (prefers-color-scheme: dark) {{ :root:not([data-theme]) {dark} }}\n\
@@ -77,7 +83,8 @@ pub(crate) async fn hall_image(
     Query(query): Query<ImageQuery>,
     headers: HeaderMap,
 ) -> PageResult {
-    let (service, viewer) = (ctx.service(), ctx.viewer());
+    let service = ctx.service();
+    let viewer = ctx.viewer();
     let image =
         read(|consistency| service.hall_image(viewer, consistency, (&space, &hall))).await?;
     let mut response = image_response(image.indexed, &ImageVersion(query.v), &headers);

@@ -64,7 +64,8 @@ pub(super) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
             return Ok(first_run::show(&ctx));
         }
     }
-    let (mut days, mut outside_plan) = (Vec::new(), Vec::new());
+    let mut days = Vec::new();
+    let mut outside_plan = Vec::new();
     for space in &spaces.indexed.value.items {
         let local = mesto_service::Consistency::LOCAL;
         let slug = space.details.slug.as_str();
@@ -101,7 +102,8 @@ pub(super) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
 }
 
 fn anonymous_main(ctx: &PageContext, days: &[Day], erased: bool) -> Markup {
-    let (locale, is_by_invitation) = (&ctx.locale, ctx.service().is_by_invitation());
+    let locale = &ctx.locale;
+    let is_by_invitation = ctx.service().is_by_invitation();
     html! {
         @if erased { div.banner.done role="status" { strong { (locale.t("done-erased")) } } }
         div.hero {
@@ -191,7 +193,8 @@ async fn member_main(
         .unwrap_or_default();
     let mut week = html! {};
     if let Some(day) = days.first().filter(|day| !day.halls.is_empty()) {
-        let (slug, local) = (day.space.details.slug.as_str(), mesto_service::Consistency::LOCAL);
+        let slug = day.space.details.slug.as_str();
+        let local = mesto_service::Consistency::LOCAL;
         let coming = service
             .calendar(Some(caller), local, slug, (Period::Coming, None), &Subject::Viewer)
             .await?

@@ -59,7 +59,8 @@ pub(crate) async fn page(
 ) -> PageResult {
     let found = read(|consistency| ctx.service().room(ctx.viewer(), consistency, id)).await;
     let room = found.map_err(|failure| ctx.unless_unknown(failure))?.indexed.value;
-    let (locale, details) = (&ctx.locale, &room.space.details);
+    let locale = &ctx.locale;
+    let details = &room.space.details;
     let mut week = Shown::read(ctx, details.slug.as_str(), query, Some(id)).await?;
     week.request_link = (ctx.caller().is_none() && room.is_open_to_requests)
         .then(|| crate::meetings::public::link(&room.space, id));

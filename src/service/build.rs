@@ -30,7 +30,8 @@ fn main() -> io::Result<()> {
     tags.retain(|tag| Path::new(root).join(tag).is_dir());
     tags.sort_by_key(|tag| tag != "en");
 
-    let (mut code, mut list) = (String::new(), String::new());
+    let mut code = String::new();
+    let mut list = String::new();
     for (number, tag) in tags.iter().enumerate() {
         let fallback = if number == 0 { "None" } else { "Some(&TEXTS_0)" };
         code += &format!("static TEXTS_{number}: Texts = Texts::new({tag:?}, {fallback}, &[\n");

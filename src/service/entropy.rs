@@ -66,7 +66,8 @@ mod tests {
 
     #[test]
     fn seeded_stream_is_reproducible_and_does_not_repeat() {
-        let (one, other) = (SeededEntropy::new(7), SeededEntropy::new(7));
+        let one = SeededEntropy::new(7);
+        let other = SeededEntropy::new(7);
         let first = random::<16>(&one);
         assert_eq!(first, random::<16>(&other));
         assert_ne!(first, random::<16>(&one));

@@ -15,12 +15,14 @@ use serde_json::{Value, json};
 #[must_use]
 pub fn show_kind(kind: &EventKind, zone: &TimeZoneName) -> Value {
     let when = |interval: &Interval| {
-        let (from, to) = (interval.starts(), interval.ends());
+        let from = interval.starts();
+        let to = interval.ends();
         (show_instant(from, zone), show_instant(to, zone))
     };
     let held = |booking: &BookingId, desk: &DeskId, interval: &Interval| {
-        let ((starts_at, ends_at), booking, desk) =
-            (when(interval), booking.to_string(), desk.to_string());
+        let (starts_at, ends_at) = when(interval);
+        let booking = booking.to_string();
+        let desk = desk.to_string();
         json!({"booking": booking, "desk": desk, "starts_at": starts_at, "ends_at": ends_at})
     };
     // The waiting user is omitted.
@@ -43,7 +45,8 @@ pub fn show_kind(kind: &EventKind, zone: &TimeZoneName) -> Value {
         }
         EventKind::Blocked { block, desks, interval }
         | EventKind::Unblocked { block, desks, interval } => {
-            let ((starts_at, ends_at), block) = (when(interval), block.to_string());
+            let (starts_at, ends_at) = when(interval);
+            let block = block.to_string();
             let desks: Vec<String> = desks.iter().map(ToString::to_string).collect();
             json!({"block": block, "desks": desks, "starts_at": starts_at, "ends_at": ends_at})
         }

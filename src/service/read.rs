@@ -238,7 +238,8 @@ impl Service {
 
     /// Gives `reader` this node's whole state.
     fn view(&self, reader: Reader<'_>) -> Result<(), Failure> {
-        let (clock_ms, format) = (self.now_ms(), self.replica.format());
+        let clock_ms = self.now_ms();
+        let format = self.replica.format();
         let mut result = Ok(());
         self.replica.view(&mut |store, ViewPosition { index, now_ms }| {
             result = reader(&ReadView {
@@ -267,10 +268,12 @@ fn call_once<T>(
     reader: impl FnOnce(&ReadView<'_>) -> T,
     show: impl FnOnce(Reader<'_>) -> Result<(), Failure>,
 ) -> Result<Indexed<T>, Failure> {
-    let (mut reader, mut indexed) = (Some(reader), None);
+    let mut reader = Some(reader);
+    let mut indexed = None;
     show(&mut |view| {
         if let Some(reader) = reader.take() {
-            let (value, index) = (reader(view), view.index);
+            let value = reader(view);
+            let index = view.index;
             indexed = Some(Indexed { value, index });
         }
         Ok(())

@@ -121,7 +121,8 @@ impl Service {
         mut index: u64,
     ) -> Result<Indexed<RotatedDataKey>, Failure> {
         let active = self.active_data_key().await?.ok_or_else(unexpected)?;
-        let (mut after, mut rewrapped) = (None, 0);
+        let mut after = None;
+        let mut rewrapped = 0;
         loop {
             let page = self.read_local(|view| query::stored_keys(view.store, after, MAX_REWRAPPED));
             let page = page?.value;
@@ -141,7 +142,8 @@ impl Service {
             }
             if !values.is_empty() {
                 rewrapped += values.len();
-                let (write, command) = (Write::unkeyed(context), RotationCommand::Rewrap(values));
+                let write = Write::unkeyed(context);
+                let command = RotationCommand::Rewrap(values);
                 let proposed = self.propose(Actor::Operator, &write, command.into());
                 index = proposed.await?.index;
             }

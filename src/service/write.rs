@@ -132,7 +132,8 @@ impl Service {
         command: Command,
     ) -> Result<Proposed, Failure> {
         let (month, timing) = self.calendar_for(actor, &command, write.terms_start)?;
-        let (dedup, fingerprint) = (write.dedup(self, actor), write.fingerprint);
+        let dedup = write.dedup(self, actor);
+        let fingerprint = write.fingerprint;
         let envelope = Envelope { dedup, fingerprint, actor, command, month, timing, draw: None };
         into_proposed(self.send(&write.context, &envelope).await?)
     }

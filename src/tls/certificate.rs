@@ -69,7 +69,8 @@ impl Certificate {
     /// Reads `tls.cert_file` and `tls.key_file`.
     pub(crate) fn load(cert_file: &Path, key_file: &Path) -> anyhow::Result<Self> {
         let chain = read_chain("tls.cert_file", cert_file)?;
-        let (cert_name, key_name) = (cert_file.display(), key_file.display());
+        let cert_name = cert_file.display();
+        let key_name = key_file.display();
         let key = PrivateKeyDer::from_pem_slice(&read("tls.key_file", key_file)?);
         let key = key.map_err(|_| {
             anyhow!("tls.key_file {key_name} holds no private key in PEM form without a passphrase")
@@ -96,7 +97,8 @@ pub(crate) fn read_chain(
 }
 
 fn read(setting: &str, path: &Path) -> anyhow::Result<Vec<u8>> {
-    let (name, mut bytes) = (path.display(), Vec::new());
+    let name = path.display();
+    let mut bytes = Vec::new();
     File::open(path)
         .and_then(|file| file.take(MAX_FILE_BYTES + 1).read_to_end(&mut bytes))
         .map_err(|error| anyhow!("cannot read {setting} {name}: {error}"))?;

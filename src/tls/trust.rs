@@ -89,7 +89,8 @@ impl ServerCertVerifier for Verifier {
             // `openssl req -x509` marks a self-signed certificate as an authority, which the check below refuses for a server.
             check_dates(presented, now)?;
         } else {
-            let (roots, algorithms) = (&self.roots, self.algorithms.all);
+            let roots = &self.roots;
+            let algorithms = self.algorithms.all;
             verify_server_cert_signed_by_trust_anchor(
                 &parsed,
                 roots,

@@ -64,7 +64,8 @@ fn main() {
 
 /// Books `count` in groups of `group` as fast as it goes, and reports the cost.
 fn run(state: &State, group: u64, count: u64, next: &mut u64) {
-    let (before, began) = (processor_times(), Instant::now());
+    let before = processor_times();
+    let began = Instant::now();
     let mut times = Vec::new();
     let end = *next + count;
     while *next < end {

@@ -271,7 +271,8 @@ mod tests {
 
         let (entered, syncing) = channel();
         let (release, gate) = channel::<()>();
-        let (gate, state) = (Mutex::new(gate), root.path().join(STATE));
+        let gate = Mutex::new(gate);
+        let state = root.path().join(STATE);
         sync_repair::observe_syncs_for_tests(Some(Arc::new(move |fd| {
             let file = fs::read_link(format!("/proc/self/fd/{fd}"));
             if file.is_ok_and(|file| file.starts_with(&state)) {

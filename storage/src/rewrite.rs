@@ -48,7 +48,8 @@ pub fn rewrite<E: From<StorageError>>(
     path: &Path,
     plan: impl FnOnce(&Log, &State) -> Result<RewritePlan, E>,
 ) -> Result<VerifyReport, E> {
-    let (database, spare) = (database_path(path), path.join(SPARE_DATABASE));
+    let database = database_path(path);
+    let spare = path.join(SPARE_DATABASE);
     let incomplete =
         || StorageError::refused(format!("{} holds no complete store", path.display()));
     check_owner(&database)?;
@@ -160,7 +161,8 @@ fn copy(
     }
     let mut next = 0;
     if let Some(mark) = plan.purge_mark {
-        let (mut entries, mut import) = (state.read_snapshot(), new_state.import()?);
+        let mut entries = state.read_snapshot();
+        let mut import = new_state.import()?;
         let mut bytes = 0;
         while let Some(page) = entries.next_page(PAGE_BYTES)? {
             bytes += PAGE_BYTES as u64;

@@ -286,7 +286,8 @@ fn append(log: &Log, told: &Arc<Mutex<Acknowledgements>>, in_flight: &Arc<Atomic
     let records = (next..next + count)
         .map(|index| Record { index, bytes: Bytes::from(bytes_of(index, epoch)) })
         .collect();
-    let (told, in_flight) = (Arc::clone(told), Arc::clone(in_flight));
+    let told = Arc::clone(told);
+    let in_flight = Arc::clone(in_flight);
     in_flight.fetch_add(1, Ordering::SeqCst);
     log.append(
         records,
@@ -461,7 +462,8 @@ fn live_and_cut(
     let told = Arc::new(Mutex::new(before));
     let stop = Arc::new(AtomicBool::new(false));
     let worker = {
-        let (told, stop) = (Arc::clone(&told), Arc::clone(&stop));
+        let told = Arc::clone(&told);
+        let stop = Arc::clone(&stop);
         let rng = rng.fork();
         std::thread::spawn(move || live(&directory, &told, &stop, rng))
     };
@@ -523,7 +525,8 @@ fn without_the_repair_power_cuts_lose_acknowledged_data() {
     let mut losses = Vec::new();
     for _ in 0..6 {
         let root = tempfile::tempdir().expect("a temporary directory");
-        let (path, disk_copy) = (root.path().join("life"), root.path().join("image"));
+        let path = root.path().join("life");
+        let disk_copy = root.path().join("image");
         let told = live_and_cut(
             &recorder,
             &path,

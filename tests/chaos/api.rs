@@ -55,7 +55,8 @@ impl Request<'_> {
             (true, false) => "?consistency=local",
             (true, true) => "&consistency=local",
         };
-        let (path, token) = (path + state, Some(&*self.person.token));
+        let path = path + state;
+        let token = Some(&*self.person.token);
         let mut request = self.node.request(method, &path, token, self.key, body.as_ref());
         if let Some(index) = self.min_index {
             request = request.header("Mesto-Min-Index", index);
@@ -69,7 +70,8 @@ impl Request<'_> {
 
     fn shape(&self) -> (Method, String, Option<Value>) {
         let place = |desk: &Id, slots: &[u64]| {
-            let (first, last) = (slots[0], slots[slots.len() - 1]);
+            let first = slots[0];
+            let last = slots[slots.len() - 1];
             json!({ "desk": **desk, "starts_at": time(first), "ends_at": time(last + 1) })
         };
         match self.action {
@@ -157,7 +159,8 @@ impl Request<'_> {
 
     /// Which of the wanted slots are in the way, as the answer says.
     fn taken(&self, body: &Value) -> Option<Vec<u64>> {
-        let (from, to) = (hour(&body["taken"]["starts_at"])?, hour(&body["taken"]["ends_at"])?);
+        let from = hour(&body["taken"]["starts_at"])?;
+        let to = hour(&body["taken"]["ends_at"])?;
         let (Action::Create { slots, .. } | Action::Move { slots, .. }) = self.action else {
             return None;
         };
@@ -168,7 +171,8 @@ impl Request<'_> {
 }
 
 fn view(body: &Value) -> Option<BookingView> {
-    let (from, to) = (hour(&body["starts_at"])?, hour(&body["ends_at"])?);
+    let from = hour(&body["starts_at"])?;
+    let to = hour(&body["ends_at"])?;
     Some(BookingView {
         booking: body["id"].as_str()?.into(),
         desk: body["desk"].as_str()?.into(),

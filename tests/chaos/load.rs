@@ -115,7 +115,8 @@ impl Client {
 
     /// Tries an action until it is settled, or the client has had enough of it.
     pub(crate) async fn execute(&mut self, action: &Action, gives_up: bool) -> Option<Outcome> {
-        let (shared, kind) = (Arc::clone(&self.shared), Kind::of(action));
+        let shared = Arc::clone(&self.shared);
+        let kind = Kind::of(action);
         let recorder = &shared.recorder;
         let from = recorder.now();
         let limit = from + u64::try_from(OPERATION_LIMIT.as_nanos()).expect("short");

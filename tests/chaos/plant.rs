@@ -51,13 +51,15 @@ fn items(history: &mut History, number: usize) -> &mut Vec<BookingView> {
 }
 
 fn lose(history: &History) -> Option<History> {
-    let (number, mut history) = (last_list(history)?, history.clone());
+    let number = last_list(history)?;
+    let mut history = history.clone();
     items(&mut history, number).pop();
     Some(history)
 }
 
 fn twice(history: &History) -> Option<History> {
-    let (number, mut history) = (last_list(history)?, history.clone());
+    let number = last_list(history)?;
+    let mut history = history.clone();
     let items = items(&mut history, number);
     let again = BookingView { booking: "bkg_twice".into(), ..items[0].clone() };
     items.push(again);
@@ -89,7 +91,8 @@ fn double(history: &History) -> Option<History> {
 /// The slots of bookings that were acknowledged, and that nobody tried to cancel or move. Any other slot may be free at the end, because
 /// a request without a response can take effect at any time.
 fn surely_taken(history: &History) -> BTreeSet<(Id, u64)> {
-    let (mut made, mut touched) = (Vec::new(), BTreeSet::new());
+    let mut made = Vec::new();
+    let mut touched = BTreeSet::new();
     for record in &history.records {
         let outcome = record.answer.as_ref().map(|answer| &answer.outcome);
         match (&record.action, outcome) {

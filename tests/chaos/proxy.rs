@@ -205,7 +205,8 @@ impl Net {
         // Small messages go at once, as they do between the nodes.
         let _ = stream.set_nodelay(true);
         let _ = onward.set_nodelay(true);
-        let (asks, answers) = (stream.into_split(), onward.into_split());
+        let asks = stream.into_split();
+        let answers = onward.into_split();
         let there = self.pass(asks.0, answers.1, link.subscribe(), |rule| rule.asks);
         let back = self.pass(answers.0, asks.1, link.subscribe(), |rule| rule.answers);
         let cut = async {

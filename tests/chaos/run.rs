@@ -89,7 +89,8 @@ fn tell(options: &Options, run: &Run, page: &Path) -> bool {
         Share::of(&run.calm).percent(),
     );
     for (from, until) in &run.stalls {
-        let (at, length) = (*from as f64 / 1e9, (until - from) as f64 / 1e9);
+        let at = *from as f64 / 1e9;
+        let length = (until - from) as f64 / 1e9;
         println!(
             "the machine stood still for {length:.1} s at {at:.1} s, which is left out of the figures"
         );
@@ -144,14 +145,17 @@ async fn whole(
     let mut schedule = Schedule::new(possible.clone(), options.seed);
     let length = options.minutes.map_or(QUICK, |minutes| Duration::from_secs_f64(minutes * 60.0));
     let deadline = Instant::now() + length;
-    let (mut events, mut failures, mut judging) = (Vec::new(), Vec::new(), Vec::new());
+    let mut events = Vec::new();
+    let mut failures = Vec::new();
+    let mut judging = Vec::new();
     let mut epoch = 0;
     while Instant::now() < deadline && failures.is_empty() {
         let end = deadline.min(Instant::now() + EPOCH);
         if let Err(error) = world.epoch(options, epoch, end, &mut schedule, &mut events).await {
             failures.push(format!("epoch {epoch}: {error:#}"));
         }
-        let (history, folder) = (world.shared.recorder.take_history(), folder.to_owned());
+        let history = world.shared.recorder.take_history();
+        let folder = folder.to_owned();
         let judge: JoinHandle<Judgement> =
             tokio::task::spawn_blocking(move || judge::judge(epoch, &history, &folder));
         judging.push(judge);
@@ -410,7 +414,8 @@ impl World {
     /// Cancels a booking of a day that is over for us, so that lists stay short. Not part of the history.
     async fn give_up(&self, person: &Person, booking: &str) -> anyhow::Result<()> {
         let node = &self.cluster.endpoints()[0];
-        let (path, body) = (format!("/bookings/{booking}/cancel"), json!({}));
+        let path = format!("/bookings/{booking}/cancel");
+        let body = json!({});
         let request = node.request(Method::POST, &path, Some(&person.token), None, Some(&body));
         request.timeout(Duration::from_secs(10)).send().await?.error_for_status()?;
         Ok(())

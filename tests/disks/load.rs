@@ -90,7 +90,8 @@ impl People {
         let stop = Arc::new(AtomicBool::new(false));
         let mut tasks = JoinSet::new();
         for person in self.people.drain(..) {
-            let (desks, stop) = (Arc::clone(&self.desks), Arc::clone(&stop));
+            let desks = Arc::clone(&self.desks);
+            let stop = Arc::clone(&stop);
             tasks.spawn(person.work(nodes.endpoints(), desks, self.first_s, stop));
         }
         Load { stop, tasks }
@@ -252,7 +253,8 @@ impl Person {
             }
             Operation::Cancel(id) => (format!("/bookings/{id}/cancel"), json!({})),
         };
-        let (token, key) = (Some(&*self.token), Some(&*asked.key));
+        let token = Some(&*self.token);
+        let key = Some(&*asked.key);
         let request = node.request(Method::POST, &path, token, key, Some(&body));
         let Ok((status, answer)) = send(request).await else {
             return Ok(Outcome::Open(true));

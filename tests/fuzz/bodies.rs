@@ -66,7 +66,8 @@ bodies! {
 /// Where an example is refused: its mutations would get nowhere.
 pub(crate) fn examples() -> anyhow::Result<Vec<Vec<u8>>> {
     let when = r#""starts_at":"2026-03-02T09:00:00+03:00","ends_at":"2026-03-02T08:00:00Z""#;
-    let (mut taken, mut refused) = (Vec::new(), Vec::new());
+    let mut taken = Vec::new();
+    let mut refused = Vec::new();
     for (takes, example) in BODIES {
         let example = example.replace("DESK", r#""dsk_0000000002000""#);
         let example = example.replace("WHEN", when);

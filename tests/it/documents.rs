@@ -96,7 +96,8 @@ fn dead_links(document: &Path, text: &str) -> Vec<String> {
 #[test]
 fn every_link_leads_to_what_it_names() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let (mut count, mut dead) = (0, Vec::new());
+    let mut count = 0;
+    let mut dead = Vec::new();
     for document in documents(root) {
         let text = fs::read_to_string(&document).expect("a document is read");
         count += links(&text).len();

@@ -277,17 +277,20 @@ impl Stored {
                     .insert((UserId::from_number(number(1)), BookingId::from_number(number(9))));
             }
             DESK_SHEET => {
-                let (day, desk) = (day(9), DeskId::from_number(number(13)));
+                let day = day(9);
+                let desk = DeskId::from_number(number(13));
                 for taken in Sheet::<Taken>::decode(value.to_vec())?.lines() {
-                    let (from, to) =
-                        (taken.interval.starts().as_ms(), taken.interval.ends().as_ms());
+                    let from = taken.interval.starts().as_ms();
+                    let to = taken.interval.ends().as_ms();
                     self.desk_sheets.insert((desk, day, from, to, taken.booking));
                 }
             }
             USER_SHEET | USER_SHEET_OF_ROOMS | USER_SHEET_OF_PARKING => {
-                let (user, day) = (UserId::from_number(number(1)), day(9));
+                let user = UserId::from_number(number(1));
+                let day = day(9);
                 for stay in Sheet::<Stay>::decode(value.to_vec())?.lines() {
-                    let (from, to) = (stay.interval.starts().as_ms(), stay.interval.ends().as_ms());
+                    let from = stay.interval.starts().as_ms();
+                    let to = stay.interval.ends().as_ms();
                     self.user_sheets.insert((user, key[0], day, from, to, stay.booking));
                 }
             }
@@ -355,7 +358,8 @@ impl Stored {
             BLOCK_SHEET => {
                 let desk = DeskId::from_number(number(9));
                 for blocked in codec::decode::<Vec<Blocked>>(value)? {
-                    let (from, to) = (blocked.interval.starts(), blocked.interval.ends());
+                    let from = blocked.interval.starts();
+                    let to = blocked.interval.ends();
                     let row = (desk, blocked.block, from.as_ms(), to.as_ms());
                     self.blocks.sheets.insert(row);
                 }
@@ -445,7 +449,8 @@ impl Stored {
             rest.map(|interval| Booking { interval, ..booking.clone() })
         });
         for booking in self.active().cloned().chain(reserved) {
-            let (from, to) = (booking.interval.starts().as_ms(), booking.interval.ends().as_ms());
+            let from = booking.interval.starts().as_ms();
+            let to = booking.interval.ends().as_ms();
             let sheet = match booking.kind() {
                 DeskKind::Desk => USER_SHEET,
                 DeskKind::Room => USER_SHEET_OF_ROOMS,

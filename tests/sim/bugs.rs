@@ -340,7 +340,8 @@ impl BadReplica {
         if !booking {
             return None;
         }
-        let (mut guessed, format) = (None, self.replica.format());
+        let mut guessed = None;
+        let format = self.replica.format();
         let read = self.replica.view(&mut |store, viewed| {
             let mut overlay = Overlay { store, changed: BTreeMap::new() };
             let index = viewed.index + 1;
@@ -364,7 +365,8 @@ impl Replica for BadReplica {
             if self.bug == Bug::AcknowledgedEarly
                 && let Some(decided) = self.guess(&command)
             {
-                let (replica, request_id) = (Arc::clone(&self.replica), request_id.to_owned());
+                let replica = Arc::clone(&self.replica);
+                let request_id = request_id.to_owned();
                 tokio::spawn(async move { replica.propose(command, deadline, &request_id).await });
                 return Ok(decided);
             }

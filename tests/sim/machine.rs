@@ -457,7 +457,9 @@ impl ProcessContext {
         let receiver = node.receiver();
         let running = self.serve(node.clone());
         self.slot.lock().running = Some(running.clone());
-        let (starting, id, role) = (node.clone(), self.id, self.role);
+        let starting = node.clone();
+        let id = self.id;
+        let role = self.role;
         let bootstraps = self.site.auto_join && (id, role) == (1, Role::Member);
         let listed: BTreeMap<_, _> =
             (1..=self.site.initial_nodes).map(|id| (id, place(id))).collect();
@@ -565,7 +567,8 @@ impl ProcessContext {
 
     fn take(&self, packet: Packet, receiver: &Arc<dyn Receive>, router: &Router) {
         let Packet { from, payload, .. } = packet;
-        let (us, net) = (self.host, Arc::clone(&self.site.net));
+        let us = self.host;
+        let net = Arc::clone(&self.site.net);
         match payload {
             Payload::Call { call, frame, .. } => {
                 let receiver = Arc::clone(receiver);

@@ -145,7 +145,8 @@ impl Net {
         let net = Arc::clone(self);
         self.table.lock().ports.insert(host, Port { outbox, inbox: None, powered: true });
         sim.host(name(host), move || {
-            let (net, outgoing) = (Arc::clone(&net), Arc::clone(&outgoing));
+            let net = Arc::clone(&net);
+            let outgoing = Arc::clone(&outgoing);
             async move {
                 let mut outgoing = outgoing.lock().await;
                 net.run_card(host, &mut outgoing).await
@@ -290,7 +291,8 @@ impl Net {
             return;
         };
         *copies -= 1;
-        let (packet, last) = (packet.clone(), *copies == 0);
+        let packet = packet.clone();
+        let last = *copies == 0;
         if last {
             table.parcels.remove(&number);
         }

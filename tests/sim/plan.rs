@@ -307,7 +307,8 @@ impl NetworkPlan {
     fn draw(rng: &mut Rng, enabled: &[Fault]) -> Self {
         let least = rng.between(0, 2);
         let most = least + *rng.pick(&[1, 3, 8, 20]);
-        let (loss, duplicates) = (*rng.pick(&[0.002, 0.01, 0.05]), *rng.pick(&[0.002, 0.02, 0.1]));
+        let loss = *rng.pick(&[0.002, 0.01, 0.05]);
+        let duplicates = *rng.pick(&[0.002, 0.02, 0.1]);
         let delayed = (*rng.pick(&[0.002, 0.02, 0.05]), *rng.pick(&[100, 400, 1_500]));
         let if_on = |fault, value| {
             if enabled.contains(&fault) { value } else { 0.0 }

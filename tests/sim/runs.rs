@@ -149,7 +149,9 @@ impl Options {
         let (sender, reports) = mpsc::channel();
         std::thread::scope(|scope| {
             for _ in 0..self.jobs.max(1) {
-                let (sender, seeds, stop) = (sender.clone(), &seeds, &stop);
+                let sender = sender.clone();
+                let seeds = &seeds;
+                let stop = &stop;
                 let work = move || {
                     while !stop.load(Ordering::Relaxed)
                         && until.is_none_or(|until| Instant::now() < until)

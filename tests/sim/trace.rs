@@ -49,7 +49,8 @@ impl Trace {
     /// Adds a line. With `keep`, the line is also kept for the end of a failed run's report; messages are not kept.
     pub(crate) fn line(&mut self, now_us: u64, keep: bool, text: std::fmt::Arguments<'_>) {
         self.line.clear();
-        let (seconds, micros) = (now_us / 1_000_000, now_us % 1_000_000);
+        let seconds = now_us / 1_000_000;
+        let micros = now_us % 1_000_000;
         writeln!(self.line, "{seconds:>3}.{micros:06} {text}")
             .expect("writing into a string does not fail");
         self.hasher.update(self.line.as_bytes());

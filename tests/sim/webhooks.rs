@@ -95,7 +95,8 @@ pub(crate) fn check(
             .filter(|record| hook.wants(&record.event))
             .map(|record| MessageId::assigned(record.event.index, record.event.ordinal))
             .collect();
-        let (mut seen, mut first) = (BTreeSet::new(), Vec::new());
+        let mut seen = BTreeSet::new();
+        let mut first = Vec::new();
         for id in taken.get(hook.url.as_str()).into_iter().flatten() {
             if seen.insert(*id) {
                 first.push(*id);

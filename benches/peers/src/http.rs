@@ -133,7 +133,10 @@ fn parse(bytes: &[u8]) -> anyhow::Result<Option<Parsed>> {
         return Ok(None);
     };
     let status = head.code.context("an answer without a status")?;
-    let (mut length, mut closes, mut chunked, mut etag) = (None, false, false, None);
+    let mut length = None;
+    let mut closes = false;
+    let mut chunked = false;
+    let mut etag = None;
     for line in head.headers.iter() {
         let value = std::str::from_utf8(line.value).unwrap_or_default().trim();
         if line.name.eq_ignore_ascii_case("content-length") {

@@ -141,7 +141,8 @@ mod tests {
     fn different_desks_never_conflict_and_clients_share_no_user() {
         let fixture = Fixture::new(60);
         assert_eq!((fixture.users(), fixture.desks()), (64, 68));
-        let (mut desks, mut users) = (BTreeSet::new(), BTreeSet::new());
+        let mut desks = BTreeSet::new();
+        let mut users = BTreeSet::new();
         for clients in [1, 7, 64] {
             let mut whose = std::collections::BTreeMap::new();
             for turn in 0..20 {
@@ -160,7 +161,9 @@ mod tests {
     fn each_slot_of_the_hot_desk_is_wanted_twice_until_all_are_full() {
         let fixture = Fixture::new(32);
         let cell = cell(2, Pattern::Hot);
-        let (mut free, mut users, mut refused) = (BTreeSet::new(), BTreeSet::new(), 0);
+        let mut free = BTreeSet::new();
+        let mut users = BTreeSet::new();
+        let mut refused = 0;
         let slots = (SLOTS - HOT_FROM) as usize;
         for turn in 0.. {
             let Some(booking) = fixture.next(cell, turn % 2, turn) else {

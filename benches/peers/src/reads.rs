@@ -187,7 +187,8 @@ pub(crate) struct Halls {
 impl Halls {
     async fn prepare(cluster: &MestoCluster) -> anyhow::Result<Self> {
         let addresses = cluster.addresses();
-        let (leader, token) = (cluster.leader().await?, cluster.operator()?);
+        let leader = cluster.leader().await?;
+        let token = cluster.operator()?;
         let operator = Caller { address: &leader, token: Some(&token) };
         let mut http = Http::new(&leader);
         let date = (Utc::now().date_naive() + Days::new(1)).to_string();
@@ -195,7 +196,8 @@ impl Halls {
         let takers: u32 = sizes.iter().map(|desks| desks / TAKEN).sum();
         let sessions = sign_all_in(&addresses[0], takers + 2).await?;
         let mut tokens = Vec::from_iter(sessions.into_iter().map(|it| it.access));
-        let (changer, reader) = (tokens.pop(), tokens.pop());
+        let changer = tokens.pop();
+        let reader = tokens.pop();
         let mut free = Vec::new();
         for desks in sizes {
             let (_, ids) = shape(desks).put(&operator).await?;

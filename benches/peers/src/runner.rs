@@ -26,7 +26,9 @@ pub(crate) async fn measure<P: Peer>(
     spans: Spans,
 ) -> PeerResult {
     let about = peer.about();
-    let (mut results, mut acknowledged, mut unknown) = (Vec::new(), Vec::new(), 0);
+    let mut results = Vec::new();
+    let mut acknowledged = Vec::new();
+    let mut unknown = 0;
     let mut faults = Vec::new();
     for &cell in cells {
         if !peer.takes(cell) {

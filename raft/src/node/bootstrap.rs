@@ -56,7 +56,8 @@ impl Inner {
                 "this node is not among the initial members".to_owned(),
             ));
         }
-        let (mut members, mut joined) = (BTreeMap::new(), Vec::new());
+        let mut members = BTreeMap::new();
+        let mut joined = Vec::new();
         let mut format = *identity.formats.end();
         for (id, address) in initial_members {
             let storage = if id == us.node {

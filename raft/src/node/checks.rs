@@ -103,7 +103,8 @@ impl Inner {
 
     pub(super) fn address_changed(&self) -> Option<Problem> {
         let id = self.id();
-        let (member, own) = (self.member(id)?, self.monitor.configured.get(&id)?);
+        let member = self.member(id)?;
+        let own = self.monitor.configured.get(&id)?;
         // A node that no peer calls is sent no entries, though it may be up to date until the next write.
         let is_uncalled =
             !self.is_alone() && self.peers.incoming.since_last() > self.monitor.grace_period;

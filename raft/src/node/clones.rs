@@ -75,11 +75,13 @@ pub(super) async fn watch_own_address(inner: Arc<Inner>) {
 
 impl Inner {
     async fn check_own_address(&self) {
-        let (membership, calls) = (self.membership(), &self.peers.incoming);
+        let membership = self.membership();
+        let calls = &self.peers.incoming;
         let Some(own) = membership.get_node(&self.id()) else {
             return;
         };
-        let (verdict, count) = (calls.verdict(), calls.count());
+        let verdict = calls.verdict();
+        let count = calls.count();
         let request = Callback {
             peer: own.peer.clone(),
             membership: membership.log_id().map(StoredLogId::from),
@@ -87,7 +89,8 @@ impl Inner {
             is_clone: verdict == Verdict::Clone,
         };
         let ask = async |to: (&NodeId, &Member)| {
-            let (to, limit) = ((*to.0, to.1), 2 * SMALL_TIMEOUT);
+            let to = (*to.0, to.1);
+            let limit = 2 * SMALL_TIMEOUT;
             let peers = &self.peers;
             self.peers.identity.format() >= CALLBACK_FORMAT
                 && peers
@@ -154,7 +157,8 @@ impl Inner {
         } else {
             (Severity::Refusing, "It gets no vote, and does not serve")
         };
-        let (id, peer) = (self.id(), self.member(self.id())?.peer);
+        let id = self.id();
+        let peer = self.member(self.id())?.peer;
         let message = format!(
             "this machine is a copy of node {id}, which has answered at {peer} from another process. {effect}. Stop this node"
         );

@@ -177,12 +177,14 @@ impl Inner {
 
     /// Stands for election if a majority takes the leader for dead, and this node is the one to succeed it.
     async fn replace_dead_leader(&self) -> Option<()> {
-        let (us, membership) = (self.id(), self.membership());
+        let us = self.id();
+        let membership = self.membership();
         let voters: BTreeSet<NodeId> = membership.voter_ids().collect();
         if self.peers.identity.format() < FAILOVER_FORMAT || !voters.contains(&us) {
             return None;
         }
-        let (vote, leader) = (self.followed_vote()?, self.leader()?);
+        let vote = self.followed_vote()?;
+        let leader = self.leader()?;
         let heard_at = self.failover.heard_at();
         let limit = self.failover.call_timeout + self.failover.patience().unwrap_or_default();
         let ask = async |id: NodeId| {
@@ -252,7 +254,8 @@ mod tests {
 
     #[test]
     fn the_fit_witness_with_the_longest_log_succeeds_if_a_majority_agrees() {
-        let (three, five) = (BTreeSet::from([1, 2, 3]), BTreeSet::from([1, 2, 3, 4, 5]));
+        let three = BTreeSet::from([1, 2, 3]);
+        let five = BTreeSet::from([1, 2, 3, 4, 5]);
         let pick = |witnesses: &[(NodeId, (u64, u64), bool)], groups: &[&BTreeSet<NodeId>]| {
             let witnesses = witnesses.iter().map(|&(id, (term, index), may_stand)| {
                 let last_log = Some(StoredLogId { term, index });

@@ -50,7 +50,8 @@ impl Node {
             let Some(member) = self.inner.member(to).filter(|_| self.format() >= TLS_FORMAT) else {
                 return false;
             };
-            let (peers, to) = (&self.inner.peers, (to, &member));
+            let peers = &self.inner.peers;
+            let to = (to, &member);
             let call = peers.call(Lane::Forward, Kind::Message, to, &message, SMALL_TIMEOUT);
             call.await.unwrap_or(false)
         })

@@ -44,7 +44,8 @@ impl Node {
             let inner = &self.inner;
             let key = inner.peers.keys.own();
             let authority = Authority::derive(&key).and_then(|it| it.fingerprint());
-            let (authority, secret) = (authority.map_err(|error| broken(&error))?, random_u128());
+            let authority = authority.map_err(|error| broken(&error))?;
+            let secret = random_u128();
             self.add_token(hash_secret(&key, secret), read_only, ttl).await?;
             // This node first, then those that are up: any of them may be gone when the token is used.
             let membership = inner.membership();
@@ -235,7 +236,8 @@ impl Inner {
             Some(id) => id,
             None => self.spend_token(hash, member.storage, now_ms).await?,
         };
-        let (peer, http) = (member.peer.clone(), member.http.clone());
+        let peer = member.peer.clone();
+        let http = member.http.clone();
         if let Err(error) = self.raft.add_learner(id, member, false).await {
             tracing::warn!(member = id, error = %refused(&error), "a join was interrupted");
             return Err(ControlError::Unknown);

@@ -98,7 +98,8 @@ impl Inner {
                 introduction.node
             )));
         }
-        let (build, format) = (Build::of(report.as_ref()), self.peers.identity.format());
+        let build = Build::of(report.as_ref());
+        let format = self.peers.identity.format();
         if !build.formats.contains(&format) {
             return Err(ControlError::Refused(format!(
                 "node {id} has mesto {}, which runs {}, and the cluster has format {format}",
@@ -141,7 +142,8 @@ impl Inner {
             );
         }
         let (voters, joint) = self.voters();
-        let (is_member, recorded) = (self.member(id).is_some(), record.admissions.role(id));
+        let is_member = self.member(id).is_some();
+        let recorded = record.admissions.role(id);
         if role.is_some() && voters.contains(&id) {
             return refuse(format!(
                 "node {id} is a voter: to make it read-only, remove it and add it under a new number"

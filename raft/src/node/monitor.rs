@@ -92,7 +92,8 @@ impl Monitor {
         let before = std::mem::replace(&mut *self.problems.write(), problems.clone());
         for new in &problems {
             let is_known = |old: &Problem| (old.kind, old.severity) == (new.kind, new.severity);
-            let (problem, message) = (new.kind.name(), &new.message);
+            let problem = new.kind.name();
+            let message = &new.message;
             match new.severity {
                 _ if before.iter().any(is_known) => {}
                 Severity::Warning => tracing::warn!(problem, "{message}"),
@@ -115,7 +116,8 @@ impl Node {
 
     /// The worst problem, if it is at least that severe. Cheap enough for every request.
     pub fn problem(&self, severity: Severity) -> Option<Problem> {
-        let (inner, monitor) = (&self.inner, &self.inner.monitor);
+        let inner = &self.inner;
+        let monitor = &self.inner.monitor;
         // Until the next check, a request would be served by the wrong time, or beside a cluster that began during a pause.
         let has_jumped = monitor.clocks.lock().take_jump(monitor.clock.now_ms());
         if has_jumped || inner.must_ask_again() {

@@ -24,7 +24,8 @@ impl Node {
         http: Option<String>,
     ) -> BoxFuture<'_, ControlAnswer> {
         Box::pin(async move {
-            let (inner, request) = (&self.inner, ControlRequest::UpdateNode { id, peer, http });
+            let inner = &self.inner;
+            let request = ControlRequest::UpdateNode { id, peer, http };
             if inner.is_out_of_step() {
                 let tell = async |member: NodeId| {
                     if member == inner.id() {

@@ -391,8 +391,10 @@ impl Inner {
     /// This cluster as it is.
     fn announcement(&self, addresses: &Addresses) -> Option<Announcement> {
         let cluster = self.peers.identity.cluster()?;
-        let (mut standing, mut has_data) = (self.own_standing(), self.has_data());
-        let (mut running, members) = (Vec::new(), self.members());
+        let mut standing = self.own_standing();
+        let mut has_data = self.has_data();
+        let mut running = Vec::new();
+        let members = self.members();
         for (id, member) in &members {
             let seen = self.seen(*id);
             if *id == self.id() || seen.is_some() {
@@ -479,7 +481,8 @@ impl Inner {
 
     /// One round: asks each address at which no member answers, and decides whether this node may serve.
     pub(super) async fn look_for_other_clusters(&self) {
-        let (began, addresses) = (Instant::now(), self.addresses());
+        let began = Instant::now();
+        let addresses = self.addresses();
         let own = self.claim(&addresses);
         let asked_at = self.others.lock().ancestor_asked_at;
         let asks_ancestor = asked_at.is_none_or(|at| at.elapsed() >= ANCESTOR_INTERVAL);

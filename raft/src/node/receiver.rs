@@ -139,7 +139,8 @@ impl Receiver {
 
     async fn answer(&self, request: &Request) -> Result<Vec<u8>, Refusal> {
         let body = request.header.body();
-        let (kind, from) = (request.header.kind, request.header.from.node);
+        let kind = request.header.kind;
+        let from = request.header.from.node;
         let node = self.node.get().ok_or(Refusal::NotRunning)?;
         node.admit_call(kind, from)?;
         let raft = &node.raft;

@@ -54,7 +54,8 @@ impl Node {
         let (state, writer) = State::open(Arc::clone(&parts.engine), &log, options)?;
         let state_writer = run_writer(writer, parts.blocking, || 1..=1);
         let formats = parts.app.formats();
-        let (transport, of_state) = (Arc::clone(&parts.transport), state.clone());
+        let transport = Arc::clone(&parts.transport);
+        let of_state = state.clone();
         let on_format = Box::new(move |format| {
             transport.set_format(format);
             set_state_format(&of_state, format);
@@ -169,7 +170,8 @@ impl Node {
         tasks.push(tokio::spawn(finish_raises(Arc::clone(&inner))));
         tasks.push(tokio::spawn(promote_newcomers(Arc::clone(&inner))));
         tasks.push(tokio::spawn(log_leader_changes(Arc::clone(&inner))));
-        let (keep, most) = (parts.tuning.keep_log_entries, parts.tuning.hold_log_entries);
+        let keep = parts.tuning.keep_log_entries;
+        let most = parts.tuning.hold_log_entries;
         tasks.push(tokio::spawn(compact_log(Arc::clone(&inner), keep, most)));
         tasks.push(tokio::spawn(snapshots.check_kept_file()));
         let writers = log_writer.into_iter().chain(state_writer).collect();

@@ -193,8 +193,8 @@ impl Inner {
         let logged = self.log.last().map(|record| record.index);
         let logged = logged.max(self.log.purged_index()).unwrap_or(0);
         let checkpoint = self.progress.digests.lock().last_checkpoint();
-        let (clock, problem) =
-            (self.monitor.read_clock(), self.monitor.problem(Severity::NotReady));
+        let clock = self.monitor.read_clock();
+        let problem = self.monitor.problem(Severity::NotReady);
         Report {
             build: Build {
                 version: env!("CARGO_PKG_VERSION").to_owned(),
@@ -271,7 +271,8 @@ impl Inner {
         id: NodeId,
         member: &Member,
     ) -> Result<ObservedStatus, CallError> {
-        let (position, began) = (self.position(), Instant::now());
+        let position = self.position();
+        let began = Instant::now();
         let answer = self.peers.status((id, member), SMALL_TIMEOUT).await;
         if let Ok((_, Some(report))) = &answer
             && let Some(history) = &report.history
@@ -313,8 +314,9 @@ impl Inner {
         match answer {
             Ok(seen) => {
                 if !was_up {
-                    let (state, applied, version) =
-                        (&seen.state, seen.applied, &seen.build.version);
+                    let state = &seen.state;
+                    let applied = seen.applied;
+                    let version = &seen.build.version;
                     tracing::info!(member = id, state, applied, version, "a member is up");
                 }
                 (known.last, known.error) = (Some((Instant::now(), seen)), None);

@@ -125,7 +125,8 @@ impl Inner {
     }
 
     pub(super) async fn take_step(self: &Arc<Self>, request: StepRequest) -> Result<(), String> {
-        let (inner, (done, result)) = (Arc::clone(self), tokio::sync::oneshot::channel());
+        let inner = Arc::clone(self);
+        let (done, result) = tokio::sync::oneshot::channel();
         self.blocking.detach(move || {
             // Nobody waits if the leader has given up.
             let _ = done.send(inner.handle_step(&request));

@@ -36,7 +36,8 @@ impl Inner {
         let mut members = self.ask_members().await;
         members.insert(self.id(), Ok(self.own_seen()));
         let highest = members.values().flatten().map(|seen| *seen.build.formats.end());
-        let (common, newest) = (highest.clone().min(), highest.max());
+        let common = highest.clone().min();
+        let newest = highest.max();
         let active = Some(identity.format());
         let obstacles = members.iter().filter_map(|(id, answer)| match answer {
             Err(error) if newest > active => Some(format!("node {id} is down ({error})")),

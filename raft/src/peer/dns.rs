@@ -170,7 +170,9 @@ impl Cache {
         if !is_due {
             return;
         }
-        let (lookup, host, shared) = (self.lookup, host.to_owned(), name.clone());
+        let lookup = self.lookup;
+        let host = host.to_owned();
+        let shared = name.clone();
         let spawned = thread::Builder::new().name("dns".to_owned()).spawn(move || {
             let result = lookup(&host);
             shared.send_modify(|name| name.finish(now, result));

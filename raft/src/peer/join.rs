@@ -169,9 +169,11 @@ impl JoinToken {
         let request = JoinRequest { secret: self.secret, newcomer };
         let request = serde_json::to_vec(&request).expect("a request is plain data");
         Box::pin(async move {
-            let (end, mut may_be_spent) = (Instant::now() + patience, false);
+            let end = Instant::now() + patience;
+            let mut may_be_spent = false;
             loop {
-                let (mut causes, mut is_hopeless) = (BTreeMap::new(), true);
+                let mut causes = BTreeMap::new();
+                let mut is_hopeless = true;
                 for address in &self.addresses {
                     let failure = match self.ask(address, &request).await {
                         Ok(welcome) => return Ok(welcome),

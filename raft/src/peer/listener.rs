@@ -138,7 +138,8 @@ async fn accept_tls(stream: TcpStream, peers: &Peers) -> io::Result<()> {
         let offered = begun.client_hello().alpn();
         offered.is_some_and(|mut names| names.any(|name| name == protocol))
     };
-    let (wants_to_join, asks) = (offers(tls::JOIN_PROTOCOL), offers(tls::ANNOUNCEMENT_PROTOCOL));
+    let wants_to_join = offers(tls::JOIN_PROTOCOL);
+    let asks = offers(tls::ANNOUNCEMENT_PROTOCOL);
     let configs = acceptor.transport.tls();
     if !wants_to_join && !asks {
         let frames = Frames::new(begun.into_stream(Arc::clone(&configs.server)).await?);
@@ -307,7 +308,8 @@ mod tests {
         let config = tls::newcomer_config(authority.expect("a fingerprint"));
         for (length, answers) in [(join::MAX_REQUEST_BYTES, 1), (join::MAX_REQUEST_BYTES + 1, 0)] {
             let stream = tls::connect(&config, &server.address).await;
-            let (mut frames, mut received) = (Frames::new(stream.expect("it serves")), Vec::new());
+            let mut frames = Frames::new(stream.expect("it serves"));
+            let mut received = Vec::new();
             while frames.send(&vec![7; length]).await.is_ok()
                 && let Ok(Some(answer)) = frames.receive().await
             {
@@ -408,7 +410,8 @@ mod tests {
 
     #[tokio::test]
     async fn a_raise_ends_connections_in_clear_and_sends_their_callers_to_tls() {
-        let (server, lagging) = (serve("127.0.0.1:0").await, transport(b"secret"));
+        let server = serve("127.0.0.1:0").await;
+        let lagging = transport(b"secret");
         let mut frames = lagging.connect(&server.address).await.expect("it serves").frames;
         frames.send(b"before").await.expect("it listens");
         assert_eq!(frames.receive().await.expect("open"), Some("before".into()));
@@ -454,7 +457,8 @@ mod tests {
                 transport.call(Lane::Forward, &address, "?".into(), Duration::from_millis(5));
             assert!(matches!(call.await, Err(TransportError::Unreachable(_))));
         }
-        let (own, never) = (self::transport(b"secret"), Box::pin(pending()));
+        let own = self::transport(b"secret");
+        let never = Box::pin(pending());
         tokio::spawn(serve_peers(listener, Arc::new(Echo), Arc::new(Newcomers), own, never));
         let call = transport.call(Lane::Forward, &address, "!".into(), Duration::from_secs(5));
         assert_eq!(call.await, Ok("!".into()));
@@ -604,7 +608,8 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn silent_client_is_disconnected() {
         let (peer, node) = tokio::io::duplex(READ_BYTES);
-        let (mut peer, began) = (Frames::new(peer), Instant::now());
+        let mut peer = Frames::new(peer);
+        let began = Instant::now();
         let serves = tokio::spawn(answer(Frames::new(node), &Echo, pending()));
         tokio::time::sleep(IDLE_TIME).await;
         peer.send(b"late").await.expect("it still listens");

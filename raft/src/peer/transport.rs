@@ -346,7 +346,8 @@ impl HttpTransport {
             return Ok(idle);
         }
         let (sender, opened) = oneshot::channel();
-        let (transport, to) = (self.clone(), address.to_owned());
+        let transport = self.clone();
+        let to = address.to_owned();
         tokio::spawn(async move {
             let opened = tokio::time::timeout(CONNECT_TIMEOUT, transport.connect(&to)).await;
             if let Ok(opened) = opened

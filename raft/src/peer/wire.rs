@@ -419,7 +419,8 @@ mod tests {
     #[test]
     fn an_answer_to_the_same_request_sent_earlier_is_not_authentic() {
         let key = ClusterKey::from_secret(b"secret");
-        let (earlier, later) = (sealed(&key), sealed(&key));
+        let earlier = sealed(&key);
+        let later = sealed(&key);
         let request = open_request(&key, &earlier.frame).expect("an authentic request");
         let answer = request.seal_answer(&key, Ok(vec![]));
         assert!(matches!(later.open_answer(&key, &answer), Err(FrameError::NotAuthentic)));

@@ -56,7 +56,8 @@ impl Cluster {
         through: NodeId,
         machine: NodeId,
     ) -> Result<(), crate::ControlError> {
-        let (id, new) = (self.copies[&machine], place(machine));
+        let id = self.copies[&machine];
+        let new = place(machine);
         let node = &self.nodes[&through];
         node.update_node(id, Some(new.peer), Some(new.http)).await
     }

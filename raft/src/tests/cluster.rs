@@ -266,7 +266,8 @@ async fn removal_that_would_lose_the_majority_is_refused() {
     let mut cluster = Cluster::new(3, Tuning::default()).await;
     let leader = cluster.leader().await;
     let followers: Vec<_> = (1..=3).filter(|id| *id != leader).collect();
-    let (dead, needed) = (followers[0], followers[1]);
+    let dead = followers[0];
+    let needed = followers[1];
     cluster.kill(dead).await;
     let wrong = cluster.nodes[&leader].remove_node(needed).await;
     assert!(matches!(wrong, Err(ControlError::Refused(_))), "{wrong:?}");
@@ -299,7 +300,8 @@ async fn a_receiver_says_why_it_refuses() {
         let answer = request.open_answer(&key, &answer.expect("it answers"));
         answer.expect("it is authentic").map(drop)
     };
-    let (ours, us) = (Some(ClusterId(id)), Some(storage(1)));
+    let ours = Some(ClusterId(id));
+    let us = Some(storage(1));
     let peer = party(2, storage(2));
     assert_eq!(ask(ours, peer, 1, us).await, Ok(()));
     assert_eq!(ask(ours, peer, 3, us).await, Err(Refusal::Node));
@@ -434,7 +436,8 @@ async fn large_batch_lost_by_a_deposed_leader_does_not_block_its_next_term() {
     for (tuning, by_snapshot) in [(Tuning::default(), false), (snapshots_every(10, 0), true)] {
         let cluster = Cluster::new(3, tuning).await;
         let leader = cluster.leader().await;
-        let (node, other) = (&cluster.nodes[&leader], cluster.any_but(leader));
+        let node = &cluster.nodes[&leader];
+        let other = cluster.any_but(leader);
         cluster.cut(leader, true);
         let large_batch = (0..64).map(|_| node.propose(command("lost=x"), SOON, "test"));
         for outcome in futures_util::future::join_all(large_batch).await {

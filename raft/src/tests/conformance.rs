@@ -91,7 +91,8 @@ async fn snapshots_on(disk: &MemoryDisk, entries: u64) -> Vec<(String, Vec<u8>)>
         machine.snapshots.take().await.expect("it is taken");
         let last = two.last().map(|entry| entry.log_id);
         let file = machine.snapshots.file(last).await.expect("it is written");
-        let (name, reader) = (snapshot_name(&file.meta), file.reader);
+        let name = snapshot_name(&file.meta);
+        let reader = file.reader;
         let length = usize::try_from(reader.len()).expect("it is short");
         let mut bytes = vec![0; length];
         reader.read_at(0, &mut bytes).expect("it is read");
@@ -103,7 +104,8 @@ async fn snapshots_on(disk: &MemoryDisk, entries: u64) -> Vec<(String, Vec<u8>)>
 /// The log is purged behind the one that was installed, so nothing older may take its place.
 #[tokio::test]
 async fn a_snapshot_that_was_overtaken_while_it_was_built_is_thrown_away() {
-    let (leaders, disk) = (MemoryDisk::new(), MemoryDisk::new());
+    let leaders = MemoryDisk::new();
+    let disk = MemoryDisk::new();
     snapshots_on(&leaders, 6).await;
     let (_log, mut leader) = open_with(leaders.engine(), leaders.snapshots(), Blocking::Inline);
     let sent = leader.get_current_snapshot().await.expect("it is found");

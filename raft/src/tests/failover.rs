@@ -43,7 +43,8 @@ fn fast_elections(cluster: &Cluster) -> u64 {
 async fn a_killed_leader_is_replaced_in_one_election_before_any_timeout() {
     for seed in 0..10 {
         let (mut cluster, leader) = settled(3 + 2 * (seed % 2), seed).await;
-        let (survivor, began) = (cluster.any_but(leader), Instant::now());
+        let survivor = cluster.any_but(leader);
+        let began = Instant::now();
         let term = cluster.nodes[&survivor].vitals().term;
         cluster.kill(leader).await;
         let decided = cluster.propose(survivor, "desk=second").await;
@@ -74,7 +75,8 @@ async fn a_leader_that_refuses_connections_for_a_moment_and_sends_heartbeats_sta
 #[tokio::test(start_paused = true)]
 async fn one_follower_that_neither_hears_nor_reaches_the_leader_cannot_unseat_it() {
     let (cluster, leader) = settled(3, 12).await;
-    let (term, follower) = (cluster.nodes[&leader].vitals().term, cluster.any_but(leader));
+    let term = cluster.nodes[&leader].vitals().term;
+    let follower = cluster.any_but(leader);
     let links = [(follower, address(leader)), (leader, address(follower))];
     cluster.network.refused.lock().extend(links);
     sleep(Duration::from_secs(10)).await;
@@ -87,7 +89,8 @@ async fn one_follower_that_neither_hears_nor_reaches_the_leader_cannot_unseat_it
 async fn a_silent_leader_is_replaced_in_one_election_before_any_timeout() {
     for seed in 0..10 {
         let (cluster, leader) = settled(3 + 2 * (seed % 2), seed).await;
-        let (survivor, began) = (cluster.any_but(leader), Instant::now());
+        let survivor = cluster.any_but(leader);
+        let began = Instant::now();
         let term = cluster.nodes[&survivor].vitals().term;
         cluster.cut(leader, true);
         cluster.propose(survivor, "desk=second").await;

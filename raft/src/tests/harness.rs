@@ -213,7 +213,8 @@ impl Transport for Endpoint {
         question: Bytes,
     ) -> BoxFuture<'a, Result<Bytes, NoAnnouncement>> {
         Box::pin(async move {
-            let (network, link) = (&self.network, (self.from, address.to_owned()));
+            let network = &self.network;
+            let link = (self.from, address.to_owned());
             if network.cut.lock().contains(&link) {
                 tokio::time::sleep(Duration::from_secs(1)).await;
                 return Err(NoAnnouncement::Silent);
@@ -299,7 +300,8 @@ impl Cluster {
 
     /// Copies the disk of node `id` to a new machine, at another address, and returns that machine's number.
     pub(crate) fn copy_machine(&mut self, id: NodeId) -> NodeId {
-        let ((disk, storage), machine) = (&self.disks[&id], 10 + id);
+        let (disk, storage) = &self.disks[&id];
+        let machine = 10 + id;
         self.disks.insert(machine, (disk.copy(), *storage));
         self.copies.insert(machine, id);
         machine

@@ -91,8 +91,9 @@ async fn token_admits_one_disk_under_any_leader() {
 async fn a_refusal_spends_nothing_and_ids_are_never_reused() {
     seed_this_thread(63);
     let cluster = upgraded(Tuning::default()).await;
-    let (first, second, late) =
-        (token(&cluster, 1).await, token(&cluster, 2).await, token(&cluster, 3).await);
+    let first = token(&cluster, 1).await;
+    let second = token(&cluster, 2).await;
+    let late = token(&cluster, 3).await;
     let wrong = JoinToken { secret: first.secret ^ 1, ..first.clone() };
     let before = cluster.converge().await;
     assert_refused(join(&cluster, 1, &wrong, 4, 40).await, "does not know");
@@ -116,7 +117,8 @@ async fn an_expired_token_removes_nobody_through_a_follower_whose_clock_is_behin
     let leader = cluster.leader().await;
     let token = token(&cluster, leader).await;
     let others = Vec::from_iter((1..=5).filter(|id| *id != leader));
-    let (behind, replaced) = (others[0], others[1]);
+    let behind = others[0];
+    let replaced = others[1];
     cluster.cut_from(behind, &others, true);
     tokio::time::sleep(Duration::from_secs(6)).await;
     cluster.clock.set(600_000);

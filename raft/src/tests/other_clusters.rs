@@ -555,7 +555,8 @@ async fn no_order_of_slips_lets_two_clusters_serve() {
         eprintln!("seed {seed}");
         let mut site = Site::new(100 + seed, seed % 3 == 0).await;
         // Two clusters on new machines would know nothing of each other.
-        let (new_machine_at, mut stranger) = (random_u64() % 25, None);
+        let new_machine_at = random_u64() % 25;
+        let mut stranger = None;
         for step in 0..25 {
             let id = 1 + random_u64() % 3;
             let is_new_machine = step == new_machine_at;

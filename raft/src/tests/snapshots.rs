@@ -82,7 +82,8 @@ async fn a_node_catches_up_though_snapshots_are_built_faster_than_it_takes_one_i
     let applied = cluster.nodes[&away].status().applied;
     assert!(applied + 50 > seen.applied, "{applied} of {}", seen.applied);
     // Nobody needs the old entries any more, so they go.
-    let (snapshot, purged) = (seen.snapshot, seen.purged);
+    let snapshot = seen.snapshot;
+    let purged = seen.purged;
     assert!(purged.map(|purged| purged + 60) > snapshot, "{purged:?}");
 }
 

@@ -34,7 +34,8 @@ async fn a_step_begins_when_every_member_has_done_the_one_before() {
     seed_this_thread(70);
     let mut cluster = upgraded(Tuning::default()).await;
     cluster.propose(1, "a=b").await;
-    let (taken, leader) = (note_steps(&cluster), cluster.leader().await);
+    let taken = note_steps(&cluster);
+    let leader = cluster.leader().await;
     let steps = || taken.lock().drain(..).map(|it| it.0).collect::<Vec<_>>();
     let follower = cluster.any_but(leader);
 

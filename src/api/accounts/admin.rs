@@ -93,7 +93,8 @@ impl Parameters for UserQuery {
         if words.chars().count() > PersonSearch::MAX_CHARS {
             return Err(bad_query("q", "it is longer than any name or address"));
         }
-        let (plan, team) = (query.one("plan"), query.one("team"));
+        let plan = query.one("plan");
+        let team = query.one("team");
         let PageOf { cursor, limit } = PageOf::<Cursor<UserCursor>>::take(query)?;
         Ok(Self {
             search: UserSearch {
@@ -183,7 +184,8 @@ pub(crate) async fn set_role(
     if_match: IfMatch,
     request: Json<RoleChange>,
 ) -> Result<JsonResponse<UserBody>, Problem> {
-    let (role, write) = (request.value.parse()?, &request.write);
+    let role = request.value.parse()?;
+    let write = &request.write;
     let result = match if_match.version()? {
         None => app.service.set_role(&admin, write, &user, &role).await?,
         expected_version => {

@@ -91,7 +91,8 @@ pub(crate) async fn change(
     request: Json<IdentityProviderChange>,
 ) -> Result<JsonResponse<IdentityProviderBody>, Problem> {
     let id = id_in_path(&id, WHAT)?;
-    let (wanted, version) = (request.value.parse()?, if_match.version()?);
+    let wanted = request.value.parse()?;
+    let version = if_match.version()?;
     let saved = app.service.save_provider(&admin, &request.write, Some(id), &wanted, version);
     let response = JsonResponse::ok(saved.await?, |it| IdentityProviderBody::show(&it));
     Ok(response.version(|it| it.version))

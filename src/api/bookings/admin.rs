@@ -90,7 +90,8 @@ impl Parameters for BookingList {
                 .find(|it| it.name() == Some(&text));
             named.ok_or_else(|| bad_query("approval", "it is pending, approved or declined"))
         });
-        let (from, to) = (query.moment("from")?, query.moment("to")?);
+        let from = query.moment("from")?;
+        let to = query.moment("to")?;
         let (order, limit) = match query.one("order").as_deref() {
             None | Some("newest") => {
                 let PageOf { cursor, limit } = PageOf::<BookingId>::take(query)?;

@@ -144,7 +144,8 @@ impl Parameters for ListQuery {
                     .ok_or_else(|| bad_query("status", "it is active, past or cancelled"))?,
             ),
         };
-        let (from, to) = (query.moment("from")?, query.moment("to")?);
+        let from = query.moment("from")?;
+        let to = query.moment("to")?;
         let (order, limit) = match query.one("order").as_deref() {
             None | Some("newest") => {
                 let PageOf { cursor, limit } = PageOf::<BookingId>::take(query)?;

@@ -36,7 +36,8 @@ pub(crate) async fn join(
 ) -> Result<JsonResponse<WaitBody>, Problem> {
     let address = take_address(&mut value.user)?;
     let wanted = value.parse()?;
-    let (service, space) = (&app.service, value.space.as_deref());
+    let service = &app.service;
+    let space = value.space.as_deref();
     let result = match address {
         Some(address) => {
             service.join_waitlist_for(&caller, &write, &address, space, wanted).await?

@@ -131,7 +131,8 @@ pub fn logo_url(logo: ImageId) -> String {
 }
 
 pub(crate) fn hall_image_url(hall: &Hall, image: ImageId) -> String {
-    let (space, hall) = (hall.space, hall.id);
+    let space = hall.space;
+    let hall = hall.id;
     format!("/api/v1/spaces/{space}/halls/{hall}/image?v={image}")
 }
 
@@ -154,7 +155,8 @@ pub fn image_response(
     version: &ImageVersion,
     request_headers: &HeaderMap,
 ) -> Response<Body> {
-    let (Image { info, bytes }, index) = (image.value, image.index);
+    let Image { info, bytes } = image.value;
+    let index = image.index;
     let id = info.id.to_string();
     let cache = match (info.owner, version.0.as_ref() == Some(&id)) {
         (ImageOwner::Logo, true) => "public, max-age=31536000, immutable",

@@ -130,7 +130,8 @@ pub(crate) async fn change(
     _: Operator,
     request: Json<ConfigPatch>,
 ) -> Result<JsonResponse<ConfigBody>, Problem> {
-    let (write, changes) = (request.write, request.value.into_changes()?);
+    let write = request.write;
+    let changes = request.value.into_changes()?;
     let view = Box::pin(app.service.change_cluster_config(&Admin::Operator, &write, changes));
     Ok(JsonResponse::ok(view.await?, ConfigBody::from))
 }

@@ -65,7 +65,8 @@ pub(crate) async fn signing_key(
     _: Operator,
     request: Json<SigningKeyRequest>,
 ) -> Result<JsonResponse<SigningKeyBody>, Problem> {
-    let (service, revoke) = (&app.service, request.value.revoke);
+    let service = &app.service;
+    let revoke = request.value.revoke;
     let key = service.rotate_signing_key(&request.write, revoke).await?;
     Ok(JsonResponse::ok(key, |key| SigningKeyBody {
         key_id: key.to_string(),

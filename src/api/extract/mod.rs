@@ -189,10 +189,12 @@ impl<T: DeserializeOwned> FromRequest<Arc<App>> for OptionalBody<T> {
     type Rejection = Problem;
 
     async fn from_request(request: Request, app: &Arc<App>) -> Result<Self, Problem> {
-        let (head, limits) = (write_head(&request)?, app.service.limits());
+        let head = write_head(&request)?;
+        let limits = app.service.limits();
         let text = read_text(request, limits, limits.body_bytes, Code::MalformedJson).await?;
         let body = if text.is_empty() { b"{}" } else { text.as_bytes() };
-        let (value, canonical) = (parse(body)?, canonical(body)?);
+        let value = parse(body)?;
+        let canonical = canonical(body)?;
         // The fingerprint of no fields is that of `NoBody`, which such a route may have had before an upgrade.
         let canonical = if canonical == "{}" { "" } else { &canonical };
         Ok(Self(Json { value, write: head.write(canonical.as_bytes()) }))

@@ -125,7 +125,8 @@ async fn import(
     let context = context_of(&parts.extensions);
     // Many clients read the response only once they have sent the whole body.
     let bytes = read_upload(Request::from_parts(parts, body), MAX_FILE_BYTES).await;
-    let (query, bytes) = (query?.value, bytes?);
+    let query = query?.value;
+    let bytes = bytes?;
     let mut fields = query.columns.iter().filter_map(|it| it.1);
     if let Some(field) = fields.find(|it| !kind.fields().contains(it)) {
         let why = format!("{} have no field `{}`", kind.name(), field.name());

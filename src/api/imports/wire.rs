@@ -55,7 +55,8 @@ impl Parameters for ImportParameters {
             Some("false") | None => Ok(false),
             Some(_) => Err(bad_query(name, "it is true or false")),
         };
-        let (dry_run, invite) = (flag("dry_run")?, flag("invite")?);
+        let dry_run = flag("dry_run")?;
+        let invite = flag("invite")?;
         let date_order = query.one("date_order").map(|name| {
             DateOrder::from_name(&name).ok_or_else(|| bad_query("date_order", "it is dmy or mdy"))
         });

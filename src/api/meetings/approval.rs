@@ -60,7 +60,8 @@ pub(crate) async fn decline(
     if_match: IfMatch,
     OptionalBody(request): OptionalBody<CancelRequest>,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
-    let (id, version) = (id_in_path(&id, "booking")?, if_match.version()?);
+    let id = id_in_path(&id, "booking")?;
+    let version = if_match.version()?;
     Ok(shown(
         app.service.decline(&staff, &request.write, id, version, request.value.parse()?).await?,
     ))
@@ -84,7 +85,8 @@ pub(crate) async fn approve_series(
     JsonOrNothing(request): JsonOrNothing<SeriesCancelRequest>,
 ) -> Result<JsonResponse<SeriesBody>, Problem> {
     let id = id_in_path(&id, "series")?;
-    let ((from, until), decision) = (request.value.parse()?, Decision::Approve);
+    let (from, until) = request.value.parse()?;
+    let decision = Decision::Approve;
     let result =
         app.service.decide_series(&staff, &request.write, id, [from, until], decision).await?;
     Ok(JsonResponse::ok(result, |shown| SeriesBody::show(&shown)))

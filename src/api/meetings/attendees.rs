@@ -50,8 +50,8 @@ pub(crate) async fn check_in(
     PathTexts(id, number): PathTexts,
     request: NoBody,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
-    let (id, number) =
-        (id_in_path(&id, "booking")?, number.parse().map_err(|_| Failure::NotFound("attendee"))?);
+    let id = id_in_path(&id, "booking")?;
+    let number = number.parse().map_err(|_| Failure::NotFound("attendee"))?;
     Ok(shown(app.service.check_in_attendee(&staff, &request.write, id, number).await?))
 }
 
@@ -69,7 +69,8 @@ pub(crate) async fn respond(
     Extension(context): Extension<Context>,
     request: Json<AttendanceRequest>,
 ) -> Result<JsonResponse<AttendanceBody>, Problem> {
-    let (token, action) = (&request.value.token, request.value.parse()?);
+    let token = &request.value.token;
+    let action = request.value.parse()?;
     let result = app.service.use_invitation(&context, token, action).await?;
     Ok(JsonResponse::ok(result, |it| AttendanceBody::show(&it)))
 }

@@ -75,7 +75,8 @@ async fn change(
     action: ReleaseAction,
     request: &Json<ReleaseRequest>,
 ) -> Result<JsonResponse<AssignedDeskBody>, Problem> {
-    let (desk, absence) = (id_in_path(desk, "desk")?, request.value.parse()?);
+    let desk = id_in_path(desk, "desk")?;
+    let absence = request.value.parse()?;
     let changed = app.service.change_release(caller, &request.write, desk, action, absence);
     Ok(JsonResponse::ok(changed.await?, |it| AssignedDeskBody::show(&it)))
 }

@@ -87,7 +87,8 @@ pub(crate) async fn change(
     if_match: IfMatch,
     request: Json<MembershipPlanChange>,
 ) -> Result<JsonResponse<MembershipPlanBody>, Problem> {
-    let (wanted, version) = (request.value.parse()?, if_match.version()?);
+    let wanted = request.value.parse()?;
+    let version = if_match.version()?;
     let saved = app.service.save_plan(&admin, &request.write, Some(&plan), &wanted, version);
     let response = JsonResponse::ok(saved.await?, |plan| MembershipPlanBody::show(&plan));
     Ok(response.version(|plan| plan.version))

@@ -84,7 +84,8 @@ pub(crate) async fn change(
     if_match: IfMatch,
     request: Json<TeamPatch>,
 ) -> Result<JsonResponse<TeamBody>, Problem> {
-    let (wanted, version) = (request.value.parse()?, if_match.version()?);
+    let wanted = request.value.parse()?;
+    let version = if_match.version()?;
     let saved = app.service.save_team(&admin, &request.write, Some(&team), &wanted, version);
     Ok(JsonResponse::ok(saved.await?, |team| TeamBody::show(&team)).version(|team| team.version))
 }

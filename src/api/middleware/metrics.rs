@@ -54,7 +54,9 @@ impl Metrics {
     pub fn new(mut registry: Registry) -> Self {
         let requests = Family::default();
         let durations = Durations::new_with_constructor(|| Histogram::new(BUCKETS_S));
-        let (in_flight, waiting, applied) = (Gauge::default(), Gauge::default(), Gauge::default());
+        let in_flight = Gauge::default();
+        let waiting = Gauge::default();
+        let applied = Gauge::default();
         let totals = Family::default();
         registry.register("mesto_http_requests", "Requests by route and status", requests.clone());
         registry.register(
@@ -91,7 +93,8 @@ impl Metrics {
         // A method that nobody has heard of must not make a series of its own.
         let known = ["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE"];
         let method = known.into_iter().find(|known| method == known);
-        let (method, route) = (method.unwrap_or("other"), Arc::clone(route));
+        let method = method.unwrap_or("other");
+        let route = Arc::clone(route);
         self.durations
             .get_or_create(&Route { method, route: Arc::clone(&route) })
             .observe(elapsed.as_secs_f64());

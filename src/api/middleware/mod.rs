@@ -226,7 +226,8 @@ fn record(
     (request_id, user): (&str, &str),
     started: Instant,
 ) {
-    let (status, elapsed) = (response.status(), started.elapsed());
+    let status = response.status();
+    let elapsed = started.elapsed();
     app.metrics.observe(method, route, status.as_u16(), elapsed);
     let code = response.extensions().get::<Code>();
     app.request_log.write(&request_log::Line {

@@ -68,7 +68,8 @@ mod tests {
 
     #[test]
     fn a_failing_probe_warns_once_a_minute() {
-        let (log, start) = (RequestLog::default(), Instant::now());
+        let log = RequestLog::default();
+        let start = Instant::now();
         let is_due = |second: &u64| log.is_probe_warning_due(start + Duration::from_secs(*second));
         assert_eq!((0..150).filter(is_due).collect::<Vec<_>>(), [0, 60, 120]);
     }

@@ -61,7 +61,8 @@ impl Parameters for ReportQuery {
             }
             text => Ok(text),
         };
-        let (hall, zone) = (name("hall")?, name("zone")?);
+        let hall = name("hall")?;
+        let zone = name("zone")?;
         let kind = query.one("kind").map(|kind| kind.parse()).transpose();
         let kind = kind.map_err(|error| bad_query("kind", &format!("it {error}")))?;
         let csv = csv_asked_for(query)?;

@@ -229,7 +229,8 @@ pub(crate) async fn switch_desk(
     request: Json<DeskSwitch>,
 ) -> Result<JsonResponse<DeskBody>, Problem> {
     let desk = id_in_path(&id, "desk")?;
-    let (service, write) = (&app.service, &request.write);
+    let service = &app.service;
+    let write = &request.write;
     let room = request.value.of_room()?;
     let changes_room = room != mesto_booking::spaces::room::RoomChange::default();
     let result = match (request.value.assigned_to, request.value.active) {
@@ -274,7 +275,8 @@ pub(crate) async fn put_space(
     PathText(slug): PathText,
     document: Document<SpaceDocument>,
 ) -> Result<JsonResponse<SpaceBody>, Problem> {
-    let (request, problem) = (&document.json, |failure| document.problem(failure));
+    let request = &document.json;
+    let problem = |failure| document.problem(failure);
     let plan = request.value.parse().map_err(problem)?;
     if plan.details.slug.as_str() != slug {
         return Err(Problem::field(
@@ -306,7 +308,8 @@ pub(crate) async fn create_space(
     Administrator(admin): Administrator,
     document: Document<SpaceDocument>,
 ) -> Result<JsonResponse<SpaceBody>, Problem> {
-    let (request, problem) = (&document.json, |failure| document.problem(failure));
+    let request = &document.json;
+    let problem = |failure| document.problem(failure);
     let plan = request.value.parse().map_err(problem)?;
     let result = app.service.create_space(&admin, &request.write, plan).await.map_err(problem)?;
     Ok(with_location(JsonResponse::created(result, |space| SpaceBody::show(&space))))

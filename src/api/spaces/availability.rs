@@ -102,7 +102,8 @@ impl Parameters for AvailabilityQuery {
                 parse_minute(&text).ok_or_else(|| bad_query(name, "it must be a local time, HH:MM"))
             }
         };
-        let (from_minute, to_minute) = (minute("from", 0)?, minute("to", DAY_MINUTES)?);
+        let from_minute = minute("from", 0)?;
+        let to_minute = minute("to", DAY_MINUTES)?;
         if from_minute >= to_minute {
             return Err(bad_query("to", "it must be later than from"));
         }
@@ -112,7 +113,8 @@ impl Parameters for AvailabilityQuery {
             }
             text => Ok(text),
         };
-        let (hall, zone) = (name("hall")?, name("zone")?);
+        let hall = name("hall")?;
+        let zone = name("zone")?;
         let features = query.all("feature");
         if features.len() > FILTER_FEATURES_MAX {
             return Err(bad_query("feature", "there are too many of them"));

@@ -71,7 +71,8 @@ impl Shipper {
 
     /// Lists the cluster's folders, and raises or ends the alarm.
     pub(super) fn look_for_branches(&mut self) -> anyhow::Result<()> {
-        let (settings, branching) = (&self.settings, &mut self.branching);
+        let settings = &self.settings;
+        let branching = &mut self.branching;
         let root = match &branching.root {
             Some(root) => root.clone(),
             None => Archive::open(settings.location.clone(), &settings.s3)?,
@@ -115,8 +116,8 @@ impl Shipper {
         if !self.has_links() || is_early {
             return Ok(false);
         }
-        let (branch, is_foreign) =
-            (self.branching.branch.clone(), self.view.inventory.is_foreign());
+        let branch = self.branching.branch.clone();
+        let is_foreign = self.view.inventory.is_foreign();
         let next = if self.must_move_out() {
             branch.moved(if is_foreign { 0 } else { self.view.end() })
         } else if is_foreign {

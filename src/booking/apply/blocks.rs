@@ -139,7 +139,8 @@ impl Entry<'_> {
         for desk in &block.desks {
             self.promotion.freed.push((space, *desk, block.interval));
         }
-        let (desks, interval) = (block.desks, block.interval);
+        let desks = block.desks;
+        let interval = block.interval;
         self.record(space, EventKind::Unblocked { block: id, desks, interval });
         Ok(Outcome::Done)
     }

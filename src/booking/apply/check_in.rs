@@ -116,7 +116,9 @@ impl Entry<'_> {
         }
         booking.checked_in_at = Some(self.now());
         self.commit(&mut booking);
-        let (id, desk, interval) = (booking.id, booking.desk, booking.interval);
+        let id = booking.id;
+        let desk = booking.desk;
+        let interval = booking.interval;
         self.record(booking.space, EventKind::CheckedIn { booking: id, desk, interval });
         booking
     }

@@ -47,7 +47,8 @@ impl Entry<'_> {
             return Err(full(MAX_HALLS_PER_SPACE));
         }
         let id = id.unwrap_or_else(|| self.make_hall(space));
-        let (name, plan) = (floor.hall.name, floor.hall.plan);
+        let name = floor.hall.name;
+        let plan = floor.hall.plan;
         let zones = self.put_zones(space, old.as_ref(), floor.hall.zones);
         let mut hall = Hall {
             id,

@@ -60,7 +60,8 @@ impl Entry<'_> {
         let first = seats.first().filter(|_| seats.len() <= MAX_SEATS);
         let first = first.ok_or(Refusal::Invalid(Invalid::Seats))?;
         let organiser = user_booked_for(self.store, self.actor, None, first.desk)?;
-        let (space, interval) = (first.placement.space, first.placement.interval);
+        let space = first.placement.space;
+        let interval = first.placement.interval;
         if seats.iter().any(|seat| seat.placement.interval != interval) {
             return Err(Refusal::BadCommand);
         }
@@ -235,7 +236,8 @@ impl Entry<'_> {
         parts: &[Part<'_>],
         draft: &Draft,
     ) -> Result<Vec<Booked>, Refusal> {
-        let (mut booked, mut conflicts) = (Vec::with_capacity(parts.len()), Vec::new());
+        let mut booked = Vec::with_capacity(parts.len());
+        let mut conflicts = Vec::new();
         for (part, number) in parts.iter().zip(0u16..) {
             check_coherent(part.placement)?;
             match self.admit_part(space, part) {
@@ -259,7 +261,8 @@ impl Entry<'_> {
     }
 
     fn admit_part(&self, space: SpaceId, part: &Part<'_>) -> Result<Admitted, Refusal> {
-        let (user, authority) = (part.user.clone()?, self.authority()?);
+        let user = part.user.clone()?;
+        let authority = self.authority()?;
         let admission = Admission::by(self.view(), authority, user);
         let case = admission.case(part.desk, part.placement)?;
         if !case.is_in(space) {
@@ -326,7 +329,8 @@ impl Entry<'_> {
         is_wanted: impl Fn(&Booking) -> bool,
     ) -> Result<Vec<Booking>, Refusal> {
         let authority = self.authority()?;
-        let (mut given_up, mut kept) = (0, None);
+        let mut given_up = 0;
+        let mut kept = None;
         let mut bookings = Vec::new();
         for id in ids {
             let booking = keys::BOOKING.get(self.store, id);

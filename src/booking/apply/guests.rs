@@ -86,7 +86,8 @@ impl Entry<'_> {
         if !format::counts_recipients(self.stamp.format) {
             return self.count_guest_email(booking, true);
         }
-        let (host, key) = (booking.user, digest(address));
+        let host = booking.user;
+        let key = digest(address);
         if !is_member && keys::OPTED_OUT.contains(self.store, key) {
             return false;
         }
@@ -118,7 +119,8 @@ impl Entry<'_> {
         {
             return true;
         }
-        let (host, today) = (booking.user, self.now().day());
+        let host = booking.user;
+        let today = self.now().day();
         let is_verified =
             keys::USER.get(self.store, host).is_some_and(|user| user.email_verified_at.is_some());
         let sent = keys::guest_emails::get(self.store, host, today);

@@ -117,7 +117,8 @@ impl Entry<'_> {
         let id = id.unwrap_or_else(|| self.make_hall(space));
         let image = Added(old.as_ref().and_then(|old| old.image.0));
         let zones = self.put_zones(space, old.as_ref(), draft.zones);
-        let (name, plan) = (draft.name, draft.plan);
+        let name = draft.name;
+        let plan = draft.plan;
         let hall = Hall {
             id,
             space,
@@ -186,7 +187,8 @@ impl Entry<'_> {
         old: Option<&Hall>,
         drafts: Vec<ZoneDraft>,
     ) -> Vec<Zone> {
-        let (mut zones, mut changed) = (Vec::with_capacity(drafts.len()), false);
+        let mut zones = Vec::with_capacity(drafts.len());
+        let mut changed = false;
         for ZoneDraft { id, name, kind, rules } in drafts {
             let id = id.unwrap_or_else(|| ZoneId::assigned(self.stamp.index, self.ordinal()));
             changed |= self.set_zone_rules(space, id, &rules);

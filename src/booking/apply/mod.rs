@@ -365,7 +365,8 @@ impl<'a> Entry<'a> {
                 .create_block(space, block, cancel_bookings, notice.0, spares_started.0.is_some()),
             Command::DeleteBlock { space, block } => self.delete_block(space, block),
             Command::ChangeUser { user, role, disabled, plan, details, expected_version } => {
-                let (mut plan, mut details) = (plan, details.0.unwrap_or_default());
+                let mut plan = plan;
+                let mut details = details.0.unwrap_or_default();
                 self.postpone_if_asked(user, &mut plan.0, &mut details.membership);
                 self.check_details(user, role, &details, expected_version)?;
                 self.change_user(user, role, disabled, plan.0, expected_version)?;

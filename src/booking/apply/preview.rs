@@ -95,7 +95,9 @@ fn on_scratch<T>(
     let mut entry = Entry::new(&mut before, stamp, keys::HEAD.get_or_default(view.store));
     // With more timers due than one entry fires, the result is as good as this state allows.
     entry.fire_due().ok();
-    let (head, next_ordinal, next_event) = (entry.head, entry.next_ordinal, entry.next_event);
+    let head = entry.head;
+    let next_ordinal = entry.next_ordinal;
+    let next_event = entry.next_event;
     let mut after = ScratchStore::over(&before);
     let mut entry =
         Entry { actor, next_ordinal, next_event, ..Entry::new(&mut after, stamp, head) };
@@ -133,7 +135,8 @@ impl Entry<'_> {
         let team = managed_team(self.store, self.actor);
         let mut months = BTreeSet::new();
         for booking in bookings.iter().filter(|it| !it.is_anonymous()) {
-            let (user, sees_all) = (booking.user, authority.covers_booking(booking));
+            let user = booking.user;
+            let sees_all = authority.covers_booking(booking);
             let is_managed =
                 || keys::USER.get(self.store, user).is_some_and(|it| it.team() == team);
             if sees_all || team.is_some() && is_managed() {

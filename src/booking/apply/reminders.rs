@@ -81,7 +81,9 @@ impl Entry<'_> {
             return;
         }
         self.arm(done);
-        let (id, desk, interval) = (booking.id, booking.desk, booking.interval);
+        let id = booking.id;
+        let desk = booking.desk;
+        let interval = booking.interval;
         self.record(booking.space, EventKind::ReminderDue { booking: id, desk, interval });
     }
 }

@@ -27,7 +27,8 @@ impl Entry<'_> {
         if old.desk != new.desk && format::remembers_former_desks(self.stamp.format) {
             keys::FORMER_DESK.insert(self.store, (old.space, old.desk));
         }
-        let (less, more) = (Counts::of(old), Counts::of(new));
+        let less = Counts::of(old);
+        let more = Counts::of(new);
         if less == more && place(old) == place(new) {
             return;
         }

@@ -207,7 +207,8 @@ impl Entry<'_> {
     pub(super) fn hold_is_over(&mut self, hold: Hold) {
         if let Some(wait) = keys::WAIT.get(self.store, hold.wait) {
             self.forget_wait(&wait);
-            let (space, user) = (wait.space, wait.user);
+            let space = wait.space;
+            let user = wait.user;
             let wait = wait.id;
             self.record(space, EventKind::WaitLeft { wait, user });
         }

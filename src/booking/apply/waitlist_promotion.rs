@@ -225,7 +225,8 @@ impl Entry<'_> {
         user: UserId,
         by_staff: bool,
     ) -> Admission<'a> {
-        let (now, format) = (self.now(), self.stamp.format);
+        let now = self.now();
+        let format = self.stamp.format;
         Admission::new(View { store, now, format }, Origin::Waitlist { by_staff }, user)
     }
 
@@ -396,7 +397,8 @@ impl Entry<'_> {
                 let is_fresh = listed.revision == context.space().schedule_revision;
                 is_fresh && listed.wanted.takes(desk) && around.overlaps(listed.interval)
             };
-            let (mut wait, mut is_passed_over) = (None, false);
+            let mut wait = None;
+            let mut is_passed_over = false;
             let reads = ReadCache::default();
             for (desk, _, context) in desks.iter().filter(wants).filter(|_| !listed.held) {
                 if self.promotion.is_exhausted() {
@@ -494,10 +496,8 @@ impl Entry<'_> {
         let Some(user) = user.filter(|user| user.is_active() && !is_withheld(user)) else {
             return Offer::Unavailable;
         };
-        let (store, by_staff) = (
-            reads.reader(self.store),
-            wait.by_staff.0.is_some() || Authority::of(&user).manages(desk.space),
-        );
+        let store = reads.reader(self.store);
+        let by_staff = wait.by_staff.0.is_some() || Authority::of(&user).manages(desk.space);
         let admission = self.admission_of_wait(&store, wait.user, by_staff);
         let case = admission.case_at(desk, context, wait.placements.of(desk.zone));
         let admitted = match case.admit() {
@@ -518,7 +518,8 @@ impl Entry<'_> {
         };
         let booking = self.create(&admitted, draft);
         self.settle_marked();
-        let (booking, user) = (booking.id, wait.user);
+        let booking = booking.id;
+        let user = wait.user;
         if is_hold {
             self.hold_for(wait.clone(), Held { booking, until });
         } else {
@@ -540,7 +541,8 @@ impl Entry<'_> {
         self.save_wait(&wait);
         self.arm(expires(wait.id, held));
         let Held { booking, until } = held;
-        let (space, user) = (wait.space, wait.user);
+        let space = wait.space;
+        let user = wait.user;
         let wait = wait.id;
         self.record(space, EventKind::HeldFor { wait, booking, user, until });
     }

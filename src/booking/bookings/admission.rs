@@ -183,7 +183,8 @@ impl<'a> Admission<'a> {
 
     /// Checks that a guest may be seated there, and that the attendees of a booking that moves fit. Anybody may shorten a booking.
     pub(crate) fn check_people(&self, desk: DeskId, placement: &Placement) -> Result<(), Refusal> {
-        let (store, old) = (self.view.store, self.moving.as_ref());
+        let store = self.view.store;
+        let old = self.moving.as_ref();
         if let Some(old) = old.filter(|old| old.desk != desk) {
             check_room_for(self.view, desk, old)?;
         }

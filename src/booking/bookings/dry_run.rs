@@ -180,7 +180,9 @@ pub fn uses(
     question: &Question,
     placements: &[Placement],
 ) -> Result<Vec<Use>, Refusal> {
-    let (store, mut added, mut payer) = (view.store, Vec::new(), None);
+    let store = view.store;
+    let mut added = Vec::new();
+    let mut payer = None;
     for placement in placements {
         let admission = question.admission(view, placement.interval)?;
         let case = admission.case(question.desk, placement)?;
@@ -193,8 +195,8 @@ pub fn uses(
     let mut uses =
         Proposal { user, replaced, added: &added, now: view.now, format: view.format }.uses(store);
     // A team's manager does not see a member's own passes.
-    let (authority, desk) =
-        (authority(store, question.actor)?, keys::DESK.get(store, question.desk));
+    let authority = authority(store, question.actor)?;
+    let desk = keys::DESK.get(store, question.desk);
     if !authority.covers(user) && !desk.is_some_and(|desk| authority.manages(desk.space)) {
         uses.retain(|it| !matches!(it.after.source, Source::Pass(_)));
     }

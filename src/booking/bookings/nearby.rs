@@ -30,7 +30,8 @@ pub fn clusters(places: &[Point], size: usize, most: usize) -> Vec<Cluster> {
     let stars = (0..places.len()).map(|centre| star(places, centre, size));
     let ranked: BTreeSet<Cluster> = stars.collect();
     let mut used: BTreeSet<usize> = BTreeSet::new();
-    let (mut apart, mut others) = (Vec::new(), Vec::new());
+    let mut apart = Vec::new();
+    let mut others = Vec::new();
     for cluster in ranked {
         if cluster.members.iter().any(|member| used.contains(member)) {
             others.push(cluster);

@@ -77,7 +77,10 @@ impl Origin {
     #[rustfmt::skip]
     pub const fn policy(self) -> Policy {
         use When::{Always, ByRules, Never};
-        let (all, imports, past, visits) = (Rule::ALL, Rule::OF_IMPORTS, Rule::OF_PAST_IMPORTS, Rule::OF_VISITS);
+        let all = Rule::ALL;
+        let imports = Rule::OF_IMPORTS;
+        let past = Rule::OF_PAST_IMPORTS;
+        let visits = Rule::OF_VISITS;
         let (rules, running_slot, needs_approval, emails_guest, has_member_limits, must_answer, is_history) = match self {
             //                                     rules    running  approval emails   limits answers history
             Self::Member                       => (all,     ByRules, ByRules, ByRules, true,  true,   false),

@@ -130,7 +130,8 @@ impl<L: Line> Sheet<L> {
 
     /// How many lines have ended by a moment.
     fn ended_by(&self, moment: Instant) -> usize {
-        let (mut low, mut high) = (0, self.len());
+        let mut low = 0;
+        let mut high = self.len();
         while low < high {
             let middle = low.midpoint(high);
             if self.line(middle).interval().ends() <= moment {
@@ -162,7 +163,8 @@ mod tests {
         fn sheet_behaves_like_a_list(
             steps in prop::collection::vec((0..20_u64, 1..4_u64, 0..2_u64, any::<bool>()), 0..200),
         ) {
-            let (mut sheet, mut list) = (Sheet::default(), Vec::<Taken>::new());
+            let mut sheet = Sheet::default();
+            let mut list = Vec::<Taken>::new();
             for (before, length, id, enters) in steps {
                 let ends = Instant::MAX.minus_ms(before);
                 let interval = Interval::new(ends.minus_ms(length), ends).expect("it has a length");

@@ -38,7 +38,9 @@ pub fn is_open(View { store, now, format }: View<'_>, booking: &Booking) -> bool
 
 /// The bookings that `actor` made in the same step as this one: itself, its series or its group. A desk from the waitlist has no maker.
 fn made_with(store: &dyn Store, actor: Actor, id: BookingId) -> Vec<BookingId> {
-    let (index, mut made, mut promoted) = (index_of(id.number()), Vec::new(), Vec::new());
+    let index = index_of(id.number());
+    let mut made = Vec::new();
+    let mut promoted = Vec::new();
     for event in query::events_of_entry(store, index) {
         match event.kind {
             EventKind::Booked { booking, .. } if event.actor == actor => made.push(booking),

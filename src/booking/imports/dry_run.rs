@@ -72,7 +72,8 @@ impl DryRun {
         self.bookings += 1;
         // Ids count up from the start of the log, so no stored booking has this one.
         let booking = BookingId::from_number(u64::MAX - self.bookings);
-        let (desk, interval) = (&admitted.desk, admitted.placement.interval);
+        let desk = &admitted.desk;
+        let interval = admitted.placement.interval;
         keys::desk_sheet::insert(scratch, desk.space, desk.id, Taken { interval, booking });
         if admitted.is_guest {
             return;

@@ -36,7 +36,8 @@ pub(crate) fn get(store: &dyn Store, booking: &Booking) -> BookingInfo {
 
 /// Stores a booking's text; an empty one is removed.
 pub(crate) fn put(store: &mut dyn StoreMut, booking: &Booking, info: &BookingInfo) {
-    let (id, key) = (booking.id, (booking.user, booking.id));
+    let id = booking.id;
+    let key = (booking.user, booking.id);
     let has_more = info.waiver_reason.is_some()
         || info.description.is_some()
         || info.approved_answers.is_some()

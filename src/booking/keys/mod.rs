@@ -134,7 +134,8 @@ fn key(kind: u8, parts: &[&[u8]]) -> Key {
     if length > INLINE_KEY_BYTES {
         return Key::from_vec([&[kind][..], &parts.concat()].concat());
     }
-    let (mut bytes, mut at) = ([kind; INLINE_KEY_BYTES], 1);
+    let mut bytes = [kind; INLINE_KEY_BYTES];
+    let mut at = 1;
     for part in parts {
         bytes[at..][..part.len()].copy_from_slice(part);
         at += part.len();
@@ -250,7 +251,8 @@ mod tests {
         let layout: Vec<u8> =
             (0..=u8::MAX).filter(|kind| mark(&[*kind; 21]) == Some(LAYOUT_MARK)).collect();
         assert_eq!(layout, [0x10, 0x11, 0x12, 0x13, 0x14, 0x15, 0x16, 0x25]);
-        let (space, day) = (SpaceId::from_number(1), UtcDay::from_number(2));
+        let space = SpaceId::from_number(1);
+        let day = UtcDay::from_number(2);
         let prefix = desk_sheet::day_prefix(space, day);
         let sheet = [&prefix[..], &[7; 8]].concat();
         assert_eq!(mark(&sheet), Some(&prefix[..]));

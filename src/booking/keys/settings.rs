@@ -8,7 +8,8 @@ pub(crate) fn read<T>(store: &dyn Store, part: impl Fn(&Settings) -> T) -> T {
     thread_local! {
         static CACHE: RefCell<Option<(Vec<u8>, Settings)>> = RefCell::default();
     }
-    let (key, mut found) = ([super::SETTINGS.kind], None);
+    let key = [super::SETTINGS.kind];
+    let mut found = None;
     store.visit(&key, &mut |bytes| {
         CACHE.with_borrow_mut(|cache| {
             cache.take_if(|(cached, _)| cached != bytes);

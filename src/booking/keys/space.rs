@@ -19,7 +19,8 @@ pub(crate) fn get_shared(store: &dyn Store, id: SpaceId) -> Option<Arc<Space>> {
         static CACHE: RefCell<[Decoded; CACHED_SPACES as usize]> = RefCell::default();
     }
     let place = usize::try_from(index_of(id.number()) % u64::from(CACHED_SPACES)).ok()?;
-    let (key, mut found) = (super::SPACE.key(id), None);
+    let key = super::SPACE.key(id);
+    let mut found = None;
     store.visit(&key, &mut |bytes| {
         CACHE.with_borrow_mut(|cache| {
             cache[place].take_if(|(cached, _)| cached != bytes);

@@ -120,7 +120,8 @@ pub(crate) fn by_start(
 ) -> impl Iterator<Item = Stay> {
     const PAGE_SHEETS: usize = 32;
     let prefix = super::key(first_byte(kind), &[&user.number().to_be_bytes()]);
-    let (mut low, mut high) = (prefix.to_vec(), super::after(&prefix));
+    let mut low = prefix.to_vec();
+    let mut high = super::after(&prefix);
     match order {
         Order::Ascending => low = key(user, kind, first).to_vec(),
         Order::Descending => high = super::after(&key(user, kind, first)),

@@ -61,7 +61,8 @@ impl Walked {
     /// It doesn't follow; the walk stays where it was.
     pub fn step(&mut self, record: &Record) -> Result<(), Break> {
         let event = &record.event;
-        let (index, ordinal) = (event.index, event.ordinal);
+        let index = event.index;
+        let ordinal = event.ordinal;
         let is_next = match ordinal {
             0 => index > self.place.0 || self.records == 0,
             _ => self.records > 0 && index == self.place.0 && ordinal == self.place.1 + 1,

@@ -89,7 +89,8 @@ pub fn notification_of_any_age(
     event: &Event,
     now: Instant,
 ) -> Option<Notification> {
-    let (addressee, (topic, subject)) = (Thread::of(&event.kind)?.addressee, subject(&event.kind)?);
+    let addressee = Thread::of(&event.kind)?.addressee;
+    let (topic, subject) = subject(&event.kind)?;
     let to = |user, address, has_account| Notification {
         email: EmailId::assigned(event.index, event.ordinal),
         topic,

@@ -123,7 +123,8 @@ impl Booking {
     /// The earlier of its start and its approved start.
     #[must_use]
     pub fn first_start(&self) -> Instant {
-        let (own, approved) = (self.interval.starts(), self.approved_as.0.as_ref());
+        let own = self.interval.starts();
+        let approved = self.approved_as.0.as_ref();
         approved.map_or(own, |it| own.min(it.interval.starts()))
     }
 

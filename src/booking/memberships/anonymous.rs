@@ -118,7 +118,8 @@ pub(super) fn unfreeze(
     settled: &mut SettledMonth,
     format: u32,
 ) {
-    let (key, bookings) = ((month, user), bookings(store, user, month, format));
+    let key = (month, user);
+    let bookings = bookings(store, user, month, format);
     let mut days = keys::CHARGED_DAY.all_of(store, key);
     days.retain(|day| {
         !bookings.iter().flat_map(|it| it.days_in(month)).any(|(date, _)| date == day.date)

@@ -22,7 +22,8 @@ pub struct Assignment {
 impl Assignment {
     /// Adds a release, and merges it with those that it overlaps or touches.
     pub(crate) fn release(&mut self, interval: Interval) {
-        let (mut starts, mut ends) = (interval.starts(), interval.ends());
+        let mut starts = interval.starts();
+        let mut ends = interval.ends();
         self.releases.retain(|other| {
             let is_apart = !other.overlaps(interval.widened(1));
             if !is_apart {

@@ -172,7 +172,9 @@ impl Proposal<'_> {
         let mut settled: Vec<(Month, Settlement)> = Vec::new();
         for month in self.replaced.iter().chain(self.added).flat_map(Booked::months) {
             if settled.iter().all(|(done, _)| *done != month) {
-                let (index, now, format) = (u64::MAX, self.now, self.format);
+                let index = u64::MAX;
+                let now = self.now;
+                let format = self.format;
                 let occasion = Occasion {
                     stamp: Stamp { index, now, format },
                     cause: Cause::Booked(index),

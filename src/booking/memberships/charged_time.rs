@@ -24,7 +24,8 @@ pub struct Part {
 impl Part {
     /// The midnights before and after it.
     fn midnights(&self) -> (Instant, Instant) {
-        let (local, starts) = (self.booking.local, self.booking.interval.starts());
+        let local = self.booking.local;
+        let starts = self.booking.interval.starts();
         let number = self.date.days_since_epoch() - local.date.days_since_epoch();
         let before = match number {
             0 => starts.minus_ms(u64::from(local.minute) * MINUTE_MS),
@@ -59,7 +60,8 @@ impl Booked {
 #[must_use]
 pub fn parts(mut bookings: Vec<Booked>, month: Month, format: u32) -> Vec<Part> {
     bookings.sort_unstable_by_key(|it| (it.interval, it.id));
-    let (mut parts, mut used_guests) = (Vec::with_capacity(bookings.len()), BTreeSet::new());
+    let mut parts = Vec::with_capacity(bookings.len());
+    let mut used_guests = BTreeSet::new();
     let mut charged = Vec::new();
     for booking in &bookings {
         charged.clear();
@@ -119,7 +121,9 @@ pub(crate) fn wanted_days(old: &[Day], parts: &[Part], stamp: Stamp) -> Vec<Want
     // For each date and kind, when each guest leaves. A guest who comes later takes the same number.
     let mut guests: BTreeMap<(LocalDate, DeskKind), Vec<Instant>> = BTreeMap::new();
     for part in parts {
-        let (booking, date, interval) = (&part.booking, part.date, part.interval);
+        let booking = &part.booking;
+        let date = part.date;
+        let interval = part.interval;
         let mut person = 0;
         if booking.is_guest {
             let ends = guests.entry((date, booking.kind)).or_default();

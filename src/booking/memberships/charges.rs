@@ -230,7 +230,8 @@ impl Budget {
     /// Charges a day anew for these minutes. Its own charges are given back first, so it never ends up worse than it was.
     pub(crate) fn charge(&mut self, day: &mut Day, minutes: MinutesByKind, standing: Standing) {
         self.release(day, |budget, charge| budget.is_final(charge, standing));
-        let (mut kept, mut for_passes) = (day.charges.clone(), day.pass_minutes);
+        let mut kept = day.charges.clone();
+        let mut for_passes = day.pass_minutes;
         if standing.is_over {
             for kind in DeskKind::ALL {
                 let spent = day.minutes_on_passes(kind);
@@ -291,7 +292,8 @@ impl Budget {
         if let Some(paid) = paid.find(|it| it.kinds.includes(kind)) {
             return charges.push(charge(paid, Cover::Included, minutes));
         }
-        let (mut hours, mut rest) = (Vec::new(), minutes);
+        let mut hours = Vec::new();
+        let mut rest = minutes;
         let mut permits_overage = None;
         for available in self.0.iter().filter(is_for_kind) {
             let mut wanted = rest;

@@ -70,7 +70,8 @@ pub fn bookings(store: &dyn Store, user: UserId, month: Month) -> Vec<Booked> {
     let Some(around) = in_utc(month).map(|utc| utc.widened(DAY_MS)) else {
         return Vec::new();
     };
-    let (first, sheets) = (around.starts().day(), around.days().count());
+    let first = around.starts().day();
+    let sheets = around.days().count();
     let mut all = Vec::new();
     for kind in DeskKind::ALL {
         let stays = keys::user_sheet::of_kind_from_day(store, user, kind, first, sheets);
@@ -163,7 +164,8 @@ pub(crate) fn booked_ms(store: &dyn Store, user: UserId, month: Month) -> u64 {
         return 0;
     };
     let around = utc.widened(DAY_MS);
-    let (first, sheets) = (around.starts().day(), around.days().count());
+    let first = around.starts().day();
+    let sheets = around.days().count();
     let part = |stay: &Stay| {
         if utc.covers(stay.interval.widened(DAY_MS)) {
             return Some(stay.interval);

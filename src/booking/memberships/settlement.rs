@@ -193,8 +193,8 @@ pub(crate) fn days_to_save(
     month: Month,
     stamp: Stamp,
 ) -> Vec<SavedDay> {
-    let (terms, stored) =
-        (terms(store, user, month), keys::CHARGED_DAY.all_of(store, (month, user)));
+    let terms = terms(store, user, month);
+    let stored = keys::CHARGED_DAY.all_of(store, (month, user));
     let days = days_of(store, (user, month), &terms, &stored, stamp, &|_| {});
     let removed_pass = |charge: &Charge| match charge.allowance.source {
         Source::Pass(id) => keys::PASS.get(store, (user, id)).is_none().then_some(id),
@@ -260,14 +260,18 @@ pub(super) fn charge_all(
         budget.charge(&mut it.day, it.minutes, standing);
     };
     let is_undone_in_part = days.iter().any(|it| it.is_restored);
-    let (mut shrunk, mut grown) = (Vec::new(), Vec::new());
+    let mut shrunk = Vec::new();
+    let mut grown = Vec::new();
     for (at, wanted) in days.iter_mut().enumerate().filter(|(_, it)| !it.is_restored) {
-        let (standing, Wanted { day, minutes, .. }) = (standing(wanted), wanted);
-        let (mut shrinks, mut grows) = (false, false);
+        let standing = standing(wanted);
+        let Wanted { day, minutes, .. } = wanted;
+        let mut shrinks = false;
+        let mut grows = false;
         let has_new_pass = budget.has_pass_after(day.booked_index);
         let on_passes = DeskKind::ALL.map(|kind| day.minutes_on_passes(kind));
         for kind in DeskKind::ALL {
-            let (old, new) = (day.minutes(kind), minutes[kind as usize]);
+            let old = day.minutes(kind);
+            let new = minutes[kind as usize];
             let added = if terms.limits(kind) { new.saturating_sub(old) } else { 0 };
             if let (Cause::Booked(index), 1..) = (cause, added) {
                 // A new pass pays for the added time, and not for the day's earlier overage.

@@ -26,7 +26,9 @@ pub struct Changes {
 pub fn changes_of(store: &dyn Store, space: SpaceId, after_index: u64, limit: usize) -> Changes {
     let limit = limit.max(1);
     let mut from = (after_index.saturating_add(1), 0);
-    let (mut events, mut upto, mut looked) = (Vec::new(), after_index, 0);
+    let mut events = Vec::new();
+    let mut upto = after_index;
+    let mut looked = 0;
     loop {
         let records = keys::ledger::from(store, from, limit);
         let last = records.len() < limit;

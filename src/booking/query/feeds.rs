@@ -40,7 +40,8 @@ pub fn room_feeds(store: &dyn Store, user: UserId) -> Vec<RoomFeed> {
 /// Whether a user may see when a desk is busy.
 #[must_use]
 pub fn may_follow_room(store: &dyn Store, user: UserId, desk: &Desk) -> bool {
-    let (account, space) = (super::user(store, user), super::space(store, desk.space));
+    let account = super::user(store, user);
+    let space = super::space(store, desk.space);
     account.zip(space).is_some_and(|(account, space)| {
         let is_hidden =
             space.is_private() && crate::accounts::unproven::is_stranger(store, &account);

@@ -41,7 +41,9 @@ pub fn history(
         rest.pass(past);
     }
     let user = filter.user.unwrap_or(UserId::NOBODY);
-    let (mut items, mut last, mut examined) = (Vec::new(), past, 0);
+    let mut items = Vec::new();
+    let mut last = past;
+    let mut examined = 0;
     loop {
         let chunk = if is_history_indexed(store) { CHUNK.max(limit + 1) } else { usize::MAX };
         let places = rest.places(store, user, filter.status, chunk);
@@ -70,8 +72,8 @@ struct Rest {
 
 impl Rest {
     fn of(filter: &BookingFilter, order: Order, now: Instant) -> Self {
-        let (mut from, mut to) =
-            (filter.from.unwrap_or(Instant::EPOCH), filter.to.unwrap_or(Instant::MAX));
+        let mut from = filter.from.unwrap_or(Instant::EPOCH);
+        let mut to = filter.to.unwrap_or(Instant::MAX);
         match filter.status {
             Some(BookingStatus::Active) => from = from.max(now),
             Some(BookingStatus::Past) => to = to.min(now.plus_ms(1)),

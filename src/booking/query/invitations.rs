@@ -100,7 +100,8 @@ pub fn invitation_token(
     booking: &Booking,
     attendee: &Attendee,
 ) -> Option<InvitationToken> {
-    let (secret, address) = (keys::CHECK_IN_SECRET.get(store)?, attendee.person.email.as_ref()?);
+    let secret = keys::CHECK_IN_SECRET.get(store)?;
+    let address = attendee.person.email.as_ref()?;
     Some(InvitationToken::new(&secret, Meeting::of(booking), attendee.number, address))
 }
 

@@ -113,7 +113,9 @@ pub fn bookings_by_start(
     let Ok(span) = Interval::new(first, filter.to.unwrap_or(Instant::MAX)) else {
         return Page { items: Vec::new(), next: None };
     };
-    let (mut items, mut examined, mut sheets_examined) = (Vec::new(), 0, 0);
+    let mut items = Vec::new();
+    let mut examined = 0;
+    let mut sheets_examined = 0;
     let mut cursor = after;
     for day in keys::desk_sheet::days(store, space, span) {
         if sheets_examined >= MAX_SHEETS_EXAMINED {

@@ -272,7 +272,8 @@ impl EntryRights {
 /// The bookings that admit an address at a door: those that are not pending, and that run or start soon. A suspended account has none.
 #[must_use]
 pub fn entry(store: &dyn Store, now: Instant, door: &Device, email: &Email) -> EntryRights {
-    let (mut rights, space) = (EntryRights::default(), door.settings.space);
+    let mut rights = EntryRights::default();
+    let space = door.settings.space;
     let user = super::user_by_email(store, email);
     let Ok(soon) = Interval::new(now, now.plus_ms(EARLY_ENTRY_MS + 1)) else {
         return rights;

@@ -29,7 +29,8 @@ pub fn people(
 ) -> Page<Presence, DeskId> {
     let desks = from.unwrap_or(DeskId::from_number(0))..=DeskId::from_number(u64::MAX);
     let occupied = super::occupied_among(store, space, &desks, within);
-    let (mut items, mut examined) = (Vec::new(), 0);
+    let mut items = Vec::new();
+    let mut examined = 0;
     for (desk, row) in occupied.iter().filter(|(desk, _)| is_wanted(**desk)) {
         if examined >= MAX_EXAMINED {
             return Page { items, next: Some(*desk) };

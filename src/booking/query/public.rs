@@ -55,7 +55,9 @@ impl Store for PublicStore<'_> {
 
     /// Hidden pairs do not count towards the limit, or a short page would betray them.
     fn scan(&self, from: &[u8], to: &[u8], order: Order, limit: usize) -> Vec<Pair> {
-        let (mut from, mut to, mut shown) = (from.to_vec(), to.to_vec(), Vec::new());
+        let mut from = from.to_vec();
+        let mut to = to.to_vec();
+        let mut shown = Vec::new();
         while shown.len() < limit {
             let wanted = limit - shown.len();
             let mut pairs = self.under.scan(&from, &to, order, wanted);

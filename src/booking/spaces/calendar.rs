@@ -75,7 +75,8 @@ impl LocalDate {
     #[must_use]
     pub fn days_since_epoch(self) -> u32 {
         // Years begin in March here, so that the day which a leap year adds is a year's last.
-        let (year, month) = (u32::from(self.year), u32::from(self.month));
+        let year = u32::from(self.year);
+        let month = u32::from(self.month);
         let year = if month < 3 { year - 1 } else { year };
         let of_march = (month + 9) % 12;
         let leap_days = year / 4 - year / 100 + year / 400;
@@ -92,7 +93,8 @@ impl LocalDate {
         }
         // As above, the other way round: from the day with this number, counted from 1 March of the year 0.
         let number = self.days_since_epoch().checked_add(days)? + 719_468;
-        let (century, of_century) = (number / 146_097, number % 146_097);
+        let century = number / 146_097;
+        let of_century = number % 146_097;
         let leap_days = of_century / 1_460 - of_century / 36_524 + of_century / 146_096;
         let year = (of_century - leap_days) / 365;
         let day_of_year = of_century - (365 * year + year / 4 - year / 100);

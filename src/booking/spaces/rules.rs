@@ -81,7 +81,8 @@ impl CheckIn {
     /// `release_minutes_after` is 0, which [`Rules::validate`] refuses.
     #[must_use]
     pub fn window(self, booking: Interval) -> Interval {
-        let (before, after) = (self.opens_minutes_before, self.release_minutes_after);
+        let before = self.opens_minutes_before;
+        let after = self.release_minutes_after;
         let opens = booking.starts().minus_ms(u64::from(before) * MINUTE_MS);
         let closes = booking.starts().plus_ms(u64::from(after) * MINUTE_MS);
         let window = Interval::new(opens, closes.min(booking.ends()));
@@ -120,7 +121,8 @@ impl Rules {
     }
 
     pub fn validate(&self) -> Result<(), Invalid> {
-        let (longest, shortest) = (self.longest_slots, self.shortest_slots);
+        let longest = self.longest_slots;
+        let shortest = self.shortest_slots;
         let apart = longest.is_none_or(|longest| shortest.is_none_or(|least| least <= longest));
         [
             (self.minimum_notice_minutes <= MAX_NOTICE_MINUTES, Invalid::MinimumNotice),

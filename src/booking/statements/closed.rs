@@ -160,7 +160,8 @@ fn corrections(view: View<'_>, payer: Payer, month: Month) -> Vec<Line> {
         if line.unit.is_none() {
             continue;
         }
-        let (used, overage) = (line.used * sign, line.overage * sign);
+        let used = line.used * sign;
+        let overage = line.overage * sign;
         let key = (line.item, line.kinds, line.unit);
         let sum =
             sums.entry(key).or_insert(Line { used: 0, overage: 0, corrects: Some(month), ..line });

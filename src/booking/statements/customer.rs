@@ -51,7 +51,8 @@ pub fn lines_of(
         let booked = bookings.iter().filter(counts).map(Booked::from).collect();
         Used::of(&parts(booked, month, view.format), view.now)
     };
-    let (used, sold) = (time(true), time(false));
+    let used = time(true);
+    let sold = time(false);
     let line = |kind| Line::of_minutes(Item::OutsideGuest, kind, sold.booked_minutes(kind, true));
     let lines = Vec::from_iter(DeskKind::ALL.into_iter().filter_map(line));
     (!used.is_empty()).then(|| PayerMonth { used, lines, ..PayerMonth::empty(Payer::Customer(id)) })

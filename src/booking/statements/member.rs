@@ -135,7 +135,8 @@ fn assigned_desks(store: &dyn Store, user: &User, month: Month) -> Vec<Line> {
     }
     lines.sort_by_key(|it| (it.from, it.until.is_none(), it.until));
     for at in 0..lines.len() {
-        let (kinds, from) = (lines[at].kinds, lines[at].from);
+        let kinds = lines[at].kinds;
+        let from = lines[at].from;
         let has_ended = |it: &&mut Line| {
             it.used > 0 && it.kinds == kinds && it.until.is_some() && it.until <= from
         };

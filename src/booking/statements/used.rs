@@ -30,9 +30,11 @@ impl Used {
     #[must_use]
     pub fn with_no_shows<'a>(parts: impl IntoIterator<Item = &'a Part>, now: Instant) -> Used {
         let now = now.minus_ms(now.as_ms() % MINUTE_MS);
-        let (mut used, mut dates) = (Used::default(), [0_u32; DeskKind::ALL.len()]);
+        let mut used = Used::default();
+        let mut dates = [0_u32; DeskKind::ALL.len()];
         for Part { booking, date, interval } in parts {
-            let (kind, whose) = (booking.kind as usize, usize::from(booking.is_guest));
+            let kind = booking.kind as usize;
+            let whose = usize::from(booking.is_guest);
             let past_ms = now.ms_since(interval.starts()).min(interval.length_ms());
             used.0[kind].past_ms[whose] += past_ms;
             used.0[kind].upcoming_ms[whose] += interval.length_ms() - past_ms;
@@ -63,7 +65,8 @@ impl Used {
     /// The member's own bookings of one kind, or the guests', in the whole month.
     #[must_use]
     pub fn booked_minutes(&self, kind: DeskKind, of_guests: bool) -> u64 {
-        let (of, whose) = (self.0[kind as usize], usize::from(of_guests));
+        let of = self.0[kind as usize];
+        let whose = usize::from(of_guests);
         (of.past_ms[whose] + of.upcoming_ms[whose]) / MINUTE_MS
     }
 

@@ -54,7 +54,8 @@ impl History {
         let mut spans = Vec::new();
         let mut list = String::new();
         for Self { archive, bases } in &found {
-            let (first, end) = (&bases[0], archive.catalog(&bases[bases.len() - 1..])?);
+            let first = &bases[0];
+            let end = archive.catalog(&bases[bases.len() - 1..])?;
             let span = Span {
                 name: FolderName::parse(archive.location.name()),
                 indexes: (first.index, end.last_index()),
@@ -141,7 +142,8 @@ impl History {
             let fork =
                 fork.with_context(|| format!("{location} has one history: leave out --branch"))?;
             let list = branches.iter().zip(1..).map(|(it, number)| {
-                let (time, index) = (show_time(it.last_time_ms()), it.last_index());
+                let time = show_time(it.last_time_ms());
+                let index = it.last_index();
                 format!("\n  --branch {number}: last write at {time}, index {index}")
             });
             bail!(
@@ -241,7 +243,8 @@ mod tests {
             written_to: INDEX_LEAP + last,
             times_ms,
         };
-        let (original, moved) = (span(None, 50, (100, 200)), Some(INDEX_LEAP + 49));
+        let original = span(None, 50, (100, 200));
+        let moved = Some(INDEX_LEAP + 49);
         for (other, chosen) in [
             (span(moved, 90, (300, 400)), Some(0)),
             // The original has not written since, or not for a day. The node may have moved for good.

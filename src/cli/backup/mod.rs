@@ -55,7 +55,8 @@ pub(super) async fn run(args: &BackupArgs) -> anyhow::Result<ExitCode> {
     let mut destination = Destination::open(&args.file)?;
     let node = fetch(&client, &path, &mut destination).await?;
     let print = if destination.is_stream() { print_error } else { say };
-    let (name, bytes) = (destination.name.clone(), destination.bytes);
+    let name = destination.name.clone();
+    let bytes = destination.bytes;
     let (info, entries) = destination.finish()?;
     print(&format!("{name}: {entries} entries, {bytes} bytes, from {node}"));
     print_summary(&info, print);

@@ -106,8 +106,10 @@ impl Source {
     ) -> anyhow::Result<Self> {
         let history = History::choose(location, until)?;
         let catalog = history.catalog_for(until, branch, identities)?;
-        let (archive, bases) = (&history.archive, &catalog.bases);
-        let (end, end_time) = (catalog.last_index(), show_time(catalog.last_time_ms()));
+        let archive = &history.archive;
+        let bases = &catalog.bases;
+        let end = catalog.last_index();
+        let end_time = show_time(catalog.last_time_ms());
         let (target, time_ms) = match until {
             Some(Until::Index(index)) => (index, None),
             Some(Until::Time(time_ms)) => {
@@ -233,7 +235,8 @@ impl Source {
         };
         let total = file.stream_position()?;
         file.rewind()?;
-        let (mut file, mut bar) = (BufReader::new(file), None);
+        let mut file = BufReader::new(file);
+        let mut bar = None;
         let next = move || {
             // Not earlier, or two bars would share a line.
             let bar: &ProgressBar = bar.get_or_insert_with(|| progress::bytes("replaying", total));
@@ -333,7 +336,8 @@ fn copy_pipe(path: &Path) -> io::Result<Option<File>> {
 
 fn spool(plain: &mut dyn Read) -> anyhow::Result<Arc<dyn SnapshotReader>> {
     let mut file = tempfile::tempfile().with_context(no_room)?;
-    let (mut piece, mut bytes) = (vec![0; 256 << 10], 0);
+    let mut piece = vec![0; 256 << 10];
+    let mut bytes = 0;
     loop {
         let count = plain.read(&mut piece).map_err(name_damage)?;
         if count == 0 {

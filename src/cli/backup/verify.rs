@@ -24,7 +24,8 @@ use crate::cli::output::{chain, print_error, say};
 /// Reads a whole backup and reports whether it is valid.
 pub(in crate::cli) fn file(file: &Path, identity: Option<&Path>) -> anyhow::Result<ExitCode> {
     let source = Source::of_file(file, &read_identities(identity)?)?;
-    let (name, entries) = (file.display(), source.entries);
+    let name = file.display();
+    let entries = source.entries;
     say(&format!("{name}: a backup of {entries} entries"));
     print_summary(&source.info, say);
     let mut keys = KeyReport::new();
@@ -54,7 +55,9 @@ pub(in crate::cli) async fn archive(
     is_latest_only: bool,
 ) -> anyhow::Result<ExitCode> {
     let identities = read_identities(identity)?;
-    let (mut count, mut failed, mut keys) = (0, 0, KeyReport::new());
+    let mut count = 0;
+    let mut failed = 0;
+    let mut keys = KeyReport::new();
     let mut catalogs = Vec::new();
     for history in History::find(location)? {
         let first = if is_latest_only { history.bases.len() - 1 } else { 0 };
@@ -97,7 +100,8 @@ pub(in crate::cli) async fn archive(
                 }
                 Err(error) => {
                     failed += 1;
-                    let (first, cause) = (base.index, chain(&error));
+                    let first = base.index;
+                    let cause = chain(&error);
                     print_error(&format!("FAILED    indexes {first} to {last}: {cause}"));
                 }
             }
@@ -148,7 +152,8 @@ async fn try_restore(source: Source) -> anyhow::Result<(Restored, BTreeSet<DataK
         engine: data.engine(),
         snapshots: data.snapshots(),
     };
-    let (source, app) = (source.into_restore_source()?, Arc::new(Inspecting::default()));
+    let source = source.into_restore_source()?;
+    let app = Arc::new(Inspecting::default());
     let restoring =
         mesto_raft::restore(source, vec![target], Arc::clone(&app) as _, Blocking::Threads, None);
     Ok((restoring.await?, app.needed()))

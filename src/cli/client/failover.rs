@@ -109,7 +109,8 @@ impl<'a> Failover<'a> {
         let mut failures: Vec<_> = self.failures.iter().collect();
         failures.sort_by_key(|(_, failure)| matches!(failure, NodeFailure::NoAnswer(_)));
         let lines = failures.iter().map(|(node, failure)| format!("\n  {node}: {failure}"));
-        let (request, nodes) = (self.request.clone(), lines.collect());
+        let request = self.request.clone();
+        let nodes = lines.collect();
         match no_majority {
             Some(cause) => ClientError::NoMajority { request, cause, nodes },
             None => ClientError::NoAnswer { request, nodes, timeout: self.client.timeout },

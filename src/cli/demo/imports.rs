@@ -29,7 +29,8 @@ pub(super) async fn all(client: &Client, list: &str, file: &str) -> anyhow::Resu
 
 /// Returns the report of the import. It may be sent again, because rows that are stored already count as unchanged.
 pub(super) async fn upload(client: &Client, list: &str, file: String) -> anyhow::Result<Value> {
-    let (path, file) = (format!("/api/v1/admin/imports/{list}"), Bytes::from(file));
+    let path = format!("/api/v1/admin/imports/{list}");
+    let file = Bytes::from(file);
     let mut failover = Failover::new(client, &Method::POST, &path);
     loop {
         let node = failover.node()?;

@@ -82,7 +82,8 @@ pub async fn fill(
         None => 0,
     };
 
-    let (members, desks) = (members.len(), desks.len());
+    let members = members.len();
+    let desks = desks.len();
     let mut lines = vec![
         format!(
             "the space {SPACE} is created, with {members} members, {desks} desks and {booked} bookings"
@@ -217,7 +218,8 @@ fn floor((name, letter, in_row): (&str, &str, u32), wing: usize) -> Value {
             ));
         }
     }
-    let (width, height) = (110 + 150 * in_row, 130 + 370 * u32::try_from(zones.len()).unwrap_or(0));
+    let width = 110 + 150 * in_row;
+    let height = 130 + 370 * u32::try_from(zones.len()).unwrap_or(0);
     json!({
         "name": name,
         "plan": { "width": width, "height": height, "walls": outline(width, height), "labels": [label(width / 2, height - 30, "Entrance")] },
@@ -247,7 +249,8 @@ fn meeting_rooms() -> Value {
 
 /// The outer walls, with a door in the middle of the lower one.
 fn outline(width: u32, height: u32) -> [Value; 5] {
-    let (left, right) = (width / 2 - 90, width / 2 + 90);
+    let left = width / 2 - 90;
+    let right = width / 2 + 90;
     [
         wall(0, 0, width, 0),
         wall(0, 0, 0, height),
@@ -292,7 +295,8 @@ async fn check_in(client: &Client, now: &ZonedDateTime) -> Result<(), ClientErro
     let Some(admin) = sign_in(client, ADMIN).await? else {
         return Ok(());
     };
-    let (from, to) = (now.timestamp().as_second(), now.timestamp().as_second() + 1);
+    let from = now.timestamp().as_second();
+    let to = now.timestamp().as_second() + 1;
     let [from, to] = [from, to].map(|second| Timestamp::from_second(second).unwrap_or_default());
     let path =
         format!("/api/v1/admin/bookings?space={SPACE}&order=start&from={from}&to={to}&limit=100");

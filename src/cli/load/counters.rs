@@ -87,7 +87,8 @@ impl Counters {
             .collect();
         buckets.sort_by(|(one, _), (other, _)| one.total_cmp(other));
         let half = buckets.last().map(|(_, all)| all / 2.0)?;
-        let (mut from, mut below) = (0.0, 0.0);
+        let mut from = 0.0;
+        let mut below = 0.0;
         for (bound, count) in buckets {
             if count >= half && count > below {
                 let inside = (half - below) / (count - below);

@@ -72,8 +72,10 @@ async fn open_loop(
 ) -> anyhow::Result<u64> {
     let permits = Arc::new(Semaphore::new(args.max_inflight as usize));
     let runtime = tokio::runtime::Handle::current();
-    let (args_there, work_there) = (args.clone(), Arc::clone(work));
-    let (inflight, permits_there) = (Arc::clone(inflight), Arc::clone(&permits));
+    let args_there = args.clone();
+    let work_there = Arc::clone(work);
+    let inflight = Arc::clone(inflight);
+    let permits_there = Arc::clone(&permits);
     // A thread of its own: the runtime's timers are a millisecond coarse, which would be added to
     // every latency.
     let dispatcher = tokio::task::spawn_blocking(move || {
@@ -107,7 +109,8 @@ fn dispatch(
         let plan = work.plan(&mut random, user, number);
         sent += u64::from(due >= args.warmup());
         inflight.fetch_add(1, Ordering::Relaxed);
-        let (work, inflight) = (Arc::clone(work), Arc::clone(inflight));
+        let work = Arc::clone(work);
+        let inflight = Arc::clone(inflight);
         runtime.spawn(async move {
             work.execute(plan, intended).await;
             inflight.fetch_sub(1, Ordering::Relaxed);
@@ -128,7 +131,8 @@ async fn closed_loop(
     let think = args.think_ms;
     let mut tasks = JoinSet::new();
     for client in 0..clients {
-        let (work, inflight) = (Arc::clone(work), Arc::clone(inflight));
+        let work = Arc::clone(work);
+        let inflight = Arc::clone(inflight);
         let mut random = StdRng::seed_from_u64(args.seed.wrapping_add(u64::from(client) << 32));
         tasks.spawn(async move {
             let mut sent = 0_u64;

@@ -46,7 +46,8 @@ pub(super) async fn run(
         "{users} users on {} desks have room for {room} bookings; raise --users and --desks",
         fixture.desks.len()
     );
-    let (imported, refused) = (Arc::new(AtomicU64::new(0)), AtomicU64::new(0));
+    let imported = Arc::new(AtomicU64::new(0));
+    let refused = AtomicU64::new(0);
     let tally = Tally::new();
     let view = (!args.quiet).then(|| progress(Arc::clone(&imported), bookings));
     let before = Counters::read(operator).await;
@@ -69,13 +70,15 @@ pub(super) async fn run(
         view.abort();
     }
     let counters = Counters::read(operator).await.since(&before);
-    let (imported, refused) = (imported.load(Ordering::Relaxed), refused.load(Ordering::Relaxed));
+    let imported = imported.load(Ordering::Relaxed);
+    let refused = refused.load(Ordering::Relaxed);
     Ok(Summary::of_fill(imported, refused, elapsed, &tally.kind(Kind::Book), &counters))
 }
 
 /// Returns the user, desk and slot of the booking with this number.
 fn place(number: u64, users: u64, desks: u64) -> (u64, u64, u64) {
-    let (slot, user) = (number / users, number % users);
+    let slot = number / users;
+    let user = number % users;
     (user, (user + slot * users) % desks, slot)
 }
 

@@ -110,7 +110,8 @@ fn text(object: &Value, name: &str) -> anyhow::Result<String> {
 }
 
 fn halls_and_desks(space: &Value) -> anyhow::Result<(Vec<String>, Vec<String>)> {
-    let (mut halls, mut desks) = (Vec::new(), Vec::new());
+    let mut halls = Vec::new();
+    let mut desks = Vec::new();
     let listed = space["halls"].as_array();
     for hall in listed.context("the space has no halls")? {
         halls.push(text(hall, "id")?);

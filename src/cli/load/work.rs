@@ -63,7 +63,8 @@ impl Work {
         let nodes = Nodes::new(&fixture.transport, &fixture.nodes)?;
         let timeout = Duration::from_secs(args.cluster.timeout_s);
         let client = Client::over(fixture.transport.clone(), fixture.nodes.clone(), timeout)?;
-        let (mix, pattern) = (args.mix.clone(), args.pattern);
+        let mix = args.mix.clone();
+        let pattern = args.pattern;
         let hot_start = i64::try_from(run % SLOTS.unsigned_abs())?;
         let started = Instant::now();
         let warm_at = started + args.warmup();

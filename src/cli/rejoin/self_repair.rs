@@ -65,7 +65,8 @@ pub(in crate::cli) async fn repair(
             "the store is damaged; this node rejoins its cluster as soon as the others have a majority"
         );
         let addresses = other_addresses(config, node);
-        let (mut has_warned, mut refusals) = (false, 0);
+        let mut has_warned = false;
+        let mut refusals = 0;
         loop {
             if let Some(serving) = serving_clusters(&addresses).await.remove(&list.cluster) {
                 let repair = Cause::SelfRepair { cluster: list.cluster };

@@ -23,7 +23,8 @@ pub(super) struct Restoring {
 
 impl Restoring {
     pub(super) fn new(config: &Config) -> anyhow::Result<Self> {
-        let (file, keys) = (config.data_key_file(), DataKeys::default());
+        let file = config.data_key_file();
+        let keys = DataKeys::default();
         for key in read_data_keys(&file)? {
             keys.add(key.expose());
         }

@@ -55,7 +55,8 @@ impl Acme {
         replaces: Option<CertificateIdentifier<'_>>,
     ) -> anyhow::Result<Order> {
         let settings = &self.https.settings;
-        let (directory, email) = (settings.acme_directory(), &settings.acme_email);
+        let directory = settings.acme_directory();
+        let email = &settings.acme_email;
         let domains = settings.acme_domains.iter().cloned();
         let identifiers: Vec<_> = domains.map(Identifier::Dns).collect();
         let builder = || Account::builder_with_http(Box::new(http.clone()));

@@ -109,7 +109,8 @@ mod tests {
 
     #[test]
     fn the_time_lies_in_the_window_and_a_bad_window_is_refused() {
-        let (start, end) = ("2025-01-02T04:00:00Z", "2025-01-03T04:00:00+01:00");
+        let start = "2025-01-02T04:00:00Z";
+        let end = "2025-01-03T04:00:00+01:00";
         let time = |start, end| example().time_in(&json!({ "start": start, "end": end }));
         let parse = |text: &str| text.parse::<Timestamp>().expect("a time");
         let chosen = time(start, end).expect("a sound window");

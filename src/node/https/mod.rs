@@ -170,7 +170,8 @@ pub(super) fn secure(router: Router) -> Router {
         let scheme = HeaderValue::from_static("https");
         request.headers_mut().insert("x-forwarded-proto", scheme);
         let mut response = next.run(request).await;
-        let (name, value) = (header::STRICT_TRANSPORT_SECURITY, HSTS);
+        let name = header::STRICT_TRANSPORT_SECURITY;
+        let value = HSTS;
         let headers = response.headers_mut();
         headers.insert(name, HeaderValue::from_static(value));
         response

@@ -78,7 +78,8 @@ impl Secrets {
         https: Option<Arc<Https>>,
         data_keys: Arc<DataKeyFile>,
     ) -> anyhow::Result<Arc<Self>> {
-        let (cluster, operator) = (config.cluster_secrets()?, config.operator_tokens()?);
+        let cluster = config.cluster_secrets()?;
+        let operator = config.operator_tokens()?;
         for (verb, secret) in [("secret", &cluster), ("operator-token", &operator)] {
             if !secret.accepted.is_empty() {
                 tracing::warn!(

@@ -145,8 +145,10 @@ impl Drill {
 
     /// Keeps looking for signs of life. To be started once the node has asked the old cluster's addresses.
     pub(in crate::node) async fn watch(self: Arc<Self>, settings: Arc<LiveSettings>) {
-        let (mut look_at, mut bucket_interval) = (Instant::now(), BUCKET_INTERVAL_MIN);
-        let (mut was_paused, mut checked_ms) = (false, None);
+        let mut look_at = Instant::now();
+        let mut bucket_interval = BUCKET_INTERVAL_MIN;
+        let mut was_paused = false;
+        let mut checked_ms = None;
         loop {
             let current = settings.current();
             let is_gone = self.notes.lock().ancestor.is_gone;

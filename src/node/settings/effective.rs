@@ -93,7 +93,8 @@ struct Layers<'a> {
 impl Effective {
     pub(super) fn new(local: &Local, stored: &StoredConfig, pause: Pause) -> Arc<Self> {
         let layers = Layers { local, stored };
-        let (mut settings, mut deviations) = (Vec::new(), BTreeMap::new());
+        let mut settings = Vec::new();
+        let mut deviations = BTreeMap::new();
         for (key, default) in default_values() {
             let in_cluster = layers.stored_value(&key);
             let shared = in_cluster.clone().unwrap_or(default);

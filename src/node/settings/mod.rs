@@ -113,7 +113,8 @@ impl LiveSettings {
         let stored = stored.unwrap_or_default();
         let effective = Effective::new(&self.local, &stored, pause);
         if let Some((known, ..)) = cached.as_ref().filter(|it| it.0.config != stored.config) {
-            let (from, to) = (known.config.version, stored.config.version);
+            let from = known.config.version;
+            let to = stored.config.version;
             tracing::info!(from, to, "applied a new version of the cluster's settings");
         }
         if let Route::Broken(why) = &effective.route {
@@ -178,7 +179,8 @@ impl Configurator for LiveSettings {
 
     fn local_values(&self) -> Changes {
         let current = self.current();
-        let (mail, to) = (&current.config.mail, current.config.backup.to.as_deref());
+        let mail = &current.config.mail;
+        let to = current.config.backup.to.as_deref();
         // The environment may have variables for other programs, and a secret that is not in effect must not be stored.
         let is_used = |key: &str| {
             let is_own = current.settings.iter().any(|it| it.key == key && it.source.is_local());
@@ -260,7 +262,8 @@ impl Configurator for LiveSettings {
 
     fn send_now<'a>(&'a self, email: &'a Email) -> BoxFuture<'a, Result<String, String>> {
         async move {
-            let (current, node) = (self.current(), self.replica.cluster().node);
+            let current = self.current();
+            let node = self.replica.cluster().node;
             let why = match &current.route {
                 Route::Server(server) => {
                     return server.send_reporting(email).await.map_err(|why| why.to_string());

@@ -36,7 +36,9 @@ pub(super) fn form(ctx: &PageContext, typed: &str, problem: Option<&Problem>) ->
 }
 
 pub(crate) async fn request(ctx: PageContext, form: Form) -> PageResult {
-    let (caller, locale, typed) = (ctx.member()?.caller, &ctx.locale, form.text("email"));
+    let caller = ctx.member()?.caller;
+    let locale = &ctx.locale;
+    let typed = form.text("email");
     let sent = async {
         let (email, keyed) = (NewEmail { email: typed.clone() }.parse()?, form.write());
         let own = ctx.service().verification_of(&caller);

@@ -97,7 +97,8 @@ pub(crate) async fn password(
         let set = match body.parse() {
             Ok((token, password)) => {
                 let call = || {
-                    let (context, password) = (&ctx.context, password.clone());
+                    let context = &ctx.context;
+                    let password = password.clone();
                     let service = ctx.service();
                     service.reset_password(context, address, key.as_ref(), &token, password)
                 };

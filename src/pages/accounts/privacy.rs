@@ -9,7 +9,8 @@ use crate::{
 };
 
 pub(crate) fn card(ctx: &PageContext, user: &User) -> Markup {
-    let (locale, privacy) = (&ctx.locale, user.privacy());
+    let locale = &ctx.locale;
+    let privacy = user.privacy();
     let shown_hint =
         if user.display_name.is_some() { "privacy-shown-hint" } else { "privacy-shown-needs-name" };
     html! {

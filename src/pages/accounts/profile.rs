@@ -255,7 +255,8 @@ pub(crate) async fn change_password(ctx: PageContext, form: Form) -> PageResult 
     let changed = match change.parse() {
         Ok((current, new)) => {
             let call = || {
-                let (current, new) = (current.clone(), new.clone());
+                let current = current.clone();
+                let new = new.clone();
                 let service = ctx.service();
                 service.change_password(&ctx.context, &caller, key.as_ref(), current, new)
             };

@@ -201,7 +201,8 @@ pub(crate) async fn register_form(ctx: PageContext, RawQuery(query): RawQuery) -
     let next = next_of(query.as_deref());
     let parameter =
         |name| links::parameter(query.as_deref().unwrap_or_default(), name).unwrap_or_default();
-    let (email, invite) = (parameter("email"), parameter("invite"));
+    let email = parameter("email");
+    let invite = parameter("invite");
     if !invite.is_empty() {
         if let Some(page) = super::invitation::obstacle(&ctx, &invite).await? {
             return Ok(page);
@@ -279,7 +280,8 @@ pub(crate) async fn register(
     ClientName(label): ClientName,
     form: Form,
 ) -> PageResult {
-    let (email, name) = (form.text("email"), form.text("display_name"));
+    let email = form.text("email");
+    let name = form.text("display_name");
     let invite = form.text("invite");
     let next = form.text("next");
     let next = links::own(&next).unwrap_or("/");
@@ -320,7 +322,8 @@ async fn registered(
         invite: form.optional("invite"),
     };
     let account = account.parse()?;
-    let (email, password) = (account.email.clone(), account.password.clone());
+    let email = account.email.clone();
+    let password = account.password.clone();
     let key = form.write().key;
     let call = || ctx.service().register(&ctx.context, key.as_ref(), address, account.clone());
     Ok((write(call).await.0?.value.id, email, password))

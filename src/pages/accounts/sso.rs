@@ -91,7 +91,8 @@ pub(crate) async fn begin(
     Path(provider): Path<String>,
     RawQuery(query): RawQuery,
 ) -> PageResult {
-    let (next, origin) = (next_of(query.as_deref()), ctx.origin());
+    let next = next_of(query.as_deref());
+    let origin = ctx.origin();
     let invite = links::parameter(query.as_deref().unwrap_or_default(), "invite");
     match ctx
         .service()
@@ -137,7 +138,8 @@ pub(crate) async fn callback(
         error: parameter("error"),
         issuer: parameter("iss"),
     };
-    let (service, user) = (ctx.service(), ctx.caller().map(|caller| caller.user));
+    let service = ctx.service();
+    let user = ctx.caller().map(|caller| caller.user);
     if let Err(stopped) =
         service.verify_callback(number, &mut started, &callback, address, user).await
     {
@@ -157,8 +159,8 @@ pub(crate) async fn code(
     let Some(started) = started(&ctx, &headers).await? else {
         return stopped_page(&ctx, "/", Stopped::Expired);
     };
-    let (code, refresh_token) =
-        (form.optional("code"), SecretToken::random(ctx.service().entropy()));
+    let code = form.optional("code");
+    let refresh_token = SecretToken::random(ctx.service().entropy());
     finish(&ctx, &started, &Attempt { label, code, refresh_token }).await
 }
 
@@ -196,7 +198,8 @@ fn start_over(ctx: &PageContext, next: &str) -> String {
 }
 
 fn code_page(ctx: &PageContext, next: &str, problem: Option<&Problem>) -> Response<Body> {
-    let (locale, start_over) = (&ctx.locale, start_over(ctx, next));
+    let locale = &ctx.locale;
+    let start_over = start_over(ctx, next);
     let input = Input {
         name: "code",
         label: locale.t("code"),
@@ -225,8 +228,11 @@ fn code_page(ctx: &PageContext, next: &str, problem: Option<&Problem>) -> Respon
 }
 
 fn stopped_page(ctx: &PageContext, next: &str, stopped: Stopped) -> PageResult {
-    let (locale, start_over) = (&ctx.locale, start_over(ctx, next));
-    let (mut detail, mut address, mut suggests_trust) = (None, None, false);
+    let locale = &ctx.locale;
+    let start_over = start_over(ctx, next);
+    let mut detail = None;
+    let mut address = None;
+    let mut suggests_trust = false;
     let (status, message) = match stopped {
         Stopped::Failed(failure) => return Err(failure.into()),
         Stopped::Expired | Stopped::CodeNeeded | Stopped::Denied(Denial::ProviderChanged) => {

@@ -115,7 +115,8 @@ pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
     if let Some(name) = &mut wanted.account {
         *name = picker::resolve_filter(ctx, name).await?;
     }
-    let (service, locale) = (ctx.service(), &ctx.locale);
+    let service = ctx.service();
+    let locale = &ctx.locale;
     let spaces = all_spaces(ctx).await?;
     let proof = match params.proof {
         true => Some(

@@ -66,8 +66,9 @@ async fn listed(
     let after = after.map(|Cursor(place)| place);
     let blocks =
         read(|consistency| service.blocks_to_end(staff, consistency, space, after, PAGE)).await?;
-    let (locale, whole, shown) =
-        (&ctx.locale, &whole.indexed.value.sorted_by_name(), &blocks.indexed.value.items);
+    let locale = &ctx.locale;
+    let whole = &whole.indexed.value.sorted_by_name();
+    let shown = &blocks.indexed.value.items;
     let details = &whole.space.details;
     let title = locale.t("blocks");
     let problem = sent.map(|(_, problem)| problem);
@@ -175,7 +176,8 @@ fn new_form(ctx: &PageContext, whole: &WholeSpace, sent: Option<(&Form, &Problem
 
 /// Renders the bookings that conflict with a block. A running booking is never cancelled, so the block must begin later.
 fn in_the_way(ctx: &PageContext, whole: &WholeSpace, problem: Option<&Problem>) -> Markup {
-    let (locale, zone) = (&ctx.locale, &whole.space.details.time_zone);
+    let locale = &ctx.locale;
+    let zone = &whole.space.details.time_zone;
     let now = Instant::from_ms(ctx.service().now_ms());
     let found = problem.and_then(|problem| problem.member("bookings")?.as_array());
     let text = |found: &Value, name: &str| found[name].as_str().unwrap_or_default().to_owned();

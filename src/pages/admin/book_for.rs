@@ -47,8 +47,8 @@ pub(crate) fn booked(
     booked: ShownBooking,
     back: Option<&str>,
 ) -> Result<Response<Body>, Failure> {
-    let (details, staff_ctx) =
-        (&booked.details, StaffContext { ctx: ctx.clone(), caller, staff: Staff::User(caller) });
+    let details = &booked.details;
+    let staff_ctx = StaffContext { ctx: ctx.clone(), caller, staff: Staff::User(caller) };
     let date = dates::local_date(details.booking.interval.starts(), &details.time_zone);
     let today = links::with_query(
         today::PATH,

@@ -257,7 +257,8 @@ fn filters(ctx: &PageContext, params: &ListParams, spaces: &[Space]) -> Markup {
 
 /// Renders the booking's user, or its guest and host, and its title.
 pub(super) fn who(ctx: &PageContext, listed: &Listed) -> Markup {
-    let (details, user) = (&listed.shown.details, listed.user.as_ref());
+    let details = &listed.shown.details;
+    let user = listed.user.as_ref();
     html! {
         div.user-text {
             @if let Some(name) = guest_name(ctx, details) {
@@ -302,7 +303,8 @@ pub(super) async fn ahead(
         limit: PAGE,
         approval: None,
     };
-    let (service, staff) = (admin_ctx.ctx.service(), admin_ctx.admin.into());
+    let service = admin_ctx.ctx.service();
+    let staff = admin_ctx.admin.into();
     Ok(read(|consistency| service.list_bookings(&staff, consistency, &wanted))
         .await?
         .indexed
@@ -320,7 +322,8 @@ pub(super) fn in_words(ctx: &PageContext, listed: &Listed) -> String {
 fn row(ctx: &PageContext, listed: &Listed, now: Instant, spaces: Option<&[Space]>) -> Markup {
     let locale = &ctx.locale;
     let details = &listed.shown.details;
-    let (booking, zone) = (&details.booking, &details.time_zone);
+    let booking = &details.booking;
+    let zone = &details.time_zone;
     let status = match listed.shown.status {
         BookingStatus::Active if booking.interval.starts() <= now => "now",
         BookingStatus::Active => "active",

@@ -52,12 +52,14 @@ async fn question(
     sent: Option<(&Form, &Problem)>,
 ) -> PageResult {
     let StaffContext { ctx, caller, .. } = staff_ctx;
-    let (service, id) = (ctx.service(), booking_id(id)?);
+    let service = ctx.service();
+    let id = booking_id(id)?;
     let read = read(|consistency| service.booking(caller, consistency, id)).await?;
     let shown = read.indexed.value;
     let user = service.whose(caller, &shown.details.booking)?;
     let listed = Listed { shown, user };
-    let (details, locale) = (&listed.shown.details, &ctx.locale);
+    let details = &listed.shown.details;
+    let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
     let reason = FormField {
         name: "reason",

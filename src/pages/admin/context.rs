@@ -41,7 +41,8 @@ impl StaffContext {
         let Role::FrontDesk(space) = self.caller.role else {
             return Ok(all_spaces(&self.ctx).await?.indexed.value);
         };
-        let (service, space) = (self.ctx.service(), space.to_string());
+        let service = self.ctx.service();
+        let space = space.to_string();
         let whole =
             read(|consistency| service.managed_space(&self.staff, consistency, &space)).await?;
         Ok(vec![whole.indexed.value.space])

@@ -40,7 +40,8 @@ pub(crate) async fn show(
         let path = DeskCodeBody::show(&desk, code).path;
         sheet.push((desk, qr_svg(&format!("{}{path}", ctx.origin()))));
     }
-    let (locale, details) = (&ctx.locale, &whole.space.details);
+    let locale = &ctx.locale;
+    let details = &whole.space.details;
     let title = locale.t("codes");
     let main = html! {
         div.page-head {

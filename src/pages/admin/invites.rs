@@ -65,7 +65,8 @@ async fn listed(
     let invites = read(|consistency| service.invites(admin, consistency, after, PAGE)).await?;
     let spaces = all_spaces(ctx).await?.indexed.value;
     let now = Instant::from_ms(service.now_ms());
-    let (locale, shown) = (&ctx.locale, &invites.indexed.value);
+    let locale = &ctx.locale;
+    let shown = &invites.indexed.value;
     let main = html! {
         (success_banner(ctx, query))
         div.page-head { h1 { (locale.t("invites")) } }

@@ -99,7 +99,8 @@ pub(super) fn page(
 }
 
 fn menu(ctx: &PageContext, current: Section) -> Markup {
-    let (locale, sees_members) = (&ctx.locale, sees_members(ctx));
+    let locale = &ctx.locale;
+    let sees_members = sees_members(ctx);
     let is_admin = ctx.caller().is_some_and(|caller| caller.role == Role::Admin);
     let is_open = |(section, ..): &&MenuItem| match section {
         Section::Today | Section::Requests | Section::Bookings => true,

@@ -37,8 +37,10 @@ pub(super) async fn show(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
     if caller.role != Role::Admin {
         return Err(PageError::Redirect(today::PATH.to_owned()));
     }
-    let (service, locale) = (ctx.service(), &ctx.locale);
-    let (spaces, title) = (staff_ctx.spaces().await?, locale.t("overview"));
+    let service = ctx.service();
+    let locale = &ctx.locale;
+    let spaces = staff_ctx.spaces().await?;
+    let title = locale.t("overview");
     let wanted = links::parameter(&query.unwrap_or_default(), "space").unwrap_or_default();
     let mut ignored = IgnoredParams::default();
     let attention = attention(ctx, &Admin::User(*caller)).await?;
@@ -120,8 +122,10 @@ fn chart(ctx: &PageContext, today: &Today, trend: &[(LocalDate, usize)]) -> Mark
 }
 
 async fn attention(ctx: &PageContext, admin: &Admin) -> Result<Markup, Failure> {
-    let (service, locale) = (ctx.service(), &ctx.locale);
-    let (staff, everybody) = ((*admin).into(), UserSearch::default());
+    let service = ctx.service();
+    let locale = &ctx.locale;
+    let staff = (*admin).into();
+    let everybody = UserSearch::default();
     let people =
         read(|consistency| service.directory(&staff, consistency, &everybody, Window::default()));
     let people = people.await?.indexed.value;

@@ -74,7 +74,9 @@ pub(crate) async fn form(admin_ctx: AdminContext, Path(names): Path<Names>) -> P
 
 async fn shown(admin_ctx: &AdminContext, names: &Names, sent: Option<Sent<'_>>) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
-    let (service, locale, target) = (ctx.service(), &ctx.locale, names.target()?);
+    let service = ctx.service();
+    let locale = &ctx.locale;
+    let target = names.target()?;
     let found = read(|consistency| service.locate(admin, consistency, target)).await?;
     let Located { space, hall, desk } = &found.indexed.value;
     let home = format!("/admin/spaces/{}", space.details.slug);

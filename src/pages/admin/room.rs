@@ -25,9 +25,11 @@ pub(crate) fn settings(
     room: &ShownRoom,
     sent: Option<(&Form, &Problem)>,
 ) -> Markup {
-    let (locale, desk, rules) = (&ctx.locale, &room.desk, room.space.details.rules);
-    let (own, problem) =
-        (desk.room().cloned().unwrap_or_default(), sent.map(|(_, problem)| problem));
+    let locale = &ctx.locale;
+    let desk = &room.desk;
+    let rules = room.space.details.rules;
+    let own = desk.room().cloned().unwrap_or_default();
+    let problem = sent.map(|(_, problem)| problem);
     let stored = own.description.map(String::from).unwrap_or_default();
     // Each field has a hidden copy, so that only an edit changes anything.
     let switch = |name: &str, label: &str, is_on: bool| {
@@ -70,8 +72,9 @@ pub(super) async fn save(
     Path(id): Path<String>,
     upload: Upload<IMAGE_FILE_BYTES>,
 ) -> PageResult {
-    let (AdminContext { ctx, admin, .. }, form, id) =
-        (&admin_ctx, &upload.form, rooms::room_id(&id)?);
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let form = &upload.form;
+    let id = rooms::room_id(&id)?;
     let saved = async {
         let usual =
             ctx.service().room(ctx.viewer(), Consistency::Linearizable, id).await?.value.inherited;

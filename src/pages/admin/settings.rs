@@ -77,7 +77,8 @@ fn settings_form(
 ) -> Markup {
     let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
-    let (body, language) = (SettingsBody::show(now), Language::from(now.language));
+    let body = SettingsBody::show(now);
+    let language = Language::from(now.language);
     let draft = Draft::new(ctx, sent);
     let policy = POLICIES.iter().find(|(_, policy)| *policy == body.registration.policy);
     let policy = policy.map_or("", |(name, _)| name);

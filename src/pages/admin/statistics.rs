@@ -44,8 +44,11 @@ struct Bar {
 
 /// Parses the months that a URL requests. Invalid input falls back to the last half year.
 fn wanted(query: &str, this: Month) -> (AnalyticsQuery, Table, IgnoredParams) {
-    let (mut from, mut to, mut table) = (None, None, Table::Desks);
-    let (mut kind, mut ignored) = (None, IgnoredParams::default());
+    let mut from = None;
+    let mut to = None;
+    let mut table = Table::Desks;
+    let mut kind = None;
+    let mut ignored = IgnoredParams::default();
     for (name, value) in form_urlencoded::parse(query.as_bytes()) {
         match &*name {
             "from" => from = ignored.known("month-from", &value, value.parse().ok()),
@@ -141,8 +144,10 @@ fn percent(locale: &Locale, share: Option<u64>) -> String {
     share.map_or_else(
         || "–".to_owned(),
         |permille| {
-            let (whole, tenths) = (permille / 10, permille % 10);
-            let (whole, tenths) = (whole.to_string(), tenths.to_string());
+            let whole = permille / 10;
+            let tenths = permille % 10;
+            let whole = whole.to_string();
+            let tenths = tenths.to_string();
             locale.t_with("percent", &[("whole", whole.into()), ("tenths", tenths.into())])
         },
     )

@@ -46,8 +46,8 @@ pub(super) fn notice(
     action: Action,
     shown: ShownBooking,
 ) -> Result<Notice, Failure> {
-    let (id, path) =
-        (action.messages().0, format!("/admin/bookings/{}/undo", shown.details.booking.id));
+    let id = action.messages().0;
+    let path = format!("/admin/bookings/{}/undo", shown.details.booking.id);
     Ok(message(staff_ctx, id, shown)?.undo(path, [("undo", id.to_owned())]))
 }
 

@@ -130,7 +130,8 @@ async fn listed(
     let service = ctx.service();
     let hooks = read(|consistency| service.webhooks(admin, consistency, None, PAGE)).await?;
     let spaces = spaces(ctx).await?;
-    let (locale, shown) = (&ctx.locale, &hooks.indexed.value.items);
+    let locale = &ctx.locale;
+    let shown = &hooks.indexed.value.items;
     let main = html! {
         (success_banner(ctx, query))
         div.page-head { h1 { (locale.t("webhooks")) } }
@@ -314,7 +315,8 @@ async fn shown(
     let service = ctx.service();
     let read = read(|consistency| service.webhook(admin, consistency, id)).await?;
     let spaces = spaces(ctx).await?;
-    let (locale, hook) = (&ctx.locale, &read.indexed.value);
+    let locale = &ctx.locale;
+    let hook = &read.indexed.value;
     let own = path(id);
     let sent = result.by(&own);
     let problem = sent.map(|(_, problem)| problem);

@@ -54,7 +54,8 @@ pub(crate) async fn at_desk(
     let is_expected = bookings
         .any(|it| it.desk == desk.id && (it.is_running(now) || check_in_due(it, now).is_some()));
     let is_attendee = crate::meetings::attendees::is_expected_at(&ctx, desk.id).await?;
-    let (mut ends, mut elsewhere) = (Vec::new(), None);
+    let mut ends = Vec::new();
+    let mut elsewhere = None;
     if !is_expected && !is_attendee {
         ends = service.walk_in_ends(&caller, desk.id).await?;
         elsewhere = own.iter().find(|it| {

@@ -42,7 +42,8 @@ pub(crate) async fn conflict_page(
     let Failure::Refused(refused) = &failure else {
         return Err(PageError::of_form(failure, ctx, form));
     };
-    let (alternatives, index) = (refused.alternatives.clone(), refused.index);
+    let alternatives = refused.alternatives.clone();
+    let index = refused.index;
     let problem = Problem::from(failure);
     let locale = &ctx.locale;
     let free = problem.member("desk").and_then(serde_json::Value::as_str);
@@ -167,7 +168,8 @@ pub(super) fn what_fits(
     desk: &Desk,
     time: TimeRange,
 ) -> Option<Markup> {
-    let (slug, zone) = (&day.space.details.slug, &day.space.details.time_zone);
+    let slug = &day.space.details.slug;
+    let zone = &day.space.details.time_zone;
     let limit = Some(time.from.plus_ms(*day.allowance_ms.get(&desk.kind())?))
         .filter(|limit| *limit < time.to)?;
     let ends = day.slots_of(desk).map(|slot| slot.interval.ends());

@@ -106,7 +106,8 @@ fn line(desk: &Desk) -> DeskLine {
 
 /// How many seats a URL asks for, and which desks it has picked.
 fn parse_seats(query: &str, ignored: &mut IgnoredParams) -> (usize, BTreeSet<DeskId>) {
-    let (mut seats, mut picked) = (SEATS_OFFERED, BTreeSet::new());
+    let mut seats = SEATS_OFFERED;
+    let mut picked = BTreeSet::new();
     for (name, value) in form_urlencoded::parse(query.as_bytes()).take(256) {
         match &*name {
             "seats" => {
@@ -130,7 +131,8 @@ fn suggestions(
     seats: usize,
     found: &[Suggestion],
 ) -> Markup {
-    let (locale, day) = (&ctx.locale, &when.day);
+    let locale = &ctx.locale;
+    let day = &when.day;
     let count = |seats: usize| [("count", seats.into())];
     html! {
         div.find-head { h1 { (locale.t("together")) " " small { (day.space.details.name) } }
@@ -162,7 +164,9 @@ fn suggestions(
 
 /// The buttons that pick desks send this form, so the next page is for the date and time that its fields show.
 fn wanted_form(ctx: &PageContext, when: &SelectedTime, seats: usize) -> Markup {
-    let (locale, day, params) = (&ctx.locale, &when.day, &when.params);
+    let locale = &ctx.locale;
+    let day = &when.day;
+    let params = &when.params;
     let view = View { ctx, day, params, chosen: Some(when.time), moving: None };
     html! {
         form.filter #wanted method="get" action=(path(when)) {
@@ -212,7 +216,8 @@ fn seats_page(
     answers: &GivenAnswers,
     problem: Option<&Problem>,
 ) -> Response<Body> {
-    let (locale, day) = (&ctx.locale, &when.day);
+    let locale = &ctx.locale;
+    let day = &when.day;
     let ids: Vec<DeskId> = seats.iter().filter_map(|seat| seat.desk.0.parse().ok()).collect();
     let first = day.desks.iter().find(|(desk, _)| ids.first() == Some(&desk.id));
     let hall = first.and_then(|(desk, _)| day.halls.iter().find(|hall| hall.id == desk.hall));
@@ -305,7 +310,8 @@ async fn with_addresses(ctx: &PageContext, form: &Form) -> Result<NewGroup, Fail
             *typed = picker::resolve(ctx, &format!("seats/{number}/email"), typed).await?;
         }
     }
-    let (starts_at, ends_at) = (form.text("starts_at"), form.optional("ends_at"));
+    let starts_at = form.text("starts_at");
+    let ends_at = form.optional("ends_at");
     GroupRequest { starts_at, ends_at, seats, answers: form.answers() }.parse()
 }
 

@@ -92,8 +92,8 @@ impl ListParams {
     }
 
     fn is_in_period(&self, placed: &BookingWithPlace) -> bool {
-        let (interval, zone) =
-            (placed.shown.details.booking.interval, &placed.shown.details.time_zone);
+        let interval = placed.shown.details.booking.interval;
+        let zone = &placed.shown.details.time_zone;
         self.from <= Some(dates::local_date(interval.ends().minus_ms(1), zone))
             && self.to.is_none_or(|to| dates::local_date(interval.starts(), zone) <= to)
     }

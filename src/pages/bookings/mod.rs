@@ -160,8 +160,11 @@ fn booking_main(
     day: &Day,
     around: &Around,
 ) -> Markup {
-    let (note, waited, holder) = (around.note.as_deref(), around.waited, around.holder.as_ref());
-    let (related_links, asked) = (&around.related_links, &around.asked);
+    let note = around.note.as_deref();
+    let waited = around.waited;
+    let holder = around.holder.as_ref();
+    let related_links = &around.related_links;
+    let asked = &around.asked;
     let locale = &ctx.locale;
     let is_anothers = is_anothers(ctx, placed);
     // Staff who manage another user's booking are not addressed as its owner.
@@ -288,7 +291,8 @@ fn cancel_form(ctx: &PageContext, id: BookingId, version: u32) -> Markup {
 fn promoted(ctx: &PageContext, caller: &Caller, changed: &Booking) -> Markup {
     let given = ctx.service().promoted_with(caller, changed).unwrap_or_default();
     html! { @for placed in given {
-        @let (details, booking) = (&placed.shown.details, &placed.shown.details.booking);
+        @let details = &placed.shown.details;
+        @let booking = &placed.shown.details.booking;
         @let id = if booking.hold.is_some() { "done-held" } else { "done-promoted" };
         @let when = ctx.interval(booking.interval, &details.time_zone);
         p.promoted { a href={ "/bookings/" (booking.id) } {

@@ -22,7 +22,8 @@ pub(crate) fn check_in_due(booking: &Booking, now: Instant) -> Option<Instant> {
 
 /// The check-in button with its deadline, when it is due.
 pub(super) fn check_in(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) -> Markup {
-    let (locale, booking) = (&ctx.locale, &placed.shown.details.booking);
+    let locale = &ctx.locale;
+    let booking = &placed.shown.details.booking;
     html! {
         @if let Some(deadline) = check_in_due(booking, now) {
             form.check-in-due method="post" action={ "/bookings/" (booking.id) "/check-in" } data-send {
@@ -102,7 +103,8 @@ fn with_time(
     at: Instant,
     now: Instant,
 ) -> String {
-    let (locale, zone) = (&ctx.locale, &placed.shown.details.time_zone);
+    let locale = &ctx.locale;
+    let zone = &placed.shown.details.time_zone;
     let mut time = locale.time(at, zone);
     if dates::local_date(at.minus_ms(1), zone) != dates::local_date(now, zone) {
         time = format!("{time}, {}", locale.short_date(dates::local_date(at, zone)));

@@ -19,7 +19,8 @@ pub(crate) fn before_booking(
     desks: &[DeskId],
     starts: Option<Instant>,
 ) -> Markup {
-    let (locale, terms) = (&ctx.locale, ctx.service().terms(space, desks));
+    let locale = &ctx.locale;
+    let terms = ctx.service().terms(space, desks);
     let say = |id, ms| locale.t_with(id, &[("time", locale.length(ms).into())]);
     let has_deadline = terms.cancel_notice_ms > 0 && !is_staff(ctx, space);
     html! {
@@ -63,7 +64,8 @@ pub(crate) fn is_past_deadline(ctx: &PageContext, placed: &BookingWithPlace) -> 
 
 /// Says until when an upcoming booking can be cancelled, if a deadline binds the visitor.
 pub(super) fn deadline(ctx: &PageContext, placed: &BookingWithPlace) -> Markup {
-    let (locale, zone) = (&ctx.locale, &placed.shown.details.time_zone);
+    let locale = &ctx.locale;
+    let zone = &placed.shown.details.time_zone;
     let binds = !placed.is_declinable && !is_staff(ctx, placed.space.id);
     html! {
         @if let Some(at) = placed.cancel_deadline.filter(|_| binds) {

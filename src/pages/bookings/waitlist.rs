@@ -64,7 +64,8 @@ pub(crate) async fn join_form(
 }
 
 fn join_main(ctx: &PageContext, when: &SelectedTime, desk: Option<&Desk>) -> Markup {
-    let (locale, day) = (&ctx.locale, &when.day);
+    let locale = &ctx.locale;
+    let day = &when.day;
     let details = &day.space.details;
     let hall = desk.map(|desk| desk.hall);
     let hall = hall.or_else(|| when.params.hall.as_ref()?.parse().ok());
@@ -179,14 +180,16 @@ pub(crate) async fn join(ctx: PageContext, form: Form) -> PageResult {
     let wanted = request.parse()?;
     let keyed = form.write();
     let call = || {
-        let (service, space) = (ctx.service(), request.space.as_deref());
+        let service = ctx.service();
+        let space = request.space.as_deref();
         service.join_waitlist(&caller, &keyed, form.channel(), space, &wanted)
     };
     match write(call).await.0 {
         Ok(_) => Ok(done("joined")),
         Err(failure) => {
             let desk = request.desk.unwrap_or_default();
-            let (from, to) = (request.starts_at, request.ends_at.unwrap_or_default());
+            let from = request.starts_at;
+            let to = request.ends_at.unwrap_or_default();
             conflict_page(&ctx, &form, failure, &(desk, from, to), None).await
         }
     }

@@ -40,7 +40,8 @@ impl Week {
         for later in 1..=FRIDAY.saturating_sub(first.date.weekday()) {
             let date = dates::plus_days(first.date, later.into());
             if let Some(date) = date.filter(|date| *date <= first.last) {
-                let (slug, which) = (first.space.details.slug.as_str(), WhichDay::On(date));
+                let slug = first.space.details.slug.as_str();
+                let which = WhichDay::On(date);
                 let day = ctx.service().day(ctx.caller(), Consistency::LOCAL, slug, which, None);
                 days.extend(Some(day.await?.value).filter(are_desks_open));
             }

@@ -74,22 +74,22 @@ impl Label {
 
 /// The entries of each of the calendar's dates.
 fn by_date(calendar: &Calendar) -> Vec<Vec<&Entry>> {
-    let (zone, mut days) =
-        (&calendar.space.details.time_zone, vec![Vec::new(); calendar.dates.len()]);
+    let zone = &calendar.space.details.time_zone;
+    let mut days = vec![Vec::new(); calendar.dates.len()];
     for entry in &calendar.entries {
         let [first, last] = [entry.interval.starts(), entry.interval.ends().minus_ms(1)]
             .map(|it| dates::local_date(it, zone));
-        let (from, to) = (
-            calendar.dates.partition_point(|it| *it < first),
-            calendar.dates.partition_point(|it| *it <= last),
-        );
+        let from = calendar.dates.partition_point(|it| *it < first);
+        let to = calendar.dates.partition_point(|it| *it <= last);
         days[from..to.max(from)].iter_mut().for_each(|it| it.push(entry));
     }
     days
 }
 
 pub(super) fn show(shown: &Shown<'_>) -> Markup {
-    let (ctx, locale, calendar) = (shown.ctx, &shown.ctx.locale, shown.calendar());
+    let ctx = shown.ctx;
+    let locale = &shown.ctx.locale;
+    let calendar = shown.calendar();
     let days = by_date(calendar);
     if shown.view == View::Month {
         return month(shown, &days);
@@ -122,7 +122,9 @@ pub(super) fn show(shown: &Shown<'_>) -> Markup {
 
 /// Each day says how many bookings it has and how full it is. It names those of one desk, or else the visitor's own.
 fn month(shown: &Shown<'_>, days: &[Vec<&Entry>]) -> Markup {
-    let (ctx, locale, calendar) = (shown.ctx, &shown.ctx.locale, shown.calendar());
+    let ctx = shown.ctx;
+    let locale = &shown.ctx.locale;
+    let calendar = shown.calendar();
     let is_one = calendar.desks.len() == 1;
     let day = |number: usize, date: LocalDate| {
         let bookings =
@@ -164,7 +166,8 @@ pub(crate) fn coming_days(
     calendar: &Calendar,
     free: impl Fn(LocalDate) -> String,
 ) -> Markup {
-    let (locale, days) = (&ctx.locale, by_date(calendar));
+    let locale = &ctx.locale;
+    let days = by_date(calendar);
     let path = format!("/spaces/{}/calendar", calendar.space.details.slug);
     let week = |date: LocalDate| {
         links::with_query(

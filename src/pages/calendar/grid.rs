@@ -41,7 +41,9 @@ const fn gcd(a: u16, b: u16) -> u16 {
 
 /// `None` for a view that has no grid.
 pub(super) fn data(shown: &Shown<'_>) -> Option<Value> {
-    let (ctx, locale, calendar) = (shown.ctx, &shown.ctx.locale, shown.calendar());
+    let ctx = shown.ctx;
+    let locale = &shown.ctx.locale;
+    let calendar = shown.calendar();
     let zone = &calendar.space.details.time_zone;
     let view = match (shown.view, calendar.desks.len()) {
         (View::Mine, _) | (View::Week, 1) => "timeGridWeek",
@@ -51,7 +53,8 @@ pub(super) fn data(shown: &Shown<'_>) -> Option<Value> {
     };
     let has_hours = view != "resourceTimelineWeek";
     let mut events = Vec::from_iter(calendar.entries.iter().map(|entry| {
-        let (words, [start, end]) = (label(ctx, calendar, entry, shown.view == View::Mine), ends(entry.interval, zone));
+        let words = label(ctx, calendar, entry, shown.view == View::Mine);
+        let [start, end] = ends(entry.interval, zone);
         let booked = match &entry.what {
             What::Booking(it) => Some(it),
             What::Block(_) => None,
@@ -97,10 +100,12 @@ pub(super) fn data(shown: &Shown<'_>) -> Option<Value> {
 
 /// The first and the last minute that the grid shows, in whole hours, and the step in minutes on which every slot begins.
 fn hours(shown: &Shown<'_>) -> (u16, u16, u16) {
-    let (calendar, zone) = (shown.calendar(), &shown.calendar().space.details.time_zone);
+    let calendar = shown.calendar();
+    let zone = &shown.calendar().space.details.time_zone;
     let slots = calendar.slots.values().flatten().flatten().map(|it| it.interval);
     let minutes = |it: Interval| {
-        let (from, to) = (LocalTime::of(it.starts(), zone), LocalTime::of_end(it.ends(), zone));
+        let from = LocalTime::of(it.starts(), zone);
+        let to = LocalTime::of_end(it.ends(), zone);
         if from.date == to.date { (from.minute, to.minute) } else { (0, DAY_MINUTES) }
     };
     let booked = calendar
@@ -122,7 +127,8 @@ fn hours(shown: &Shown<'_>) -> (u16, u16, u16) {
 
 /// The times in which a desk can be booked, which are drawn light, and the line of the present time.
 fn backgrounds(shown: &Shown<'_>, desk: Option<&Desk>) -> Vec<Value> {
-    let (calendar, viewer) = (shown.calendar(), shown.ctx.caller().map(|it| it.user));
+    let calendar = shown.calendar();
+    let viewer = shown.ctx.caller().map(|it| it.user);
     let is_open = |slot: &&Slot| {
         slot.interval.ends() > calendar.now
             && calendar.space.details.open

@@ -219,8 +219,11 @@ impl<'a> Shown<'a> {
     }
 
     pub(crate) fn show(&self) -> Markup {
-        let (ctx, locale, calendar) = (self.ctx, &self.ctx.locale, self.calendar());
-        let (details, grid) = (&calendar.space.details, grid::data(self));
+        let ctx = self.ctx;
+        let locale = &self.ctx.locale;
+        let calendar = self.calendar();
+        let details = &calendar.space.details;
+        let grid = grid::data(self);
         let room = self.desk.filter(|_| self.is_embedded).map(|it| it.to_string());
         let query = links::replacing(&self.here(), "room", room.as_deref());
         html! {
@@ -254,9 +257,11 @@ impl<'a> Shown<'a> {
 
     /// The period before, this one, and the next.
     fn steps(&self) -> Markup {
-        let (locale, calendar) = (&self.ctx.locale, self.calendar());
-        let (date, first, last) =
-            (calendar.date, calendar.dates[0], calendar.dates[calendar.dates.len() - 1]);
+        let locale = &self.ctx.locale;
+        let calendar = self.calendar();
+        let date = calendar.date;
+        let first = calendar.dates[0];
+        let last = calendar.dates[calendar.dates.len() - 1];
         let day = i32::from(date.day());
         let (back, on, name) = match self.view {
             View::Day => (-1, 1, locale.near_date(date, calendar.today)),
@@ -278,7 +283,9 @@ impl<'a> Shown<'a> {
     }
 
     fn bar(&self) -> Markup {
-        let (ctx, locale, calendar) = (self.ctx, &self.ctx.locale, self.calendar());
+        let ctx = self.ctx;
+        let locale = &self.ctx.locale;
+        let calendar = self.calendar();
         let has_view =
             |view: &View| *view != View::Mine || ctx.caller().is_some() && !self.is_embedded;
         let of_kind = |kind| DayParams {

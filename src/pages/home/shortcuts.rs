@@ -25,7 +25,8 @@ pub(super) fn show(
     let Ok(schedule) = Schedule::of(&day.space) else {
         return html! {};
     };
-    let (locale, details) = (&ctx.locale, &day.space.details);
+    let locale = &ctx.locale;
+    let details = &day.space.details;
     let dates = schedule.days_from(day.today).take(DAYS);
     let dates: Vec<LocalDate> = dates.filter(|date| *date <= day.last).collect();
     let is_open = |date: &&LocalDate| !schedule.slots(**date).is_empty();

@@ -53,7 +53,8 @@ pub(crate) async fn act(ctx: PageContext, form: Form) -> PageResult {
 async fn page(ctx: &PageContext, token: &str, refused: Option<Failure>) -> PageResult {
     // No form may name a page whose address has the token.
     ctx.set_return_page("/");
-    let (locale, problem) = (&ctx.locale, refused.map(mesto_api::problem::Problem::from));
+    let locale = &ctx.locale;
+    let problem = refused.map(mesto_api::problem::Problem::from);
     let mut status = problem.as_ref().map(|it| it.code().status()).unwrap_or_default();
     let body = match ctx.service().invitation(token).await {
         Ok(shown) => {
@@ -94,7 +95,8 @@ impl Link<'_> {
     }
 
     fn meeting(&self) -> Markup {
-        let (locale, shown) = (&self.ctx.locale, self.shown);
+        let locale = &self.ctx.locale;
+        let shown = self.shown;
         let Some((next, details)) = shown.dates.first() else {
             let id = match shown.ending {
                 Some(Ending::Cancelled) => "attendance-cancelled",
@@ -105,7 +107,8 @@ impl Link<'_> {
         };
         let all_have =
             |response| shown.dates.iter().all(|(it, _)| it.attendee.response() == Some(response));
-        let (is_series, zone) = (shown.dates.len() > 1, &details.time_zone);
+        let is_series = shown.dates.len() > 1;
+        let zone = &details.time_zone;
         let button = |response: Response, [one, all]: [&str; 2]| {
             html! { @if !all_have(response) {
                 button.main[response == Response::Accepted] name="do" value=(response.name()) { (locale.t(if is_series { all } else { one })) }
@@ -149,7 +152,8 @@ impl Link<'_> {
     }
 
     fn date(&self, date: &InvitedDate, details: &BookingDetails) -> Markup {
-        let (locale, response) = (&self.ctx.locale, date.attendee.response());
+        let locale = &self.ctx.locale;
+        let response = date.attendee.response();
         let when = locale.interval(date.booking.interval, &details.time_zone, None);
         let (other, id) = if response == Some(Response::Declined) {
             (Response::Accepted, "accept")

@@ -91,7 +91,8 @@ pub(crate) fn input(
     picking: &str,
     problem: Option<&Problem>,
 ) -> Markup {
-    let (locale, entries) = (&ctx.locale, requests(&format!("{typed}\n{picking}")));
+    let locale = &ctx.locale;
+    let entries = requests(&format!("{typed}\n{picking}"));
     let wrong = Vec::from_iter(
         problem.iter().flat_map(|it| it.errors()).filter(|it| it.pointer.starts_with("/attendees")),
     );
@@ -131,7 +132,8 @@ pub(crate) fn list(ctx: &PageContext, attendees: &[Attendee]) -> Markup {
 
 /// The upcoming meetings that the visitor is invited to.
 pub(crate) async fn invitations(ctx: &PageContext) -> Result<Markup, Failure> {
-    let (caller, locale) = (ctx.caller().ok_or(Failure::Unauthenticated)?, &ctx.locale);
+    let caller = ctx.caller().ok_or(Failure::Unauthenticated)?;
+    let locale = &ctx.locale;
     let listing = Listing::newest(Some(BookingStatus::Active), MAX_ATTENDED);
     let (mut all, _) = read(|consistency| ctx.service().invitations(caller, consistency, listing))
         .await?
@@ -149,7 +151,8 @@ pub(crate) async fn invitations(ctx: &PageContext) -> Result<Markup, Failure> {
     Ok(html! { @if !all.is_empty() { section #invitations {
         h2 { (locale.t("invitations")) }
         ul.meetings { @for invitation in next {
-            @let (details, booking) = (&invitation.shown.details, &invitation.shown.details.booking);
+            @let details = &invitation.shown.details;
+            @let booking = &invitation.shown.details.booking;
             @let when = ctx.interval(booking.interval, &details.time_zone);
             @let series = booking.recurring_event().map(|id| (id, dates(id))).filter(|(_, count)| *count > 1);
             li {

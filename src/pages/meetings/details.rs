@@ -30,7 +30,8 @@ pub(crate) struct Asked {
 impl Asked {
     /// Nothing, if the desk cannot be read.
     pub(crate) async fn at(ctx: &PageContext, desk: DeskId) -> Self {
-        let (service, viewer) = (ctx.service(), ctx.viewer());
+        let service = ctx.service();
+        let viewer = ctx.viewer();
         let (Ok(Some((desk, _))), Ok(space)) =
             (service.desk_with_space(viewer, desk).await, service.rules_at(viewer, desk).await)
         else {
@@ -82,8 +83,8 @@ pub(crate) fn description(ctx: &PageContext, details: &BookingDetails) -> Markup
 
 /// The approved place and answers of a booking that differs from them.
 pub(crate) fn approved(ctx: &PageContext, details: &BookingDetails) -> Markup {
-    let (locale, place) =
-        (&ctx.locale, details.approved_label.as_ref().zip(details.booking.approved_as.0.as_ref()));
+    let locale = &ctx.locale;
+    let place = details.approved_label.as_ref().zip(details.booking.approved_as.0.as_ref());
     let answers =
         details.approved_answers.iter().flatten().filter(|it| !details.answers.contains(it));
     let is_new = |new: &&Answer| {
@@ -128,7 +129,8 @@ pub(crate) fn facts(ctx: &PageContext, details: &BookingDetails) -> Markup {
 
 /// "Add to calendar".
 pub(crate) async fn calendar_file(ctx: PageContext, Path(id): Path<String>) -> PageResult {
-    let (caller, id) = (ctx.member()?.caller, booking_id(&id)?);
+    let caller = ctx.member()?.caller;
+    let id = booking_id(&id)?;
     let calendar = read(|consistency| ctx.service().calendar_of_booking(&caller, consistency, id))
         .await?
         .indexed

@@ -92,7 +92,8 @@ fn live(ctx: &PageContext, screen: &Screen) -> Markup {
 }
 
 fn room(ctx: &PageContext, screen: &Screen, room: &RoomNow) -> Markup {
-    let (locale, zone) = (&ctx.locale, &screen.time_zone);
+    let locale = &ctx.locale;
+    let zone = &screen.time_zone;
     let with_time = |id, at| locale.t_with(id, &[("time", locale.time(at, zone).into())]);
     let running = room.meetings.first().filter(|it| it.interval.contains(screen.now));
     let later = &room.meetings[usize::from(running.is_some())..];
@@ -174,8 +175,8 @@ pub(crate) async fn press(ctx: PageContext, headers: HeaderMap, form: Form) -> P
         _ => None,
     };
     let pressed = async {
-        let (device, action) =
-            (device(&ctx, &headers).await?, action().ok_or(Failure::NotFound("page"))?);
+        let device = device(&ctx, &headers).await?;
+        let action = action().ok_or(Failure::NotFound("page"))?;
         write(|| ctx.service().press(&device, &keyed, action)).await.0
     };
     match pressed.await {

@@ -42,7 +42,8 @@ fn row(line: &str) -> Option<Vec<&str>> {
 fn person_in(cells: &[&str]) -> Option<AttendeeRequest> {
     let at = cells.iter().position(|it| it.contains('@'))?;
     let mut person = people_in(cells[at]).into_iter().find(|it| it.email.is_some())?;
-    let (before, after) = (&cells[..at], &cells[at + 1..]);
+    let before = &cells[..at];
+    let after = &cells[at + 1..];
     let is_word = |it: &&&str| it.contains(char::is_alphabetic);
     let mut words = Vec::from_iter(
         if before.is_empty() { after } else { before }.iter().filter(is_word).copied(),
@@ -98,10 +99,13 @@ fn without_address(text: &str) -> Option<AttendeeRequest> {
 /// The addresses in an entry, and the text after the last. Programs repeat an address as its own name or link: that is one.
 fn addresses(entry: &str) -> (Vec<Found<'_>>, &str) {
     let is_delimiter = |it: char| it.is_whitespace() || ",<>()[]\"“”".contains(it);
-    let (mut found, mut from, mut at) = (Vec::<Found<'_>>::new(), 0, 0);
+    let mut found = Vec::<Found<'_>>::new();
+    let mut from = 0;
+    let mut at = 0;
     for part in entry.split_inclusive(is_delimiter) {
         let word = part.trim_end_matches(is_delimiter);
-        let (start, end) = (at, at + word.len());
+        let start = at;
+        let end = at + word.len();
         at += part.len();
         if word.len() < 2 || !word.contains('@') {
             continue;

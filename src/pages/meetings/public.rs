@@ -43,8 +43,8 @@ fn about(ctx: &PageContext, room: &PublicRoom, zone: &TimeZoneName) -> Markup {
         .first()
         .zip(room.slots.last())
         .and_then(|((first, _), (last, _))| Interval::new(first.starts(), last.ends()).ok());
-    let (taken, free) =
-        (room.slots.iter().filter(|(_, is_free)| !is_free).map(|(it, _)| *it), free_times(room));
+    let taken = room.slots.iter().filter(|(_, is_free)| !is_free).map(|(it, _)| *it);
+    let free = free_times(room);
     html! {
         p.fine { (crate::spaces::traits(ctx, &room.desk).join(", ")) }
         (crate::rooms::about(ctx, &room.desk))
@@ -81,8 +81,8 @@ async fn page(
     sent: Option<(&Form, Option<&Problem>)>,
 ) -> PageResult {
     let dragged = ["local_start", "local_end"].map(|it| dates::clock_time(&value(it)));
-    let (locale, date) =
-        (&ctx.locale, dragged[0].map(|(date, _)| date).or_else(|| date_bar::date_in(value)));
+    let locale = &ctx.locale;
+    let date = dragged[0].map(|(date, _)| date).or_else(|| date_bar::date_in(value));
     let found = read(|consistency| ctx.service().public_rooms(consistency, space, date)).await?;
     let all = &found.indexed.value;
     let dragged =
@@ -138,7 +138,8 @@ fn request_form(
     (room, [from, to]): (&PublicRoom, [Option<Instant>; 2]),
     sent: Option<(&Form, Option<&Problem>)>,
 ) -> Markup {
-    let (locale, problem) = (&ctx.locale, sent.and_then(|(_, problem)| problem));
+    let locale = &ctx.locale;
+    let problem = sent.and_then(|(_, problem)| problem);
     let typed = |name: &str| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
     let free = room.slots.iter().filter(|(_, is_free)| *is_free).map(|(slot, _)| *slot);
     let time = |at| (links::instant(at), locale.time(at, &all.time_zone));
@@ -247,8 +248,8 @@ pub(crate) async fn sent(ctx: PageContext) -> PageResult {
 
 /// The page of an email's link.
 pub(crate) async fn state(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
-    let (locale, token) =
-        (&ctx.locale, links::parameter(&query.unwrap_or_default(), "token").unwrap_or_default());
+    let locale = &ctx.locale;
+    let token = links::parameter(&query.unwrap_or_default(), "token").unwrap_or_default();
     // No form may name a page whose address has the token.
     ctx.set_return_page("/");
     let button = |action: &str, id: &str| {
@@ -271,7 +272,8 @@ pub(crate) async fn state(ctx: PageContext, RawQuery(query): RawQuery) -> PageRe
             },
         ),
         RequestState::Confirmed(shown) => {
-            let (all, booking) = (&shown.details, &shown.details.booking);
+            let all = &shown.details;
+            let booking = &shown.details.booking;
             let now = mesto_booking::Instant::from_ms(ctx.service().now_ms());
             let may_check_in = booking.is_active()
                 && !booking.is_pending()

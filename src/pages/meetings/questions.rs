@@ -124,7 +124,8 @@ fn input(
     given: Option<&Value>,
     problem: Option<&Problem>,
 ) -> Markup {
-    let (name, required) = (field_name(question), question.is_required && is_strict);
+    let name = field_name(question);
+    let required = question.is_required && is_strict;
     let value = as_text(&ctx.locale, given);
     let label = if question.is_required {
         question.label.to_string()

@@ -46,7 +46,8 @@ pub(crate) async fn show(ctx: PageContext, Path(desk): Path<String>) -> PageResu
 
 /// `address` is that of a new link, which is shown once.
 async fn page(ctx: &PageContext, id: DeskId, address: Option<&str>) -> PageResult {
-    let (caller, locale) = (ctx.member()?.caller, &ctx.locale);
+    let caller = ctx.member()?.caller;
+    let locale = &ctx.locale;
     let (desk, _) =
         ctx.service().desk_with_space(ctx.viewer(), id).await?.ok_or(Failure::NotFound("desk"))?;
     let rooms =

@@ -60,7 +60,8 @@ fn sheet(day: &Day, room: &Desk, time: Interval) -> String {
 
 /// The rooms that are free soonest, and the search for another day. Nothing for a space without rooms.
 pub(crate) fn offer(ctx: &PageContext, day: &Day) -> Markup {
-    let (locale, details) = (&ctx.locale, &day.space.details);
+    let locale = &ctx.locale;
+    let details = &day.space.details;
     let soonest = |room| slots(day, room).find_map(|(slot, _)| free_from(day, room, slot.starts()));
     let mut free = Vec::from_iter(rooms(day).filter_map(|room| Some((&room.0, soonest(room)?))));
     free.sort_by_key(|(room, time)| (time.starts(), room.capacity.0));
@@ -138,7 +139,8 @@ pub(crate) async fn find(
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
 ) -> PageResult {
-    let (caller, query) = (ctx.member()?.caller, query.unwrap_or_default());
+    let caller = ctx.member()?.caller;
+    let query = query.unwrap_or_default();
     let value = |name| links::parameter(&query, name).unwrap_or_default();
     let which = value("date").parse().map_or(WhichDay::Next, WhichDay::On);
     let day =

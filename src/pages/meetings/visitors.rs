@@ -49,13 +49,15 @@ pub(crate) async fn show(ctx: PageContext, Path(space): Path<String>) -> PageRes
 }
 
 async fn page(ctx: &PageContext, space: &Space, sent: Option<(&Form, &Problem)>) -> PageResult {
-    let (caller, locale, zone) = (ctx.member()?.caller, &ctx.locale, &space.details.time_zone);
+    let caller = ctx.member()?.caller;
+    let locale = &ctx.locale;
+    let zone = &space.details.time_zone;
     let found = read(|consistency| {
         ctx.service().visitors(&caller, consistency, space.details.slug.as_str(), None)
     })
     .await?;
-    let (today, problem) =
-        (dates::local_date(Instant::from_ms(ctx.service().now_ms()), zone), sent.map(|(_, it)| it));
+    let today = dates::local_date(Instant::from_ms(ctx.service().now_ms()), zone);
+    let problem = sent.map(|(_, it)| it);
     let typed = |name: &str| sent.map(|(form, _)| form.text(name));
     let input = |name, label, kind, usual: String| {
         let value = typed(name).unwrap_or(usual);

@@ -75,7 +75,8 @@ pub(crate) fn overage_tag(locale: &Locale, unit: Unit, overage: impl Into<u64>) 
 pub(crate) fn balances(locale: &Locale, balances: &[Balance]) -> Markup {
     html! {
         @if !balances.is_empty() { ul.balances { @for balance in balances {
-            @let (allowance, name) = (&balance.allowance, kinds(locale, balance.allowance.kinds));
+            @let allowance = &balance.allowance;
+            @let name = kinds(locale, balance.allowance.kinds);
             li data-source=(balance.source.name()) {
                 span {
                     strong { (name) } " " span.fine { (locale.t(&format!("allowance-of-{}", balance.source.name())))

@@ -45,7 +45,8 @@ pub(super) fn title(locale: &Locale, own: &AssignedDesk) -> String {
 }
 
 pub(super) fn card(ctx: &PageContext, own: &AssignedDesk, refused: Option<&Refused<'_>>) -> Markup {
-    let (locale, desk) = (&ctx.locale, own.desk.id);
+    let locale = &ctx.locale;
+    let desk = own.desk.id;
     let refused = refused.filter(|refused| refused.desk == desk);
     let problem = refused.map(|refused| &refused.problem);
     let now = Instant::from_ms(ctx.service().now_ms());
@@ -88,7 +89,8 @@ pub(super) fn card(ctx: &PageContext, own: &AssignedDesk, refused: Option<&Refus
 }
 
 fn release_row(ctx: &PageContext, own: &AssignedDesk, release: Interval) -> Markup {
-    let (locale, zone) = (&ctx.locale, &own.space.details.time_zone);
+    let locale = &ctx.locale;
+    let zone = &own.space.details.time_zone;
     let from = LocalTime::of(release.starts(), zone);
     let until = LocalTime::of_end(release.ends(), zone);
     let when = match (from.minute, until.minute) {

@@ -39,7 +39,8 @@ fn limit(locale: &Locale, line: &Line) -> String {
 
 /// The subject of a line, such as "Rooms (team)".
 fn subject(locale: &Locale, line: &Line) -> String {
-    let (kinds, note) = (kinds(locale, line.kinds), line.note.clone().unwrap_or_default());
+    let kinds = kinds(locale, line.kinds);
+    let note = line.note.clone().unwrap_or_default();
     let named = |what: String| line.note.iter().fold(what, |what, name| format!("{what}, {name}"));
     let of = |id| format!("{kinds} ({})", named(locale.t(id)));
     match line.item {

@@ -54,10 +54,13 @@ async fn page(
     done: Option<&str>,
     refused: Option<&Refused<'_>>,
 ) -> PageResult {
-    let (caller, service, locale) = (ctx.member()?.caller, ctx.service(), &ctx.locale);
+    let caller = ctx.member()?.caller;
+    let service = ctx.service();
+    let locale = &ctx.locale;
     let this = read(|consistency| service.allowance(&caller, consistency, None)).await?;
     // The first read has brought this node up to date.
-    let (allowance, local) = (&this.indexed.value, Consistency::LOCAL);
+    let allowance = &this.indexed.value;
+    let local = Consistency::LOCAL;
     let next = service.allowance(&caller, local, Some(allowance.month.next()));
     let next = next.await?.value;
     let places = service.plan_places(&caller, local).await?.value;
@@ -106,7 +109,9 @@ pub(crate) async fn summary(ctx: &PageContext, month: Option<Month>) -> Result<M
     let Some(caller) = ctx.caller() else {
         return Ok(html! {});
     };
-    let (service, locale, local) = (ctx.service(), &ctx.locale, Consistency::LOCAL);
+    let service = ctx.service();
+    let locale = &ctx.locale;
+    let local = Consistency::LOCAL;
     let allowance = service.allowance(caller, local, month).await?.value;
     let desks = service.own_desks(caller, local).await?.value;
     let invitations = service.my_team_invitations(caller, local).await?.value;
@@ -206,7 +211,8 @@ pub(crate) fn booked_kinds(locale: &Locale, used: &Used) -> String {
 
 /// Such as "Mar 2026".
 pub(crate) fn month_name(locale: &Locale, month: Month) -> String {
-    let (year, number) = (1970 + month.number() / 12, month.number() % 12 + 1);
+    let year = 1970 + month.number() / 12;
+    let number = month.number() % 12 + 1;
     let alone = i18n::translate_if_known(locale.language, &format!("month-{number}-alone"));
     let name = alone.unwrap_or_else(|| locale.t(&format!("month-{number}-short")));
     format!("{name} {year}")

@@ -48,7 +48,8 @@ fn past(locale: &Locale, past: &Past, other: &Past) -> Markup {
 
 /// The page that asks first, and then sends the form again.
 pub(crate) fn warning(ctx: &PageContext, form: &Form, effects: &Effects) -> Response<Body> {
-    let (locale, title) = (&ctx.locale, ctx.locale.t("terms-title"));
+    let locale = &ctx.locale;
+    let title = ctx.locale.t("terms-title");
     let with_month = |id, month| locale.t_with(id, &[("month", month_name(locale, month).into())]);
     let main = html! {
         section.narrow #new-terms {

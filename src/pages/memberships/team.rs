@@ -43,7 +43,9 @@ pub(crate) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
 }
 
 async fn page(ctx: &PageContext, query: &str, sent: Option<(&Form, &Problem)>) -> PageResult {
-    let (caller, service, locale) = (ctx.member()?.caller, ctx.service(), &ctx.locale);
+    let caller = ctx.member()?.caller;
+    let service = ctx.service();
+    let locale = &ctx.locale;
     let month: Option<Month> = links::parameter(query, "month").and_then(|it| it.parse().ok());
     let found = read(|consistency| service.my_team(&caller, consistency, month)).await?;
     let invitations = service.my_team_invitations(&caller, Consistency::LOCAL).await?.value;
@@ -96,7 +98,8 @@ async fn managed(
     query: &str,
     sent: Option<(&Form, &Problem)>,
 ) -> Result<Markup, PageError> {
-    let (caller, locale) = (ctx.member()?.caller, &ctx.locale);
+    let caller = ctx.member()?.caller;
+    let locale = &ctx.locale;
     let bookings = ctx.service().team_bookings(&caller, Consistency::LOCAL, Some(mine.month));
     let bookings = bookings.await?.value;
     let statement =
@@ -157,8 +160,8 @@ fn member_row(
     ctx: &PageContext,
     TeamMember { user, has_left, used, charged }: &TeamMember,
 ) -> Markup {
-    let (locale, is_manager) =
-        (&ctx.locale, !has_left && user.team.0.is_some_and(|it| it.is_manager));
+    let locale = &ctx.locale;
+    let is_manager = !has_left && user.team.0.is_some_and(|it| it.is_manager);
     html! {
         li id=(user.id) {
             span {
@@ -186,7 +189,8 @@ fn member_row(
 }
 
 fn booking_row(ctx: &PageContext, user: &User, shown: &ShownBooking) -> Markup {
-    let (details, booking) = (&shown.details, &shown.details.booking);
+    let details = &shown.details;
+    let booking = &shown.details.booking;
     html! {
         li {
             span { strong.user-text { (user.name()) } ", " (details.desk_label)
@@ -226,7 +230,9 @@ pub(crate) async fn invite(ctx: PageContext, form: Form) -> PageResult {
 }
 
 pub(crate) async fn accept(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
-    let (caller, keyed, id) = (ctx.member()?.caller, form.write_terms(), invitation_id(&id)?);
+    let caller = ctx.member()?.caller;
+    let keyed = form.write_terms();
+    let id = invitation_id(&id)?;
     let accepted = write(|| ctx.service().accept_team_invitation(&caller, &keyed, id)).await.0;
     finish(
         &ctx,
@@ -254,7 +260,8 @@ pub(crate) async fn remove_member(
     form: Form,
 ) -> PageResult {
     // The days that are over stay with the team, and the member's other charges are not the manager's to see.
-    let (caller, mut keyed) = (ctx.member()?.caller, form.write_terms());
+    let caller = ctx.member()?.caller;
+    let mut keyed = form.write_terms();
     let is_postponed = keyed.terms_start == TermsStart::NextMonth;
     if !is_postponed {
         keyed.terms_start = TermsStart::ThisMonth;

@@ -35,7 +35,8 @@ where
 /// All spaces that the visitor may see, in natural order of name. An administrator sees the archived ones too.
 pub(crate) async fn all_spaces(ctx: &PageContext) -> Result<Read<Vec<Space>>, Failure> {
     let service = ctx.service();
-    let (mut all, mut after) = (Vec::new(), None);
+    let mut all = Vec::new();
+    let mut after = None;
     loop {
         let look = |consistency| async move {
             match ctx.caller() {

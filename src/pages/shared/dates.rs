@@ -50,7 +50,8 @@ impl Locale {
             return date.to_string();
         };
         let weekday = civil.weekday().to_monday_one_offset();
-        let (long, short) = (id == "date-long", "-short");
+        let long = id == "date-long";
+        let short = "-short";
         let form = |name: &str, number: i8| {
             let suffix = if long { "" } else { short };
             self.t(&format!("{name}-{number}{suffix}"))
@@ -80,7 +81,8 @@ impl Locale {
         if self.american && minute == DAY_MINUTES {
             return self.t("midnight");
         }
-        let (hour, minute) = (minute / 60, minute % 60);
+        let hour = minute / 60;
+        let minute = minute % 60;
         if !self.american {
             // A floor plan has several times for each desk, and padding by `format!` is slow.
             let digit = |number: u16| char::from(b'0' + (number % 10) as u8);
@@ -163,8 +165,10 @@ impl Locale {
     #[must_use]
     pub fn length(&self, length_ms: u64) -> String {
         let minutes = length_ms / MINUTE_MS;
-        let (hours, minutes) = (minutes / 60, minutes % 60);
-        let (hour, minute) = (self.t("length-hours"), self.t("length-minutes"));
+        let hours = minutes / 60;
+        let minutes = minutes % 60;
+        let hour = self.t("length-hours");
+        let minute = self.t("length-minutes");
         match (hours, minutes) {
             (0, minutes) => format!("{minutes}\u{a0}{minute}"),
             (hours, 0) => format!("{hours}\u{a0}{hour}"),
@@ -249,7 +253,8 @@ mod tests {
 
     #[test]
     fn dates_are_written_as_the_reader_writes_them() {
-        let (day, today) = (date("2026-03-03"), date("2026-03-02"));
+        let day = date("2026-03-03");
+        let today = date("2026-03-02");
         let english = locale("en", false);
         assert_eq!(english.date(day), "Tuesday, 3\u{a0}March");
         assert_eq!(english.short_date(day), "Tue, 3\u{a0}Mar");

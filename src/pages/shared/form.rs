@@ -252,7 +252,9 @@ impl Form {
             let values = fields.remove(name).unwrap_or_default();
             values.into_iter().next().unwrap_or_default()
         };
-        let (token, key, page) = (take("form"), take("key"), take("page"));
+        let token = take("form");
+        let key = take("key");
+        let page = take("page");
         // Set this for a refused form too, so that the user can go back and resend it.
         ctx.set_return_page(&page);
         // If the session was opened and the rest of the response was lost, the form is sent again with the new cookies.

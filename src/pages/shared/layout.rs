@@ -113,7 +113,9 @@ impl Page {
 
     #[must_use]
     pub fn show(self, ctx: &PageContext) -> Response<Body> {
-        let (index, status, stale) = (self.index, self.status, self.stale);
+        let index = self.index;
+        let status = self.status;
+        let stale = self.stale;
         let mut response = html_response(status, &document(&ctx.locale, Some(ctx), &self));
         if let Some(index) = index {
             response.extensions_mut().insert(ResponseIndex(index));

@@ -108,7 +108,8 @@ pub(crate) async fn suggestions(ctx: PageContext, RawQuery(query): RawQuery) -> 
 /// Turns what was typed into the picker `name` into an address. An address, an id that the picker does not offer, and a blank are
 /// returned as they are. The result is for the service, and is not to be shown: the visitor may know only the name.
 pub(crate) async fn resolve(ctx: &PageContext, name: &str, typed: &str) -> Result<String, Failure> {
-    let (caller, typed) = (ctx.caller().ok_or(Failure::Unauthenticated)?, typed.trim());
+    let caller = ctx.caller().ok_or(Failure::Unauthenticated)?;
+    let typed = typed.trim();
     if typed.contains(['@', '＠']) || text::clean(typed).is_empty() {
         return Ok(typed.to_owned());
     }

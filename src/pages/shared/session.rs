@@ -194,7 +194,8 @@ async fn member(app: &App, caller: Caller) -> Visitor {
 fn session_cookies(app: &App, session: &SignedIn, secure: bool) -> Vec<HeaderValue> {
     // Both are kept as long as the session can be continued: an access token that has expired costs one look.
     let life_s = app.service().limits().refresh_token_s;
-    let (access, refresh) = (session.access_token.reveal(), session.refresh_token.reveal());
+    let access = session.access_token.reveal();
+    let refresh = session.refresh_token.reveal();
     vec![
         cookies::set(ACCESS_COOKIE, access, life_s, secure),
         cookies::set(REFRESH_COOKIE, &refresh, life_s, secure),

@@ -88,7 +88,8 @@ async fn read(
         Err(problem) if problem.code() == Code::PayloadTooLarge => Err(too_large(max_bytes)),
         read => read,
     }?;
-    let (mut pairs, mut files) = (Vec::new(), Vec::new());
+    let mut pairs = Vec::new();
+    let mut files = Vec::new();
     let malformed = |_| Problem::new(Code::BadRequest, "the body is not multipart/form-data");
     for part in parts(&media_type, body).await.map_err(malformed)? {
         match part.file_name {
@@ -97,7 +98,8 @@ async fn read(
             Some(name) if name.is_empty() && part.bytes.is_empty() => {}
             Some(name) => {
                 pairs.push(form::stand_in_for_file(&part.field, &part.bytes));
-                let (field, bytes) = (part.field, part.bytes);
+                let field = part.field;
+                let bytes = part.bytes;
                 files.push(UploadedFile { field, name, bytes });
             }
         }

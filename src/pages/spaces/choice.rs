@@ -163,7 +163,8 @@ impl DayParams {
     fn skipped_end<'a>(&self, day: &'a Day) -> Option<&'a SlotEnd> {
         let to = self.to?;
         let is_gap = |pair: &&[SlotEnd]| {
-            let (before, after) = (pair[0], pair[1]);
+            let before = pair[0];
+            let after = pair[1];
             (before.day, after.day) == (self.nights(), self.nights())
                 && before.minute < to
                 && to < after.minute
@@ -251,7 +252,8 @@ impl DayParams {
     /// Returns the parameters that select a time range.
     #[must_use]
     pub(crate) fn at(time: TimeRange, zone: &TimeZoneName) -> Self {
-        let (from, to) = (LocalTime::of(time.from, zone), LocalTime::of_end(time.to, zone));
+        let from = LocalTime::of(time.from, zone);
+        let to = LocalTime::of_end(time.to, zone);
         let days = to.date.days_since_epoch().saturating_sub(from.date.days_since_epoch());
         Self {
             date: Some(from.date),

@@ -46,7 +46,8 @@ impl Shape {
         let has_sign = !matches!(fixed, Some(DeskState::Free | DeskState::Taken));
         let turn = (rotation != 0).then(|| format!("rotate({rotation})"));
         let back = (rotation != 0).then(|| format!("rotate(-{rotation})"));
-        let (x, y) = (self.half_width, self.half_depth);
+        let x = self.half_width;
+        let y = self.half_depth;
         let is_desk = self.kind == DeskKind::Desk;
         html! {
             g transform=[turn] {
@@ -118,9 +119,12 @@ pub(super) fn table_scale<'a>(desks: impl Iterator<Item = &'a Desk>) -> f64 {
 
 /// Returns the bounds of a desk with its chair: left, top, right, bottom.
 pub(super) fn footprint(desk: &Desk, scale: f64) -> (f64, f64, f64, f64) {
-    let (x, y) = (f64::from(desk.at.x), f64::from(desk.at.y));
-    let (shape, scale) = (Shape::of(desk), scale_of(desk, scale));
-    let (side, front) = (shape.half_width * scale, shape.half_depth * scale);
+    let x = f64::from(desk.at.x);
+    let y = f64::from(desk.at.y);
+    let shape = Shape::of(desk);
+    let scale = scale_of(desk, scale);
+    let side = shape.half_width * scale;
+    let front = shape.half_depth * scale;
     let back = match shape.kind {
         DeskKind::Desk => front + CHAIR_DEPTH * scale,
         DeskKind::Room | DeskKind::Parking => front,
@@ -136,7 +140,8 @@ pub(super) fn footprint(desk: &Desk, scale: f64) -> (f64, f64, f64, f64) {
 /// A desk's label, in one or two lines and as large as its top allows. A room has its capacity below.
 pub(super) fn label(desk: &Desk) -> Markup {
     let shape = Shape::of(desk);
-    let (mut width, mut height) = (2.0 * shape.half_width, 2.0 * shape.half_depth);
+    let mut width = 2.0 * shape.half_width;
+    let mut height = 2.0 * shape.half_depth;
     if is_upright(desk) {
         std::mem::swap(&mut width, &mut height);
     }

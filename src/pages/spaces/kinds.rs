@@ -72,7 +72,8 @@ impl View<'_> {
 
     /// The choice of a kind, in a hall that has several.
     pub(super) fn kind_tabs(&self) -> Markup {
-        let (locale, kinds) = (&self.ctx.locale, self.kinds());
+        let locale = &self.ctx.locale;
+        let kinds = self.kinds();
         let tab = |kind: Option<DeskKind>, name: String| {
             let mut params = self.params.clone();
             params.kind = kind;

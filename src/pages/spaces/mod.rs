@@ -148,7 +148,8 @@ pub(super) async fn show(
     RawQuery(query): RawQuery,
 ) -> PageResult {
     let found = find(&ctx, &space, query.as_deref().unwrap_or("")).await?;
-    let (read, view) = (&found.read, found.view(&ctx));
+    let read = &found.read;
+    let view = found.view(&ctx);
     if view.params.shape == ViewMode::Timeline {
         let params =
             DayParams { kind: Some(view.kind()), names_shape: false, ..view.params.clone() };
@@ -170,7 +171,8 @@ pub(super) async fn day(
     RawQuery(query): RawQuery,
 ) -> PageResult {
     let found = find(&ctx, &space, query.as_deref().unwrap_or("")).await?;
-    let (read, view) = (&found.read, found.view(&ctx));
+    let read = &found.read;
+    let view = found.view(&ctx);
     let desks: serde_json::Map<_, _> = view
         .desks()
         .map(|(desk, cells)| {
@@ -346,7 +348,8 @@ impl<'a> View<'a> {
 
     /// From when on a day can be booked that cannot be yet.
     pub(super) fn not_yet(&self) -> Option<String> {
-        let (locale, day) = (&self.ctx.locale, self.day);
+        let locale = &self.ctx.locale;
+        let day = self.day;
         let from = dates::local_date(day.opens?, &day.space.details.time_zone);
         let days = dates::days_between(from, day.date)?;
         let date = locale.date(from);
@@ -485,7 +488,8 @@ impl<'a> View<'a> {
 
     /// A day back, this day, a day on.
     fn days(&self) -> Markup {
-        let (locale, day) = (&self.ctx.locale, self.day);
+        let locale = &self.ctx.locale;
+        let day = self.day;
         let step = |days: i32, id: &str, picture: &str| {
             let to = dates::plus_days(day.date, days)
                 .filter(|date| *date >= day.today && *date <= day.last);
@@ -512,7 +516,9 @@ impl<'a> View<'a> {
     }
 
     fn filter(&self) -> Markup {
-        let (locale, day, params) = (&self.ctx.locale, self.day, self.params);
+        let locale = &self.ctx.locale;
+        let day = self.day;
+        let params = self.params;
         let zones: Vec<&Zone> = self
             .hall()
             .map(|hall| sorted_by_name(&hall.zones, |zone| zone.name.as_str()))
@@ -595,7 +601,8 @@ impl<'a> View<'a> {
 
     /// Buttons that submit the filter to the group booking and waitlist pages.
     fn other_actions(&self) -> Markup {
-        let (locale, path) = (&self.ctx.locale, self.path());
+        let locale = &self.ctx.locale;
+        let path = self.path();
         html! {
             @if self.moving.is_none() {
                 div.ways {

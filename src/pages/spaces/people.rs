@@ -42,7 +42,8 @@ pub(crate) async fn show(
         .iter()
         .filter(|it| comparable(it.presence.name.as_str()).contains(&wanted));
     let matching = sorted_by_name(matching, |it| it.presence.name.as_str());
-    let (locale, details) = (&ctx.locale, &people.space.details);
+    let locale = &ctx.locale;
+    let details = &people.space.details;
     let path = format!("/spaces/{}/people", details.slug);
     let date = people.date.to_string();
     let plan = links::with_query(&format!("/spaces/{}", details.slug), [("date", date.clone())]);
@@ -72,7 +73,8 @@ pub(crate) async fn show(
 
 fn row(ctx: &PageContext, space: &Space, colleague: &Colleague) -> Markup {
     let Colleague { presence, desk, hall } = colleague;
-    let (locale, interval) = (&ctx.locale, presence.interval);
+    let locale = &ctx.locale;
+    let interval = presence.interval;
     let pairs = [
         ("desk", desk.id.to_string()),
         ("starts_at", links::instant(interval.starts())),
@@ -127,7 +129,8 @@ pub(crate) async fn near(
 }
 
 fn distance_squared(one: &Desk, other: &Desk) -> u32 {
-    let (dx, dy) = (one.at.x.abs_diff(other.at.x), one.at.y.abs_diff(other.at.y));
+    let dx = one.at.x.abs_diff(other.at.x);
+    let dy = one.at.y.abs_diff(other.at.y);
     u32::from(dx).pow(2) + u32::from(dy).pow(2)
 }
 

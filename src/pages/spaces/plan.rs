@@ -93,7 +93,8 @@ pub(super) fn show(view: &View<'_>) -> Markup {
         return html! {};
     };
     // The names of the slots, for the space and for each zone with another slot length.
-    let (grids, slots) = (&view.day.grids, &view.day.slots[..view.day.slots_of_date]);
+    let grids = &view.day.grids;
+    let slots = &view.day.slots[..view.day.slots_of_date];
     let zones = hall.zones.iter().map(|zone| Some(zone.id));
     let zones = zones.filter(|zone| grids.slot_minutes(*zone) != grids.slot_minutes(None));
     let names = zones.chain([None]).map(|zone| {
@@ -203,7 +204,8 @@ pub(crate) fn draw(drawing: &Drawing<'_>) -> Markup {
 pub(crate) fn draw_names(drawing: &Drawing<'_>) -> Markup {
     draw_with(drawing, |spot, scale| {
         let (left, top, right, bottom) = footprint(spot.desk, scale);
-        let (width, height) = (right - left, bottom - top);
+        let width = right - left;
+        let height = bottom - top;
         // At the size at which the plan is readable, that is at least 11 pixels.
         let size =
             (width / 4.6).min(height / 2.6).min(48.0).max(LABEL_UNITS * scale.max(0.3)).ceil();
@@ -221,8 +223,10 @@ pub(crate) fn draw_names(drawing: &Drawing<'_>) -> Markup {
 
 fn draw_with(drawing: &Drawing<'_>, desk: impl Fn(&DrawnDesk<'_>, f64) -> Markup) -> Markup {
     let plan = &drawing.hall.plan;
-    let (width, height) = (i32::from(plan.width), i32::from(plan.height));
-    let (full_width, full_height) = (width + 2 * MARGIN, height + 2 * MARGIN);
+    let width = i32::from(plan.width);
+    let height = i32::from(plan.height);
+    let full_width = width + 2 * MARGIN;
+    let full_height = height + 2 * MARGIN;
     let scale = drawing.scale();
     let least = readable_size(drawing, scale);
     let image = hall_image_url(drawing.hall);
@@ -273,7 +277,8 @@ fn line(wall: &Wall) -> Markup {
 /// The ground under each zone's desks, with its name.
 fn zones(drawing: &Drawing<'_>, scale: f64) -> Markup {
     let plan = &drawing.hall.plan;
-    let (width, height) = (f64::from(plan.width), f64::from(plan.height));
+    let width = f64::from(plan.width);
+    let height = f64::from(plan.height);
     let areas = drawing.hall.zones.iter().enumerate().filter_map(|(number, zone)| {
         let own = drawing.spots.iter().filter(|spot| spot.desk.zone == Some(zone.id));
         let mut area: Option<(f64, f64, f64, f64)> = None;
@@ -289,8 +294,10 @@ fn zones(drawing: &Drawing<'_>, scale: f64) -> Markup {
     html! {
         @for (number, zone, (left, top, right, bottom)) in areas {
             @let room = 14.0 * scale;
-            @let (x, y) = ((left - room).max(10.0), (top - room).max(10.0));
-            @let (x2, y2) = ((right + room).min(width - 10.0), (bottom + room + 26.0 * scale).min(height - 10.0));
+            @let x = (left - room).max(10.0);
+            @let y = (top - room).max(10.0);
+            @let x2 = (right + room).min(width - 10.0);
+            @let y2 = (bottom + room + 26.0 * scale).min(height - 10.0);
             g class={ "zone z" (number % 5 + 1) } {
                 rect x=(x) y=(y) width=(x2 - x) height=(y2 - y) rx="18" {}
                 text x=(x + 16.0) y=(y2 - 11.0) { (zone.name) }

@@ -164,7 +164,8 @@ impl Service {
         invite: Option<TokenHash>,
     ) -> Result<(), Failure> {
         let reader = |view: &ReadView<'_>| {
-            let (stamp, any) = (view.stamp(), Fingerprint::of(&[]));
+            let stamp = view.stamp();
+            let any = Fingerprint::of(&[]);
             let is_retry = query::answer(view.store, dedup, any, stamp).is_some();
             let refused = check_registration(view.store, stamp.now, email, invite).err();
             refused.filter(|_| !is_retry)

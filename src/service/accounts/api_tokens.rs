@@ -89,7 +89,8 @@ impl Service {
         });
         let WithSecret { proposed, secret, .. } = issued.await?;
         let token = outcome!(proposed, ApiToken)?;
-        let (id, secret) = (token.value.id, SecretToken::from_bytes(secret));
+        let id = token.value.id;
+        let secret = SecretToken::from_bytes(secret);
         let shown = Secret::new(Presented { id, secret }.reveal());
         Ok(token.map(|token| (token, shown)))
     }

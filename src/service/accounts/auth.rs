@@ -150,7 +150,8 @@ impl Service {
         };
         let key = self.recent(kid.number(), |view| query::signing_key(view.store, kid)).await?;
         let secret = self.data_keys.open(&key.secret)?;
-        let (known, now_ms) = (known.as_deref(), self.now_ms());
+        let known = known.as_deref();
+        let now_ms = self.now_ms();
         let claims = self
             .token_cache
             .verify(token, known, (kid, secret.expose()), now_ms / 1_000)

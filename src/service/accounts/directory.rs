@@ -216,7 +216,8 @@ impl Service {
         let is_narrow =
             matcher.plan.is_some() || matcher.team.is_some() || !search.words.is_empty();
         let (pages, step) = if is_narrow { (PAGES_MAX, MAX_PAGE_ITEMS) } else { (1, limit) };
-        let (mut items, mut next) = (Vec::<User>::new(), after.cloned());
+        let mut items = Vec::<User>::new();
+        let mut next = after.cloned();
         for _ in 0..pages {
             let read = |view: &ReadView<'_>| {
                 query::users_filtered(view.store, &filter, next.as_ref(), step)
@@ -256,7 +257,8 @@ impl Service {
             Matcher::new(view, search).map(|it| (it, plans_by_name(view), teams_by_name(view)))
         });
         let Indexed { value: (matcher, plans, teams), index } = first.await?.transpose()?;
-        let (mut users, mut totals) = (Vec::new(), Totals::default());
+        let mut users = Vec::new();
+        let mut totals = Totals::default();
         let complete = self.each_user(|_, user| {
             let is_erased = user.status == UserStatus::Erased;
             totals.all += usize::from(!is_erased);
@@ -266,7 +268,8 @@ impl Service {
                 users.push(user);
             }
         });
-        let (complete, found) = (complete.await?, users.len());
+        let complete = complete.await?;
+        let found = users.len();
         let plan_name = |user: &User| {
             let plan = plans.iter().find(|plan| Some(plan.id) == user.plan.0);
             plan.map_or("", |plan| plan.name.as_str())

@@ -235,7 +235,8 @@ impl Service {
         if !self.mail_queue.has_room() {
             return Err(Failure::Busy);
         }
-        let (now_ms, address) = (self.now_ms(), address.map(|address| address.to_string()));
+        let now_ms = self.now_ms();
+        let address = address.map(|address| address.to_string());
         for key in keys {
             self.emails_by_account.check(key, now_ms).map_err(too_many)?;
         }

@@ -79,7 +79,8 @@ impl Service {
         let request = write.secret_request(self, actor);
         let issued = self.propose_with_secret(request, SECRET_LABEL, |drawn| {
             let active = self.read_local(|view| query::data_key(view.store))?.value;
-            let (active, secret) = (active.map(|key| key.id), TotpSecret::new(*drawn));
+            let active = active.map(|key| key.id);
+            let secret = TotpSecret::new(*drawn);
             let command = AccessCommand::SetUpSecondFactor {
                 user: caller.user,
                 secret: self.data_keys.protect(active, secret, self.entropy())?,

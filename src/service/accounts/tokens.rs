@@ -304,8 +304,10 @@ mod tests {
     /// A cached token gives the same result as verifying it again.
     #[test]
     fn a_cached_token_still_needs_its_key_and_expires() {
-        let (token, known) = (token(), TokenCache::new(10));
-        let (key, other) = (KeyId::from_number(1), KeyId::from_number(2));
+        let token = token();
+        let known = TokenCache::new(10);
+        let key = KeyId::from_number(1);
+        let other = KeyId::from_number(2);
         for _ in 0..2 {
             let seen = known.get(&token);
             let claims = known.verify(&token, seen.as_deref(), (key, SECRET), 1_899);

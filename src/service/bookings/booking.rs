@@ -131,7 +131,9 @@ impl Service {
         NewDetails { info, answers, exception }: &NewDetails,
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let prepare = |view: &ReadView<'_>| {
-            let (for_user, desk, mut stored) = (wanted.user, wanted.desk, Ok(Added(None)));
+            let for_user = wanted.user;
+            let desk = wanted.desk;
+            let mut stored = Ok(Added(None));
             let placement = place_on(view, desk, |schedule| {
                 let space = schedule.space();
                 let mut asking = Asking::of(channel, caller, for_user, space.id);
@@ -144,10 +146,8 @@ impl Service {
             })?;
             let info = NewInfo { answers: stored?, ..info.clone() };
             let command = if let Some(exception) = *exception {
-                let (is_visit, info) = (
-                    exception == StaffException::Visit,
-                    Some(info).filter(|it| *it != NewInfo::default()),
-                );
+                let is_visit = exception == StaffException::Visit;
+                let info = Some(info).filter(|it| *it != NewInfo::default());
                 StatementCommand::Book { is_visit, for_user, desk, placement, info }.into()
             } else if info == NewInfo::default() {
                 Command::CreateBooking { for_user, desk, placement }
@@ -418,7 +418,8 @@ impl Change<'_> {
     /// The command that changes the booking's details, and may move it; `None` if no detail changes.
     fn command(&self, view: &ReadView<'_>, to: Option<MoveTo>) -> Result<Option<Command>, Failure> {
         let Self { wanted, edit, .. } = self;
-        let (booking, expected_version) = (wanted.booking, wanted.expected_version);
+        let booking = wanted.booking;
+        let expected_version = wanted.expected_version;
         if edit.answers.is_none() && edit.attendees.is_none() && edit.description.is_none() {
             return Ok(edit.title.clone().map(|title| Command::SetTitle {
                 since: Since,
@@ -430,7 +431,8 @@ impl Change<'_> {
         }
         let old = query::booking(view.store, booking).ok_or(Failure::NotFound("booking"))?;
         let space = space_at(view, wanted.desk.unwrap_or(old.desk))?;
-        let (questions, asking) = (space.details.questions(), self.asking(view, &old, space.id));
+        let questions = space.details.questions();
+        let asking = self.asking(view, &old, space.id);
         let answers = edit.answers.as_ref().map(|given| resolve(questions, given, asking));
         let mut answers = answers.transpose()?;
         // An unchanged answer keeps the label that its question had.

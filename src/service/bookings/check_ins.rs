@@ -78,7 +78,8 @@ impl Service {
         desk: DeskId,
         scan: &Scan,
     ) -> Result<Indexed<ShownBooking>, Failure> {
-        let (code, ends_at) = (scan.code, scan.ends_at);
+        let code = scan.code;
+        let ends_at = scan.ends_at;
         let place = |view: &ReadView<'_>| place_walk_in(view, caller, desk, ends_at);
         let placed = self.read(Some(caller), Consistency::Linearizable, &place).await?;
         let placed = match placed.value {
@@ -118,10 +119,11 @@ impl Service {
     ) -> Result<Vec<Instant>, Failure> {
         let ends = self.read(Some(caller), Consistency::LOCAL, |view| {
             let first = place_walk_in(view, caller, desk, None).ok()??;
-            let (question, space) =
-                (Question::new(caller.actor(), None, desk), space_at(view, desk).ok()?);
+            let question = Question::new(caller.actor(), None, desk);
+            let space = space_at(view, desk).ok()?;
             let filter = DeskFilter::for_question(view.judged(), &question, first.interval);
-            let (mut filter, known) = (filter.ok()?, query::desk(view.store, desk)?);
+            let mut filter = filter.ok()?;
+            let known = query::desk(view.store, desk)?;
             let slots = Schedule::of(&space).ok()?.slots(first.local.date);
             let ends = slots.iter().map(|slot| slot.interval.ends());
             let passes = |at: &Instant| {

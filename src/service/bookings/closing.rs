@@ -36,8 +36,10 @@ impl Service {
         wanted: &NewBulkCancel,
     ) -> Result<Indexed<u32>, Failure> {
         let found = self.read_local(|view| first_parts(view.store, view.now, space, wanted))?;
-        let (mut parts, index) = (found.value?, found.index);
-        let (actor, mut done) = (staff.actor(), None::<Indexed<u32>>);
+        let mut parts = found.value?;
+        let index = found.index;
+        let actor = staff.actor();
+        let mut done = None::<Indexed<u32>>;
         let whole_key = write.dedup(self, actor);
         let mut is_first = true;
         while let Some(part) = parts.pop() {
@@ -84,7 +86,8 @@ fn first_parts(
     space: SpaceId,
     wanted: &NewBulkCancel,
 ) -> Result<Vec<Part>, Failure> {
-    let (interval, halls) = (wanted.interval, query::halls(store, space));
+    let interval = wanted.interval;
+    let halls = query::halls(store, space);
     if interval.length_ms() > MAX_BULK_CANCEL_DAYS * DAY_MS {
         return Err(Failure::refused(Refusal::Invalid(Invalid::BulkCancelLength), 0));
     }

@@ -90,7 +90,8 @@ impl Service {
     /// Closes the caller's feed.
     #[crate::boxed]
     pub async fn close_feed(&self, caller: &Caller, write: &Write) -> Result<u64, Failure> {
-        let (actor, user) = (caller.actor(), caller.user);
+        let actor = caller.actor();
+        let user = caller.user;
         let command = Command::CloseFeed { user };
         let proposed = self.propose(actor, write, command).await?;
         Ok(proposed.index)
@@ -216,7 +217,8 @@ pub(crate) fn event_of(
     let address = space.as_ref().and_then(|it| it.details.address.0.clone());
     let space = space.map(|space| space.details.name.to_string());
     let hall = query::hall(view.store, booking.hall).map(|hall| hall.name.to_string());
-    let (label, space) = (label.unwrap_or_default(), space.unwrap_or_default());
+    let label = label.unwrap_or_default();
+    let space = space.unwrap_or_default();
     let status = if booking.is_pending() || booking.is_active() && booking.unavailable.0.is_some() {
         Status::Tentative
     } else if booking.is_active() {

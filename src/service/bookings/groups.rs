@@ -123,7 +123,8 @@ impl Service {
         write: &Write,
         group: GroupId,
     ) -> Result<Indexed<ShownGroup>, Failure> {
-        let (actor, command) = (caller.actor(), Command::CancelGroup { group });
+        let actor = caller.actor();
+        let command = Command::CancelGroup { group };
         let proposed = self.propose(actor, write, command).await?;
         self.show_group(caller, proposed).await
     }
@@ -257,7 +258,8 @@ fn prepare_group(
     };
     let space = query::space(view.store, first.space).ok_or(Failure::NotFound("space"))?;
     let own_address = query::user(view.store, caller.user).and_then(|user| user.email);
-    let (mut seats, mut parts) = (Vec::new(), Vec::new());
+    let mut seats = Vec::new();
+    let mut parts = Vec::new();
     for seat in &wanted.seats {
         seats.push(Seat { desk: seat.desk, guest: seat.email.clone(), placement: place(seat)? });
         parts.push(RequestedPart {

@@ -53,7 +53,8 @@ pub(crate) fn for_move(
     }
     let keeps_time = placement.interval == booking.interval && placement.space == booking.space;
     if keeps_time && placement.grid.is_err() {
-        let (old, new) = (space_at(view, booking.desk)?, space_at(view, desk)?);
+        let old = space_at(view, booking.desk)?;
+        let new = space_at(view, desk)?;
         let at_old_desk = Schedule::of(&old)?.place(booking.interval);
         if at_old_desk.is_some_and(|old| old.grid.is_err())
             && Schedule::of(&new)?.is_open_throughout(booking.interval)

@@ -36,7 +36,8 @@ impl Running {
         }
         let space = space_at(view, booking.desk).ok()?;
         let schedule = Schedule::of(&space).ok()?;
-        let (slot, ends) = (schedule.slot_at(view.now), booking.interval.ends());
+        let slot = schedule.slot_at(view.now);
+        let ends = booking.interval.ends();
         Some(Self {
             rest_from: slot.map_or(booking.interval.starts(), Interval::starts),
             early_end: Some(early_end(&schedule, view.now)).filter(|early| *early < ends),

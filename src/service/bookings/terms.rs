@@ -29,7 +29,8 @@ impl Service {
             if desks.is_empty() {
                 zones.extend(whole.zone_rules.keys().copied().map(Some).chain([None]));
             }
-            let (usual, mut terms) = (whole.space.details.rules, Terms::default());
+            let usual = whole.space.details.rules;
+            let mut terms = Terms::default();
             let starts = Instant::EPOCH.plus_ms(DAY_MS);
             let day = Interval::new(starts, starts.plus_ms(DAY_MS)).ok()?;
             for zone in zones {

@@ -97,7 +97,8 @@ impl Listed {
     /// Whether a search finds it, by the user, the guest, the title or the desk.
     #[must_use]
     pub fn is_found_by(&self, search: &Search) -> bool {
-        let (details, user) = (&self.shown.details, self.user.as_ref());
+        let details = &self.shown.details;
+        let user = self.user.as_ref();
         let guest = details.guest.as_ref().map(|guest| &guest.person);
         let texts = [
             user.and_then(|user| Some(user.display_name.as_ref()?.as_str())),
@@ -146,7 +147,8 @@ impl Service {
         if !caller.manages(space.id) {
             return Err(Failure::Forbidden);
         }
-        let (schedule, mut counts) = (Schedule::of(space)?, Vec::new());
+        let schedule = Schedule::of(space)?;
+        let mut counts = Vec::new();
         let days: Vec<_> =
             dates.into_iter().filter_map(|date| Some((date, schedule.day(date)?))).collect();
         for (date, day) in days {
@@ -206,7 +208,8 @@ fn today(
 
 /// The bookings that were released on this day, and whether the search got as far back as its start.
 fn no_shows(view: &ReadView<'_>, space: SpaceId, day: Interval) -> (BTreeSet<BookingId>, bool) {
-    let (mut found, mut before) = (BTreeSet::new(), (u64::MAX, u16::MAX));
+    let mut found = BTreeSet::new();
+    let mut before = (u64::MAX, u16::MAX);
     for _ in 0..LEDGER_PAGES_MAX {
         let records = query::ledger_before(view.store, before, LEDGER_PAGE);
         let events = records.iter().map(|record| &record.event);

@@ -85,7 +85,8 @@ fn check_webp(file: &[u8]) -> Result<(), ImageError> {
     let number = |bytes: &[u8]| bytes.iter().rfold(0, |sum, byte| sum << 8 | usize::from(*byte));
     let mut rest = file.get(12..).unwrap_or_default();
     while let Some((header, after)) = rest.split_first_chunk::<8>() {
-        let (name, length) = (&header[..4], number(&header[4..]));
+        let name = &header[..4];
+        let length = number(&header[4..]);
         let chunk = after.get(..length).ok_or(ImageError::Damaged)?;
         if name == b"ANMF" {
             return Err(ImageError::Unsupported);

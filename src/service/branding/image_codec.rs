@@ -53,7 +53,8 @@ pub(super) fn convert(owner: ImageOwner, file: &[u8]) -> Result<Image, ImageErro
     // Each round changes to JPEG or takes at least a tenth off each side, so the loop ends.
     loop {
         let fitted = scaled(pixels.clone(), bounds);
-        let (width, height) = (fitted.width(), fitted.height());
+        let width = fitted.width();
+        let height = fitted.height();
         let bytes = encode(&fitted, format)?;
         if bytes.len() <= max_bytes {
             let info = ImageInfo {
@@ -91,8 +92,8 @@ fn decode(
     let mut decoder = reader.into_decoder()?;
     // So far only the header has been read.
     let (width, height) = decoder.dimensions();
-    let (pixels, max_pixels) =
-        (u64::from(width) * u64::from(height), IMAGE_MEGAPIXELS_MAX * 1_000_000);
+    let pixels = u64::from(width) * u64::from(height);
+    let max_pixels = IMAGE_MEGAPIXELS_MAX * 1_000_000;
     if pixels > max_pixels || decoder.total_bytes() > 4 * max_pixels {
         return Err(ImageError::TooLarge);
     }
@@ -161,11 +162,15 @@ fn change_colors(pixels: &mut DynamicImage, change: impl Fn(u16, u16) -> u16) {
 }
 
 fn encode(pixels: &DynamicImage, format: ImageFormat) -> Result<Vec<u8>, ImageError> {
-    let (raw, color) = (pixels.as_bytes(), pixels.color().into());
-    let (width, height, mut bytes) = (pixels.width(), pixels.height(), Vec::new());
+    let raw = pixels.as_bytes();
+    let color = pixels.color().into();
+    let width = pixels.width();
+    let height = pixels.height();
+    let mut bytes = Vec::new();
     match format {
         ImageFormat::Png => {
-            let (level, filter) = (CompressionType::Default, png::FilterType::Adaptive);
+            let level = CompressionType::Default;
+            let filter = png::FilterType::Adaptive;
             PngEncoder::new_with_quality(&mut bytes, level, filter)
                 .write_image(raw, width, height, color)?;
         }
@@ -260,7 +265,8 @@ mod tests {
 
     #[test]
     fn a_refusal_names_its_cause() {
-        let (png, photo) = (file(drawing(16, 9), ImageFormat::Png), photo());
+        let png = file(drawing(16, 9), ImageFormat::Png);
+        let photo = photo();
         let frame = photo.windows(2).position(|it| it == b"\xff\xc0");
         let mut huge_jpeg = photo.clone();
         huge_jpeg[frame.expect("a frame") + 5..][..4].copy_from_slice(b"\x27\x10\x27\x10");

@@ -86,7 +86,8 @@ fn mix(from: Color, to: Color, percent: u16) -> Color {
 /// The contrast ratio of WCAG 2, from 1 to 21.
 #[must_use]
 pub fn contrast(one: Color, other: Color) -> f64 {
-    let (one, other) = (luminance(one) + 0.05, luminance(other) + 0.05);
+    let one = luminance(one) + 0.05;
+    let other = luminance(other) + 0.05;
     one.max(other) / one.min(other)
 }
 

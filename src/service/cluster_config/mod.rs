@@ -177,7 +177,8 @@ impl Service {
             query::data_key(view.store).is_some() || (is_new && self.data_keys.newest().is_some())
         });
         let Indexed { value, index } = read.await?;
-        let (mut settings, reports) = (self.configurator()?.settings(), self.node_reports());
+        let mut settings = self.configurator()?.settings();
+        let reports = self.node_reports();
         settings.retain(|it| *admin == Admin::Operator || it.key.starts_with(ADMIN_TABLE));
         for setting in &mut settings {
             let overriding = reports.iter().filter(|(_, it)| it.overrides.contains(&setting.key));
@@ -280,7 +281,8 @@ impl Service {
     }
 
     fn parse_changes(&self, changes: Changes, has_data_key: bool) -> Result<Change, Failure> {
-        let (mut change, mut errors) = (Change::default(), Vec::new());
+        let mut change = Change::default();
+        let mut errors = Vec::new();
         let configurator = self.configurator()?;
         for (key, value) in changes {
             let parsed = match ConfigSecret::of_key(&key) {
@@ -299,7 +301,8 @@ impl Service {
 
     async fn check_change(&self, admin: &Admin, mut change: Change) -> Result<Change, Failure> {
         let old = self.read_local(|view| StoredConfig::read(view.store, &self.data_keys));
-        let (old, by_admin) = (old?.value, *admin != Admin::Operator);
+        let old = old?.value;
+        let by_admin = *admin != Admin::Operator;
         // The operator who names the host is responsible for its port too, which lifts the address guard.
         if !by_admin
             && change.values.contains_key("mail.smtp_host")

@@ -107,7 +107,8 @@ impl Alerts {
         delay: Duration,
         turn: Duration,
     ) -> Option<Due> {
-        let (now, settle) = (Instant::now(), settle_time(delay));
+        let now = Instant::now();
+        let settle = settle_time(delay);
         let counter = |key: &str| self.counters.get(key).copied().unwrap_or(0);
         let is_repair = |finding: &Finding| finding.kind == REPAIRED;
         let problems = || {
@@ -159,7 +160,8 @@ impl Alerts {
 impl Service {
     /// The email about `due` for each active administrator, by this node's own state.
     pub fn alert_emails(&self, due: &Due, origin: &Origin) -> Result<Vec<Email>, Failure> {
-        let (mut emails, mut after) = (Vec::new(), None);
+        let mut emails = Vec::new();
+        let mut after = None;
         loop {
             let page = self.read_local(|view| {
                 let page = query::users(view.store, after, PAGE_USERS);
@@ -216,7 +218,8 @@ impl Service {
             ("alert-began-subject", began.collect())
         };
         let subject = texts.format(id, [("kinds", Vec::from_iter(kinds).join(", ").into())]);
-        let (text, id) = (paragraphs.join("\n\n"), self.new_message_id(origin));
+        let text = paragraphs.join("\n\n");
+        let id = self.new_message_id(origin);
         let at = mesto_booking::Instant::from_ms(self.now_ms());
         Email::notice(to.as_str(), texts.tag, &subject, &text, &id, at)
     }

@@ -218,8 +218,8 @@ fn advice(
     let paused = paused.map(|(kind, detail)| Finding::new(kind, None, detail));
     let has_route = |route| reports.values().any(|report| report.mail == route);
     // Advice to turn these on would lead a drill to the real members and the real archive.
-    let (has_mail, has_backup) =
-        (has_route(MailRoute::Smtp) || paused.is_some(), has_backup || paused.is_some());
+    let has_mail = has_route(MailRoute::Smtp) || paused.is_some();
+    let has_backup = has_backup || paused.is_some();
     let no_mail = if has_route(MailRoute::File) {
         "emails are written to files on the nodes, so nobody gets them"
     } else {

@@ -108,7 +108,8 @@ async fn watch(
 async fn problem_and_its_end_are_each_alerted_once_after_the_delay() {
     let mut alerts = Alerts::new(BTreeMap::new());
     let findings = [Finding::new("backup", Some(1), ""), Finding::new("no_backup", None, "")];
-    let (sick, well) = ((&findings[..], &[][..]), (&findings[1..], &[][..]));
+    let sick = (&findings[..], &[][..]);
+    let well = (&findings[1..], &[][..]);
     assert_eq!(watch(&mut alerts, sick, 590).await, []);
     assert_eq!(watch(&mut alerts, well, 100).await, []);
     assert_eq!(watch(&mut alerts, sick, 590).await, []);

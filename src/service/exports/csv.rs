@@ -154,7 +154,8 @@ impl Csv {
         let Some(number) = number.filter(|it| it % 100 != 0) else {
             return self.field(&number.map_or(String::new(), |it| (it / 100).to_string()));
         };
-        let (sign, number) = (if number < 0 { "-" } else { "" }, number.abs());
+        let sign = if number < 0 { "-" } else { "" };
+        let number = number.abs();
         let mark =
             if self.dialect == (Dialect::Spreadsheet { separator: ';' }) { ',' } else { '.' };
         self.field(

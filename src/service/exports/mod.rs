@@ -123,7 +123,8 @@ impl Service {
             let read = self.statement(admin, Consistency::LOCAL, selection.month);
             name = format!("{name}-{}", statement.insert(read.await?.value).month);
         }
-        let (service, selection) = (Arc::clone(self), selection.clone());
+        let service = Arc::clone(self);
+        let selection = selection.clone();
         let reader = admin.actor().into();
         let written = tokio::task::spawn_blocking(move || {
             let _turn = turn;

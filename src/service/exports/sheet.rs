@@ -57,7 +57,8 @@ impl Sheet {
                 let sheet = workbook.worksheet_from_index(0).map_err(failed)?;
                 sheet.set_name(name).and_then(|it| it.set_freeze_panes(1, 0)).map_err(failed)?;
                 let shown_as = |code| rust_xlsxwriter::Format::new().set_num_format(code);
-                let (text, time) = (shown_as("@"), shown_as("yyyy-mm-dd hh:mm"));
+                let text = shown_as("@");
+                let time = shown_as("yyyy-mm-dd hh:mm");
                 Output::Xlsx(Box::new(Xlsx { workbook, text, time }))
             }
         };

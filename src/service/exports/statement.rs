@@ -38,7 +38,8 @@ pub(super) fn write(sheet: &mut Sheet, statement: &Statement) -> Result<(), Fail
         let [from, until] = [row.line.from, row.line.until]
             .map(|it| it.map(|it| it.to_string()).unwrap_or_default());
         let corrects = row.line.corrects.map(|it| it.to_string()).unwrap_or_default();
-        let (payer, note) = (row.payer.to_string(), row.note.unwrap_or_default());
+        let payer = row.payer.to_string();
+        let note = row.note.unwrap_or_default();
         let names = [row.team, row.email, row.name, row.plan].map(Option::unwrap_or_default);
         let cells = [Date(&month)].into_iter();
         let cells = cells.chain(names.into_iter().chain([row.item, &kinds, row.unit]).map(Text));

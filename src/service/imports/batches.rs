@@ -144,7 +144,9 @@ impl<R: Resolver> Work<R> {
         if self.records.is_empty() {
             return Ok(None);
         }
-        let (mut rows, mut numbers, mut refused) = (Vec::new(), Vec::new(), Vec::new());
+        let mut rows = Vec::new();
+        let mut numbers = Vec::new();
+        let mut refused = Vec::new();
         for Part { number, date, record } in &self.records {
             match self.resolver.resolve(&self.service, *number, record) {
                 Ok(row) => {
@@ -265,7 +267,9 @@ impl Job<'_> {
             is_changing: false,
         });
         let mut index = *self.service.replica.applied().borrow();
-        let (mut has_written, mut tries, mut done) = (false, 0, 0);
+        let mut has_written = false;
+        let mut tries = 0;
+        let mut done = 0;
         loop {
             let step = self.turn.blocking(move || (work.prepare(), work));
             let (prepared, back) = step.await?;
@@ -315,9 +319,12 @@ impl Job<'_> {
 
     /// Proposes one command of the import, through a failover too. Waits until this node has applied it, and then pauses.
     pub(super) async fn commit(&self, command: Command) -> Result<Proposed, Failure> {
-        let (service, actor) = (self.service, self.admin.actor());
-        let (dedup, fingerprint) = (service.node_key(), Fingerprint::of(&[]));
-        let (began, mut may_have_applied) = (Instant::now(), false);
+        let service = self.service;
+        let actor = self.admin.actor();
+        let dedup = service.node_key();
+        let fingerprint = Fingerprint::of(&[]);
+        let began = Instant::now();
+        let mut may_have_applied = false;
         let proposed = loop {
             let sent = service.propose_as(self.context, actor, dedup, fingerprint, command.clone());
             match sent.await {

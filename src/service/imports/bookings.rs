@@ -28,7 +28,8 @@ pub(super) async fn import(
     rows: Rows,
     tally: Tally,
 ) -> Result<Indexed<Report>, Failure> {
-    let (service, space) = (job.service.clone(), job.space().await?.id);
+    let service = job.service.clone();
+    let space = job.space().await?.id;
     let places = job.turn.blocking(move || Places::read(&service, space));
     let bookings = Bookings {
         places: places.await??,
@@ -99,7 +100,8 @@ impl Resolver for Bookings {
         let (user, title) = self.holder(service, row)?;
         let guest = guest(service, row)?;
         let booking = self.places.place(user, row)?;
-        let (starts, ends) = (booking.interval.starts(), booking.interval.ends());
+        let starts = booking.interval.starts();
+        let ends = booking.interval.ends();
         let key = (user, booking.desk, starts.as_ms(), ends.as_ms());
         match *self.first_rows.entry(key).or_insert(number) {
             first if first == number => Ok(BookingRow { booking, title, guest }),
@@ -156,7 +158,8 @@ fn guest(service: &Service, row: &file::BookingRow) -> Result<Added<8, Option<Gu
     }
     let name = cells.name.as_deref().map(|it| parse(Field::Guest, it));
     let email = cells.email.as_deref().map(|it| parse(Field::GuestEmail, it));
-    let (name, email) = (name.transpose()?, email.transpose()?);
+    let name = name.transpose()?;
+    let email = email.transpose()?;
     Ok(Added(Some(name.map(|name| Guest { name, email }))))
 }
 

@@ -37,7 +37,8 @@ pub(super) async fn import(
     rows: impl Iterator<Item = Row> + Send + 'static,
     mut tally: Tally,
 ) -> Result<Indexed<Report>, Failure> {
-    let (service, space) = (job.service.clone(), job.space().await?);
+    let service = job.service.clone();
+    let space = job.space().await?;
     let (id, mut index) = (space.id, *service.replica.applied().borrow());
     let merge = move || {
         let mut floors = Floors::read(&service, space)?;

@@ -21,7 +21,8 @@ impl Area {
     /// Returns the bounds of a desk with its chair, as the pages draw it.
     pub(super) fn of_desk(at: Point, kind: DeskKind, size: Option<Size>, degrees: u16) -> Self {
         let size = size.unwrap_or(kind.usual_size());
-        let (side, front) = (i32::from(size.width) / 2, i32::from(size.height) / 2);
+        let side = i32::from(size.width) / 2;
+        let front = i32::from(size.height) / 2;
         let back = front + if kind == DeskKind::Desk { CHAIR } else { 0 };
         if degrees == 0 {
             return Self::around(at, side, back, front);
@@ -32,7 +33,8 @@ impl Area {
     }
 
     fn around(at: Point, side: i32, above: i32, below: i32) -> Self {
-        let (x, y) = (i32::from(at.x), i32::from(at.y));
+        let x = i32::from(at.x);
+        let y = i32::from(at.y);
         Self { left: x - side, top: y - above, right: x + side, bottom: y + below }
     }
 
@@ -84,10 +86,13 @@ pub(super) fn lay_out(plan: &mut Plan, desks: &[Area], kinds: &[DeskKind]) -> Ve
 /// As many positions as fit, from left to right and from top to bottom.
 fn in_rows((width, height): (i32, i32), taken: &[Area], kinds: &[DeskKind]) -> Vec<Point> {
     let mut placed = Vec::with_capacity(kinds.len());
-    let (mut left, mut top, mut row_height) = (GAP, GAP, 0);
+    let mut left = GAP;
+    let mut top = GAP;
+    let mut row_height = 0;
     for kind in kinds {
         let shape = Area::of_desk(Point { x: 0, y: 0 }, *kind, None, 0);
-        let (wide, high) = (shape.right - shape.left, shape.bottom - shape.top);
+        let wide = shape.right - shape.left;
+        let high = shape.bottom - shape.top;
         loop {
             if top + high + GAP > height {
                 return placed;

@@ -121,7 +121,8 @@ impl Places {
         let mut stretches: Vec<(LocalDate, [Instant; 2])> = Vec::new();
         for date in first.flat_map(|first| schedule.days_from(first).take(days)) {
             for slot in schedule.slots(date) {
-                let (starts, ends) = (slot.interval.starts(), slot.interval.ends());
+                let starts = slot.interval.starts();
+                let ends = slot.interval.ends();
                 match stretches.last_mut() {
                     Some((_, [_, reached])) if *reached == starts => *reached = ends,
                     _ => stretches.push((date, [starts, ends])),
@@ -212,7 +213,8 @@ impl Places {
         let mut found = Vec::new();
         let joints = JOINERS.iter().flat_map(|it| location.match_indices(it));
         for (at, joiner) in joints.take(if depth == 0 { 0 } else { MAX_JOINTS }) {
-            let (left, right) = (location[..at].trim(), location[at + joiner.len()..].trim());
+            let left = location[..at].trim();
+            let right = location[at + joiner.len()..].trim();
             let right = right.strip_suffix(')').filter(|_| joiner == "(").unwrap_or(right);
             for (name, rest) in [(left, right), (right, left)] {
                 let halls = self.halls.equal(name).iter().map(|it| Some(it.1));

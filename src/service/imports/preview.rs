@@ -70,7 +70,8 @@ pub(super) fn of_batch(view: &ReadView<'_>, batch: &Batch, index: usize) -> Vec<
             ]
         }
         Batch::Bookings { space, rows, .. } => {
-            let (booking, title) = (&rows[index].booking, &rows[index].title);
+            let booking = &rows[index].booking;
+            let title = &rows[index].title;
             let user = query::user(view.store, booking.user);
             let (email, name) = user.map(|it| (it.email, it.display_name)).unwrap_or_default();
             let desk = query::desk(view.store, booking.desk);

@@ -52,7 +52,8 @@ mod tests {
 
     #[test]
     fn private_addresses_must_be_named_and_public_ones_get_no_secret_in_clear() {
-        let (forbidden, unencrypted) = (Err(SmtpProblem::Forbidden), Err(SmtpProblem::Unencrypted));
+        let forbidden = Err(SmtpProblem::Forbidden);
+        let unencrypted = Err(SmtpProblem::Unencrypted);
         for (network, address, in_clear, expected) in [
             ("10.1.0.0/16", "1.1.1.1", false, Ok(())),
             ("10.1.0.0/16", "1.1.1.1", true, unencrypted),

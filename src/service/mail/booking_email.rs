@@ -219,7 +219,9 @@ fn about_booking(
     notification: &Notification,
     date: &Date,
 ) -> Option<About> {
-    let (view, booking, topic) = (viewer.view, &date.details.booking, notification.topic);
+    let view = viewer.view;
+    let booking = &date.details.booking;
+    let topic = notification.topic;
     let wording = match notification.addressee {
         Addressee::User if booking.is_guest() => Wording::ToHost,
         Addressee::User if event.actor != Actor::Member(notification.user) => Wording::ByAnother,
@@ -266,9 +268,12 @@ fn rows(
     (topic, wording, cause): (Topic, Wording, Option<Cause>),
     date: &Date,
 ) -> Vec<Row> {
-    let (view, details, booking) = (viewer.view, &date.details, &date.details.booking);
-    let (to_user, to_attendee, is_removal) =
-        (viewer.addressee == Addressee::User, wording == Wording::ToAttendee, is_removal(topic));
+    let view = viewer.view;
+    let details = &date.details;
+    let booking = &date.details.booking;
+    let to_user = viewer.addressee == Addressee::User;
+    let to_attendee = wording == Wording::ToAttendee;
+    let is_removal = is_removal(topic);
     let is_news = to_user && matches!(topic, Topic::Booked | Topic::Changed);
     let is_uninformed =
         details.guest.as_ref().is_some_and(|it| it.person.email.is_some() && !it.is_informed());

@@ -89,7 +89,8 @@ impl Viewer<'_> {
 
     /// All dates of a recurring event that the recipient has or had, in order of start.
     pub(super) fn dates_beside(&self, date: &Date) -> Vec<Date> {
-        let (store, meeting) = (self.view.store, Meeting::of(&date.details.booking));
+        let store = self.view.store;
+        let meeting = Meeting::of(&date.details.booking);
         let listed =
             date.attendee.as_ref().and_then(|it| Some((it.number, it.person.email.as_ref()?)));
         let mut dates: Vec<Date> = match listed {

@@ -102,7 +102,8 @@ impl Service {
         &self,
         wanted: impl Fn(&FailedEmail) -> bool,
     ) -> Result<Vec<Retry>, Failure> {
-        let (mut found, mut after) = (Vec::new(), None);
+        let mut found = Vec::new();
+        let mut after = None;
         // One read for each page, so that a long list does not keep `apply` waiting.
         loop {
             let look =

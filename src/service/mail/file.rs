@@ -242,7 +242,8 @@ mod tests {
         let chmod = |path: &Path, mode| {
             fs::set_permissions(path, Permissions::from_mode(mode)).expect("a mode can be set");
         };
-        let (old, new) = (home.path().join("old.eml"), home.path().join(TOKEN_FILE));
+        let old = home.path().join("old.eml");
+        let new = home.path().join(TOKEN_FILE);
         let draft = new.with_extension("part");
         chmod(home.path(), 0o755);
         for path in [&old, &draft] {

@@ -12,7 +12,8 @@ impl TokenEmail {
     /// The message for [`Service::queue_forwarded_email`]. It holds the token, so it must travel encrypted.
     #[must_use]
     pub fn to_forward(&self) -> Vec<u8> {
-        let (to, id) = (self.to.clone(), self.message_id.clone());
+        let to = self.to.clone();
+        let id = self.message_id.clone();
         let token = self.token.reveal().to_owned();
         let forwarded: Forwarded = (to, self.language, id, self.at_ms, self.purpose, token);
         mesto_booking::codec::encode(&(forwarded, Added::<9, _>(self.about.clone())))

@@ -128,7 +128,8 @@ impl Health {
     /// An attempt that began at `began` has long had no reply. That is an outage, unless another has succeeded meanwhile.
     pub(super) fn note_silence(&mut self, began: Instant) {
         if self.last_success.is_none_or(|(_, at)| at < began) {
-            let (cause, code) = (OutageCause::Timeout, NO_REPLY);
+            let cause = OutageCause::Timeout;
+            let code = NO_REPLY;
             self.streak.outage.get_or_insert(OutageReason { cause, code });
         }
     }

@@ -92,12 +92,10 @@ impl LinkEmail {
                     it.is_active()
                         && [Role::Admin, Role::FrontDesk(booking.space)].contains(&it.role)
                 };
-                let (desk, space) = (
-                    query::desk(view.store, booking.desk)?,
-                    query::space(view.store, booking.space)?.details,
-                );
-                let (place, interval) =
-                    (format!("{}, {}", desk.label, space.name), booking.interval);
+                let desk = query::desk(view.store, booking.desk)?;
+                let space = query::space(view.store, booking.space)?.details;
+                let place = format!("{}, {}", desk.label, space.name);
+                let interval = booking.interval;
                 (
                     user,
                     query::user(view.store, user).filter(is_staff)?.email?,
@@ -158,10 +156,8 @@ impl LinkEmail {
                 &[("name", name.as_ref().map_or("…", Quoted::as_str))],
             ),
             LinkEmail::Declined { name, when: (interval, zone), is_series, path } => {
-                let (name, when) = (
-                    name.as_ref().map_or("…", Quoted::as_str),
-                    super::render::when_in(frame.language, *interval, zone),
-                );
+                let name = name.as_ref().map_or("…", Quoted::as_str);
+                let when = super::render::when_in(frame.language, *interval, zone);
                 frame.render_link(
                     if *is_series { "series-declined" } else { "attendee-declined" },
                     public_url,
@@ -227,10 +223,8 @@ fn decline(
     booking: &Booking,
     number: u16,
 ) -> Option<(UserId, text::Email, LinkEmail)> {
-    let (host, details) = (
-        query::user(view.store, booking.user)?,
-        view.details(booking, Actor::Member(booking.user)),
-    );
+    let host = query::user(view.store, booking.user)?;
+    let details = view.details(booking, Actor::Member(booking.user));
     let mut declined =
         details.attendees.iter().filter(|it| !it.is_invited() && it.user != Some(host.id));
     let person = &declined.find(|it| it.number == number)?.person;

@@ -171,7 +171,8 @@ impl Term {
     }
 
     fn extend_streak(&mut self, email: &Delivery) {
-        let (cause, (account, emails)) = (cause_of(&email.event), self.streak);
+        let cause = cause_of(&email.event);
+        let (account, emails) = self.streak;
         self.streak = (cause, if account == cause { emails + 1 } else { 1 });
     }
 
@@ -273,11 +274,16 @@ impl Mailer {
         }
         let batch =
             self.service.mail_batch(&mut term.backlog, term.looked, term.is_catching_up).await?;
-        let (began, mut sent, mut failed) = (Instant::now(), 0, Vec::new());
-        let (mut to, mut more, mut given_up) = (batch.to, batch.more && !batch.is_held, 0);
+        let began = Instant::now();
+        let mut sent = 0;
+        let mut failed = Vec::new();
+        let mut to = batch.to;
+        let mut more = batch.more && !batch.is_held;
+        let mut given_up = 0;
         let mut threads = Vec::new();
         for email in batch.new {
-            let (id, thread) = (email.id, Thread::of(&email.event.kind));
+            let id = email.id;
+            let thread = Thread::of(&email.event.kind);
             if began.elapsed() > BATCH_TIME || sent == BATCH_EMAILS {
                 (to, more) = (id.number(), true);
                 break;
@@ -418,7 +424,9 @@ impl Mailer {
             term.next_retry_scan = Instant::now() + POLL;
             is_probe = self.scan_retries(term)?;
         }
-        let (began, mut sent, mut settled) = (Instant::now(), 0, Vec::new());
+        let began = Instant::now();
+        let mut sent = 0;
+        let mut settled = Vec::new();
         for _ in 0..BATCH_EMAILS {
             let Some(Retry { id, .. }) = term.retries.pop_front() else {
                 break;
@@ -521,8 +529,9 @@ impl Mailer {
             Content::Booking | Content::Link(_) => &self.transport,
             Content::Invitation => &self.token_transport,
         });
-        let (service, origin, due) =
-            (Arc::clone(&self.service), self.origin.clone(), email.clone());
+        let service = Arc::clone(&self.service);
+        let origin = self.origin.clone();
+        let due = email.clone();
         let attempt = async move {
             let rendered = Box::pin(due.render(&service, &origin)).await;
             match rendered.map_err(|_| SendError::Rejected(UNSENT))? {
@@ -544,7 +553,8 @@ impl Mailer {
     }
 
     fn note(&self, term: &mut Term, email: &Delivery, result: Result<(), SendError>) -> Tried {
-        let (id, user) = (email.id, email.to.user);
+        let id = email.id;
+        let user = email.to.user;
         match result {
             Ok(()) => {
                 let now_ms = self.service.now_ms();
@@ -579,7 +589,8 @@ impl Mailer {
         self.service.set_local_mail_outage(reason);
         match (reason, term.warned_at) {
             (Some(reason), at) if at.is_none_or(|at| at.elapsed() > WARNING_INTERVAL) => {
-                let (cause, waiting) = (reason.cause.name(), outbox.waiting);
+                let cause = reason.cause.name();
+                let waiting = outbox.waiting;
                 let code = super::outage_reply_code(reason).unwrap_or(NO_REPLY);
                 tracing::warn!(
                     cause,

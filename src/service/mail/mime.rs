@@ -83,7 +83,8 @@ fn subject(text: &str) -> HeaderValue {
     if !text.contains("=?") && !text.contains("  ") && !text.contains(char::is_control) {
         return HeaderValue::new(name, text.to_owned());
     }
-    let (mut words, mut rest) = (Vec::new(), text);
+    let mut words = Vec::new();
+    let mut rest = text;
     while !rest.is_empty() {
         let (word, after) = rest.split_at(rest.floor_char_boundary(ENCODED_WORD_BYTES));
         words.push(format!("=?utf-8?b?{}?=", BASE64_STANDARD.encode(word)));

@@ -38,7 +38,8 @@ impl Email {
     #[must_use]
     pub fn test(to: &str, language: &str, id: &str, at: Instant) -> Self {
         let texts = texts(language);
-        let (subject, text) = (texts.get("test-email-subject"), texts.get("test-email"));
+        let subject = texts.get("test-email-subject");
+        let text = texts.get("test-email");
         Self::notice(to, texts.tag, &subject, &text, id, at)
     }
 }

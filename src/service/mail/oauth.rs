@@ -72,7 +72,8 @@ impl TokenSource {
     pub(super) async fn token(&self, allowed: Option<&[Network]>) -> Result<Token, SmtpReport> {
         let mut cached = self.cached.lock().await;
         if let Some((text, _)) = cached.as_ref().filter(|(_, until)| Instant::now() < *until) {
-            let (text, is_cached) = (text.clone(), true);
+            let text = text.clone();
+            let is_cached = true;
             return Ok(Token { text, is_cached });
         }
         let asked_at = Instant::now();
@@ -108,7 +109,8 @@ impl TokenSource {
         &self,
         allowed: Option<&[Network]>,
     ) -> Result<(StatusCode, Vec<u8>), SmtpReport> {
-        let (host, in_clear) = (self.host().trim_matches(['[', ']']), self.url.scheme() == "http");
+        let host = self.host().trim_matches(['[', ']']);
+        let in_clear = self.url.scheme() == "http";
         let addresses = address_guard::resolve(host, self.port(), allowed, in_clear).await;
         let addresses = addresses.map_err(|problem| self.report(problem))?;
         let unreachable = |error: reqwest::Error| {

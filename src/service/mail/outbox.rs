@@ -111,7 +111,8 @@ impl Service {
     /// The state of outgoing email, as this node knows it.
     #[must_use]
     pub fn mail_status(&self, view: &ReadView<'_>) -> MailStatus {
-        let (outbox, queue) = (query::mail_outbox(view.store), self.mail_queue.status());
+        let outbox = query::mail_outbox(view.store);
+        let queue = self.mail_queue.status();
         let of_bookings = outbox.outage.0.or(*self.mail_outage.lock());
         MailStatus {
             outage: of_bookings.filter(|_| outbox.waiting > 0).or(queue.outage),

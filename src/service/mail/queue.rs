@@ -144,7 +144,8 @@ impl MailQueue {
         transport: Arc<dyn Transport>,
         public_url: impl Fn() -> Option<String>,
     ) {
-        let (mut health, mut retries) = (Health::rarely_used(), VecDeque::<Pending>::new());
+        let mut health = Health::rarely_used();
+        let mut retries = VecDeque::<Pending>::new();
         let mut sending = FuturesUnordered::new();
         // When each attempt in progress began, and when its email was requested.
         let mut began = BTreeMap::<String, (Instant, mesto_booking::Instant)>::new();

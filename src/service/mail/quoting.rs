@@ -53,7 +53,8 @@ impl Quoted {
 
 /// An organiser's name, or else their address. A recipient who may be a stranger learns only a verified address.
 pub(super) fn name_of(organiser: User, is_colleague: bool, takes_any_text: bool) -> Option<Quoted> {
-    let (is_proven, is_known) = (is_proven(&organiser), is_colleague || takes_any_text);
+    let is_proven = is_proven(&organiser);
+    let is_known = is_colleague || takes_any_text;
     let address = organiser.email?;
     let name = organiser.display_name.filter(|_| is_known);
     let name = name.and_then(|it| UserText::new(it, is_proven).quote(takes_any_text));

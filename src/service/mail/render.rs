@@ -21,8 +21,8 @@ use crate::{
 
 impl BookingEmail {
     pub(super) fn render(&self, brand: &Brand) -> Email {
-        let (texts, About { wording, approval, place, .. }) =
-            (Texts::of(self.language), &self.about);
+        let texts = Texts::of(self.language);
+        let About { wording, approval, place, .. } = &self.about;
         let (topic, variant) = self.fluent_id();
         let of_kind = |id: &str| texts.format(id, [("kind", place.kind.name().into())]);
         let title = of_kind(&format!("{topic}-subject"));
@@ -41,7 +41,8 @@ impl BookingEmail {
         let when = when_in(self.language, place.interval, &place.time_zone);
         let count = |id, count: usize| texts.format(id, [("count", count.into())]);
         let in_zone = |interval| when_in(self.language, interval, &place.time_zone);
-        let (mut meeting, mut dates) = (String::new(), String::new());
+        let mut meeting = String::new();
+        let mut dates = String::new();
         for row in &self.about.rows {
             match row {
                 Row::Title(text) if *wording == Wording::ToAttendee => {

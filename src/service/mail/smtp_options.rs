@@ -75,7 +75,8 @@ mod tests {
 
     #[test]
     fn secrets_are_not_in_debug_output() {
-        let (user, secret) = ("mesto".to_owned(), "s3cret".to_owned());
+        let user = "mesto".to_owned();
+        let secret = "s3cret".to_owned();
         let password = SmtpLogin::Password { user: user.clone(), password: secret.clone() };
         let oauth = SmtpLogin::OAuth2 {
             user,

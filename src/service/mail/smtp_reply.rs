@@ -87,7 +87,8 @@ pub(super) fn classify(refused: Refused, code: u16, text: &str) -> SendError {
     let blames_account = matches!(code, 530 | 534 | 535 | 538)
         || enhanced.is_some_and(|enhanced| ACCOUNT_CODES.contains(&enhanced))
         || says(&ACCOUNT_WORDS);
-    let (is_recipient, is_permanent) = (refused == Refused::Recipient, code >= 500);
+    let is_recipient = refused == Refused::Recipient;
+    let is_permanent = code >= 500;
     let blames_mailbox = match enhanced {
         // A temporary failure to find a domain may be that of the server's resolver.
         Some((1, 1..=4 | 6 | 10)) => is_permanent,

@@ -67,7 +67,8 @@ impl Throttle {
     }
 
     fn counters(&self, email: &Delivery) -> impl Iterator<Item = (&RateLimiter, String)> {
-        let (to, mailbox) = (&email.to, email.to.address.mailbox());
+        let to = &email.to;
+        let mailbox = email.to.address.mailbox();
         let thread = Thread::of(&email.event.kind).map(|it| (&self.by_thread, format!("{it:?}")));
         let between = email.from.map(|from| {
             let limiter = if from.is_verified && to.is_verified {

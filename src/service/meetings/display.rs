@@ -133,7 +133,8 @@ impl Service {
 
 fn room(view: &ReadView<'_>, display: &Device, desk: &Desk) -> Result<RoomNow, Failure> {
     let space = space_at(view, desk.id)?;
-    let (schedule, rules) = (Schedule::of(&space)?, space.details.rules);
+    let schedule = Schedule::of(&space)?;
+    let rules = space.details.rules;
     let midnight = schedule
         .date_of(view.now)
         .and_then(|it| schedule.day(it))

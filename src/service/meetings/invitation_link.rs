@@ -94,7 +94,8 @@ impl Service {
     ) -> Result<Indexed<ShownInvitation>, Failure> {
         // A link that is not valid fills no log.
         self.invitation(text).await?;
-        let (token, now_ms) = (parse(text)?, self.now_ms());
+        let token = parse(text)?;
+        let now_ms = self.now_ms();
         let key = format!("{:?} {}", token.meeting, token.number);
         self.invitation_links.check(&key, now_ms).map_err(too_many)?;
         self.invitation_links.failed(&key, now_ms);

@@ -199,10 +199,8 @@ impl Service {
             let checked = query::check_request(view.judged(), wanted.desk, &placement, None);
             checked.map_err(|refusal| discreet(Failure::refused(refusal, view.index)))?;
             let language = wanted.language.unwrap_or_else(|| language_of(view, None));
-            let (room, space) = (
-                query::desk(view.store, wanted.desk),
-                space_at(view, wanted.desk)?.details.clone(),
-            );
+            let room = query::desk(view.store, wanted.desk);
+            let space = space_at(view, wanted.desk)?.details.clone();
             let when = when_in(language, placement.interval, &space.time_zone);
             let is_current = format::has_invitations(view.format);
             let about = room
@@ -283,7 +281,8 @@ impl Service {
         token: &str,
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let booking = self.booking_of_request(token).await?.ok_or_else(invalid_token)?;
-        let (key, now_ms) = (booking.value.details.booking.id.to_string(), self.now_ms());
+        let key = booking.value.details.booking.id.to_string();
+        let now_ms = self.now_ms();
         self.invitation_links.check(&key, now_ms).map_err(too_many)?;
         self.invitation_links.failed(&key, now_ms);
         let command =
@@ -328,7 +327,8 @@ fn confirmation(
     token: TokenHash,
     request: &SealedRequest,
 ) -> Result<Command, Failure> {
-    let (desk, guest) = (request.desk, request.guest.clone());
+    let desk = request.desk;
+    let guest = request.guest.clone();
     let placement = place_on(view, desk, |_| (request.interval.starts(), request.interval.ends()))?;
     if query::booking_of_request(view.store, token).is_none() {
         let checked = query::check_request(view.judged(), desk, &placement, guest.email.as_ref());
@@ -376,7 +376,8 @@ fn discreet(mut failure: Failure) -> Failure {
 
 fn public_room(view: &ReadView<'_>, desk: Desk, date: LocalDate) -> Result<PublicRoom, Failure> {
     let space = space_at(view, desk.id)?;
-    let (schedule, rules) = (Schedule::of(&space)?, space.details.rules);
+    let schedule = Schedule::of(&space)?;
+    let rules = space.details.rules;
     let earliest = view.now.plus_ms(1.max(u64::from(rules.minimum_notice_minutes) * MINUTE_MS));
     let is_offered =
         space.details.open && schedule.bookable_from(date).is_some_and(|it| it <= view.now);

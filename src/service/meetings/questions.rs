@@ -86,7 +86,9 @@ impl Asking {
         desks: impl IntoIterator<Item = &'a Desk>,
         given: &GivenAnswers,
     ) -> Result<Added<9, Vec<Answer>>, Failure> {
-        let (mut zones, mut all, mut asked) = (BTreeSet::new(), Vec::<Question>::new(), Vec::new());
+        let mut zones = BTreeSet::new();
+        let mut all = Vec::<Question>::new();
+        let mut asked = Vec::new();
         let desks = desks.into_iter().filter(|it| zones.insert((it.space, it.zone)));
         for question in desks.flat_map(|desk| query::questions_at(view.store, desk)) {
             if all.iter().any(|it| it.is(&question.key, &question.label)) {
@@ -158,7 +160,8 @@ pub(crate) fn resolve(
     given: &GivenAnswers,
     Asking { channel, is_strict }: Asking,
 ) -> Result<Vec<Answer>, Failure> {
-    let (mut answers, mut errors) = (Vec::new(), Vec::new());
+    let mut answers = Vec::new();
+    let mut errors = Vec::new();
     let is_unknown = |key: &String| questions.iter().all(|it| it.key.as_str() != key);
     if channel == Channel::Api && given.keys().any(is_unknown) {
         let keys = Vec::from_iter(questions.iter().map(|it| it.key.as_str())).join(", ");

@@ -50,7 +50,8 @@ impl Service {
         context: &Context,
         request: &SealedRequest,
     ) -> Result<String, Failure> {
-        let (key, nonce) = (self.newest_key(context).await?, random::<NONCE_LEN>(self.entropy()));
+        let key = self.newest_key(context).await?;
+        let nonce = random::<NONCE_LEN>(self.entropy());
         let mut sealed = codec::encode(request);
         let done = cipher(&key.secret)?.seal_in_place_append_tag(
             Nonce::assume_unique_for_key(nonce),
@@ -81,7 +82,8 @@ impl Service {
         let Some(key) = key.filter(|it| !it.is_revoked()) else {
             return Ok(None);
         };
-        let (cipher, mut sealed) = (cipher(&self.data_keys.open(&key.secret)?)?, sealed.to_vec());
+        let cipher = cipher(&self.data_keys.open(&key.secret)?)?;
+        let mut sealed = sealed.to_vec();
         let plain =
             cipher.open_in_place(Nonce::assume_unique_for_key(*nonce), Aad::empty(), &mut sealed);
         let request = plain.ok().and_then(|it| codec::decode::<SealedRequest>(it).ok());

@@ -52,7 +52,8 @@ impl Service {
                 Some(host) if is_staff => Some(host.ok_or(Failure::NotFound("user"))?),
                 Some(host) => Some(host.filter(|it| *it == caller.user).ok_or(Failure::Forbidden)?),
             };
-            let (person, expected_at) = (wanted.person.clone(), wanted.expected_at);
+            let person = wanted.person.clone();
+            let expected_at = wanted.expected_at;
             Ok(MeetingCommand::ExpectVisitor { space, person, host, expected_at }.into())
         });
         self.show_visitor(

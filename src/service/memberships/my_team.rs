@@ -71,7 +71,8 @@ impl Service {
             let month = month.unwrap_or_else(|| Month::of(today_for(view, caller.user)));
             let is_manager = query::managed_team(view.store, caller.actor()).is_some();
             let allowances = team_grant(view.store, team.id, month)?.allowances;
-            let (mut users, mut invitations) = (Vec::new(), Vec::new());
+            let mut users = Vec::new();
+            let mut invitations = Vec::new();
             if is_manager {
                 users = members_in(view, team.id, month);
                 invitations = query::invitations_of_team(view.store, team.id);

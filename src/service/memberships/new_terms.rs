@@ -129,7 +129,8 @@ impl Service {
             {
                 timing.today = month.dates().last().unwrap_or(timing.today);
             }
-            let (month, changes_terms) = (Month::of(timing.today), command.changes_terms());
+            let month = Month::of(timing.today);
+            let changes_terms = command.changes_terms();
             if changes_terms && start == TermsStart::AskFirst {
                 check_effects(view, actor, timing, vec![command.clone()])?;
             }
@@ -204,7 +205,8 @@ fn check_effects(
     commands: Vec<Command>,
 ) -> Result<(), Failure> {
     let named: Option<Vec<_>> = commands.iter().map(|it| member_of(actor, it)).collect();
-    let (before, today) = (view.judged(), timing.today);
+    let before = view.judged();
+    let today = timing.today;
     let effects = mesto_booking::preview_terms(
         before,
         view.index,
@@ -265,7 +267,9 @@ fn allowances(view: View<'_>, month: Month) -> impl PartialEq + use<> {
 
 /// The users who have charges before or after a change of allowances, and whether those are all.
 fn charged_users(before: View<'_>, after: View<'_>, today: LocalDate) -> (Vec<User>, bool) {
-    let (month, mut users, mut cursor) = (Month::of(today), Vec::new(), None);
+    let month = Month::of(today);
+    let mut users = Vec::new();
+    let mut cursor = None;
     let has_changed = allowances(before, month) != allowances(after, month);
     while has_changed && users.len() < MAX_LOOKED_AT {
         let page = query::users(before.store, cursor, query::MAX_PAGE_ITEMS);

@@ -187,7 +187,8 @@ fn layout(store: &dyn Store, space: &str) -> Option<Inputs> {
 
 fn add_up(inputs: Inputs, wanted: &AnalyticsQuery) -> Result<Analytics, Failure> {
     let Inputs { space, layout, since, months } = inputs;
-    let (halls, mut kinds) = (layout.halls(), layout.kinds());
+    let halls = layout.halls();
+    let mut kinds = layout.kinds();
     let in_halls = wanted.hall.as_deref().map(|name| halls_named(&halls, name));
     let in_zones = wanted.zone.as_deref().map(|name| zones_named(&halls, name));
     let is_wanted = |desk: &Desk| {
@@ -196,8 +197,10 @@ fn add_up(inputs: Inputs, wanted: &AnalyticsQuery) -> Result<Analytics, Failure>
             && in_zones.as_ref().is_none_or(in_zone)
             && wanted.kind.is_none_or(|kind| kind == desk.kind())
     };
-    let (mut total, mut of_months) = (Usage::default(), Vec::new());
-    let (mut of_desks, mut of_zones) = (BTreeMap::new(), ByZone::new());
+    let mut total = Usage::default();
+    let mut of_months = Vec::new();
+    let mut of_desks = BTreeMap::new();
+    let mut of_zones = ByZone::new();
     for (month, desks) in layout.usage(&Schedule::of(&space)?, since, &months) {
         let mut of_month = Usage::default();
         for DeskUsage { desk, usage } in desks {
@@ -270,7 +273,8 @@ impl Usage {
     /// How many of all bookings were cancelled, in thousandths.
     #[must_use]
     pub fn cancelled_permille(&self) -> Option<u64> {
-        let (kept, cancelled) = (self.counts.bookings, self.counts.cancelled);
+        let kept = self.counts.bookings;
+        let cancelled = self.counts.cancelled;
         permille(cancelled.into(), u64::from(kept) + u64::from(cancelled))
     }
 

@@ -88,7 +88,8 @@ impl Layout {
         let end = |date: &LocalDate| schedule.day(*date).map_or(Instant::MAX, Interval::ends);
         let month_end = |month: Month| month.dates().last().as_ref().map_or(Instant::MAX, end);
         let old_desks = self.counted_without_edits(schedule, months, month_end);
-        let (first_day, mut usage) = (schedule.date_of(since), Vec::new());
+        let first_day = schedule.date_of(since);
+        let mut usage = Vec::new();
         for (month, counts) in months.iter().rev() {
             self.rewind(month_end(*month));
             let was_edited = !self.edits.is_empty();
@@ -238,7 +239,8 @@ fn open_minutes(space: &Space, dates: &[LocalDate]) -> Minutes {
     for date in dates {
         let slots = schedule.slots(*date);
         for run in slots.chunk_by(|one, next| one.interval.ends() == next.interval.starts()) {
-            let (first, last) = (run[0].interval, run[run.len() - 1].interval);
+            let first = run[0].interval;
+            let last = run[run.len() - 1].interval;
             if let Ok(run) = Interval::new(first.starts(), last.ends()) {
                 open.count(&schedule, run);
             }

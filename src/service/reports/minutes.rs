@@ -52,7 +52,8 @@ impl Minutes {
                 return;
             };
             let mut left = to.ms_since(from) / MINUTE_MS;
-            let (mut weekday, mut minute) = (usize::from(clock.date.weekday()), clock.minute);
+            let mut weekday = usize::from(clock.date.weekday());
+            let mut minute = clock.minute;
             self.all += left;
             while left > 0 {
                 let rest_of_hour = 60 - minute % 60;

@@ -144,7 +144,8 @@ impl AvailabilityQuery {
 
     /// Tells the desks that are active and asked for, of these halls.
     pub(crate) fn desks<'a>(&'a self, halls: &[&Hall]) -> impl Fn(&Desk) -> bool + use<'a> {
-        let (in_halls, in_zones) = (self.halls(halls), self.zones(halls));
+        let in_halls = self.halls(halls);
+        let in_zones = self.zones(halls);
         move |desk| {
             let in_zone = |zones: &Vec<ZoneId>| desk.zone.is_some_and(|zone| zones.contains(&zone));
             desk.active
@@ -322,7 +323,8 @@ fn free(
             .min(),
     };
     let with_free_slots = desks.iter().filter(|_| space.details.open).map(|(place, desk)| {
-        let (variant, occupancy) = (of_desk(desk), occupancy.at(desk));
+        let variant = of_desk(desk);
+        let occupancy = occupancy.at(desk);
         let is_free = |slot: &Slot| {
             variant.slots.contains(slot)
                 && (slot.interval.starts() > view.now || !desk.has_own_approval())

@@ -161,7 +161,8 @@ impl Service {
             );
             let schedules = spaces.iter().map(|(zone, it)| Ok((*zone, Schedule::of(it)?)));
             let schedules = schedules.collect::<Result<Vec<_>, Failure>>()?;
-            let (schedule, beyond) = (Schedule::of(&whole.space)?, || Failure::NotFound("day"));
+            let schedule = Schedule::of(&whole.space)?;
+            let beyond = || Failure::NotFound("day");
             let today = schedule.date_of(view.now).ok_or_else(beyond)?;
             let is_open = |date: &LocalDate| {
                 schedules
@@ -336,7 +337,8 @@ fn booked(view: &ReadView<'_>, booking: &Booking) -> Booked {
     let Some(caller) = view.caller else {
         return Booked::default();
     };
-    let (is_own, is_staff) = (booking.user == caller.user, caller.manages(booking.space));
+    let is_own = booking.user == caller.user;
+    let is_staff = caller.manages(booking.space);
     let is_invited = !is_own
         && !view.is_stranger
         && booking.kind() == DeskKind::Room

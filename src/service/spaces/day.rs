@@ -115,7 +115,8 @@ impl Day {
     /// The slots in which a booking can start: those of plain desks, unless [`Self::offer_times_of`] has named others.
     #[must_use]
     pub fn first_slots(&self) -> &[Slot] {
-        let (offered, later) = (self.grids.offered(), self.slots.get(self.slots_of_date));
+        let offered = self.grids.offered();
+        let later = self.slots.get(self.slots_of_date);
         &offered[..offered.partition_point(|slot| later.is_none_or(|later| slot < later))]
     }
 

@@ -60,7 +60,8 @@ impl LocalTime {
     }
 
     fn end_in_zone(at: Instant, zone: &TimeZone) -> Self {
-        let (before, end) = (Self::in_zone(at.minus_ms(1), zone), Self::in_zone(at, zone));
+        let before = Self::in_zone(at.minus_ms(1), zone);
+        let end = Self::in_zone(at, zone);
         if before.date < end.date { Self { minute: DAY_MINUTES, ..before } } else { end }
     }
 }

@@ -108,7 +108,8 @@ impl Service {
             if view.is_stranger {
                 return Vec::new();
             }
-            let (first, is_wanted) = (desks.first().copied(), |desk| desks.contains(&desk));
+            let first = desks.first().copied();
+            let is_wanted = |desk| desks.contains(&desk);
             query::people(view.store, day.space.id, within, first, is_wanted).items
         });
         day.people = indexed.await?.value;

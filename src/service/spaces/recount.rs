@@ -35,7 +35,8 @@ fn next_step(view: &ReadView<'_>, from: Progress) -> Option<Step> {
     let schedule = Schedule::of(&space).ok()?;
     let bookings = query::bookings_oldest(view.store, from.done, STEP_RECORDS);
     let last = bookings.last().filter(|_| bookings.len() == STEP_RECORDS);
-    let (mut reached, mut starts) = (last.map(|booking| booking.id), Vec::new());
+    let mut reached = last.map(|booking| booking.id);
+    let mut starts = Vec::new();
     let mut previous = None;
     for booking in &bookings {
         let places = booking.as_approved().into_iter().chain([booking.clone()]);

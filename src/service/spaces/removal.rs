@@ -87,12 +87,14 @@ impl Service {
         name: TargetName<'async_recursion>,
         options: &RemovalOptions,
     ) -> Result<Indexed<Removed>, Failure> {
-        let (actor, key) = (admin.actor(), write.dedup(self, admin.actor()));
+        let actor = admin.actor();
+        let key = write.dedup(self, admin.actor());
         let target = self
             .locate(admin, Consistency::Linearizable, name)
             .await
             .map(|found| found.value.target());
-        let (mut progress, mut cancelled) = (Progress::default(), 0);
+        let mut progress = Progress::default();
+        let mut cancelled = 0;
         for step in 0..STEPS_MAX {
             let key = if step == 0 { key } else { key.for_step(&[b"remove", &step.to_be_bytes()]) };
             let proposed = match target.clone() {

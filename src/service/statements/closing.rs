@@ -112,7 +112,8 @@ pub(super) fn has_ended(view: &ReadView<'_>, month: Month) -> bool {
 }
 
 fn next_step(view: &ReadView<'_>) -> Option<Command> {
-    let (store, totals) = (view.store, query::head(view.store).totals);
+    let store = view.store;
+    let totals = query::head(view.store).totals;
     let is_closing = ClosedMonths::get(store).closing.is_some();
     // A new cluster has nothing to index, and says so with its first account.
     if !format::stores_sales(view.format) || !is_closing && totals.users + totals.bookings == 0 {

@@ -141,7 +141,8 @@ impl Service {
             (Statement::empty(view, month), sales::is_complete(view.store))
         });
         let Indexed { value: (mut statement, is_complete), index } = first.await?;
-        let (month, mut after) = (statement.month, None);
+        let month = statement.month;
+        let mut after = None;
         loop {
             self.read_local(|view| {
                 for _ in 0..PAYERS_PER_VIEW {

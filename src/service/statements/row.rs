@@ -31,7 +31,8 @@ impl<'a> Row<'a> {
     }
 
     fn of(Entry { figures, contact }: &'a Entry, line: &'a Line) -> Self {
-        let (is_correction, item) = (line.corrects.is_some(), line.item.name());
+        let is_correction = line.corrects.is_some();
+        let item = line.item.name();
         let has_overage =
             matches!(line.item, Item::TeamAllowance | Item::PlanAllowance | Item::PassUsed(_));
         let used = match line.item {

@@ -109,7 +109,9 @@ impl Service {
                 at_desks.as_mut().map_or(figures.used, |it| it.remove(&id).unwrap_or_default());
             let has_charges = space.is_none() && figures.lines.iter().any(is_charge);
             if has_charges || !used.is_empty() {
-                let (contact, team, lines) = (entry.contact.clone(), figures.team, figures.lines);
+                let contact = entry.contact.clone();
+                let team = figures.team;
+                let lines = figures.lines;
                 members.push(MemberUsage { id, contact, plan: figures.plan, team, used, lines });
             }
         }
@@ -208,7 +210,8 @@ impl MemberUsage {
 fn by_team(statement: &Statement, members: &[MemberUsage]) -> Vec<TeamUsage> {
     let mut sums: BTreeMap<Option<TeamId>, TeamUsage> = BTreeMap::new();
     for figures in statement.teams().map(|it| &it.figures) {
-        let (team, lines) = (figures.team.clone(), figures.lines.clone());
+        let team = figures.team.clone();
+        let lines = figures.lines.clone();
         sums.insert(
             team.as_ref().map(|(id, _)| *id),
             TeamUsage { team, lines, ..TeamUsage::default() },

@@ -9,7 +9,8 @@ pub(super) fn address(text: &str) -> Option<String> {
     let text = compatible(text);
     let text = match text.strip_suffix('>').and_then(|it| it.split_once('<')) {
         Some((name, address)) => {
-            let (name, address) = (name.trim_matches([' ', '"', '\'']), address.trim());
+            let name = name.trim_matches([' ', '"', '\'']);
+            let address = address.trim();
             let address = without_scheme(address)?;
             // Another address in front of it makes a list.
             (!name.contains('@') || name.eq_ignore_ascii_case(address)).then_some(address)?

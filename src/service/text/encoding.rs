@@ -67,7 +67,8 @@ pub(crate) fn decode_table(bytes: &[u8]) -> Result<Cow<'_, str>, MixedEncodings>
 
 /// Text in a code page is valid UTF-8 only by chance, and then in few places.
 fn is_mostly_utf_8(bytes: &[u8]) -> bool {
-    let (mut valid, mut invalid) = (0, 0);
+    let mut valid = 0;
+    let mut invalid = 0;
     for chunk in bytes.utf8_chunks() {
         if invalid == 0 && chunk.invalid().is_empty() {
             return true;

@@ -103,7 +103,8 @@ impl Service {
             Ok(()) => space.await,
             Err(failure) => Err(failure),
         };
-        let (url, kinds) = (wanted.url, wanted.kinds);
+        let url = wanted.url;
+        let kinds = wanted.kinds;
         let command = ready.map(|space| WebhookCommand::Create { space, url, kinds }.into());
         let proposed = self.propose_or_replay(admin.actor(), write, command);
         self.with_secret(proposed.await?).await
@@ -348,7 +349,8 @@ fn due(
     let looked = looked.get(&hook.id).filter(is_as_it_was);
     let begin = looked.map_or(hook.cursor, |reach| reach.upto);
     let found = query::ledger(view.store, MessageId::from_number(begin).origin(), records);
-    let (mut to, mut new) = (begin, Vec::new());
+    let mut to = begin;
+    let mut new = Vec::new();
     for record in found {
         let event = record.event;
         let id = MessageId::assigned(event.index, event.ordinal);

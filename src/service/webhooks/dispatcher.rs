@@ -74,7 +74,8 @@ impl Dispatcher {
     pub async fn run(self, mut stop: watch::Receiver<bool>) {
         let mut applied = self.service.replica().applied();
         let mut rounds = JoinSet::<Ended>::new();
-        let (mut leading_since, mut memory) = (None::<Instant>, Memory::default());
+        let mut leading_since = None::<Instant>;
+        let mut memory = Memory::default();
         while !*stop.borrow() {
             if self.service.replica().leads() {
                 let since = *leading_since.get_or_insert_with(|| {
@@ -246,7 +247,8 @@ async fn deliver(
         body,
     };
     let result = client.deliver(&post).await;
-    let (webhook, message) = (due.webhook, message.id);
+    let webhook = due.webhook;
+    let message = message.id;
     match &result {
         Ok(()) => tracing::debug!(%webhook, %message, "delivered a webhook"),
         Err(DeliveryError { trouble, .. }) => {

@@ -98,7 +98,8 @@ mod tests {
 
     #[test]
     fn body_names_the_action_its_object_and_its_actor() {
-        let (from, to) = (1_772_521_200_000, 1_772_524_800_000);
+        let from = 1_772_521_200_000;
+        let to = 1_772_524_800_000;
         let booked = event(EventKind::Booked {
             booking: BookingId::from_number(7 << 16),
             desk: DeskId::from_number(5 << 16),

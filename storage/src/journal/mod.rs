@@ -228,7 +228,8 @@ impl Journal {
             return Ok(());
         }
         inner.dirty = false;
-        let (sequence, end) = (inner.active, inner.buffer_at);
+        let sequence = inner.active;
+        let end = inner.buffer_at;
         let (file, path) = inner.active_file();
         drop(inner);
         // Sync without the lock, so that readers, and writers whom a later flush covers, do not wait for the disk.

@@ -169,7 +169,8 @@ impl<'a> Record<'a> {
 
     /// Returns the record's operations in order. Yields `None` at the point where the record is malformed.
     pub(super) fn steps(&self) -> impl Iterator<Item = Option<Step<'a>>> + use<'a> {
-        let (body, body_at) = (self.body, self.body_at);
+        let body = self.body;
+        let body_at = self.body_at;
         let mut at = 0;
         std::iter::from_fn(move || {
             if at == body.len() {
@@ -196,7 +197,8 @@ fn step(body: &[u8], at: usize, body_at: u32) -> Option<(Step<'_>, usize)> {
     let key_at = at + WRITE_HEADER_BYTES;
     let value_at = key_at + key_length;
     let end = value_at + value_length;
-    let (key, value) = (body.get(key_at..value_at)?, body.get(value_at..end)?);
+    let key = body.get(key_at..value_at)?;
+    let value = body.get(value_at..end)?;
     if header[0] == TRIM {
         let oldest = u64::from_le_bytes(value.try_into().ok()?);
         return Some((Step::Trim(oldest), end));
@@ -248,7 +250,8 @@ mod tests {
 
     /// A segment of records whose values are full of numbers that could be lengths and offsets. Each was synced by itself.
     fn busy_segment(sequence: u64) -> (Vec<u8>, Vec<u32>) {
-        let (mut bytes, mut places) = (vec![0; HEADER_BYTES as usize], Vec::new());
+        let mut bytes = vec![0; HEADER_BYTES as usize];
+        let mut places = Vec::new();
         for number in 0..300_u32 {
             let at = u32::try_from(bytes.len()).expect("it is short");
             let value = (0..number % 70).flat_map(|it| (it * 331 + number).to_le_bytes());

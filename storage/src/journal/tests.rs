@@ -349,7 +349,8 @@ fn a_trimmed_segment_that_comes_back_changes_nothing() {
 #[test]
 fn the_longest_key_and_value_are_read_again() {
     let root = tempfile::tempdir().expect("a temporary directory");
-    let (key, bytes) = (vec![7; MAX_KEY_BYTES], vec![8; MAX_VALUE_BYTES]);
+    let key = vec![7; MAX_KEY_BYTES];
+    let bytes = vec![8; MAX_VALUE_BYTES];
     let journal = Journal::open_with(root.path(), 1 << 20).expect("it opens");
     put(&journal, Tree::Log, &key, &bytes);
     put(&journal, Tree::Meta, &key, &bytes);

@@ -142,7 +142,8 @@ impl Core {
         self.last = Some(back.clone());
         self.cache_bytes += bytes + records.len() * RECORD_OVERHEAD_BYTES;
         self.cache.extend(records.iter().cloned());
-        let (first, last) = (front.index, back.index);
+        let first = front.index;
+        let last = back.index;
         self.pending.push_back(Pending { sequence: self.next_sequence, first, last });
         self.evict(options.cache_bytes);
         Ok(())

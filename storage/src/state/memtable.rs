@@ -163,7 +163,8 @@ mod tests {
         fn memtable_agrees_with_a_map_when_hashes_collide(
             writes in vec((vec(0..3_u8, 0..3), prop::option::of(vec(any::<u8>(), 250..262))), 0..80),
         ) {
-            let (mut memtable, mut model) = (Memtable::default(), BTreeMap::new());
+            let mut memtable = Memtable::default();
+            let mut model = BTreeMap::new();
             let hashed = |bytes| Hashed { hash: <[u8]>::len(bytes) as u64, bytes };
             for (key, value) in &writes {
                 memtable.set(hashed(key), value.clone());

@@ -79,7 +79,8 @@ pub(super) fn walk<'a>(
     mut visit: impl FnMut(Change<'_>) -> Result<bool, StorageError>,
 ) -> Result<Option<Vec<u8>>, StorageError> {
     let mut above: Vec<_> = above.into_iter().map(Iterator::peekable).collect();
-    let (mut cursors, mut key) = (Vec::new(), Vec::new());
+    let mut cursors = Vec::new();
+    let mut key = Vec::new();
     loop {
         while cursors.is_empty()
             && let Some(tables) = below.next()

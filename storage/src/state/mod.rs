@@ -321,7 +321,8 @@ impl State {
         }
         for (key, write) in prepared.writes {
             live.tracker.note(&key, applied.index);
-            let (hash, bytes) = (write.hash, &*key);
+            let hash = write.hash;
+            let bytes = &*key;
             live.active.set(Hashed { hash, bytes }, write.value);
         }
         live.head.digest = prepared.digest;

@@ -56,7 +56,8 @@ impl ReadSnapshot {
         let Inner { blobs, options, .. } = &*self.of.0;
         let range = Range::upwards(&self.cursor);
         let above = self.memtables.iter().map(|it| it.memtable.changes(range));
-        let (mut entries, mut taken) = (Vec::new(), 0);
+        let mut entries = Vec::new();
+        let mut taken = 0;
         self.tables.visit(blobs, above.collect(), range, |key, value| {
             if options.planted_bug_snapshot_without.is_some_and(|kind| key.starts_with(&[kind])) {
                 return true;

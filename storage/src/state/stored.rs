@@ -52,7 +52,8 @@ pub(crate) fn recompute(
 ) -> Result<Recomputed, StorageError> {
     let Stored { blobs, head, tables } = open(engine, 0)?;
     let stored = head.unwrap_or_default();
-    let (mut digest, mut entries) = (Digest::EMPTY, 0);
+    let mut digest = Digest::EMPTY;
+    let mut entries = 0;
     let mut scrub = Scrub::of(&tables);
     while scrub.step(&blobs)? {}
     tables.visit(&blobs, Vec::new(), Range::upwards(&[]), |key, value| {

@@ -49,7 +49,8 @@ impl Transaction {
         let mut digest = self.digest;
         let mut writes = Vec::with_capacity(self.overlay.len());
         for (key, write) in std::mem::take(&mut self.overlay) {
-            let (hash, after) = (write.hash, write.value.as_deref());
+            let hash = write.hash;
+            let after = write.value.as_deref();
             let mut replace = |before: Option<&[u8]>| {
                 let differs = before != after;
                 if differs {

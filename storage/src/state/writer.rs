@@ -272,7 +272,8 @@ impl StateWriter {
             return false;
         };
         let answer = Answer::default();
-        let (place, inner) = (Arc::clone(&answer), Arc::downgrade(&self.inner));
+        let place = Arc::clone(&answer);
+        let inner = Arc::downgrade(&self.inner);
         self.log.when_durable(
             frozen.head.applied.index,
             Box::new(move |result| {

@@ -102,7 +102,8 @@ fn a_leftover_checkpoint_is_removed() {
 #[test]
 fn a_database_that_vanished_or_was_swapped_is_refused() {
     let root = tempfile::tempdir().expect("a temporary directory");
-    let (one, two) = (root.path().join("one"), root.path().join("two"));
+    let one = root.path().join("one");
+    let two = root.path().join("two");
     fill(&one);
     fill(&two);
 
@@ -127,7 +128,8 @@ fn a_database_that_vanished_or_was_swapped_is_refused() {
     fs::write(one.join("mesto.marker"), &id).expect("a file is written");
     drop(open(&one).expect("all is well again"));
     for part in ["state", "journal"] {
-        let (here, temp) = (one.join("db").join(part), root.path().join("aside"));
+        let here = one.join("db").join(part);
+        let temp = root.path().join("aside");
         fs::rename(&here, &temp).expect("a part is moved away");
         let Err(error @ StorageError::Refused { .. }) = open(&one) else {
             panic!("the {part} is gone")
@@ -356,7 +358,8 @@ fn directory_is_unusable_until_it_is_filled() {
 #[test]
 fn a_state_may_be_ahead_of_the_log_where_it_was_installed() {
     let root = tempfile::tempdir().expect("a temporary directory");
-    let (from, to) = (root.path().join("from"), root.path().join("to"));
+    let from = root.path().join("from");
+    let to = root.path().join("to");
     fill(&from);
     let directory = open(&to).expect("the directory opens");
     let (log, writer) =

@@ -61,7 +61,8 @@ fn dump(disk: &MemoryDisk) -> String {
     let mut text = String::new();
     for tree in Tree::ALL {
         for (key, value) in entries(disk, tree) {
-            let (key, value) = (hex(&key), hex(&value));
+            let key = hex(&key);
+            let value = hex(&value);
             writeln!(text, "{} {key} {value}", tree.name()).expect("strings take everything");
         }
     }

@@ -375,7 +375,9 @@ fn a_writer_thread_serves_many_callers() {
     let durable = Arc::new(AtomicU64::new(0));
     std::thread::scope(|scope| {
         for _ in 0..4 {
-            let (log, next, durable) = (log.clone(), Arc::clone(&next), Arc::clone(&durable));
+            let log = log.clone();
+            let next = Arc::clone(&next);
+            let durable = Arc::clone(&durable);
             scope.spawn(move || {
                 for _ in 0..200 {
                     let (done, result) = answer();

@@ -122,7 +122,8 @@ impl Run {
 
     fn read(&mut self, skip: u64, count: u64, max_bytes: usize) {
         let first = self.model.records.keys().next().copied().unwrap_or(0);
-        let (from, to) = (first.saturating_add(skip), first + skip + count);
+        let from = first.saturating_add(skip);
+        let to = first + skip + count;
         let got = self.log().0.read(from, to, max_bytes).expect("reads succeed");
         let expected: Vec<_> = self.model.records.range(from..to).collect();
         assert_eq!(got.is_empty(), expected.is_empty(), "something where something is");

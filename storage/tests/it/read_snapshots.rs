@@ -28,7 +28,8 @@ fn consistent_while_commits_go_on(disk: &Disk, seed: u64) {
     }
     let pace = 1 + rng.below(30);
     for _ in 0..4 {
-        let (frozen, frozen_index) = (model.clone(), index);
+        let frozen = model.clone();
+        let frozen_index = index;
         let mut snapshot = state.read_snapshot();
         let mut entries = Model::new();
         while let Some(page) = snapshot.next_page(1 + rng.index(600)).expect("pages can be read") {
@@ -135,7 +136,8 @@ fn a_read_snapshot_keeps_its_tables_until_it_ends() {
     let mut model = Model::new();
     random_commit(&state, &mut model, &mut rng, 1);
     state.flush_memtables().expect("all is flushed");
-    let (mut snapshot, first) = (state.read_snapshot(), model.clone());
+    let mut snapshot = state.read_snapshot();
+    let first = model.clone();
     for index in 2..=60 {
         random_commit(&state, &mut model, &mut rng, index);
         state.flush_memtables().expect("all is flushed");
@@ -232,7 +234,8 @@ fn an_import_with_another_digest_changes_nothing() {
 /// However often the power fails while an import goes on, the state is the old or the new one.
 #[test]
 fn a_power_cut_during_an_import_leaves_the_old_or_the_new() {
-    let (mut old_seen, mut new_seen) = (0, 0);
+    let mut old_seen = 0;
+    let mut new_seen = 0;
     for seed in 0..300 {
         let mut rng = Rng::new(seed, "storage");
         let disk = MemoryDisk::new();

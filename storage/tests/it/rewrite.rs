@@ -90,7 +90,8 @@ fn a_rewrite_keeps_the_state_the_vote_and_unapplied_records() {
 #[test]
 fn an_open_removes_the_database_that_an_interrupted_rewrite_left() {
     let root = tempfile::tempdir().expect("a folder");
-    let (path, old) = (root.path().join("node"), root.path().join("old"));
+    let path = root.path().join("node");
+    let old = root.path().join("old");
     fill(&path, 5);
     copy(&path.join("db"), &old);
     compact(&path).expect("it is rewritten");
@@ -103,7 +104,8 @@ fn an_open_removes_the_database_that_an_interrupted_rewrite_left() {
 #[test]
 fn a_store_that_is_in_use_or_cut_off_is_not_rewritten() {
     let root = tempfile::tempdir().expect("a folder");
-    let (path, old) = (root.path().join("node"), root.path().join("old"));
+    let path = root.path().join("node");
+    let old = root.path().join("old");
     assert!(compact(&path).is_err() && !path.exists());
     fill(&path, 5);
     copy(&path.join("db"), &old);
@@ -122,7 +124,8 @@ fn a_store_that_is_in_use_or_cut_off_is_not_rewritten() {
 fn a_store_with_a_part_elsewhere_is_not_rewritten() {
     for part in ["db", "db/journal"] {
         let root = tempfile::tempdir().expect("a folder");
-        let (path, elsewhere) = (root.path().join("node"), root.path().join("elsewhere"));
+        let path = root.path().join("node");
+        let elsewhere = root.path().join("elsewhere");
         fill(&path, 5);
         fs::rename(path.join(part), &elsewhere).expect("a rename");
         std::os::unix::fs::symlink(&elsewhere, path.join(part)).expect("a link");

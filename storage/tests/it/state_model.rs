@@ -210,7 +210,9 @@ fn memory_is_bounded_by_waiting_for_the_writer() {
     let bound = 2 * options.max_memtable_bytes + 5_000;
     let opened = Disk::memory().open();
     let mut state = open(&opened, options);
-    let (mut waits, mut most, mut model) = (0, 0, Model::new());
+    let mut waits = 0;
+    let mut most = 0;
+    let mut model = Model::new();
     for index in 1..=400_u64 {
         let (done, room) = answer();
         state.when_room(done);

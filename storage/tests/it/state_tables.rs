@@ -120,13 +120,15 @@ fn compressed_tables_are_smaller_and_are_read_beside_older_ones() {
         check(&counted.state, &counted.model, counted.state.applied().index);
         counted.engine.written_bytes.swap(0, Ordering::Relaxed)
     };
-    let (plain, compressed) = (written_for(0..1_000, false), written_for(1_000..2_000, true));
+    let plain = written_for(0..1_000, false);
+    let compressed = written_for(1_000..2_000, true);
     assert!(4 * compressed < plain, "{compressed} of {plain}");
 }
 
 #[test]
 fn random_keys_are_written_a_few_times_and_missing_ones_are_hardly_looked_for() {
-    let (mut counted, mut rng) = (Counted::new(1 << 20), Rng::new(1, "storage"));
+    let mut counted = Counted::new(1 << 20);
+    let mut rng = Rng::new(1, "storage");
     for _ in 0..60 {
         counted.flush_memtables((0..200).map(|_| key(1, rng.next())), VALUE);
     }

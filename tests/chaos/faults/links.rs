@@ -93,7 +93,8 @@ impl Chaos<'_> {
         let mut ids = self.cluster.ids();
         self.rng.shuffle(&mut ids);
         let dead = self.dead();
-        let (one, other) = (ids[0], ids[1]);
+        let one = ids[0];
+        let other = ids[1];
         self.cluster.net.rule((one, other), dead);
         self.cluster.net.rule((other, one), dead);
         self.pass(1_500, 4_000).await;

@@ -19,7 +19,8 @@ async fn ask(app: &Fixture, uri: &str) -> Response {
 
 /// Collects one field of each item, from all pages.
 async fn all(app: &Fixture, uri: &str, member: &str) -> Vec<String> {
-    let (mut found, mut cursor) = (Vec::new(), String::new());
+    let mut found = Vec::new();
+    let mut cursor = String::new();
     loop {
         let body = ask(app, &format!("{uri}{cursor}")).await.body;
         for item in body["items"].as_array().expect("items") {
@@ -79,7 +80,8 @@ async fn role_and_suspension_change_in_one_step_under_if_match() {
     let root = app.admin("root@example.com").await;
     let anna = app.member("anna@example.com").await;
     let shown = app.send(get(&format!("{USERS}/anna@example.com")).token(&root)).await;
-    let (id, tag) = (shown.body["id"].as_str().expect("an id"), shown.header("etag"));
+    let id = shown.body["id"].as_str().expect("an id");
+    let tag = shown.header("etag");
     let uri = format!("{USERS}/{id}");
     let change = |body: &Value| patch(&uri).token(&root).json(body);
     let both = json!({"role": "admin", "status": "disabled"});
@@ -146,7 +148,8 @@ async fn every_booking_is_listed_with_its_user() {
         numbers.iter().map(|number| ids[*number].clone()).collect()
     };
     let hall = made.body["hall"].as_str().expect("a hall");
-    let (noon, two) = ("2026-03-03T09:00:00Z", "2026-03-03T11:00:00Z");
+    let noon = "2026-03-03T09:00:00Z";
+    let two = "2026-03-03T11:00:00Z";
     for (query, numbers) in [
         (String::new(), &[3, 2, 1, 0][..]),
         ("&user=boris@example.com".to_owned(), &[3, 1]),

@@ -98,7 +98,8 @@ async fn the_first_of_several_proxies_names_the_scheme() {
         assert_eq!(response.status, StatusCode::OK, "{response:?}");
         response.text
     };
-    let (secure, plain) = (code("https").await, code("http").await);
+    let secure = code("https").await;
+    let plain = code("http").await;
     assert!(secure != plain);
     assert!(code("HTTPS, http").await == secure);
     assert!(code("http, https").await == plain);

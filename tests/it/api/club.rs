@@ -220,7 +220,8 @@ impl Club {
             get(&format!("/api/v1/me/plan?month=2026-{month}")).token(&self.token(name).await);
         let body = self.app.succeeds(call).await;
         let show = |it: &Value| {
-            let (used, amount) = (&it["used"], &it["amount"]);
+            let used = &it["used"];
+            let amount = &it["amount"];
             assert_eq!(
                 it["left"].as_f64(),
                 amount.as_f64().map(|all| all - used.as_f64().expect("a number")),

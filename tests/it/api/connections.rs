@@ -30,7 +30,8 @@ impl Server {
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
         let address = listener.local_addr().expect("it is bound");
         let (stop, stopped) = oneshot::channel::<()>();
-        let (router, service) = (app.router.clone(), Arc::clone(&app.service));
+        let router = app.router.clone();
+        let service = Arc::clone(&app.service);
         let stopped = async move { drop(stopped.await) };
         let task =
             tokio::spawn(mesto_api::serve(listener, None, router, service, stopped, TIMEOUT));

@@ -35,7 +35,8 @@ async fn a_space_is_shown_whole_by_id_and_slug() {
 #[tokio::test]
 async fn putting_a_space_again_changes_nothing_and_a_change_changes_only_itself() {
     let app = Fixture::with_space().await;
-    let (before, index) = (app.send(get("/api/v1/spaces/nevsky")).await.body, app.replica.digest());
+    let before = app.send(get("/api/v1/spaces/nevsky")).await.body;
+    let index = app.replica.digest();
     let again = app.send(put("/api/v1/admin/spaces/nevsky").token(OPERATOR).json(&nevsky())).await;
     assert_eq!((again.status, &again.body), (StatusCode::OK, &before));
     assert_eq!(app.replica.digest(), index, "not even an entry");
@@ -115,8 +116,8 @@ async fn availability_holds_free_desks_and_slots_that_have_not_started() {
 #[tokio::test]
 async fn each_rule_of_booking_has_its_problem() {
     let app = Fixture::with_space().await;
-    let (anna, boris) =
-        (app.member("anna@example.com").await, app.member("boris@example.com").await);
+    let anna = app.member("anna@example.com").await;
+    let boris = app.member("boris@example.com").await;
     let desks = app.desks().await;
     assert_eq!(app.book(&anna, &desks[0], "10:00", "12:00").await.status, StatusCode::CREATED);
 
@@ -159,8 +160,8 @@ async fn each_rule_of_booking_has_its_problem() {
 #[tokio::test]
 async fn conflict_with_own_booking_differs_from_conflict_with_another() {
     let app = Fixture::with_space().await;
-    let (anna, boris) =
-        (app.member("anna@example.com").await, app.member("boris@example.com").await);
+    let anna = app.member("anna@example.com").await;
+    let boris = app.member("boris@example.com").await;
     let desks = app.desks().await;
     let first = app.book(&anna, &desks[0], "10:00", "12:00").await;
     let again = app.book(&anna, &desks[0], "10:00", "12:00").await;
@@ -191,8 +192,8 @@ async fn conflict_with_own_booking_differs_from_conflict_with_another() {
 #[tokio::test]
 async fn the_front_desk_books_for_an_address_and_members_learn_nothing_of_it() {
     let app = Fixture::with_space().await;
-    let (anna, boris) =
-        (app.member("anna@example.com").await, app.member("boris@example.com").await);
+    let anna = app.member("anna@example.com").await;
+    let boris = app.member("boris@example.com").await;
     let staff = app.front_desk("clerk@example.com", "nevsky").await;
     let desks = app.desks().await;
     let book = |token: &str, user: &str, from: &str| {
@@ -351,7 +352,8 @@ async fn a_member_may_not_book_for_others_whatever_desk_is_asked_for() {
     let vera = app.front_desk("vera@example.com", "nevsky").await;
     let boris = app.member("boris@example.com").await;
     let boris = app.send(get("/api/v1/me").token(&boris)).await.body["id"].clone();
-    let (desk, starts_at) = ("dsk_0000000000000", at("10:00"));
+    let desk = "dsk_0000000000000";
+    let starts_at = at("10:00");
     let of = |user: &Value| json!({"desk": desk, "starts_at": starts_at, "user": user});
     let mut series = of(&boris);
     (series["every"], series["until"]) = ("day".into(), TOMORROW.into());

@@ -464,10 +464,8 @@ async fn the_document_names_the_headers_that_are_sent() {
     let space = app.send(get("/api/v1/spaces/nevsky")).await;
     compare("get", "/api/v1/spaces/{space}", &space);
     let account = json!({"email": "boris@example.com", "password": PASSWORD});
-    let (booking, group) = (
-        json!({"desk": desks[0], "starts_at": at("10:00")}),
-        json!({"seats": [{"desk": desks[1]}], "starts_at": at("12:00")}),
-    );
+    let booking = json!({"desk": desks[0], "starts_at": at("10:00")});
+    let group = json!({"seats": [{"desk": desks[1]}], "starts_at": at("12:00")});
     for (path, body) in [
         ("/api/v1/users", &account),
         ("/api/v1/sessions", &account),

@@ -90,7 +90,8 @@ impl Fixture {
 
     /// Another node of the same cluster, with its own random numbers.
     pub(crate) fn beside(&self) -> Self {
-        let (replica, clock) = (Arc::clone(&self.replica), self.clock.clone());
+        let replica = Arc::clone(&self.replica);
+        let clock = self.clock.clone();
         Self::over(
             (Arc::clone(&replica), replica),
             clock,

@@ -9,8 +9,8 @@ use super::fixture::{Fixture, OPERATOR, at, booking, delete, get, patch, post, p
 #[tokio::test]
 async fn the_same_key_gets_the_same_response() {
     let app = Fixture::with_space().await;
-    let (anna, boris) =
-        (app.member("anna@example.com").await, app.member("boris@example.com").await);
+    let anna = app.member("anna@example.com").await;
+    let boris = app.member("boris@example.com").await;
     let desks = app.desks().await;
     let book = |token: &str, desk: &str| {
         post("/api/v1/bookings").token(token).key("k-1").json(&booking(desk, "10:00", "11:00"))

@@ -108,7 +108,8 @@ impl Behind {
 
     /// Runs `look` on the leader's state.
     fn leader_sees<T>(&self, look: impl FnOnce(&dyn Store) -> T) -> T {
-        let (mut look, mut seen) = (Some(look), None);
+        let mut look = Some(look);
+        let mut seen = None;
         let read = self.leader.view(&mut |store, _| {
             if let Some(look) = look.take() {
                 seen = Some(look(store));
@@ -370,7 +371,8 @@ async fn an_account_that_was_erased_in_part_is_not_said_to_be_untouched() {
     let desks = app.desks().await;
     let rows: Vec<Value> = (0..501)
         .map(|slot| {
-            let (day, minute) = (3 + slot / 56, 8 * 60 + slot % 56 * 15);
+            let day = 3 + slot / 56;
+            let minute = 8 * 60 + slot % 56 * 15;
             let starts_at =
                 format!("2026-03-{day:02}T{:02}:{:02}:00+03:00", minute / 60, minute % 60);
             json!({"user": "anna@example.com", "desk": desks[0], "starts_at": starts_at})

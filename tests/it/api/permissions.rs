@@ -442,7 +442,8 @@ impl Users {
 /// A body that gets as far as the question of who asks, where that is asked after the body was read.
 fn body(path: &str) -> Option<Value> {
     let desks = json!(["dsk_0000000000000"]);
-    let (from, to) = ("2026-03-03T12:00:00+03:00", "2026-03-03T13:00:00+03:00");
+    let from = "2026-03-03T12:00:00+03:00";
+    let to = "2026-03-03T13:00:00+03:00";
     match path {
         "/api/v1/admin/spaces/{slug}/blocks" => {
             Some(json!({"desks": desks, "starts_at": from, "ends_at": to}))

@@ -89,7 +89,8 @@ async fn revoking_ends_access_tokens_but_no_session_and_no_retry() {
 #[tokio::test]
 async fn desk_codes_change_once_for_each_request() {
     let app = Fixture::with_space().await;
-    let (anna, desks) = (app.member(ANNA).await, app.desks().await);
+    let anna = app.member(ANNA).await;
+    let desks = app.desks().await;
     let show = get(&format!("/api/v1/admin/desks/{}/check-in-code", desks[0])).token(OPERATOR);
     let old = done(&app, show.clone()).await["code"].clone();
     let call = rotation("desk-codes", &json!({})).key("once");

@@ -216,13 +216,15 @@ async fn settled(app: &Fixture, id: &str, what: &str, holds: impl Fn(&Value) -> 
 #[tokio::test]
 async fn events_are_delivered_in_order_with_standard_signatures() {
     let app = Fixture::with_space().await;
-    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     let receiver = Receiver::start().await;
     // Events from before the webhook was created are not delivered.
     app.book(&anna, &desks[1], "08:00", "09:00").await;
     let wanted = json!({"url": receiver.url, "space": "nevsky"});
     let made = make(&app, wanted).await;
-    let (id, secret) = (text(&made, "id"), text(&made, "secret"));
+    let id = text(&made, "id");
+    let secret = text(&made, "secret");
     assert_eq!(made.header("location"), format!("{HOOKS}/{id}"));
     let leader = Leader::begin(&app);
     let booked = app.book(&anna, &desks[0], "10:00", "12:00").await;
@@ -263,7 +265,8 @@ async fn events_are_delivered_in_order_with_standard_signatures() {
 async fn events_about_memberships_go_only_to_a_webhook_that_names_them() {
     let app = Fixture::with_space().await;
     let anna = app.member("anna@example.com").await;
-    let (all, passes) = (Receiver::start().await, Receiver::start().await);
+    let all = Receiver::start().await;
+    let passes = Receiver::start().await;
     make(&app, json!({"url": all.url})).await;
     make(&app, json!({"url": passes.url, "events": ["pass_given", "booked"]})).await;
     let leader = Leader::begin(&app);
@@ -280,12 +283,14 @@ async fn events_about_memberships_go_only_to_a_webhook_that_names_them() {
 #[tokio::test]
 async fn a_leader_that_dies_loses_nothing_and_repeats_under_the_same_id() {
     let app = Fixture::with_space().await;
-    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     let receiver = Receiver::start().await;
     let id = text(&make(&app, json!({"url": receiver.url})).await, "id");
     let mut wanted = Vec::new();
     for hour in 10..19 {
-        let (from, to) = (format!("{hour}:00"), format!("{}:00", hour + 1));
+        let from = format!("{hour}:00");
+        let to = format!("{}:00", hour + 1);
         let booked = app.book(&anna, &desks[0], &from, &to).await;
         assert_eq!(booked.status, StatusCode::CREATED, "{booked:?}");
         wanted.push(text(&booked, "id"));
@@ -326,7 +331,8 @@ async fn a_leader_that_dies_loses_nothing_and_repeats_under_the_same_id() {
 #[tokio::test]
 async fn failing_receiver_is_retried_and_then_given_up() {
     let app = Fixture::with_space().await;
-    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     let receiver = Receiver::start().await;
     let fine = Receiver::start().await;
     let id = text(&make(&app, json!({"url": receiver.url})).await, "id");
@@ -382,7 +388,8 @@ async fn failing_receiver_is_retried_and_then_given_up() {
 #[tokio::test]
 async fn deliveries_can_be_replayed_and_a_ping_sent_at_any_time() {
     let app = Fixture::with_space().await;
-    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     let receiver = Receiver::start().await;
     let wanted = json!({"url": receiver.url, "events": ["booked"]});
     let id = text(&make(&app, wanted).await, "id");
@@ -430,13 +437,15 @@ async fn deliveries_can_be_replayed_and_a_ping_sent_at_any_time() {
 #[tokio::test]
 async fn a_new_secret_takes_over_while_the_old_one_still_signs() {
     let app = Fixture::with_space().await;
-    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     let receiver = Receiver::start().await;
     let call = post(HOOKS).token(OPERATOR).json(&json!({"url": receiver.url}));
     let made = app.send(call.clone().key("once")).await;
     let again = app.send(call.clone().key("once")).await;
     assert_eq!(made.body, again.body, "a retry is told the same");
-    let (id, old) = (text(&made, "id"), text(&made, "secret"));
+    let id = text(&made, "id");
+    let old = text(&made, "secret");
     let uri = format!("{HOOKS}/{id}");
     let rotate = post(&format!("{uri}/rotate-secret")).token(OPERATOR);
     let rotated = app.send(rotate.clone().json(&json!({"overlap_hours": 2}))).await;
@@ -463,7 +472,8 @@ async fn a_new_secret_takes_over_while_the_old_one_still_signs() {
 async fn a_new_webhook_key_ends_the_old_secrets() {
     let app = Fixture::with_space().await;
     app.service.data_keys().add("the data key");
-    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     let receiver = Receiver::start().await;
     let made = make(&app, json!({"url": receiver.url})).await;
     let rotate = post("/api/v1/cluster/rotate/webhook-key").token(OPERATOR);

@@ -60,7 +60,8 @@ async fn sixty_four_clients_want_the_same_twenty_cells() {
     let wanted: Vec<_> = cells.into_iter().filter(|cell| cell.starts_at == first).collect();
     assert_eq!(wanted.len(), 20);
     let tries = people.iter().enumerate().map(|(number, person)| {
-        let (cluster, wanted) = (&cluster, &wanted);
+        let cluster = &cluster;
+        let wanted = &wanted;
         async move {
             let mut won = 0;
             for step in 0..wanted.len() {
@@ -122,7 +123,9 @@ async fn a_retry_with_the_same_key_is_answered_as_the_first_time_on_any_node() {
     // Two tries at once are one booking.
     let both =
         futures_util::future::join_all((0..12).map(|number| {
-            let (cluster, anna, cell) = (&cluster, &anna, &cells[0]);
+            let cluster = &cluster;
+            let anna = &anna;
+            let cell = &cells[0];
             async move {
                 cluster.book(number % 3 + 1, anna, cell, Some("key-3")).await.expect("a response")
             }
@@ -159,7 +162,9 @@ async fn six_concurrent_layouts_of_one_space_create_no_duplicates() {
             _ => "/admin/spaces",
         };
         let tries = (0..6).map(|number| {
-            let (cluster, method, body) = (&cluster, method.clone(), document(slug, number));
+            let cluster = &cluster;
+            let method = method.clone();
+            let body = document(slug, number);
             async move {
                 let node = number % 3 + 1;
                 let call = cluster.call(node, method, path, Some(OPERATOR), None, Some(&body));

@@ -12,7 +12,8 @@ use super::machine::{Machine, first_machine, until};
 
 /// A single node that ships to a directory, stopped.
 fn shipping() -> (Machine, TempDir) {
-    let (mut machine, archive) = (Machine::new(), TempDir::new().expect("a folder"));
+    let mut machine = Machine::new();
+    let archive = TempDir::new().expect("a folder");
     machine.set_up("init", 0);
     let settings = format!("[mail]\ntransport = 'off'\n[backup]\nto = {:?}\n", archive.path());
     let config = machine.read("cluster.toml") + &settings;
@@ -117,7 +118,8 @@ fn a_single_node_that_has_moved_goes_back_to_its_folder() {
     let mut new = old.copy_to(Machine::new());
     new.serve();
     new.add_member("moved");
-    let (http, peer) = (&new.http, &new.peer);
+    let http = &new.http;
+    let peer = &new.peer;
     new.run(&format!("cluster update-node --id 1 --http {http} --peer {peer}"), 0);
     new.await_log("goes on in another folder");
     until("it is back", || new.read("data/backup-branch").contains("\"origin\":null"));
@@ -158,7 +160,8 @@ fn a_directory_that_was_put_back_ships_on_and_leaves_the_later_history_whole() {
 fn two_writers_in_one_folder_are_told_apart_by_a_restore_and_by_the_writers() {
     let (mut original, archive) = shipping();
     let mut twin = original.copy_to(original.successor());
-    let (folder, aside) = (folders(&archive).remove(0), original.path("aside"));
+    let folder = folders(&archive).remove(0);
+    let aside = original.path("aside");
     copy(&folder, &aside);
     twin.serve();
     twin.add_member("twin");

@@ -174,7 +174,8 @@ fn check_config_lists_all_faults_and_names_both_places_for_the_smtp_password() {
 
 #[test]
 fn check_config_says_that_no_node_can_start_on_a_machine_with_only_the_file() {
-    let (folder, config) = (tempfile::tempdir().expect("a folder"), format!("{NODE}data = 'd'"));
+    let folder = tempfile::tempdir().expect("a folder");
+    let config = format!("{NODE}data = 'd'");
     let (passed, said) = run(folder.path(), &config, &["check-config"]);
     assert!(passed && said.contains("no node can start here"), "{said}");
     let (passed, said) = run(folder.path(), &config, &["check-config", "--node", "1"]);

@@ -112,7 +112,8 @@ async fn member(port: u16) -> Client {
 #[tokio::test(flavor = "multi_thread")]
 async fn the_cluster_fails_over_stops_whole_and_keeps_its_data() {
     let folder = tempfile::tempdir().expect("a temporary directory");
-    let (dir, port) = (folder.path().join("a trial"), free_ports(0));
+    let dir = folder.path().join("a trial");
+    let port = free_ports(0);
     let dev = Dev::start(&dir, &["--port", &port.to_string()]);
     assert!(dev.printed().contains(MEMBER.1));
     let warns = dev.printed().contains("not optimised");
@@ -158,7 +159,8 @@ fn no_node_outlives_a_killed_dev() {
 #[test]
 fn a_refused_run_names_the_cause_and_changes_nothing() {
     let folder = tempfile::tempdir().expect("a temporary directory");
-    let (dir, port) = (folder.path(), free_ports(2));
+    let dir = folder.path();
+    let port = free_ports(2);
     let words = ["--port", &port.to_string()];
     let entries = || fs::read_dir(dir).expect("a directory").count();
 

@@ -25,7 +25,8 @@ impl Recorder {
         tokio::spawn(async move {
             while let Ok((near, _)) = listener.accept().await {
                 if let Ok(far) = TcpStream::connect(&target).await {
-                    let (near, far) = (near.into_split(), far.into_split());
+                    let near = near.into_split();
+                    let far = far.into_split();
                     tokio::spawn(recorder.clone().pass(near.0, far.1));
                     tokio::spawn(recorder.clone().pass(far.0, near.1));
                 }

@@ -77,8 +77,10 @@ async fn bookings_go_on_while_leaders_are_killed_and_none_is_lost_or_doubled() {
         // The bookings run on the side while this test kills and starts processes.
         let shared = &cluster;
         let streams = people.iter().zip(&cells).enumerate().map(|(number, (person, cells))| {
-            let (stop, done) = (Arc::clone(&stop), all[number].len());
-            let (cells, through) = (cells[done..].to_vec(), through[number % through.len()]);
+            let stop = Arc::clone(&stop);
+            let done = all[number].len();
+            let cells = cells[done..].to_vec();
+            let through = through[number % through.len()];
             async move { book_steadily(shared, person, cells, &stop, through).await }
         });
         let pid = shared.pid(leader);

@@ -164,7 +164,8 @@ async fn commands_verify_nodes_that_they_know_by_ip_address() {
     cluster.done(&["backup", &site.path("backup")]);
 
     // With a URL, the configuration is not consulted, and node 2 is known only from the membership.
-    let (url, ca) = (format!("https://{}", cluster.address(1)), site.path("ca.pem"));
+    let url = format!("https://{}", cluster.address(1));
+    let ca = site.path("ca.pem");
     let status = |more: &[&'static str], with_ca: bool| {
         let mut words = vec!["cluster", "status", "--check", "--server", &url];
         words.extend(more);
@@ -189,7 +190,8 @@ async fn commands_verify_nodes_that_they_know_by_ip_address() {
     site.write("with.toml", &config);
     site.write("without.toml", &config.replace(FILES, ""));
     for (file, wanted) in [("with.toml", "serves:"), ("without.toml", "a node runs at")] {
-        let (backup, config) = (site.path("backup"), site.path(file));
+        let backup = site.path("backup");
+        let config = site.path(file);
         site.fails(&["restore", &backup, "--config", &config], wanted);
     }
 
@@ -252,9 +254,11 @@ fn unsound_tls_settings_are_named() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn init_writes_the_table_and_a_machine_that_joins_serves_https_too() {
-    let (site, mut first) = (Site::prepare(1, ""), Machine::new());
+    let site = Site::prepare(1, "");
+    let mut first = Machine::new();
     let init = |key: &str| {
-        let (cert, key) = (site.path("cert.pem"), site.path(key));
+        let cert = site.path("cert.pem");
+        let key = site.path(key);
         format!("init --cert-file {cert} --key-file {key}")
     };
     let said = first.set_up(&init("ca.pem"), 1);
@@ -266,7 +270,8 @@ async fn init_writes_the_table_and_a_machine_that_joins_serves_https_too() {
     first.serve();
     let second = joined(&first.token(""));
     second.await_members(&[1, 2], &[]);
-    let (ca, http) = (site.path("ca.pem"), &second.http);
+    let ca = site.path("ca.pem");
+    let http = &second.http;
     let server = format!("--server https://{http} --tls-name {NAME} --ca-file {ca}");
     second.run(&format!("cluster rotate operator-token {server}"), 0);
     first.await_members(&[1, 2], &[]);

@@ -18,8 +18,10 @@ use super::processes::Cluster;
 fn machines_join_with_tokens_and_a_dead_one_is_replaced() {
     let mut first = first_machine();
     let written = first.read("cluster.toml");
-    let (used, another) = (first.token(""), first.token(""));
-    let (second, third) = (joined(&used), joined(&another));
+    let used = first.token("");
+    let another = first.token("");
+    let second = joined(&used);
+    let third = joined(&another);
     first.await_members(&[1, 2, 3], &[]);
     third.run("demo", 0);
     first.run("cluster snapshot --node 3", 0);
@@ -32,7 +34,8 @@ fn machines_join_with_tokens_and_a_dead_one_is_replaced() {
 
     // The token outlives the leader that made it, and commands on the dead machine reach the others.
     first.run("cluster transfer-leader --to 1", 0);
-    let (token, read_only) = (first.token(""), first.token("--read-only"));
+    let token = first.token("");
+    let read_only = first.token("--read-only");
     let mut fourth = Machine::new();
     fourth.assert_refused(&used, "has been used");
     first.kill();
@@ -53,7 +56,8 @@ fn machines_join_with_tokens_and_a_dead_one_is_replaced() {
 #[test]
 fn a_wrong_or_expired_token_is_refused_and_leaves_nothing() {
     let mut first = first_machine();
-    let (token, expired) = (first.token(""), first.token("--ttl-s 1"));
+    let token = first.token("");
+    let expired = first.token("--ttl-s 1");
     let new = Machine::new();
     new.assert_refused("nonsense", "not a join token");
     new.assert_refused(&token[..token.len() - 3], "damaged or incomplete");
@@ -85,8 +89,10 @@ fn a_wrong_or_expired_token_is_refused_and_leaves_nothing() {
 #[test]
 fn an_interrupted_join_is_repeated_or_undone() {
     let first = first_machine();
-    let (token, abandoned) = (first.token(""), first.token(""));
-    let (mut second, gone) = (Machine::new(), Machine::new());
+    let token = first.token("");
+    let abandoned = first.token("");
+    let mut second = Machine::new();
+    let gone = Machine::new();
     for (machine, token) in [(&gone, &abandoned), (&second, &token)] {
         // The last file cannot be written.
         fs::create_dir_all(machine.path("cluster.toml.partial")).expect("our own folder");
@@ -123,7 +129,8 @@ fn a_first_node_bootstraps_once_and_takes_a_restore_instead() {
 // The proxy runs on the worker threads while this test blocks on processes.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_join_shows_no_secret_on_the_network() {
-    let (mut first, recorder) = (Machine::new(), Recorder::default());
+    let mut first = Machine::new();
+    let recorder = Recorder::default();
     let proxy = recorder.proxy(first.peer.clone()).await;
     let listen = std::mem::replace(&mut first.peer, proxy);
     first.set_up(&format!("init --peer-listen {listen}"), 0);
@@ -131,7 +138,8 @@ async fn a_join_shows_no_secret_on_the_network() {
     let second = joined(&first.token(""));
     second.await_members(&[1, 2], &[]);
     assert!(recorder.tls_streams() > 0);
-    let (secret, token) = (first.read("cluster.secret"), first.read("operator.token"));
+    let secret = first.read("cluster.secret");
+    let token = first.read("operator.token");
     for text in [secret.trim(), token.trim(), "secret", &second.http] {
         assert!(!recorder.has_seen(text), "{text} crossed the peer port in clear");
     }
@@ -141,7 +149,8 @@ async fn a_join_shows_no_secret_on_the_network() {
 async fn a_cluster_of_the_first_format_takes_a_newcomer_after_its_upgrade() {
     let mut cluster = Cluster::prepare(1, "heartbeat_ms = 40");
     cluster.restore_first_format();
-    let (mut serve, metrics_token) = (cluster.mesto(&["serve"]), "m".repeat(32));
+    let mut serve = cluster.mesto(&["serve"]);
+    let metrics_token = "m".repeat(32);
     serve.env("MESTO_METRICS_TOKEN", &metrics_token);
     cluster.spawn_as(1, serve);
     cluster.ready().await;

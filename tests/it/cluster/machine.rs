@@ -228,7 +228,8 @@ pub(super) fn joined(token: &str) -> Machine {
 /// A healthy cluster of three.
 pub(super) fn three_machines() -> [Machine; 3] {
     let first = first_machine();
-    let (second, third) = (joined(&first.token("")), joined(&first.token("")));
+    let second = joined(&first.token(""));
+    let third = joined(&first.token(""));
     for machine in [&first, &second, &third] {
         machine.await_members(&[1, 2, 3], &[]);
     }

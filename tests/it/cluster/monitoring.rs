@@ -50,7 +50,8 @@ async fn a_node_exports_all_that_the_rules_and_the_dashboard_name() {
     for file in ["alerts.yml", "alerts.test.yml", "dashboard.json"] {
         let text = read(&format!("packaging/monitoring/{file}"));
         for select in [metric_names, kinds] {
-            let (named, exported) = (select(&text), select(&samples));
+            let named = select(&text);
+            let exported = select(&samples);
             assert!(!named.is_empty(), "{file}");
             // Only a node with a certificate has these; `https.rs` checks them.
             let unknown = named.difference(&exported);

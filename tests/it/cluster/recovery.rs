@@ -190,7 +190,8 @@ async fn a_wiped_disk_is_refused_under_its_old_id() {
     let write = cluster.book(wiped, &anna, &cells[1], None).await.expect("a response");
     assert!(matches!(write.status.as_u16(), 401 | 503), "{write:?}");
     // Nor does it help to add it once more: it is a member, which has forgotten what it promised.
-    let ((http, peer), id) = (cluster.addresses(wiped), wiped.to_string());
+    let (http, peer) = cluster.addresses(wiped);
+    let id = wiped.to_string();
     let words = ["cluster", "add-node", "--id", &id, "--http", &http, "--peer", &peer];
     let mut again = cluster.mesto(&words);
     let again = again.args(["--server", &cluster.address(leader)]).output();
@@ -232,7 +233,8 @@ async fn compacting_each_node_in_turn_keeps_every_booking_and_no_removed_title()
     let mut cluster = Cluster::start("[mail]\ntransport = \"off\"").await;
     cluster.space("house", 1).await;
     let people = cluster.people("crowd", 1).await;
-    let (anna, token) = (&people[0], &people[0].token);
+    let anna = &people[0];
+    let token = &people[0].token;
     let cell = cluster.cells("house", 5, token).await.remove(0);
     let wish = json!({"desk": cell.desk, "starts_at": cell.starts_at, "title": TITLE});
     let booking = cluster.post(1, "/bookings", token, &wish).await.body;
@@ -246,7 +248,8 @@ async fn compacting_each_node_in_turn_keeps_every_booking_and_no_removed_title()
     let mut count = 1;
     for id in cluster.ids() {
         cluster.converge().await;
-        let (data, words) = (cluster.data(id), ["compact", "--node", &id.to_string()]);
+        let data = cluster.data(id);
+        let words = ["compact", "--node", &id.to_string()];
         let has_title = || {
             let mut contents = files(&data).into_iter().map(|it| fs::read(it).expect("a file"));
             contents.any(|it| String::from_utf8_lossy(&it).contains(TITLE))

@@ -88,7 +88,8 @@ async fn sighup_applies_log_level_and_token_or_nothing() {
 async fn sighup_during_start_up_is_handled_afterwards() {
     let mut cluster = Cluster::prepare(1, "");
     // A named pipe in place of the configuration holds the node at its first read.
-    let (config, aside) = (cluster.config(), cluster.folder().join("aside.toml"));
+    let config = cluster.config();
+    let aside = cluster.folder().join("aside.toml");
     fs::rename(&config, &aside).expect("our own file");
     let made = Command::new("mkfifo").arg(&config).status();
     assert!(made.expect("mkfifo runs").success());

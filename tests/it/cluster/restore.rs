@@ -165,7 +165,8 @@ async fn the_survivor_of_a_lost_majority_is_restored_into_a_cluster_that_grows_a
     cluster.converge().await;
     let before = cluster.view(2).await.expect("a response");
     let kept = cluster.active(2, &people[0]).await.len();
-    let (survivor, aside) = (cluster.data(2), cluster.folder().join("survivor"));
+    let survivor = cluster.data(2);
+    let aside = cluster.folder().join("survivor");
     // The node is killed, so its latest changes are only in its log.
     cluster.kill(2);
     fs::rename(&survivor, &aside).expect("its folder");
@@ -196,7 +197,8 @@ async fn the_survivor_of_a_lost_majority_is_restored_into_a_cluster_that_grows_a
     cluster.spawn(2);
     cluster.ready().await;
     // The new cluster now serves at an address of the old one, and its responses say nothing about the old cluster.
-    let (first, away) = (cluster.data(1), cluster.folder().join("first"));
+    let first = cluster.data(1);
+    let away = cluster.folder().join("first");
     fs::rename(&first, &away).expect("its folder");
     let other = refused(&cluster, &["recover", text(&aside), "--node", "1"]);
     assert!(other.contains("is another cluster"), "{other}");

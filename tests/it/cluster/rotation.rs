@@ -32,7 +32,8 @@ impl Client<'_> {
         let deadline = Instant::now() + Duration::from_secs(20);
         loop {
             self.requests += 1;
-            let (node, token) = (self.requests % 3 + 1, self.session["access_token"].as_str());
+            let node = self.requests % 3 + 1;
+            let token = self.session["access_token"].as_str();
             let call = self.cluster.call(node, method.clone(), path, token, Some(key), body);
             let response = call.await.expect("the node answers");
             if response.body["retryable"] != true {
@@ -72,7 +73,8 @@ async fn every_rotation_under_load_fails_no_request_and_changes_only_its_own() {
     let webhook = json!({"url": format!("http://{}/", receiver.local_addr().expect("an address"))});
     // A repeated request for a webhook shows the secret that signs now.
     let secrets = async || {
-        let (token, key) = (Some(OPERATOR), Some("once"));
+        let token = Some(OPERATOR);
+        let key = Some("once");
         let made = cluster.call(1, Method::POST, "/admin/webhooks", token, key, Some(&webhook));
         let made = made.await.expect("the node answers").body;
         let path = format!("/admin/desks/{}/check-in-code", cell.desk);
@@ -80,7 +82,8 @@ async fn every_rotation_under_load_fails_no_request_and_changes_only_its_own() {
         [&desk["code"], &made["secret"]].map(|text| text.as_str().expect("a secret").to_owned())
     };
 
-    let (rounds, is_done) = (Cell::new(0), Cell::new(false));
+    let rounds = Cell::new(0);
+    let is_done = Cell::new(false);
     let load = async {
         let booking = json!({"desk": cell.desk, "starts_at": cell.starts_at});
         while !is_done.get() {

@@ -9,7 +9,8 @@ const FILES: [&str; 2] = ["cluster.secret", "operator.token"];
 
 fn three_machines() -> [Machine; 3] {
     let first = first_machine();
-    let (second, third) = (joined(&first.token("")), joined(&first.token("")));
+    let second = joined(&first.token(""));
+    let third = joined(&first.token(""));
     first.await_members(&[1, 2, 3], &[]);
     [first, second, third]
 }

@@ -75,7 +75,8 @@ fn the_package_depends_on_the_programs_that_its_units_call() {
 #[test]
 fn commands_get_the_variables_of_the_service_and_of_the_caller() {
     let folder = tempfile::tempdir().expect("a temporary directory");
-    let (environment, runuser) = (folder.path().join("environment"), folder.path().join("runuser"));
+    let environment = folder.path().join("environment");
+    let runuser = folder.path().join("runuser");
     let file = "#MESTO_NODE=1\nAWS_REGION=file\nAWS_ACCESS_KEY_ID=old\n AWS_ACCESS_KEY_ID = 'a \\b' \n\
         AWS_SESSION_TOKEN=\"a\\\"b\\c\"\nAWS_SECRET_ACCESS_KEY=a+/=$HOME;`id` b\\\\";
     fs::write(&environment, file).expect("the folder is writable");

@@ -33,7 +33,8 @@ async fn surely(cluster: &Cluster, person: &Person, path: &str, key: &str, body:
 /// Returns the id of the person's only active booking. Returns `None` if there is none, or while the cluster has no
 /// leader.
 async fn booking_of(cluster: &Cluster, node: u64, person: &Person) -> Option<String> {
-    let (path, token) = ("/bookings?status=active", Some(person.token.as_str()));
+    let path = "/bookings?status=active";
+    let token = Some(person.token.as_str());
     let list = cluster.call(node, Method::GET, path, token, None, None);
     let list = list.await.ok()?;
     let bookings = list.body["items"].as_array()?;
@@ -44,7 +45,8 @@ async fn booking_of(cluster: &Cluster, node: u64, person: &Person) -> Option<Str
 
 /// The entries of the waiting list that were served, in the order of the ledger.
 async fn promoted(cluster: &Cluster) -> Vec<String> {
-    let (mut promoted, mut cursor) = (Vec::new(), String::new());
+    let mut promoted = Vec::new();
+    let mut cursor = String::new();
     loop {
         let path = format!("/admin/audit?kind=promoted&limit=100{cursor}");
         let page = cluster.get(1, &path, OPERATOR).await;
@@ -97,7 +99,8 @@ async fn two_hundred_wait_for_one_desk_that_is_given_up_fifty_times_while_leader
             Cluster::kill_pid(pid);
         };
         let giving_up = async {
-            let (from, to) = (round * CANCELLATIONS / 5, (round + 1) * CANCELLATIONS / 5);
+            let from = round * CANCELLATIONS / 5;
+            let to = (round + 1) * CANCELLATIONS / 5;
             for (turn, person) in people.iter().enumerate().take(to).skip(from) {
                 let key = format!("cancel-{turn}");
                 let node = shared.ids().into_iter().find(|id| *id != leader);

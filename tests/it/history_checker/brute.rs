@@ -103,7 +103,8 @@ impl Brute<'_> {
 
     /// Whether `one`, which was answered, must come before `other`.
     fn precedes(&self, one: usize, other: usize) -> bool {
-        let (one, other) = (self.records[one], self.records[other]);
+        let one = self.records[one];
+        let other = self.records[other];
         let answered = one.answer.as_ref().map(|answer| answer.at);
         // A local read may be answered by an old state, but never by one that is still to come.
         if !other.action.is_local() && answered < Some(other.call) {
@@ -126,7 +127,9 @@ impl Brute<'_> {
                 let names =
                     self.strangers.iter().filter(|name| !model.bookings.contains_key(*name));
                 let made = |booking: &Id| {
-                    let (booking, desk, slots) = (booking.clone(), desk.clone(), slots.clone());
+                    let booking = booking.clone();
+                    let desk = desk.clone();
+                    let slots = slots.clone();
                     let view = BookingView { booking, desk, slots, active: true, version: 1 };
                     model.explains(&record.action, &Outcome::Booking(view))
                 };

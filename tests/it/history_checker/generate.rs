@@ -32,7 +32,8 @@ const STEP: u64 = 10;
 pub(super) fn fine(shape: Shape, seed: u64) -> History {
     let mut rng = Rng::new(seed, "history");
     // The last few states, for local reads, and the index of the last.
-    let (mut models, mut last) = (VecDeque::from([Model::default()]), 0);
+    let mut models = VecDeque::from([Model::default()]);
+    let mut last = 0;
     let mut history = History::default();
     for number in 1..=shape.operations {
         let moment = number * STEP + shape.at_once * STEP;

@@ -284,7 +284,8 @@ fn compare_searches<S: Step>(seed: u64, step: impl Fn(&mut Rng) -> S) -> bool {
 
 #[test]
 fn the_search_agrees_with_brute_force() {
-    let (mut possible, mut impossible) = (0, 0);
+    let mut possible = 0;
+    let mut impossible = 0;
     for seed in 0..histories(10_000) {
         let holder = compare_searches(seed, |rng| {
             let booking = u32::try_from(rng.below(3)).expect("small");
@@ -325,7 +326,9 @@ fn the_search_agrees_with_brute_force() {
 
 #[test]
 fn checker_accepts_histories_that_brute_force_explains_and_few_others() {
-    let (mut explained, mut caught, mut missed) = (0, 0, 0);
+    let mut explained = 0;
+    let mut caught = 0;
+    let mut missed = 0;
     for seed in 0..histories(3_000) {
         let mut history = generate::fine(SMALL, seed);
         assert!(
@@ -359,7 +362,8 @@ fn checker_accepts_histories_that_brute_force_explains_and_few_others() {
 
 #[test]
 fn with_indexes_it_agrees_with_brute_force() {
-    let (mut explained, mut caught) = (0, 0);
+    let mut explained = 0;
+    let mut caught = 0;
     for seed in 0..histories(3_000) {
         let shape = Shape { unknown: 0, indexed: true, local: 3, ..SMALL };
         let mut history = generate::fine(shape, seed);

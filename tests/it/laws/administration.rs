@@ -161,7 +161,9 @@ pub(super) async fn toggle_feature(world: &mut World) -> Checked {
 
 /// Blocks a desk, often for a few minutes from now on, or removes a block.
 pub(super) async fn block(world: &mut World) -> Checked {
-    let (who, desk, mut interval) = (world.pick_staff(), world.pick_desk(), world.pick_interval());
+    let who = world.pick_staff();
+    let desk = world.pick_desk();
+    let mut interval = world.pick_interval();
     let path = format!("/admin/spaces/{}/blocks", desk.space);
     match world.rng.below(5) {
         0 => {
@@ -237,7 +239,8 @@ async fn edit_floor(world: &mut World, desk: &Desk, field: &str, value: &str) ->
 }
 
 pub(super) async fn bulk_cancel(world: &mut World) -> Checked {
-    let (who, interval) = (world.pick_staff(), world.pick_interval());
+    let who = world.pick_staff();
+    let interval = world.pick_interval();
     let body = merged(json!({"space": "spree", "notice": "Painting"}), span(interval));
     world.call(who, "POST /admin/bookings/cancel", body).await.map(drop)
 }

@@ -13,9 +13,11 @@ use super::{
 use crate::api::imports;
 
 pub(super) async fn book_group(world: &mut World) -> Checked {
-    let (who, colleague, interval) =
-        (world.pick_member(), world.pick_member(), world.pick_interval());
-    let (own, other) = (world.pick_desk().id.to_string(), world.pick_desk().id.to_string());
+    let who = world.pick_member();
+    let colleague = world.pick_member();
+    let interval = world.pick_interval();
+    let own = world.pick_desk().id.to_string();
+    let other = world.pick_desk().id.to_string();
     let mut seats = vec![json!({"desk": other, "email": email(colleague)})];
     if world.rng.chance(0.5) {
         seats.push(json!({"desk": own}));
@@ -29,7 +31,9 @@ pub(super) async fn book_group(world: &mut World) -> Checked {
 }
 
 pub(super) async fn book_series(world: &mut World) -> Checked {
-    let (who, desk, interval) = (world.pick_member(), world.pick_desk(), world.pick_interval());
+    let who = world.pick_member();
+    let desk = world.pick_desk();
+    let interval = world.pick_interval();
     let until = world.date_of(interval.starts()) + 2.days();
     let people = super::invitations::invitees(world, desk.kind());
     let body = json!({"desk": desk.id.to_string(), "every": "day", "until": until.to_string(), "attendees": people});
@@ -89,7 +93,9 @@ pub(super) async fn check_in(world: &mut World) -> Checked {
 
 /// Scans the code of a desk at which a booking awaits its check-in, or else of any desk.
 pub(super) async fn scan_code(world: &mut World) -> Checked {
-    let (now, member, desk) = (world.now(), world.pick_member(), world.pick_desk().id);
+    let now = world.now();
+    let member = world.pick_member();
+    let desk = world.pick_desk().id;
     let due = world.pick_booking(|it| {
         it.is_active() && it.check_in.is_some_and(|window| window.contains(now))
     });
@@ -104,7 +110,9 @@ pub(super) async fn scan_code(world: &mut World) -> Checked {
 }
 
 pub(super) async fn join_waitlist(world: &mut World) -> Checked {
-    let (now, who, hold) = (world.now(), world.pick_member(), world.rng.chance(0.6));
+    let now = world.now();
+    let who = world.pick_member();
+    let hold = world.rng.chance(0.6);
     let Some(taken) = world.pick_booking(|it| it.is_active() && it.interval.starts() > now) else {
         return Ok(());
     };
@@ -122,7 +130,8 @@ pub(super) async fn join_waitlist(world: &mut World) -> Checked {
 
 /// Confirms a hold, or leaves the waitlist, which is never refused.
 pub(super) async fn answer_waitlist(world: &mut World) -> Checked {
-    let (member, held) = (world.pick_member(), world.pick_booking(|it| it.hold.is_some()));
+    let member = world.pick_member();
+    let held = world.pick_booking(|it| it.hold.is_some());
     let who = held.and_then(|it| world.name_of(it.user)).unwrap_or(member);
     let list = world.get(who, "/waitlist").await?.body;
     let Some(entry) = items(&list["items"]).iter().max_by_key(|it| it["booking"].is_string())
@@ -138,8 +147,8 @@ pub(super) async fn answer_waitlist(world: &mut World) -> Checked {
 }
 
 pub(super) async fn release_or_take_back(world: &mut World) -> Checked {
-    let (interval, verb) =
-        (world.pick_interval(), *world.rng.pick(&["release", "release", "take-back"]));
+    let interval = world.pick_interval();
+    let verb = *world.rng.pick(&["release", "release", "take-back"]);
     if !world.has(Feature::AssignedDesk) {
         return Ok(());
     }
@@ -149,7 +158,9 @@ pub(super) async fn release_or_take_back(world: &mut World) -> Checked {
 
 /// Imports skip the quotas, the notice and the booking window.
 pub(super) async fn import_booking(world: &mut World) -> Checked {
-    let (who, desk, interval) = (world.pick_member(), world.pick_desk(), world.pick_interval());
+    let who = world.pick_member();
+    let desk = world.pick_desk();
+    let interval = world.pick_interval();
     let before = world.bookings().len();
     world.may_add_excess = true;
     if world.rng.one_in(3) {
@@ -157,7 +168,8 @@ pub(super) async fn import_booking(world: &mut World) -> Checked {
         let body = json!({"space": desk.space.to_string(), "bookings": [row]});
         world.call("operator", "POST /admin/bookings/import", body).await?;
     } else {
-        let (starts, ends) = (rfc3339(interval.starts()), rfc3339(interval.ends()));
+        let starts = rfc3339(interval.starts());
+        let ends = rfc3339(interval.ends());
         let row = format!("{},{},{starts},{ends}", email(who), desk.label);
         let file = format!("email,desk,start,end\n{row}\n");
         let what = format!("bookings?space={}", desk.space);

@@ -83,7 +83,9 @@ pub(super) async fn shorten(world: &mut World) -> Checked {
     let Some(slot_ms) = slot_ms(&booking) else {
         return Ok(());
     };
-    let (starts, ends, now) = (booking.interval.starts(), booking.interval.ends(), world.now());
+    let starts = booking.interval.starts();
+    let ends = booking.interval.ends();
+    let now = world.now();
     let shorter = if starts > now && world.rng.one_in(3) {
         Interval::new(starts.plus_ms(slot_ms), ends)
     } else {
@@ -108,7 +110,8 @@ pub(super) async fn extend(world: &mut World) -> Checked {
     let Some((booking, who)) = world.pick_open_booking() else {
         return Ok(());
     };
-    let (starts, ends) = (booking.interval.starts(), booking.interval.ends());
+    let starts = booking.interval.starts();
+    let ends = booking.interval.ends();
     let added = Interval::new(ends, ends.plus_ms(HOUR_MS)).expect("in order");
     let question = json!({"desk": booking.desk.to_string(), "user": booking.user.to_string()});
     let broken = offers::broken_rules(world, who, question, added).await?;

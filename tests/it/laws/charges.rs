@@ -33,7 +33,8 @@ type Parts = BTreeMap<(String, DeskKind, bool), Vec<Interval>>;
 
 /// The months from the start of the scenario to the last that can have a booking.
 fn months(world: &World) -> impl Iterator<Item = Month> + use<> {
-    let (first, last) = ("2026-03".parse().ok(), terms::current_month(world).next());
+    let first = "2026-03".parse().ok();
+    let last = terms::current_month(world).next();
     std::iter::successors(first, |it: &Month| Some(it.next())).take_while(move |it| *it <= last)
 }
 
@@ -74,7 +75,8 @@ pub(super) fn as_charged(world: &World) -> Vec<Booking> {
 /// Runs after every step.
 pub(super) fn recount(world: &mut World) -> Checked {
     terms::follow(world);
-    let (all, charges_no_shows) = (as_charged(world), world.has(Feature::ChargeNoShows));
+    let all = as_charged(world);
+    let charges_no_shows = world.has(Feature::ChargeNoShows);
     for booking in all.iter().filter(|it| it.released_at.is_some()) {
         let no_shows = &mut world.history.no_shows;
         no_shows.entry(booking.id).or_insert(charges_no_shows);
@@ -150,7 +152,8 @@ fn note_anonymous_months(world: &mut World, all: &[Booking]) {
 
 /// Cuts a member's bookings at the midnights of their spaces, by the time zone database.
 fn parts(world: &World, all: &[Booking], user: UserId) -> Parts {
-    let (main, mut parts) = (world.space().id, Parts::new());
+    let main = world.space().id;
+    let mut parts = Parts::new();
     let own = charged_to(world, all, user);
     for (booking, interval) in charged_time(&own) {
         let zone = terms::zone_of(world, booking);
@@ -196,7 +199,9 @@ pub(super) fn unwaived(booking: &Booking) -> Option<Interval> {
 
 /// A member pays once for the time of a no-show that is booked again, for themselves or for one guest.
 fn charged_time<'a>(own: &[&'a Booking]) -> Vec<(&'a Booking, Interval)> {
-    let (mut own, mut all, mut seen_guests) = (own.to_vec(), Vec::new(), BTreeSet::new());
+    let mut own = own.to_vec();
+    let mut all = Vec::new();
+    let mut seen_guests = BTreeSet::new();
     own.sort_by_key(|it| (it.interval, it.id));
     for booking in &own {
         let mut time = Vec::from_iter(unwaived(booking));
@@ -274,7 +279,8 @@ fn check_sources(
     let passes = world.app.look(|store| query::passes(store, user));
     for day in days {
         for charge in &day.charges {
-            let (key, detail) = (charge.allowance, (day, terms));
+            let key = charge.allowance;
+            let detail = (day, terms);
             let holds = key.kinds.includes(charge.kind);
             Law::Totals.require(holds, "an allowance pays for another kind", detail)?;
             let own = match key.source {
@@ -335,8 +341,10 @@ fn check_balances(
                     && whose(payer)
             })
         };
-        let (used, overage) = (count(true, &|_| true), count(false, &|_| true));
-        let (name, detail) = (shown.source.name(), (user, month, shown, used, overage));
+        let used = count(true, &|_| true);
+        let overage = count(false, &|_| true);
+        let name = shown.source.name();
+        let detail = (user, month, shown, used, overage);
         let holds = shown.used == used && shown.overage == overage;
         Law::Totals.require(
             holds,

@@ -37,7 +37,8 @@ pub(super) async fn use_display(world: &mut World) -> Checked {
     world.call("operator", format!("PATCH {path}"), json!({"desks": [desk.to_string()]})).await?;
     let offer = world.call("operator", format!("POST {path}/pairing"), Value::Null).await?.body;
 
-    let (service, write) = (world.app.service.clone(), || Write::unkeyed(&Context::new("display")));
+    let service = world.app.service.clone();
+    let write = || Write::unkeyed(&Context::new("display"));
     let paired = service.pair([127, 0, 0, 1].into(), &write(), text(&offer["code"])).await;
     let display =
         service.authenticate_device(paired.expect("a token").reveal()).await.expect("a display");
@@ -72,7 +73,9 @@ pub(super) async fn use_door(world: &mut World) -> Checked {
     wait_for_booking(world).await;
     let body = json!({"name": "Door", "kind": "door", "space": "spree"});
     let door = world.call("operator", "POST /admin/devices", body).await?.body;
-    let (now, space, member) = (world.now(), world.space().id, world.pick_member());
+    let now = world.now();
+    let space = world.space().id;
+    let member = world.pick_member();
     let mut due = world.bookings();
     due.retain(|it| it.space == space && it.is_active() && !it.is_pending());
     due.retain(|it| {

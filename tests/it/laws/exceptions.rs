@@ -9,7 +9,8 @@ use super::{
 };
 
 pub(super) async fn waive(world: &mut World) -> Checked {
-    let (removes, staff) = (world.rng.one_in(3), world.pick_staff());
+    let removes = world.rng.one_in(3);
+    let staff = world.pick_staff();
     let Some(booking) =
         world.pick_booking(|it| it.cancelled_at.is_none() && it.is_waived() == removes)
     else {
@@ -22,7 +23,9 @@ pub(super) async fn waive(world: &mut World) -> Checked {
 }
 
 pub(super) async fn book_as_staff(world: &mut World) -> Checked {
-    let (who, desk, mut interval) = (world.pick_member(), world.pick_desk(), world.pick_interval());
+    let who = world.pick_member();
+    let desk = world.pick_desk();
+    let mut interval = world.pick_interval();
     let flag = *world.rng.pick(&["allow_overage", "record_visit"]);
     if flag == "record_visit" {
         let [starts, ends] = [interval.starts(), interval.ends()].map(|it| it.minus_ms(2 * DAY_MS));

@@ -49,7 +49,8 @@ pub(super) async fn export_and_import(world: &mut World) -> Checked {
         if file.lines().count() < 2 {
             continue;
         }
-        let (what, before) = (format!("{list}?space=spree"), world.index());
+        let what = format!("{list}?space=spree");
+        let before = world.index();
         let again = imports::send(&world.app, OPERATOR, &what, file.as_bytes()).await;
         let holds = again.status.is_success() && world.index() == before;
         Law::Files.require(
@@ -76,13 +77,15 @@ pub(super) async fn export_and_import(world: &mut World) -> Checked {
             refused += usize::from(list == "bookings");
         }
     }
-    let (old, new) = (desks(&world.app), desks(&copy));
+    let old = desks(&world.app);
+    let new = desks(&copy);
     Law::Files.require(
         old == new,
         "the imported desks differ",
         Vec::from_iter(old.symmetric_difference(&new)),
     )?;
-    let (old, new) = (bookings(&world.app), bookings(&copy));
+    let old = bookings(&world.app);
+    let new = bookings(&copy);
     let holds = new.is_subset(&old) && new.len() + refused == old.len();
     Law::Files.require(
         holds,
@@ -132,15 +135,13 @@ fn bookings(app: &Fixture) -> BTreeSet<String> {
             let user = query::user(store, booking.user)
                 .and_then(|user| user.email)
                 .map(|email| email.to_string());
-            let (desk, info) = (
-                query::desk(store, booking.desk).expect("a desk"),
-                query::booking_details(
-                    store,
-                    booking.clone(),
-                    mesto_booking::Actor::Operator.into(),
-                )
-                .expect("its desk"),
-            );
+            let desk = query::desk(store, booking.desk).expect("a desk");
+            let info = query::booking_details(
+                store,
+                booking.clone(),
+                mesto_booking::Actor::Operator.into(),
+            )
+            .expect("its desk");
             let guest = info.guest.map(|guest| guest.person.name);
             format!("{user:?} {} {:?} {:?} {guest:?}", desk.label, booking.interval, info.title)
         };

@@ -54,7 +54,8 @@ impl World {
                     .await;
             }
         }
-        let (desk, room) = (club.desk.clone(), club.room.clone());
+        let desk = club.desk.clone();
+        let room = club.room.clone();
         let moving = club.book("ann", &room, "03-12", (9, 10)).await;
         let cancelled = club.book("ann", &desk, "03-13", (9, 10)).await;
         club.cancel("ann", &cancelled).await;
@@ -71,7 +72,8 @@ impl World {
         .await;
         let code = club.read(&format!("desks/{desk}/check-in-code")).await;
         let at = |page: &str, place: &str, date| {
-            let (from, to) = (local(date, 9), local(date, 11));
+            let from = local(date, 9);
+            let to = local(date, 11);
             format!("/spaces/berlin/{page}?desk={place}&starts_at={from}&ends_at={to}")
         };
         let entrances = vec![
@@ -146,7 +148,8 @@ fn fill(html: &str, is_thorough: bool, typed: &mut Vec<String>) -> Form {
         }
     }
     for tag in html.split('<').filter(|it| it.starts_with("input") || it.starts_with("textarea")) {
-        let (name, kind) = (attribute(tag, "name").unwrap_or_default(), attribute(tag, "type"));
+        let name = attribute(tag, "name").unwrap_or_default();
+        let kind = attribute(tag, "type");
         let has =
             |flag: &str| tag.split('>').next().is_some_and(|it| it.split(' ').any(|it| it == flag));
         let mark = format!("Typed{}x", typed.len());
@@ -191,11 +194,13 @@ async fn send(
     broken: &mut BTreeSet<String>,
 ) -> bool {
     let world = World::new().await;
-    let (overage, bookings) = (world.overage().await, world.bookings().await);
+    let overage = world.overage().await;
+    let bookings = world.bookings().await;
     let mut browser = Browser::signed_in_as(&world.club.app, &email(name)).await;
     let mut typed = Vec::new();
     let first = fill(&posted_forms(&browser.open(page).await)[number], is_thorough, &mut typed);
-    let (mut form, mut is_warned) = (first.clone(), false);
+    let mut form = first.clone();
+    let mut is_warned = false;
     let response = loop {
         is_warned |= !form.value("overage").is_empty();
         let response = browser.submit(&form).await;
@@ -240,11 +245,13 @@ async fn send(
 #[tokio::test]
 async fn every_form_keeps_its_promise() {
     let world = World::new().await;
-    let (mut broken, mut working) = (BTreeSet::new(), BTreeSet::new());
+    let mut broken = BTreeSet::new();
+    let mut working = BTreeSet::new();
     let staff_pages = ["/admin/today", "/admin/spaces/berlin/book"].map(str::to_owned);
     for (name, mut open) in [("ann", world.entrances.clone()), ("desk", staff_pages.to_vec())] {
         let mut browser = Browser::signed_in_as(&world.club.app, &email(name)).await;
-        let (mut pages, mut actions) = (BTreeSet::new(), BTreeSet::new());
+        let mut pages = BTreeSet::new();
+        let mut actions = BTreeSet::new();
         let mut at = 0;
         while let Some(path) = open.get(at).cloned() {
             at += 1;

@@ -17,7 +17,9 @@ use super::{
 
 /// Seats a guest without a host and checks them in. Undo must take both back at once, whatever the rules are.
 pub(super) async fn seat_and_undo(world: &mut World) -> Checked {
-    let (who, desk, interval) = (world.pick_staff(), world.pick_desk().id, world.pick_interval());
+    let who = world.pick_staff();
+    let desk = world.pick_desk().id;
+    let interval = world.pick_interval();
     let service = world.app.service.clone();
     let Ok(caller) = service.authenticate(world.token(who)).await else {
         return Ok(());
@@ -57,7 +59,8 @@ pub(super) async fn seat_and_undo(world: &mut World) -> Checked {
 /// A member takes a new address, and the operator gives the old one back. No link outlasts the address that it went to.
 pub(super) async fn change_address(world: &mut World) -> Checked {
     let who = world.pick_member();
-    let (old, new) = (email(who), email(&format!("new-{who}")));
+    let old = email(who);
+    let new = email(&format!("new-{who}"));
     let token_to = |world: &World, to: &str| {
         let email = world.app.mail_queue.take_newest_to(to);
         email.map(|it| it.token.reveal().to_owned())

@@ -26,7 +26,8 @@ pub(super) fn pick_room(world: &mut World) -> Option<Desk> {
 
 /// Books a room for some days in a row, with people who then read their emails.
 pub(super) async fn book_meeting(world: &mut World) -> Checked {
-    let (who, interval) = (world.pick_member(), world.pick_interval());
+    let who = world.pick_member();
+    let interval = world.pick_interval();
     let Some(room) = pick_room(world) else {
         return Ok(());
     };
@@ -62,7 +63,8 @@ pub(super) async fn revise_series(world: &mut World) -> Checked {
         _ => json!({"attendees": invitees(world, booking.kind()), "description": "Agenda"}),
     };
     body["from"] = world.rng.chance(0.5).then(|| date.to_string()).into();
-    let (before, series) = (world.bookings(), booking.series.expect("it was picked for that"));
+    let before = world.bookings();
+    let series = booking.series.expect("it was picked for that");
     let response = world.call(who, format!("PATCH /bookings/series/{series}"), body).await?;
     let kind = format!("a series changes despite {}", text(&response.body["code"]));
     Law::GivingBack.require(
@@ -95,7 +97,8 @@ pub(super) async fn use_link(world: &mut World) -> Checked {
     if tokens.is_empty() {
         return Ok(());
     }
-    let (token, before) = (world.rng.pick(&tokens).clone(), world.bookings());
+    let token = world.rng.pick(&tokens).clone();
+    let before = world.bookings();
     let response = match *world.rng.pick(&["accepted", "declined", "check-in"]) {
         "check-in" => world.call("", "POST /attendance/check-in", json!({"token": token})).await?,
         response => {

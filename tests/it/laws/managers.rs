@@ -64,7 +64,8 @@ async fn answer_invitation(world: &mut World) -> Checked {
     let Some(Invitation { id, maker, team, invited }) = world.invitations.pop() else {
         return Ok(());
     };
-    let (path, any) = (format!("/me/team/invitations/{id}"), world.pick_member());
+    let path = format!("/me/team/invitations/{id}");
+    let any = world.pick_member();
     let who = if world.rng.one_in(4) { any } else { invited };
     if world.rng.one_in(4) {
         let may = who == invited || managed_team(world, who) == team;
@@ -108,8 +109,9 @@ pub(super) async fn remove_member(world: &mut World) -> Checked {
 }
 
 pub(super) async fn book_for_member(world: &mut World) -> Checked {
-    let ((who, other, manages), desk, interval) =
-        (pick_pair(world), world.pick_desk(), world.pick_interval());
+    let (who, other, manages) = pick_pair(world);
+    let desk = world.pick_desk();
+    let interval = world.pick_interval();
     let mut body =
         merged(json!({"desk": desk.id.to_string(), "user": email(other)}), span(interval));
     let is_for_guest = world.rng.one_in(5);
@@ -130,7 +132,8 @@ pub(super) async fn book_for_member(world: &mut World) -> Checked {
 /// A manager sees the other members' bookings without their texts, and is refused everything that is for staff or for the booking's user.
 pub(super) async fn overstep(world: &mut World) -> Checked {
     let (who, other, _) = pick_pair(world);
-    let (team, id) = (managed_team(world, who), world.user(other).id);
+    let team = managed_team(world, who);
+    let id = world.user(other).id;
     let seen = world.get(who, "/me/team/bookings").await?;
     for shown in items(&seen.body["items"]) {
         let booking = world.bookings().into_iter().find(|it| shown["id"] == it.id.to_string());

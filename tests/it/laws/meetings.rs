@@ -73,7 +73,8 @@ pub(super) fn is_approved_by_staff(world: &World, desk: &Desk) -> bool {
 }
 
 pub(super) async fn decide(world: &mut World) -> Checked {
-    let (member, staff) = (world.pick_member(), world.pick_staff());
+    let member = world.pick_member();
+    let staff = world.pick_staff();
     let who = *world.rng.pick(&[member, staff, staff, staff]);
     let verb = *world.rng.pick(&["approve", "approve", "approve", "decline"]);
     let Some(booking) = world.pick_booking(Booking::is_pending) else {
@@ -105,7 +106,8 @@ pub(super) async fn invite(world: &mut World) -> Checked {
     let Some((who, booking)) = picked.and_then(|it| Some((world.name_of(it.user)?, it))) else {
         return Ok(());
     };
-    let (member, path) = (world.pick_member(), format!("/bookings/{}", booking.id));
+    let member = world.pick_member();
+    let path = format!("/bookings/{}", booking.id);
     let names = Vec::from_iter([member, OUTSIDER].into_iter().filter(|_| world.rng.chance(0.7)));
     let people = names.iter().map(|it| json!({"email": email(it)}));
     let mut body = json!({"attendees": Value::from_iter(people)});
@@ -137,7 +139,8 @@ pub(super) async fn invite(world: &mut World) -> Checked {
 
 /// A visitor is known only to the host and to staff.
 pub(super) async fn expect_visitor(world: &mut World) -> Checked {
-    let (host, other) = (world.pick_member(), world.pick_member());
+    let host = world.pick_member();
+    let other = world.pick_member();
     let body = json!({"name": "Vic", "expected_at": rfc3339(world.pick_interval().starts())});
     let made = world.call(host, "POST /spaces/spree/visitors", body).await?;
     let Some(id) = made.body["id"].as_str() else {
@@ -162,7 +165,9 @@ pub(super) async fn expect_visitor(world: &mut World) -> Checked {
 
 /// A request that is accepted holds nothing, can be confirmed at once, and can be withdrawn while it is pending.
 pub(super) async fn ask_as_outsider(world: &mut World) -> Checked {
-    let (desk, interval, before) = (world.pick_desk(), world.pick_interval(), world.bookings());
+    let desk = world.pick_desk();
+    let interval = world.pick_interval();
+    let before = world.bookings();
     let desk =
         super::invitations::pick_room(world).filter(|_| world.rng.chance(0.8)).unwrap_or(desk);
     let answers =
@@ -221,7 +226,9 @@ pub(super) async fn ask_as_outsider(world: &mut World) -> Checked {
 
 /// All upcoming dates of a series change, or none.
 pub(super) async fn change_series(world: &mut World) -> Checked {
-    let (now, desk, hour) = (world.now(), world.pick_desk().id, world.rng.between(9, 15));
+    let now = world.now();
+    let desk = world.pick_desk().id;
+    let hour = world.rng.between(9, 15);
     let is_upcoming = |it: &Booking| it.is_active() && it.interval.starts() > now;
     let picked = world.pick_booking(|it| it.series.is_some() && is_upcoming(it));
     let Some((who, series)) = picked.and_then(|it| world.name_of(it.user).zip(it.series)) else {

@@ -34,8 +34,10 @@ fn pick_allowances(world: &mut World) -> Value {
 /// Changes a plan, a team, or who has them.
 pub(super) async fn change_terms(world: &mut World) -> Checked {
     let user = format!("PATCH /admin/users/{}", email(world.pick_member()));
-    let (plan, team) = (*world.rng.pick(&PLANS), *world.rng.pick(&["Acme", "Acme", "Beta"]));
-    let (allowances, is_given) = (pick_allowances(world), !world.rng.one_in(4));
+    let plan = *world.rng.pick(&PLANS);
+    let team = *world.rng.pick(&["Acme", "Acme", "Beta"]);
+    let allowances = pick_allowances(world);
+    let is_given = !world.rng.one_in(4);
     let from = format!("{}-01", terms::current_month(world).next());
     let (request, body) = match world.rng.below(12) {
         0 | 1 => (format!("PATCH /admin/plans/{plan}"), json!({"allowances": allowances})),
@@ -56,8 +58,11 @@ pub(super) async fn change_terms(world: &mut World) -> Checked {
 
 /// Puts a member on a plan with little or nothing, perhaps with a pass, and books for them. Other steps seldom get beyond an allowance.
 pub(super) async fn book_beyond_allowance(world: &mut World) -> Checked {
-    let (who, desk, interval) = (world.pick_member(), world.pick_desk(), world.pick_interval());
-    let (user, allowance) = (format!("/admin/users/{}", email(who)), pick_allowance(world, &[]));
+    let who = world.pick_member();
+    let desk = world.pick_desk();
+    let interval = world.pick_interval();
+    let user = format!("/admin/users/{}", email(who));
+    let allowance = pick_allowance(world, &[]);
     let allowance = merged(allowance, json!({"amount": world.rng.below(2)}));
     world.may_add_excess = true;
     world
@@ -104,7 +109,8 @@ pub(super) async fn give_or_remove_pass(world: &mut World) -> Checked {
     };
     let spender = MEMBERS.into_iter().find(has_spent);
     let user = spender.unwrap_or(world.pick_member());
-    let (path, id) = (format!("/admin/users/{}/passes", email(user)), world.user(user).id);
+    let path = format!("/admin/users/{}/passes", email(user));
+    let id = world.user(user).id;
     let passes = world.app.look(|store| query::passes(store, id));
     if let Some(pass) =
         passes.iter().max_by_key(|it| it.used).filter(|_| spender.is_some() || world.rng.one_in(6))
@@ -133,7 +139,8 @@ pub(super) async fn book_overnight(world: &mut World) -> Checked {
     let date = *world.rng.pick(&[today, today.last_of_month()]);
     let starts = midnight_after(world, date).minus_ms(world.rng.between(1, 2) * HOUR_MS);
     let interval = Interval::new(starts, starts.plus_ms(world.rng.between(3, 6) * HOUR_MS));
-    let (any, main) = (world.pick_desk(), world.space().id);
+    let any = world.pick_desk();
+    let main = world.space().id;
     let always_open = world.desks().into_iter().find(|it| it.space != main);
     let desk = always_open.filter(|_| world.rng.chance(0.5)).unwrap_or(any);
     offers::book_at(world, &desk, interval.expect("in order")).await

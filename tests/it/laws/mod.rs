@@ -127,7 +127,8 @@ impl Scenario {
                 meetings::check_approvals(&mut world),
             ];
             for violation in results.into_iter().filter_map(Result::err) {
-                let (kind, calls) = (violation.kind.clone(), world.log.clone());
+                let kind = violation.kind.clone();
+                let calls = world.log.clone();
                 failures.entry(kind).or_insert(Failure { violation, calls });
             }
             if stop_at.is_some_and(|kind| failures.contains_key(kind)) {
@@ -141,7 +142,8 @@ impl Scenario {
     async fn shrink(mut self, mut failure: Failure) -> (Self, Failure) {
         let mut size = self.steps.len().div_ceil(2);
         loop {
-            let (before, mut at) = (self.steps.len() + self.features.len(), 0);
+            let before = self.steps.len() + self.features.len();
+            let mut at = 0;
             while at < self.steps.len() {
                 let mut smaller = self.clone();
                 smaller.steps.drain(at..(at + size).min(self.steps.len()));
@@ -190,7 +192,8 @@ async fn a_full_run_keeps_the_laws_and_reaches_everything() {
 }
 
 async fn check_laws(first: u64, steps: u64) {
-    let (coverage, mut found) = (Coverage::default(), BTreeMap::new());
+    let coverage = Coverage::default();
+    let mut found = BTreeMap::new();
     for seed in first..first + steps.max(COVERAGE_STEPS).div_ceil(STEPS_PER_SCENARIO) {
         if (seed - first) * STEPS_PER_SCENARIO >= steps
             && (steps < FULL_STEPS || coverage.missing().is_empty())
@@ -203,7 +206,8 @@ async fn check_laws(first: u64, steps: u64) {
                 entry.insert(seed);
                 let (small, Failure { violation, calls }) = scenario.clone().shrink(failure).await;
                 let Violation { law, kind, detail } = violation;
-                let (features, calls) = (small.features, calls.join("\n  "));
+                let features = small.features;
+                let calls = calls.join("\n  ");
                 eprintln!(
                     "{law:?}: {kind}\n  seed {seed}, with {features:?}\n  {calls}\n  {detail}\n"
                 );

@@ -47,7 +47,8 @@ pub(super) async fn broken_rules(
 
 fn check_agreement(dry: &Response, real: &Response) -> Checked {
     let foretold = if dry.status.is_success() { &dry.body["intervals"][0] } else { &dry.body };
-    let (foretold, code) = (text(&foretold["code"]), text(&real.body["code"]));
+    let foretold = text(&foretold["code"]);
+    let code = text(&real.body["code"]);
     let kind = format!("the dry run says “{foretold}” and the call “{code}”");
     Law::Offers.require(foretold == code, kind, &real.text)
 }
@@ -63,7 +64,8 @@ fn check_alternative(taken: &Response) -> Checked {
 }
 
 pub(super) async fn book(world: &mut World) -> Checked {
-    let (desk, interval) = (world.pick_desk(), world.pick_interval());
+    let desk = world.pick_desk();
+    let interval = world.pick_interval();
     book_at(world, &desk, interval).await
 }
 
@@ -80,7 +82,8 @@ pub(super) async fn book_next_to(world: &mut World) -> Checked {
 
 /// Books for oneself, for a member or for a guest. After a refusal, takes the first alternative.
 pub(super) async fn book_at(world: &mut World, desk: &Desk, interval: Interval) -> Checked {
-    let (member, staff) = (world.pick_member(), world.pick_staff());
+    let member = world.pick_member();
+    let staff = world.pick_staff();
     let who = if world.rng.one_in(4) { staff } else { member };
     let question = json!({"desk": desk.id.to_string(), "user": email(member)});
     let mut body = merged(question.clone(), span(interval));
@@ -116,8 +119,9 @@ pub(super) async fn book_at(world: &mut World, desk: &Desk, interval: Interval) 
 
 /// Moves any booking, even a cancelled or past one, to another time or desk.
 pub(super) async fn move_anywhere(world: &mut World) -> Checked {
-    let (desk, interval, keeps_desk) =
-        (world.pick_desk().id, world.pick_interval(), world.rng.chance(0.5));
+    let desk = world.pick_desk().id;
+    let interval = world.pick_interval();
+    let keeps_desk = world.rng.chance(0.5);
     let any = world.pick_booking(|_| true).and_then(|it| Some((world.name_of(it.user)?, it)));
     let open = world.pick_open_booking().filter(|_| !world.rng.one_in(4));
     let Some((booking, who)) = open.or(any.map(|(who, booking)| (booking, who))) else {
@@ -142,7 +146,8 @@ pub(super) async fn move_anywhere(world: &mut World) -> Checked {
 }
 
 pub(super) async fn suggest(world: &mut World) -> Checked {
-    let (who, interval) = (world.pick_member(), world.pick_interval());
+    let who = world.pick_member();
+    let interval = world.pick_interval();
     let body = merged(json!({"space": "spree", "seats": 1}), span(interval));
     let response = world.call(who, "POST /bookings/suggest", body).await?;
     for suggestion in items(&response.body["items"]) {
@@ -166,7 +171,8 @@ pub(super) async fn suggest(world: &mut World) -> Checked {
 
 /// A slot of a desk is listed as free exactly if a member without bookings could have it.
 pub(super) async fn availability(world: &mut World) -> Checked {
-    let (desk, interval) = (world.pick_desk(), world.pick_interval());
+    let desk = world.pick_desk();
+    let interval = world.pick_interval();
     let date = world.date_of(interval.starts());
     let day =
         world.get(VISITOR, format!("/spaces/{}/availability?date={date}", desk.space)).await?.body;

@@ -26,7 +26,8 @@ fn refusal(page: &Response) -> &str {
 }
 
 pub(super) async fn take_offer(world: &mut World) -> Checked {
-    let (name, choice) = (world.pick_member(), world.rng.index(12));
+    let name = world.pick_member();
+    let choice = world.rng.index(12);
     world.log.push(format!("{name} takes an offer of Home"));
     let Some(mut browser) = browser_of(&world.app, name).await else {
         return Ok(());

@@ -116,7 +116,8 @@ impl Account {
 async fn after_a_new_password_only_that_password_lets_anybody_in() {
     let mut changes = 0;
     for seed in 0..12 {
-        let (mut rng, club) = (Rng::new(seed, "passwords"), Club::new(&["anna"]).await);
+        let mut rng = Rng::new(seed, "passwords");
+        let club = Club::new(&["anna"]).await;
         if rng.chance(0.5) {
             club.verify("anna").await;
         }

@@ -74,7 +74,9 @@ impl Marked {
 
     /// Ann's bookings come about in every way, and then she writes in all of them.
     async fn write_texts(&mut self) {
-        let (room, desk, ann) = (self.club.room.clone(), self.club.desk.clone(), email("ann"));
+        let room = self.club.room.clone();
+        let desk = self.club.desk.clone();
+        let ann = email("ann");
         let at = |hour| local("03-03", hour);
         let mut bookings = Vec::new();
         for (name, hour) in [("ann", 8), ("manager", 9), ("former", 10)] {
@@ -145,7 +147,8 @@ impl Marked {
         name: Option<&str>,
         api_paths: &BTreeSet<String>,
     ) -> BTreeMap<String, String> {
-        let (app, mut seen) = (&self.club.app, BTreeMap::new());
+        let app = &self.club.app;
+        let mut seen = BTreeMap::new();
         let mut paths = api_paths.clone();
         let mut token = None;
         let mut browser = Browser::new(app);
@@ -211,7 +214,8 @@ impl Marked {
 #[tokio::test]
 async fn private_text_reaches_only_its_audience() {
     let marked = Marked::new().await;
-    let (api_paths, mut leaks) = (marked.api_paths().await, BTreeSet::new());
+    let api_paths = marked.api_paths().await;
+    let mut leaks = BTreeSet::new();
     let mut check = |name: &str, place: &str, text: &str| {
         for (mark, audience) in MARKS {
             if text.contains(mark) && !HOLDERS.contains(&name) && !audience.contains(&name) {

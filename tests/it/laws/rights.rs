@@ -48,7 +48,8 @@ pub(super) async fn make_credential(world: &mut World) -> Checked {
         Kind::Invite,
         Kind::CopiedLink,
     ]);
-    let (member, number) = (world.pick_member(), world.rng.below(1_000_000));
+    let member = world.pick_member();
+    let number = world.rng.below(1_000_000);
     let (maker, path, body) = match kind {
         Kind::Session => {
             (member, "/sessions", json!({"email": email(member), "password": PASSWORD}))
@@ -63,7 +64,8 @@ pub(super) async fn make_credential(world: &mut World) -> Checked {
     let made = world.call(maker, format!("POST {path}"), body).await?.body;
     if let Some(secret) = made["token"].as_str().or(made["access_token"].as_str()) {
         let path = made["id"].as_str().map_or(path.to_owned(), |id| format!("{path}/{id}"));
-        let (secret, path) = (secret.to_owned(), Some(path));
+        let secret = secret.to_owned();
+        let path = Some(path);
         world.credentials.push(Credential { maker, kind, secret, path, is_revoked: false });
     }
     Ok(())
@@ -89,7 +91,9 @@ async fn copy_link(world: &mut World, address: &str) -> Checked {
         link.as_ref().ok().and_then(|link| link.reveal().split_once("token="))
     {
         world.log.push(format!("ada copies the link of the imported {address}"));
-        let (maker, kind, secret) = ("ada", Kind::CopiedLink, secret.to_owned());
+        let maker = "ada";
+        let kind = Kind::CopiedLink;
+        let secret = secret.to_owned();
         world.credentials.push(Credential { maker, kind, secret, path: None, is_revoked: false });
     }
     Ok(())
@@ -98,7 +102,8 @@ async fn copy_link(world: &mut World, address: &str) -> Checked {
 /// Revokes a credential, changes a role, suspends or reinstates somebody, or erases an account.
 pub(super) async fn change_account(world: &mut World) -> Checked {
     let name = *world.rng.pick(&[STAFF[0], STAFF[0], MEMBERS[0], MEMBERS[1], MEMBERS[2]]);
-    let (user, path) = (world.user(name), format!("PATCH /admin/users/{}", email(name)));
+    let user = world.user(name);
+    let path = format!("PATCH /admin/users/{}", email(name));
     match world.rng.below(12) {
         _ if !user.is_active() => {
             drop(world.call("operator", path, json!({"status": "active"})).await?)

@@ -25,7 +25,8 @@ fn sum(numbers: &Value) -> u64 {
 }
 
 pub(super) async fn recount(world: &mut World) -> Checked {
-    let (all, main) = (world.bookings(), world.space().id);
+    let all = world.bookings();
+    let main = world.space().id;
     let charged = super::charges::as_charged(world);
     world.log.push("recount".to_owned());
     for first in [Date::constant(2026, 3, 1), Date::constant(2026, 4, 1)] {
@@ -73,20 +74,16 @@ pub(super) async fn recount(world: &mut World) -> Checked {
                     + sum(&row["guest_minutes"])
                     + row["upcoming_minutes"].as_u64().unwrap_or(0)
             };
-            let (shown, counted) = (
-                rows.map(of_row).sum::<u64>(),
-                count_minutes(&charged, false, &|it| payer(it) == id),
-            );
+            let shown = rows.map(of_row).sum::<u64>();
+            let counted = count_minutes(&charged, false, &|it| payer(it) == id);
             Law::Totals.require(
                 shown == counted,
                 "the usage differs from a recount",
                 (name, &month, shown, counted),
             )?;
             let plan = world.get(name, format!("/me/plan?month={month}")).await?;
-            let (shown, counted) = (
-                &plan.body["booked_minutes"],
-                count_minutes(&charged, true, &|it| it.occupant() == id),
-            );
+            let shown = &plan.body["booked_minutes"];
+            let counted = count_minutes(&charged, true, &|it| it.occupant() == id);
             let holds = !plan.status.is_success() || *shown == counted;
             Law::Totals.require(
                 holds,

@@ -21,9 +21,12 @@ async fn undo_as(world: &mut World, who: Name, booking: &Booking) -> Option<(boo
 }
 
 pub(super) async fn book_and_undo(world: &mut World) -> Checked {
-    let (member, staff, other) = (world.pick_member(), world.pick_staff(), world.pick_member());
+    let member = world.pick_member();
+    let staff = world.pick_staff();
+    let other = world.pick_member();
     let maker = if world.rng.one_in(3) { staff } else { member };
-    let (desk, interval) = (world.pick_desk(), world.pick_interval());
+    let desk = world.pick_desk();
+    let interval = world.pick_interval();
     let body = json!({"desk": desk.id.to_string(), "user": email(member)});
     let made = world.call(maker, "POST /bookings", merged(body, span(interval))).await?;
     let id = text(&made.body["id"]).parse().ok();

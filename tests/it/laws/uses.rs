@@ -19,7 +19,8 @@ pub(super) fn check(world: &World, dry: &Response, real: &Response) -> Checked {
     if !real.status.is_success() {
         return Ok(());
     }
-    let (mut foretold, mut took) = (BTreeMap::new(), BTreeMap::new());
+    let mut foretold = BTreeMap::new();
+    let mut took = BTreeMap::new();
     for used in items(&dry.body["uses"]) {
         let of = &used["allowance"];
         let key = json!([
@@ -57,7 +58,8 @@ pub(super) fn check(world: &World, dry: &Response, real: &Response) -> Checked {
     let rounded = |all: BTreeMap<String, f64>| {
         Vec::from_iter(all.iter().map(|(key, it)| format!("{key} {it:.0}")))
     };
-    let (foretold, took) = (rounded(foretold), rounded(took));
+    let foretold = rounded(foretold);
+    let took = rounded(took);
     let kind = "a booking takes other allowances than its dry run";
     Law::Totals.require(foretold == took, kind, (foretold, took))
 }

@@ -43,8 +43,8 @@ fn concerns(message: &Value, known: &Value, booking: &Value, field: &str) -> boo
 }
 
 pub(super) async fn follow(world: &mut World) -> Checked {
-    let (receiver, (stop, stopped)) =
-        (Arc::new(Receiver::default()), tokio::sync::watch::channel(false));
+    let receiver = Arc::new(Receiver::default());
+    let (stop, stopped) = tokio::sync::watch::channel(false);
     let dispatcher =
         Dispatcher { service: Arc::clone(&world.app.service), client: Arc::clone(&receiver) as _ };
     let task = tokio::spawn(dispatcher.run(stopped));

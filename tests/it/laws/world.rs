@@ -214,8 +214,10 @@ impl World {
         body: Value,
     ) -> Checked<Response> {
         let response = self.ask(who, &request, &body).await?;
-        let (status, answer) = (response.status.as_u16(), &response.body);
-        let (id, code) = (text(&answer["id"]), text(&answer["code"]));
+        let status = response.status.as_u16();
+        let answer = &response.body;
+        let id = text(&answer["id"]);
+        let code = text(&answer["code"]);
         self.log.push(format!("{who}: {request} {body} -> {status} {id}{code}"));
         Ok(response)
     }
@@ -292,8 +294,9 @@ impl World {
     pub(super) fn pick_interval(&mut self) -> Interval {
         let days = *self.rng.pick(&[0, 0, 0, 1, 1, 2, 3, 4]);
         let date = self.date_of(self.now()) + days.days();
-        let (kind, hour, hours) =
-            (self.rng.below(12), self.rng.between(8, 19), self.rng.between(1, 4));
+        let kind = self.rng.below(12);
+        let hour = self.rng.between(8, 19);
+        let hours = self.rng.between(1, 4);
         let at = |hour: u64| {
             let time = date.at(hour.try_into().expect("an hour"), 0, 0, 0);
             instant(time.to_zoned_datetime(self.time_zone()).expect("a time").timestamp())
@@ -325,7 +328,8 @@ impl World {
     pub(super) fn pick_open_booking(&mut self) -> Option<(Booking, Name)> {
         let now = self.now();
         let booking = self.pick_booking(|it| it.is_active() && it.interval.ends() > now)?;
-        let (is_by_staff, staff) = (self.rng.one_in(4), self.pick_staff());
+        let is_by_staff = self.rng.one_in(4);
+        let staff = self.pick_staff();
         let who = if is_by_staff { staff } else { self.name_of(booking.user)? };
         let is_allowed =
             self.user(who).is_active() && (!is_by_staff || self.manages(who, &booking));
@@ -345,7 +349,8 @@ impl World {
 /// All bookings of a node, with the cancelled ones.
 pub(super) fn bookings_of(app: &Fixture) -> Vec<Booking> {
     app.look(|store| {
-        let (mut all, mut before) = (Vec::new(), None);
+        let mut all = Vec::new();
+        let mut before = None;
         loop {
             let page = query::bookings_newest(
                 store,

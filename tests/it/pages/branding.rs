@@ -32,7 +32,8 @@ async fn admin(app: &Fixture) -> Browser<'_> {
 #[tokio::test]
 async fn branding_is_on_the_pages_even_without_a_leader() {
     let app = Fixture::with_space().await;
-    let (mut admin, mut visitor) = (admin(&app).await, Browser::new(&app));
+    let mut admin = admin(&app).await;
+    let mut visitor = Browser::new(&app);
     let plain = visitor.open("/sign-in").await;
     assert!(plain.text.contains(" · Mesto</title>") && plain.links("/accent/").is_empty());
 
@@ -67,7 +68,8 @@ async fn an_upload_needs_an_administrator_the_token_and_a_file_within_the_limit(
     let mut admin = admin(&app).await;
     let mut member = Browser::signed_in(&app, "anna@example.com").await;
     let form = admin.open("/admin/branding").await.form("/admin/branding");
-    let (logo, too_large) = (png(1, 8), vec![0; IMAGE_FILE_BYTES + (1 << 20)]);
+    let logo = png(1, 8);
+    let too_large = vec![0; IMAGE_FILE_BYTES + (1 << 20)];
     let upload = |form: &Form, file: &[u8]| with_file(form, "logo", file);
     // Neither hears of the limit, because their bodies are not read.
     let visitor = Browser::new(&app).send(upload(&form, &too_large)).await;

@@ -78,9 +78,10 @@ async fn a_drag_moves_a_booking_or_says_why_not() {
     let club = Club::new(&["anna", "boris"]).await;
     let booking = club.meeting("anna", ("03-03", 9, 10), json!({})).await;
     club.meeting("boris", ("03-03", 12, 13), json!({})).await;
-    let (id, mut anna) = (booking["id"].as_str().expect("an id"), browser(&club, "anna").await);
-    let (action, calendar) =
-        (format!("/bookings/{id}/move"), "/spaces/berlin/calendar?date=2026-03-03");
+    let id = booking["id"].as_str().expect("an id");
+    let mut anna = browser(&club, "anna").await;
+    let action = format!("/bookings/{id}/move");
+    let calendar = "/spaces/berlin/calendar?date=2026-03-03";
     let mut form = anna.open(&format!("/bookings/{id}/edit")).await.form(&action);
     form.fields.retain(|(name, _)| ["form", "key", "version", "desk"].contains(&name.as_str()));
     for (hour, message, starts) in [(12, "toast refusal", 9), (14, "Changed: ", 14)] {
@@ -164,8 +165,10 @@ async fn a_refused_sheet_keeps_what_was_typed() {
 async fn one_room_is_opened_to_the_public_on_its_page() {
     let club = Club::new(&["anna"]).await;
     club.app.admin(&email("root")).await;
-    let (path, mut root) = (format!("/desks/{}", club.room), browser(&club, "root").await);
-    let (action, mut visitor) = (format!("/admin{path}"), Browser::new(&club.app));
+    let path = format!("/desks/{}", club.room);
+    let mut root = browser(&club, "root").await;
+    let action = format!("/admin{path}");
+    let mut visitor = Browser::new(&club.app);
     assert_eq!(visitor.open("/spaces/berlin/request").await.status, 404);
     assert!(browser(&club, "anna").await.open(&path).await.forms(&action).is_empty());
     let form =
@@ -221,7 +224,8 @@ async fn a_drag_keeps_the_length_where_the_clocks_change() {
     for (date, start) in [("03-29", "03:00:00+02:00"), ("10-25", "02:00:00+02:00")] {
         let club = Club::new(&["anna"]).await;
         let booking = club.meeting("anna", ("03-03", 9, 10), json!({})).await;
-        let (id, mut anna) = (booking["id"].as_str().expect("an id"), browser(&club, "anna").await);
+        let id = booking["id"].as_str().expect("an id");
+        let mut anna = browser(&club, "anna").await;
         let mut form =
             anna.open(&format!("/bookings/{id}/edit")).await.form(&format!("/bookings/{id}/move"));
         form.fields.retain(|(name, _)| ["form", "key", "version", "desk"].contains(&name.as_str()));
@@ -243,7 +247,8 @@ async fn a_drag_keeps_the_length_where_the_clocks_change() {
 async fn an_old_sheet_keeps_its_edits_and_takes_the_changes_of_others() {
     let club = Club::new(&["anna"]).await;
     let booking = club.meeting("anna", ("03-03", 9, 10), json!({"title": "Old"})).await;
-    let (id, mut anna) = (booking["id"].as_str().expect("an id"), browser(&club, "anna").await);
+    let id = booking["id"].as_str().expect("an id");
+    let mut anna = browser(&club, "anna").await;
     let action = format!("/bookings/{id}/move");
     let form = anna.open(&format!("/bookings/{id}/edit")).await.form(&action);
     let change = json!({"title": "New", "attendees": [{"name": "Otto"}], "starts_at": local("03-04", 14), "ends_at": local("03-04", 15)});

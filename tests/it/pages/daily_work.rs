@@ -61,7 +61,8 @@ async fn a_zone_gets_opening_hours_of_its_own_and_gives_them_up() {
     let space = club
         .edit_space(|it| it["halls"][0]["zones"] = json!([{"name": "Quiet", "kind": "quiet"}]))
         .await;
-    let (hall, mut root) = (&space["halls"][0], root(&club).await);
+    let hall = &space["halls"][0];
+    let mut root = root(&club).await;
     let [hall, zone] = [&hall["id"], &hall["zones"][0]["id"]].map(|it| it.as_str().expect("an id"));
     let path = format!("/admin/spaces/berlin/halls/{hall}/zones/{zone}");
     for (own, monday) in [("yes", json!([["09:00", "12:00"]])), ("", json!(null))] {

@@ -108,7 +108,8 @@ async fn a_member_books_several_days_and_sees_what_is_taken_on_any_of_them() {
     let app = Fixture::new();
     let (mut browser, _, [first, second]) = anna(&app).await;
     let boris = app.member("boris@example.com").await;
-    let (from, to) = ("2026-03-11T12:00:00+01:00", "2026-03-11T13:00:00+01:00");
+    let from = "2026-03-11T12:00:00+01:00";
+    let to = "2026-03-11T13:00:00+01:00";
     book(&app, &boris, &first, from, to).await;
     let plan = browser.open(&format!("/spaces/always?{WEEK_QUERY}")).await;
     says(&plan, "A-1: Partly available");

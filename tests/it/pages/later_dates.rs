@@ -47,7 +47,8 @@ async fn the_sheet_changes_one_date_of_a_series_or_all_from_it_on() {
         ("later", "03-03", "03-17", 409, &["03-03T09", "03-10T09", "03-17T09"]),
     ] {
         let club = Club::new(&["anna", "boris"]).await;
-        let (page, mut anna) = (weekly_meeting(&club).await, browser(&club, "anna").await);
+        let page = weekly_meeting(&club).await;
+        let mut anna = browser(&club, "anna").await;
         club.meeting("boris", ("03-17", 14, 15), json!({})).await;
         let form = anna.series_sheet(&page).await.fill("scope", scope).fill("title", "Sync");
         let form =
@@ -63,7 +64,8 @@ async fn the_sheet_changes_one_date_of_a_series_or_all_from_it_on() {
 #[tokio::test]
 async fn the_former_form_of_a_series_still_changes_it() {
     let club = Club::new(&["anna"]).await;
-    let (page, mut anna) = (weekly_meeting(&club).await, browser(&club, "anna").await);
+    let page = weekly_meeting(&club).await;
+    let mut anna = browser(&club, "anna").await;
     let mut form = anna.series_sheet(&page).await;
     form.fields.retain(|(name, _)| name == "form" || name == "key");
     form.action = format!("{page}/change");
@@ -75,7 +77,8 @@ async fn the_former_form_of_a_series_still_changes_it() {
 async fn an_old_sheet_takes_back_no_change_of_the_series() {
     for change in [json!({"start_time": "14:00"}), json!({"until": "2026-03-24"})] {
         let club = Club::new(&["anna"]).await;
-        let (page, mut anna) = (weekly_meeting(&club).await, browser(&club, "anna").await);
+        let page = weekly_meeting(&club).await;
+        let mut anna = browser(&club, "anna").await;
         let form = anna.series_sheet(&page).await.fill("title", "Sync");
         succeeded(club.call("anna", patch(&format!("/api/v1/bookings{page}")).json(&change)).await);
         let changed = starts(&club, &page).await;
@@ -88,7 +91,8 @@ async fn an_old_sheet_takes_back_no_change_of_the_series() {
 #[tokio::test]
 async fn a_date_that_was_moved_alone_adds_no_weekday() {
     let club = Club::new(&["anna"]).await;
-    let (page, mut anna) = (weekly_meeting(&club).await, browser(&club, "anna").await);
+    let page = weekly_meeting(&club).await;
+    let mut anna = browser(&club, "anna").await;
     for (scope, date, status) in [("one", "2026-03-04", 303), ("later", "2026-03-05", 422)] {
         let form = anna.series_sheet(&page).await.fill("scope", scope);
         assert_eq!(anna.submit(&form.fill("date", date)).await.status, status);

@@ -87,7 +87,8 @@ pub(super) fn configure(app: &Fixture, tables: &str, amend_report: fn(&mut NodeR
     let folder = TempDir::new().expect("a folder");
     let text = format!("[[nodes]]\nid = 1\nhttp = 'a:1'\npeer = 'a:2'\ndata = 'data'\n{tables}");
     let config = Config::parse(&text, "test", Path::new("/")).expect("a sound file");
-    let (http, data) = (config.nodes[0].http.clone(), folder.path().to_owned());
+    let http = config.nodes[0].http.clone();
+    let data = folder.path().to_owned();
     let keys = Arc::new(DataKeys::default());
     keys.add(DATA_KEY);
     let live = LiveSettings::new(&config, http, data, app.replica.clone(), keys);
@@ -128,7 +129,8 @@ fn says(page: &Response, status: StatusCode, texts: &[&str]) {
 
 #[tokio::test]
 async fn owner_is_led_to_the_page_saves_a_server_and_gets_a_test_email() {
-    let (app, server) = (node(LOOPBACK), MockServer::start().await);
+    let app = node(LOOPBACK);
+    let server = MockServer::start().await;
     let mut root = admin(&app).await;
     let warned = ["/admin/letters", "/admin/setup/members", "/admin/settings"];
     for path in warned {
@@ -178,7 +180,8 @@ async fn owner_is_led_to_the_page_saves_a_server_and_gets_a_test_email() {
 
 #[tokio::test]
 async fn refused_form_changes_nothing_and_keeps_all_but_the_secret() {
-    let (app, (_socket, port)) = (node(LOOPBACK), closed_port());
+    let app = node(LOOPBACK);
+    let (_socket, port) = closed_port();
     let mut root = admin(&app).await;
     root.language = "de";
     let form = form(&mut root, "smtp", port, "starttls").await;
@@ -204,7 +207,8 @@ async fn refused_form_changes_nothing_and_keeps_all_but_the_secret() {
 
 #[tokio::test]
 async fn private_address_is_refused_without_a_connection() {
-    let (app, server) = (node(""), MockServer::start().await);
+    let app = node("");
+    let server = MockServer::start().await;
     let mut root = admin(&app).await;
     let form = form(&mut root, "smtp", server.port, "none").await;
     says(
@@ -217,7 +221,8 @@ async fn private_address_is_refused_without_a_connection() {
 
 #[tokio::test]
 async fn secret_is_kept_unseen_and_does_not_follow_to_another_host() {
-    let (app, server) = (node(LOOPBACK), MockServer::start().await);
+    let app = node(LOOPBACK);
+    let server = MockServer::start().await;
     let mut root = admin(&app).await;
     let first = form(&mut root, "smtp", server.port, "starttls").await;
     let first = first.fill("smtp_user", "desks").fill("smtp_password", " s3cret word");
@@ -241,7 +246,8 @@ async fn secret_is_kept_unseen_and_does_not_follow_to_another_host() {
 
 #[tokio::test]
 async fn presets_fill_in_the_server_and_replace_each_others_login() {
-    let (app, server) = (node(LOOPBACK), MockServer::start().await);
+    let app = node(LOOPBACK);
+    let server = MockServer::start().await;
     let mut root = admin(&app).await;
     for (provider, host) in [("gmail", "smtp.gmail.com"), ("microsoft", "smtp.office365.com")] {
         let form = root.open(&format!("{PAGE}?provider={provider}")).await.form(PAGE);

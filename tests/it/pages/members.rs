@@ -214,8 +214,8 @@ async fn sessions_are_in_cookies_that_no_script_reads_and_go_on_by_themselves() 
         let line = line.to_str().expect("text");
         assert!(line.contains("HttpOnly") && line.contains("SameSite=Lax"), "{line}");
     }
-    let (access, refresh) =
-        (browser.cookies["mesto_access"].clone(), browser.cookies["mesto_refresh"].clone());
+    let access = browser.cookies["mesto_access"].clone();
+    let refresh = browser.cookies["mesto_refresh"].clone();
     assert!(!browser.open("/").await.text.contains(&access), "a token is in no page");
     // The access token expires; two requests at once renew the session, and neither looks like a thief.
     app.clock.advance_ms(16 * 60 * 1_000);

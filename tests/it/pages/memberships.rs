@@ -11,7 +11,8 @@ const ANNA: &str = "anna@example.com";
 #[tokio::test]
 async fn an_administrator_gives_a_plan_and_the_member_sees_what_is_left() {
     let app = Fixture::with_space().await;
-    let (mut anna, mut root) = (Browser::signed_in(&app, ANNA).await, admin(&app).await);
+    let mut anna = Browser::signed_in(&app, ANNA).await;
+    let mut root = admin(&app).await;
     assert!(anna.open("/bookings").await.links("/membership").is_empty());
     let form = root.open("/admin/plans").await.form("/admin/plans");
     let form = form.fill("name", "Flex <5>").fill("kinds", "desk");
@@ -29,7 +30,8 @@ async fn an_administrator_gives_a_plan_and_the_member_sees_what_is_left() {
     let given = root.submit(&form.fill("plan", plan)).await;
     assert!(given.header("location").starts_with(&action), "{given:?}");
 
-    let (token, desks) = (app.access(ANNA).await, app.desks().await);
+    let token = app.access(ANNA).await;
+    let desks = app.desks().await;
     app.book(&token, &desks[0], "10:00", "12:00").await;
     let ends = format!("starts_at={}&ends_at={}", at("13:00"), at("17:00")).replace('+', "%2B");
     let confirm = format!("/spaces/nevsky/book?desk={}&{ends}", desks[0]);
@@ -71,9 +73,11 @@ async fn desks_outside_the_plan_are_not_offered() {
 #[tokio::test]
 async fn an_owner_releases_a_desk_and_takes_it_back() {
     let app = Fixture::with_space().await;
-    let (mut anna, mut root) = (Browser::signed_in(&app, ANNA).await, admin(&app).await);
+    let mut anna = Browser::signed_in(&app, ANNA).await;
+    let mut root = admin(&app).await;
     let mut boris = Browser::signed_in(&app, "boris@example.com").await;
-    let (desk, path) = (app.desks().await.remove(0), "/admin/spaces/nevsky/assignments");
+    let desk = app.desks().await.remove(0);
+    let path = "/admin/spaces/nevsky/assignments";
     let form = root.open(path).await.form(path).fill("desk", &desk);
     let refused = root.submit(&form.clone().fill("assigned_to", "nobody@example.com")).await;
     assert!(refused.text.contains("No account uses this email address."));

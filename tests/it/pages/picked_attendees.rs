@@ -63,7 +63,8 @@ async fn a_member_picked_for_one_date_is_not_added_to_the_later_ones() {
         [("anna", "Dina Fox".to_owned()), ("root", format!("Dina Fox <{}>", email("dina")))]
     {
         let club = club_with([("dina", "Dina Fox"), ("eric", "Eric Low")]).await;
-        let (page, mut anna) = (weekly_meeting(&club).await, browser(&club, "anna").await);
+        let page = weekly_meeting(&club).await;
+        let mut anna = browser(&club, "anna").await;
         let form = anna.series_sheet(&page).await.fill("scope", "one");
         anna.submit(&form.fill("attendees", "Dina Fox")).await;
         let mut editor = browser(&club, editor).await;

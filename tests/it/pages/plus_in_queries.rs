@@ -52,7 +52,8 @@ async fn the_pages_understand_a_bare_plus() {
             assert!(page.text.contains(&field), "{query}={sent}");
         }
     }
-    let (from, to) = (at("15:00"), at("16:00"));
+    let from = at("15:00");
+    let to = at("16:00");
     let ends = format!("desk={desk}&starts_at={from}&ends_at={to}");
     for query in [
         format!("book?{ends}"),

@@ -61,7 +61,8 @@ async fn a_closure_that_would_be_misread_is_refused() {
     let app = Fixture::new();
     always_open(&app, "UTC", 60).await;
     let mut root = admin(&app).await;
-    let (hours, range) = ("Line 3: A closure covers whole days", "Line 3: Start with a date");
+    let hours = "Line 3: A closure covers whole days";
+    let range = "Line 3: Start with a date";
     for (line, said) in [
         ("2027-05-03 14:00-18:00 Party", hours),
         ("2027-05-03T14:00 Party", hours),
@@ -95,7 +96,8 @@ async fn a_change_of_time_zone_first_says_what_happens_to_bookings() {
     assert_eq!(unasked.status, StatusCode::SEE_OTHER, "without bookings");
 
     let anna = app.member("anna@example.com").await;
-    let (from, to) = ("2026-03-09T09:00:00+01:00", "2026-03-09T10:00:00+01:00");
+    let from = "2026-03-09T09:00:00+01:00";
+    let to = "2026-03-09T10:00:00+01:00";
     book(&app, &anna, &desk, from, to).await;
     let unasked = save(&mut root, "name", "Renamed").await;
     assert_eq!(unasked.status, StatusCode::SEE_OTHER, "the same zone");

@@ -42,8 +42,10 @@ async fn late_in_march() -> Club {
 #[tokio::test]
 async fn new_terms_show_what_they_do_to_past_days_and_undo_restores_the_statement() {
     let club = late_in_march().await;
-    let (mut root, anna) = (admin(&club.app).await, page_of(&club, "anna").await);
-    let (smaller, team) = (id_of(&club, "plans/boris").await, id_of(&club, "teams/Acme").await);
+    let mut root = admin(&club.app).await;
+    let anna = page_of(&club, "anna").await;
+    let smaller = id_of(&club, "plans/boris").await;
+    let team = id_of(&club, "teams/Acme").await;
     let before = [club.lines("03").await, club.lines("04").await];
     for (field, value, effect) in [
         ("plan", "", "No plan"),
@@ -78,7 +80,8 @@ async fn new_terms_show_what_they_do_to_past_days_and_undo_restores_the_statemen
 async fn an_undo_of_new_terms_reaches_a_month_that_has_ended_since() {
     let club = late_in_march().await;
     club.go_to("03-31", 23).await;
-    let (mut root, anna) = (admin(&club.app).await, page_of(&club, "anna").await);
+    let mut root = admin(&club.app).await;
+    let anna = page_of(&club, "anna").await;
     let before = [club.lines("03").await, club.lines("04").await];
     let form = root.open(&anna).await.form_with(&anna, "plan");
     let sent = root.submit(&form.fill("plan", "").fill("terms_from", "this")).await;
@@ -171,7 +174,8 @@ async fn the_owner_closes_a_month_and_puts_a_mistake_right() {
     club.book("anna", &club.room, "03-09", (9, 10)).await;
     club.walk_in("gil", "03-10", (9, 11)).await;
     club.go_to("04-02", 9).await;
-    let (mut root, march) = (admin(&club.app).await, "/admin/statement?month=2026-03");
+    let mut root = admin(&club.app).await;
+    let march = "/admin/statement?month=2026-03";
     assert_eq!(root.open("/admin").await.links("/admin/statement?"), [march]);
     let own = page_of(&club, "anna").await.replace("users", "statement") + "?month=2026-03";
     assert!(root.open(&own).await.text.contains("Desks + Rooms: 1 day"));
@@ -228,7 +232,8 @@ async fn staff_are_offered_overage_after_a_refusal_and_an_upgraded_owner_the_nam
     let club = Club::in_format(8, &["anna"]).await;
     club.plan("anna", &[days(0, "desk")]).await;
     club.app.replica.set_format(mesto_booking::format::NEWEST);
-    let (mut root, path) = (admin(&club.app).await, "/admin/spaces/berlin/book");
+    let mut root = admin(&club.app).await;
+    let path = "/admin/spaces/berlin/book";
     let form = root.open(&format!("{path}?date=2026-03-09")).await.form(path);
     let refused = root.submit(&form.fill("user", &email("anna")).fill("desk", &club.desk)).await;
     assert!(refused.text.contains("name=\"allow_overage\""), "{}", refused.text);
@@ -271,7 +276,8 @@ async fn a_manager_who_is_moved_manages_no_other_team_and_its_page_has_only_its_
     let beta = succeeded(club.admin_post("teams", &json!({"name": "Beta"})).await);
     let beta = beta["id"].as_str().expect("an id");
     club.go_to("03-20", 9).await;
-    let (mut root, anna) = (admin(&club.app).await, page_of(&club, "anna").await);
+    let mut root = admin(&club.app).await;
+    let anna = page_of(&club, "anna").await;
     let form = root.open(&anna).await.form_with(&anna, "team");
     root.submit(&form.fill("team", beta).fill("terms_from", "this")).await;
     let account = club.read("users/anna@example.com").await;

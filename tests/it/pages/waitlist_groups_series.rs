@@ -28,14 +28,19 @@ async fn a_waitlist_books_the_desk_or_offers_a_hold_to_confirm_or_decline() {
     let desks = app.desks().await;
     let other = app.member("other@example.com").await;
     let book = |hour: u32| {
-        let (from, to) = (format!("{hour}:00"), format!("{}:00", hour + 1));
-        let (app, other, desk) = (&app, &other, &desks[0]);
+        let from = format!("{hour}:00");
+        let to = format!("{}:00", hour + 1);
+        let app = &app;
+        let other = &other;
+        let desk = &desks[0];
         async move {
             let response = app.book(other, desk, &from, &to).await;
             response.body["id"].as_str().expect("a booking").to_owned()
         }
     };
-    let (first, second, third) = (book(10).await, book(12).await, book(14).await);
+    let first = book(10).await;
+    let second = book(12).await;
+    let third = book(14).await;
     let give_up = |id: String| {
         let call = post(&format!("/api/v1/bookings/{id}/cancel")).token(&other);
         app.send(call)

@@ -54,10 +54,12 @@ async fn assert_bodies(release: Release) {
     wait_for_reads(&cluster).await;
     let webhooks = cluster.get(1, "/admin/webhooks", OPERATOR).await.body;
     let id = webhooks["items"][0]["id"].as_str().expect("a webhook");
-    let (path, change) = (format!("/admin/webhooks/{id}"), json!({ "url": url }));
+    let path = format!("/admin/webhooks/{id}");
+    let change = json!({ "url": url });
     let changed = cluster.call(1, Method::PATCH, &path, Some(OPERATOR), None, Some(&change));
     assert_eq!(changed.await.expect("an answer").status, 200);
-    let (replay, from) = (format!("{path}/replay"), json!({ "from_index": 1 }));
+    let replay = format!("{path}/replay");
+    let from = json!({ "from_index": 1 });
     let replayed = cluster.post(1, &replay, OPERATOR, &from).await;
     assert!(replayed.status.is_success(), "{replayed:?}");
 

@@ -64,7 +64,8 @@ async fn short_run() {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "scripts/slips --long runs it"]
 async fn long_run() {
-    let (first, seeds) = (number("MESTO_SLIPS_SEED"), number("MESTO_SLIPS_SEEDS"));
+    let first = number("MESTO_SLIPS_SEED");
+    let seeds = number("MESTO_SLIPS_SEEDS");
     let mut counts = BTreeMap::from(Kind::ALL.map(|kind| (kind, 0)));
     for seed in (first..).take(usize::try_from(seeds).expect("a few")) {
         let replay = format!("scripts/slips --seed {seed}");

@@ -11,15 +11,17 @@ use super::slip::WHILE;
 impl Site {
     /// Gives a clone its best chance: the only other voter that runs is as far behind as the clone, or further.
     pub(super) async fn run_clone(&mut self, original: u64) {
-        let (behind, third) = (original % 3 + 1, (original + 1) % 3 + 1);
-        let (is_stale, starts_first) = (!self.rng.one_in(3), self.rng.one_in(2));
+        let behind = original % 3 + 1;
+        let third = (original + 1) % 3 + 1;
+        let is_stale = !self.rng.one_in(3);
+        let starts_first = self.rng.one_in(2);
         self.note(format!("       stale: {is_stale}, starts first: {starts_first}"));
         self.stop(behind);
         self.stop(original);
         copy(&self.file(original, ""), &self.file(CLONE, ""));
         let file = self.file(CLONE, "cluster.toml");
-        let ((http, peer), (new_http, new_peer)) =
-            (self.addresses(original), self.addresses(CLONE));
+        let (http, peer) = self.addresses(original);
+        let (new_http, new_peer) = self.addresses(CLONE);
         let config = fs::read_to_string(&file).expect("our own file");
         let config = config.replace(&http, &new_http).replace(&peer, &new_peer);
         fs::write(file, config).expect("our own file");

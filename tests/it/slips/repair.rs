@@ -158,7 +158,8 @@ impl Site {
     /// The production cluster has every booking that it owes, and no desk twice.
     pub(super) async fn check_bookings(&self) {
         let owed = self.judge.lock().owed(&self.production);
-        let (mut cells, mut cursor) = (BTreeMap::new(), String::new());
+        let mut cells = BTreeMap::new();
+        let mut cursor = String::new();
         loop {
             let path = format!("/admin/bookings?limit=100{cursor}");
             let page =

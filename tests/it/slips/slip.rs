@@ -21,7 +21,8 @@ pub(super) fn after<'a>(printed: &'a str, label: &str) -> &'a str {
 impl Site {
     /// Returns whether the slip took effect.
     pub(super) async fn make(&mut self, slip: &Slip) -> bool {
-        let (machines, first) = (&slip.machines[..], slip.machines[0]);
+        let machines = &slip.machines[..];
+        let first = slip.machines[0];
         match slip.kind {
             Kind::Restore | Kind::RestoreUntil | Kind::InitAndRestore | Kind::Recover => {
                 return self.make_clusters(slip).await;
@@ -68,7 +69,8 @@ impl Site {
             Kind::Kill => machines.iter().for_each(|machine| self.stop(*machine)),
             Kind::Pause => return machines.iter().filter(|it| self.pause(**it)).count() > 0,
             Kind::OldCopy => {
-                let (data, old) = (self.file(first, "data"), self.path("copy"));
+                let data = self.file(first, "data");
+                let old = self.path("copy");
                 self.restart(machines, |_, _| copy(&data, &old)).await;
                 self.await_whole().await;
                 self.wait(WHILE).await;
@@ -162,7 +164,8 @@ impl Site {
     }
 
     fn recover(&mut self, machine: u64) -> bool {
-        let (data, survivor) = (self.file(machine, "data"), self.path("survivor"));
+        let data = self.file(machine, "data");
+        let survivor = self.path("survivor");
         remove(&survivor);
         if fs::rename(&data, &survivor).is_err() {
             return false;

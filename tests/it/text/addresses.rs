@@ -73,7 +73,8 @@ async fn an_international_address_is_taken_wherever_an_address_is() {
     succeeded(app.send(reset).await);
     assert_eq!(app.take_email().expect("an email").0, STORED);
 
-    let (root, desks) = (app.admin("root@example.com").await, app.desks().await);
+    let root = app.admin("root@example.com").await;
+    let desks = app.desks().await;
     let mut for_ivan = booking(&desks[0], "10:00", "11:00");
     for_ivan["user"] = IVAN.into();
     let for_ivan = post("/api/v1/bookings").token(&root).json(&for_ivan);
@@ -115,7 +116,8 @@ async fn a_webhook_url_is_cleaned_and_an_international_host_names_its_form() {
 #[tokio::test]
 async fn browsers_pass_addresses_on_as_typed() {
     let app = Fixture::with_space().await;
-    let (mut root, mut visitor) = (admin(&app).await, Browser::new(&app));
+    let mut root = admin(&app).await;
+    let mut visitor = Browser::new(&app);
     let mut pages = vec![root.open("/admin/invites").await];
     pages.push(root.open("/profile").await);
     for path in ["/sign-in", "/register", "/password-reset"] {

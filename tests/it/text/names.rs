@@ -102,7 +102,8 @@ async fn two_equal_names_are_not_made() {
     let response = send(&app, put(SPACE), &desks).await;
     refused_at(&response, "/halls/0/desks/1/label", "duplicate", "A-1");
 
-    let (halls, attic) = (format!("{SPACE}/halls"), format!("{SPACE}/halls/attic"));
+    let halls = format!("{SPACE}/halls");
+    let attic = format!("{SPACE}/halls/attic");
     let response = send(&app, post(&halls), &hall("main", &[])).await;
     response.is_problem(409, "name_taken");
     let response = send(&app, put(&attic), &hall("Attic", &["b-1"])).await;

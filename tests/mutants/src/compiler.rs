@@ -143,7 +143,8 @@ impl Compiler {
         let file = span["file_name"].as_str().context("an error in no file")?;
         let text = fs::read_to_string(self.tree.join(file))?;
         let offset = |end: &str| span[end].as_u64().and_then(|at| usize::try_from(at).ok());
-        let (from, to) = (offset("byte_start"), offset("byte_end"));
+        let from = offset("byte_start");
+        let to = offset("byte_end");
         let (from, to) = from.zip(to).context("an error without a place")?;
         let switch = if error["code"]["code"] == "E0004" {
             let arm = text[to..].find(&format!("!{SWITCH}"));
@@ -191,7 +192,8 @@ impl Compiler {
             if let (Some(path), Some(folder), true) =
                 (message["executable"].as_str(), folder, is_test)
             {
-                let (path, folder) = (path.into(), folder.to_owned());
+                let path = path.into();
+                let folder = folder.to_owned();
                 binaries.push(Binary { path, folder });
             }
         }

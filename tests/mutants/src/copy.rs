@@ -63,7 +63,8 @@ fn copy_sources(root: &Path, tree: &Path) -> anyhow::Result<()> {
         fs::remove_dir_all(tree)?;
     }
     for name in names.split_terminator('\0') {
-        let (from, to) = (root.join(name), tree.join(name));
+        let from = root.join(name);
+        let to = tree.join(name);
         if from.is_file() {
             fs::create_dir_all(to.parent().context("a file without a folder")?)?;
             fs::copy(from, to)?;

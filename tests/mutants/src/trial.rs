@@ -83,7 +83,8 @@ impl<'a> Tests<'a> {
         mutants: &[u32],
         jobs: usize,
     ) -> anyhow::Result<BTreeMap<u32, Verdict>> {
-        let (next, verdicts) = (AtomicUsize::new(0), Mutex::new(BTreeMap::new()));
+        let next = AtomicUsize::new(0);
+        let verdicts = Mutex::new(BTreeMap::new());
         let work = || -> anyhow::Result<()> {
             while let Some(mutant) = mutants.get(next.fetch_add(1, Ordering::Relaxed)) {
                 let verdict = self.try_one(*mutant)?;

@@ -67,7 +67,8 @@ enum Change {
 /// A part of the source with its edits, which are in order.
 fn render(source: &str, edits: &[Edit], (from, to): (usize, usize)) -> String {
     let mut text = String::new();
-    let (mut at, mut rest) = (from, edits);
+    let mut at = from;
+    let mut rest = edits;
     while let Some((edit, later)) = rest.split_first() {
         let within = later.iter().take_while(|inner| inner.from < edit.to);
         let (within, beside) = later.split_at(within.count());
@@ -146,7 +147,8 @@ impl<'a> Weaver<'a> {
         };
         let (at, _) = range(first);
         for mutant in self.take(at, Genre::FnValue) {
-            let (number, value) = (mutant.number, &mutant.replacement);
+            let number = mutant.number;
+            let value = &mutant.replacement;
             self.insert(at, format!("if {SWITCH}{number}) {{ return {value}; }} "));
         }
     }
@@ -194,9 +196,11 @@ impl Visit<'_> for Weaver<'_> {
     }
 
     fn visit_expr_binary(&mut self, both: &syn::ExprBinary) {
-        let ((from, to), (left, right)) = (range(both), range(&both.op));
+        let (from, to) = range(both);
+        let (left, right) = range(&both.op);
         if !binds(&both.left) && !binds(&both.right) {
-            let (before, behind) = (&self.source[from..left], &self.source[right..to]);
+            let before = &self.source[from..left];
+            let behind = &self.source[right..to];
             let all = self.take(left, Genre::BinaryOperator).into_iter();
             let all = all.map(|it| (it.number, format!("{before}{}{behind}", it.replacement)));
             let all = all.collect();
@@ -206,7 +210,8 @@ impl Visit<'_> for Weaver<'_> {
     }
 
     fn visit_expr_unary(&mut self, unary: &syn::ExprUnary) {
-        let ((from, to), (left, right)) = (range(unary), range(&unary.op));
+        let (from, to) = range(unary);
+        let (left, right) = range(&unary.op);
         let bare = &self.source[right..to];
         let all = self.take(left, Genre::UnaryOperator).into_iter();
         let all = all.map(|it| (it.number, bare.to_owned())).collect();

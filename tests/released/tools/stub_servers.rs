@@ -36,7 +36,8 @@ fn refuse_mail(mut stream: TcpStream) -> io::Result<()> {
 
 fn serve_http(mut stream: TcpStream) -> io::Result<()> {
     let mut reader = BufReader::new(stream.try_clone()?);
-    let (mut request, mut length) = (String::new(), 0);
+    let mut request = String::new();
+    let mut length = 0;
     reader.read_line(&mut request)?;
     for line in reader.by_ref().lines() {
         let line = line?.to_lowercase();

@@ -28,7 +28,8 @@ impl ConfigModel {
     ) -> Result<(), String> {
         let mark = change.values.get(MARK).cloned().flatten();
         let mark = mark.ok_or("no client asked for a change without a mark")?;
-        let (expected, version) = (change.expected_version as usize, self.applied.len());
+        let expected = change.expected_version as usize;
+        let version = self.applied.len();
         match result {
             Ok(_) if expected != version => {
                 return Err(format!(

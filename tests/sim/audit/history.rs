@@ -24,7 +24,8 @@ pub(super) fn check(
     for (user, mut own) in expected {
         own.sort_by_key(|it| (it.interval.starts(), it.id));
         let filter = BookingFilter { user: Some(user), ..BookingFilter::default() };
-        let (mut listed, mut past) = (Vec::new(), None);
+        let mut listed = Vec::new();
+        let mut past = None;
         loop {
             let page = query::history(store, &filter, Order::Ascending, past, PAGE_BOOKINGS, now);
             listed.extend(page.items);

@@ -48,7 +48,8 @@ pub(crate) fn check_zone(in_zone: &[&Booking]) -> Result<(), String> {
 
 fn is_too_close(one: &Booking, other: &Booking) -> bool {
     let (first, second) = if one.interval < other.interval { (one, other) } else { (other, one) };
-    let (ends, starts) = (first.interval.ends(), second.interval.starts());
+    let ends = first.interval.ends();
+    let starts = second.interval.starts();
     starts.as_ms() < ends.as_ms() + BUFFER_MINUTES * MINUTE_MS
 }
 
@@ -57,11 +58,13 @@ impl Blocks {
     pub(crate) fn check(&self, active: &[&Booking]) -> Result<(), String> {
         let mut sheets = BTreeSet::new();
         for block in &self.blocks {
-            let (from, to) = (block.interval.starts(), block.interval.ends());
+            let from = block.interval.starts();
+            let to = block.interval.ends();
             for desk in &block.desks {
                 sheets.insert((*desk, block.id, from.as_ms(), to.as_ms()));
                 let inside = |booking: &&&Booking| {
-                    let (starts, ends) = (booking.interval.starts(), booking.interval.ends());
+                    let starts = booking.interval.starts();
+                    let ends = booking.interval.ends();
                     booking.desk == *desk && starts < to && from < ends
                 };
                 if let Some(booking) = active.iter().find(inside) {

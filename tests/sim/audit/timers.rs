@@ -54,7 +54,8 @@ impl Timers {
     ) -> Result<(), String> {
         let mut wanted =
             BTreeSet::from_iter(pending_work.iter().map(|id| (now_ms, PENDING_WORK, *id)));
-        let (mut device_used_at, mut came_at_device) = (None, BTreeSet::new());
+        let mut device_used_at = None;
+        let mut came_at_device = BTreeSet::new();
         for Record { event, .. } in records {
             match event.kind {
                 EventKind::DeviceUsed { .. } => device_used_at = Some(event.index),
@@ -123,7 +124,8 @@ impl Timers {
 
 fn check_booking(booking: &Booking, came_at_device: bool) -> Result<(), String> {
     let id = booking.id;
-    let (came, released) = (booking.checked_in_at, booking.released_at);
+    let came = booking.checked_in_at;
+    let released = booking.released_at;
     // The front desk records a guest's arrival whatever the window says.
     if booking.is_guest() && came.is_some() && released.is_none() {
         return Ok(());

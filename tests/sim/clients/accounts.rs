@@ -290,8 +290,8 @@ impl Client {
     /// Once it is acknowledged that an account is erased, nobody gets in with it.
     pub(super) async fn erase(&mut self) {
         self.keys += 1;
-        let (email, password) =
-            (format!("gone{}-{}@example.com", self.number, self.keys), "a password to forget");
+        let email = format!("gone{}-{}@example.com", self.number, self.keys);
+        let password = "a password to forget";
         let Some(token) = self.own_account(&email, password).await else {
             return;
         };

@@ -107,20 +107,22 @@ impl Client {
             Request::new("POST", format!("/api/v1/bookings/{visit}/arrival")).token(&token),
         )
         .await?;
-        let (since, booking) = (Since, visit.parse().ok()?);
+        let since = Since;
+        let booking = visit.parse().ok()?;
         self.propose(Command::UndoCheckIn { since, booking }).await?;
         self.propose(Command::UndoBooking { since, booking }).await?;
         let body = json!({"desk": desks[1], "starts_at": instant(next + 1)});
         let made = self.body_of(post("bookings", body).token(&token)).await?;
-        let (booking, maker) = (text(&made, "id").parse().ok()?, text(&made, "user").parse().ok()?);
+        let booking = text(&made, "id").parse().ok()?;
+        let maker = text(&made, "user").parse().ok()?;
         self.propose_as(Actor::Member(maker), Command::UndoCreation { since: Since, booking }).await
     }
 
     /// Waits for a desk, gives up, waits again across a change of the schedule, and confirms the hold.
     pub(super) async fn wait_for_a_desk(&mut self) -> Option<()> {
         let Annex { slug, path, desks } = self.annex().await?;
-        let ((_, first), (_, second)) =
-            (self.somebody("early").await?, self.somebody("late").await?);
+        let (_, first) = self.somebody("early").await?;
+        let (_, second) = self.somebody("late").await?;
         let mut wanted =
             json!({"desk": desks[0], "starts_at": instant(SLOT), "ends_at": instant(SLOT + 1)});
         let booking =

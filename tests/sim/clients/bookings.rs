@@ -92,7 +92,8 @@ impl Client {
     }
 
     pub(super) async fn list(&mut self) {
-        let (user, local) = (self.user(), self.rng.chance(0.3));
+        let user = self.user();
+        let local = self.rng.chance(0.3);
         let min_index = self.min_index();
         self.bookings_of(user, local, min_index).await;
     }

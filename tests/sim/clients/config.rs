@@ -16,8 +16,10 @@ const PATH: &str = "/api/v1/cluster/config";
 impl Client {
     /// Sends two changes to two nodes at once, repeats one under its key, and reads the result on any node.
     pub(super) async fn change_config(&mut self) -> Option<()> {
-        let ((mark, request), (rival_mark, rival)) = (self.config_change(), self.config_change());
-        let (clients, patience_ms) = (Arc::clone(&self.clients), self.patience_ms());
+        let (mark, request) = self.config_change();
+        let (rival_mark, rival) = self.config_change();
+        let clients = Arc::clone(&self.clients);
+        let patience_ms = self.patience_ms();
         let there = *self.rng.pick(&clients.nodes.lock());
         let (first, second) = tokio::join!(
             clients.ask(self.node, request.clone(), patience_ms),

@@ -28,7 +28,8 @@ impl Client {
         let Some(made) = self.body_of(make.token(&session)).await else {
             return;
         };
-        let (token, id) = (text(&made, "token"), text(&made, "id"));
+        let token = text(&made, "token");
+        let id = text(&made, "id");
         self.switch();
         let me = || Request::new("GET", "/api/v1/me").token(&token);
         if let Received::Answer(response) = self.clients.ask(self.node, me(), PATIENCE_MS).await
@@ -68,7 +69,8 @@ impl Client {
                 json!({"email": email, "password": "a password of a guest", "invite": token});
             Request::new("POST", "/api/v1/users").body(body)
         };
-        let (first, second) = (register("a"), register("b"));
+        let first = register("a");
+        let second = register("b");
         let there = *self.rng.pick(&self.clients.nodes.lock());
         let clients = std::sync::Arc::clone(&self.clients);
         let (one, other) = tokio::join!(
@@ -206,7 +208,9 @@ pub(super) fn text(body: &Value, name: &str) -> String {
 
 /// The code that an authenticator app shows (RFC 6238), from a secret in base 32.
 fn code(secret: &str, now_ms: u64) -> String {
-    let (mut bytes, mut buffer, mut bits) = (Vec::new(), 0_u32, 0);
+    let mut bytes = Vec::new();
+    let mut buffer = 0_u32;
+    let mut bits = 0;
     for symbol in secret.bytes() {
         let value = match symbol {
             b'A'..=b'Z' => symbol - b'A',

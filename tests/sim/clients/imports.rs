@@ -20,10 +20,10 @@ impl Client {
         // These are days of the other import too, so some rows are refused.
         let mut file = "email,hall,desk,start,end,title\n".to_owned();
         for email in [&one, &one, &other] {
-            let (desk, day) =
-                (self.rng.below(self.clients.plan.load.desks), self.rng.between(12, 13));
-            let (from, at) =
-                (self.rng.between(8, 20), |hour| format!("2026-03-{day} {hour:02}:00"));
+            let desk = self.rng.below(self.clients.plan.load.desks);
+            let day = self.rng.between(12, 13);
+            let from = self.rng.between(8, 20);
+            let at = |hour| format!("2026-03-{day} {hour:02}:00");
             file += &format!("{email},Main,A-{desk},{},{},Moved in\n", at(from), at(from + 1));
         }
         self.import_twice(&format!("bookings?space={SPACE}"), file).await?;

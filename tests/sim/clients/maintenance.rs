@@ -218,7 +218,8 @@ impl Client {
     ) -> Option<()> {
         let has_session = has_session(&request);
         let response = self.answer_elsewhere(request).await?;
-        let (status, told) = (response.status, response.code());
+        let status = response.status;
+        let told = response.code();
         let has_run_out = has_session && (told == "unauthenticated" || told == "token_expired");
         let is_excused = matches!(status, 429 | 500..) || has_run_out || told == "passwords_off";
         if told != code && !is_excused {

@@ -196,7 +196,8 @@ impl Client {
 
         let (member, token) = self.somebody("entering").await?;
         let door = self.order(create("door")).await?.body;
-        let (now, attendee) = (hour(&door["created_at"])?, "client@example.org");
+        let now = hour(&door["created_at"])?;
+        let attendee = "client@example.org";
         let meeting = json!({"desk": desks[1], "starts_at": instant(now), "attendees": [{"email": attendee}]});
         self.body_of(post("bookings", meeting).token(&token)).await?;
         if self.takes_step() {
@@ -287,7 +288,8 @@ impl Client {
 
     /// Takes the token of a public request out of the mail queue, and puts the other emails back.
     fn request_token(&self, address: &str) -> Option<String> {
-        let (queue, mut token) = (&self.clients.shared.mail_queue, None);
+        let queue = &self.clients.shared.mail_queue;
+        let mut token = None;
         for email in Vec::from_iter(std::iter::from_fn(|| queue.take())) {
             if email.to.as_str() == address {
                 token = Some(email.token.reveal().to_owned());

@@ -38,7 +38,8 @@ impl Client {
         self.order(Request::new("PATCH", uri).body(json!({"assigned_to": owner}))).await;
         for _ in 0..4 {
             let first = FIRST + self.rng.below(SLOTS);
-            let (from, until) = (instant(first), instant(first + self.rng.between(1, 3)));
+            let from = instant(first);
+            let until = instant(first + self.rng.between(1, 3));
             let (user, uri, body): (_, _, Value) = match self.rng.below(5) {
                 action @ 0..3 => {
                     let action = if action == 0 { "take-back" } else { "release" };

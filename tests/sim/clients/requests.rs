@@ -71,7 +71,8 @@ impl Client {
     pub(super) fn check_staleness(&self, response: &Response, called_ms: u64, bound_ms: u64) {
         // A tenth more, since clocks that run apart measure the bound differently.
         let by_ms = called_ms.saturating_sub(bound_ms + bound_ms / 10 + 5);
-        let (owed, got) = (self.clients.acknowledged_by(by_ms), response.index.unwrap_or(0));
+        let owed = self.clients.acknowledged_by(by_ms);
+        let got = response.index.unwrap_or(0);
         if got < owed {
             self.clients.shared.fail(
                 "bounded staleness",

@@ -66,7 +66,8 @@ fn taken(action: &Action, response: &Response) -> Vec<u64> {
         return Vec::new();
     };
     let taken = &response.body["taken"];
-    let (from, to) = (hour(&taken["starts_at"]), hour(&taken["ends_at"]));
+    let from = hour(&taken["starts_at"]);
+    let to = hour(&taken["ends_at"]);
     let is_taken =
         |slot: &&u64| from.is_some_and(|from| from <= **slot) && to.is_some_and(|to| **slot < to);
     slots.iter().filter(is_taken).copied().collect()
@@ -96,7 +97,8 @@ fn free(response: &Response, desks: &[Id], slots: &[u64]) -> Vec<(Id, u64)> {
 
 /// A booking as an answer shows it.
 pub(super) fn view(body: &Value) -> Option<BookingView> {
-    let (from, to) = (hour(&body["starts_at"])?, hour(&body["ends_at"])?);
+    let from = hour(&body["starts_at"])?;
+    let to = hour(&body["ends_at"])?;
     Some(BookingView {
         booking: Id::from(body["id"].as_str()?),
         desk: Id::from(body["desk"].as_str()?),

@@ -109,7 +109,8 @@ impl Client {
             }
             _ => None,
         };
-        let (one, other) = (token(told.0), token(told.1));
+        let one = token(told.0);
+        let other = token(told.1);
         if one.is_some() && other.is_some() {
             clients.shared.fail("accounts", "one sign-in through a provider opened two sessions");
         }

@@ -19,7 +19,8 @@ impl Client {
         let (member, _) = self.somebody("invoiced").await?;
         let role = json!({"role": "front_desk", "space": annex.slug});
         self.order(call("PATCH", &format!("admin/users/{clerk}")).body(role)).await?;
-        let (month, mut visits) = (instant(PAST)[..7].to_owned(), Vec::new());
+        let month = instant(PAST)[..7].to_owned();
+        let mut visits = Vec::new();
         for (first, hours) in [(EARLIER, 1), (PAST + 2, 2), (PAST + 5, 4)] {
             let visit = json!({"user": member, "desk": annex.desks[0], "starts_at": instant(first), "ends_at": instant(first + hours), "record_visit": true});
             visits.push(self.body_of(call("POST", "bookings").body(visit).token(&as_clerk)).await?);

@@ -89,7 +89,8 @@ impl World {
         let Some(id) = self.someone_to_lose() else {
             return;
         };
-        let (seed, at_rest) = (self.injector.rng.next(), self.injector.rng.chance(0.7));
+        let seed = self.injector.rng.next();
+        let at_rest = self.injector.rng.chance(0.7);
         if at_rest {
             self.kill(id);
         }

@@ -123,7 +123,8 @@ impl World {
     fn auto_join(&mut self, old: NodeId) {
         self.kill(old);
         self.injector.abandoned.insert(old);
-        let (id, http_of) = (self.injector.next_node, self.machines[&old].http_of);
+        let id = self.injector.next_node;
+        let http_of = self.machines[&old].http_of;
         self.injector.next_node += 1;
         self.build_at(id, http_of);
         note!(self.shared, "node {old} joins again as {id}");

@@ -27,7 +27,8 @@ impl World {
         if count == MAX_CLONES || !is_guarded || self.injector.lost.contains(&id) {
             return;
         }
-        let (mut clone, host) = (Machine::new(&self.site, id), FIRST_CLONE + count as u64);
+        let mut clone = Machine::new(&self.site, id);
+        let host = FIRST_CLONE + count as u64;
         (clone.disk, clone.storage) = (original.disk.copy(), original.storage);
         (clone.role, clone.clock) = (Role::Clone(host), original.clock.clone());
         clone.http_of = original.http_of;

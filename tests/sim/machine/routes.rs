@@ -123,8 +123,8 @@ async fn accept(
     Json((token, series)): Json<(String, String)>,
 ) -> Answer {
     let accepted = async {
-        let (caller, meeting) =
-            (service.authenticate(&token).await?, Meeting::Series(series.parse().expect("an id")));
+        let caller = service.authenticate(&token).await?;
+        let meeting = Meeting::Series(series.parse().expect("an id"));
         let write = Write::unkeyed(&Context::new("simulation"));
         service.respond(&caller, &write, meeting, Response::Accepted).await
     };

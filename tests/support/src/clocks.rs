@@ -19,7 +19,8 @@ impl Cluster {
     }
 
     fn set_offset(&self, id: u64, clock: &str, offset_ms: i128) {
-        let (folder, text) = (self.clocks(id), offset_ms.to_string());
+        let folder = self.clocks(id);
+        let text = offset_ms.to_string();
         fs::create_dir_all(&folder).expect("our own folder");
         fs::write(folder.join("draft"), text).expect("our own file");
         fs::rename(folder.join("draft"), folder.join(clock)).expect("our own file");

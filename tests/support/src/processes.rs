@@ -146,7 +146,8 @@ impl Cluster {
 
     /// Lets a machine that runs empty join the cluster. `options` are passed to `mesto cluster add-node`.
     pub fn try_add(&self, id: u64, options: &[&str]) -> Result<()> {
-        let ((http, peer), id) = (self.addresses(id), id.to_string());
+        let (http, peer) = self.addresses(id);
+        let id = id.to_string();
         let words = ["cluster", "add-node", "--id", &id, "--http", &http, "--peer", &peer];
         self.try_done(&[&words, options].concat()).map(drop)
     }

@@ -158,7 +158,8 @@ impl Cluster {
             let mut seen = Vec::new();
             for id in self.running() {
                 let view = self.view(id).await.unwrap_or_default();
-                let (applied, last) = (view["applied"].as_u64(), view["last_log"].as_u64());
+                let applied = view["applied"].as_u64();
+                let last = view["last_log"].as_u64();
                 seen.push((id, applied, last, view["digest"].clone()));
             }
             if let Some((_, index @ Some(_), _, digest @ Value::String(_))) = seen.first()

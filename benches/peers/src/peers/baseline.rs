@@ -69,7 +69,8 @@ pub(crate) async fn measure(
 
 /// Appends a record and syncs it, again and again; microseconds, sorted.
 fn time_syncs(file: &File, window: Duration) -> anyhow::Result<Vec<u32>> {
-    let (began, mut taken) = (Instant::now(), Vec::new());
+    let began = Instant::now();
+    let mut taken = Vec::new();
     let mut at = 0;
     while began.elapsed() < window && taken.len() < MAX_SYNCS {
         let one = Instant::now();

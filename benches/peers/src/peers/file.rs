@@ -46,7 +46,8 @@ impl BareFile {
         let (queue, asks) = sync_channel(QUEUE);
         let thread: Arc<OnceLock<u32>> = Arc::default();
         let syncs: Arc<AtomicU64> = Arc::default();
-        let (known, synced) = (Arc::clone(&thread), Arc::clone(&syncs));
+        let known = Arc::clone(&thread);
+        let synced = Arc::clone(&syncs);
         let writer = std::thread::Builder::new().name("bare-file".to_owned()).spawn(move || {
             known.get_or_init(|| own_thread().unwrap_or(0));
             write(file, &asks, &synced)
@@ -58,8 +59,10 @@ impl BareFile {
 }
 
 fn write(mut file: File, asks: &Receiver<Ask>, syncs: &AtomicU64) -> anyhow::Result<()> {
-    let (mut desks, mut users) = (HashSet::new(), HashSet::new());
-    let (mut text, mut waiting) = (Vec::new(), Vec::new());
+    let mut desks = HashSet::new();
+    let mut users = HashSet::new();
+    let mut text = Vec::new();
+    let mut waiting = Vec::new();
     while let Ok(first) = asks.recv() {
         text.clear();
         for (booking, answer) in std::iter::once(first).chain(asks.try_iter()).take(QUEUE) {
@@ -119,7 +122,9 @@ impl Peer for BareFile {
 
     /// Reads the file again.
     async fn audit(&mut self) -> anyhow::Result<Audit> {
-        let (mut stored, mut desks, mut users) = (0, HashSet::new(), HashSet::new());
+        let mut stored = 0;
+        let mut desks = HashSet::new();
+        let mut users = HashSet::new();
         for line in BufReader::new(File::open(&self.path)?).lines() {
             let booking: Booking = serde_json::from_str(&line?)?;
             stored += 1;

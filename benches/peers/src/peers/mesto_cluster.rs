@@ -73,7 +73,8 @@ impl MestoCluster {
         run(self.command(&["down"])).await?;
         let path = self.data.join("cluster.toml");
         let text = std::fs::read_to_string(&path).context("the configuration")?;
-        let (mut found, mut changed) = (false, String::with_capacity(text.len()));
+        let mut found = false;
+        let mut changed = String::with_capacity(text.len());
         for line in text.lines() {
             let is_it = line.split_once('=').is_some_and(|(name, _)| name.trim() == key);
             found |= is_it;

@@ -263,8 +263,8 @@ impl PostgresBackend {
         let (desk, slot, user) = Self::numbers(booking)?;
         let lease = Lease(Some(self.pool.get().await?));
         let client = lease.client()?;
-        let (lock, insert) =
-            (client.prepare_cached(LOCK).await?, client.prepare_cached(INSERT).await?);
+        let lock = client.prepare_cached(LOCK).await?;
+        let insert = client.prepare_cached(INSERT).await?;
         let wanted: [&(dyn ToSql + Sync); 1] = [&desk];
         // Both are sent at once and answered in order: one round trip.
         let (began, locked) =

@@ -116,7 +116,8 @@ impl Servers {
 
     async fn prepare(&mut self, fixture: &Fixture) -> anyhow::Result<()> {
         let client = connect(self.ports[0]).await?;
-        let (desks, users) = (fixture.desks(), fixture.users());
+        let desks = fixture.desks();
+        let users = fixture.users();
         client.batch_execute(SCHEMA).await?;
         let rows = format!(
             "INSERT INTO desks SELECT n, 'D-' || n FROM generate_series(0, {desks} - 1) n;

@@ -113,8 +113,8 @@ impl Inner {
             let count = known.len();
             for decision in new {
                 if !known.contains(decision) && known.len() < MAX_OVERRULED {
-                    let (cluster, accepts_double_bookings) =
-                        (decision.cluster, decision.accepts_double_bookings);
+                    let cluster = decision.cluster;
+                    let accepts_double_bookings = decision.accepts_double_bookings;
                     tracing::warn!(%cluster, accepts_double_bookings, "the operator has overruled another cluster");
                     known.push(*decision);
                 }

@@ -334,7 +334,8 @@ impl BookingChange {
 impl BookingBody {
     #[must_use]
     pub fn show(shown: &ShownBooking) -> Self {
-        let (booking, zone) = (&shown.details.booking, &shown.details.time_zone);
+        let booking = &shown.details.booking;
+        let zone = &shown.details.time_zone;
         Self {
             id: booking.id.to_string(),
             space: booking.space.to_string(),

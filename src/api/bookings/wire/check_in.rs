@@ -74,7 +74,8 @@ pub fn qr_svg(text: &str) -> String {
     let mut squares = String::new();
     for y in 0..code.size() {
         for x in (0..code.size()).filter(|x| code.get_module(*x, y)) {
-            let (left, top) = (x + QUIET_ZONE, y + QUIET_ZONE);
+            let left = x + QUIET_ZONE;
+            let top = y + QUIET_ZONE;
             write!(squares, "M{left} {top}h1v1h-1z").expect("a string takes all text");
         }
     }

@@ -67,7 +67,8 @@ pub fn parse_response(text: &str) -> Option<Response> {
 
 impl AttendanceRequest {
     pub fn parse(&self) -> Result<LinkAction, Failure> {
-        let (mut fields, response) = (Fields::new(), parse_response(&self.response));
+        let mut fields = Fields::new();
+        let response = parse_response(&self.response);
         if response.is_none() {
             fields.refuse("/response", "malformed", "it is accepted or declined");
         }

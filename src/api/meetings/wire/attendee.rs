@@ -66,7 +66,8 @@ pub fn parse_attendees(list: &[AttendeeRequest]) -> Result<Vec<Person>, Failure>
             format!("there are at most {MAX_ATTENDEES} attendees"),
         ));
     }
-    let (mut fields, mut people) = (Fields::new(), Vec::<Person>::new());
+    let mut fields = Fields::new();
+    let mut people = Vec::<Person>::new();
     for (number, AttendeeRequest { email, name }) in list.iter().enumerate() {
         let at = format!("/attendees/{number}");
         if email.is_none() && name.is_none() {

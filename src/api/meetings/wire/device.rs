@@ -119,7 +119,8 @@ impl DeviceRequest {
         if kind.is_none() {
             fields.refuse("/kind", "malformed", "it is display or door");
         }
-        let (name, desks) = (fields.text("/name", &self.name), desks(&mut fields, &self.desks));
+        let name = fields.text("/name", &self.name);
+        let desks = desks(&mut fields, &self.desks);
         fields.finish(name.zip(kind).map(|(name, kind)| NewDevice {
             name,
             kind,

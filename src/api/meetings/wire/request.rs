@@ -53,10 +53,11 @@ impl std::fmt::Debug for RequestToken {
 impl RoomRequest {
     pub fn parse(&self) -> Result<NewRequest, Failure> {
         let mut fields = Fields::new();
-        let (desk, starts_at) =
-            (fields.parse("/desk", &self.desk), fields.instant("/starts_at", &self.starts_at));
+        let desk = fields.parse("/desk", &self.desk);
+        let starts_at = fields.instant("/starts_at", &self.starts_at);
         let ends_at = self.ends_at.as_ref().and_then(|it| fields.instant("/ends_at", it));
-        let (name, email) = (fields.text("/name", &self.name), fields.text("/email", &self.email));
+        let name = fields.text("/name", &self.name);
+        let email = fields.text("/email", &self.email);
         let request = || {
             Some(NewRequest {
                 language: None,

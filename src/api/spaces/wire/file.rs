@@ -77,7 +77,8 @@ pub fn show_toml(document: &SpaceDocument) -> String {
 pub fn json_of_toml(text: &str) -> Result<Value, String> {
     let table = toml::from_str(text).map_err(|error| {
         let offset = error.span().map_or(0, |span| span.start);
-        let ((line, column), hint) = (line_and_column(text, offset), syntax_hint(text, offset));
+        let (line, column) = line_and_column(text, offset);
+        let hint = syntax_hint(text, offset);
         format!("line {line}, column {column}: {}{hint}", error.message())
     })?;
     let mut value = json_of(toml::Value::Table(table));
@@ -113,7 +114,8 @@ pub fn line_in_toml(text: &str) -> impl Fn(&str) -> Option<usize> {
     let root = DeTable::parse(text).ok();
     let root = root.map(|table| DeValue::Table(table.into_inner()));
     move |pointer| {
-        let (mut value, mut offset) = (root.as_ref()?, None);
+        let mut value = root.as_ref()?;
+        let mut offset = None;
         for step in pointer.split('/').skip(1) {
             let item = step.parse::<usize>().ok().and_then(|at| value.get(at));
             let Some(inner) = item.or_else(|| value.get(step)) else {

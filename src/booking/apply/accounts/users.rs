@@ -195,7 +195,8 @@ impl Entry<'_> {
             self.membership_plan(plan)?;
         }
         let gets_plan = plan.is_some_and(|plan| self.set_plan(&mut user, plan));
-        let (gets_role, gets_status) = (user.role != role, user.status != status);
+        let gets_role = user.role != role;
+        let gets_status = user.status != status;
         let could_invite = user.is_admin();
         if gets_role || gets_status || gets_plan {
             user.role = role;

@@ -106,8 +106,8 @@ impl Entry<'_> {
             Some(to) => self.move_booking(id, to, None)?,
             None => old.clone(),
         };
-        let (has_moved, info) =
-            (booking.version != old.version, keys::booking_info::get(self.store, &booking));
+        let has_moved = booking.version != old.version;
+        let info = keys::booking_info::get(self.store, &booking);
         booking.info = Added(Some(()));
         let description = patch.details.as_ref().and_then(|it| it.description.clone());
         let description = description.filter(|it| *it != info.description);
@@ -166,7 +166,8 @@ impl Entry<'_> {
     ) -> Result<Booking, Refusal> {
         check_coherent(&to.placement)?;
         let old = own_booking(self.store, self.actor, id)?;
-        let (desk, interval) = (to.desk.unwrap_or(old.desk), to.placement.interval);
+        let desk = to.desk.unwrap_or(old.desk);
+        let interval = to.placement.interval;
         if let Some(approved) =
             old.as_approved().filter(|it| (it.desk, it.interval) == (desk, interval))
         {

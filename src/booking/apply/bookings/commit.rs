@@ -160,7 +160,9 @@ impl Entry<'_> {
     }
 
     fn announce(&mut self, transition: Transition, old: &Booking, new: &Booking) {
-        let (booking, desk, interval) = (old.id, old.desk, old.interval);
+        let booking = old.id;
+        let desk = old.desk;
+        let interval = old.interval;
         let cancelled = EventKind::Cancelled { booking, desk, interval };
         let topic = match transition {
             Transition::Stays => return,
@@ -206,7 +208,9 @@ impl Entry<'_> {
     }
 
     fn record_booked(&mut self, new: &Booking) {
-        let (booking, desk, interval) = (new.id, new.desk, new.interval);
+        let booking = new.id;
+        let desk = new.desk;
+        let interval = new.interval;
         self.record(new.space, EventKind::Booked { booking, desk, interval });
     }
 

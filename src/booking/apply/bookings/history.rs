@@ -16,7 +16,8 @@ const STEP_BOOKINGS: usize = 200;
 impl Entry<'_> {
     /// `None` stands for a booking that did not exist, or has no user any more.
     pub(super) fn update_history(&mut self, old: Option<&Booking>, new: Option<&Booking>) {
-        let (old, new) = (old.and_then(history_key), new.and_then(history_key));
+        let old = old.and_then(history_key);
+        let new = new.and_then(history_key);
         if old == new || !format::indexes_history(self.stamp.format) {
             return;
         }

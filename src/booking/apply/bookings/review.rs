@@ -22,7 +22,8 @@ impl Entry<'_> {
         let is_needed = format::reviews_bookings(self.stamp.format)
             && keys::desk_scan::sheets(self.store, space, None, self.now().day()).next().is_some();
         if is_needed {
-            let (edit, done) = (self.stamp.index, None);
+            let edit = self.stamp.index;
+            let done = None;
             keys::REVIEW.put(self.store, space, &Progress { space, edit, done });
         }
         is_needed

@@ -28,7 +28,8 @@ impl Entry<'_> {
         &mut self,
         change: &SeriesChange,
     ) -> Result<Outcome, Refusal> {
-        let (mut series, authority) = (self.own_series(change.series)?, self.authority()?);
+        let mut series = self.own_series(change.series)?;
+        let authority = self.authority()?;
         let mut reached = Vec::from_iter(series.bookings().map(|id| self.stored_booking(id)));
         series.sort(&mut reached);
         reached.retain(|it| {
@@ -172,10 +173,8 @@ impl Entry<'_> {
             if !self.authority()?.covers_booking(&template) {
                 return Err(Refusal::Forbidden);
             }
-            let (info, mut listed) = (
-                keys::booking_info::get(self.store, &template),
-                query::attendees(self.store, &template),
-            );
+            let info = keys::booking_info::get(self.store, &template);
+            let mut listed = query::attendees(self.store, &template);
             listed.retain(Attendee::is_invited);
             let people = Vec::from_iter(listed.into_iter().map(|it| it.person));
             let info = NewInfo {

@@ -36,7 +36,8 @@ impl Entry<'_> {
                 }
             }
             Batch::Bookings { space, schedule_revision, rows } => {
-                let (importer, mut bookings) = (self.importer(space, schedule_revision), 0);
+                let importer = self.importer(space, schedule_revision);
+                let mut bookings = 0;
                 for row in rows {
                     let row = self.import_booking(importer, row);
                     bookings += u32::from(row == Ok(RowOutcome::Created));
@@ -137,7 +138,9 @@ impl Entry<'_> {
         if schedule_revision != current {
             return Err(Refusal::StaleSchedule { current });
         }
-        let (mut accepted, mut refused, mut first_refusals) = (0, 0, Vec::new());
+        let mut accepted = 0;
+        let mut refused = 0;
+        let mut first_refusals = Vec::new();
         for (row, number) in rows.iter().zip(0u16..) {
             match self.importer(space, current).admit(self.view(), Origin::Import, row, false) {
                 Ok(admitted) => {

@@ -72,7 +72,8 @@ impl Entry<'_> {
             LinkAction::CheckIn => {
                 dates.retain(|it| it.attendee.is_invited());
                 let next = self.still_to_come(dates)?.swap_remove(0);
-                let (booking, opens_at) = (&next.booking, next.check_in_opens_at());
+                let booking = &next.booking;
+                let opens_at = next.check_in_opens_at();
                 if booking.is_pending() {
                     return Err(Refusal::ApprovalPending);
                 }
@@ -173,7 +174,8 @@ impl Entry<'_> {
                     continue;
                 }
             }
-            let (state, accepted) = (Attendance::Invited, Added(None));
+            let state = Attendance::Invited;
+            let accepted = Added(None);
             self.save_attendee(booking, &Attendee { state, accepted, ..old.clone() });
         }
     }
@@ -202,10 +204,12 @@ impl Entry<'_> {
         if attendee.arrived_at.is_none() {
             attendee.arrived_at = Some(self.now());
             self.save_attendee(booking, &attendee);
-            let (id, number) = (booking.id, attendee.number);
+            let id = booking.id;
+            let number = attendee.number;
             self.record(booking.space, EventKind::AttendeeArrived { booking: id, number });
         }
-        let (booking, now) = (self.stored_booking(booking.id), self.now());
+        let booking = self.stored_booking(booking.id);
+        let now = self.now();
         let is_near =
             booking.interval.starts() <= now.plus_ms(DAY_MS) && now < booking.interval.ends();
         if format::has_invitations(self.stamp.format)

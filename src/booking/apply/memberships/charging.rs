@@ -190,8 +190,9 @@ impl Entry<'_> {
         if !format::has_allowances(self.stamp.format) {
             return;
         }
-        let (user, booked, mut is_charged) =
-            (booking.user, Booked::from(booking), booking.is_active());
+        let user = booking.user;
+        let booked = Booked::from(booking);
+        let mut is_charged = booking.is_active();
         if booking.released_at.is_some() {
             let key = (user, (booking.interval.ends(), booking.id));
             is_charged = keys::CHARGED_NO_SHOW.get(self.store, key).is_some();

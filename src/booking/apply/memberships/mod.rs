@@ -60,7 +60,8 @@ impl Entry<'_> {
     pub(super) fn end_membership(&mut self, user: &mut User) {
         // This month is still to be invoiced by its terms.
         if format::has_allowances(self.stamp.format) {
-            let (month, last) = (self.month(), (user.plan.0, user.team()));
+            let month = self.month();
+            let last = (user.plan.0, user.team());
             keys::FORMER_MEMBERSHIP.keep_before(self.store, user.id, month.next(), &last);
         }
         self.end_plan(user.id, self.today());

@@ -97,7 +97,8 @@ impl Entry<'_> {
                 user.next_plan.0.into_iter().chain(next).map(|it| it.from).min(),
             );
             self.store_next_plan(user, next);
-            let (plan, from) = (next.and_then(|it| it.plan), next.map(|it| it.from));
+            let plan = next.and_then(|it| it.plan);
+            let from = next.map(|it| it.from);
             self.note(Identity::NextPlanSet { user: user.id, plan, from });
         }
         if let Some(next) = change.next_team.0.filter(|it| *it != user.next_team.0) {
@@ -106,7 +107,8 @@ impl Entry<'_> {
                 user.next_team.0.into_iter().chain(next).map(|it| it.from).min(),
             );
             self.store_next_team(user, next);
-            let (team, from) = (next.and_then(|it| it.team), next.map(|it| it.from));
+            let team = next.and_then(|it| it.team);
+            let from = next.map(|it| it.from);
             self.note(Identity::NextTeamSet { user: user.id, team, from });
         }
     }

@@ -71,7 +71,8 @@ impl Entry<'_> {
                 self.resettle(Affected::Plan(Some(plan.id)), self.first_month_of_terms(), None);
             }
             if is_in_use && keys::WAIT.list(self.store, None, 1).pop().is_some() {
-                let (plan, after) = (plan.id, None);
+                let plan = plan.id;
+                let after = None;
                 self.defer(&PendingWork::PlanChanged { plan, after });
             }
         }

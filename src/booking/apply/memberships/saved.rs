@@ -76,7 +76,9 @@ impl Entry<'_> {
         let Some(terms) = days.first().map(|it| it.terms.clone()) else {
             return;
         };
-        let (mut changes, index, at) = (self.changes(user, month), self.stamp.index, self.now());
+        let mut changes = self.changes(user, month);
+        let index = self.stamp.index;
+        let at = self.now();
         if changes.len() == MAX_CHANGES {
             keys::SAVED_DAY.delete_all_of(self.store, ((user, month), changes.remove(0).index));
         }

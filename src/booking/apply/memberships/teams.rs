@@ -129,7 +129,8 @@ impl Entry<'_> {
         is_manager: Option<bool>,
         from: Month,
     ) {
-        let (old, is_by_date) = (user.team.0, format::charges_by_date(self.stamp.format));
+        let old = user.team.0;
+        let is_by_date = format::charges_by_date(self.stamp.format);
         let kept = old.filter(|it| Some(it.team) == team);
         let new = team.map(|team| TeamMembership {
             is_manager: is_manager.unwrap_or(kept.is_some_and(|it| it.is_manager)),

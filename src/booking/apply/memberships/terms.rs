@@ -153,7 +153,8 @@ impl Entry<'_> {
         old: Option<MembershipPlanId>,
         kept: Option<(Month, Option<MembershipPlanId>)>,
     ) {
-        let (month, history) = (self.month(), &keys::FORMER_MEMBERSHIP);
+        let month = self.month();
+        let history = &keys::FORMER_MEMBERSHIP;
         if format::stores_sales(self.stamp.format) {
             history.keep_last_month(self.store, UserId::NOBODY, month, (old, None));
             match kept {

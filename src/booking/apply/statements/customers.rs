@@ -29,10 +29,8 @@ impl Entry<'_> {
                 .get(self.store, key)
                 .filter(|id| !self.has_lost_name(*id))
                 .unwrap_or_else(|| {
-                    let (id, month) = (
-                        CustomerId::from_number(booking.id.number()),
-                        Month::of(booking.local.date),
-                    );
+                    let id = CustomerId::from_number(booking.id.number());
+                    let month = Month::of(booking.local.date);
                     keys::CUSTOMER.put(
                         self.store,
                         id,

@@ -115,7 +115,8 @@ impl Entry<'_> {
 
     /// A visit must have begun, and be in a month that can still be charged rightly.
     fn check_visit(&self, user: Option<UserId>, placement: &Placement) -> Result<(), Invalid> {
-        let (starts, month) = (placement.interval.starts(), placement.month());
+        let starts = placement.interval.starts();
+        let month = placement.month();
         if starts > self.now() {
             return Err(Invalid::VisitAhead);
         }

@@ -103,7 +103,9 @@ impl Entry<'_> {
         recorded_on: LocalDate,
         period: Period,
     ) {
-        let (label, kind, changed_at) = (desk.label.clone(), desk.kind(), self.now());
+        let label = desk.label.clone();
+        let kind = desk.kind();
+        let changed_at = self.now();
         let record = AssignedDesk { desk: desk.id, recorded_on, label, kind, period, changed_at };
         keys::ASSIGNED_DESK.put(self.store, (user, (desk.id, recorded_on)), &record);
     }
@@ -163,7 +165,8 @@ impl Entry<'_> {
     /// A team that is deleted on its first day was never there, unless it has charges.
     pub(in crate::apply) fn end_team_period(&mut self, team: TeamId) {
         if self.stores_sales() {
-            let (today, first) = (self.today(), self.month());
+            let today = self.today();
+            let first = self.month();
             let old = keys::TEAM_PERIOD.get(self.store, team).flatten();
             let period = Period {
                 until: Some(today),

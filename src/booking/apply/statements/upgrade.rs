@@ -78,7 +78,8 @@ impl Entry<'_> {
 
     /// Reads a user's history for the months in which teams existed, and for the teams that the user has left.
     fn record_teams_of(&mut self, user: &User) {
-        let (current, mut spans) = (self.month(), Vec::new());
+        let current = self.month();
+        let mut spans = Vec::new();
         let months = std::iter::successors(Some(user.first_month()), |it| Some(it.next()));
         for month in months.take_while(|it| *it <= current) {
             let former = keys::FORMER_MEMBERSHIP.first_from(self.store, user.id, month);
@@ -102,7 +103,8 @@ impl Entry<'_> {
         }
         spans.sort_unstable();
         for of_team in spans.chunk_by(|a, b| a.0 == b.0) {
-            let ((team, first), (_, last)) = (of_team[0], of_team[of_team.len() - 1]);
+            let (team, first) = of_team[0];
+            let (_, last) = of_team[of_team.len() - 1];
             self.extend_team_period(team, first, last);
             if user.team() != Some(team)
                 && keys::FORMER_MEMBER.get(self.store, (team, user.id)).is_none()

@@ -24,7 +24,8 @@ pub(crate) struct Hosting {
 
 impl Hosting {
     pub(crate) fn check(&self, view: View<'_>, desk: &Desk, month: Month) -> Result<(), Refusal> {
-        let (store, host) = (view.store, self.host);
+        let store = view.store;
+        let host = self.host;
         let mut open =
             keys::guest_of_host::ending_after(store, host, view.now, MAX_OPEN_GUESTS.into());
         open.retain(|stay| Some(stay.booking) != self.moving);

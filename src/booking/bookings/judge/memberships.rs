@@ -85,7 +85,8 @@ impl Case<'_> {
 
     /// A plan or a team's zone that came after a booking does not prevent shortening it.
     pub(super) fn in_plan(&self) -> Verdict {
-        let (user, local) = (self.candidate.user, self.candidate.placement.local);
+        let user = self.candidate.user;
+        let local = self.candidate.placement.local;
         let refuses = |(month, plan): (Month, &MembershipPlan)| {
             !plan.allows(Some(user), &self.desk)
                 && (month == Month::of(local.date)
@@ -183,7 +184,8 @@ impl Case<'_> {
                 changes.find(|(_, cover, more)| *cover == Cover::Excess && *more > 0)
                 && !self.candidate.policy.exceeds_allowances
             {
-                let (new, first) = (added[0], self.candidate.placement.local.date);
+                let new = added[0];
+                let first = self.candidate.placement.local.date;
                 let date = new.days_in(month).next().map_or(first, |(date, _)| date);
                 return Verdict::Broken(Refusal::QuotaExceeded(Quota::Allowance {
                     kind: new.kind,

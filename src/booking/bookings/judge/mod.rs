@@ -545,7 +545,8 @@ impl<'a> Case<'a> {
     }
 
     fn schedule(&self) -> Verdict {
-        let (placement, space) = (self.candidate.placement, &self.context.space);
+        let placement = self.candidate.placement;
+        let space = &self.context.space;
         let current = space.schedule_revision;
         kept(placement.space == space.id && placement.schedule_revision == current, || {
             Refusal::StaleSchedule { current }
@@ -612,7 +613,8 @@ impl<'a> Case<'a> {
     }
 
     fn not_blocked(&self) -> Verdict {
-        let (space, interval) = (self.desk.space, self.interval());
+        let space = self.desk.space;
+        let interval = self.interval();
         let sheet = keys::block_sheet::get(self.store, space, self.desk.id);
         let in_the_way = sheet.iter().find(|blocked| {
             blocked.interval.overlaps(interval) && blocked.is_in_force(self.now, self.format)
@@ -640,7 +642,8 @@ impl<'a> Case<'a> {
 
     /// Ignores overlapping bookings and the user's own: see [`Rules::buffer_minutes`].
     fn buffer(&self) -> Verdict {
-        let (interval, minutes) = (self.interval(), self.rules.buffer_minutes);
+        let interval = self.interval();
+        let minutes = self.rules.buffer_minutes;
         if minutes == 0 {
             return Verdict::Satisfied;
         }

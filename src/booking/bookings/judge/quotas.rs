@@ -16,7 +16,8 @@ const MAX_OPEN_SHEETS: usize = MAX_DAYS_AHEAD as usize + 31;
 
 impl Case<'_> {
     fn stays(&self, first: UtcDay, sheets: usize) -> Vec<Stay> {
-        let (user, kind) = (self.candidate.user, self.desk.kind());
+        let user = self.candidate.user;
+        let kind = self.desk.kind();
         keys::user_sheet::of_kind_from_day(self.store, user, kind, first, sheets)
     }
 
@@ -42,8 +43,8 @@ impl Case<'_> {
         } else {
             zones.retain(|zone| Some(*zone) != self.desk.zone && has_own(zone));
         }
-        let (space, moving) =
-            (self.context.space.id, self.candidate.moving.map(|moving| moving.booking.id));
+        let space = self.context.space.id;
+        let moving = self.candidate.moving.map(|moving| moving.booking.id);
         let is_listed =
             move |stay: &Stay| stay.zone.is_some_and(|zone| zones.binary_search(&zone).is_ok());
         stays.iter().filter(move |stay| {
@@ -117,7 +118,8 @@ impl Case<'_> {
                 week.contains(interval.starts()).then_some(interval)
             }
         };
-        let (first, sheets) = (week.starts().day(), week.days().count());
+        let first = week.starts().day();
+        let sheets = week.days().count();
         let mut stays = self.stays(first, sheets);
         if let Some(used) = self.used() {
             // The used part at the old desk becomes a separate booking.

@@ -99,7 +99,8 @@ impl<'a> Case<'a> {
 
     /// The check-in window of the candidate. If it has started, the time to check in counts from now.
     pub(super) fn check_in_window(&self) -> Option<Interval> {
-        let (rule, interval) = (self.rules.check_in?, self.interval());
+        let rule = self.rules.check_in?;
+        let interval = self.interval();
         if interval.starts() > self.now {
             return Some(rule.window(interval));
         }

@@ -68,7 +68,8 @@ fn the_bytes_are_the_golden_ones_and_debug_shows_no_key() {
             error: Some("f".to_owned()),
         }),
     ];
-    let (mut world, mut golden) = (World::new(), Golden::open("acme"));
+    let mut world = World::new();
+    let mut golden = Golden::open("acme");
     let names = ["account", "challenges", "certificate", "attempt"];
     for (name, command) in names.into_iter().zip(records.map(put)) {
         assert!(!format!("{command:?}").contains("77"), "{command:?}");

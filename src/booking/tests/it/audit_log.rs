@@ -25,7 +25,8 @@ fn story() -> World {
     let hall = world.make_hall(space, "main");
     let desks = world.make_desks(hall, &["A-1", "A-2", "A-3"]);
     for (number, at) in (8..12).enumerate() {
-        let (user, desk) = (users[number % users.len()], desks[number % desks.len()]);
+        let user = users[number % users.len()];
+        let desk = desks[number % desks.len()];
         let booking = world.book(user, desk, hour(2, at));
         if number == 2 {
             world.must(Actor::Operator, commands::cancel(booking));
@@ -60,7 +61,8 @@ fn a_chain_is_walked_in_pieces_and_ends_at_its_head() {
     let whole = verdict(&world.store).unwrap();
     assert_eq!((whole.records, whole.chain), (head.records, head.chain));
     for limit in [1, 2, 3, 7, 100] {
-        let (mut walked, mut complete) = (Walked::START, false);
+        let mut walked = Walked::START;
+        let mut complete = false;
         let mut calls = 0;
         while !complete {
             (walked, complete) = query::walk(&world.store, walked, limit).unwrap();

@@ -113,7 +113,8 @@ fn newest_abandoned_emails_are_kept() {
     let mut world = World::new();
     let mut report = |number: usize| {
         // The cursor is where the report before has put it; the emails are those of the entry before.
-        let (from, index) = (query::mail_outbox(&world.store).cursor, world.index);
+        let from = query::mail_outbox(&world.store).cursor;
+        let index = world.index;
         let emails = (0..number).map(|n| EmailId::assigned(index, u16::try_from(n).unwrap()));
         let failed = emails.map(|email| SendAttempt {
             email,
@@ -153,7 +154,8 @@ fn email_attempts_and_retry_queue_are_bounded() {
         (outbox.waiting, outbox.dead)
     };
     for round in 0..=usize::from(MAX_FAILED) / MAX_REPORTED {
-        let (from, index) = (query::mail_outbox(&world.store).cursor, world.index);
+        let from = query::mail_outbox(&world.store).cursor;
+        let index = world.index;
         let one_more = round * MAX_REPORTED == usize::from(MAX_FAILED);
         let number = if one_more { 1 } else { MAX_REPORTED };
         let advance = MailCommand::AdvanceMail {

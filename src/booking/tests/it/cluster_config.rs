@@ -39,7 +39,8 @@ fn change(world: &World, key: &str, json: &str, password: Option<Wrapped>) -> Co
 }
 
 fn admin(world: &mut World) -> Actor {
-    let (user, role) = (world.register("vera"), Role::Admin);
+    let user = world.register("vera");
+    let role = Role::Admin;
     world.must(Actor::Operator, Command::SetRoleOf { user, role });
     Actor::Member(user)
 }
@@ -47,7 +48,8 @@ fn admin(world: &mut World) -> Actor {
 #[test]
 fn administrators_change_only_mail_and_members_nothing() {
     let mut world = World::new();
-    let (admin, member) = (admin(&mut world), Actor::Member(world.register("anna")));
+    let admin = admin(&mut world);
+    let member = Actor::Member(world.register("anna"));
     let s3_secret = ConfigChange {
         secrets: [(ConfigSecret::S3AccessKeyId, None)].into(),
         ..ConfigChange::default()
@@ -113,7 +115,8 @@ fn secrets_are_wrapped_again_and_are_lost_with_their_data_key() {
     activate(&mut world, 2);
     let (place, old) = query::stored_keys(&world.store, None, 99).pop().unwrap();
     assert_eq!(place, KeyPlace::ConfigSecret(Since, PASSWORD));
-    let (old, new) = (old.digest(), wrapped(2));
+    let old = old.digest();
+    let new = wrapped(2);
     let rewrap = RotationCommand::Rewrap(vec![Rewrapped { place, old, new }]);
     world.must(Actor::Operator, rewrap.into());
     assert_eq!(query::config_secret(&world.store, PASSWORD), Some(wrapped(2)));

@@ -417,7 +417,8 @@ fn a_zone_keeps_its_id_under_another_name_and_is_named_once() {
 fn a_desk_changes_under_its_id_and_stays_in_its_hall() {
     let mut world = World::new();
     let space = world.make_space("nevsky", |_| {});
-    let (main, attic) = (world.make_hall(space, "main"), world.make_hall(space, "attic"));
+    let main = world.make_hall(space, "main");
+    let attic = world.make_hall(space, "attic");
     let desks = world.make_desks(main, &["A-1", "A-2"]);
     let draft = |id, label: &str| DeskDraft {
         id: Some(id),

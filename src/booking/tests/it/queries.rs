@@ -129,7 +129,8 @@ fn bookings_by_start_begin_with_the_first_not_ended() {
 fn desks_are_listed_by_space_and_by_hall() {
     let mut world = World::new();
     let space = world.make_space("nevsky", |_| {});
-    let (main, attic) = (world.make_hall(space, "main"), world.make_hall(space, "attic"));
+    let main = world.make_hall(space, "main");
+    let attic = world.make_hall(space, "attic");
     let below = world.make_desks(main, &["A-1", "A-2"]);
     let above = world.make_desks(attic, &["B-1"]);
     let in_hall = |hall| {

@@ -117,7 +117,8 @@ fn waiting_twenty_times() -> (World, UserId, SpaceId, DeskId) {
 /// How many keys it reads to cancel a booking, in that entry and in the next one.
 fn keys_read_to_cancel(mut world: World, user: UserId, booking: BookingId) -> (usize, World) {
     let mut counted = Counted::new(world.store);
-    let (mut keys, mut index) = (0, world.index);
+    let mut keys = 0;
+    let mut index = world.index;
     for command in [commands::cancel(booking), Command::Noop] {
         index += 1;
         keys += keys_read_by(&mut counted, index, world.now, user, command);

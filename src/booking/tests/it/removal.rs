@@ -26,7 +26,8 @@ fn removal(target: Target, cancel_bookings: bool, progress: Progress) -> Command
 
 /// Removes a target. Returns the final state, and how many bookings each entry cancelled.
 fn remove(world: &mut World, target: Target) -> (RemovalState, Vec<u32>) {
-    let (mut progress, mut steps) = (Progress::default(), Vec::new());
+    let mut progress = Progress::default();
+    let mut steps = Vec::new();
     loop {
         let outcome = world.must(Actor::Operator, removal(target, true, progress));
         let Outcome::Removed { state, bookings_cancelled } = outcome else { panic!("{outcome:?}") };
@@ -78,7 +79,8 @@ fn a_large_space_is_deleted_in_steps_and_leaves_no_record() {
         let desks = add_desks(&mut world, hall, 0..64);
         block(&mut world, space, &desks, hour(2, 600));
     }
-    let (user, role) = (users[2_099], Role::FrontDesk(space));
+    let user = users[2_099];
+    let role = Role::FrontDesk(space);
     world.must(Actor::Operator, Command::SetRoleOf { user, role });
 
     let (state, steps) = remove(&mut world, Target::Space(space));

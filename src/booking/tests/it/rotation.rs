@@ -75,7 +75,8 @@ fn rewrapped(world: &World, key: u8) -> Vec<Rewrapped> {
     let mut values: Vec<Rewrapped> = Vec::new();
     let last = |values: &[Rewrapped]| values.last().map(|value| value.place);
     while let Some((place, old)) = query::stored_keys(&world.store, last(&values), 1).pop() {
-        let (old, new) = (old.digest(), wrapped(key));
+        let old = old.digest();
+        let new = wrapped(key);
         values.push(Rewrapped { place, old, new });
     }
     values

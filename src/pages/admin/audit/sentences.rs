@@ -38,7 +38,8 @@ pub(in crate::admin) fn table(
                 @if with_proof { th scope="col" { (locale.t("audit-place")) } th scope="col" { (locale.t("audit-chain")) } }
             } }
             tbody { @for shown in records {
-                @let (event, zone) = (&shown.record.event, shown.time_zone.as_ref().unwrap_or(usual));
+                @let event = &shown.record.event;
+                @let zone = shown.time_zone.as_ref().unwrap_or(usual);
                 tr {
                     td { time {
                         (date_bar::near(ctx, dates::local_date(event.at, zone), dates::local_date(now, zone))) ", " (locale.time(event.at, zone))
@@ -104,7 +105,8 @@ fn sentence(
     spaces: &[Space],
     zone: &TimeZoneName,
 ) -> String {
-    let (locale, event) = (&ctx.locale, &shown.record.event.kind);
+    let locale = &ctx.locale;
+    let event = &shown.record.event.kind;
     let booking = shown.booking.as_ref();
     let account = shown.account.as_ref().map(|user| people::name(ctx, user));
     let name = booking.map(|it| occupant_name(ctx, it)).or(account);

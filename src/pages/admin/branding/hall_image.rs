@@ -45,8 +45,10 @@ async fn shown(
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let found = read(|consistency| ctx.service().floor(admin, consistency, space, hall)).await?;
-    let (locale, hall) = (&ctx.locale, &found.indexed.value.hall);
-    let (title, path) = (locale.t("hall-image"), hall_path(space, &hall.id.to_string()));
+    let locale = &ctx.locale;
+    let hall = &found.indexed.value.hall;
+    let title = locale.t("hall-image");
+    let path = hall_path(space, &hall.id.to_string());
     let url = hall_image_url(hall);
     let main = html! {
         (success_banner(ctx, query))
@@ -76,7 +78,8 @@ pub(crate) async fn change(
     headers: HeaderMap,
     upload: Upload<IMAGE_FILE_BYTES>,
 ) -> PageResult {
-    let (AdminContext { ctx, admin, .. }, form) = (&admin_ctx, &upload.form);
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let form = &upload.form;
     let (service, keyed, place) = (ctx.service(), form.write(), (&*space, &*hall));
     let changed = if form.optional("remove").is_some() {
         let removed = write(|| service.remove_hall_image(admin, &keyed, place));

@@ -57,7 +57,8 @@ async fn shown(
 }
 
 fn branding_form(ctx: &PageContext, now: &Branding, sent: Option<(&Form, &Problem)>) -> Markup {
-    let (locale, draft) = (&ctx.locale, Draft::new(ctx, sent));
+    let locale = &ctx.locale;
+    let draft = Draft::new(ctx, sent);
     let problem = sent.map(|(_, problem)| problem);
     let field = |name, kind, (label, hint), now: &str| {
         let field = FormField {
@@ -115,7 +116,8 @@ pub(crate) async fn change(
     admin_ctx: AdminContext,
     upload: Upload<IMAGE_FILE_BYTES>,
 ) -> PageResult {
-    let (AdminContext { ctx, admin, .. }, form) = (&admin_ctx, &upload.form);
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let form = &upload.form;
     let is_reset = form.optional("reset_accent").is_some();
     let accent = form.optional("accent_color");
     let document = BrandingDocument {

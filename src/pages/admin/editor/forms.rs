@@ -53,7 +53,8 @@ pub(crate) async fn save_desk(
     form: Form,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let ((space, hall, desk), service) = (&place, ctx.service());
+    let (space, hall, desk) = &place;
+    let service = ctx.service();
     let found = read(|consistency| service.floor(admin, consistency, space, hall)).await?;
     let floor = &found.indexed.value;
     let saved = match parse_desk(&form, floor, find(floor, desk)?) {
@@ -130,7 +131,8 @@ pub(in crate::admin) fn draft_of(floor: &Floor, desks: Vec<FloorDesk>) -> FloorD
 }
 
 fn parse_desk(form: &Form, floor: &Floor, old: Option<&Desk>) -> Result<FloorDesk, Failure> {
-    let (plan, mut wrong) = (&floor.hall.plan, Vec::new());
+    let plan = &floor.hall.plan;
+    let mut wrong = Vec::new();
     let label = text::parse_name(&form.text("label"));
     let label = label.map_err(|error| wrong.push(error.at("/label"))).ok();
     let kind = form.text("kind").parse::<DeskKind>();
@@ -191,11 +193,13 @@ async fn desk_page(
     sent: Option<(&Form, &Problem)>,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
-    let (locale, service) = (&ctx.locale, ctx.service());
+    let locale = &ctx.locale;
+    let service = ctx.service();
     let found = read(|consistency| service.floor(admin, consistency, space, hall)).await?;
     let floor = &found.indexed.value;
     let desk = find(floor, name)?;
-    let (draft, problem) = (Draft::new(ctx, sent), sent.map(|(_, problem)| problem));
+    let draft = Draft::new(ctx, sent);
+    let problem = sent.map(|(_, problem)| problem);
     let line = |name: &str, label: String, now: String, hint: Option<&str>| {
         let field = FormField {
             name,

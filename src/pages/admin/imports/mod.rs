@@ -259,7 +259,8 @@ pub(crate) async fn submit(
     let result = service.import_table(admin, &ctx.context, &import, &table);
     let result = match Box::pin(result).await {
         Ok(report) => {
-            let (locale, table) = (ctx.locale.clone(), Arc::clone(&table));
+            let locale = ctx.locale.clone();
+            let table = Arc::clone(&table);
             Ok(blocking(move || Outcome::new(&locale, &table, report.value)).await?)
         }
         Err(failure) => Err(failure),

@@ -33,7 +33,8 @@ pub(super) async fn missing(
     let plans =
         read(|consistency| admin_ctx.ctx.service().plans(&admin_ctx.admin, consistency)).await?;
     let mut names: Vec<Name> = plans.indexed.value.into_iter().map(|plan| plan.name).collect();
-    let (stored, table) = (names.len(), Arc::clone(table));
+    let stored = names.len();
+    let table = Arc::clone(table);
     blocking(move || {
         for row in table.rows().into_iter().flatten() {
             let Ok(Record::Member(member)) = row.record else {
@@ -59,8 +60,8 @@ pub(super) async fn create(admin_ctx: &AdminContext, names: Vec<Name>) -> Result
     let AdminContext { ctx, admin, .. } = admin_ctx;
     for name in names {
         let change = PlanChange { name: Some(name), ..PlanChange::default() };
-        let (request, unkeyed) =
-            (PlanRequest { change, ..PlanRequest::default() }, Write::unkeyed(&ctx.context));
+        let request = PlanRequest { change, ..PlanRequest::default() };
+        let unkeyed = Write::unkeyed(&ctx.context);
         write(|| ctx.service().save_plan(admin, &unkeyed, None, &request, None)).await.0?;
     }
     Ok(())

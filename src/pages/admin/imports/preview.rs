@@ -60,7 +60,8 @@ fn shortened(text: &str) -> String {
 
 impl Preview<'_> {
     pub(super) fn show(&self, ctx: &PageContext) -> Markup {
-        let (locale, target) = (&ctx.locale, self.target);
+        let locale = &ctx.locale;
+        let target = self.target;
         html! {
             form.stack method="post" action=(target.path()) enctype="multipart/form-data" {
                 (ctx.hidden_fields())
@@ -95,7 +96,8 @@ impl Preview<'_> {
     }
 
     fn confirmation(&self, ctx: &PageContext, outcome: &Outcome) -> Markup {
-        let (locale, report) = (&ctx.locale, &outcome.report);
+        let locale = &ctx.locale;
+        let report = &outcome.report;
         let is_members = self.target.kind == Kind::Members;
         // Members who are stored already can still be invited.
         let can_invite = is_members && ctx.service().sends_email();

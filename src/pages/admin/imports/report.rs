@@ -65,7 +65,8 @@ impl Outcome {
     }
 
     pub(super) fn problems(&self, ctx: &PageContext, target: &Target) -> Markup {
-        let (locale, report) = (&ctx.locale, &self.report);
+        let locale = &ctx.locale;
+        let report = &self.report;
         let Some(refused) = &self.refused else {
             return html! {};
         };

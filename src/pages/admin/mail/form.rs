@@ -51,7 +51,8 @@ pub(super) fn show(
     sent: Option<(&Form, &Problem)>,
 ) -> Markup {
     let locale = &ctx.locale;
-    let (draft, problem) = (Draft::new(ctx, sent), sent.map(|(_, problem)| problem));
+    let draft = Draft::new(ctx, sent);
+    let problem = sent.map(|(_, problem)| problem);
     let line = |key: &str, kind, label: &str, hint: Option<&str>, required| {
         let now = provider.initial(view, key);
         let (name, now) = match key {
@@ -181,13 +182,15 @@ fn microsoft_steps(ctx: &PageContext) -> Markup {
 /// The keys that a sent form changes. A value that it only repeats is left out, and so stays the operator's.
 pub(super) fn changes(view: &ConfigView, form: &Form) -> Result<Changes, Vec<FieldError>> {
     let provider = Provider::named(&form.text("provider")).unwrap_or(Provider::Smtp);
-    let (is_oauth, is_preset) = (provider == Provider::Microsoft, provider != Provider::Smtp);
+    let is_oauth = provider == Provider::Microsoft;
+    let is_preset = provider != Provider::Smtp;
     let typed = |name: &str| match is_locked(view, name) {
         true => value(view, name),
         false => text::clean(&form.text(name)),
     };
     let user = typed("smtp_user");
-    let (mut changes, mut errors) = (Changes::new(), Vec::new());
+    let mut changes = Changes::new();
+    let mut errors = Vec::new();
     for name in NAMES.into_iter().filter(|name| !is_locked(view, name)) {
         let is_used = match name {
             PASSWORD => !is_oauth && !user.is_empty(),

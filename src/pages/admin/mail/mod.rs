@@ -110,7 +110,8 @@ fn is_blocked(view: &ConfigView) -> bool {
 
 async fn render(admin_ctx: &AdminContext, after: After<'_>) -> PageResult {
     let AdminContext { ctx, admin, caller } = admin_ctx;
-    let (service, locale) = (ctx.service(), &ctx.locale);
+    let service = ctx.service();
+    let locale = &ctx.locale;
     let found = read(|consistency| service.cluster_config(admin, consistency)).await?;
     let view = &found.indexed.value;
     let (query, sent, problem) = match after {

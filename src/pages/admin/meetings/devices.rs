@@ -69,8 +69,9 @@ async fn shown(
     sent: Option<(&Form, &Problem)>,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
-    let (locale, places, problem) =
-        (&ctx.locale, places(ctx).await?, sent.map(|(_, problem)| problem));
+    let locale = &ctx.locale;
+    let places = places(ctx).await?;
+    let problem = sent.map(|(_, problem)| problem);
     let devices = read(|consistency| ctx.service().devices(admin, consistency)).await?;
     let typed = |name| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
     let option = |value: String, word: String| html! { option value=(value) selected[value == typed("place")] { (word) } };
@@ -109,7 +110,8 @@ fn card(
     ShownDevice { device, is_active }: &ShownDevice,
     places: &Places,
 ) -> Markup {
-    let (locale, settings) = (&ctx.locale, &device.settings);
+    let locale = &ctx.locale;
+    let settings = &device.settings;
     let place = places.iter().find(|(space, _)| space.id == settings.space);
     let rooms = Vec::from_iter(
         place
@@ -152,7 +154,8 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let (place, keyed) = (form.text("place"), form.write());
     let mut parts = place.split(' ').map(str::to_owned);
-    let (kind, space) = (parts.next().unwrap_or_default(), parts.next().unwrap_or_default());
+    let kind = parts.next().unwrap_or_default();
+    let space = parts.next().unwrap_or_default();
     let request = DeviceRequest {
         name: form.text("name"),
         kind,

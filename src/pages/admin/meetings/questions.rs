@@ -22,8 +22,9 @@ pub(in crate::admin) fn fields(
     sent: Option<(&Form, &Problem)>,
     first: &Markup,
 ) -> Markup {
-    let (locale, draft, problem) =
-        (&ctx.locale, Draft::new(ctx, sent), sent.map(|(_, problem)| problem));
+    let locale = &ctx.locale;
+    let draft = Draft::new(ctx, sent);
+    let problem = sent.map(|(_, problem)| problem);
     let is_wrong = problem
         .is_some_and(|it| it.errors().iter().any(|error| error.pointer.contains("questions")));
     let text = |name: String, label: &str, kind, now: String| {
@@ -38,8 +39,8 @@ pub(in crate::admin) fn fields(
         let options =
             Vec::from_iter(question.iter().flat_map(|it| &it.options).map(ToString::to_string))
                 .join("\n");
-        let (required, is_required) =
-            (name(number, "required"), question.is_some_and(|it| it.is_required));
+        let required = name(number, "required");
+        let is_required = question.is_some_and(|it| it.is_required);
         html! { fieldset.question {
             legend { (locale.t_with("question-number", &[("number", (number + 1).into())])) }
             input type="hidden" name=(name(number, "key")) value=[question.map(|it| &it.key)];
@@ -68,8 +69,8 @@ pub(in crate::admin) fn of_form(form: &Form) -> Option<Vec<QuestionBody>> {
     form.all(&name(0, "label")).first()?;
     let seed = form.write().key?;
     let question = |number: usize| {
-        let (label, kind) =
-            (form.optional(&name(number, "label"))?, form.text(&name(number, "type")));
+        let label = form.optional(&name(number, "label"))?;
+        let kind = form.text(&name(number, "type"));
         let key = form.optional(&name(number, "key")).unwrap_or_else(|| {
             let hash = blake3::hash(format!("{} {number}", seed.as_str()).as_bytes());
             format!("{GENERATED_KEY_PREFIX}{}", &hash.to_hex()[..8])

@@ -83,8 +83,10 @@ pub(in crate::admin) async fn pending(
 }
 
 pub(crate) async fn list(staff_ctx: StaffContext) -> PageResult {
-    let (ctx, locale) = (&staff_ctx.ctx, &staff_ctx.ctx.locale);
-    let (all, spaces) = (pending(ctx, &staff_ctx.staff).await?, staff_ctx.spaces().await?);
+    let ctx = &staff_ctx.ctx;
+    let locale = &staff_ctx.ctx.locale;
+    let all = pending(ctx, &staff_ctx.staff).await?;
+    let spaces = staff_ctx.spaces().await?;
     let mut public = Vec::new();
     for space in spaces.iter().filter(|it| !it.is_archived()) {
         let slug = space.details.slug.as_str();
@@ -140,7 +142,8 @@ pub(crate) async fn approve_several(
     StaffContext { ctx, staff, .. }: StaffContext,
     form: Form,
 ) -> PageResult {
-    let (keyed, mut seen) = (Write::unkeyed(&ctx.context), Vec::new());
+    let keyed = Write::unkeyed(&ctx.context);
+    let mut seen = Vec::new();
     for item in form.text("bookings").split(' ').take(MAX_SERIES_BOOKINGS) {
         let (id, version) = item.split_once(':').unwrap_or_default();
         seen.push((booking_id(id)?, version.parse().unwrap_or_default()));
@@ -177,8 +180,9 @@ pub(crate) async fn approve_several(
 }
 
 fn card(ctx: &PageContext, (listed, all): (&Listed, &[Listed]), space: Option<&str>) -> Markup {
-    let (locale, details, booking) =
-        (&ctx.locale, &listed.shown.details, &listed.shown.details.booking);
+    let locale = &ctx.locale;
+    let details = &listed.shown.details;
+    let booking = &listed.shown.details.booking;
     let what =
         format!("{}, {}", details.desk_label, ctx.interval(booking.interval, &details.time_zone));
     let hidden = || html! { (ctx.hidden_fields()) input type="hidden" name="version" value=(booking.version); };

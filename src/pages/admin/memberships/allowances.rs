@@ -38,7 +38,8 @@ pub(in crate::admin) fn terms(
     prefix: &str,
     (now, is_optional): (Option<&Allowance>, bool),
 ) -> Markup {
-    let (locale, draft) = (&ctx.locale, Draft::new(ctx, sent));
+    let locale = &ctx.locale;
+    let draft = Draft::new(ctx, sent);
     let none = is_optional.then(|| (String::new(), "–".to_owned()));
     let choices = CHOICES.map(|kinds| kinds.iter().copied().collect());
     let choices = choices.map(|kinds| (kinds_value(kinds), allowances::kinds(locale, kinds)));
@@ -68,13 +69,15 @@ pub(super) fn rows(
     sent: Option<(&Form, &Problem)>,
     now: &[Allowance],
 ) -> Markup {
-    let (locale, draft) = (&ctx.locale, Draft::new(ctx, sent));
+    let locale = &ctx.locale;
+    let draft = Draft::new(ctx, sent);
     html! {
         fieldset.allowance-rows {
             legend { (locale.t("allowances-monthly")) }
             p.hint { (locale.t("allowances-hint")) }
             @for row in 0..DeskKind::ALL.len() {
-                @let (name, permits) = (format!("allowances/{row}/overage"), now.get(row).is_some_and(|it| it.overage));
+                @let name = format!("allowances/{row}/overage");
+                @let permits = now.get(row).is_some_and(|it| it.overage);
                 div.allowance role="group" aria-label={ (locale.t("allowances")) " " (row + 1) } {
                     (terms(ctx, sent, &format!("allowances/{row}/"), (now.get(row), true)))
                     label.check { input type="checkbox" name=(name) value="yes" checked[draft.ticked(&name, "yes", permits)]; span { (locale.t("allowance-permit-overage")) } }

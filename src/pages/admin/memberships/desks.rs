@@ -40,7 +40,8 @@ async fn list_page(
     sent: Option<(&Form, &Problem)>,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
-    let (service, locale) = (ctx.service(), &ctx.locale);
+    let service = ctx.service();
+    let locale = &ctx.locale;
     let staff = (*admin).into();
     let found = read(|consistency| service.managed_space(&staff, consistency, space)).await?;
     let whole = found.indexed.value.sorted_by_name();
@@ -104,7 +105,8 @@ pub(crate) async fn assign(
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let desk = form.text("desk").parse().map_err(|_| Failure::NotFound("desk"))?;
-    let (service, locale) = (ctx.service(), &ctx.locale);
+    let service = ctx.service();
+    let locale = &ctx.locale;
     let assigned = async {
         let staff = (*admin).into();
         let before = read(|consistency| service.managed_space(&staff, consistency, &space))

@@ -42,7 +42,8 @@ pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
 
 async fn list_page(admin_ctx: &AdminContext, query: Option<&str>, sent: Sent<'_>) -> PageResult {
     let AdminContext { ctx, admin, caller } = admin_ctx;
-    let (service, locale) = (ctx.service(), &ctx.locale);
+    let service = ctx.service();
+    let locale = &ctx.locale;
     let plans = read(|consistency| service.plans(admin, consistency)).await?;
     let places = read(|consistency| service.plan_places(caller, consistency)).await?;
     let places = &places.indexed.value;
@@ -83,7 +84,8 @@ async fn plan_page(
     not_deleted: Option<&Problem>,
 ) -> PageResult {
     let AdminContext { ctx, admin, caller } = admin_ctx;
-    let (service, locale) = (ctx.service(), &ctx.locale);
+    let service = ctx.service();
+    let locale = &ctx.locale;
     let found = read(|consistency| service.plan(admin, consistency, name)).await?;
     let places = read(|consistency| service.plan_places(caller, consistency)).await?;
     let plan = &found.indexed.value;
@@ -117,7 +119,8 @@ fn fields(
     places: &[Place],
     sent: Sent<'_>,
 ) -> Markup {
-    let (locale, draft) = (&ctx.locale, Draft::new(ctx, sent));
+    let locale = &ctx.locale;
+    let draft = Draft::new(ctx, sent);
     let problem = sent.map(|(_, problem)| problem);
     let line = |name, label: &str, kind, now: String, hint: Option<String>| {
         let field = FormField {
@@ -208,8 +211,10 @@ async fn save(admin_ctx: &AdminContext, plan: Option<&str>, form: &Form) -> Resu
         charge_guests: allowances.is_some().then(|| form.optional("charge_guests").is_some()),
         allowances: allowances.map(Some),
     };
-    let (request, keyed) = (request.parse()?, form.write_terms());
-    let (service, version) = (admin_ctx.ctx.service(), form.text("version").parse().ok());
+    let request = request.parse()?;
+    let keyed = form.write_terms();
+    let service = admin_ctx.ctx.service();
+    let version = form.text("version").parse().ok();
     let call = || service.save_plan(&admin_ctx.admin, &keyed, plan, &request, version);
     write(call).await.0.map(|_| ())
 }

@@ -51,7 +51,8 @@ pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
 
 async fn list_page(admin_ctx: &AdminContext, query: &str, sent: Sent<'_>) -> PageResult {
     let AdminContext { ctx, admin, caller } = admin_ctx;
-    let (service, locale) = (ctx.service(), &ctx.locale);
+    let service = ctx.service();
+    let locale = &ctx.locale;
     let found = read(|consistency| service.teams(admin, consistency)).await?;
     let places = read(|consistency| service.plan_places(caller, consistency)).await?;
     let teams = sorted_by_name(&found.indexed.value, |team| team.name.as_str());
@@ -99,7 +100,9 @@ async fn team_page(
     sent: Sent<'_>,
 ) -> PageResult {
     let AdminContext { ctx, admin, caller } = admin_ctx;
-    let (service, locale, staff) = (ctx.service(), &ctx.locale, Staff::from(*admin));
+    let service = ctx.service();
+    let locale = &ctx.locale;
+    let staff = Staff::from(*admin);
     let found = read(|consistency| service.team(admin, consistency, name)).await?;
     let places = read(|consistency| service.plan_places(caller, consistency)).await?;
     let team = &found.indexed.value;
@@ -108,7 +111,8 @@ async fn team_page(
     let window = Window { limit: PAGE, ..Window::default() };
     let members =
         read(|consistency| service.directory(&staff, consistency, &search, window)).await?;
-    let (path, problem) = (format!("{PATH}/{}", team.id), sent.map(|(_, problem)| problem));
+    let path = format!("{PATH}/{}", team.id);
+    let problem = sent.map(|(_, problem)| problem);
     let own = sent.filter(|(form, _)| !form.all("name").is_empty());
     let typed = sent.map(|(form, _)| form.text("user")).unwrap_or_default();
     let main = html! {
@@ -148,7 +152,8 @@ async fn team_page(
 
 /// Its buttons post to the member's own page, whose message has Undo.
 fn member_row(ctx: &PageContext, user: &User) -> Markup {
-    let (locale, is_manager) = (&ctx.locale, user.team.0.is_some_and(|it| it.is_manager));
+    let locale = &ctx.locale;
+    let is_manager = user.team.0.is_some_and(|it| it.is_manager);
     let button = |name: &str, value: &str, label: &str| {
         html! { button.small name=(name) value=(value) aria-label={ (locale.t(label)) ": " (user.name()) } { (locale.t(label)) } }
     };
@@ -174,8 +179,9 @@ fn member_row(ctx: &PageContext, user: &User) -> Markup {
 }
 
 fn fields(ctx: &PageContext, team: Option<&Team>, places: &[Place], sent: Sent<'_>) -> Markup {
-    let (locale, draft, problem) =
-        (&ctx.locale, Draft::new(ctx, sent), sent.map(|(_, problem)| problem));
+    let locale = &ctx.locale;
+    let draft = Draft::new(ctx, sent);
+    let problem = sent.map(|(_, problem)| problem);
     let now = team.map(|team| team.name.to_string()).unwrap_or_default();
     let name = FormField {
         name: "name",
@@ -210,8 +216,10 @@ async fn save(
         allowances,
         zones: Some(Some(form.all("zones").to_vec())),
     };
-    let (request, keyed) = (request.parse()?, form.write_terms());
-    let (service, version) = (admin_ctx.ctx.service(), form.text("version").parse().ok());
+    let request = request.parse()?;
+    let keyed = form.write_terms();
+    let service = admin_ctx.ctx.service();
+    let version = form.text("version").parse().ok();
     let saved =
         write(|| service.save_team(&admin_ctx.admin, &keyed, team, &request, version)).await.0?;
     Ok(redirect(&format!("{PATH}/{}?done=saved", saved.value.id), Vec::new()))
@@ -267,7 +275,8 @@ pub(crate) async fn add_member(
     Path(team): Path<String>,
     form: Form,
 ) -> PageResult {
-    let (AdminContext { ctx, admin, .. }, keyed) = (&admin_ctx, form.write_terms());
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let keyed = form.write_terms();
     let added = async {
         let found =
             read(|consistency| ctx.service().team(admin, consistency, &team)).await?.indexed.value;

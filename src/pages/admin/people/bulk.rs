@@ -118,7 +118,8 @@ fn undo_plans(before: &[User], is_postponed: bool) -> Vec<(&'static str, String)
 
 pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
     let AdminContext { ctx, admin, caller } = &admin_ctx;
-    let (service, locale) = (ctx.service(), &ctx.locale);
+    let service = ctx.service();
+    let locale = &ctx.locale;
     if form.has("invite") {
         let users = Vec::from_iter(
             ids(form.all("users")).into_iter().take(PAGE).filter_map(|it| it.parse().ok()),
@@ -133,7 +134,8 @@ pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
     if wanted.len() > PAGE {
         return Err(Failure::field("/users", "too_many", format!("select at most {PAGE}")).into());
     }
-    let (start, sets_plan) = (form.write_terms().terms_start, !form.all("plan").is_empty());
+    let start = form.write_terms().terms_start;
+    let sets_plan = !form.all("plan").is_empty();
     if sets_plan && start == TermsStart::AskFirst {
         let users = Vec::from_iter(wanted.keys().filter_map(|it| it.parse().ok()));
         let checked = service.check_new_plan(admin, &users, form.optional("plan").as_deref()).await;
@@ -148,7 +150,8 @@ pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
     if is_undo {
         wanted.reverse();
     }
-    let (mut before, mut refused) = (Vec::new(), 0);
+    let mut before = Vec::new();
+    let mut refused = 0;
     for (id, change) in &wanted {
         let changed = async {
             let old = read(|consistency| service.user(admin, consistency, id)).await?.indexed.value;

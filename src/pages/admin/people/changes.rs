@@ -95,8 +95,8 @@ pub(crate) async fn change(
         if request.is_empty() {
             return Ok(old.clone());
         }
-        let (change, keyed) =
-            (request.parse(form.text("version").parse().ok())?, form.write_terms());
+        let change = request.parse(form.text("version").parse().ok())?;
+        let keyed = form.write_terms();
         let call = || ctx.service().change_user(admin, &keyed, &user, change.clone());
         Ok(write(call).await.0?.value)
     };
@@ -192,7 +192,8 @@ pub(crate) async fn show_invitation(
     form: Form,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let (service, locale) = (ctx.service(), &ctx.locale);
+    let service = ctx.service();
+    let locale = &ctx.locale;
     let user = account(&admin_ctx, &user).await?;
     let path = write(|| service.invitation_link(admin, &ctx.context, user.id)).await.0;
     let path = path.map_err(|failure| PageError::of_form(failure, ctx, &form))?;

@@ -120,7 +120,8 @@ fn column(sort: &str) -> Option<(&'static str, SortKey)> {
 
 pub(crate) async fn show(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> PageResult {
     let StaffContext { ctx, staff, caller } = &staff_ctx;
-    let (service, locale) = (ctx.service(), &ctx.locale);
+    let service = ctx.service();
+    let locale = &ctx.locale;
     let mut params = Params::parse(&query.unwrap_or_default());
     let (name, sort) = column(&params.sort).unwrap_or(COLUMNS[0]);
     let descending = params.sort.starts_with('-');
@@ -137,7 +138,8 @@ pub(crate) async fn show(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
             found => break found.map_err(super::hidden)?,
         }
     };
-    let (directory, url) = (&found.indexed.value, params.url());
+    let directory = &found.indexed.value;
+    let url = params.url();
     let spaces = staff_ctx.spaces().await?;
     let is_admin = caller.role == Role::Admin;
     let sorting = Sorting { url: &url, column: name, descending };
@@ -239,7 +241,8 @@ fn table(
                 (sorting.heading("joined", &locale.t("user-since")))
             } }
             tbody { @for (user, needs_invitation) in &directory.rows {
-                @let (name, joined) = (super::name(ctx, user), dates::local_date(user.created_at, zone));
+                @let name = super::name(ctx, user);
+                @let joined = dates::local_date(user.created_at, zone);
                 tr id=(user.id) {
                     @if can_select { td.select { @if is_selectable(user) { input type="checkbox" name="users" value=(user.id) aria-label=(name); } } }
                     th scope="row" {

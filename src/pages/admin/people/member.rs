@@ -42,10 +42,12 @@ pub(crate) async fn show(staff_ctx: StaffContext, Path(user): Path<String>) -> P
 /// `sent` is a form that was refused.
 pub(super) async fn page_of(staff_ctx: &StaffContext, user: &str, sent: Sent<'_>) -> PageResult {
     let StaffContext { ctx, caller, staff } = staff_ctx;
-    let (service, locale) = (ctx.service(), &ctx.locale);
+    let service = ctx.service();
+    let locale = &ctx.locale;
     let found = read(|consistency| service.member_details(staff, consistency, user)).await;
     let found = found.map_err(super::hidden)?;
-    let (member, spaces) = (&found.indexed.value, staff_ctx.spaces().await?);
+    let member = &found.indexed.value;
+    let spaces = staff_ctx.spaces().await?;
     let user = &member.user;
     let mut upcoming = bookings(staff_ctx, user, BookingStatus::Active, UPCOMING_MAX).await?;
     upcoming.sort_by_key(|listed| listed.shown.details.booking.interval);
@@ -120,10 +122,12 @@ async fn bookings(
 }
 
 fn booking_table(ctx: &PageContext, bookings: &[Listed]) -> Markup {
-    let (locale, now_ms) = (&ctx.locale, ctx.service().now_ms());
+    let locale = &ctx.locale;
+    let now_ms = ctx.service().now_ms();
     html! {
         table.dense { tbody { @for listed in bookings.iter().take(SHOWN) {
-            @let (details, booking) = (&listed.shown.details, &listed.shown.details.booking);
+            @let details = &listed.shown.details;
+            @let booking = &listed.shown.details.booking;
             tr id=(booking.id) {
                 th scope="row" { a href={ "/bookings/" (booking.id) } { (details.desk_label) } }
                 td {
@@ -143,7 +147,8 @@ async fn history(
     user: &User,
     spaces: &[Space],
 ) -> Result<Markup, Failure> {
-    let (ctx, admin) = (&staff_ctx.ctx, Admin::User(staff_ctx.caller));
+    let ctx = &staff_ctx.ctx;
+    let admin = Admin::User(staff_ctx.caller);
     let wanted =
         AuditQuery { account: Some(user.id.to_string()), limit: SHOWN, ..AuditQuery::default() };
     let records = read(|consistency| ctx.service().audit(&admin, consistency, &wanted)).await?;
@@ -183,7 +188,9 @@ fn details(ctx: &PageContext, user: &User) -> Markup {
 }
 
 fn details_form(ctx: &PageContext, member: &MemberDetails, sent: Sent<'_>) -> Markup {
-    let (locale, user, needs_invitation) = (&ctx.locale, &member.user, member.needs_invitation);
+    let locale = &ctx.locale;
+    let user = &member.user;
+    let needs_invitation = member.needs_invitation;
     let sent = sent.filter(|(form, _)| !form.all("display_name").is_empty());
     let draft = Draft::new(ctx, sent);
     let field = |name, label, kind, now: Option<String>, hint: Option<&str>| {
@@ -227,7 +234,8 @@ fn access(
     spaces: &[Space],
     upcoming: &[Listed],
 ) -> Markup {
-    let (locale, user) = (&ctx.locale, &member.user);
+    let locale = &ctx.locale;
+    let user = &member.user;
     let mut roles = vec![Role::Member, Role::Admin];
     roles.extend(spaces.iter().map(|space| Role::FrontDesk(space.id)));
     // A space may be newer than the list of spaces, and saving the form unchanged must not remove its front desk.

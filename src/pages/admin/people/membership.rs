@@ -39,7 +39,9 @@ use crate::{
 const MONTHS_AHEAD: usize = 12;
 
 pub(super) fn card(ctx: &PageContext, member: &MemberDetails, can_change: bool) -> Markup {
-    let (locale, user, month) = (&ctx.locale, &member.user, &member.allowance);
+    let locale = &ctx.locale;
+    let user = &member.user;
+    let month = &member.allowance;
     let plans = member.plans.iter().map(|plan| (plan.id.to_string(), plan.name.to_string()));
     let plans = std::iter::once((String::new(), locale.t("membership-no-plan"))).chain(plans);
     let teams = member.teams.iter().map(|team| (team.id.to_string(), team.name.to_string()));
@@ -123,7 +125,8 @@ pub(super) fn passes(
     member: &MemberDetails,
     sent: Option<(&Form, &Problem)>,
 ) -> Markup {
-    let (locale, action) = (&ctx.locale, format!("{}/passes", path(&member.user)));
+    let locale = &ctx.locale;
+    let action = format!("{}/passes", path(&member.user));
     let sent = sent.filter(|(form, _)| !form.all("unit").is_empty());
     let usual = Allowance {
         unit: Unit::Days,
@@ -220,7 +223,8 @@ pub(crate) async fn give_pass(
     };
     match given.await {
         Ok(pass) => {
-            let (pass, page) = (pass.value, path(&member.user));
+            let pass = pass.value;
+            let page = path(&member.user);
             let with = [
                 ("name", name(ctx, &member.user).into()),
                 ("value", allowances::describe(&ctx.locale, &pass.allowance).into()),

@@ -43,7 +43,9 @@ async fn shown(
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let now = read(|consistency| ctx.service().settings(admin, consistency)).await?.indexed.value;
-    let (locale, body, is_new) = (&ctx.locale, SettingsBody::show(&now), now.version == 0);
+    let locale = &ctx.locale;
+    let body = SettingsBody::show(&now);
+    let is_new = now.version == 0;
     let (form, problem) = sent.unzip();
     let stored = POLICIES.iter().find(|(_, policy)| *policy == body.registration.policy && !is_new);
     let policy = form.map_or_else(
@@ -118,7 +120,8 @@ pub(crate) async fn save(admin_ctx: AdminContext, form: Form) -> PageResult {
 /// The id of the plan under which nothing can be booked without a pass or a team. It is created unless one has its name.
 async fn plan_without_allowance(admin_ctx: &AdminContext) -> Result<String, Failure> {
     let AdminContext { ctx, admin, .. } = admin_ctx;
-    let (service, name) = (ctx.service(), ctx.locale.t("default-plan-name"));
+    let service = ctx.service();
+    let name = ctx.locale.t("default-plan-name");
     match read(|consistency| service.plan(admin, consistency, &name)).await {
         Err(Failure::NotFound(_)) => {}
         found => return Ok(found?.indexed.value.id.to_string()),
@@ -130,8 +133,8 @@ async fn plan_without_allowance(admin_ctx: &AdminContext) -> Result<String, Fail
         allowances: Added(Some(vec![nothing])),
         ..PlanChange::default()
     };
-    let (request, unkeyed) =
-        (PlanRequest { change, ..PlanRequest::default() }, Write::unkeyed(&ctx.context));
+    let request = PlanRequest { change, ..PlanRequest::default() };
+    let unkeyed = Write::unkeyed(&ctx.context);
     let saved = write(|| service.save_plan(admin, &unkeyed, None, &request, None)).await.0?;
     Ok(saved.value.id.to_string())
 }

@@ -294,7 +294,8 @@ async fn take_shape(
     });
     let mut draft = draft_of(&floor, desks.collect());
     (draft.hall.plan.width, draft.hall.plan.height) = (width, height);
-    let (unkeyed, version) = (Write::unkeyed(&ctx.context), Some(floor.hall.version));
+    let unkeyed = Write::unkeyed(&ctx.context);
+    let version = Some(floor.hall.version);
     let place = (space, Some(hall));
     let call = || {
         ctx.service().put_floor(
@@ -312,7 +313,8 @@ async fn take_shape(
 /// Adds a hall, or with the field `hall` only gives an existing one its picture.
 pub(crate) async fn save(admin_ctx: AdminContext, upload: Upload<IMAGE_FILE_BYTES>) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let (form, service) = (&upload.form, ctx.service());
+    let form = &upload.form;
+    let service = ctx.service();
     let space = form.text("space");
     // Continue saves a hall that was filled in and not added yet.
     let goes_on = form.optional("then").is_some();

@@ -95,7 +95,8 @@ struct Progress {
 
 impl Progress {
     async fn read(admin_ctx: &AdminContext) -> Result<Self, Failure> {
-        let (service, admin) = (admin_ctx.ctx.service(), &admin_ctx.admin);
+        let service = admin_ctx.ctx.service();
+        let admin = &admin_ctx.admin;
         let totals = read(|consistency| service.setup_totals(admin, consistency)).await?;
         let settings = read(|consistency| service.settings(admin, consistency)).await?;
         Ok(Self {
@@ -145,7 +146,8 @@ pub(super) async fn page(
     title: String,
     main: &Markup,
 ) -> Result<Page, Failure> {
-    let (ctx, progress) = (&admin_ctx.ctx, Progress::read(admin_ctx).await?);
+    let ctx = &admin_ctx.ctx;
+    let progress = Progress::read(admin_ctx).await?;
     let locale = &ctx.locale;
     let main = html! {
         div.guide {
@@ -172,8 +174,10 @@ async fn active_spaces(ctx: &PageContext) -> Result<Vec<Space>, Failure> {
 
 /// Shows all steps, marking the completed ones and the next one.
 pub(crate) async fn overview(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
-    let (ctx, progress) = (&admin_ctx.ctx, Progress::read(&admin_ctx).await?);
-    let (locale, space) = (&ctx.locale, space_in(query.as_deref()));
+    let ctx = &admin_ctx.ctx;
+    let progress = Progress::read(&admin_ctx).await?;
+    let locale = &ctx.locale;
+    let space = space_in(query.as_deref());
     let is_ready = progress.is_done(Step::Halls);
     let (title, lead) = if is_ready {
         ("setup-ready", "setup-ready-why")

@@ -37,7 +37,8 @@ pub(super) fn show(closures: &[ClosureBody]) -> String {
 /// The closures of a form. A line whose reason looks like a part of its time is noted in `wrong`, since it would close more or
 /// less than was meant; one that the form was shown with is left alone.
 pub(super) fn read(form: &Form, wrong: &mut Vec<FieldError>) -> Vec<ClosureBody> {
-    let (text, shown) = (form.text("closures"), form.text("first/closures"));
+    let text = form.text("closures");
+    let shown = form.text("first/closures");
     let closures = lines(&text).enumerate().map(|(number, (_, line))| {
         let closure = parse(line);
         let is_new = !lines(&shown).any(|(_, old)| old == line);

@@ -178,10 +178,14 @@ pub(super) fn space_fields(
     whole: &WholeSpace,
     sent: Option<(&Form, &Problem)>,
 ) -> Markup {
-    let (locale, details, draft) = (&ctx.locale, &whole.space.details, Draft::new(ctx, sent));
-    let (rules, slot_minutes) = (&details.rules, details.slot_minutes);
+    let locale = &ctx.locale;
+    let details = &whole.space.details;
+    let draft = Draft::new(ctx, sent);
+    let rules = &details.rules;
+    let slot_minutes = details.slot_minutes;
     let field = |rule: &Rule| {
-        let (name, value) = (rule.field(), (rule.value)(rules));
+        let name = rule.field();
+        let value = (rule.value)(rules);
         let now = value.map(|it| it.to_string()).unwrap_or_default();
         if let Unit::Count(_) = rule.unit {
             let hint = draft.clash(&name, &now, &now);

@@ -25,7 +25,8 @@ pub(super) async fn warning(
     space: &str,
     form: &Form,
 ) -> Result<Option<Markup>, Failure> {
-    let (locale, service) = (&admin_ctx.ctx.locale, admin_ctx.ctx.service());
+    let locale = &admin_ctx.ctx.locale;
+    let service = admin_ctx.ctx.service();
     let whole =
         read(|consistency| service.exported_space(&admin_ctx.admin, consistency, space)).await?;
     let old = &whole.indexed.value.space.details.time_zone;

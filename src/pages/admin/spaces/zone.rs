@@ -77,7 +77,8 @@ async fn shown(
     sent: Option<(&Form, &Problem)>,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
-    let (service, locale) = (ctx.service(), &ctx.locale);
+    let service = ctx.service();
+    let locale = &ctx.locale;
     let found = read(|consistency| service.floor(admin, consistency, space, hall)).await?;
     let floor = &found.indexed.value;
     let zone = floor
@@ -93,7 +94,8 @@ async fn shown(
         .space
         .clone();
     let own = floor.zone_rules.get(&zone.id).cloned().unwrap_or_default();
-    let (usual, here) = (&space.details, space.clone().for_zone(Some(&own)).details);
+    let usual = &space.details;
+    let here = space.clone().for_zone(Some(&own)).details;
     let draft = Draft::new(ctx, sent);
     let inherited =
         |word: String| (String::new(), locale.t_with("zone-as-space", &[("value", word.into())]));
@@ -144,7 +146,8 @@ async fn shown(
             fieldset.own-hours { legend { h3 { (locale.t("space-hours")) } }
                 (draft.choice(OWN_HOURS, &locale.t("space-hours"), [(String::new(), locale.t("zone-hours-of-space")), ("yes".to_owned(), locale.t("zone-hours-own"))], if own.opening_hours.is_some() { "yes" } else { "" }))
                 div.columns.hours { @let hours = show_hours(&here.opening_hours); @for (number, day) in DAYS.iter().enumerate() {
-                    @let (name, now) = (format!("opening_hours/{day}"), super::show_hours(hours.get(*day)));
+                    @let name = format!("opening_hours/{day}");
+                    @let now = super::show_hours(hours.get(*day));
                     (FormField { name: &name, label: locale.t(&format!("weekday-{}", number + 1)), kind: "text", value: draft.value(&name, &now), hint: draft.clash(&name, &now, &now), required: false }.show(ctx, sent.map(|(_, problem)| problem)))
                     (draft.shown(&name, [now.as_str()]))
                 } }
@@ -206,8 +209,8 @@ fn apply(form: &Form, rules: &mut ZoneRules, space: Option<CheckIn>) -> Result<(
     let release = limit("check_in/release_minutes_after")
         .or(opens.and(space).map(|it| Some(it.release_minutes_after)));
     if opens.is_some() && release.is_none() {
-        let (field, why) =
-            ("/rules/check_in/opens_minutes_before", "check-in needs a release time too");
+        let field = "/rules/check_in/opens_minutes_before";
+        let why = "check-in needs a release time too";
         wrong.push(FieldError::new(field, "needs_release", why));
     }
     let opens_minutes_before =
@@ -224,7 +227,8 @@ pub(crate) async fn save(
     form: Form,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let ((space, hall, zone), service) = (&names, ctx.service());
+    let (space, hall, zone) = &names;
+    let service = ctx.service();
     let saved = async {
         let floor =
             read(|consistency| service.floor(admin, consistency, space, hall)).await?.indexed.value;

@@ -43,9 +43,11 @@ pub(super) async fn fields(
     provider: Option<&Provider>,
     sent: Sent<'_>,
 ) -> Result<Markup, Failure> {
-    let (ctx, locale) = (&admin_ctx.ctx, &admin_ctx.ctx.locale);
+    let ctx = &admin_ctx.ctx;
+    let locale = &admin_ctx.ctx.locale;
     let (role_options, plan_options) = options(admin_ctx).await?;
-    let (draft, problem) = (Draft::new(ctx, sent), sent.map(|(_, problem)| problem));
+    let draft = Draft::new(ctx, sent);
+    let problem = sent.map(|(_, problem)| problem);
     let settings = provider.map(|provider| &provider.settings);
     let line = |name, label: &str, hint: &str, now: Option<String>| {
         let now = now.unwrap_or_default();

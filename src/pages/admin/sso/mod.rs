@@ -36,10 +36,12 @@ pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
 
 async fn list_page(admin_ctx: &AdminContext, query: Option<&str>, sent: Sent<'_>) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
-    let (service, locale) = (ctx.service(), &ctx.locale);
+    let service = ctx.service();
+    let locale = &ctx.locale;
     let found = read(|consistency| service.providers(admin, consistency)).await?;
     let passwords = read(|consistency| service.allows_passwords(admin, consistency)).await?;
-    let (providers, passwords) = (&found.indexed.value, passwords.indexed.value);
+    let providers = &found.indexed.value;
+    let passwords = passwords.indexed.value;
     let fields = match free_number(providers) {
         Some(number) => Some(form::fields(admin_ctx, number, None, sent).await?),
         None => None,
@@ -98,7 +100,8 @@ async fn provider_page(
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let found = read(|consistency| ctx.service().provider(admin, consistency, id)).await?;
-    let (provider, locale) = (&found.indexed.value, &ctx.locale);
+    let provider = &found.indexed.value;
+    let locale = &ctx.locale;
     let fields = form::fields(admin_ctx, provider.number, Some(provider), sent).await?;
     let main = html! {
         div.page-head { h1 { (provider.settings.name) } }
@@ -125,7 +128,8 @@ async fn save(
     form: &Form,
 ) -> Result<(), Failure> {
     let (request, keyed) = (form::parse(form)?, form.write());
-    let (service, version) = (admin_ctx.ctx.service(), form.text("version").parse().ok());
+    let service = admin_ctx.ctx.service();
+    let version = form.text("version").parse().ok();
     let call = || service.save_provider(&admin_ctx.admin, &keyed, id, &request, version);
     write(call).await.0.map(|_| ())
 }

@@ -37,7 +37,8 @@ pub(crate) async fn show(
         read(|consistency| ctx.service().member_statement(admin, consistency, &user, month))
             .await?;
     let member @ MemberBookings { user, statement, bookings, days } = &found.indexed.value;
-    let (month, path) = (statement.month, format!("{PATH}/{}", user.id));
+    let month = statement.month;
+    let path = format!("{PATH}/{}", user.id);
     let parts = bookings.iter().flat_map(|it| Booked::from(&it.details.booking).days_in(month));
     let mut dates =
         Vec::from_iter(parts.map(|(date, _)| date).chain(days.iter().map(|day| day.date)));

@@ -47,16 +47,19 @@ const PAGE: usize = 100;
 
 pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let (service, locale, query) = (ctx.service(), &ctx.locale, query.unwrap_or_default());
+    let service = ctx.service();
+    let locale = &ctx.locale;
+    let query = query.unwrap_or_default();
     let value = |name| links::parameter(&query, name).unwrap_or_default();
     let mut ignored = IgnoredParams::default();
     let month = ignored.known("usage-month", &value("month"), value("month").parse().ok());
     let team: Option<TeamId> = ignored.known("team", &value("team"), value("team").parse().ok());
-    let (by_team, offset) =
-        (value("by") == "team", value("offset").parse::<u32>().map_or(0, |it| it as usize));
+    let by_team = value("by") == "team";
+    let offset = value("offset").parse::<u32>().map_or(0, |it| it as usize);
     let typed: String = value("q").chars().take(PersonSearch::MAX_CHARS).collect();
     let found = read(|consistency| service.statement(admin, consistency, month)).await?;
-    let (statement, search) = (&found.indexed.value, PersonSearch::new(&typed));
+    let statement = &found.indexed.value;
+    let search = PersonSearch::new(&typed);
     let month = statement.month;
     let settings = service.settings(admin, Consistency::LOCAL).await?.value;
     let offers_names = settings.invoice_names_days.0.is_none() && service.has_statements();
@@ -150,7 +153,8 @@ fn status(ctx: &PageContext, statement: &Statement, waiting: Option<Month>) -> M
 
 /// For an upgraded cluster, whose owner has not chosen yet.
 fn names_offer(ctx: &PageContext) -> Markup {
-    let (locale, days) = (&ctx.locale, [("days", USUAL_INVOICE_NAMES_DAYS.into())]);
+    let locale = &ctx.locale;
+    let days = [("days", USUAL_INVOICE_NAMES_DAYS.into())];
     html! {
         form.banner #names-offer method="post" action=(PATH) data-send {
             (ctx.hidden_fields())

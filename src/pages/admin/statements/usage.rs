@@ -59,7 +59,9 @@ impl Params {
 
 pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let (service, locale, params) = (ctx.service(), &ctx.locale, Params::parse(query.as_deref()));
+    let service = ctx.service();
+    let locale = &ctx.locale;
+    let params = Params::parse(query.as_deref());
     let space = params.space.as_deref();
     let found = read(|consistency| service.usage(admin, consistency, params.month, space)).await?;
     let usage = &found.indexed.value;

@@ -53,7 +53,8 @@ async fn show(
 ) -> PageResult {
     let StaffContext { ctx, caller, .. } = staff_ctx;
     let read = read(|consistency| ctx.service().today(caller, consistency, space, None)).await?;
-    let (today, locale) = (&read.indexed.value, &ctx.locale);
+    let today = &read.indexed.value;
+    let locale = &ctx.locale;
     let desks = today.halls.iter().flat_map(|(hall, desks)| {
         desks
             .iter()
@@ -75,7 +76,8 @@ async fn show(
         }
         .show(ctx, problem)
     };
-    let (title, details) = (locale.t("visit"), &today.space.details);
+    let title = locale.t("visit");
+    let details = &today.space.details;
     let main = html! {
         div.page-head { h1 { (title) " " small { (place(staff_ctx, details)) } } }
         form.card.stack.book-for method="post" action={ "/admin/spaces/" (details.slug) "/visit" } data-send {

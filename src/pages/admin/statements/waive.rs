@@ -28,7 +28,8 @@ use crate::{
 
 /// For staff: the link to the page, which leads `back` afterwards. Empty for a booking that cannot be waived.
 pub(crate) fn link(ctx: &PageContext, details: &BookingDetails, back: &str) -> Markup {
-    let (booking, word) = (&details.booking, ctx.locale.t("waive"));
+    let booking = &details.booking;
+    let word = ctx.locale.t("waive");
     let has_payer = !booking.is_anonymous() || booking.is_guest();
     let may =
         ctx.caller().is_some_and(|it| it.manages(booking.space)) && ctx.service().has_statements();
@@ -45,7 +46,8 @@ pub(crate) fn link(ctx: &PageContext, details: &BookingDetails, back: &str) -> M
 
 /// The part of a booking's page that says that it is waived, or offers that to staff.
 pub(crate) fn on_booking_page(ctx: &PageContext, details: &BookingDetails) -> Markup {
-    let (locale, booking) = (&ctx.locale, &details.booking);
+    let locale = &ctx.locale;
+    let booking = &details.booking;
     let is_staff = ctx.caller().is_some_and(|it| it.manages(booking.space));
     html! {
         @if booking.is_waived() {
@@ -73,11 +75,14 @@ async fn question(
     sent: Option<(&Form, &Problem)>,
 ) -> PageResult {
     let StaffContext { ctx, caller, .. } = staff_ctx;
-    let (service, locale, id) = (ctx.service(), &ctx.locale, booking_id(id)?);
+    let service = ctx.service();
+    let locale = &ctx.locale;
+    let id = booking_id(id)?;
     let read = read(|consistency| service.booking(caller, consistency, id)).await?;
     let user = service.whose(caller, &read.indexed.value.details.booking)?;
     let listed = Listed { shown: read.indexed.value, user };
-    let (details, problem) = (&listed.shown.details, sent.map(|(_, problem)| problem));
+    let details = &listed.shown.details;
+    let problem = sent.map(|(_, problem)| problem);
     let reason = FormField {
         name: "reason",
         label: locale.t("reason"),

@@ -72,7 +72,8 @@ pub(super) fn show(screen: &Screen<'_>) -> Markup {
         let own = found.iter().filter(|(own, _)| *own == group);
         (group, id, own.map(|(_, listed)| *listed).collect::<Vec<_>>())
     });
-    let (assigned, visitors) = (assigned(screen), super::visitors::show(screen));
+    let assigned = assigned(screen);
+    let visitors = super::visitors::show(screen);
     let lists: Vec<_> = lists.iter().filter(|(.., list)| !list.is_empty()).collect();
     html! {
         p.today-counts { @for (group, id, list) in &lists { a.bad[*group == Group::Late] href={ "#" (id) } { b { (list.len()) } " " (locale.t(id)) } } }
@@ -100,9 +101,12 @@ pub(super) fn show(screen: &Screen<'_>) -> Markup {
 }
 
 fn row(screen: &Screen<'_>, listed: &Listed, is_due: bool) -> Markup {
-    let (ctx, locale, today) = (screen.ctx, &screen.ctx.locale, &screen.today);
+    let ctx = screen.ctx;
+    let locale = &screen.ctx.locale;
+    let today = &screen.today;
     let details = &listed.shown.details;
-    let (booking, zone) = (&details.booking, &details.time_zone);
+    let booking = &details.booking;
+    let zone = &details.time_zone;
     let note = match (booking.checked_in_at, booking.hold, booking.check_in) {
         (Some(at), ..) => Some(("today-arrived-at", at)),
         (_, Some(hold), _) => Some(("today-held-until", hold.until)),

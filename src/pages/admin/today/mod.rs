@@ -111,7 +111,8 @@ async fn read_screen(
     let today = indexed.value;
     params.space = today.space.details.slug.to_string();
     params.date = params.date.filter(|date| *date != today.today);
-    let (words, mut others) = (PersonSearch::new(&params.q), Vec::new());
+    let words = PersonSearch::new(&params.q);
+    let mut others = Vec::new();
     if !words.is_empty() && sees_members(ctx) {
         others =
             read(|consistency| service.suggest_people(caller, consistency, &words, OTHERS_MAX))
@@ -152,7 +153,8 @@ async fn whole_page(
     sent: Option<(&Form, &Problem)>,
 ) -> PageResult {
     let ctx = &staff_ctx.ctx;
-    let (locale, spaces) = (&ctx.locale, staff_ctx.spaces().await?);
+    let locale = &ctx.locale;
+    let spaces = staff_ctx.spaces().await?;
     let mut ignored = IgnoredParams::default();
     let Some(space) = space_named(&spaces, &params.space, &mut ignored) else {
         let main = html! { h1 { (locale.t("admin-today")) } (empty::no_spaces(ctx)) };
@@ -161,7 +163,8 @@ async fn whole_page(
     let slug = space.details.slug.as_str();
     params.space = slug.to_owned();
     let Read { indexed, stale } = read_screen(staff_ctx, params).await?;
-    let (screen, today) = (&indexed.value, &indexed.value.today);
+    let screen = &indexed.value;
+    let today = &indexed.value.today;
     let requests = super::meetings::requests::pending(ctx, &staff_ctx.staff).await?.len();
     let title = date_bar::near(ctx, today.date, today.today);
     let main = html! {
@@ -239,7 +242,8 @@ impl Screen<'_> {
     }
 
     fn search_form(&self) -> Markup {
-        let (locale, params) = (&self.ctx.locale, &self.params);
+        let locale = &self.ctx.locale;
+        let params = &self.params;
         html! {
             form.filter.compact #today-search method="get" action=(PATH) role="search" aria-label=(locale.t("today-search")) {
                 input type="hidden" name="space" value=(params.space);
@@ -255,7 +259,8 @@ impl Screen<'_> {
     }
 
     fn days(&self) -> Markup {
-        let (ctx, Today { date, today, .. }) = (self.ctx, &self.today);
+        let ctx = self.ctx;
+        let Today { date, today, .. } = &self.today;
         let on = |from: LocalDate, days| {
             self.link(|params| params.date = dates::plus_days(from, days).filter(|it| it != today))
         };

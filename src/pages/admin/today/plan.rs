@@ -19,7 +19,8 @@ use crate::{
 const NAME_CHARS_MAX: usize = 9;
 
 pub(super) fn show(screen: &Screen<'_>) -> Markup {
-    let (locale, halls) = (&screen.ctx.locale, &screen.today.halls);
+    let locale = &screen.ctx.locale;
+    let halls = &screen.today.halls;
     // Each desk shows its present or next booking among those that the search finds.
     let mut next: BTreeMap<DeskId, &Listed> = BTreeMap::new();
     let is_over =

@@ -11,7 +11,8 @@ use crate::{admin::bookings::occupant_name, shared::links};
 const ROOMS_MAX: usize = 30;
 
 pub(super) fn show(screen: &Screen<'_>) -> Markup {
-    let (locale, today) = (&screen.ctx.locale, &screen.today);
+    let locale = &screen.ctx.locale;
+    let today = &screen.today;
     let desks = today.halls.iter().flat_map(|(_, desks)| desks).map(|it| &it.desk);
     let rooms = Vec::from_iter(desks.filter(|desk| desk.kind() == DeskKind::Room).take(ROOMS_MAX));
     let calendar = links::with_query(

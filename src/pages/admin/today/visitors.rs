@@ -68,7 +68,10 @@ fn rows<'a>(screen: &'a Screen<'_>) -> Vec<Row<'a>> {
 }
 
 pub(super) fn show(screen: &Screen<'_>) -> Markup {
-    let (ctx, locale, today, rows) = (screen.ctx, &screen.ctx.locale, &screen.today, rows(screen));
+    let ctx = screen.ctx;
+    let locale = &screen.ctx.locale;
+    let today = &screen.today;
+    let rows = rows(screen);
     let time = |at| locale.time(at, &today.space.details.time_zone);
     html! { @if !rows.is_empty() { section #today-visitors {
         h2 { (locale.t("visitors")) }

@@ -25,7 +25,8 @@ const DESKS_MAX: usize = 200;
 
 /// The browser submits this form without a script, so a refusal is a separate page, whose script keeps it live.
 pub(super) fn form(screen: &Screen<'_>, sent: Option<(&Form, &Problem)>) -> Markup {
-    let (ctx, locale) = (screen.ctx, &screen.ctx.locale);
+    let ctx = screen.ctx;
+    let locale = &screen.ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
     let value = |name: &str| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
     html! {
@@ -45,7 +46,8 @@ pub(super) fn form(screen: &Screen<'_>, sent: Option<(&Form, &Problem)>) -> Mark
 
 /// The choice of a desk and an end, and the button. A desk's value is its id, and the start and end of its free time.
 pub(super) fn places(screen: &Screen<'_>, value: &dyn Fn(&str) -> String) -> Markup {
-    let (locale, zone) = (&screen.ctx.locale, &screen.today.space.details.time_zone);
+    let locale = &screen.ctx.locale;
+    let zone = &screen.today.space.details.time_zone;
     let span = |desk: &TodayDesk| {
         Interval::new(desk.free.first()?.starts(), desk.free.last()?.ends()).ok()
     };

@@ -58,7 +58,8 @@ impl Service {
         context: &Context,
         started: &Started,
     ) -> Result<Secret, Failure> {
-        let (key, payload) = (self.newest_key(context).await?, codec::encode(started));
+        let key = self.newest_key(context).await?;
+        let payload = codec::encode(started);
         let mac = mac(&key.secret, &payload);
         let bytes = [&key.id.number().to_be_bytes()[..], mac.as_bytes(), &payload].concat();
         Ok(Secret::new(BASE64_URL_SAFE_NO_PAD.encode(bytes)))

@@ -152,7 +152,8 @@ impl ProviderClient {
         issuer: &str,
         now_ms: u64,
     ) -> Result<Arc<CoreProviderMetadata>, Undiscovered> {
-        let (http, _permit) = (self.http(issuer), self.permit()?);
+        let http = self.http(issuer);
+        let _permit = self.permit()?;
         let url = IssuerUrl::new(issuer.to_owned()).map_err(|_| HttpError::Insecure)?;
         let metadata = CoreProviderMetadata::discover_async(url, &http).await;
         let metadata = metadata.map_err(|error| match error {
@@ -197,7 +198,8 @@ impl ProviderClient {
     ) -> Result<String, ProviderError> {
         let metadata = self.metadata(&settings.issuer, now_ms).await?;
         let client = client(&metadata, settings, None, started)?;
-        let (state, nonce) = (CsrfToken::new(started.state()), Nonce::new(started.nonce()));
+        let state = CsrfToken::new(started.state());
+        let nonce = Nonce::new(started.nonce());
         let verifier = PkceCodeVerifier::new(started.verifier());
         let (url, ..) = client
             .authorize_url(CoreAuthenticationFlow::AuthorizationCode, || state, || nonce)
@@ -216,7 +218,8 @@ impl ProviderClient {
         code: &str,
         now_ms: u64,
     ) -> Result<Claims, ProviderError> {
-        let (http, _permit) = (self.http(&settings.issuer), self.permit()?);
+        let http = self.http(&settings.issuer);
+        let _permit = self.permit()?;
         let metadata = self.metadata(&settings.issuer, now_ms).await?;
         let mut client = client(&metadata, settings, secret, started)?;
         let tokens = request_tokens(&client, &http, started, code).await?;

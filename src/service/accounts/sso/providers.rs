@@ -92,8 +92,8 @@ impl Service {
                         .client_secret
                         .as_ref()
                         .map(|secret| secret.as_ref().map(protect).transpose());
-                    let (settings, client_secret) =
-                        (Box::new(settings.clone()), secret.transpose()?);
+                    let settings = Box::new(settings.clone());
+                    let client_secret = secret.transpose()?;
                     Ok(SsoCommand::SaveProvider { provider, settings, client_secret }.into())
                 })
                 .await?

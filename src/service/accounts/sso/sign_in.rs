@@ -211,7 +211,8 @@ impl Service {
         let mut assertion = claims.assertion(&provider, signed_in_as);
         assertion.invite = started.invite;
         let account = self.read_local(|view| query::sso_account(view.store, view.now, &assertion));
-        let (account, settings) = (account?.value, &provider.settings);
+        let account = account?.value;
+        let settings = &provider.settings;
         if account == Err(Denial::EmailUnverified) {
             let address = claims.address(&settings.issuer, settings.trusts_unverified_emails());
             address.map_err(Stopped::NoAddress)?;

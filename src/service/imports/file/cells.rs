@@ -35,7 +35,8 @@ impl Cells {
         cells: impl IntoIterator<Item = T>,
     ) -> Result<(), FileError> {
         let start = self.text.len();
-        let (mut end, mut width) = (start, 0);
+        let mut end = start;
+        let mut width = 0;
         for cell in cells {
             let cell = cell.as_ref();
             self.given_bytes += cell.len() + 1;
@@ -92,7 +93,8 @@ impl Cells {
     pub(super) fn lines(&self, row: usize, column: usize) -> Vec<&str> {
         let start = row.checked_sub(1).map_or(0, |before| self.rows[before].end);
         let mut from = start + self.row(row).take(column).map(|it| it.len() + 1).sum::<usize>();
-        let (mut rest, mut lines) = (self.cell(row, column), Vec::new());
+        let mut rest = self.cell(row, column);
+        let mut lines = Vec::new();
         let first = self.line_breaks.partition_point(|at| *at < from);
         for at in &self.line_breaks[first..] {
             let Some((line, after)) =

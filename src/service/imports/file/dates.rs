@@ -121,9 +121,12 @@ pub(super) fn parse_range(cell: &str) -> Option<(Written, Written)> {
     let cell = OPENERS.iter().find_map(|it| cell.strip_prefix(it)).unwrap_or(&cell);
     let mut joints = JOINERS.iter().flat_map(|it| cell.match_indices(it));
     joints.find_map(|(at, joiner)| {
-        let (left, right) = (&cell[..at], &cell[at + joiner.len()..]);
-        let (mut start, end) = (parse(left).ok()?, parse(right).ok()?);
-        let (first, last) = (start.seconds?, end.seconds?);
+        let left = &cell[..at];
+        let right = &cell[at + joiner.len()..];
+        let mut start = parse(left).ok()?;
+        let end = parse(right).ok()?;
+        let first = start.seconds?;
+        let last = end.seconds?;
         start.seconds = Some(with_meridiem_of_end((left, first), (right, last)));
         start.offset = start.offset.or(end.offset);
         Some((start, end))
@@ -274,7 +277,8 @@ fn tokens(cell: &str) -> Option<Vec<Token>> {
     if text.contains("a la") {
         text = text.replace("a las ", "").replace("a la ", "");
     }
-    let (mut tokens, mut rest) = (Vec::with_capacity(16), text.as_str());
+    let mut tokens = Vec::with_capacity(16);
+    let mut rest = text.as_str();
     while let Some(first) = rest.chars().next() {
         let run = |is_part: fn(char) -> bool| {
             rest.split_at(rest.find(|c| !is_part(c)).unwrap_or(rest.len()))

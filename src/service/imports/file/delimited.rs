@@ -26,7 +26,8 @@ pub(super) fn read(text: &str, kind: Kind) -> Result<(Cells, u8), FileError> {
     let (text, separator) =
         stated_separator(text).unwrap_or_else(|| (text, find_separator(text, kind)));
     let (records, numbers) = tidy(text.as_bytes(), separator)?;
-    let (mut reader, mut cells) = (reader(&records, separator), Cells::default());
+    let mut reader = reader(&records, separator);
+    let mut cells = Cells::default();
     let mut record = csv::StringRecord::new();
     for number in numbers {
         let read = reader.read_record(&mut record);
@@ -90,9 +91,14 @@ enum State {
 /// quote after a space for text. This pass settles those three, and refuses a file past the limits before any cell is made.
 fn tidy(text: &[u8], separator: u8) -> Result<(Vec<u8>, Vec<u32>), FileError> {
     use State::{AfterQuote, CellStart, Plain, Quoted};
-    let (mut out, mut numbers) = (Vec::with_capacity(text.len() + 1), Vec::new());
-    let (mut state, mut row, mut row_start, mut separators) = (CellStart, 1, 0, 0);
-    let (mut spans_lines, mut previous) = (false, 0);
+    let mut out = Vec::with_capacity(text.len() + 1);
+    let mut numbers = Vec::new();
+    let mut state = CellStart;
+    let mut row = 1;
+    let mut row_start = 0;
+    let mut separators = 0;
+    let mut spans_lines = false;
+    let mut previous = 0;
     for &byte in text.iter().chain(b"\n") {
         let follows_return = std::mem::replace(&mut previous, byte) == b'\r';
         state = match (state, byte) {

@@ -33,7 +33,8 @@ pub(super) fn find(kind: Kind, cells: &Cells) -> (Option<usize>, usize) {
     let known = |row: usize| known(kind, cells.row(row));
     let best = head.clone().min_by_key(|row| Reverse((known(*row), filled(*row))));
     let fullest = head.clone().min_by_key(|row| Reverse(filled(*row)));
-    let (best, fullest) = (best.unwrap_or(0), fullest.unwrap_or(0));
+    let best = best.unwrap_or(0);
+    let fullest = fullest.unwrap_or(0);
     // One known word can be a value, such as the kind "desk" under a header in another language.
     let is_value = kind != Kind::Members && best > fullest && filled(fullest) > 1;
     if known(best) > usize::from(is_value) {
@@ -105,7 +106,9 @@ pub(super) fn columns(
         let (_, field) = assignments.iter().rfind(|(at, _)| *at == index)?;
         Some(field.filter(|field| kind.fields().contains(field)))
     };
-    let (mut columns, mut ranks, mut remarks) = (Vec::new(), Vec::new(), Vec::new());
+    let mut columns = Vec::new();
+    let mut ranks = Vec::new();
+    let mut remarks = Vec::new();
     for (index, text) in headers.into_iter().enumerate() {
         let whole = key(&text.replace(['(', '['], " "));
         let is_secret = SECRET.split(' ').any(|word| whole.contains(word));

@@ -56,7 +56,8 @@ pub(super) fn yes_or_no(cell: &str) -> Option<bool> {
 
 /// Whether all status columns say that the row counts; `None` if they are empty.
 pub(super) fn is_active(values: &Values<'_>) -> Result<Option<bool>, Problem> {
-    let (kind, mut all) = (values.contents.kind, None);
+    let kind = values.contents.kind;
+    let mut all = None;
     for (column, cell) in values.filled() {
         let word = || of_word(kind, &key(cell));
         let is_date = || dates::parse(cell).is_ok_and(|it| it.day.is_some());

@@ -60,7 +60,9 @@ impl Table {
         if bytes.len() > MAX_FILE_BYTES {
             return Err(FileError::TooLarge);
         }
-        let (mut problems, mut separator, mut is_calendar) = (BTreeMap::new(), None, false);
+        let mut problems = BTreeMap::new();
+        let mut separator = None;
+        let mut is_calendar = false;
         let mut sheets = None;
         let cells = if bytes.starts_with(b"PK\x03\x04") {
             let (cells, found) = workbook::read(bytes, kind, options, &mut problems)?;

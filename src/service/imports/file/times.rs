@@ -35,7 +35,9 @@ fn date_order(contents: &Contents) -> Result<DateOrder, FileError> {
         .filter(|it| contents.remarks[*it].order.is_none())
         .collect();
     let stated = contents.remarks.iter().find_map(|it| it.order);
-    let (mut day_first, mut month_first, mut ambiguous) = (None, None, None);
+    let mut day_first = None;
+    let mut month_first = None;
+    let mut ambiguous = None;
     for row in &contents.data {
         let number = contents.cells.number(*row);
         for column in &columns {

@@ -185,7 +185,8 @@ impl Service {
 }
 
 fn has_time_zones(store: &dyn mesto_booking::Store) -> bool {
-    let (mut first, mut after) = (None, None);
+    let mut first = None;
+    let mut after = None;
     loop {
         let page = query::spaces(store, after, query::MAX_PAGE_ITEMS);
         for space in page.items {

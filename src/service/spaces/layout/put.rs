@@ -69,7 +69,8 @@ pub enum Setting {
 impl Setting {
     /// Copies this setting from the present details.
     pub fn keep(self, details: &mut SpaceDetails, present: &SpaceDetails) {
-        let (rules, old) = (&mut details.rules, present.rules);
+        let rules = &mut details.rules;
+        let old = present.rules;
         match self {
             Self::SlotMinutes => details.slot_minutes = present.slot_minutes,
             Self::Closures => details.closures.clone_from(&present.closures),
@@ -289,7 +290,8 @@ impl<'a> Work<'a> {
         let mut present = self.present(space).await?;
         let mut resolved = resolve_halls(halls, &present.halls)?;
         for number in 0..halls.len() {
-            let (mut attempt, mut retries) = (0, 0);
+            let mut attempt = 0;
+            let mut retries = 0;
             loop {
                 match self.put_hall(&resolved[number], &present, attempt).await {
                     Err(failure) if was_made_meanwhile(&failure) && attempt < ATTEMPTS => {
@@ -425,7 +427,8 @@ impl<'a> Work<'a> {
     /// Proposes one step, under a key of its own made from the client's; the step without a name goes under the
     /// client's key itself.
     async fn step(&mut self, step: &[&[u8]], command: Command) -> Result<Proposed, Failure> {
-        let (service, actor) = (self.service, self.admin.actor());
+        let service = self.service;
+        let actor = self.admin.actor();
         let whole = self.write.dedup(service, actor);
         let dedup = if step.is_empty() { whole } else { whole.for_step(step) };
         let proposed = service

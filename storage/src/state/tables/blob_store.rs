@@ -77,7 +77,8 @@ impl BlobStore {
         engine: Arc<dyn Engine>,
         cache_bytes: usize,
     ) -> Result<BlobStore, StorageError> {
-        let (mut found, mut next_id) = (BTreeSet::new(), 0);
+        let mut found = BTreeSet::new();
+        let mut next_id = 0;
         let first_from = |id| engine.scan(Tree::State, &key(id, 0, 0), &[], Order::Ascending, 1);
         while let Some((stored, _)) = first_from(next_id)?.pop() {
             let id = stored.strip_prefix(&[PREFIX]).and_then(<[u8]>::first_chunk);
@@ -163,7 +164,8 @@ impl BlobStore {
         number: u32,
         decode: impl FnOnce(Vec<u8>) -> Option<T>,
     ) -> Result<T, StorageError> {
-        let (mut bytes, mut piece) = (Vec::new(), 0);
+        let mut bytes = Vec::new();
+        let mut piece = 0;
         let whole = loop {
             let key = key(lease.id, number, piece);
             let value = self.engine.get(Tree::State, &key)?;
@@ -222,7 +224,8 @@ impl BlobStore {
             let Some(id) = self.leftovers.lock().first().copied() else {
                 break;
             };
-            let (from, to) = (key(id, 0, 0), key(id + 1, 0, 0));
+            let from = key(id, 0, 0);
+            let to = key(id + 1, 0, 0);
             let found = self.engine.scan(Tree::State, &from, &to, Order::Ascending, pieces)?;
             for (key, _) in &found {
                 self.engine.remove(Tree::State, key)?;

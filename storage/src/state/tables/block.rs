@@ -62,8 +62,10 @@ impl Block {
     /// `None` unless the bytes are whole changes with rising keys.
     pub(in crate::state) fn decode(stored: Vec<u8>) -> Option<Block> {
         let span = |from: usize, to: usize| Some(from.try_into().ok()?..to.try_into().ok()?);
-        let (mut keys, mut changes) = (Vec::new(), Vec::new());
-        let (mut rest, mut last) = (stored.as_slice(), 0);
+        let mut keys = Vec::new();
+        let mut changes = Vec::new();
+        let mut rest = stored.as_slice();
+        let mut last = 0;
         while !rest.is_empty() {
             let shared = take_size(&mut rest)?;
             let own = take_size(&mut rest)?;

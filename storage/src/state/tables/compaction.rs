@@ -98,7 +98,8 @@ impl Compaction {
             self.spent = (kind(key), 0);
         }
         let has_budget = self.spent.1 < BUDGET_PARTITIONS * most;
-        let (mut from, mut merged) = (key.to_vec(), Vec::new());
+        let mut from = key.to_vec();
+        let mut merged = Vec::new();
         if let Some(partition) = &mut partition {
             let sizes: Vec<Size> = partition.tables.iter().map(|table| table.size).collect();
             let depth = depth(coming, &sizes, most / SMALL_PART, has_budget);
@@ -192,7 +193,9 @@ fn depth(coming: Size, tables: &[Size], small_bytes: usize, has_budget: bool) ->
     }
     let is_full = tables.len() >= MAX_TABLES;
     let least = if is_full { MAX_TABLES / 2 } else { 0 };
-    let (mut bytes, mut alike, mut small) = (coming.bytes, 0, 0);
+    let mut bytes = coming.bytes;
+    let mut alike = 0;
+    let mut small = 0;
     for table in tables {
         if alike >= least && table.bytes > 2 * bytes {
             break;

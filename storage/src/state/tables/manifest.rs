@@ -19,7 +19,8 @@ pub(in crate::state) struct Listed {
 }
 
 pub(in crate::state) fn encode(partitions: &[Listed]) -> Vec<u8> {
-    let (mut block, mut value) = (BlockWriter::default(), Vec::new());
+    let mut block = BlockWriter::default();
+    let mut value = Vec::new();
     for partition in partitions {
         value.clear();
         put_number(&mut value, partition.last.len() as u64);
@@ -42,7 +43,8 @@ pub(in crate::state) fn decode(bytes: Vec<u8>) -> Option<Vec<Listed>> {
 
 fn listed(first: &[u8], mut value: &[u8]) -> Option<Listed> {
     let length = take_size(&mut value)?;
-    let (first, last) = (Key::from(first), Key::from(value.split_off(..length)?));
+    let first = Key::from(first);
+    let last = Key::from(value.split_off(..length)?);
     let mut tables = Vec::new();
     while !value.is_empty() {
         let id = take_number(&mut value)?;

@@ -179,7 +179,8 @@ impl TableWriter {
         blobs: &BlobStore,
         change: Change<'_>,
     ) -> Result<(), StorageError> {
-        let (size, filled) = (Size::of(change), self.block.bytes().len());
+        let size = Size::of(change);
+        let filled = self.block.bytes().len();
         if filled > 0 && filled + size.bytes > self.block_bytes {
             self.end_block(blobs)?;
         }

@@ -126,8 +126,8 @@ async fn an_access_token_ends_with_its_time() {
 async fn a_password_is_changed_with_a_retry_and_closes_other_sessions() {
     let app = Fixture::new();
     app.register("anna@example.com").await;
-    let (one, other) =
-        (app.sign_in("anna@example.com").await, app.sign_in("anna@example.com").await);
+    let one = app.sign_in("anna@example.com").await;
+    let other = app.sign_in("anna@example.com").await;
     let token = one["access_token"].as_str().expect("a token");
     let change = |current: &str| {
         let body = json!({"current_password": current, "new_password": "a fresh password"});
@@ -348,7 +348,8 @@ async fn an_unknown_e_mail_takes_as_long_as_a_wrong_password() {
         started.elapsed()
     };
     // In turn, and the shortest of each: what else the machine does only makes them longer.
-    let (mut known, mut unknown) = (Duration::MAX, Duration::MAX);
+    let mut known = Duration::MAX;
+    let mut unknown = Duration::MAX;
     for round in 1..=40 {
         known = known.min(time("anna@example.com").await);
         unknown = unknown.min(time("nobody@example.com").await);

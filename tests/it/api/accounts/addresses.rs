@@ -97,7 +97,8 @@ async fn a_request_needs_a_recent_sign_in_and_a_domain_that_may_register() {
 #[tokio::test]
 async fn an_address_from_staff_is_unverified_and_ends_open_links() {
     let app = Fixture::new();
-    let (anna, admin) = (app.member(OLD).await, app.admin("root@example.com").await);
+    let anna = app.member(OLD).await;
+    let admin = app.admin("root@example.com").await;
     app.succeeds(post("/api/v1/me/email/verification").token(&anna)).await;
     confirm(&app, &app.take_email().expect("an email").1).await;
     app.succeeds(post("/api/v1/password-resets").json(&json!({"email": OLD}))).await;

@@ -167,7 +167,8 @@ async fn api_tokens_end_with_their_time_and_their_user() {
     };
     let text = |response: Response| response.body["token"].as_str().expect("a token").to_owned();
     let anna = app.member("anna@example.com").await;
-    let (short, long) = (text(make(&anna, 1).await), text(make(&anna, 5).await));
+    let short = text(make(&anna, 1).await);
+    let long = text(make(&anna, 5).await);
     let boris = app.admin("boris@example.com").await;
     let managing = text(make(&boris, 5).await);
     assert_eq!(

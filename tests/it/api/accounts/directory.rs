@@ -36,7 +36,8 @@ async fn a_search_reaches_past_the_first_page_and_pages_itself() {
     assert!(found(&app, "q=ischer").await.is_empty());
     app.send(get(&format!("{USERS}?plan=Gold")).token(OPERATOR)).await.is_problem(404, "not_found");
 
-    let (mut all, mut cursor) = (0, String::new());
+    let mut all = 0;
+    let mut cursor = String::new();
     loop {
         let page =
             app.succeeds(get(&format!("{USERS}?q=other&limit=70{cursor}")).token(OPERATOR)).await;
@@ -52,7 +53,8 @@ async fn a_search_reaches_past_the_first_page_and_pages_itself() {
 #[tokio::test]
 async fn the_front_desk_searches_only_where_the_setting_is_on() {
     let app = Fixture::with_space().await;
-    let (anna, desk) = (app.member(ANNA).await, app.front_desk("desk@example.com", "nevsky").await);
+    let anna = app.member(ANNA).await;
+    let desk = app.front_desk("desk@example.com", "nevsky").await;
     for is_on in [false, true, false] {
         let setting = json!({"front_desk_sees_members": is_on});
         app.succeeds(patch("/api/v1/admin/settings").token(OPERATOR).json(&setting)).await;
@@ -71,7 +73,8 @@ async fn the_front_desk_searches_only_where_the_setting_is_on() {
 #[tokio::test]
 async fn a_note_is_for_staff_and_is_erased_with_the_account() {
     let app = Fixture::new();
-    let (anna, admin) = (app.member(ANNA).await, app.admin("root@example.com").await);
+    let anna = app.member(ANNA).await;
+    let admin = app.admin("root@example.com").await;
     let changed = change(
         &app,
         json!({"phone": "+44 7700 900123", "note": "Owes\r\na key", "display_name": "Anna"}),
@@ -123,7 +126,8 @@ async fn suspension_cancels_bookings_on_request() {
 
 #[tokio::test]
 async fn phone_numbers_survive_export_and_import() {
-    let (app, other) = (Fixture::new(), Fixture::new());
+    let app = Fixture::new();
+    let other = Fixture::new();
     let file = "E-Mail;Telefon\na@example.com;+49 30 1234567\nb@example.com;0301234567\nc@example.com;4,93012E+10\n";
     let report = send(&app, OPERATOR, "members", file.as_bytes()).await.body;
     assert_eq!((&report["created"], &report["refused"]), (&json!(2), &json!(1)), "{report}");

@@ -38,7 +38,8 @@ async fn a_quiet_cluster_forgets_an_erased_name_and_address_within_two_days() {
 #[tokio::test]
 async fn an_unknown_address_has_no_anonymous_bookings() {
     let app = Fixture::with_space().await;
-    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     app.front_desk("desk@example.com", "nevsky").await;
     app.book(&anna, &desks[0], "10:00", "11:00").await;
     app.clock.advance_ms(40 * DAY_MS);

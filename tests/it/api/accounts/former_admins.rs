@@ -72,7 +72,8 @@ async fn dismiss(app: &Fixture, way: &str) -> Option<Value> {
 async fn a_copied_link_ends_with_its_makers_right_and_another_makers_stays() {
     for way in ["suspended", "demoted", "erased"] {
         let app = office().await;
-        let (ended, others) = (copy(&app, ROOT).await, copy(&app, OTHER).await);
+        let ended = copy(&app, ROOT).await;
+        let others = copy(&app, OTHER).await;
         let back = dismiss(&app, way).await;
         let refused = set_password(&app, &ended).await;
         refused.is_problem(422, "token_invalid");
@@ -136,14 +137,17 @@ async fn a_link_can_be_copied_before_the_upgrade() {
 async fn a_webhook_is_paused_when_its_owner_loses_the_role() {
     for way in ["suspended", "demoted", "erased"] {
         let app = office().await;
-        let (root, other) = (app.access(ROOT).await, app.access(OTHER).await);
+        let root = app.access(ROOT).await;
+        let other = app.access(OTHER).await;
         let make = async |token: &str| {
             let call = post("/api/v1/admin/webhooks").token(token);
             let made = app.succeeds(call.json(&json!({"url": "http://127.0.0.1/a"})));
             let made = made.await;
             format!("/api/v1/admin/webhooks/{}", made["id"].as_str().expect("an id"))
         };
-        let (own, redirected, others) = (make(&root).await, make(&other).await, make(&other).await);
+        let own = make(&root).await;
+        let redirected = make(&other).await;
+        let others = make(&other).await;
         let url = json!({"url": "http://127.0.0.1/b"});
         app.succeeds(patch(&redirected).token(&root).json(&url)).await;
         let state =

@@ -187,7 +187,8 @@ async fn a_sign_in_retried_while_its_key_expires_ends_with_a_valid_session() {
     // The midnight that ends the day after the one of the start: until then, and no longer, the answer is remembered.
     let forgotten_at = (START_MS / DAY_MS + 2) * DAY_MS;
     for (leader_ms, node_ms) in [(0, 0), (-1, 1), (1, -1), (-1, -1), (1, 1)] {
-        let (leader, clock) = (ManualClock::new(START_MS), ManualClock::new(START_MS));
+        let leader = ManualClock::new(START_MS);
+        let clock = ManualClock::new(START_MS);
         let cost = PasswordCost::LEAST;
         let app = Fixture::led_by(&leader, clock, Limits::default(), cost);
         app.register(ANNA).await;

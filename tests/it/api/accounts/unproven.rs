@@ -108,7 +108,8 @@ async fn an_unverified_member_is_a_stranger_to_private_spaces_until_verified() {
 #[tokio::test]
 async fn an_unverified_member_sees_no_colleague_in_a_public_space() {
     let app = Fixture::with_space().await;
-    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     let shown = json!({"display_name": "Ivanova", "show_on_plan": true});
     app.succeeds(patch("/api/v1/me").token(&anna).json(&shown)).await;
     app.book(&anna, &desks[0], "08:00", "22:00").await;
@@ -127,7 +128,8 @@ async fn an_unverified_member_sees_no_colleague_in_a_public_space() {
 #[tokio::test]
 async fn an_unverified_member_keeps_and_cancels_earlier_bookings_in_a_private_space() {
     let app = Fixture::with_space().await;
-    let (carl, desks) = (app.member(CARL).await, app.desks().await);
+    let carl = app.member(CARL).await;
+    let desks = app.desks().await;
     let mut public = nevsky();
     public["slug"] = "moika".into();
     app.succeeds(put("/api/v1/admin/spaces/moika").token(OPERATOR).json(&public)).await;
@@ -152,7 +154,8 @@ async fn an_unverified_member_keeps_and_cancels_earlier_bookings_in_a_private_sp
 #[tokio::test]
 async fn an_import_gives_nothing_to_an_address_that_must_be_verified() {
     let app = Fixture::with_space().await;
-    let (carl, desks) = (app.member(CARL).await, app.desks().await);
+    let carl = app.member(CARL).await;
+    let desks = app.desks().await;
     require_verification(&app).await;
     for query in ["?dry_run=true", ""] {
         let report = send(&app, OPERATOR, &format!("members{query}"), MEMBERS).await;
@@ -192,7 +195,8 @@ async fn without_the_setting_an_import_warns_once_of_each_unverified_account() {
 #[tokio::test]
 async fn staff_give_to_an_unverified_account_by_its_id_and_not_by_its_address() {
     let app = Fixture::with_space().await;
-    let (root, desks) = (app.admin("root@example.com").await, app.desks().await);
+    let root = app.admin("root@example.com").await;
+    let desks = app.desks().await;
     verify(&app, &root).await;
     let carl = app.member(CARL).await;
     let carl = app.succeeds(get("/api/v1/me").token(&carl)).await;
@@ -261,7 +265,8 @@ async fn taking_an_account_over_leaves_its_first_holder_nothing() {
 #[tokio::test]
 async fn the_waitlist_passes_over_a_member_who_must_verify_first() {
     let app = Fixture::with_space().await;
-    let (anna, carl) = (app.member("anna@example.com").await, app.member(CARL).await);
+    let anna = app.member("anna@example.com").await;
+    let carl = app.member(CARL).await;
     let desks = app.desks().await;
     let taken = app.book(&anna, &desks[0], "10:00", "11:00").await.body;
     let wait = booking(&desks[0], "10:00", "11:00");

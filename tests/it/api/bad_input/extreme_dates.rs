@@ -31,7 +31,8 @@ fn pairs(values: &'static [&'static str]) -> impl Iterator<Item = (&'static str,
 #[tokio::test]
 async fn a_series_whose_first_booking_ends_in_9999_is_refused() {
     let app = Fixture::with_space().await;
-    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     let body = json!({"desk": desks[0], "starts_at": at("10:00"), "ends_at": "9999-12-29T00:00:00Z", "rrule": "FREQ=WEEKLY;COUNT=3"});
     let refused = app.send(post("/api/v1/bookings/series").token(&anna).json(&body)).await;
     refused.is_problem(422, "invalid_fields");
@@ -78,7 +79,8 @@ fn reads(desk: &str) -> Vec<String> {
         }
     }
     for (from, to) in pairs(&DATES) {
-        let (first, last) = (&from[..7], &to[..7]);
+        let first = &from[..7];
+        let last = &to[..7];
         all.extend([
             format!("/api/v1/admin/exports/bookings?from={from}&until={to}"),
             format!("/api/v1/admin/spaces/nevsky/analytics?from={first}&to={last}"),
@@ -137,13 +139,15 @@ async fn block_on_page(browser: &mut Browser<'_>, desk: &str, date: &str) -> u16
 async fn no_date_makes_a_request_fail() {
     let mut failed = Vec::new();
     for zone in ["Pacific/Kiritimati", "Pacific/Pago_Pago"] {
-        let (app, mut space) = (Fixture::new(), nevsky());
+        let app = Fixture::new();
+        let mut space = nevsky();
         space["time_zone"] = zone.into();
         for day in ["mon", "tue", "wed", "thu", "fri", "sat", "sun"] {
             space["opening_hours"][day] = json!([["00:00", "24:00"]]);
         }
         app.succeeds(put("/api/v1/admin/spaces/nevsky").token(OPERATOR).json(&space)).await;
-        let (root, desks) = (app.admin("root@example.com").await, app.desks().await);
+        let root = app.admin("root@example.com").await;
+        let desks = app.desks().await;
         let mut browser = Browser::signed_in_as(&app, "root@example.com").await;
         let assign = patch(&format!("/api/v1/admin/desks/{}", desks[0])).token(OPERATOR);
         app.succeeds(assign.json(&json!({"assigned_to": "root@example.com"}))).await;

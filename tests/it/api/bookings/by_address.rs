@@ -14,7 +14,8 @@ const ANNA: &str = "anna@example.com";
 async fn requests(app: &Fixture, user: &str) -> Vec<(&'static str, Value)> {
     let space = app.send(get("/api/v1/spaces/nevsky")).await.body;
     let hall = &space["halls"][0];
-    let (desk, zone) = (&hall["desks"][0]["id"], &hall["desks"][0]["zone"]);
+    let desk = &hall["desks"][0]["id"];
+    let zone = &hall["desks"][0]["zone"];
     let wait = |kind: &str, id: &Value, hour: &str| {
         let body = json!({kind: id, "features": ["monitor"], "starts_at": at(hour), "user": user});
         ("/api/v1/waitlist", body)

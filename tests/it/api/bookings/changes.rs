@@ -30,7 +30,8 @@ async fn end_at(app: &Fixture, token: &str, booking: &str, local: &str) -> Respo
 #[tokio::test]
 async fn a_member_over_a_quota_can_shorten_and_change_desks() {
     let app = Fixture::with_space().await;
-    let (anna, desks) = (app.member(ANNA).await, app.desks().await);
+    let anna = app.member(ANNA).await;
+    let desks = app.desks().await;
     let staff = app.front_desk("desk@example.com", "nevsky").await;
     let long = path(&app.book(&anna, &desks[0], "08:00", "16:00").await);
     let rules = json!({"open_bookings_per_user": 2, "hours_per_week": 4, "longest_slots": 3});
@@ -53,7 +54,8 @@ async fn a_member_over_a_quota_can_shorten_and_change_desks() {
 #[tokio::test]
 async fn the_notice_is_asked_only_of_an_earlier_start() {
     let app = Fixture::with_space().await;
-    let (anna, desks) = (app.member(ANNA).await, app.desks().await);
+    let anna = app.member(ANNA).await;
+    let desks = app.desks().await;
     let booked = path(&book(&app, &anna, &desks[0], "12:00", "14:00").await);
     set_space(&app, json!({"rules": {"minimum_notice_minutes": 240}})).await;
     for ends in ["13:00", "15:00"] {
@@ -74,7 +76,8 @@ async fn a_booking_can_be_shortened_wherever_it_could_not_be_made() {
         ("space", json!({"opening_hours": hours}), "outside_opening_hours"),
     ] {
         let app = Fixture::with_space().await;
-        let (anna, desks) = (app.member(ANNA).await, app.desks().await);
+        let anna = app.member(ANNA).await;
+        let desks = app.desks().await;
         let booked = path(&app.book(&anna, &desks[0], "10:00", "14:00").await);
         if target == "desk" {
             let call = patch(&format!("/api/v1/admin/desks/{}", desks[0]));
@@ -92,12 +95,14 @@ async fn a_booking_can_be_shortened_wherever_it_could_not_be_made() {
 #[tokio::test]
 async fn a_check_in_survives_an_extension_but_not_a_move_to_another_day() {
     let app = walk_in_space().await;
-    let (anna, desks) = (app.member(ANNA).await, app.desks().await);
+    let anna = app.member(ANNA).await;
+    let desks = app.desks().await;
     let boris = app.member("boris@example.com").await;
     let stays = path(&book(&app, &anna, &desks[0], "10:00", "11:00").await);
     let leaves = path(&book(&app, &boris, &desks[1], "10:00", "11:00").await);
     app.clock.advance_ms(15 * 60_000);
-    let (anna, boris) = (app.access(ANNA).await, app.access("boris@example.com").await);
+    let anna = app.access(ANNA).await;
+    let boris = app.access("boris@example.com").await;
     for (token, booking) in [(&anna, &stays), (&boris, &leaves)] {
         app.succeeds(post(&format!("{booking}/check-in")).token(token)).await;
     }
@@ -119,7 +124,8 @@ async fn a_check_in_survives_an_extension_but_not_a_move_to_another_day() {
 #[tokio::test]
 async fn a_suspended_members_booking_can_only_shrink() {
     let app = Fixture::with_space().await;
-    let (anna, desks) = (app.member(ANNA).await, app.desks().await);
+    let anna = app.member(ANNA).await;
+    let desks = app.desks().await;
     let root = app.admin("root@example.com").await;
     let booked = path(&app.book(&anna, &desks[0], "10:00", "12:00").await);
     let suspend = patch(&format!("/api/v1/admin/users/{ANNA}")).token(&root);
@@ -132,7 +138,8 @@ async fn a_suspended_members_booking_can_only_shrink() {
 async fn a_slot_can_be_booked_once_its_block_has_ended() {
     let app = walk_in_space().await;
     set_space(&app, json!({"slot_minutes": 1440})).await;
-    let (anna, desks) = (app.member(ANNA).await, app.desks().await);
+    let anna = app.member(ANNA).await;
+    let desks = app.desks().await;
     let block =
         json!({"desks": [desks[0]], "starts_at": today("09:30"), "ends_at": today("09:35")});
     let call = post("/api/v1/admin/spaces/nevsky/blocks").token(OPERATOR);
@@ -153,7 +160,8 @@ async fn a_slot_can_be_booked_once_its_block_has_ended() {
 async fn a_seat_in_a_colleagues_group_can_be_declined_until_check_in() {
     let app = walk_in_space().await;
     set_space(&app, json!({"rules": {"cancel_notice_minutes": 600, "check_in": check_in()}})).await;
-    let (anna, desks) = (app.member(ANNA).await, app.desks().await);
+    let anna = app.member(ANNA).await;
+    let desks = app.desks().await;
     let names = ["boris", "carl", "dora"].map(|name| format!("{name}@example.com"));
     let mut seats = vec![json!({"desk": desks[0]})];
     for (name, desk) in names.iter().zip(&desks[1..]) {
@@ -179,7 +187,8 @@ async fn a_seat_in_a_colleagues_group_can_be_declined_until_check_in() {
 async fn a_guest_has_the_hosts_assigned_desk_and_its_code() {
     let app = walk_in_space().await;
     set_space(&app, json!({"rules": {"guests_per_member": 2, "check_in": check_in()}})).await;
-    let (anna, desks) = (app.member(ANNA).await, app.desks().await);
+    let anna = app.member(ANNA).await;
+    let desks = app.desks().await;
     let boris = app.member("boris@example.com").await;
     let desk = format!("/api/v1/admin/desks/{}", desks[0]);
     app.succeeds(patch(&desk).token(OPERATOR).json(&json!({"assigned_to": ANNA}))).await;
@@ -211,7 +220,8 @@ async fn suggestions_keep_to_the_members_plan() {
 #[tokio::test]
 async fn a_seat_that_was_used_or_changed_cannot_be_declined() {
     let app = Fixture::with_space().await;
-    let (anna, desks) = (app.member(ANNA).await, app.desks().await);
+    let anna = app.member(ANNA).await;
+    let desks = app.desks().await;
     let names = ["boris", "carl", "dora"].map(|name| format!("{name}@example.com"));
     let mut seats = Vec::new();
     for (name, desk) in names.iter().zip(&desks) {

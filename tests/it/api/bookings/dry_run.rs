@@ -44,8 +44,8 @@ async fn every_rule_is_answered_for_every_interval() {
         json!({"longest_slots": 2, "buffer_minutes": 60, "open_bookings_per_user": 2});
     let document = put("/api/v1/admin/spaces/nevsky").token(OPERATOR).json(&document);
     app.send(document).await;
-    let (anna, boris) =
-        (app.member("anna@example.com").await, app.member("boris@example.com").await);
+    let anna = app.member("anna@example.com").await;
+    let boris = app.member("boris@example.com").await;
     let desks = app.desks().await;
     app.book(&anna, &desks[0], "12:00", "13:00").await;
     app.book(&boris, &desks[1], "12:00", "13:00").await;
@@ -134,7 +134,8 @@ async fn a_dry_run_is_a_read_and_changes_nothing() {
     let app = Fixture::with_space().await;
     let anna = app.member("anna@example.com").await;
     let desks = app.desks().await;
-    let (state, digest) = (app.state(), app.replica.digest());
+    let state = app.state();
+    let digest = app.replica.digest();
     let body = json!({"desk": desks[0], "intervals": [{"starts_at": at("10:00")}]});
     let response = app.send(check(&anna, &body)).await;
     assert_eq!(response.body["intervals"][0]["ends_at"], at("11:00"));
@@ -157,8 +158,8 @@ async fn a_dry_run_is_a_read_and_changes_nothing() {
 #[tokio::test]
 async fn a_move_is_judged_with_its_booking_out_of_the_way() {
     let app = Fixture::with_space().await;
-    let (anna, boris) =
-        (app.member("anna@example.com").await, app.member("boris@example.com").await);
+    let anna = app.member("anna@example.com").await;
+    let boris = app.member("boris@example.com").await;
     let admin = app.admin("root@example.com").await;
     let desks = app.desks().await;
     let booked = app.book(&anna, &desks[0], "12:00", "14:00").await;

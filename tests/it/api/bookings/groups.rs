@@ -101,7 +101,8 @@ async fn refused_group_lists_every_conflict_and_books_nothing() {
     let space = app.send(get("/api/v1/spaces/nevsky")).await.body;
     let attic = id(&space["halls"][1]["desks"][0]).to_owned();
     app.book(&boris, &desks[0], "10:00", "11:00").await;
-    let (state, before) = (app.state(), app.replica.digest());
+    let state = app.state();
+    let before = app.replica.digest();
     let body = seats(
         "10:00",
         "12:00",
@@ -291,9 +292,11 @@ async fn invalid_group_names_its_errors() {
 #[tokio::test]
 async fn a_refusal_tells_neither_whose_a_desk_is_nor_a_colleagues_limit() {
     let app = Fixture::with_space().await;
-    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     let staff = app.front_desk("desk@example.com", "nevsky").await;
-    let (owner, limited) = ("boris@example.com", "vera@example.com");
+    let owner = "boris@example.com";
+    let limited = "vera@example.com";
     app.register(owner).await;
     app.register(limited).await;
     app.give_plan(limited, &json!({"name": "Flex", "hours_per_month": 2})).await;

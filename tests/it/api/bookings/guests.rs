@@ -32,7 +32,8 @@ fn pointer(response: &Response) -> &Value {
 #[tokio::test]
 async fn a_member_books_for_a_guest_where_the_rule_allows_it() {
     let app = Fixture::with_space().await;
-    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     let gleb = json!({"guest": {"name": " Gleb ", "email": "Gleb@Example.org"}});
     let refused = book_with(&app, &anna, &desks[1], gleb.clone()).await;
     refused.is_problem(403, "guests_not_allowed");
@@ -69,7 +70,8 @@ async fn a_member_books_for_a_guest_where_the_rule_allows_it() {
 #[tokio::test]
 async fn a_title_changes_alone_or_with_a_move_and_shows_in_the_desks_feed() {
     let app = Fixture::with_space().await;
-    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     let boris = app.member("boris@example.com").await;
     app.book(&boris, &desks[1], "10:00", "11:00").await;
     let booked = book_with(&app, &anna, &desks[0], json!({"title": "Plan; review"})).await;
@@ -95,7 +97,8 @@ async fn a_title_changes_alone_or_with_a_move_and_shows_in_the_desks_feed() {
 #[tokio::test]
 async fn staff_give_a_reason_and_record_an_arrival() {
     let app = Fixture::with_space().await;
-    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     let staff = app.front_desk("desk@example.com", "nevsky").await;
     let booked = app.book(&anna, &desks[0], "08:00", "09:00").await;
     let to = |action: &str, token: &str| post(&format!("{}/{action}", path(&booked))).token(token);

@@ -12,7 +12,8 @@ use crate::{
 
 /// All pages of a list.
 async fn listed(club: &Club, token: &str, query: &str) -> Vec<Value> {
-    let (mut all, mut cursor) = (Vec::new(), String::new());
+    let mut all = Vec::new();
+    let mut cursor = String::new();
     loop {
         let path = format!("/api/v1/bookings?{query}{cursor}");
         let mut page = club.app.succeeds(get(&path).token(token)).await;
@@ -32,7 +33,8 @@ async fn check_lists(club: &Club) {
     };
     let mut all = listed(club, &token, "limit=100").await;
     all.sort_by_key(|it| (time(it, "starts_at"), it["id"].to_string()));
-    let (from, to) = (local("03-08", 12), local("03-15", 3));
+    let from = local("03-08", 12);
+    let to = local("03-15", 3);
     let (after, before): (jiff::Timestamp, jiff::Timestamp) =
         (from.parse().expect("a time"), to.parse().expect("a time"));
     for status in ["", "active", "past", "cancelled"] {
@@ -70,8 +72,8 @@ async fn check_lists(club: &Club) {
 async fn book_at_random(club: &Club, rng: &mut Rng) {
     let token = club.token("anna").await;
     for _ in 0..90 {
-        let (date, from) =
-            (format!("03-{:02}", rng.between(3, 27)), rng.between(0, 23).cast_signed());
+        let date = format!("03-{:02}", rng.between(3, 27));
+        let from = rng.between(0, 23).cast_signed();
         let hours = *rng.pick(&[1, 1, 2, 30]);
         let mut body = json!({"desk": rng.pick(&[&club.desk, &club.room]), "starts_at": local(&date, from), "ends_at": local(&date, from + hours)});
         if rng.one_in(5) {

@@ -96,7 +96,8 @@ async fn whole_days_are_booked_moved_and_repeated_across_clock_changes() {
     let app = Fixture::new();
     let [desk, _] = always_open(&app, "Europe/Berlin", 1_440).await;
     let anna = app.member("anna@example.com").await;
-    let (from, to) = ("2026-03-28T00:00:00+01:00", "2026-03-31T00:00:00+02:00");
+    let from = "2026-03-28T00:00:00+01:00";
+    let to = "2026-03-31T00:00:00+02:00";
     let booked = book(&app, &anna, &desk, from, to).await;
     assert_eq!(booked.body["slots"], 3, "{booked:?}");
 
@@ -124,7 +125,8 @@ async fn a_booking_from_an_earlier_grid_can_change_desks() {
     let app = Fixture::new();
     let [first, second] = always_open(&app, "Europe/Berlin", 60).await;
     let anna = app.member("anna@example.com").await;
-    let (from, to) = ("2026-03-29T09:00:00+02:00", "2026-03-29T11:00:00+02:00");
+    let from = "2026-03-29T09:00:00+02:00";
+    let to = "2026-03-29T11:00:00+02:00";
     let booked = book(&app, &anna, &first, from, to).await;
     change(&app, json!({"slot_minutes": 120})).await;
     let new = book(&app, &anna, &second, from, to).await;
@@ -146,7 +148,8 @@ async fn the_longest_booking_is_a_local_week_from_format_7() {
         let long = book(&app, &anna, &desk, "2026-06-01T00:00:00+02:00", to).await;
         long.is_problem(422, "too_long");
     }
-    let (from, to) = ("2026-10-19T00:00:00+02:00", "2026-10-26T00:00:00+01:00");
+    let from = "2026-10-19T00:00:00+02:00";
+    let to = "2026-10-26T00:00:00+01:00";
     app.replica.set_format(6);
     let refused = book(&app, &anna, &desk, from, to).await;
     refused.is_problem(422, "too_long");
@@ -189,7 +192,8 @@ async fn statistics_split_a_week_between_its_months_in_both_formats() {
     app.replica.set_format(6);
     let [desk, _] = always_open(&app, "Europe/Berlin", 60).await;
     let anna = app.member("anna@example.com").await;
-    let (from, to) = ("2026-04-28T00:00:00+02:00", "2026-05-05T00:00:00+02:00");
+    let from = "2026-04-28T00:00:00+02:00";
+    let to = "2026-05-05T00:00:00+02:00";
     let booked = book(&app, &anna, &desk, from, to).await;
     for format in [6, 7] {
         app.replica.set_format(format);

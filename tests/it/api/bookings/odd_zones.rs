@@ -122,13 +122,16 @@ async fn statistics_add_up_to_the_bookings() {
         let days = schedule.days_from(local(first)).take(40);
         let slots: Vec<_> = days.flat_map(|date| schedule.slots(date)).collect();
         let mut months: BTreeMap<String, u64> = BTreeMap::new();
-        let (mut weekdays, mut hours, mut bookings) = ([0; 7], [0; 24], 0);
+        let mut weekdays = [0; 7];
+        let mut hours = [0; 24];
+        let mut bookings = 0;
         let mut rest = slots.as_slice();
         while !rest.is_empty() {
             let count = 1 + rng.index(usize::from(4 * 1_440 / length));
             let (run, later) = rest.split_at(count.min(rest.len()));
             rest = later.get(rng.index(2)..).unwrap_or_default();
-            let (from, to) = (run[0].interval.starts(), run[run.len() - 1].interval.ends());
+            let from = run[0].interval.starts();
+            let to = run[run.len() - 1].interval.ends();
             let desk = rng.pick(&desks);
             let imported = import(&app, desk, &show_utc(from), &show_utc(to)).await;
             assert_eq!(imported.body["accepted"], 1, "{case}: {imported:?}");

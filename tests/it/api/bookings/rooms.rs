@@ -105,7 +105,8 @@ async fn a_person_has_one_booking_of_each_kind_at_a_time() {
 
 #[tokio::test]
 async fn a_booking_keeps_its_kind_when_its_desk_changes() {
-    let (app, mut space) = (Fixture::new(), with_rooms());
+    let app = Fixture::new();
+    let mut space = with_rooms();
     let [a1, a2] = set_up(&app, &space, ["A-1", "A-2"]).await;
     let anna = app.member("anna@example.com").await;
     let before = ok(app.book(&anna, &a1, "09:00", "10:00").await);
@@ -121,7 +122,8 @@ async fn a_booking_keeps_its_kind_when_its_desk_changes() {
 
 #[tokio::test]
 async fn quotas_and_statistics_count_each_kind() {
-    let (app, mut space) = (Fixture::new(), with_rooms());
+    let app = Fixture::new();
+    let mut space = with_rooms();
     space["rules"] = json!({"hours_per_week": 2, "open_bookings_per_user": 1});
     let [a1, neva] = set_up(&app, &space, ["A-1", "Neva"]).await;
     let anna = app.member("anna@example.com").await;
@@ -198,7 +200,8 @@ async fn nobody_is_offered_another_kind() {
 
 #[tokio::test]
 async fn a_document_without_the_new_fields_erases_none() {
-    let (app, mut space) = (Fixture::new(), with_rooms());
+    let app = Fixture::new();
+    let mut space = with_rooms();
     let first = ok(save(&app, &space).await);
     let hall = &mut space["halls"][0];
     hall["zones"][2]["rules"] = json!({});
@@ -206,7 +209,8 @@ async fn a_document_without_the_new_fields_erases_none() {
     neva.retain(|name, _| !["kind", "capacity", "size"].contains(&name.as_str()));
     assert_eq!(ok(save(&app, &space).await), first);
 
-    let (hall, neva) = (&first["halls"][0], desk(&first, "Neva"));
+    let hall = &first["halls"][0];
+    let neva = desk(&first, "Neva");
     let mut zones = hall["zones"].clone();
     zones[2]["rules"] = json!({});
     let floor = json!({"name": "Main", "plan": hall["plan"], "zones": zones,
@@ -245,7 +249,8 @@ async fn bad_kinds_and_sizes_are_named() {
         ("desks/4/size", json!({"width": 5, "height": 50}), "10 to"),
         ("zones/2/rules/slot_minutes", json!(5), "15 to 1440"),
     ] {
-        let (mut space, pointer) = (with_rooms(), format!("/halls/0/{field}"));
+        let mut space = with_rooms();
+        let pointer = format!("/halls/0/{field}");
         *space.pointer_mut(&pointer).expect("a field") = value;
         let refused = save(&app, &space).await;
         assert_eq!(column(&refused.body["errors"], "pointer"), json!([pointer]));

@@ -38,8 +38,8 @@ async fn free_locals(app: &Fixture, desk: &str) -> Vec<String> {
 #[tokio::test]
 async fn a_buffer_keeps_two_people_apart_and_is_not_offered() {
     let app = with_rules(json!({"buffer_minutes": 60})).await;
-    let (anna, boris) =
-        (app.member("anna@example.com").await, app.member("boris@example.com").await);
+    let anna = app.member("anna@example.com").await;
+    let boris = app.member("boris@example.com").await;
     let desk = &app.desks().await[0];
     let booked = app.book(&anna, desk, "12:00", "13:00").await;
     assert_eq!(booked.status, StatusCode::CREATED, "{booked:?}");

@@ -190,7 +190,8 @@ async fn format_6_knows_nothing_of_running_bookings() {
 
 #[tokio::test]
 async fn a_running_booking_keeps_its_kind_and_the_slots_that_it_has_used() {
-    let (app, mut space) = (Fixture::new(), super::rooms::with_rooms());
+    let app = Fixture::new();
+    let mut space = super::rooms::with_rooms();
     space["rules"]["book_running_slot"] = json!(true);
     let desks = space["halls"][0]["desks"].as_array_mut().expect("desks");
     desks.push(json!({"label": "Day", "x": 350, "y": 200, "zone": "Yard"}));

@@ -43,7 +43,8 @@ async fn free_desks_of_one_hall_are_suggested_those_nearest_together_first() {
     let anna = app.member("anna@example.com").await;
     let boris = app.member("boris@example.com").await;
     let desks = app.desks().await;
-    let (state, digest) = (app.state(), app.replica.digest());
+    let state = app.state();
+    let digest = app.replica.digest();
     let two = app.send(suggest(&anna, &asking(2, &json!({})))).await;
     assert_eq!(labels(&two)[..2], [["A-3", "A-4"], ["A-1", "A-2"]]);
     assert_eq!(

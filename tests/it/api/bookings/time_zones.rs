@@ -93,7 +93,8 @@ fn a_day_has_as_many_slots_as_fit_into_it() {
         let uneven = lengths.filter(|minutes| *minutes != u64::from(slot_minutes));
         assert!(uneven.count() <= 1, "{zone} {date}");
         for pair in slots.windows(2) {
-            let (first, second) = (pair[0].interval, pair[1].interval);
+            let first = pair[0].interval;
+            let second = pair[1].interval;
             assert_eq!(first.ends(), second.starts(), "{zone} {date}");
         }
         for slot in &slots {

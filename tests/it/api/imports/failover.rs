@@ -14,7 +14,8 @@ const ROWS: usize = 8_000;
 async fn an_import_outlives_its_leader_and_books_each_row_once() {
     let mut cluster = Cluster::start("").await;
     cluster.space("house", DESKS).await;
-    let (mut members, mut bookings) = ("email\n".to_owned(), "email,desk,start,end\n".to_owned());
+    let mut members = "email\n".to_owned();
+    let mut bookings = "email,desk,start,end\n".to_owned();
     for number in 0..DESKS {
         writeln!(members, "m{number}@example.org").expect("a string");
     }
@@ -40,7 +41,8 @@ async fn an_import_outlives_its_leader_and_books_each_row_once() {
     // The leader has the file, so the command must send it to another node.
     let leader = cluster.leader().await;
     let other = cluster.ids().into_iter().find(|id| *id != leader);
-    let (first, second) = (cluster.address(leader), cluster.address(other.expect("a node")));
+    let first = cluster.address(leader);
+    let second = cluster.address(other.expect("a node"));
     let words = ["import", "bookings", &bookings, "--space", "house"];
     let mut command = cluster.mesto(&words);
     command.args(["--server", &first, "--server", &second, "--timeout-s", "120"]);

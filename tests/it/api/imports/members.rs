@@ -134,8 +134,8 @@ async fn a_name_in_two_spellings_is_one_and_a_team_is_no_placeholder() {
     let app = Fixture::new();
     let file = "email,displayName,surname,team\ncy@example.com,Cy Müller,Mueller,N&A\nbo@example.com,Bo,Li,N/A\n";
     import(&app, "members", file).await;
-    let (cy, bo) =
-        (read(&app, "users/cy@example.com").await, read(&app, "users/bo@example.com").await);
+    let cy = read(&app, "users/cy@example.com").await;
+    let bo = read(&app, "users/bo@example.com").await;
     assert_eq!([&cy["display_name"], &bo["display_name"]], ["Cy Müller", "Bo Li"]);
     assert!(!cy["team"].is_null() && bo["team"].is_null(), "{cy} {bo}");
 }

@@ -18,7 +18,8 @@ pub(crate) async fn send(app: &Fixture, token: &str, what: &str, file: &[u8]) ->
 
 /// Imports a file, after a dry run that must change nothing and report the same. Then repeats the import, which must write nothing.
 async fn import_as(app: &Fixture, token: &str, what: &str, file: impl AsRef<[u8]>) -> Value {
-    let (file, before) = (file.as_ref(), app.send(get("/livez")).await.index());
+    let file = file.as_ref();
+    let before = app.send(get("/livez")).await.index();
     let joint = if what.contains('?') { '&' } else { '?' };
     let dry = send(app, token, &format!("{what}{joint}dry_run=true"), file).await;
     assert_eq!(app.send(get("/livez")).await.index(), before);
@@ -60,7 +61,8 @@ async fn read(app: &Fixture, path: &str) -> Value {
 
 /// An empty space in Berlin that is always open.
 async fn berlin() -> Fixture {
-    let (app, day) = (Fixture::new(), json!([["00:00", "24:00"]]));
+    let app = Fixture::new();
+    let day = json!([["00:00", "24:00"]]);
     let space = json!({
         "slug": "spree", "name": "Spree", "time_zone": "Europe/Berlin", "halls": [],
         "opening_hours": {"mon": day, "tue": day, "wed": day, "thu": day, "fri": day, "sat": day, "sun": day},

@@ -140,7 +140,8 @@ async fn the_longest_rows_with_guests_fit_into_their_batches() {
 
 #[tokio::test]
 async fn a_guest_whose_name_looks_like_yes_or_no_keeps_it() {
-    let (app, other) = (berlin().await, berlin().await);
+    let app = berlin().await;
+    let other = berlin().await;
     for app in [&app, &other] {
         import(app, "members", MEMBERS).await;
         import(app, "desks", "hall,label\nLoft,1\n").await;

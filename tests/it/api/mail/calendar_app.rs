@@ -26,7 +26,8 @@ pub(super) fn field(event: &Component<'_>, name: &str) -> String {
 }
 
 fn time(event: &Component<'_>, name: &str) -> Timestamp {
-    let (property, text) = (event.find_prop(name).expect(name), field(event, name));
+    let property = event.find_prop(name).expect(name);
+    let text = field(event, name);
     let zone = property.params.iter().find(|it| it.key == "TZID").and_then(|it| it.val.as_ref());
     assert_eq!(zone.is_none(), text.ends_with('Z'), "{text}");
     let local = DateTime::strptime("%Y%m%dT%H%M%S", text.trim_end_matches('Z')).expect("a time");
@@ -43,7 +44,8 @@ fn occurrence(event: &Component<'_>) -> Occurrence {
 }
 
 fn expand(text: &str, events: &[&Component<'_>]) -> BTreeSet<Occurrence> {
-    let (first, rule) = (occurrence(events[0]), events[0].find_prop("RRULE"));
+    let first = occurrence(events[0]);
+    let rule = events[0].find_prop("RRULE");
     if rule.is_none() {
         assert_eq!(events.len(), 1, "{text}");
         return BTreeSet::from([first]);
@@ -92,8 +94,8 @@ impl CalendarApp {
             |name| calendar.properties.iter().find(|it| it.name == name).map(|it| it.val.as_str());
         assert_eq!((value("METHOD"), value("X-WR-CALNAME")), (Some(*method), None));
         let events = Vec::from_iter(calendar.components.iter().filter(|it| it.name == "VEVENT"));
-        let (uid, sequence) =
-            (field(events[0], "UID"), field(events[0], "SEQUENCE").parse().expect("a number"));
+        let uid = field(events[0], "UID");
+        let sequence = field(events[0], "SEQUENCE").parse().expect("a number");
         for event in &events {
             assert_eq!(field(event, "UID"), uid, "a program takes one event from an email");
             assert!(

@@ -100,7 +100,8 @@ fn of_booking(booking: &Value) -> String {
 #[tokio::test(start_paused = true)]
 async fn a_calendar_that_gets_a_members_emails_has_exactly_their_bookings() {
     for is_live in [true, false] {
-        let (app, relay) = (Fixture::new(), Relay::with("", 0, Err(BAD_LOGIN)));
+        let app = Fixture::new();
+        let relay = Relay::with("", 0, Err(BAD_LOGIN));
         let mut document = nevsky();
         document["rules"]["check_in"] =
             json!({"opens_minutes_before": 15, "release_minutes_after": 10});
@@ -178,7 +179,8 @@ async fn a_calendar_that_gets_a_members_emails_has_exactly_their_bookings() {
 #[tokio::test(start_paused = true)]
 async fn an_email_names_the_hall_links_to_the_booking_and_keeps_names_as_text() {
     const LABEL: &str = r#"a;b,c\n:"d""#;
-    let (app, relay) = (Fixture::new(), Arc::new(Relay::default()));
+    let app = Fixture::new();
+    let relay = Arc::new(Relay::default());
     let mut document = nevsky();
     document["halls"][1]["desks"][0]["label"] = LABEL.into();
     document["halls"][1]["name"] = "Attic; <2>".into();

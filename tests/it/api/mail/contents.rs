@@ -34,7 +34,8 @@ async fn sent(app: &Fixture, count: usize) -> Vec<Email> {
 #[tokio::test(start_paused = true)]
 async fn only_the_cancellation_has_its_reason() {
     let app = Fixture::with_space().await;
-    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     let staff = app.admin("root@example.com").await;
     let first = app.book(&anna, &desks[0], "10:00", "11:00").await;
     app.book(&anna, &desks[0], "12:00", "13:00").await;
@@ -52,7 +53,8 @@ async fn only_the_cancellation_has_its_reason() {
 
 #[tokio::test(start_paused = true)]
 async fn the_confirmation_the_page_and_the_reminder_name_the_check_in_deadline() {
-    let (app, mut space) = (Fixture::new(), nevsky());
+    let app = Fixture::new();
+    let mut space = nevsky();
     space["rules"]["check_in"] = json!({"opens_minutes_before": 15, "release_minutes_after": 10});
     let [desk] = set_up(&app, &space, ["A-1"]).await;
     let anna = app.member("anna@example.com").await;
@@ -112,7 +114,8 @@ async fn in_format_8_a_guest_is_told_of_changes_or_the_host_learns_that_they_wer
     app.create_space().await;
     let check_in = json!({"opens_minutes_before": 15, "release_minutes_after": 10});
     set_space(&app, json!({"rules": {"guests_per_member": 1, "check_in": check_in}})).await;
-    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     let staff = app.front_desk("desk@example.com", "nevsky").await;
     let body = json!({"desk": desks[0], "starts_at": today("10:00"), "user": "anna@example.com",
                       "guest": {"name": "Gleb", "email": "gleb@example.org"}});
@@ -145,7 +148,8 @@ async fn in_format_8_a_guest_is_told_of_changes_or_the_host_learns_that_they_wer
 #[tokio::test(start_paused = true)]
 async fn a_seat_names_its_organiser_and_a_suspended_member_learns_of_a_cancellation() {
     let app = Fixture::with_space().await;
-    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     app.succeeds(patch("/api/v1/me").token(&anna).json(&json!({"display_name": "Anna Lee"}))).await;
     app.register("boris@example.com").await;
     let body = json!({"starts_at": at("10:00"), "seats": [{"desk": desks[0], "email": "boris@example.com"}]});

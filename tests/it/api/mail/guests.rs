@@ -13,7 +13,8 @@ use crate::api::{
 #[tokio::test(start_paused = true)]
 async fn the_host_gets_the_title_and_the_reason_and_the_guest_no_free_text() {
     let app = Fixture::with_space().await;
-    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     let staff = app.front_desk("desk@example.com", "nevsky").await;
     let guest = json!({"name": "Mr Visitor", "email": "gleb@example.org"});
     let more = json!({"user": "anna@example.com", "title": "<b>Pitch</b>", "guest": guest});

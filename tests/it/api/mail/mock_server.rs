@@ -96,7 +96,9 @@ impl MockServer {
     async fn converse(self: Arc<Self>, stream: TcpStream) -> Option<()> {
         let (read, mut write) = stream.into_split();
         let mut lines = BufReader::new(read).lines();
-        let (mut step, mut to, mut message) = ("GREETING".to_owned(), String::new(), String::new());
+        let mut step = "GREETING".to_owned();
+        let mut to = String::new();
+        let mut message = String::new();
         loop {
             let usual = match step.as_str() {
                 "GREETING" => "220 mail.example ESMTP",

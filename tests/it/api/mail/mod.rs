@@ -144,7 +144,8 @@ pub(crate) async fn settled(app: &Fixture, waiting: u64, dead: u64) -> Value {
 #[tokio::test(start_paused = true)]
 async fn booking_change_and_cancellation_each_send_one_email() {
     let app = Fixture::with_space().await;
-    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     let russian = put("/api/v1/me/notifications").token(&anna);
     let chosen = app.send(russian.json(&json!({"language": "ru", "changed": false}))).await;
     assert_eq!(chosen.status, StatusCode::OK, "{chosen:?}");
@@ -255,7 +256,8 @@ async fn each_booking_event_has_its_own_email() {
 #[tokio::test(start_paused = true)]
 async fn a_leader_that_dies_between_emails_loses_none_and_doubles_few_under_the_same_id() {
     let app = Fixture::with_space().await;
-    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     let hours = ["10", "11", "12", "13", "14", "15", "16", "17", "18"];
     for hour in hours {
         let next = format!("{}:00", hour.parse::<u8>().expect("an hour") + 1);
@@ -303,7 +305,8 @@ async fn an_address_that_nobody_has_verified_gets_few_emails_and_no_name() {
     let person = json!({"email": "anna@example.com", "password": PASSWORD, "display_name": "Pay at evil.example"});
     let made = app.send(post("/api/v1/users").json(&person)).await;
     assert_eq!(made.status, StatusCode::CREATED, "{made:?}");
-    let (anna, desks) = (app.access("anna@example.com").await, app.desks().await);
+    let anna = app.access("anna@example.com").await;
+    let desks = app.desks().await;
     let transport = Arc::new(MockTransport::default());
     let leader = Leader::begin(&app, Arc::clone(&transport) as _);
     for _ in 0..20 {
@@ -328,7 +331,8 @@ async fn an_address_that_nobody_has_verified_gets_few_emails_and_no_name() {
 #[tokio::test(start_paused = true)]
 async fn a_rejected_email_is_retried_or_given_up_and_holds_up_no_other() {
     let app = Fixture::with_space().await;
-    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     app.book(&anna, &desks[0], "10:00", "11:00").await;
     app.book(&anna, &desks[0], "11:00", "12:00").await;
     app.book(&anna, &desks[0], "12:00", "13:00").await;
@@ -365,7 +369,8 @@ async fn a_rejected_email_is_retried_or_given_up_and_holds_up_no_other() {
 #[tokio::test(start_paused = true)]
 async fn a_failed_email_is_seen_in_a_browser_tried_again_and_dropped() {
     let app = Fixture::with_space().await;
-    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     app.book(&anna, &desks[0], "10:00", "11:00").await;
     app.book(&anna, &desks[0], "11:00", "12:00").await;
     let transport = Arc::new(MockTransport::default());

@@ -90,9 +90,11 @@ fn tokens_seen(server: &MockServer) -> Vec<u32> {
 
 #[tokio::test]
 async fn token_is_cached_until_shortly_before_it_expires() {
-    let (server, (endpoint, url)) = (MockServer::start().await, Endpoint::start("127.0.0.1").await);
+    let server = MockServer::start().await;
+    let (endpoint, url) = Endpoint::start("127.0.0.1").await;
     let transport = transport(options(&server, &url));
-    let (sent, checked) = (email(), transport.check());
+    let sent = email();
+    let checked = transport.check();
     assert_eq!(tokio::join!(transport.send(&sent), checked), (Ok(()), Ok(())));
     for seconds in [3_000, 500] {
         tokio::time::pause();
@@ -110,7 +112,8 @@ async fn token_is_cached_until_shortly_before_it_expires() {
 
 #[tokio::test]
 async fn refused_token_is_replaced() {
-    let (server, (_, url)) = (MockServer::start().await, Endpoint::start("127.0.0.1").await);
+    let server = MockServer::start().await;
+    let (_, url) = Endpoint::start("127.0.0.1").await;
     let transport = transport(options(&server, &url));
     assert_eq!(transport.check().await, Ok(()));
     let once = Mutex::new(Some(REJECTED.to_owned()));
@@ -127,7 +130,8 @@ async fn refused_token_is_replaced() {
         "" => Some("535 5.7.139 SmtpClientAuthentication is disabled".to_owned()),
         _ => None,
     });
-    let (cause, code) = (OutageCause::Login, 535);
+    let cause = OutageCause::Login;
+    let code = 535;
     let outage = SendError::Unavailable(OutageReason { cause, code });
     assert_eq!(transport.send(&email()).await, Err(outage));
     assert_eq!(tokens_seen(&server), [1, 1, 2, 2, 3, 4]);
@@ -135,7 +139,8 @@ async fn refused_token_is_replaced() {
 
 #[tokio::test]
 async fn error_of_the_token_endpoint_reaches_the_tester_without_the_secret() {
-    let (server, (endpoint, url)) = (MockServer::start().await, Endpoint::start("127.0.0.1").await);
+    let server = MockServer::start().await;
+    let (endpoint, url) = Endpoint::start("127.0.0.1").await;
     let transport = transport(options(&server, &url));
     let description = format!(
         "AADSTS7000215: Invalid client secret provided: {CLIENT_SECRET}.\r\nTrace ID: 255d1aef\r\nTimestamp: 2026-01-09"
@@ -166,7 +171,8 @@ async fn error_of_the_token_endpoint_reaches_the_tester_without_the_secret() {
 
 #[tokio::test]
 async fn token_url_is_checked_and_guarded() {
-    let (server, (endpoint, url)) = (MockServer::start().await, Endpoint::start("127.0.0.2").await);
+    let server = MockServer::start().await;
+    let (endpoint, url) = Endpoint::start("127.0.0.2").await;
     let from = "mesto@example.com".parse().expect("an address");
     let plain = SmtpTransport::new(options(&server, "http://login.example/token"), from);
     let problem = plain.err().map(|report| report.problem);

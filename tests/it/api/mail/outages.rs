@@ -125,12 +125,14 @@ async fn in_an_outage_of_days_all_emails_wait_visibly_and_are_sent_afterwards() 
         (NO_ANSWER, "connection", None, &["anna", "boris"], 2),
         (BAD_LOGIN, "login", Some(535), &["anna", "boris"], 10),
     ] {
-        let (app, relay) = (space_of(names).await, Relay::with("", 0, Err(error)));
+        let app = space_of(names).await;
+        let relay = Relay::with("", 0, Err(error));
         let leader = Leader::begin(&app, Arc::clone(&relay) as _);
         for name in names {
             write_to(&app, name, each).await;
         }
-        let (emails, follower) = (names.len() * each, app.beside());
+        let emails = names.len() * each;
+        let follower = app.beside();
         pass(&app, 10).await;
         let outage = outbox(&follower).await["outage"].clone();
         assert_eq!((&outage["cause"], &outage["smtp_code"]), (&json!(cause), &json!(code)));
@@ -158,7 +160,8 @@ async fn in_an_outage_of_days_all_emails_wait_visibly_and_are_sent_afterwards() 
 #[tokio::test(start_paused = true)]
 async fn emails_beyond_a_full_list_wait_in_the_ledger_and_do_not_grow_too_old() {
     for error in [RELAY_DENIED, BAD_LOGIN] {
-        let (app, relay) = (space_of(&["anna", "boris"]).await, Relay::with("", 0, Err(error)));
+        let app = space_of(&["anna", "boris"]).await;
+        let relay = Relay::with("", 0, Err(error));
         app.replica.set_format(6);
         write_to(&app, "anna", 150).await;
         write_to(&app, "boris", 150).await;
@@ -222,7 +225,8 @@ async fn a_recipient_who_alone_is_refused_is_no_outage_and_ends_in_the_failed_li
 
 #[tokio::test(start_paused = true)]
 async fn a_bad_recipient_does_not_hide_the_end_of_an_outage() {
-    let (app, relay) = (space_of(&["bad", "anna"]).await, Relay::with("", 0, Err(RELAY_DENIED)));
+    let app = space_of(&["bad", "anna"]).await;
+    let relay = Relay::with("", 0, Err(RELAY_DENIED));
     write_to(&app, "bad", 40).await;
     write_to(&app, "anna", 2).await;
     let leader = Leader::begin(&app, Arc::clone(&relay) as _);
@@ -257,7 +261,8 @@ async fn bad_recipients_who_fill_the_list_hold_up_nobody() {
 
 #[tokio::test(start_paused = true)]
 async fn an_old_backlog_survives_a_new_leader_in_the_middle_of_sending_it() {
-    let (app, relay) = (space_of(&["anna"]).await, Relay::with("", 0, Err(BAD_LOGIN)));
+    let app = space_of(&["anna"]).await;
+    let relay = Relay::with("", 0, Err(BAD_LOGIN));
     app.replica.set_format(6);
     write_to(&app, "anna", 560).await;
     let leader = Leader::begin(&app, Arc::clone(&relay) as _);
@@ -299,7 +304,8 @@ async fn emails_that_may_have_arrived_are_not_copied_without_end() {
 
 #[tokio::test(start_paused = true)]
 async fn a_slow_email_is_sent_once_and_holds_up_only_its_own_recipient() {
-    let (app, relay) = (space_of(&["slow", "anna"]).await, Relay::with("slow", 63, Ok(())));
+    let app = space_of(&["slow", "anna"]).await;
+    let relay = Relay::with("slow", 63, Ok(()));
     write_to(&app, "slow", 2).await;
     write_to(&app, "anna", 2).await;
     let leader = Leader::begin(&app, Arc::clone(&relay) as _);
@@ -312,7 +318,8 @@ async fn a_slow_email_is_sent_once_and_holds_up_only_its_own_recipient() {
 
 #[tokio::test(start_paused = true)]
 async fn a_silent_server_is_an_outage_before_its_timeout() {
-    let (app, relay) = (space_of(&["anna"]).await, Relay::with("", 300, Err(NO_ANSWER)));
+    let app = space_of(&["anna"]).await;
+    let relay = Relay::with("", 300, Err(NO_ANSWER));
     write_to(&app, "anna", 2).await;
     let leader = Leader::begin(&app, Arc::clone(&relay) as _);
     pass(&app, 30).await;

@@ -64,7 +64,8 @@ async fn any_failure_before_the_recipient_is_an_outage() {
 async fn only_a_reply_that_names_the_mailbox_is_final() {
     let refused = |code| SendError::Rejected(Trouble::Refused { code });
     let postponed = |code| SendError::Rejected(Trouble::Postponed { code });
-    let (open, account) = (|code| inconclusive(code, false), |code| inconclusive(code, true));
+    let open = |code| inconclusive(code, false);
+    let account = |code| inconclusive(code, true);
     let server = MockServer::start().await;
     let transport = server.transport();
     for (step, reply, expected) in [
@@ -163,10 +164,12 @@ async fn a_connection_is_used_again_and_replaced_when_the_server_ends_it() {
 #[tokio::test]
 async fn at_most_three_connections_are_open() {
     let server = MockServer::start().await;
-    let (transport, email) = (server.transport(), email());
+    let transport = server.transport();
+    let email = email();
     let sent = futures_util::future::join_all((0..20).map(|_| transport.send(&email))).await;
     assert_eq!(sent, [Ok(()); 20]);
-    let (mut open, mut most) = (0, 0);
+    let mut open = 0;
+    let mut most = 0;
     for command in &*server.commands.lock() {
         open += i32::from(command.starts_with("EHLO")) - i32::from(command.starts_with("QUIT"));
         most = most.max(open);
@@ -192,7 +195,9 @@ fn the_helo_name_comes_from_the_public_url_or_the_sender() {
 pub(super) fn shown_subject(message: &str) -> String {
     let unfolded = message.replace("\n ", " ");
     let raw = unfolded.lines().find_map(|line| line.strip_prefix("Subject: "));
-    let (mut shown, mut spaces, mut after_encoded) = (String::new(), String::new(), false);
+    let mut shown = String::new();
+    let mut spaces = String::new();
+    let mut after_encoded = false;
     for word in raw.expect("a subject").split(' ') {
         let encoded = word.strip_prefix("=?utf-8?b?").and_then(|it| it.strip_suffix("?="));
         if !word.is_empty() {

@@ -89,7 +89,8 @@ async fn report_hides_a_password_that_the_server_echoes() {
 
 #[tokio::test]
 async fn wrong_port_encryption_or_name_is_reported() {
-    let (server, (_socket, port)) = (MockServer::start().await, closed_port());
+    let server = MockServer::start().await;
+    let (_socket, port) = closed_port();
     let with_tls = |tls| SmtpOptions { tls, ..server.options() };
     let closed = SmtpOptions { port, ..server.options() };
     for (options, problem) in
@@ -170,7 +171,8 @@ async fn retired_password_login_is_named_in_the_outage() {
     }
 
     let app = Fixture::with_space().await;
-    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     app.book(&anna, &desks[0], "10:00", "12:00").await;
     let leader = Leader::begin(&app, server.transport());
     let mut state = settled(&app, 1, 0).await;

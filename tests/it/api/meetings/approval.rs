@@ -202,7 +202,8 @@ async fn a_move_answers_the_questions_of_its_new_desk() {
 
     let mut anna =
         crate::pages::browser::Browser::signed_in_as(&club.app, "anna@example.com").await;
-    let (from, to) = (local("03-03", 9), local("03-03", 10));
+    let from = local("03-03", 9);
+    let to = local("03-03", 10);
     let page = anna
         .open(&format!("/spaces/nevsky/book?desk={desk}&starts_at={from}&ends_at={to}&moving={id}"))
         .await;

@@ -61,7 +61,9 @@ async fn a_token_ends_with_its_device_and_with_its_makers_role() {
             .await,
         )
     };
-    let (revoked, kept, display) = (add("door").await, add("door").await, add("display").await);
+    let revoked = add("door").await;
+    let kept = add("door").await;
+    let display = add("display").await;
     assert!(club.read("devices").await["items"][0]["token"].is_null());
     assert_eq!(allowed(&club, &display, "root").await, "forbidden");
     succeeded(
@@ -147,7 +149,8 @@ async fn a_paired_display_checks_in_extends_ends_and_books() {
     let device = format!("devices/{}", display["id"].as_str().expect("an id"));
     let code = succeeded(club.admin_post(&format!("{device}/pairing"), &json!({})).await);
     let typed = code["code"].as_str().expect("a code").to_lowercase().replace('-', " ");
-    let (mut tablet, mut other) = (Browser::new(&club.app), Browser::new(&club.app));
+    let mut tablet = Browser::new(&club.app);
+    let mut other = Browser::new(&club.app);
     for (browser, status) in [(&mut tablet, 303), (&mut other, 422)] {
         let form = browser.open("/display").await.form("/display").fill("code", &typed);
         assert_eq!(browser.submit(&form).await.status, status);

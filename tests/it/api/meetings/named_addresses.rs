@@ -42,7 +42,8 @@ async fn an_invitation_stays_with_an_address_that_was_never_verified() {
 
 #[tokio::test]
 async fn an_address_that_its_account_has_left_is_told_of_a_cancellation() {
-    let (club, mut inbox) = (Club::new(&["anna", "client"]).await, Vec::new());
+    let club = Club::new(&["anna", "client"]).await;
+    let mut inbox = Vec::new();
     // Anna is not verified, so she can have only members emailed.
     let booking = club.meeting("anna", ("03-03", 9, 10), inviting("client")).await;
     club.deliver(&mut inbox).await;

@@ -35,7 +35,8 @@ async fn follow(club: &Club, verb: &str, link: &Value) -> Response {
 #[tokio::test]
 async fn a_request_holds_nothing_until_it_is_confirmed_and_then_awaits_staff() {
     let club = club().await;
-    let (first, second) = (link(&club, "zyzzyva", 9).await, link(&club, "other", 9).await);
+    let first = link(&club, "zyzzyva", 9).await;
+    let second = link(&club, "other", 9).await;
     assert!(!club.stores("zyzzyva"));
     let booking = succeeded(follow(&club, "confirm", &first).await);
     assert_eq!(booking["approval"], "pending");
@@ -82,7 +83,8 @@ async fn no_email_carries_a_strangers_text() {
 async fn a_link_is_good_for_its_own_request_for_an_hour() {
     let club = club().await;
     ask(&club, "guest", &club.desk, 9).await.is_problem(404, "not_found");
-    let (old, closed) = (link(&club, "guest", 9).await, link(&club, "guest", 10).await);
+    let old = link(&club, "guest", 9).await;
+    let closed = link(&club, "guest", 10).await;
     let token = old["token"].as_str().expect("a token");
     club.app.send(get("/api/v1/bookings").token(token)).await.is_problem(401, "unauthenticated");
     follow(&club, "confirm", &json!({"token": token[1..]})).await.is_problem(422, "token_invalid");
@@ -113,7 +115,8 @@ async fn a_thousand_requests_send_few_emails_and_write_nothing() {
     link(&club, "first", 9).await;
     let index = async || club.call("anna", get("/api/v1/me")).await.index();
     let token = club.token("anna").await;
-    let (before, mut sent) = (index().await, Vec::new());
+    let before = index().await;
+    let mut sent = Vec::new();
     for number in 0..1_000 {
         let name = if number < 500 { format!("victim+{number}") } else { format!("guest{number}") };
         let response = ask(&club, &name, &club.room, 9).await;

@@ -92,7 +92,9 @@ async fn a_numbered_key_does_not_answer_another_question() {
     let mut browser = Browser::signed_in_as(&club.app, &email("anna")).await;
     browser.language = "de";
     let id = booking["id"].as_str().expect("an id");
-    let (room, from, to) = (&club.room, local("03-03", 9), local("03-03", 10));
+    let room = &club.room;
+    let from = local("03-03", 9);
+    let to = local("03-03", 10);
     let page = browser
         .open(&format!("/spaces/berlin/book?desk={room}&starts_at={from}&ends_at={to}&moving={id}"))
         .await;

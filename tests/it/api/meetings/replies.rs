@@ -78,7 +78,8 @@ async fn an_invitation_names_the_host_and_the_place_and_has_text_only_from_a_tru
 
 #[tokio::test]
 async fn people_reply_by_their_link_and_a_new_time_asks_again() {
-    let (club, mut inbox) = (club().await, Vec::new());
+    let club = club().await;
+    let mut inbox = Vec::new();
     let booking = club
         .meeting("anna", ("03-03", 9, 10), json!({"attendees": people(&["boris", "otto"])}))
         .await;
@@ -114,7 +115,8 @@ async fn people_reply_by_their_link_and_a_new_time_asks_again() {
 
 #[tokio::test]
 async fn one_reply_is_for_a_series_or_for_one_date() {
-    let (club, mut inbox) = (club().await, Vec::new());
+    let club = club().await;
+    let mut inbox = Vec::new();
     let series = club.weekly("2026-03-17", json!({"attendees": people(&["otto"])})).await;
     club.deliver(&mut inbox).await;
     let token = token_of(&inbox, "otto");
@@ -136,10 +138,9 @@ async fn one_reply_is_for_a_series_or_for_one_date() {
 async fn a_stale_revoked_or_foreign_link_changes_nothing() {
     let club = club().await;
     let body = json!({"attendees": people(&["otto", "olga"])});
-    let (booking, other) = (
-        club.meeting("anna", ("03-03", 9, 10), body.clone()).await,
-        club.meeting("anna", ("03-04", 9, 10), json!({"attendees": people(&["oleg"])})).await,
-    );
+    let booking = club.meeting("anna", ("03-03", 9, 10), body.clone()).await;
+    let other =
+        club.meeting("anna", ("03-04", 9, 10), json!({"attendees": people(&["oleg"])})).await;
     let emails = club.emails().await;
     let [otto, olga, oleg] = ["otto", "olga", "oleg"].map(|it| token_of(&emails, it));
     // The end of a token has the attendee's number.
@@ -174,12 +175,13 @@ async fn a_stale_revoked_or_foreign_link_changes_nothing() {
 
 #[tokio::test]
 async fn an_outsider_opts_out_and_in_again() {
-    let (club, mut inbox) = (club().await, Vec::new());
+    let club = club().await;
+    let mut inbox = Vec::new();
     let body = json!({"attendees": people(&["otto"])});
     let booking = club.meeting("anna", ("03-03", 9, 10), body.clone()).await;
     club.deliver(&mut inbox).await;
-    let (mut otto, link) =
-        (Browser::new(&club.app), format!("/attendance?token={}", token_of(&inbox, "otto")));
+    let mut otto = Browser::new(&club.app);
+    let link = format!("/attendance?token={}", token_of(&inbox, "otto"));
     for (action, date, count) in [("stop", "03-04", 1), ("resume", "03-05", 3)] {
         let form = otto.open(&link).await.form("/attendance");
         otto.submit(&form.fill("do", action)).await;

@@ -60,7 +60,8 @@ pub(super) fn starts(series: &Value) -> Vec<String> {
 
 #[tokio::test]
 async fn twelve_weeks_with_six_people_take_21_emails() {
-    let (club, mut inbox) = (club().await, Vec::new());
+    let club = club().await;
+    let mut inbox = Vec::new();
     let series = club.weekly("2026-05-19", json!({"title": "Sync", "description": "Agenda\r\n1. News", "attendees": people(&INVITED)})).await;
     assert_eq!((starts(&series).len(), &series["description"]), (12, &json!("Agenda\n1. News")));
     assert_eq!(club.deliver(&mut inbox).await, 7);
@@ -77,7 +78,8 @@ async fn twelve_weeks_with_six_people_take_21_emails() {
 
 #[tokio::test]
 async fn a_calendar_follows_every_change_of_a_series() {
-    let (club, mut inbox) = (club().await, Vec::new());
+    let club = club().await;
+    let mut inbox = Vec::new();
     let series = club.weekly("2026-04-14", json!({"attendees": people(&["out1"])})).await;
     let date = |number: usize, suffix| path(&series["bookings"][number], suffix);
     let change = |body: Value| patch(&series_path(&series, "")).json(&body);
@@ -101,7 +103,8 @@ async fn a_calendar_follows_every_change_of_a_series() {
 
 #[tokio::test]
 async fn an_attendee_gets_only_their_own_dates() {
-    let (club, mut inbox) = (club().await, Vec::new());
+    let club = club().await;
+    let mut inbox = Vec::new();
     let series = club.weekly("2026-03-24", json!({"attendees": people(&["out1"])})).await;
     let once = patch(&path(&series["bookings"][1], ""))
         .json(&json!({"attendees": people(&["m1", "out1"])}));
@@ -118,7 +121,8 @@ async fn an_attendee_gets_only_their_own_dates() {
 
 #[tokio::test]
 async fn an_update_keeps_the_dates_that_are_long_past() {
-    let (club, mut inbox) = (club().await, Vec::new());
+    let club = club().await;
+    let mut inbox = Vec::new();
     let series = club.weekly("2026-06-30", json!({"attendees": people(&["out1"])})).await;
     let once = patch(&path(&series["bookings"][0], ""))
         .json(&json!({"attendees": people(&["out1", "once"])}));
@@ -199,7 +203,8 @@ async fn a_series_can_move_overnight_and_begin_its_weeks_on_sunday() {
 
 #[tokio::test]
 async fn a_series_is_approved_and_declined_in_one_step() {
-    let (club, mut inbox) = (club().await, Vec::new());
+    let club = club().await;
+    let mut inbox = Vec::new();
     club.rules(json!({"approval": true})).await;
     let series = club.weekly("2026-03-24", json!({"attendees": people(&["out1"])})).await;
     assert_eq!(club.deliver(&mut inbox).await, 3);
@@ -224,7 +229,8 @@ async fn a_series_is_approved_and_declined_in_one_step() {
 
 #[tokio::test]
 async fn a_series_from_before_the_upgrade_keeps_an_event_for_each_date() {
-    let (club, mut inbox) = (Club::in_format(8, &["anna"]).await, Vec::new());
+    let club = Club::in_format(8, &["anna"]).await;
+    let mut inbox = Vec::new();
     club.verify("anna").await;
     let series = club.weekly("2026-03-17", json!({})).await;
     succeeded(

@@ -30,7 +30,8 @@ async fn counted(app: &Fixture, token: &str, month: &str) -> [u64; 3] {
 #[tokio::test]
 async fn a_booking_counts_in_the_month_in_which_it_is_shown() {
     let app = Fixture::new();
-    let ((desk, _), anna) = (berlin(&app).await, app.member("anna@example.com").await);
+    let (desk, _) = berlin(&app).await;
+    let anna = app.member("anna@example.com").await;
     app.give_plan("anna@example.com", &json!({"name": "One", "hours_per_month": 1})).await;
     let hour =
         |day: &str| book(&anna, &desk, &format!("{day}T20:00:00Z"), &format!("{day}T21:00:00Z"));
@@ -73,13 +74,14 @@ async fn the_leader_finishes_a_long_recount() {
 #[tokio::test]
 async fn this_month_is_that_of_the_space_where_the_member_books() {
     let app = Fixture::with_space().await;
-    let ((desk, _), anna) = (berlin(&app).await, app.member("anna@example.com").await);
+    let (desk, _) = berlin(&app).await;
+    let anna = app.member("anna@example.com").await;
     app.succeeds(book(&anna, &desk, "2026-03-10T10:00:00Z", "2026-03-10T11:00:00Z")).await;
     // 31 March, 21:30 UTC: it is April in Moscow, and not yet in Berlin.
     let now: jiff::Timestamp = "2026-03-31T21:30:00Z".parse().expect("a time");
     app.clock.advance_ms(now.as_millisecond().unsigned_abs() - START_MS);
-    let (anna, boris) =
-        (app.access("anna@example.com").await, app.member("boris@example.com").await);
+    let anna = app.access("anna@example.com").await;
+    let boris = app.member("boris@example.com").await;
     for (token, month) in [(anna, "2026-03"), (boris, "2026-04")] {
         assert_eq!(app.succeeds(get("/api/v1/me/plan").token(&token)).await["month"], month);
     }

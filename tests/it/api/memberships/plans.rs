@@ -74,7 +74,8 @@ async fn bad_plans_are_refused_by_field_and_changes_keep_the_rest() {
 #[tokio::test]
 async fn a_plan_limits_spaces_zones_and_kinds() {
     let app = Fixture::with_space().await;
-    let (anna, desks) = (app.member(ANNA).await, app.desks().await);
+    let anna = app.member(ANNA).await;
+    let desks = app.desks().await;
     let (far, room) = berlin(&app).await;
     app.give_plan(ANNA, &json!({"name": "Flex"})).await;
     let places = [&desks[0], &desks[2], &far, &room];
@@ -105,7 +106,8 @@ async fn a_plan_limits_spaces_zones_and_kinds() {
 #[tokio::test]
 async fn monthly_hours_follow_moves_and_cancellations() {
     let app = Fixture::with_space().await;
-    let (anna, desks) = (member_with_hours(&app, 4).await, app.desks().await);
+    let anna = member_with_hours(&app, 4).await;
+    let desks = app.desks().await;
     let first = app.book(&anna, &desks[0], "10:00", "13:00").await.body;
     assert_eq!(left_minutes(&app, &anna, "").await, 60);
     let refused = app.book(&anna, &desks[0], "15:00", "17:00").await;
@@ -129,7 +131,8 @@ async fn monthly_hours_follow_moves_and_cancellations() {
 #[tokio::test]
 async fn a_night_at_the_end_of_a_local_month_counts_in_both() {
     let app = Fixture::with_space().await;
-    let (anna, (desk, _)) = (member_with_hours(&app, 3).await, berlin(&app).await);
+    let anna = member_with_hours(&app, 3).await;
+    let (desk, _) = berlin(&app).await;
     let night = |end: &str| book(&anna, &desk, "2026-03-31T23:00:00+02:00", end);
     let too_long = app.send(night("2026-04-01T04:00:00+02:00")).await;
     too_long.is_problem(409, "quota_exceeded");
@@ -142,7 +145,8 @@ async fn a_night_at_the_end_of_a_local_month_counts_in_both() {
 #[tokio::test]
 async fn a_series_and_a_group_count_against_the_allowance() {
     let app = Fixture::with_space().await;
-    let (anna, (desk, _)) = (member_with_hours(&app, 2).await, berlin(&app).await);
+    let anna = member_with_hours(&app, 2).await;
+    let (desk, _) = berlin(&app).await;
     // The first hour of October is still September in UTC, and the clocks go back before the last occurrence.
     let series = |rule: &str| {
         let body = json!({"desk": desk, "starts_at": "2026-10-01T00:00:00+02:00", "ends_at": "2026-10-01T01:00:00+02:00", "rrule": rule});
@@ -154,7 +158,8 @@ async fn a_series_and_a_group_count_against_the_allowance() {
     assert_eq!((conflicts.len(), &conflicts[0]["code"]), (1, &json!("quota_exceeded")));
     app.succeeds(series("FREQ=WEEKLY;INTERVAL=2;COUNT=2")).await;
 
-    let (boris, desks) = (app.member("boris@example.com").await, app.desks().await);
+    let boris = app.member("boris@example.com").await;
+    let desks = app.desks().await;
     let seats = json!([{"desk": desks[0]}, {"desk": desks[1], "email": ANNA}]);
     let group = json!({"starts_at": at("10:00"), "ends_at": at("13:00"), "seats": seats});
     let refused = app.send(post("/api/v1/bookings/group").token(&boris).json(&group)).await;
@@ -166,8 +171,10 @@ async fn a_series_and_a_group_count_against_the_allowance() {
 async fn the_waitlist_passes_over_a_member_without_hours_until_there_are_some() {
     for way in ["cancel elsewhere", "raise the hours", "take the plan away"] {
         let app = Fixture::with_space().await;
-        let (anna, desks) = (member_with_hours(&app, 2).await, app.desks().await);
-        let (boris, (far, _)) = (app.member("boris@example.com").await, berlin(&app).await);
+        let anna = member_with_hours(&app, 2).await;
+        let desks = app.desks().await;
+        let boris = app.member("boris@example.com").await;
+        let (far, _) = berlin(&app).await;
         let taken = app.book(&boris, &desks[0], "12:00", "15:00").await.body;
         let wait = |end| {
             let mut wish = booking(&desks[0], "12:00", end);
@@ -197,7 +204,8 @@ async fn the_waitlist_passes_over_a_member_without_hours_until_there_are_some() 
 #[tokio::test]
 async fn a_running_booking_follows_the_allowance_and_leaving_early_returns_hours() {
     let app = Fixture::with_space().await;
-    let (anna, desks) = (member_with_hours(&app, 4).await, app.desks().await);
+    let anna = member_with_hours(&app, 4).await;
+    let desks = app.desks().await;
     let booked = app.book(&anna, &desks[0], "10:00", "14:00").await.body;
     // Tomorrow, 11:30.
     app.clock.advance_ms(26 * 3_600_000);

@@ -126,7 +126,9 @@ async fn a_manager_sees_and_books_for_the_team_and_can_do_nothing_else() {
         .await;
     club.import("boris", "D", &["03-01"]).await;
     club.team(&["anna", "boris"], &[days(9, "desk")]).await;
-    let (app, anna, boris) = (&club.app, club.token("anna").await, club.token("boris").await);
+    let app = &club.app;
+    let anna = club.token("anna").await;
+    let boris = club.token("boris").await;
     let book_for = |token: &str, name: &str, more: Value| {
         let mut body = json!({"desk": club.desk, "starts_at": local("03-09", 9), "user": email(name), "title": "Secret"});
         body.as_object_mut()
@@ -176,8 +178,10 @@ async fn a_manager_sees_and_books_for_the_team_and_can_do_nothing_else() {
 async fn an_invitation_needs_its_address_admits_nobody_and_ends_with_its_makers_right() {
     let club = Club::new(&["anna", "boris", "carl"]).await;
     club.team(&["anna"], &[]).await;
-    let (app, anna, boris, carl) =
-        (&club.app, club.token("anna").await, club.token("boris").await, club.token("carl").await);
+    let app = &club.app;
+    let anna = club.token("anna").await;
+    let boris = club.token("boris").await;
+    let carl = club.token("carl").await;
     club.change("settings", json!({"registration": {"policy": "invitation"}})).await;
     app.succeeds(invite(&anna, "new")).await;
     let account = json!({"email": email("new"), "password": crate::api::fixture::PASSWORD});
@@ -221,8 +225,8 @@ async fn an_invitation_needs_its_address_admits_nobody_and_ends_with_its_makers_
 #[tokio::test]
 async fn a_zone_is_kept_for_the_teams_that_list_it() {
     let app = Fixture::with_space().await;
-    let (anna, boris) =
-        (app.member("anna@example.com").await, app.member("boris@example.com").await);
+    let anna = app.member("anna@example.com").await;
+    let boris = app.member("boris@example.com").await;
     let space = app.succeeds(get("/api/v1/spaces/nevsky")).await;
     let desks = space["halls"][0]["desks"].as_array().expect("desks");
     let desk = desks.iter().find(|it| it["zone"].is_string()).expect("a desk in a zone");

@@ -91,10 +91,8 @@ async fn no_later_change_alters_a_past_month_even_in_the_first_hour_of_the_next(
     club.book("boris", &club.room, "03-09", (9, 12)).await;
     // It is still March in UTC.
     club.go_to("04-01", 0).await;
-    let (before, teams) = (
-        club.statement("03").await,
-        club.read("usage?month=2026-03&by=team").await["teams"].clone(),
-    );
+    let before = club.statement("03").await;
+    let teams = club.read("usage?month=2026-03&by=team").await["teams"].clone();
     assert_eq!(before.len(), 6, "{before:?}");
     club.change("plans/anna", json!({"name": "Renamed", "allowances": [hours(50, "desk")]})).await;
     club.change("teams/Acme", json!({"allowances": [hours(9, "room")]})).await;

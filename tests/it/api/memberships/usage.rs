@@ -10,7 +10,8 @@ const HOUR_MS: u64 = 3_600_000;
 #[tokio::test]
 async fn usage_counts_the_time_that_was_used_by_kind_and_local_month() {
     let app = Fixture::with_space().await;
-    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     let (desk, room) = berlin(&app).await;
     app.give_plan("anna@example.com", &json!({"name": "=Flex"})).await;
     let rename = json!({"display_name": "Smith, \"Anna\""});
@@ -47,7 +48,8 @@ async fn usage_counts_the_time_that_was_used_by_kind_and_local_month() {
 #[tokio::test]
 async fn guests_keep_to_the_plan_and_are_counted_apart() {
     let app = Fixture::with_space().await;
-    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     let rules = json!({"rules": {"guests_per_member": 2}});
     let allow = patch("/api/v1/admin/spaces/nevsky").token(OPERATOR);
     app.succeeds(allow.json(&rules)).await;
@@ -70,10 +72,13 @@ async fn guests_keep_to_the_plan_and_are_counted_apart() {
 
 #[tokio::test]
 async fn a_name_stays_text_where_a_spreadsheet_splits_at_semicolons() {
-    let (app, name, mut space) = (Fixture::new(), "x;=1+1; @A1,-2", nevsky());
+    let app = Fixture::new();
+    let name = "x;=1+1; @A1,-2";
+    let mut space = nevsky();
     space["halls"][0]["desks"][0]["label"] = name.into();
     app.succeeds(put("/api/v1/admin/spaces/nevsky").token(OPERATOR).json(&space)).await;
-    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     app.succeeds(patch("/api/v1/me").token(&anna).json(&json!({"display_name": name}))).await;
     app.book(&anna, &desks[0], "10:00", "12:00").await;
     for path in [

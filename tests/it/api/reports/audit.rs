@@ -15,7 +15,8 @@ async fn ask(app: &Fixture, uri: &str) -> Value {
 
 /// Every record that a query lets through, page by page.
 async fn all(app: &Fixture, query: &str) -> Vec<Value> {
-    let (mut found, mut cursor) = (Vec::new(), String::new());
+    let mut found = Vec::new();
+    let mut cursor = String::new();
     loop {
         let body = ask(app, &format!("{AUDIT}?limit=3{query}{cursor}")).await;
         found.extend(body["items"].as_array().expect("items").clone());
@@ -88,7 +89,8 @@ async fn the_audit_log_lists_actor_event_and_time_by_log_index() {
     let indexes: Vec<u64> =
         everything.iter().map(|r| r["index"].as_u64().expect("an index")).collect();
     assert!(indexes.is_sorted_by(|a, b| a >= b));
-    let (from, to) = (indexes[3], indexes[1]);
+    let from = indexes[3];
+    let to = indexes[1];
     let between = all(&app, &format!("&from={from}&to={to}")).await;
     assert_eq!(between, everything[1..4]);
 

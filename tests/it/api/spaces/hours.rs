@@ -111,7 +111,8 @@ async fn a_document_has_night_hours_and_a_range_of_closures() {
     assert_eq!(space.body["closures"], json!(closures));
 
     let anna = app.member("anna@example.com").await;
-    let (from, to) = ("2026-03-03T22:00:00Z", "2026-03-04T06:00:00Z");
+    let from = "2026-03-03T22:00:00Z";
+    let to = "2026-03-04T06:00:00Z";
     assert_eq!(book(&app, &anna, &desk, from, to).await.body["slots"], 8);
 
     for (closure, said) in [

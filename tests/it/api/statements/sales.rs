@@ -216,8 +216,8 @@ async fn the_file_the_api_and_the_usage_agree_and_members_see_their_own_part() {
     club.app.clock.set_ms(ten_past.as_millisecond().unsigned_abs() + 600_000);
     club.app.service.fire_due_timers().await;
 
-    let (statement, usage) =
-        (club.read("statements/2026-03").await, club.read("usage?month=2026-03").await);
+    let statement = club.read("statements/2026-03").await;
+    let usage = club.read("usage?month=2026-03").await;
     assert_eq!(usage["lines"], statement["lines"]);
     assert_eq!(
         (&usage["members"][0]["email"], &usage["members"][0]["overage"]["hours"]),

@@ -17,7 +17,8 @@ fn findings(club: &Club) -> Vec<String> {
 
 #[tokio::test]
 async fn removals_titles_and_moves_to_another_space_are_events() {
-    let (club, receiver) = (Club::new(&["anna"]).await, Receiver::start().await);
+    let club = Club::new(&["anna"]).await;
+    let receiver = Receiver::start().await;
     club.app.create_space().await;
     let booking = club.book("anna", &club.room, "03-03", (9, 10)).await;
     make(&club.app, json!({"url": receiver.url})).await;
@@ -47,7 +48,8 @@ async fn removals_titles_and_moves_to_another_space_are_events() {
 
 #[tokio::test]
 async fn an_event_about_an_account_names_its_user() {
-    let (club, receiver) = (Club::new(&["anna"]).await, Receiver::start().await);
+    let club = Club::new(&["anna"]).await;
+    let receiver = Receiver::start().await;
     make(&club.app, json!({"url": receiver.url, "events": ["plan_set", "role_set", "barred"]}))
         .await;
     let leader = Leader::begin(&club.app);
@@ -61,7 +63,8 @@ async fn an_event_about_an_account_names_its_user() {
 
 #[tokio::test]
 async fn a_ping_or_a_new_url_ends_the_wait_and_a_disabled_webhook_is_a_finding() {
-    let (club, receiver) = (Club::new(&[]).await, Receiver::start().await);
+    let club = Club::new(&[]).await;
+    let receiver = Receiver::start().await;
     let id = text(&make(&club.app, json!({"url": receiver.url})).await, "id");
     let leader = Leader::begin(&club.app);
     let ping = || post(&format!("{HOOKS}/{id}/ping")).token(OPERATOR);
@@ -89,7 +92,8 @@ async fn a_ping_or_a_new_url_ends_the_wait_and_a_disabled_webhook_is_a_finding()
 
 #[tokio::test]
 async fn a_wider_filter_brings_no_old_event_and_a_skip_drops_waiting_replays() {
-    let (club, receiver) = (Club::new(&["anna"]).await, Receiver::start().await);
+    let club = Club::new(&["anna"]).await;
+    let receiver = Receiver::start().await;
     let hook = make(&club.app, json!({"url": receiver.url, "events": ["cancelled"]})).await;
     let path = format!("webhooks/{}", text(&hook, "id"));
     let booking = club.book("anna", &club.desk, "03-03", (9, 10)).await;

@@ -12,7 +12,8 @@ use crate::cluster::processes::Cluster;
 /// Writes an identity file as `age-keygen` does, and returns its path.
 pub(super) fn identity_file(cluster: &Cluster, name: &str, key: &Identity) -> String {
     let path = cluster.folder().join(name);
-    let (public, secret) = (key.to_public(), key.to_string());
+    let public = key.to_public();
+    let secret = key.to_string();
     let content = format!("# public key: {public}\n{}\n", secret.expose_secret());
     fs::write(&path, content).expect("our own folder");
     text(&path).to_owned()
@@ -36,7 +37,8 @@ async fn damage_is_refused(mut cluster: Cluster, flags: &[&str]) -> Cluster {
         }
         assert!(!cluster.data(1).exists(), "nothing was begun");
     };
-    let (base, log) = (files(&own.join("bases")).remove(0), files(&own.join("log")));
+    let base = files(&own.join("bases")).remove(0);
+    let log = files(&own.join("log"));
     let middle = &log[log.len() - 2];
     for file in [&base, middle] {
         let whole = fs::read(file).expect("our own file");
@@ -131,8 +133,10 @@ async fn base_that_is_ahead_of_the_log_is_no_gap() {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "long; scripts/verify runs it"]
 async fn an_encrypted_archive_shows_nothing_and_opens_only_with_its_key() {
-    let (key, next_key) = (Identity::generate(), Identity::generate());
-    let (recipient, next_recipient) = (key.to_public().to_string(), next_key.to_public());
+    let key = Identity::generate();
+    let next_key = Identity::generate();
+    let recipient = key.to_public().to_string();
+    let next_recipient = next_key.to_public();
     let cluster = Cluster::prepare(1, &format!("{TO_DIRECTORY}recipient = \"{recipient}\"\n"));
     let identity = identity_file(&cluster, "key.txt", &key);
     let next_identity = identity_file(&cluster, "next.txt", &next_key);
@@ -141,7 +145,9 @@ async fn an_encrypted_archive_shows_nothing_and_opens_only_with_its_key() {
     assert!(!has_an_address(&cluster));
     let own = cluster.own_archive().await;
     let bases = || files(&own.join("bases"));
-    let (archive, base, config) = (cluster.archive(), bases().remove(0), cluster.config());
+    let archive = cluster.archive();
+    let base = bases().remove(0);
+    let config = cluster.config();
     for source in [archive.as_str(), text(&base)] {
         for verb in ["restore", "verify"] {
             cluster.fails(&[verb, source], "give the secret key with --identity");

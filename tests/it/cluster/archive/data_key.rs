@@ -11,7 +11,8 @@ use crate::cluster::processes::Cluster;
 async fn verify_names_the_data_key_and_says_whether_it_is_there() {
     let settings = format!("[security]\ndata_key_file = \"data.key\"\n{TO_DIRECTORY}");
     let mut cluster = Cluster::prepare(1, &settings).begin().await;
-    let (archive, key_file) = (cluster.archive(), cluster.folder().join("data.key"));
+    let archive = cluster.archive();
+    let key_file = cluster.folder().join("data.key");
     cluster.people("crowd", 1).await;
     cluster.shipped().await;
     assert!(!cluster.done(&["verify", &archive]).contains("data key"));

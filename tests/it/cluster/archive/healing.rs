@@ -32,7 +32,8 @@ fn cut_last_byte(file: &Path) {
 async fn a_deleted_segment_raises_the_alarm_and_is_shipped_again_beside_a_new_base() {
     let mut cluster = Cluster::start(&format!("{STEADY}{TO_DIRECTORY}")).await;
     let people = fill(&cluster).await;
-    let (own, leader) = (cluster.own_archive().await, cluster.leader().await);
+    let own = cluster.own_archive().await;
+    let leader = cluster.leader().await;
     fs::remove_file(&files(&own.join("log"))[0]).expect("our own file");
     cluster.alarm(leader, Some("had a gap")).await;
     cluster.bases_become(&own, 2).await;

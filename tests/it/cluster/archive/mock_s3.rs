@@ -74,7 +74,8 @@ impl Bucket {
 
     fn list(&self, query: &BTreeMap<String, String>) -> String {
         let value = |name: &str| query.get(name).map_or("", String::as_str);
-        let (prefix, after) = (value("prefix"), value("start-after"));
+        let prefix = value("prefix");
+        let after = value("start-after");
         let mut items = BTreeSet::new();
         for (name, bytes) in &self.objects {
             let Some(rest) = name.strip_prefix(prefix).filter(|_| name.as_str() > after) else {

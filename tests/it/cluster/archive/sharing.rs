@@ -62,7 +62,8 @@ async fn a_voter_learns_of_the_marker_from_the_others_and_remembers_it() {
     let mut cluster = Cluster::start(&format!("{STEADY}{TO_DIRECTORY}")).await;
     cluster.make_leader(1).await;
     cluster.shipped().await;
-    let (own, seen) = (cluster.own_archive().await, cluster.data(3).join("backup-folder"));
+    let own = cluster.own_archive().await;
+    let seen = cluster.data(3).join("backup-folder");
     cluster.until("node 3 has seen it", || async { seen.exists() }).await;
     cluster.terminate(3);
     fs::remove_file(&seen).expect("our own file");
@@ -78,7 +79,8 @@ async fn a_voter_learns_of_the_marker_from_the_others_and_remembers_it() {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "long; scripts/verify runs it"]
 async fn a_leader_with_another_recipient_ships_nothing_until_the_voters_agree() {
-    let (key, other_key) = (Identity::generate(), Identity::generate());
+    let key = Identity::generate();
+    let other_key = Identity::generate();
     let [recipient, other] = [&key, &other_key].map(|key| key.to_public().to_string());
     let mut cluster =
         Cluster::start(&format!("{STEADY}{TO_DIRECTORY}recipient = \"{recipient}\"\n")).await;

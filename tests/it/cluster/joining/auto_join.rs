@@ -182,7 +182,8 @@ async fn volumes_that_are_mounted_under_running_nodes_stay_whole() {
 async fn a_volume_that_returns_after_its_replacement_joins_again_and_is_kept() {
     let mut cluster = formed().await;
     await_member_lists(&cluster).await;
-    let (data, volume) = (cluster.data(3), cluster.data(3).with_extension("volume"));
+    let data = cluster.data(3);
+    let volume = cluster.data(3).with_extension("volume");
     cluster.kill(3);
     fs::rename(&data, &volume).expect("our own folder");
     // With a token, so that the rate limit does not delay the second replacement.

@@ -31,7 +31,8 @@ fn flip_a_byte(data: &Path) {
     let mut segments = listing(&data.join("db/journal")).into_iter();
     let (path, _) = segments.find(|(_, bytes)| *bytes > 4_096).expect("a segment");
     let file = fs::File::options().read(true).write(true).open(path);
-    let (file, mut byte) = (file.expect("our own file"), [0]);
+    let file = file.expect("our own file");
+    let mut byte = [0];
     file.read_exact_at(&mut byte, 300).expect("it is long enough");
     file.write_all_at(&[byte[0] ^ 1], 300).expect("it is writable");
 }
@@ -112,7 +113,8 @@ fn a_read_only_member_that_was_wiped_and_removed_stays_read_only() {
 async fn a_node_of_a_file_that_lists_all_rejoins_and_starts_under_its_old_number() {
     let mut cluster = Cluster::start("").await;
     cluster.space("house", 2).await;
-    let (people, config) = (cluster.people("crowd", 1).await, fs::read(cluster.config()).ok());
+    let people = cluster.people("crowd", 1).await;
+    let config = fs::read(cluster.config()).ok();
     for new_id in [4, 5] {
         cluster.kill(2);
         cluster.done(&["rejoin", "--node", "2", "--timeout-s", "60"]);

@@ -33,10 +33,8 @@ async fn the_last_hour_of_a_team_and_the_last_pass_each_have_one_winner() {
     let nodes = cluster.ids();
     let (anna, boris, carl) =
         join3(cluster.person("anna"), cluster.person("boris"), cluster.person("carl")).await;
-    let (north, south) = (
-        hours_at(&cluster, "north", &anna.token).await,
-        hours_at(&cluster, "south", &anna.token).await,
-    );
+    let north = hours_at(&cluster, "north", &anna.token).await;
+    let south = hours_at(&cluster, "south", &anna.token).await;
     assert_eq!(
         cluster.post(1, "/admin/teams", OPERATOR, &json!({"name": "Acme"})).await.status,
         201
@@ -61,7 +59,8 @@ async fn the_last_hour_of_a_team_and_the_last_pass_each_have_one_winner() {
     );
 
     for round in 0..ROUNDS {
-        let (one, other) = (nodes[round % 3], nodes[round / 3]);
+        let one = nodes[round % 3];
+        let other = nodes[round / 3];
         for (first, second) in [(&anna, &boris), (&carl, &carl)] {
             let (a, b) = join(
                 cluster.post(one, "/bookings", &first.token, &north[0]),

@@ -81,7 +81,8 @@ async fn a_waiver_and_an_import_that_race_with_closing_are_each_counted_once() {
             .await;
         let newest = cluster.get(1, "/admin/bookings?limit=2", OPERATOR).await.body;
         let waived = newest["items"][usize::from(round % 2 == 0)]["id"].as_str().expect("an id");
-        let (leader, node) = (cluster.leader().await, round.unsigned_abs());
+        let leader = cluster.leader().await;
+        let node = round.unsigned_abs();
         let pid = cluster.pid(leader);
         let keys = ["close", "waive", "import"].map(|it| format!("{it}-{round}"));
         let paths = [

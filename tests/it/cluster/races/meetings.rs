@@ -52,14 +52,18 @@ fn emailed_tokens(cluster: &Cluster) -> BTreeSet<String> {
 #[tokio::test(flavor = "multi_thread")]
 async fn requests_and_decisions_have_one_winner() {
     let (cluster, rooms) = with_rooms(1, json!({"approval": true, "public_requests": true})).await;
-    let (anna, nodes, nothing) = (cluster.person("anna").await.token, cluster.ids(), json!({}));
+    let anna = cluster.person("anna").await.token;
+    let nodes = cluster.ids();
+    let nothing = json!({});
     let cells = cluster.cells("house", 2, &anna).await;
     let mut used = BTreeSet::new();
     for round in 0..9 {
-        let (one, other) = (nodes[round % 3], nodes[round / 3]);
+        let one = nodes[round % 3];
+        let other = nodes[round / 3];
         let mut wish = json!({"desk": rooms[0], "starts_at": cells[round].starts_at});
         let request = cluster.post(1, "/bookings", &anna, &wish).await.body;
-        let (approve, withdraw) = (path(&request, "/approve"), path(&request, "/cancel"));
+        let approve = path(&request, "/approve");
+        let withdraw = path(&request, "/cancel");
         let (approved, withdrawn) = tokio::join!(
             cluster.post(one, &approve, OPERATOR, &nothing),
             cluster.post(other, &withdraw, &anna, &nothing)
@@ -104,7 +108,8 @@ async fn requests_and_decisions_have_one_winner() {
 async fn a_display_and_a_member_cannot_both_have_the_room() {
     let (cluster, rooms) = with_rooms(9, json!({})).await;
     let [today, ..] = slots_of_a_day(&cluster).await;
-    let (people, nodes) = (cluster.people("anna", 9).await, cluster.ids());
+    let people = cluster.people("anna", 9).await;
+    let nodes = cluster.ids();
     let display = json!({"name": "Tablet", "kind": "display", "space": "house", "desks": rooms});
     let display = cluster.post(1, "/admin/devices", OPERATOR, &display).await.body;
     let client = reqwest::Client::builder()
@@ -114,7 +119,8 @@ async fn a_display_and_a_member_cannot_both_have_the_room() {
         .expect("a client");
     let mut cookies = format!("mesto_display={}", display["token"].as_str().expect("a token"));
     for (round, room) in rooms.iter().enumerate() {
-        let (base, other) = (cluster.url(nodes[round % 3], ""), nodes[round / 3]);
+        let base = cluster.url(nodes[round % 3], "");
+        let other = nodes[round / 3];
         let page = client
             .get(format!("{base}/display"))
             .header("cookie", &cookies)
@@ -194,7 +200,8 @@ async fn approving_and_expiry_have_one_winner() {
             Duration::try_from(Timestamp::now().duration_until(at)).unwrap_or_default(),
         )
         .await;
-        let (node, approve) = (cluster.ids()[number % 3], path(&requests[number], "/approve"));
+        let node = cluster.ids()[number % 3];
+        let approve = path(&requests[number], "/approve");
         let approved = cluster.post(node, &approve, OPERATOR, &json!({})).await;
         assert_eq!(
             decided(number).await["status"] == "active",
@@ -210,9 +217,11 @@ async fn approving_and_expiry_have_one_winner() {
 #[tokio::test(flavor = "multi_thread")]
 async fn an_approved_time_and_a_waiting_change_are_never_given_twice() {
     let (cluster, rooms) = with_rooms(1, json!({"approval": true})).await;
-    let (anna, boris) = (cluster.person("anna").await.token, cluster.person("boris").await.token);
-    let (nodes, nothing, cells) =
-        (cluster.ids(), json!({}), cluster.cells("house", 2, &anna).await);
+    let anna = cluster.person("anna").await.token;
+    let boris = cluster.person("boris").await.token;
+    let nodes = cluster.ids();
+    let nothing = json!({});
+    let cells = cluster.cells("house", 2, &anna).await;
     for round in 0..9 {
         let [old, new] = [0, 1]
             .map(|it| json!({"desk": rooms[0], "starts_at": cells[2 * round + it].starts_at}));

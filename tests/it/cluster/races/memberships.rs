@@ -18,7 +18,8 @@ pub(super) async fn change(cluster: &Cluster, path: &str, body: &Value) {
 async fn the_last_hour_and_a_released_desk_each_have_one_winner() {
     let cluster = Cluster::start("").await;
     cluster.space("house", 2).await;
-    let (anna, boris) = (cluster.person("anna").await, cluster.person("boris").await);
+    let anna = cluster.person("anna").await;
+    let boris = cluster.person("boris").await;
     let nodes = cluster.ids();
     let space = cluster.get(1, "/spaces/house", OPERATOR).await.body;
     let desk = |number: usize| space["halls"][0]["desks"][number]["id"].as_str().expect("an id");

@@ -31,14 +31,17 @@ async fn extending_and_leaving_early_have_one_winner() {
     let cluster = Cluster::start("").await;
     cluster.space("house", 1).await;
     let people = cluster.people("racer", 3).await;
-    let (owner, rival, waiter) = (&people[0].token, &people[1].token, &people[2].token);
+    let owner = &people[0].token;
+    let rival = &people[1].token;
+    let waiter = &people[2].token;
     let desk = &cluster.cells("house", 0, owner).await[0].desk;
     let [today, tomorrow, day_after] = slots_of_a_day(&cluster).await;
     let running = json!({"desk": desk, "starts_at": today});
     let booked = cluster.post(1, "/bookings", owner, &running).await;
     assert_eq!(booked.status, 201, "{booked:?}");
     let path = format!("/bookings/{}", booked.body["id"].as_str().expect("an id"));
-    let (end, nothing) = (format!("{path}/end"), json!({}));
+    let end = format!("{path}/end");
+    let nothing = json!({});
     let next = json!({"desk": desk, "starts_at": tomorrow});
     let longer = json!({"ends_at": day_after});
     let wish = json!({"space": "house", "desk": desk, "starts_at": tomorrow});
@@ -54,7 +57,8 @@ async fn extending_and_leaving_early_have_one_winner() {
 
     let nodes = cluster.ids();
     for round in 0..ROUNDS {
-        let (one, other) = (nodes[round % 3], nodes[round / 3]);
+        let one = nodes[round % 3];
+        let other = nodes[round / 3];
         let (extended, taken) =
             tokio::join!(extend(one), cluster.post(other, "/bookings", rival, &next));
         if taken.status == 201 {

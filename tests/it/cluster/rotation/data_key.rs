@@ -26,7 +26,8 @@ async fn call(machine: &Machine, path: &str, token: &str, body: Option<Value>) -
     };
     let response = request.bearer_auth(token).send().await;
     let response = response.expect("the node answers");
-    let (status, body) = (response.status(), response.json().await.expect("JSON"));
+    let status = response.status();
+    let body = response.json().await.expect("JSON");
     assert!(status.is_success(), "{path}: {body}");
     body
 }
@@ -64,7 +65,8 @@ fn positions<'a>(bytes: &'a [u8], part: &'a [u8]) -> impl Iterator<Item = usize>
 
 /// Every key that a data key of `file` wraps anywhere in `bytes`.
 fn unwrap_all(bytes: &[u8], file: &str) -> BTreeSet<Vec<u8>> {
-    let (data_keys, mut found) = (DataKeys::default(), BTreeSet::new());
+    let data_keys = DataKeys::default();
+    let mut found = BTreeSet::new();
     for key in file.lines().map(|line| data_keys.add(line)) {
         for at in positions(bytes, &key.0) {
             let value = bytes[at + 8..].split_first();

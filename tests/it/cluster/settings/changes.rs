@@ -11,7 +11,8 @@ use crate::cluster::processes::OPERATOR;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn mail_backup_and_webhooks_are_set_once_and_outlive_the_leader() {
-    let (mut cluster, server) = (Cluster::start("").await, MockServer::start().await);
+    let mut cluster = Cluster::start("").await;
+    let server = MockServer::start().await;
     let anna = cluster.with_member().await;
     let said = cluster.typed("mail test anna@example.org", "", 1);
     assert!(said.contains("only written to a file"), "{said}");
@@ -20,7 +21,8 @@ async fn mail_backup_and_webhooks_are_set_once_and_outlive_the_leader() {
     assert_eq!(refused.body["errors"][0]["code"], "address_forbidden");
 
     let archive = cluster.folder().join("archive");
-    let (mail, to) = (mail_to(&server), archive.display());
+    let mail = mail_to(&server);
+    let to = archive.display();
     cluster.typed(&format!("config set {mail} mail.public_url=https://desks.example"), "", 0);
     cluster.typed(&format!("config set backup.to={to} webhooks.allowed_networks=127.0.0.1"), "", 0);
     server.always("DOT", "250 queued as 4711");
@@ -47,8 +49,10 @@ async fn mail_backup_and_webhooks_are_set_once_and_outlive_the_leader() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_wrong_value_or_an_unreachable_server_changes_nothing() {
-    let (cluster, server) = (Cluster::prepare(1, "").begin().await, MockServer::start().await);
-    let ((_socket, closed), mail) = (closed_port(), mail_to(&server));
+    let cluster = Cluster::prepare(1, "").begin().await;
+    let server = MockServer::start().await;
+    let (_socket, closed) = closed_port();
+    let mail = mail_to(&server);
     let before = cluster.json("config show --json");
     server.always("MAIL", "550 not this sender");
     let bucket = format!("backup.to=s3://bucket/a backup.s3_endpoint=http://127.0.0.1:{closed}");

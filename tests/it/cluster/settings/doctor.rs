@@ -79,7 +79,8 @@ async fn an_unfinished_rotation_is_a_problem_until_it_is_repeated() {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "long; scripts/verify runs it"]
 async fn a_lasting_problem_and_a_lost_majority_are_emailed_once_and_so_is_their_end() {
-    let (mut cluster, server) = (Cluster::start("").await, MockServer::start().await);
+    let mut cluster = Cluster::start("").await;
+    let server = MockServer::start().await;
     cluster.person("boris").await;
     cluster.person("vera").await;
     cluster.typed("admin grant vera@example.org", "", 0);

@@ -14,7 +14,8 @@ fn mail_table(server: &MockServer) -> String {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_forgotten_file_is_named_and_loses_no_email() {
-    let (mut cluster, server) = (Cluster::start("").await, MockServer::start().await);
+    let mut cluster = Cluster::start("").await;
+    let server = MockServer::start().await;
     let anna = cluster.with_member().await;
     for id in [1, 2] {
         cluster.restart_with(id, &mail_table(&server)).await;
@@ -43,7 +44,8 @@ async fn a_forgotten_file_is_named_and_loses_no_email() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn emails_wait_while_the_only_node_with_a_mail_server_is_down() {
-    let (mut cluster, server) = (Cluster::start("").await, MockServer::start().await);
+    let mut cluster = Cluster::start("").await;
+    let server = MockServer::start().await;
     let anna = cluster.with_member().await;
     cluster.restart_with(3, &mail_table(&server)).await;
     let have_noted =

@@ -57,10 +57,8 @@ impl Owner {
     pub(super) async fn add_member(&mut self) {
         let address = email(&format!("member{}", self.log.len()));
         self.app.register(&address).await;
-        let (plan, team) = (
-            *self.rng.pick(&[None, Some("Small"), Some("Large")]),
-            *self.rng.pick(&[None, Some("Acme"), Some("Acme")]),
-        );
+        let plan = *self.rng.pick(&[None, Some("Small"), Some("Large")]);
+        let team = *self.rng.pick(&[None, Some("Acme"), Some("Acme")]);
         let user = self
             .must(&format!("PATCH /admin/users/{address}"), json!({"plan": plan, "team": team}))
             .await;
@@ -68,17 +66,19 @@ impl Owner {
     }
 
     async fn replace_member(&mut self) {
-        let (user, now) =
-            (self.members.swap_remove(self.rng.index(self.members.len())), self.now());
+        let user = self.members.swap_remove(self.rng.index(self.members.len()));
+        let now = self.now();
         self.must(&format!("DELETE /admin/users/{user}"), Value::Null).await;
         self.sales.retain(|_, it| it.member.as_ref() != Some(&user) || it.starts <= now);
         self.add_member().await;
     }
 
     async fn book(&mut self) {
-        let (space, is_room, is_past) =
-            (self.rng.index(2), !self.rng.one_in(3), self.rng.one_in(4));
-        let (starts, hours) = (self.pick_start(is_past), self.rng.between(1, 5).cast_signed());
+        let space = self.rng.index(2);
+        let is_room = !self.rng.one_in(3);
+        let is_past = self.rng.one_in(4);
+        let starts = self.pick_start(is_past);
+        let hours = self.rng.between(1, 5).cast_signed();
         let member = Some(self.pick_member()).filter(|_| !self.rng.one_in(8));
         let guest = (member.is_none() || self.rng.one_in(8))
             .then(|| json!({"name": format!("Guest {}", self.rng.below(3))}));
@@ -104,7 +104,9 @@ impl Owner {
     }
 
     async fn import(&mut self) {
-        let (space, member, is_room) = (self.rng.index(2), self.pick_member(), !self.rng.one_in(3));
+        let space = self.rng.index(2);
+        let member = self.pick_member();
+        let is_room = !self.rng.one_in(3);
         let starts =
             self.pick_start(true) - SignedDuration::from_hours(24 * self.rng.pick(&[0, 30]));
         let row = json!({"user": member, "desk": self.places[space][usize::from(is_room)], "starts_at": starts.to_string()});
@@ -165,10 +167,8 @@ impl Owner {
     async fn change_terms(&mut self) -> Option<(String, Value)> {
         let path = format!("/admin/users/{}", self.pick_member());
         let old = self.must(&format!("GET {path}"), Value::Null).await;
-        let (plan, team) = (
-            *self.rng.pick(&[None, Some("Small"), Some("Large")]),
-            *self.rng.pick(&[None, Some("Acme"), Some("Beta")]),
-        );
+        let plan = *self.rng.pick(&[None, Some("Small"), Some("Large")]);
+        let team = *self.rng.pick(&[None, Some("Acme"), Some("Beta")]);
         let next =
             (self.now() + SignedDuration::from_hours(24 * 33)).strftime("%Y-%m-01").to_string();
         let (field, value) = match self.rng.below(6) {
@@ -182,10 +182,8 @@ impl Owner {
     }
 
     async fn change_allowances(&mut self) {
-        let (path, allowances) = (
-            *self.rng.pick(&["plans/Small", "plans/Large", "teams/Acme", "teams/Beta"]),
-            self.pick_allowances(),
-        );
+        let path = *self.rng.pick(&["plans/Small", "plans/Large", "teams/Acme", "teams/Beta"]);
+        let allowances = self.pick_allowances();
         let more = if path == "plans/Large" {
             json!({"charge_guests": self.rng.chance(0.5)})
         } else {
@@ -196,10 +194,8 @@ impl Owner {
     }
 
     async fn give_pass(&mut self) -> Option<(String, Value)> {
-        let (path, name) = (
-            format!("/admin/users/{}/passes", self.pick_member()),
-            format!("Pass{}", self.log.len()),
-        );
+        let path = format!("/admin/users/{}/passes", self.pick_member());
+        let name = format!("Pass{}", self.log.len());
         let (unit, kind) = *self.rng.pick(&[("hours", "room"), ("days", "desk")]);
         let pass =
             json!({"name": name, "unit": unit, "amount": self.rng.between(1, 4), "kinds": [kind]});
@@ -220,17 +216,16 @@ impl Owner {
     }
 
     async fn assign_desk(&mut self) -> Option<(String, Value)> {
-        let (path, owner) = (
-            format!("/admin/desks/{}", self.places[0][0]),
-            Some(self.pick_member()).filter(|_| !self.rng.one_in(3)),
-        );
+        let path = format!("/admin/desks/{}", self.places[0][0]);
+        let owner = Some(self.pick_member()).filter(|_| !self.rng.one_in(3));
         let old = self.must(&format!("GET {path}"), Value::Null).await;
         self.must(&format!("PATCH {path}"), json!({"assigned_to": owner})).await;
         Some((format!("PATCH {path}"), json!({"assigned_to": old["assigned_to"]})))
     }
 
     async fn act_and_undo(&mut self) {
-        let (before, passes) = (self.statements().await, self.passes.clone());
+        let before = self.statements().await;
+        let passes = self.passes.clone();
         let undo = match self.rng.below(8) {
             0 => self.give_pass().await,
             1 => self.assign_desk().await,
@@ -277,7 +272,8 @@ impl Owner {
 
     /// A booking that has begun keeps its dates.
     async fn move_space(&mut self) {
-        let (zone, now) = (*self.rng.pick(&[ZONES[0], "Europe/Lisbon"]), self.now());
+        let zone = *self.rng.pick(&[ZONES[0], "Europe/Lisbon"]);
+        let now = self.now();
         self.must("PATCH /admin/spaces/space0", json!({"time_zone": zone})).await;
         self.zones[0] = zone;
         for sale in self.sales.values_mut().filter(|it| it.space == 0 && it.starts > now) {

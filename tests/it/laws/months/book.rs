@@ -90,8 +90,8 @@ impl Owner {
                 .push([0, 1].map(|at| text(&space["halls"][0]["desks"][at]["id"]).to_owned()));
         }
         for name in ["plans/Small", "plans/Large", "teams/Acme", "teams/Beta"] {
-            let ((list, name), allowances) =
-                (name.split_once('/').expect("two parts"), owner.pick_allowances());
+            let (list, name) = name.split_once('/').expect("two parts");
+            let allowances = owner.pick_allowances();
             owner
                 .must(
                     &format!("POST /admin/{list}"),
@@ -158,7 +158,8 @@ impl Owner {
         let statements = self.statements().await;
         for now in &statements {
             if let Some(then) = self.closed.get(text(&now["month"])) {
-                let (now, then) = (items(&now["lines"]), items(&then["lines"]));
+                let now = items(&now["lines"]);
+                let then = items(&then["lines"]);
                 let is_same = |(now, then): (&Value, &Value)| {
                     now == then || self.is_erased(now) && *now == without_names(then)
                 };
@@ -179,7 +180,9 @@ impl Owner {
                 .flat_map(|it| items(&it["lines"]).iter().map(|line| (text(&it["month"]), line))),
         );
         self.seen.extend(lines.iter().map(|(_, line)| text(&line["item"]).to_owned()));
-        let (mut hours, mut days, mut passes) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
+        let mut hours = BTreeMap::new();
+        let mut days = BTreeMap::new();
+        let mut passes = BTreeMap::new();
         for (month, line) in lines {
             let note = text(&line["note"]);
             if line["item"] == "pass_given" || note.starts_with("pass_given") {

@@ -18,7 +18,8 @@ async fn put_space(club: &Club, space: &Value) -> Value {
 #[tokio::test]
 async fn home_offers_the_space_of_the_plan_and_nothing_past_the_allowance() {
     let club = Club::new(&["anna", "boris"]).await;
-    let (mut space, mut last) = (nevsky(), Value::Null);
+    let mut space = nevsky();
+    let mut last = Value::Null;
     for slug in ["second", "third", "fourth", "fifth"] {
         space["slug"] = slug.into();
         last = put_space(&club, &space).await;

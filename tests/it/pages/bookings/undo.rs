@@ -27,7 +27,8 @@ async fn cancel_and_undo(app: &Fixture, token: &str, booking: &str) -> Value {
 #[tokio::test]
 async fn a_restored_booking_is_cancelled_with_its_series_or_group() {
     let app = Fixture::with_space().await;
-    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     let series =
         json!({"desk": desks[0], "starts_at": at("10:00"), "rrule": "FREQ=WEEKLY;COUNT=3"});
     let group = json!({"starts_at": at("10:00"), "seats": [{"desk": desks[0]}]});
@@ -57,7 +58,8 @@ async fn undo_makes_a_new_booking_in_format_7() {
     let app = Fixture::new();
     app.replica.set_format(7);
     app.create_space().await;
-    let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);
+    let anna = app.member("anna@example.com").await;
+    let desks = app.desks().await;
     let booked = app.book(&anna, &desks[0], "10:00", "11:00").await.body;
     let restored = cancel_and_undo(&app, &anna, id(&booked)).await;
     assert_ne!(restored["id"], booked["id"]);

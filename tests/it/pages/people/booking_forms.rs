@@ -22,7 +22,8 @@ async fn newest(app: &Fixture) -> Value {
 #[tokio::test]
 async fn a_date_that_is_changed_and_not_applied_is_the_one_that_is_booked() {
     let app = Fixture::with_space().await;
-    let (mut admin, desks) = (office(&app).await, app.desks().await);
+    let mut admin = office(&app).await;
+    let desks = app.desks().await;
     for (path, who, desk) in
         [(BOOK, "user", &desks[0]), ("/spaces/nevsky/guest", "guest/name", &desks[1])]
     {
@@ -63,7 +64,8 @@ async fn a_name_that_fits_several_people_books_for_nobody() {
 #[tokio::test]
 async fn a_walk_in_has_the_named_host_or_none_and_can_be_undone_for_a_while() {
     let app = Fixture::with_space().await;
-    let (mut admin, desks) = (office(&app).await, app.desks().await);
+    let mut admin = office(&app).await;
+    let desks = app.desks().await;
     app.clock.advance_ms(45 * 60_000);
     let mut seat = async |desk: &str, host: &str| {
         let form = admin
@@ -75,7 +77,8 @@ async fn a_walk_in_has_the_named_host_or_none_and_can_be_undone_for_a_while() {
         let seated = admin
             .submit(&form.fill("place", &format!("{desk} {} {}", at("02T10:00"), at("02T12:00"))))
             .await;
-        let (page, booking) = (admin.follow(&seated).await, newest(&app).await);
+        let page = admin.follow(&seated).await;
+        let booking = newest(&app).await;
         assert!(notice(&page).contains("Walter is seated at A-"), "{}", page.text);
         (
             page.form(&format!("/admin/bookings/{}/undo", booking["id"].as_str().expect("an id"))),
@@ -112,7 +115,8 @@ async fn a_check_in_that_is_undone_is_awaited_again() {
     let rules =
         json!({"rules": {"check_in": {"opens_minutes_before": 5, "release_minutes_after": 5}}});
     app.succeeds(patch("/api/v1/admin/spaces/nevsky").token(OPERATOR).json(&rules)).await;
-    let (mut admin, anna) = (office(&app).await, app.member("anna@example.com").await);
+    let mut admin = office(&app).await;
+    let anna = app.member("anna@example.com").await;
     let wanted = json!({"desk": app.desks().await[0], "starts_at": at("02T10:00")});
     let booked = app.succeeds(post("/api/v1/bookings").token(&anna).json(&wanted)).await;
     let path = format!("/admin/bookings/{}", booked["id"].as_str().expect("an id"));
@@ -137,7 +141,8 @@ async fn any_free_desk_is_booked_once_and_fits_the_allowance() {
         .open("/spaces/nevsky?date=2026-03-04&from=10:00")
         .await
         .form("/spaces/nevsky/any-desk");
-    let (first, again) = (anna.submit(&form).await, anna.submit(&form).await);
+    let first = anna.submit(&form).await;
+    let again = anna.submit(&form).await;
     assert!(first.header("location").starts_with("/bookings/"), "{first:?}");
     assert_eq!(first.header("location"), again.header("location"));
     let booked = newest(&app).await;

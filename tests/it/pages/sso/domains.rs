@@ -11,7 +11,8 @@ const NOTE: &str = "No domains are listed";
 
 #[tokio::test]
 async fn the_page_asks_before_it_adds_a_provider_without_domains() {
-    let (app, provider) = (Fixture::new(), Provider::start().await);
+    let app = Fixture::new();
+    let provider = Provider::start().await;
     let mut root = admin(&app).await;
     let form = root.open(PAGE).await.form(PAGE);
     let form = form.fill("name", "A").fill("issuer", &provider.issuer).fill("client_id", "mesto");

@@ -8,7 +8,8 @@ use super::{
 
 #[tokio::test]
 async fn an_issuer_with_a_final_slash_is_stored_as_the_provider_spells_it() {
-    let (app, provider) = (Fixture::new(), Provider::with_issuer_ending("/").await);
+    let app = Fixture::new();
+    let provider = Provider::with_issuer_ending("/").await;
     let issuer = provider.issuer.clone();
     let discovery = format!("{issuer}.well-known/openid-configuration");
     let body =

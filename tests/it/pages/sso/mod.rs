@@ -35,7 +35,8 @@ impl Setup {
     }
 
     async fn in_format(format: u32) -> Self {
-        let (app, provider) = (Fixture::new(), Provider::start().await);
+        let app = Fixture::new();
+        let provider = Provider::start().await;
         app.replica.set_format(format);
         let path = add(&app, &provider).await;
         Self { app, provider, path }
@@ -116,7 +117,8 @@ fn anna_with(name: &str, value: impl Into<Value>) -> Value {
 #[tokio::test]
 async fn a_sign_in_begins_on_one_node_and_ends_once_on_another() {
     let setup = Setup::new().await;
-    let (mut first, before) = (Browser::new(&setup.app), setup.stored());
+    let mut first = Browser::new(&setup.app);
+    let before = setup.stored();
     assert!(first.open("/sign-in").await.text.contains("Sign in with Acme &lt;ID&gt;"));
     let callback = setup.begin(&mut first, &anna_with("name", "Anna")).await;
     assert!(setup.stored() == before);

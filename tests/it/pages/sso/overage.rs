@@ -32,7 +32,8 @@ async fn a_withheld_claim_keeps_role_and_plan_and_a_missing_one_does_not() {
     let (setup, plans) = mapping_groups().await;
     let mut sent_anyway = overage();
     sent_anyway["groups"] = json!(["guest"]);
-    let (kept, lost) = (("admin", &plans[0]), ("member", &plans[1]));
+    let kept = ("admin", &plans[0]);
+    let lost = ("member", &plans[1]);
     for (claims, (role, plan)) in [
         (overage(), kept),
         (anna_with("hasgroups", true), kept),

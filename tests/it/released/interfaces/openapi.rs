@@ -62,7 +62,8 @@ impl<'a> Walk<'a> {
         }
         self.content(&format!("{at} request"), body, Direction::Request);
         for (status, response) in members(&operation["responses"]) {
-            let (at, response) = (format!("{at} {status}"), self.resolve(response));
+            let at = format!("{at} {status}");
+            let response = self.resolve(response);
             self.surface.offer(&at);
             for (name, _) in members(&response["headers"]) {
                 self.surface.offer(format!("{at} header {name}"));
@@ -214,7 +215,8 @@ fn breaking_changes_are_reported() {
         SCHEMAS/FieldErrorBody/properties/code | null | gone: BOOK 400 application/problem+json $.errors[].code
         SCHEMAS/ScopeBody/enum | ["read"] | gone: post /api/v1/me/tokens request application/json $.scopes[] = "book"
     "#;
-    let (document, released) = (excerpt(), surface(&excerpt()));
+    let document = excerpt();
+    let released = surface(&excerpt());
     for case in cases.trim().lines() {
         let fields: Vec<&str> = case.trim().split(" | ").collect();
         let value = serde_json::from_str(fields[1]).expect("JSON");

@@ -27,7 +27,8 @@ impl Digests {
         let mut samplers = JoinSet::new();
         for id in cluster.ids() {
             let url = cluster.url(id, "/api/v1/cluster?consistency=local");
-            let (http, samples) = (cluster.http.clone(), Arc::clone(&samples));
+            let http = cluster.http.clone();
+            let samples = Arc::clone(&samples);
             samplers.spawn(async move {
                 loop {
                     let request = http.get(&url).bearer_auth(OPERATOR);

@@ -29,7 +29,8 @@ fn succeed(command: &mut Command) -> String {
 
 async fn body_of(request: RequestBuilder) -> String {
     let response = request.send().await.expect("the node answers");
-    let (status, url) = (response.status(), response.url().clone());
+    let status = response.status();
+    let url = response.url().clone();
     let body = response.text().await.expect("a whole body");
     assert!(status.is_success(), "{url}: {status} {body}");
     body
@@ -62,7 +63,8 @@ impl Scripted {
     }
 
     async fn sign_in(&self, name: &str) -> String {
-        let (email, password) = (format!("{name}@example.com"), format!("{name}-example-password"));
+        let email = format!("{name}@example.com");
+        let password = format!("{name}-example-password");
         let credentials = json!({ "email": email, "password": password });
         let session = json_of(self.request(1, Method::POST, "/sessions").json(&credentials)).await;
         text(&session["access_token"]).to_owned()
@@ -92,7 +94,8 @@ impl Scripted {
 
     /// All pages of a list. `path` has a query already.
     async fn list(&self, node: u16, token: &str, path: &str) -> Vec<Value> {
-        let (mut items, mut cursor) = (Vec::new(), String::new());
+        let mut items = Vec::new();
+        let mut cursor = String::new();
         loop {
             let request = self.request(node, Method::GET, &format!("{path}&cursor={cursor}"));
             let page = json_of(request.bearer_auth(token)).await;

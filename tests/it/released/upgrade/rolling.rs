@@ -45,7 +45,8 @@ impl Upgrade {
         self.cluster.use_binary(&new_binary());
         let started = Instant::now();
         self.cluster.ready().await;
-        let (binary, took) = (binary.display(), started.elapsed());
+        let binary = binary.display();
+        let took = started.elapsed();
         let step = format!("node {id} runs {binary}, ready after {took:.1?}");
         self.settle(&step).await;
     }
@@ -130,7 +131,8 @@ impl Upgrade {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs the released binary: scripts/upgrade"]
 async fn released_nodes_are_upgraded_under_load() {
-    let (old, new) = (released_binary(), new_binary());
+    let old = released_binary();
+    let new = new_binary();
     let has_archive = released_format() >= ARCHIVE_FORMAT;
     let backup = "[backup]\nto = \"archive\"";
     let mut cluster = Cluster::prepare(3, if has_archive { backup } else { "" });

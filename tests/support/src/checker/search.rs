@@ -258,7 +258,8 @@ impl List {
         };
         for (_, is_return, item) in events {
             let ring = if items[item].answer.is_some() { MUST } else { MAY };
-            let (number, previous) = (list.nodes.len(), list.nodes[ring].previous);
+            let number = list.nodes.len();
+            let previous = list.nodes[ring].previous;
             list.nodes.push(Node { item, is_return, previous, next: ring });
             list.link(number);
             if is_return {

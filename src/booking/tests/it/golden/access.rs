@@ -20,7 +20,9 @@ use crate::{golden::password, world::moment};
 /// Commands about settings, invitations and identity, the first of which is at that index.
 pub(crate) fn commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
     let user = UserId::from_number(0x2_0000);
-    let (member, operator, system) = (Actor::Member(user), Actor::Operator, Actor::System);
+    let member = Actor::Member(user);
+    let operator = Actor::Operator;
+    let system = Actor::System;
     let hash = |number| TokenHash::new([number; 32]);
     let step = moment(1, 420).as_ms() / STEP_MS;
     let code = |step| FactorProof::Code { made: first + 6, step };

@@ -30,20 +30,25 @@ use super::Golden;
 #[test]
 fn allowances_keep_their_bytes() {
     let mut golden = Golden::open("allowances");
-    let (since, user, team, pass) =
-        (Since, UserId::from_number(1), TeamId::from_number(2), PassId::from_number(3));
-    let (invitation, plan) =
-        (TeamInvitationId::from_number(4), Some(MembershipPlanId::from_number(5)));
+    let since = Since;
+    let user = UserId::from_number(1);
+    let team = TeamId::from_number(2);
+    let pass = PassId::from_number(3);
+    let invitation = TeamInvitationId::from_number(4);
+    let plan = Some(MembershipPlanId::from_number(5));
     let (name, email): (Name, Email) = ("A".parse().unwrap(), "a@b.cd".parse().unwrap());
-    let (date, month, at) =
-        ("2026-10-25".parse().unwrap(), Month::from_number(6), Instant::from_ms(7));
+    let date = "2026-10-25".parse().unwrap();
+    let month = Month::from_number(6);
+    let at = Instant::from_ms(7);
     let allowance = Allowance {
         unit: Unit::Days,
         amount: Some(8),
         kinds: [DeskKind::Room].into_iter().collect(),
         overage: true,
     };
-    let (allowances, zones, expires_on) = (vec![allowance], [ZoneId::from_number(9)], Some(date));
+    let allowances = vec![allowance];
+    let zones = [ZoneId::from_number(9)];
+    let expires_on = Some(date);
     let change = TeamChange {
         name: Some(name.clone()),
         allowances: Some(allowances.clone()),

@@ -14,7 +14,8 @@ use super::Golden;
 #[test]
 fn branding_and_images_keep_their_bytes() {
     let mut golden = Golden::open("branding");
-    let (id, accent) = (ImageId([7; 8]), Some(Color([1, 2, 3])));
+    let id = ImageId([7; 8]);
+    let accent = Some(Color([1, 2, 3]));
     let branding = Branding { name: "Hub".parse().ok(), accent, logo: Some(id), version: 4 };
     golden.pin("branding", branding);
     let change = BrandingChange {

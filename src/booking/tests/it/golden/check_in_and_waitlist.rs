@@ -19,7 +19,8 @@ use std::collections::BTreeSet;
 /// Commands for both ways of checking in, and a booking without a check-in yet. `first` is the index at which the first command
 /// is applied.
 pub(crate) fn commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
-    let (user, desk) = (UserId::from_number(0x2_0000), DeskId::from_number(0x5_0000));
+    let user = UserId::from_number(0x2_0000);
+    let desk = DeskId::from_number(0x5_0000);
     let space = SpaceId::from_number(0x3_0000);
     let mut details = space_details("nevsky");
     details.rules.check_in = Some(CheckIn { opens_minutes_before: 180, release_minutes_after: 15 });
@@ -50,7 +51,8 @@ pub(crate) fn commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
 
 /// Commands for three waitlist entries: one is promoted, one keeps waiting and one leaves.
 fn waitlist_commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
-    let (user, desk) = (UserId::from_number(0x2_0000), DeskId::from_number(0x5_0000));
+    let user = UserId::from_number(0x2_0000);
+    let desk = DeskId::from_number(0x5_0000);
     let space = SpaceId::from_number(0x3_0000);
     let block = |first: u64, last: u64| Command::CreateBlock {
         spares_started: Default::default(),

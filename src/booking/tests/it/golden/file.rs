@@ -56,7 +56,8 @@ impl Golden {
 
     #[track_caller]
     pub(crate) fn pin_bytes(&mut self, name: &str, bytes: &[u8]) {
-        let (path, actual) = (self.path.display(), hex(bytes));
+        let path = self.path.display();
+        let actual = hex(bytes);
         let is_first = self.checked.insert(name.to_owned());
         assert!(is_first, "`{name}` is pinned twice");
         if let Some(pinned) = self.unchecked.remove(name) {

@@ -19,8 +19,11 @@ use crate::scenario::group_and_series::daily;
 #[test]
 fn the_new_commands_keep_their_bytes() {
     let mut golden = Golden::open("invitations");
-    let (since, series, booking) = (Since, SeriesId::from_number(13), BookingId::from_number(5));
-    let (desk, rule) = (DeskId::from_number(7), daily(&[placement()]));
+    let since = Since;
+    let series = SeriesId::from_number(13);
+    let booking = BookingId::from_number(5);
+    let desk = DeskId::from_number(7);
+    let rule = daily(&[placement()]);
     let attendees = vec![Person {
         email: "a@example.com".parse().ok(),
         name: None,
@@ -66,7 +69,8 @@ fn the_new_commands_keep_their_bytes() {
     );
     let mut link = [3; 27];
     link[16] = 1;
-    let (link, token) = (InvitationToken::from_bytes(&link).unwrap(), TokenHash::new([9; 32]));
+    let link = InvitationToken::from_bytes(&link).unwrap();
+    let token = TokenHash::new([9; 32]);
     let action = LinkAction::Respond(Response::Declined, Some(booking));
     let dates = Dates::Seen([(booking, 2)].into_iter().collect());
     for (name, command) in [

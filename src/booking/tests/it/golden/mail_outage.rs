@@ -11,7 +11,8 @@ use super::Golden;
 #[test]
 fn an_outage_keeps_its_bytes() {
     let mut golden = Golden::open("mail_outage");
-    let (cause, since) = (OutageCause::Login, Instant::from_ms(9));
+    let cause = OutageCause::Login;
+    let since = Instant::from_ms(9);
     let reason = OutageReason { cause, code: 535 };
     let command = MailCommand::ReportOutage { reason: Some(reason), since: Since };
     let outbox = MailOutbox {

@@ -32,14 +32,19 @@ use crate::world::{World, hour};
 #[test]
 fn meetings_keep_their_bytes() {
     let mut golden = Golden::open("meetings");
-    let (booking, desk, device) =
-        (BookingId::from_number(1), DeskId::from_number(2), DeviceId::from_number(3));
-    let (space, user, visitor) =
-        (SpaceId::from_number(4), UserId::from_number(5), VisitorId::from_number(6));
-    let (token, code, at) = (TokenHash::new([7; 32]), TokenHash::new([8; 32]), Instant::from_ms(9));
+    let booking = BookingId::from_number(1);
+    let desk = DeskId::from_number(2);
+    let device = DeviceId::from_number(3);
+    let space = SpaceId::from_number(4);
+    let user = UserId::from_number(5);
+    let visitor = VisitorId::from_number(6);
+    let token = TokenHash::new([7; 32]);
+    let code = TokenHash::new([8; 32]);
+    let at = Instant::from_ms(9);
     let (title, email): (Title, Email) = ("T".parse().unwrap(), "a@b.cd".parse().unwrap());
-    let (placement, expected_version, number) =
-        (World::new().place(desk, hour(1, 9)), Some(10), 11);
+    let placement = World::new().place(desk, hour(1, 9));
+    let expected_version = Some(10);
+    let number = 11;
     let to = MoveTo { desk: Some(desk), placement, placed_from: 12 };
     let guest = Guest { name: "G".parse().unwrap(), email: Some(email.clone()) };
     let person = Person {

@@ -34,7 +34,8 @@ fn memberships_keep_their_bytes() {
         hours_per_month: Some(None),
         ..PlanChange::default()
     };
-    let (desk, owner) = (DeskId::from_number(7), UserId::from_number(8));
+    let desk = DeskId::from_number(7);
+    let owner = UserId::from_number(8);
     let interval = Interval::new(Instant::from_ms(9), Instant::from_ms(10)).expect("in order");
     let save =
         MembershipCommand::SavePlan { plan: Some(plan.id), change, expected_version: Some(6) };

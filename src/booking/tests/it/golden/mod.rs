@@ -83,10 +83,14 @@ pub(crate) fn password() -> PasswordHash {
 
 /// One of every command, in an order in which all of them succeed.
 pub(crate) fn commands() -> Vec<(&'static str, Actor, Command)> {
-    let (user, space) = (UserId::from_number(0x2_0000), SpaceId::from_number(0x3_0000));
-    let (hall, zone) = (HallId::from_number(0x4_0000), ZoneId::from_number(0x4_0001));
-    let (desk, booking) = (DeskId::from_number(0x5_0000), BookingId::from_number(0x6_0000));
-    let (member, operator) = (Actor::Member(user), Actor::Operator);
+    let user = UserId::from_number(0x2_0000);
+    let space = SpaceId::from_number(0x3_0000);
+    let hall = HallId::from_number(0x4_0000);
+    let zone = ZoneId::from_number(0x4_0001);
+    let desk = DeskId::from_number(0x5_0000);
+    let booking = BookingId::from_number(0x6_0000);
+    let member = Actor::Member(user);
+    let operator = Actor::Operator;
     let mut commands = vec![
         (
             "install_signing_key",
@@ -206,7 +210,8 @@ fn layout_commands(
 
 /// Commands of later builds: carried out after the others, in the store as it was when it held something of every kind.
 fn late_commands() -> Vec<(&'static str, Actor, Command)> {
-    let (user, space) = (UserId::from_number(0x2_0000), SpaceId::from_number(0x3_0000));
+    let user = UserId::from_number(0x2_0000);
+    let space = SpaceId::from_number(0x3_0000);
     let member = Actor::Member(user);
     let open_feed = |byte| Command::OpenFeed { token_hash: TokenHash::new([byte; 32]) };
     let mut attic = hall_draft("Мансарда");
@@ -287,7 +292,8 @@ fn late_commands() -> Vec<(&'static str, Actor, Command)> {
 
 /// Commands about groups and series, the first of them at this index.
 fn group_and_series_commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
-    let (user, desk) = (UserId::from_number(0x2_0000), DeskId::from_number(0x5_0000));
+    let user = UserId::from_number(0x2_0000);
+    let desk = DeskId::from_number(0x5_0000);
     let at = |day: u64| Placement {
         interval: Interval::new(moment(day, 720), moment(day, 780)).unwrap(),
         week: week_of(moment(day, 720)),
@@ -340,9 +346,11 @@ fn group_and_series_commands(first: u64) -> Vec<(&'static str, Actor, Command)> 
 
 fn advance_mail() -> Command {
     let email = EmailId::from_number(0x6_0000);
-    let (trouble, retry_in_ms) = (Some(Trouble::Postponed { code: 451 }), 60_000);
+    let trouble = Some(Trouble::Postponed { code: 451 });
+    let retry_in_ms = 60_000;
     let failed = vec![SendAttempt { email, trouble, retry_in_ms }];
-    let (from, to) = (0, 0x7_0000);
+    let from = 0;
+    let to = 0x7_0000;
     MailCommand::AdvanceMail { from, to, failed }.into()
 }
 
@@ -529,7 +537,8 @@ fn all_refusals() -> impl Iterator<Item = Refusal> {
 /// Applies every command in turn. Returns the replies by name, and a store with records of every kind, in which the sessions
 /// are still open and the account is not erased.
 fn history() -> (MemoryStore, Vec<(String, Vec<u8>)>) {
-    let (mut store, mut replies) = (MemoryStore::new(), Vec::new());
+    let mut store = MemoryStore::new();
+    let mut replies = Vec::new();
     let mut fullest = None;
     let early = commands().len();
     for ((name, envelope), index) in envelopes().into_iter().zip(1..) {

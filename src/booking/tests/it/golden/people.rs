@@ -23,7 +23,9 @@ use super::Golden;
 #[test]
 fn people_keep_their_bytes() {
     let mut golden = Golden::open("people");
-    let (since, user, booking) = (Since, UserId::from_number(5), BookingId::from_number(7));
+    let since = Since;
+    let user = UserId::from_number(5);
+    let booking = BookingId::from_number(7);
     let email: Email = "a@b.cd".parse().unwrap();
     let details = DetailsChange {
         display_name: Some(None),

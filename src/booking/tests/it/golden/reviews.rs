@@ -21,7 +21,8 @@ use crate::{
 #[test]
 fn the_commands_and_events_keep_their_bytes() {
     let mut golden = Golden::open("reviews");
-    let (since, booking) = (Since, BookingId::from_number(11));
+    let since = Since;
+    let booking = BookingId::from_number(11);
     let finding = |unavailable| Finding {
         booking,
         desk: DeskId::from_number(7),

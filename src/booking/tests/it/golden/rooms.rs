@@ -12,7 +12,8 @@ use super::Golden;
 #[test]
 fn a_room_keeps_its_bytes() {
     let mut golden = Golden::open("rooms");
-    let (width, height) = (200, 100);
+    let width = 200;
+    let height = 100;
     let spec = DeskSpec {
         kind: Added(Some(DeskKind::Room)),
         capacity: Added(Some(Some(8))),

@@ -35,7 +35,8 @@ pub(crate) fn settings() -> ProviderSettings {
 #[test]
 fn single_sign_on_keeps_its_bytes() {
     let mut golden = Golden::open("sso");
-    let (id, user) = (ProviderId::from_number(3), UserId::from_number(4));
+    let id = ProviderId::from_number(3);
+    let user = UserId::from_number(4);
     let provider =
         Provider { id, number: 5, settings: settings(), has_client_secret: true, version: 6 };
     golden.pin("provider", provider);

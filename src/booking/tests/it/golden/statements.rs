@@ -17,12 +17,14 @@ use crate::world::{World, hour};
 #[test]
 fn the_commands_and_events_keep_their_bytes() {
     let mut golden = Golden::open("statements");
-    let (month, booking, user) =
-        (Month::from_number(674), BookingId::from_number(11), UserId::from_number(2));
+    let month = Month::from_number(674);
+    let booking = BookingId::from_number(11);
+    let user = UserId::from_number(2);
     let today = LocalDate::new(2026, 3, 2).unwrap();
     let mut world = World::new();
     let desk = world.make_one_desk().2;
-    let (placement, for_user) = (world.place(desk, hour(2, 9)), Some(user));
+    let placement = world.place(desk, hour(2, 9));
+    let for_user = Some(user);
     for (name, command) in [
         ("close", StatementCommand::Close { month }),
         ("continue_closing", StatementCommand::ContinueClosing),
@@ -51,7 +53,8 @@ fn the_commands_and_events_keep_their_bytes() {
         "exceptions",
         Vec::from(exceptions.map(|what| EventKind::Exception { booking, what })),
     );
-    let (team, from) = (Some(TeamId::from_number(3)), Some(month));
+    let team = Some(TeamId::from_number(3));
+    let from = Some(month);
     golden.pin(
         "identities",
         vec![Identity::NextTeamSet { user, team, from }, Identity::MonthClosed { month }],

@@ -15,7 +15,8 @@ use super::{Golden, placement};
 #[test]
 fn the_commands_keep_their_bytes() {
     let mut golden = Golden::open("undo_and_recount");
-    let (booking, space) = (BookingId::from_number(7), SpaceId::from_number(3));
+    let booking = BookingId::from_number(7);
+    let space = SpaceId::from_number(3);
     let restore =
         Command::RestoreBooking { since: Since, booking, placement: placement(), placed_from: 2 };
     let step = Step {

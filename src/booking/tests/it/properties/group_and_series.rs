@@ -35,7 +35,8 @@ impl Model {
         organiser: Option<UserId>,
     ) -> Result<Vec<Booking>, Refusal> {
         let before = self.bookings.len();
-        let (mut numbers, mut conflicts) = (Vec::new(), Vec::new());
+        let mut numbers = Vec::new();
+        let mut conflicts = Vec::new();
         for ((user, desk, placement), part) in parts.iter().zip(0u16..) {
             let found = user.clone().and_then(|user| {
                 let known = self.desks.iter().find(|(id, ..)| id == desk);
@@ -235,7 +236,8 @@ impl Pair {
         days: &[u64],
     ) {
         let index = self.world.index + 1;
-        let (actor, desk) = (self.actor(actor), self.desk(desk));
+        let actor = self.actor(actor);
+        let desk = self.desk(desk);
         let for_user = for_user.map(|number| self.user(number));
         let occurrence = |days: &u64| {
             let starts_hour = time.starts_hour + 24 * days;
@@ -291,7 +293,8 @@ impl Pair {
         group_or_series: usize,
         from_hour: Option<u64>,
     ) {
-        let (index, actor) = (self.world.index + 1, self.actor(actor));
+        let index = self.world.index + 1;
+        let actor = self.actor(actor);
         let group_or_series = Some(group_or_series)
             .filter(|group_or_series| *group_or_series < self.model.groups_and_series.len());
         let first = group_or_series

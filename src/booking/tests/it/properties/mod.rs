@@ -205,7 +205,8 @@ impl Pair {
 
     /// Whether a desk is offered to people who have nothing else follows from the same rules.
     fn compare_with_anybody(&self, desk: DeskId, placement: &Placement, findings: &[Finding]) {
-        let (store, now) = (&self.world.store, self.world.now);
+        let store = &self.world.store;
+        let now = self.world.now;
         let of_people = [Rule::OpenBookings, Rule::HoursPerWeek, Rule::UserFree];
         let others = findings.iter().filter(|it| !of_people.contains(&it.rule));
         let broken: Vec<_> = others.filter(|it| it.verdict != Verdict::Satisfied).collect();
@@ -275,7 +276,8 @@ impl Pair {
         let index = self.world.index + 1;
         match *step {
             Step::Create { actor, for_user, desk, time } => {
-                let (actor, desk) = (self.actor(actor), self.desk(desk));
+                let actor = self.actor(actor);
+                let desk = self.desk(desk);
                 let for_user = for_user.map(|number| self.user(number));
                 let placement = self.placement(desk, time);
                 let expected = self.model.create(index, actor, for_user, desk, &placement);
@@ -286,7 +288,8 @@ impl Pair {
                 self.compare(actor, Command::CreateBooking { for_user, desk, placement }, expected);
             }
             Step::Move { actor, booking, desk, time, version } => {
-                let (actor, booking) = (self.actor(actor), self.booking(booking));
+                let actor = self.actor(actor);
+                let booking = self.booking(booking);
                 let desk = desk.map(|number| self.desk(number));
                 let stays_at = self.model.bookings.iter().find(|b| b.id == booking).map(|b| b.desk);
                 let target = desk.or(stays_at).unwrap_or(self.desk(DESKS));
@@ -312,13 +315,15 @@ impl Pair {
                 self.compare(actor, command, expected);
             }
             Step::Cancel { actor, booking, version } => {
-                let (actor, booking) = (self.actor(actor), self.booking(booking));
+                let actor = self.actor(actor);
+                let booking = self.booking(booking);
                 let expected = self.model.cancel(index, actor, booking, version);
                 let command = Command::CancelBooking { booking, expected_version: version };
                 self.compare(actor, command, expected);
             }
             Step::CheckIn { actor, booking } => {
-                let (actor, booking) = (self.actor(actor), self.booking(booking));
+                let actor = self.actor(actor);
+                let booking = self.booking(booking);
                 let expected = self.model.check_in(index, actor, booking);
                 self.compare(actor, Command::CheckIn { booking }, expected);
             }
@@ -381,7 +386,8 @@ impl Pair {
     }
 
     fn block(&mut self, desk: usize, time: Time, cancel_bookings: bool) {
-        let (desk, index) = (self.desk(desk), self.world.index + 1);
+        let desk = self.desk(desk);
+        let index = self.world.index + 1;
         let expected = self.model.block(index, desk, time.interval(), cancel_bookings);
         let command = Command::CreateBlock {
             spares_started: Default::default(),

@@ -118,13 +118,15 @@ impl Model {
         id: BookingId,
     ) -> Result<Booking, Refusal> {
         let at = self.find(actor, id)?;
-        let (now, booking) = (self.now, &mut self.bookings[at]);
+        let now = self.now;
+        let booking = &mut self.bookings[at];
         if booking.cancelled_at.is_some() {
             return Err(Refusal::BookingCancelled);
         }
         if booking.checked_in_at.is_none() {
             let window = booking.check_in.ok_or(Refusal::CheckInOff)?;
-            let (opens_at, closed_at) = (window.starts(), window.ends());
+            let opens_at = window.starts();
+            let closed_at = window.ends();
             if now < opens_at {
                 return Err(Refusal::CheckInTooEarly { opens_at });
             }
@@ -387,7 +389,8 @@ impl Model {
             blocked.starts() < interval.ends() && interval.starts().max(self.now) < blocked.ends()
         });
         if let Some((_, _, blocked)) = in_the_way {
-            let (blocked, reason) = (*blocked, None);
+            let blocked = *blocked;
+            let reason = None;
             return Err(Refusal::DeskBlocked { blocked, reason });
         }
         let overlapping = || {
@@ -628,7 +631,8 @@ impl Model {
             && seat.accepted.0.is_none()
             && seat.interval.ends() > self.now
             && (seat.check_in.is_some() || self.now < seat.interval.starts().plus_ms(HOUR_MS));
-        let (now, booking) = (self.now, &mut self.bookings[at]);
+        let now = self.now;
+        let booking = &mut self.bookings[at];
         if booking.cancelled_at.is_none() {
             if version.is_some_and(|version| version != booking.version) {
                 return Err(Refusal::VersionMismatch { current: booking.version });

@@ -46,7 +46,8 @@ fn count(counts: &mut Counts, booking: &Booking) {
         counts.by_weekday[usize::try_from(weekday).expect("small")] += 1;
         counts.by_hour[usize::try_from(hour).expect("small")] += 1;
     }
-    let (made, starts) = (booking.created_at.as_ms(), booking.interval.starts().as_ms());
+    let made = booking.created_at.as_ms();
+    let starts = booking.interval.starts().as_ms();
     let bucket = match starts.checked_sub(made) {
         None | Some(0) => 0,
         Some(ms) => match ms / 3_600_000 {
@@ -68,7 +69,8 @@ fn partial_hours_count_in_part() {
     let mut world = World::new();
     let space = world.make_space("nevsky", |_| {});
     let hall = world.make_hall(space, "main");
-    let (desk, user) = (world.make_desks(hall, &["A-1"])[0], world.register("anna"));
+    let desk = world.make_desks(hall, &["A-1"])[0];
+    let user = world.register("anna");
     // From half past eleven in the evening to a quarter past one.
     let night = Interval::new(moment(2, 23 * 60 + 30), moment(3, 75)).expect("it ends later");
     world.import(space, [import_row(user, desk, night, 1)]);

@@ -120,7 +120,8 @@ impl Model {
     }
 
     fn wait(&mut self, entry: Waits) -> bool {
-        let (user, interval) = (entry.user, entry.interval);
+        let user = entry.user;
+        let interval = entry.interval;
         let mut would_do = self.desks.iter().filter(|desk| takes(&entry, **desk));
         let is_same = |it: &Waits| (it.user, it.desk) == (user, entry.desk);
         let may = self.may_sit(user, interval, None)
@@ -368,8 +369,9 @@ impl Pair {
     fn step(&mut self, step: Step) {
         let (name, expected, got) = match step {
             Step::Book { user, desk, time } => {
-                let (user, desk, interval) =
-                    (self.users[user], self.model.desks[desk], interval(time));
+                let user = self.users[user];
+                let desk = self.model.desks[desk];
+                let interval = interval(time);
                 let placement = self.world.place(desk, interval);
                 let command = commands::book(desk, placement);
                 let expected = self.model.book(user, desk, interval);
@@ -387,7 +389,8 @@ impl Pair {
                 let Some(sits) = nth(&self.model.bookings, booking) else {
                     return;
                 };
-                let (desk, interval) = (self.model.desks[desk], interval(time));
+                let desk = self.model.desks[desk];
+                let interval = interval(time);
                 let command = Command::MoveBooking {
                     booking: self.booking_id(sits),
                     desk: Some(desk),
@@ -429,7 +432,8 @@ impl Pair {
 
     fn wait(&mut self, step: Step) -> (&'static str, bool, bool) {
         let Step::Wait { user, desk, time, hold } = step else { panic!("another step") };
-        let (user, interval) = (self.users[user], interval(time));
+        let user = self.users[user];
+        let interval = interval(time);
         let desk = desk.map(|desk| self.model.desks[desk]);
         let placement = self.world.place(self.model.desks[0], interval);
         let command = commands::join_waitlist(self.hall, desk, placement, hold);
@@ -494,7 +498,8 @@ fn interval((from, length): (u64, u64)) -> Interval {
 
 fn a_step() -> impl Strategy<Value = Step> {
     let time = || (0u64..4, 1u64..3);
-    let (user, desk) = (|| 0..USERS, || 0..DESKS);
+    let user = || 0..USERS;
+    let desk = || 0..DESKS;
     prop_oneof![
         8 => (user(), desk(), time()).prop_map(|(user, desk, time)| Step::Book { user, desk, time }),
         5 => (0usize..40).prop_map(|booking| Step::Cancel { booking }),

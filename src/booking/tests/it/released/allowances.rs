@@ -40,9 +40,12 @@ pub(super) fn world() -> World {
     let (hall, zones) = world.put_hall(space, None, draft);
     let kept =
         world.put_desks(hall, vec![desk_draft("A-1", Some(zones[0]), Point { x: 100, y: 100 })])[0];
-    let (anna, boris) = (world.register("anna"), world.register("boris"));
-    let (since, staff, manager, member) =
-        (Since, Actor::Operator, Actor::Member(anna), Actor::Member(boris));
+    let anna = world.register("anna");
+    let boris = world.register("boris");
+    let since = Since;
+    let staff = Actor::Operator;
+    let manager = Actor::Member(anna);
+    let member = Actor::Member(boris);
     let one_day = Allowance {
         unit: Unit::Days,
         amount: Some(1),
@@ -118,7 +121,8 @@ pub(super) fn world() -> World {
     book(&mut world, 1).unwrap();
     book(&mut world, 2).unwrap();
     book(&mut world, 3).unwrap_err();
-    let (user, pass) = (boris, pass.id);
+    let user = boris;
+    let pass = pass.id;
     submit(&mut world, staff, MembershipCommand::RemovePass { since, user, pass }).unwrap();
 
     let delete = || MembershipCommand::DeleteTeam { since, team: team.id };

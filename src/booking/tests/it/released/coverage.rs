@@ -31,7 +31,8 @@ impl Variants {
     /// Describes each command that the histories never accept, and each refusal that they never give.
     pub(super) fn missing_from(&self, histories: &[History]) -> Vec<String> {
         let nested = |tag| self.nested.iter().find(|(outer, _)| *outer == tag);
-        let (mut accepted, mut refused) = (BTreeSet::new(), BTreeSet::new());
+        let mut accepted = BTreeSet::new();
+        let mut refused = BTreeSet::new();
         for entry in histories.iter().flat_map(|history| &history.entries) {
             match decode_reply(&entry.reply).unwrap().result {
                 Ok(_) => {

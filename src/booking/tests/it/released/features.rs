@@ -120,7 +120,8 @@ fn keys() -> World {
 
 fn guests() -> World {
     let (mut world, desks, anna) = office(Some(2));
-    let (member, token) = (Actor::Member(anna), TokenHash::new([1; 32]));
+    let member = Actor::Member(anna);
+    let token = TokenHash::new([1; 32]);
     let verification = AccessCommand::RequestEmailVerification { user: anna, hash: token };
     world.must(member, verification.into());
     world.must(Actor::System, AccessCommand::VerifyEmail { token }.into());
@@ -160,7 +161,8 @@ fn guests() -> World {
     };
     world.must(Actor::Operator, cancel);
     world.now = moment(1, 9 * 60 + 5);
-    let (since, booking) = (Since, own.id);
+    let since = Since;
+    let booking = own.id;
     world.must(Actor::Operator, Command::RecordArrival { since, booking });
     keep_for(&mut world, Some(2), Some(32));
     pass_until(&mut world, moment(40, 0));
@@ -418,7 +420,8 @@ fn undo_and_recount() -> World {
     world.must(Actor::Operator, change.into());
 
     let (space, _, desk) = world.make_one_desk();
-    let (user, interval) = (world.register("anna"), hour(2, 10));
+    let user = world.register("anna");
+    let interval = hour(2, 10);
     let booking = world.book(user, desk, interval);
     world.must(Actor::Member(user), commands::cancel(booking));
     let placement = world.place(desk, interval);
@@ -439,7 +442,8 @@ fn undo_and_recount() -> World {
 
 fn front_desk() -> World {
     let (mut world, desks, anna) = office(None);
-    let (since, admin) = (Since, Actor::Operator);
+    let since = Since;
+    let admin = Actor::Operator;
     let booking = world.book(anna, desks[0], hour(2, 10));
     world.submit(admin, Command::UndoCheckIn { since, booking });
     world.must(admin, Command::UndoBooking { since, booking });
@@ -457,7 +461,9 @@ fn front_desk() -> World {
 
 fn review() -> World {
     let (mut world, desks, anna) = office(None);
-    let (since, desk, interval) = (Since, desks[0], hour(2, 10));
+    let since = Since;
+    let desk = desks[0];
+    let interval = hour(2, 10);
     let booking = world.book(anna, desk, interval);
     world.must(Actor::System, Command::IndexHistory { since });
     let active = false;

@@ -49,7 +49,8 @@ pub(super) fn world() -> World {
     let mut draft = desk_draft("R-1", None, Point { x: 100, y: 100 });
     (draft.spec.kind, draft.spec.capacity) = (DeskKind::Room.stored(), Added(Some(Some(3))));
     let room = world.put_desks(hall, vec![draft])[0];
-    let (anna, boris) = (world.register("anna"), world.register("boris"));
+    let anna = world.register("anna");
+    let boris = world.register("boris");
 
     let booking = world.book(anna, room, hour(1, 9));
     devices(&mut world, (space, room), booking);
@@ -196,18 +197,23 @@ fn recurring_event(world: &mut World, room: DeskId, (anna, boris): (UserId, User
             is_picked: Default::default(),
         }],
     };
-    let (rule, answers, details) = (daily(&occurrences), Added(None), Added(Some(details)));
+    let rule = daily(&occurrences);
+    let answers = Added(None);
+    let details = Added(Some(details));
     let create =
         Command::CreateSeries { for_user: None, desk: room, rule, occurrences, answers, details };
     let Outcome::Series { series, bookings } = world.must(Actor::Member(anna), create) else {
         panic!("another outcome")
     };
-    let (since, series, dates) = (Since, series.id, Dates::Between(moment(0, 0), moment(9, 0)));
+    let since = Since;
+    let series = series.id;
+    let dates = Dates::Between(moment(0, 0), moment(9, 0));
     world.must(
         STAFF,
         MeetingCommand::DecideSeries { since, series, dates, decision: Decision::Approve }.into(),
     );
-    let (meeting, response) = (Meeting::Series(series), Response::Declined);
+    let meeting = Meeting::Series(series);
+    let response = Response::Declined;
     world.must(Actor::Member(boris), MeetingCommand::Respond { since, meeting, response }.into());
     let secret = KeySecret::new([7; 32]);
     world.must(Actor::Operator, RotationCommand::DeskCodes { secret }.into());
@@ -234,7 +240,8 @@ fn requester_checks_in(world: &mut World) {
     let mut draft = desk_draft("R-1", None, Point { x: 100, y: 100 });
     draft.spec.kind = DeskKind::Room.stored();
     let desk = world.put_desks(hall, vec![draft])[0];
-    let (token, placement) = (token(8), world.place(desk, hour(9, 9)));
+    let token = token(8);
+    let placement = world.place(desk, hour(9, 9));
     let confirm = MeetingCommand::ConfirmRequest {
         token,
         desk,

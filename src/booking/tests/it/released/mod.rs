@@ -112,7 +112,8 @@ fn first_difference(format: u32, history: &History) -> Option<String> {
     let what = if released.reply == today.reply {
         "the state differs".to_owned()
     } else {
-        let (released, today) = (decode_reply(&released.reply), decode_reply(&today.reply));
+        let released = decode_reply(&released.reply);
+        let today = decode_reply(&today.reply);
         format!("the reply differs\n  released: {released:?}\n  today:    {today:?}")
     };
     Some(format!(

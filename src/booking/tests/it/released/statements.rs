@@ -32,7 +32,9 @@ pub(crate) fn world() -> World {
     let mut world = World::new();
     let (_, _, desk) = world.make_one_desk();
     let [anna, boris] = ["anna", "boris"].map(|name| world.register(name));
-    let (since, staff, today) = (Since, Actor::Operator, local_of(moment(0, 0)).date);
+    let since = Since;
+    let staff = Actor::Operator;
+    let today = local_of(moment(0, 0)).date;
     let month = Month::of(today);
     let allowance =
         Allowance { unit: Unit::Hours, amount: Some(1), kinds: Default::default(), overage: false };
@@ -74,7 +76,8 @@ pub(crate) fn world() -> World {
         MembershipCommand::GivePass { since, user: boris, allowance, expires_on: None, details },
     );
     let book = |world: &mut World, user, interval, is_visit, info| {
-        let (for_user, placement) = (Some(user), world.place(desk, interval));
+        let for_user = Some(user);
+        let placement = world.place(desk, interval);
         match world.must(
             staff,
             StatementCommand::Book { is_visit, for_user, desk, placement, info }.into(),
@@ -94,7 +97,8 @@ pub(crate) fn world() -> World {
     book(&mut world, boris, hour(2, 10), false, None);
     let [_, booking] = [11, 12].map(|at| book(&mut world, anna, hour(2, at), false, None));
 
-    let (early, reason) = (StatementCommand::Close { month }, "Late".parse().unwrap());
+    let early = StatementCommand::Close { month };
+    let reason = "Late".parse().unwrap();
     assert!(world.submit(staff, early.clone().into()).result.is_err());
     pass_until(&mut world, moment(40, 0));
     world.must(staff, early.into());
@@ -103,7 +107,8 @@ pub(crate) fn world() -> World {
     world.must(staff, waive.into());
     world.must(staff, StatementCommand::RemoveWaiver { booking }.into());
     book(&mut world, anna, hour(3, 9), true, None);
-    let (after, passes) = (UserId::NOBODY, Vec::new());
+    let after = UserId::NOBODY;
+    let passes = Vec::new();
     world.must(Actor::System, StatementCommand::RecordSales { after, passes }.into());
 
     keep_for(&mut world, Some(365), Some(32));

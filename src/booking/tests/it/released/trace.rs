@@ -55,7 +55,8 @@ pub(super) fn write(histories: &[History]) -> Vec<u8> {
         writeln!(file, "# {}", history.name).unwrap();
         for entry in &history.entries {
             let bytes = [&entry.command, &entry.reply, &entry.state].map(|bytes| hex(bytes));
-            let (index, now) = (entry.index, entry.now.as_ms());
+            let index = entry.index;
+            let now = entry.now.as_ms();
             writeln!(file, "{index} {now} {}", bytes.join(" ")).unwrap();
         }
     }

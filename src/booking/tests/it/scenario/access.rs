@@ -192,7 +192,8 @@ impl Story {
     }
 
     pub(crate) fn list_invites(&self) -> String {
-        let (mut text, mut after) = (String::new(), None);
+        let mut text = String::new();
+        let mut after = None;
         loop {
             let page = query::invites(&self.world.store, after, 2);
             for invite in &page.items {
@@ -225,7 +226,8 @@ impl Story {
                 Actor::System => "system",
             };
             let whom = what.user().map(|user| format!(" {}", self.name_of_user(user)));
-            let (name, whom) = (what.name(), whom.unwrap_or_default());
+            let name = what.name();
+            let whom = whom.unwrap_or_default();
             writeln!(text, "{}.{} {who}: {name}{whom}", event.index, event.ordinal).unwrap();
         }
         text

@@ -164,7 +164,8 @@ impl Story {
             to: options.get("to").map(|time| self.time(time)),
             approval: Default::default(),
         };
-        let (store, now) = (&self.world.store, self.world.now);
+        let store = &self.world.store;
+        let now = self.world.now;
         let limit = line.small("limit").unwrap_or(100);
         let after = options.get("after").map(|name| self.booking(name));
         let (items, next) = if order == "newest" {
@@ -201,7 +202,8 @@ impl Story {
             email: options.get("email").map(|text| (*text).to_owned()),
         };
         let limit = line.small("limit").unwrap_or(2);
-        let (mut text, mut after) = (String::new(), None);
+        let mut text = String::new();
+        let mut after = None;
         loop {
             let page = query::users_filtered(&self.world.store, &filter, after.as_ref(), limit);
             let names: Vec<&str> = page.items.iter().map(|u| self.name_of_user(u.id)).collect();

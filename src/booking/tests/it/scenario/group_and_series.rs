@@ -48,7 +48,8 @@ impl Story {
                 let occurrence = |days: &str| {
                     let ms = days.parse::<u64>().unwrap() * DAY_MS;
                     let first = self.interval(interval);
-                    let (starts, ends) = (first.starts().plus_ms(ms), first.ends().plus_ms(ms));
+                    let starts = first.starts().plus_ms(ms);
+                    let ends = first.ends().plus_ms(ms);
                     self.placement(desk, Interval::new(starts, ends).unwrap(), line)
                 };
                 let occurrences: Vec<Placement> = days.map(occurrence).collect();
@@ -205,7 +206,8 @@ fn largest_group_and_series_and_their_replies_fit_the_store() {
         panic!("no series")
     };
     assert_eq!(query::series(&world.store, made.id), Some((made.clone(), bookings)));
-    let (series, from) = (made.id, None);
+    let series = made.id;
+    let from = None;
     world.must(anna, Command::CancelSeries { series, from, until: Default::default() });
     world.assert_values_fit();
     assert!(world.largest_value() > MAX_VALUE_BYTES * 3 / 4, "{}", world.largest_value());

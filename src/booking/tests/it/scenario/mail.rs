@@ -102,7 +102,8 @@ impl Story {
             writeln!(text, "{}", self.about(notification.email)).unwrap();
         }
         for failed in self.failed() {
-            let (about, tries) = (self.about(failed.email), failed.attempts);
+            let about = self.about(failed.email);
+            let tries = failed.attempts;
             let next = failed
                 .retry_at
                 .map_or("given up".to_owned(), |at| format!("next at {}", show_time(at)));
@@ -110,7 +111,8 @@ impl Story {
         }
         let outbox = query::mail_outbox(&self.world.store);
         if let Some(outage) = outbox.outage.0 {
-            let (since, code) = (show_time(outage.since), outage.reason.code);
+            let since = show_time(outage.since);
+            let code = outage.reason.code;
             writeln!(text, "outage since {since}: {code}").unwrap();
         }
         let waiting = self.failed().iter().filter(|it| it.retry_at.is_some()).count();

@@ -61,7 +61,8 @@ fn run_script(name: &str, script: &str) -> String {
             lines[at + 1..].iter().take_while(|l| l.starts_with("  ")).map(|l| &l[2..]).collect();
         let answer: Vec<&str> = answer.lines().collect();
         if answer != expected {
-            let (got, want) = (answer.join("\n    "), expected.join("\n    "));
+            let got = answer.join("\n    ");
+            let want = expected.join("\n    ");
             writeln!(
                 failures,
                 "{name}:{}: {line}\n  answers\n    {got}\n  not\n    {want}",

@@ -33,7 +33,9 @@ impl Story {
         let all = look(after, 1_000);
         assert!(!all.more);
         // One index after the other, the same comes to light.
-        let (mut upto, mut events, mut more) = (after, Vec::new(), true);
+        let mut upto = after;
+        let mut events = Vec::new();
+        let mut more = true;
         while more {
             let page = look(upto, 1);
             assert!(page.upto > upto || !page.more);
@@ -154,7 +156,8 @@ impl Story {
         assert_eq!(feed.token_hash, token);
         let mut text = format!("{}\n", self.name_of_user(user));
         for booking in query::bookings_within(store, user, self.interval(interval), 10) {
-            let (name, times) = (self.name_of(booking.id), show(booking.interval));
+            let name = self.name_of(booking.id);
+            let times = show(booking.interval);
             let status = match booking.status(self.world.now) {
                 BookingStatus::Cancelled => "cancelled",
                 _ => "held",
@@ -334,7 +337,8 @@ impl Story {
                 )
             }
             Outcome::Series { series, bookings } => {
-                let (user, label) = (self.name_of_user(series.user), self.label(series.desk));
+                let user = self.name_of_user(series.user);
+                let label = self.label(series.desk);
                 let all = self.show_all(bookings);
                 format!(
                     "{} of {user} {label} {}\n{all}",
@@ -388,8 +392,10 @@ impl Story {
 
     /// The blocks of a space in small pages, and the sheets of its desks.
     pub(crate) fn blocks(&self, space: &str) -> String {
-        let (store, space) = (&self.world.store, self.space(space));
-        let (mut text, mut after) = (String::new(), None);
+        let store = &self.world.store;
+        let space = self.space(space);
+        let mut text = String::new();
+        let mut after = None;
         loop {
             let page = query::blocks(store, space, after, 2);
             for block in &page.items {
@@ -494,7 +500,8 @@ impl Story {
 
 pub(crate) fn show_time(time: Instant) -> String {
     let minutes = (time.as_ms() - moment(1, 0).as_ms()) / MINUTE_MS;
-    let (day, of_day) = (minutes * MINUTE_MS / DAY_MS + 1, minutes % 1440);
+    let day = minutes * MINUTE_MS / DAY_MS + 1;
+    let of_day = minutes % 1440;
     let clock = format!("{:02}:{:02}", of_day / 60, of_day % 60);
     if day == 1 { clock } else { format!("{day}T{clock}") }
 }

@@ -178,7 +178,8 @@ impl Story {
 
     /// All who wait in a space, in order.
     pub(crate) fn list_waits(&self, space: &str) -> String {
-        let (store, space) = (&self.world.store, self.space(space));
+        let store = &self.world.store;
+        let space = self.space(space);
         let mut all: Vec<Waiting> = self
             .users
             .values()

@@ -58,11 +58,13 @@ impl Story {
                 (self.actor(who), WebhookCommand::Ping { webhook })
             }
             [who, "replays", hook] => {
-                let (webhook, index) = (self.hook(hook), line.number("from").unwrap());
+                let webhook = self.hook(hook);
+                let index = line.number("from").unwrap();
                 (self.actor(who), WebhookCommand::ReplayFrom { webhook, index })
             }
             [who, "replays", hook, message] => {
-                let (webhook, message) = (self.hook(hook), place(message));
+                let webhook = self.hook(hook);
+                let message = place(message);
                 (self.actor(who), WebhookCommand::ReplayOne { webhook, message })
             }
             ["deliver", hook] => {
@@ -163,7 +165,8 @@ impl Story {
         }
         if let Some(failing) = hook.failing {
             let next = failing.retry_at.map_or("no more".to_owned(), show_time);
-            let (tries, trouble) = (failing.attempts, failing.trouble);
+            let tries = failing.attempts;
+            let trouble = failing.trouble;
             write!(text, ", {tries} tries, {trouble:?}, next {next}").unwrap();
         }
         text
@@ -204,7 +207,8 @@ fn show_place(message: MessageId) -> String {
 
 /// Two webhooks: one that fails, and one that is gone again. `first` is the index at which the first is made.
 pub(crate) fn commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
-    let (webhook, other) = (WebhookId::assigned(first, 0), WebhookId::assigned(first + 1, 0));
+    let webhook = WebhookId::assigned(first, 0);
+    let other = WebhookId::assigned(first + 1, 0);
     let create = |space, kinds| WebhookCommand::Create {
         space,
         url: "https://example.com/hooks?a=b".parse().unwrap(),

@@ -52,8 +52,10 @@ pub(super) fn name_and_rest(line: &str) -> (&str, &str) {
 }
 
 pub(super) fn split(unfolded: &str) -> Result<File, FileError> {
-    let (mut file, mut calendar) = (File::default(), Calendar::default());
-    let (mut count, mut is_closed) = (0, false);
+    let mut file = File::default();
+    let mut calendar = Calendar::default();
+    let mut count = 0;
+    let mut is_closed = false;
     let mut lines = unfolded.lines().map(str::trim);
     while let Some(line) = lines.next() {
         let (name, rest) = name_and_rest(line);
@@ -93,7 +95,8 @@ pub(super) fn split(unfolded: &str) -> Result<File, FileError> {
 
 /// Takes the lines of one event.
 fn event<'a>(lines: &mut impl Iterator<Item = &'a str>) -> Result<String, FileError> {
-    let (mut text, mut nested) = ("BEGIN:VEVENT\r\n".to_owned(), 0_usize);
+    let mut text = "BEGIN:VEVENT\r\n".to_owned();
+    let mut nested = 0_usize;
     for (name, rest) in lines.map(name_and_rest) {
         let is = |wanted: &str| name.eq_ignore_ascii_case(wanted);
         if is("BEGIN") {

@@ -135,7 +135,8 @@ impl<'a> Event<'a> {
     /// The places that the event takes, with semicolons between them.
     fn desks(&self) -> String {
         let values = |name| Vec::from_iter(self.all(name).map(|it| it.val.as_str())).join(";");
-        let (location, resources) = (values("LOCATION"), values("RESOURCES"));
+        let location = values("LOCATION");
+        let resources = values("RESOURCES");
         let rooms = self.attendees(true).filter(|it| !has_declined(it));
         let rooms: Vec<&str> = rooms.filter_map(|it| parameter(it, "CN")).collect();
         // A location is free text: it may still name a room that has declined, or only one of several.

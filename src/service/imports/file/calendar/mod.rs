@@ -47,7 +47,9 @@ pub(super) fn join_folded_letters(bytes: &[u8]) -> Cow<'_, [u8]> {
 pub(super) fn read(text: &str, problems: &mut BTreeMap<u32, Problem>) -> Result<Cells, FileError> {
     let file = components::split(&parser::unfold(&text.replace("\r\n", "\n").replace('\r', "\n")))?;
     let versions = Versions::of(&file);
-    let (mut cells, mut number, mut rules) = (Cells::default(), 0, 0);
+    let mut cells = Cells::default();
+    let mut number = 0;
+    let mut rules = 0;
     cells.push(number, HEADER)?;
     for (text, calendar) in file.events() {
         let parsed = Event::parse(text, calendar, &file.zones);
@@ -76,7 +78,8 @@ pub(super) fn read(text: &str, problems: &mut BTreeMap<u32, Problem>) -> Result<
                 (vec![event.times_as_written()], code)
             }
         };
-        let ((desk, hall, title), email) = (event.place(), event.member());
+        let (desk, hall, title) = event.place();
+        let email = event.member();
         for (start, end) in &times {
             number += 1;
             cells.push(number, [email, &desk, hall, start, end, title, status])?;

@@ -41,7 +41,8 @@ impl Zones {
 
     /// Takes all lines of one `VTIMEZONE`.
     pub(super) fn define<'a>(&mut self, lines: impl Iterator<Item = &'a str>) {
-        let (mut id, mut observances) = (String::new(), Vec::<Observance<'_>>::new());
+        let mut id = String::new();
+        let mut observances = Vec::<Observance<'_>>::new();
         for (name, rest) in lines.map(name_and_rest) {
             let value = rest.split_once(':').map_or("", |it| it.1);
             let has_room = observances.len() <= MAX_OBSERVANCES;
@@ -74,7 +75,8 @@ fn zone(observances: &[Observance<'_>]) -> Option<TimeZone> {
     // The offsets before and after each change, by its second since 1970.
     let mut changes = BTreeMap::new();
     for observance in observances {
-        let (from, to) = (offset(observance.from)?, offset(observance.to)?);
+        let from = offset(observance.from)?;
+        let to = offset(observance.to)?;
         for onset in observance.onsets(from)? {
             changes.insert(from.to_timestamp(onset).ok()?.as_second(), (from, to));
         }
@@ -104,8 +106,11 @@ impl Observance<'_> {
         let Some(rule) = &self.rule else {
             return Some(onsets);
         };
-        let (mut month, mut day, mut days) = (start.month(), None, Vec::<i8>::new());
-        let (mut until, mut count) = (DateTime::MAX, usize::MAX);
+        let mut month = start.month();
+        let mut day = None;
+        let mut days = Vec::<i8>::new();
+        let mut until = DateTime::MAX;
+        let mut count = usize::MAX;
         for part in rule.split(';').filter(|it| !it.is_empty()) {
             match part.split_once('=')? {
                 ("FREQ", "YEARLY") | ("INTERVAL", "1") | ("WKST", _) => {}

@@ -173,7 +173,8 @@ fn time_zones_come_from_cldr_or_from_the_file() {
             "BEGIN:{name}|DTSTART:{start}|TZOFFSETFROM:{from}|TZOFFSETTO:{to}|RRULE:FREQ=YEARLY;{rule}|END:{name}|"
         )
     };
-    let (winter, summer) = (["-0400", "-0500"], ["-0500", "-0400"]);
+    let winter = ["-0400", "-0500"];
+    let summer = ["-0500", "-0400"];
     let parts = [
         part("STANDARD", "16010101T020000", winter, "BYDAY=1SU;BYMONTH=11"),
         part("DAYLIGHT", "19870405T020000", summer, "BYDAY=1SU;BYMONTH=4;UNTIL=20060402T070000Z"),

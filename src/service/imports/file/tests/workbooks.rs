@@ -137,7 +137,8 @@ fn no_sheet_with_the_list_is_dropped() {
 
 /// The row of a desk whose label and capacity are numbers in this format.
 fn formatted(number: f64, code: &str) -> String {
-    let (mut book, format) = (Workbook::new(), Format::new().set_num_format(code));
+    let mut book = Workbook::new();
+    let format = Format::new().set_num_format(code);
     let desks = sheet(&mut book, "Desks", &["label,capacity"]);
     desks.write_with_format(1, 0, number, &format).unwrap();
     desks.write_with_format(1, 1, 8, &format).unwrap();

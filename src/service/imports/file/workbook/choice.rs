@@ -54,7 +54,8 @@ fn rate(name: &str, head: &Cells, kind: Kind, options: &Options) -> Rated {
             known: header.map_or(0, |row| headers::known(kind, head.row(row))),
         }
     };
-    let (own, (header, _)) = (fit(kind), headers::find(kind, head));
+    let own = fit(kind);
+    let (header, _) = headers::find(kind, head);
     // "Name" alone would make a list of desks.
     let fits_better =
         |other: Kind| fit(other) > own && (other != Kind::Desks || fit(other).known > own.known);
@@ -81,7 +82,8 @@ pub(super) fn choose(
         );
         return Err(FileError::Unreadable(why));
     }
-    let (mut filled, mut rated) = (Vec::new(), Vec::new());
+    let mut filled = Vec::new();
+    let mut rated = Vec::new();
     for (name, is_visible) in &all {
         match workbook.head(name, &Layout::default()) {
             Ok(head) if head.len() == 0 => continue,

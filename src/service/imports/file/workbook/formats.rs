@@ -131,7 +131,8 @@ fn with_literals<'a>(format: &NumberFormat, text: Cow<'a, str>) -> Option<Cow<'a
     let Some(section) = section.filter(|_| !text.is_empty()) else {
         return Some(text);
     };
-    let (mut shown, mut texts) = (String::new(), 0);
+    let mut shown = String::new();
+    let mut texts = 0;
     for part in &section.parts {
         match part {
             FormatPart::TextPlaceholder if texts == 1 => return None,

@@ -38,7 +38,8 @@ pub(super) fn measure(bytes: &[u8]) -> Result<Counter, FileError> {
     // The library keeps these parts in memory.
     let mut strings = Budget { bytes: 48 << 20, tags: 4_000_000 };
     let mut descriptions = Budget { bytes: 8 << 20, tags: 200_000 };
-    let (mut described, mut buffer) = (Vec::new(), vec![0; 64 << 10]);
+    let mut described = Vec::new();
+    let mut buffer = vec![0; 64 << 10];
     let mut counter = Counter::default();
     for index in 0..archive.len() {
         let mut part = archive.by_index(index).map_err(damaged)?;

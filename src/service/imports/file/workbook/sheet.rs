@@ -117,10 +117,14 @@ impl Workbook<'_> {
     ) -> Result<Cells, FileError> {
         let mut reader = self.file.worksheet_cells_reader(name).map_err(damaged)?;
         self.formats.load(reader.styles());
-        let (mut cells, mut row, mut seen) = (Cells::default(), OpenRow::default(), 0);
+        let mut cells = Cells::default();
+        let mut row = OpenRow::default();
+        let mut seen = 0;
         while let Some((cell, style)) = reader.next_cell_with_style_id().map_err(damaged)? {
-            let (position, value) = (cell.get_position(), cell.get_value());
-            let (number, index) = (position.0.saturating_add(1), position.1 as usize);
+            let position = cell.get_position();
+            let value = cell.get_value();
+            let number = position.0.saturating_add(1);
+            let index = position.1 as usize;
             if number != row.number {
                 row.close(&mut cells)?;
                 row.number = number;

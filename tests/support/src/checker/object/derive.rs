@@ -360,7 +360,9 @@ impl Derivation {
     /// A booking was seen, active or not.
     fn shown(&mut self, user: &Id, view: &BookingView) {
         let BookingView { booking, desk, slots, active, version } = view;
-        let (number, place, version) = (self.booking(booking), self.place(desk, slots), *version);
+        let number = self.booking(booking);
+        let place = self.place(desk, slots);
+        let version = *version;
         if *active {
             for slot in slots {
                 self.holder(Name::Desk(desk.clone(), *slot), HolderStep::HeldBy(number));
