@@ -13,7 +13,7 @@ use mesto_booking::{
     secret::PasswordHash,
     spaces::{
         calendar::{LocalDate, LocalStart, Opening, OpeningHours},
-        layout::{DeskDraft, HallDraft, Plan, Point, Rules, SpaceDetails},
+        layout::{DeskDraft, FloorPlan, HallDraft, Point, Rules, SpaceDetails},
     },
 };
 use mesto_service::reports::analytics::{AnalyticsQuery, analyse};
@@ -78,7 +78,7 @@ impl Year {
     }
 
     fn hall(&mut self, space: SpaceId, number: usize) -> HallId {
-        let plan = Plan { width: 1_000, height: 1_000, walls: Vec::new(), labels: Vec::new() };
+        let plan = FloorPlan { width: 1_000, height: 1_000, walls: Vec::new(), labels: Vec::new() };
         let draft = HallDraft {
             name: format!("Hall {number}").parse().expect("a good name"),
             plan,

@@ -17,7 +17,7 @@ use mesto::node::BookingApp;
 use mesto_booking::{Actor, Command, Outcome, decode_reply};
 use mesto_raft::App;
 use mesto_service::{
-    Parts, Service,
+    Service, ServiceParts,
     accounts::passwords::PasswordCost,
     clock::ManualClock,
     entropy::SeededEntropy,
@@ -179,7 +179,7 @@ impl Node {
         let runtime =
             tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
         let clock = ManualClock::new(START_MS);
-        let service = Service::new(Parts {
+        let service = Service::new(ServiceParts {
             replica: Arc::new(LocalReplica::new(Arc::new(clock.clone()))) as Arc<dyn Replica>,
             clock: Arc::new(clock),
             entropy: Arc::new(SeededEntropy::new(1)),
@@ -195,7 +195,7 @@ impl Node {
             service,
             None,
             registry,
-            mesto_api::Settings::default(),
+            mesto_api::ServerSettings::default(),
             mesto_pages::Site::default(),
         );
         let mut node = Node { runtime, router, token: OPERATOR.to_owned(), desks: Vec::new() };

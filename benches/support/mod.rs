@@ -10,15 +10,15 @@ use mesto_booking::{
     secret::PasswordHash,
     spaces::{
         calendar::{LocalDate, LocalStart, Opening, OpeningHours},
-        layout::{DeskDraft, HallDraft, Plan, Point, Rules, SpaceDetails},
+        layout::{DeskDraft, FloorPlan, HallDraft, Point, Rules, SpaceDetails},
     },
 };
 use mesto_booking::{
-    accounts::account::DetailsChange,
+    accounts::account::AccountDetailsChange,
     format::{Added, Since},
     memberships::{
         MembershipCommand,
-        allowance::{Allowance, Kinds, MAX_AMOUNT, Unit},
+        allowance::{Allowance, DeskKinds, MAX_AMOUNT, Unit},
         team::TeamChange,
         terms::MembershipChange,
     },
@@ -85,7 +85,7 @@ impl Space {
         let put = Command::PutSpace { space: None, details, expected_revision: None };
         let Outcome::Space { id: space, .. } = self.must(put) else { panic!("no space") };
         self.space = space;
-        let plan = Plan { width: 1_000, height: 1_000, walls: Vec::new(), labels: Vec::new() };
+        let plan = FloorPlan { width: 1_000, height: 1_000, walls: Vec::new(), labels: Vec::new() };
         let draft =
             HallDraft { name: "Main".parse().expect("a good name"), plan, zones: Vec::new() };
         let put = Command::PutHall {
@@ -136,7 +136,7 @@ impl Space {
         let allowance = Allowance {
             unit: Unit::Hours,
             amount: Some(MAX_AMOUNT),
-            kinds: Kinds::default(),
+            kinds: DeskKinds::default(),
             overage: false,
         };
         let change = TeamChange {
@@ -158,7 +158,8 @@ impl Space {
         for user in users {
             let membership =
                 MembershipChange { team: Some(Some(team.id)), ..MembershipChange::default() };
-            let details = Added(Some(DetailsChange { membership, ..DetailsChange::default() }));
+            let details =
+                Added(Some(AccountDetailsChange { membership, ..AccountDetailsChange::default() }));
             self.must(Command::ChangeUser {
                 user,
                 role: None,

@@ -21,18 +21,18 @@ pub(crate) type TokenHash = [u8; 16];
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Admissions {
     /// A role is recorded before its node enters the membership.
-    roles: BTreeMap<NodeId, Role>,
+    roles: BTreeMap<NodeId, LearnerRole>,
     /// The oldest first.
-    tokens: Vec<Token>,
+    tokens: Vec<JoinTokenRecord>,
     /// Encoded behind the rest, unless it is empty.
     #[serde(skip)]
     pub(crate) replacements: Replacements,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Token {
+pub(crate) struct JoinTokenRecord {
     pub(crate) hash: TokenHash,
-    pub(crate) role: Role,
+    pub(crate) role: LearnerRole,
     pub(crate) expires_ms: u64,
     /// The node that it admitted, with that node's disk. Only that disk may present it again.
     pub(crate) spent_on: Option<(NodeId, StorageId)>,
@@ -40,7 +40,7 @@ pub(crate) struct Token {
 
 /// The reason why a member is a learner.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Role {
+pub(crate) enum LearnerRole {
     /// It never votes.
     ReadOnly,
     /// The leader promotes it when it has caught up.
@@ -49,14 +49,14 @@ pub(crate) enum Role {
 
 /// The payload of a log entry that changes [`Admissions`]. Variants are stored by position.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) enum Change {
+pub(crate) enum AdmissionChange {
     SetRole {
         node: NodeId,
-        role: Option<Role>,
+        role: Option<LearnerRole>,
     },
     /// Also drops the tokens that have expired by `now_ms`, the leader's clock.
     AddToken {
-        token: Token,
+        token: JoinTokenRecord,
         now_ms: u64,
     },
     /// Does nothing if the token is spent, or the node id has been used.
@@ -72,16 +72,16 @@ pub(crate) enum Change {
 }
 
 impl Admissions {
-    pub(crate) fn role(&self, node: NodeId) -> Option<Role> {
+    pub(crate) fn role(&self, node: NodeId) -> Option<LearnerRole> {
         self.roles.get(&node).copied()
     }
 
-    pub(crate) fn token(&self, hash: TokenHash) -> Option<Token> {
+    pub(crate) fn token(&self, hash: TokenHash) -> Option<JoinTokenRecord> {
         self.tokens.iter().find(|token| token.hash == hash).copied()
     }
 
     pub(crate) fn joining(&self) -> Vec<NodeId> {
-        let joining = self.roles.iter().filter(|(_, role)| **role == Role::Joining);
+        let joining = self.roles.iter().filter(|(_, role)| **role == LearnerRole::Joining);
         joining.map(|(id, _)| *id).collect()
     }
 
@@ -97,13 +97,13 @@ impl Admissions {
     }
 
     /// `last_node` is the highest node id that has been used.
-    pub(crate) fn apply(&mut self, change: &Change, last_node: NodeId) {
+    pub(crate) fn apply(&mut self, change: &AdmissionChange, last_node: NodeId) {
         match *change {
-            Change::SetRole { node, role } => {
+            AdmissionChange::SetRole { node, role } => {
                 self.roles.remove(&node);
                 self.roles.extend(role.map(|role| (node, role)));
             }
-            Change::AddToken { token, now_ms } => {
+            AdmissionChange::AddToken { token, now_ms } => {
                 self.tokens.retain(|token| token.expires_ms > now_ms);
                 if self.tokens.len() >= MAX_TOKENS
                     && let Some(spent) = self.tokens.iter().position(|it| it.spent_on.is_some())
@@ -114,14 +114,14 @@ impl Admissions {
                     self.tokens.push(token);
                 }
             }
-            Change::SpendToken { hash, node, storage } => {
+            AdmissionChange::SpendToken { hash, node, storage } => {
                 let token = self.tokens.iter_mut().find(|token| token.hash == hash);
                 if let Some(token) = token.filter(|it| it.spent_on.is_none() && node > last_node) {
                     token.spent_on = Some((node, storage));
                     self.roles.insert(node, token.role);
                 }
             }
-            Change::RecordReplacement { ref peer, replaced } => {
+            AdmissionChange::RecordReplacement { ref peer, replaced } => {
                 self.replacements.insert(peer, replaced);
             }
         }
@@ -142,23 +142,23 @@ mod tests {
     use super::*;
     use crate::codec;
 
-    fn add(number: u8, now_ms: u64) -> Change {
-        let token = Token {
+    fn add(number: u8, now_ms: u64) -> AdmissionChange {
+        let token = JoinTokenRecord {
             hash: [number; 16],
-            role: Role::Joining,
+            role: LearnerRole::Joining,
             expires_ms: now_ms + 100,
             spent_on: None,
         };
-        Change::AddToken { token, now_ms }
+        AdmissionChange::AddToken { token, now_ms }
     }
 
-    fn spend(number: u8, node: NodeId) -> Change {
-        Change::SpendToken { hash: [number; 16], node, storage: StorageId(9) }
+    fn spend(number: u8, node: NodeId) -> AdmissionChange {
+        AdmissionChange::SpendToken { hash: [number; 16], node, storage: StorageId(9) }
     }
 
     #[test]
     fn the_stored_bytes_stay() {
-        let role = Change::SetRole { node: 4, role: Some(Role::ReadOnly) };
+        let role = AdmissionChange::SetRole { node: 4, role: Some(LearnerRole::ReadOnly) };
         let changes = [role, add(7, 1), spend(7, 5)];
         let hash = &[7; 16][..];
         let bytes = [

@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use mesto_storage::{Transaction, View};
+use mesto_storage::{StateView, Transaction};
 
 /// When, in replicated terms, a command is decided.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -31,14 +31,14 @@ pub trait App: Send + Sync + 'static {
     fn apply(&self, transaction: &mut Transaction, stamp: Stamp, command: &[u8]) -> Vec<u8>;
 
     /// Whether the state has anything that a person would miss. A cluster without it gives way to one that has.
-    fn has_data(&self, state: &View<'_>) -> bool {
+    fn has_data(&self, state: &StateView<'_>) -> bool {
         let _ = state;
         true
     }
 
     /// Whether a client, and not only a timer, has changed the state after the entry at `index`. A restored cluster then comes
     /// before the one that it replaces.
-    fn is_used_after(&self, state: &View<'_>, index: u64) -> bool {
+    fn is_used_after(&self, state: &StateView<'_>, index: u64) -> bool {
         let _ = (state, index);
         true
     }

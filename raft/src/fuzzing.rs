@@ -9,7 +9,7 @@ use openraft::raft::{AppendEntriesRequest, VoteRequest};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use crate::admissions::Change;
+use crate::admissions::AdmissionChange;
 use crate::backup::Provenance;
 use crate::codec;
 use crate::peer::consensus::{
@@ -17,9 +17,10 @@ use crate::peer::consensus::{
 };
 use crate::peer::join::{JoinRequest, JoinToken};
 use crate::peer::messages::{
-    ControlAnswer, ControlRequest, Introduction, Outcome, PeerStatus, ProposeBatch, TracedCommand,
+    ControlAnswer, ControlRequest, ForwardOutcome, Introduction, PeerStatus, ProposeBatch,
+    TracedCommand,
 };
-use crate::peer::wire::{self, ClusterKey, Kind};
+use crate::peer::wire::{self, ClusterKey, MessageKind};
 use crate::segment::{LogSegment, with_checksum};
 use crate::state_machine::AppliedRecord;
 use crate::types::{
@@ -47,7 +48,7 @@ const INDEX: u64 = 9;
 pub fn examples(name: &str) -> Vec<Vec<u8>> {
     match name {
         "peer_frame" => {
-            let frame = seal(Kind::Propose, codec::encode(&batch()));
+            let frame = seal(MessageKind::Propose, codec::encode(&batch()));
             let payload = frame.frame[32..].to_vec();
             vec![frame.frame.to_vec(), payload]
         }
@@ -82,7 +83,7 @@ fn party() -> Party {
     Party { node: 1, storage: StorageId(1), format: 1 }
 }
 
-fn seal(kind: Kind, body: Vec<u8>) -> wire::Sealed {
+fn seal(kind: MessageKind, body: Vec<u8>) -> wire::Sealed {
     let cluster = Some(ClusterId(7));
     wire::seal_request(&key(), kind, cluster, party(), 2, Some(StorageId(2)), body)
 }
@@ -142,7 +143,7 @@ fn peer_frame(bytes: &[u8]) -> Result<(), String> {
     if let Ok(request) = wire::open_request(&key(), &frame) {
         drop(decode::<ProposeBatch>(request.header.body()));
     }
-    let asked = seal(Kind::Status, Vec::new());
+    let asked = seal(MessageKind::Status, Vec::new());
     drop(asked.open_answer(&key(), bytes));
     Ok(())
 }
@@ -165,13 +166,13 @@ fn raft_message(bytes: &[u8]) -> Result<(), String> {
             drop(serde_json::from_slice::<JoinRequest>(body));
             drop(String::from_utf8_lossy(body).parse::<JoinToken>());
             again::<JoinToken>(body)?;
-            again::<Change>(body)
+            again::<AdmissionChange>(body)
         }
         6 => {
             drop(crate::peer::report::decode::<PeerStatus>(body));
             again::<PeerStatus>(body)
         }
-        7 => again::<Vec<Outcome>>(body),
+        7 => again::<Vec<ForwardOutcome>>(body),
         8 => again::<SnapshotAnswer>(body),
         9 => again::<AppendAnswer>(body),
         10 => again::<TransferLeader>(body),

@@ -13,7 +13,7 @@ use std::time::Duration;
 
 use tokio::sync::{mpsc, oneshot};
 
-use crate::peer::messages::{Outcome, TracedCommand};
+use crate::peer::messages::{ForwardOutcome, TracedCommand};
 use crate::window::{self, Load};
 
 pub(crate) const MAX_BATCH_COMMANDS: usize = 512;
@@ -38,7 +38,7 @@ pub(crate) struct Submission {
     pub(crate) command: TracedCommand,
     /// Set by whichever comes first: the batcher that sends the command, or the proposer that withdraws it.
     claimed: Arc<AtomicBool>,
-    answer: oneshot::Sender<Outcome>,
+    answer: oneshot::Sender<ForwardOutcome>,
 }
 
 impl Submission {
@@ -47,7 +47,7 @@ impl Submission {
     }
 
     /// Sends the outcome to the proposer, unless it has stopped waiting.
-    pub(crate) fn answer(self, outcome: Outcome) {
+    pub(crate) fn answer(self, outcome: ForwardOutcome) {
         let _ = self.answer.send(outcome);
     }
 }
@@ -55,7 +55,7 @@ impl Submission {
 /// The proposer's side of a [`Submission`].
 pub(crate) struct Ticket {
     claimed: Arc<AtomicBool>,
-    pub(crate) answer: oneshot::Receiver<Outcome>,
+    pub(crate) answer: oneshot::Receiver<ForwardOutcome>,
 }
 
 impl Ticket {
@@ -152,8 +152,10 @@ mod tests {
                     recorded.lock().expect("no panic holds it").push(batch.len());
                     gate.acquire().await.expect("the gate stays open").forget();
                     for (index, submission) in batch.into_iter().enumerate() {
-                        submission
-                            .answer(Outcome::Applied { index: index as u64, reply: Bytes::new() });
+                        submission.answer(ForwardOutcome::Applied {
+                            index: index as u64,
+                            reply: Bytes::new(),
+                        });
                     }
                 }
             },
@@ -172,10 +174,13 @@ mod tests {
         }
         let rest: Vec<_> = (0..10).map(|_| queue.put(traced(b"b")).expect("room")).collect();
         gate.add_permits(2);
-        assert!(matches!(first.answer.await, Ok(Outcome::Applied { index: 0, .. })));
+        assert!(matches!(first.answer.await, Ok(ForwardOutcome::Applied { index: 0, .. })));
         for (index, ticket) in rest.into_iter().enumerate() {
             let reply = Bytes::new();
-            assert_eq!(ticket.answer.await, Ok(Outcome::Applied { index: index as u64, reply }));
+            assert_eq!(
+                ticket.answer.await,
+                Ok(ForwardOutcome::Applied { index: index as u64, reply })
+            );
         }
         assert_eq!(*sizes.lock().expect("no panic holds it"), [1, 10]);
     }

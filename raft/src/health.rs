@@ -9,7 +9,7 @@ pub(crate) mod restarts;
 pub(crate) mod survey;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Problem {
+pub struct HealthProblem {
     pub kind: ProblemKind,
     pub severity: Severity,
     /// The cause and the remedy, for an operator.
@@ -87,7 +87,7 @@ impl ProblemKind {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MemberFault {
     /// It runs, and has this problem.
-    Problem(Problem),
+    Problem(HealthProblem),
     Restarting(String),
     /// The likely cause, if it does not answer.
     Down(String),

@@ -59,7 +59,7 @@ pub use app::{App, Clock, Stamp};
 pub use backup::{Backup, BackupInfo};
 pub use blocking::Blocking;
 pub use format::{ADMISSIONS_FORMAT, CALLBACK_FORMAT, TLS_FORMAT};
-pub use health::{MemberFault, Problem, ProblemKind, Severity, describe_ms};
+pub use health::{HealthProblem, MemberFault, ProblemKind, Severity, describe_ms};
 pub use history::{Ancestor, MemberList};
 pub use identity::describe_formats;
 pub use node::{
@@ -77,7 +77,7 @@ pub use peer::transport::{
     HttpTransport, Lane, MAX_FRAME_BYTES, NoAnnouncement, Receive, Transport, TransportError,
     http_client_builder,
 };
-pub use peer::wire::{ClusterKey, Refusal};
+pub use peer::wire::{ClusterKey, PeerRefusal};
 pub use restore::compact::compact;
 pub use restore::{
     INDEX_LEAP, RestoreError, RestoreOptions, RestoreSource, RestoreTarget, Restored,

@@ -37,7 +37,7 @@ use crate::peer::consensus::{
 };
 use crate::peer::messages::PeerStatus;
 use crate::peer::transport::Lane;
-use crate::peer::wire::Kind;
+use crate::peer::wire::MessageKind;
 use crate::state_machine::{SnapshotData, SnapshotFile};
 use crate::types::{Member, NodeId, SnapshotMeta, Types, Vote};
 
@@ -67,7 +67,7 @@ pub(crate) struct Network {
     pub(crate) retention: LogRetention,
 }
 
-pub(crate) struct Client {
+pub(crate) struct PeerConnection {
     network: Network,
     target: NodeId,
     member: Member,
@@ -77,8 +77,8 @@ pub(crate) struct Client {
 }
 
 impl Network {
-    fn client(&self, target: NodeId, member: &Member, lane: Lane) -> Client {
-        Client {
+    fn client(&self, target: NodeId, member: &Member, lane: Lane) -> PeerConnection {
+        PeerConnection {
             network: self.clone(),
             target,
             member: member.clone(),
@@ -90,26 +90,26 @@ impl Network {
 }
 
 impl RaftNetworkFactory<Types> for Network {
-    type Network = Client;
+    type Network = PeerConnection;
 
-    async fn new_client(&mut self, target: NodeId, node: &Member) -> Client {
+    async fn new_client(&mut self, target: NodeId, node: &Member) -> PeerConnection {
         self.client(target, node, Lane::Log)
     }
 
-    async fn new_heartbeat_client(&mut self, target: NodeId, node: &Member) -> Client {
+    async fn new_heartbeat_client(&mut self, target: NodeId, node: &Member) -> PeerConnection {
         self.client(target, node, Lane::Heartbeat)
     }
 
-    async fn new_snapshot_client(&mut self, target: NodeId, node: &Member) -> Client {
+    async fn new_snapshot_client(&mut self, target: NodeId, node: &Member) -> PeerConnection {
         self.client(target, node, Lane::Snapshot)
     }
 }
 
-impl Client {
+impl PeerConnection {
     async fn ask<Q: Serialize + Sync, A: DeserializeOwned>(
         &self,
         lane: Lane,
-        kind: Kind,
+        kind: MessageKind,
         request: &Q,
         timeout: Duration,
     ) -> Result<A, RPCError<Types>> {
@@ -127,8 +127,9 @@ impl Client {
 
     async fn append(&self, request: AppendEntriesRequest<Types>, timeout: Duration) -> Appended {
         let sent = AppendRange::of(&request);
-        let answer: AppendAnswer =
-            self.ask(self.lane, Kind::AppendEntries, &Append::from(request), timeout).await?;
+        let answer: AppendAnswer = self
+            .ask(self.lane, MessageKind::AppendEntries, &Append::from(request), timeout)
+            .await?;
 
         // A heartbeat names the last entry that the member has acknowledged.
         if self.lane == Lane::Heartbeat && matches!(answer, AppendAnswer::Conflict) {
@@ -144,7 +145,7 @@ impl Client {
 
     async fn request_vote(
         &self,
-        kind: Kind,
+        kind: MessageKind,
         request: VoteRequest<Types>,
         timeout: Duration,
     ) -> Result<VoteResponse<Types>, RPCError<Types>> {
@@ -159,7 +160,7 @@ impl Client {
     }
 }
 
-impl RaftNetworkV2<Types> for Client {
+impl RaftNetworkV2<Types> for PeerConnection {
     type SnapshotData = SnapshotData;
 
     async fn append_entries(
@@ -193,7 +194,7 @@ impl RaftNetworkV2<Types> for Client {
         rpc: VoteRequest<Types>,
         option: RPCOption,
     ) -> Result<VoteResponse<Types>, RPCError<Types>> {
-        self.request_vote(Kind::Vote, rpc, option.hard_ttl()).await
+        self.request_vote(MessageKind::Vote, rpc, option.hard_ttl()).await
     }
 
     async fn pre_vote(
@@ -201,7 +202,7 @@ impl RaftNetworkV2<Types> for Client {
         rpc: VoteRequest<Types>,
         option: RPCOption,
     ) -> Result<VoteResponse<Types>, RPCError<Types>> {
-        self.request_vote(Kind::PreVote, rpc, option.hard_ttl()).await
+        self.request_vote(MessageKind::PreVote, rpc, option.hard_ttl()).await
     }
 
     async fn transfer_leader(
@@ -210,8 +211,9 @@ impl RaftNetworkV2<Types> for Client {
         option: RPCOption,
     ) -> Result<TransferLeaderResponse<Types>, RPCError<Types>> {
         let request = TransferLeader::from(req);
-        let answer: TransferAnswer =
-            self.ask(Lane::Heartbeat, Kind::TransferLeader, &request, option.hard_ttl()).await?;
+        let answer: TransferAnswer = self
+            .ask(Lane::Heartbeat, MessageKind::TransferLeader, &request, option.hard_ttl())
+            .await?;
         Ok(answer.map_err(TransferLeaderError::from))
     }
 
@@ -262,7 +264,7 @@ fn cannot_send(error: &dyn std::fmt::Display) -> StreamingError<Types> {
     StreamingError::Network(NetworkError::from_string(message))
 }
 
-impl Client {
+impl PeerConnection {
     /// A file that covers the snapshot, and perhaps more.
     async fn file_for(
         &mut self,
@@ -279,7 +281,7 @@ impl Client {
         }
         // No file is written for a member that is down.
         let _: PeerStatus =
-            self.ask(Lane::Snapshot, Kind::Status, &(), SNAPSHOT_PROBE_TIMEOUT).await?;
+            self.ask(Lane::Snapshot, MessageKind::Status, &(), SNAPSHOT_PROBE_TIMEOUT).await?;
         let file = snapshots.file(last).await;
         if file.is_err() {
             tokio::time::sleep(self.write_pause).await;
@@ -318,7 +320,7 @@ impl Client {
             let last = offset + chunk.data.len() as u64 == total_bytes;
             // The last chunk is acknowledged only after the whole file is installed, so it gets all the remaining time.
             let timeout = if last { limit } else { SNAPSHOT_CHUNK_TIMEOUT };
-            match self.ask(Lane::Snapshot, Kind::SnapshotChunk, &chunk, timeout).await? {
+            match self.ask(Lane::Snapshot, MessageKind::SnapshotChunk, &chunk, timeout).await? {
                 SnapshotAnswer::Done(WireVote(vote)) => return Ok(SnapshotResponse { vote }),
                 SnapshotAnswer::Failed => {
                     // It may be the receiver's disk, or our own file, which is checked before the next try.

@@ -68,7 +68,7 @@ use crate::peer::client::Peers;
 use crate::peer::transport::{Receive, Transport};
 use crate::peer::wire::ClusterKey;
 use crate::read_barrier::Barrier;
-use crate::state_machine::{Progress, Snapshots, StateMachine};
+use crate::state_machine::{ApplyProgress, Snapshots, StateMachine};
 use crate::types::{Address, Member, NodeId, StorageId, StoredMembership, Types, Vote};
 
 /// How long a peer may take to answer what is small.
@@ -119,7 +119,7 @@ pub(crate) struct Inner {
     pub(crate) blocking: Blocking,
     log: Log,
     pub(crate) state: State,
-    pub(crate) progress: Arc<Progress>,
+    pub(crate) progress: Arc<ApplyProgress>,
     peers: Peers,
     /// Told when a follower waits to hear what is committed.
     pub(crate) commit_wanted: Arc<Notify>,
@@ -144,11 +144,11 @@ pub(crate) struct Inner {
     changing: tokio::sync::Mutex<()>,
     steps: steps::Steps,
     gossip: gossip::Gossip,
-    directory: directory::Directory,
+    directory: directory::DirectoryWatch,
 }
 
 /// Where a command goes.
-enum Route {
+enum Destination {
     Here,
     To(NodeId),
     Nowhere,
@@ -255,11 +255,11 @@ impl Inner {
         self.raft.server_metrics().borrow_watched().vote
     }
 
-    fn route(&self) -> Route {
+    fn route(&self) -> Destination {
         match self.leader() {
-            Some(leader) if leader == self.id() => Route::Here,
-            Some(leader) => Route::To(leader),
-            None => Route::Nowhere,
+            Some(leader) if leader == self.id() => Destination::Here,
+            Some(leader) => Destination::To(leader),
+            None => Destination::Nowhere,
         }
     }
 

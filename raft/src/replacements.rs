@@ -58,7 +58,7 @@ impl Replacements {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::admissions::{Admissions, Change};
+    use crate::admissions::{AdmissionChange, Admissions};
     use crate::codec;
     use crate::peer::messages::ControlRequest;
 
@@ -81,7 +81,7 @@ mod tests {
         let request = ControlRequest::RecordReplacement { old: 2, peer: "a".to_owned() };
         assert_eq!(codec::encode(&request), [1, 9, 2, 1, b'a']);
 
-        let change = Change::RecordReplacement {
+        let change = AdmissionChange::RecordReplacement {
             peer: "a".to_owned(),
             replaced: Replaced { at_ms: 5, is_voter: true },
         };

@@ -28,7 +28,7 @@ use tokio::sync::watch;
 
 use self::snapshots::Snapshot;
 pub(crate) use self::snapshots::{Filled, SnapshotData, SnapshotFile, Snapshots, snapshot_name};
-use crate::admissions::{Admissions, Change};
+use crate::admissions::{AdmissionChange, Admissions};
 use crate::app::{App, Stamp};
 use crate::blocking::Blocking;
 use crate::codec;
@@ -141,7 +141,7 @@ impl AppliedRecord {
         members.max(removed).copied().max(self.admissions.last_node()).unwrap_or(0)
     }
 
-    pub(crate) fn change_admissions(&mut self, change: &Change) {
+    pub(crate) fn change_admissions(&mut self, change: &AdmissionChange) {
         self.admissions.apply(change, self.last_node());
     }
 
@@ -166,7 +166,7 @@ impl AppliedRecord {
 }
 
 /// This node's progress in applying entries, shared with all readers.
-pub(crate) struct Progress {
+pub(crate) struct ApplyProgress {
     pub(crate) applied: watch::Sender<u64>,
     pub(crate) record: Mutex<AppliedRecord>,
     pub(crate) snapshot_index: watch::Sender<Option<u64>>,
@@ -177,7 +177,7 @@ pub(crate) struct Progress {
     pub(crate) digests: Mutex<Digests>,
 }
 
-impl Progress {
+impl ApplyProgress {
     /// Tells everyone where the state is now.
     fn publish(&self, state: &State, record: &AppliedRecord) {
         let (index, now_ms, digest) = state.read(|view| {
@@ -195,15 +195,15 @@ pub(crate) struct StateMachine {
     state: State,
     app: Arc<dyn App>,
     blocking: Blocking,
-    progress: Arc<Progress>,
+    progress: Arc<ApplyProgress>,
     pub(crate) snapshots: Arc<Snapshots>,
     /// In a mutex only to make it `Sync`, which a transaction is not; it is never locked.
-    group: Mutex<Group>,
+    group: Mutex<ApplyBatch>,
 }
 
 /// Entries that were decided and wait to be committed together.
 #[derive(Default)]
-struct Group {
+struct ApplyBatch {
     transaction: Option<Transaction>,
     answers: Vec<(Option<ApplyResponder<Types>>, Reply)>,
     command_bytes: usize,
@@ -212,7 +212,7 @@ struct Group {
     record: AppliedRecord,
 }
 
-impl Group {
+impl ApplyBatch {
     fn decide(&mut self, app: &dyn App, state: &State, index: u64, command: &Command) -> Reply {
         if command.format() > self.record.format() {
             self.record.raise_format(command.format());
@@ -243,10 +243,10 @@ impl StateMachine {
         files: Arc<dyn SnapshotFiles>,
         blocking: Blocking,
         cluster: OwnCluster,
-    ) -> Result<(Self, Arc<Progress>), io::Error> {
+    ) -> Result<(Self, Arc<ApplyProgress>), io::Error> {
         let applied = state.applied();
         let record = AppliedRecord::decode(&applied)?;
-        let progress = Arc::new(Progress {
+        let progress = Arc::new(ApplyProgress {
             applied: watch::Sender::new(applied.index),
             record: Mutex::new(record.clone()),
             snapshot_index: watch::Sender::new(None),
@@ -255,7 +255,7 @@ impl StateMachine {
             digests: Mutex::default(),
         });
         progress.publish(&state, &record);
-        let group = Group { now_ms: applied.now_ms, record, ..Group::default() };
+        let group = ApplyBatch { now_ms: applied.now_ms, record, ..ApplyBatch::default() };
         let group = Mutex::new(group);
         let snapshots = Snapshots::open(
             state.clone(),
@@ -430,7 +430,7 @@ impl RaftStateMachine<Types> for StateMachine {
             ));
         }
         *self.group.get_mut() =
-            Group { now_ms: applied.now_ms, record: record.clone(), ..Group::default() };
+            ApplyBatch { now_ms: applied.now_ms, record: record.clone(), ..ApplyBatch::default() };
         self.progress.publish(&self.state, &record);
         self.snapshots.note_installed(meta, name).await;
         Ok(())

@@ -10,7 +10,7 @@ use jiff::civil::Date;
 use mesto_booking::spaces::calendar::LocalDate;
 use mesto_service::{
     Indexed,
-    exports::{Export, Format, Selection, Subject},
+    exports::{Export, ExportFormat, ExportKind, Selection},
 };
 
 use crate::{
@@ -22,7 +22,7 @@ use crate::{
 
 #[derive(Debug)]
 pub(crate) struct ExportQuery {
-    format: Format,
+    format: ExportFormat,
     selection: Selection,
 }
 
@@ -43,8 +43,8 @@ impl Parameters for ExportQuery {
             Some(_) => return Err(bad_query("separator", "it must be comma or semicolon")),
         };
         let format = match query.one("format").as_deref() {
-            None | Some("csv") => Format::Csv { separator },
-            Some("xlsx") => Format::Xlsx,
+            None | Some("csv") => ExportFormat::Csv { separator },
+            Some("xlsx") => ExportFormat::Xlsx,
             Some(_) => return Err(bad_query("format", "it must be csv or xlsx")),
         };
         let from = date(query, "from")?;
@@ -101,7 +101,7 @@ pub(crate) async fn download(
             "members, desks, bookings, usage and statement can be exported",
         )
     };
-    let subject = Subject::from_name(&list).ok_or_else(unknown)?;
+    let subject = ExportKind::from_name(&list).ok_or_else(unknown)?;
     let ExportQuery { format, selection } = query.value;
     let export = app.service.export_list(&admin, subject, format, &selection);
     Ok(response(export.await?))

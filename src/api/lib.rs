@@ -58,10 +58,10 @@ pub use self::{
     routes::openapi_document,
     server::serve,
 };
-use mesto_service::{Service, limits, network::Network, replica::Control};
+use mesto_service::{Service, limits, network::IpNetwork, replica::Control};
 
 use self::{
-    middleware::{admission::Admission, metrics::Metrics, request_log::RequestLog},
+    middleware::{admission::RequestLimiter, metrics::Metrics, request_log::RequestLog},
     problem::Problem,
 };
 
@@ -70,9 +70,9 @@ const READS_BY_POST: [&str; 2] = ["/api/v1/bookings/check", "/api/v1/bookings/su
 
 /// The operator's settings for the HTTP server.
 #[derive(Debug, Clone, Default)]
-pub struct Settings {
+pub struct ServerSettings {
     /// The proxies whose `X-Forwarded-For` is trusted.
-    pub trusted_proxies: Vec<Network>,
+    pub trusted_proxies: Vec<IpNetwork>,
     pub metrics_token: MetricsToken,
 }
 
@@ -102,11 +102,11 @@ pub struct App {
     service: Arc<Service>,
     control: Option<Arc<dyn Control>>,
     applied: watch::Receiver<u64>,
-    admission: Admission,
+    admission: RequestLimiter,
     backups: Arc<Semaphore>,
     metrics: Metrics,
     request_log: RequestLog,
-    settings: Settings,
+    settings: ServerSettings,
     pages: Box<dyn Pages>,
 }
 
@@ -121,12 +121,12 @@ pub fn router(
     service: Arc<Service>,
     control: Option<Arc<dyn Control>>,
     registry: Registry,
-    settings: Settings,
+    settings: ServerSettings,
     pages: impl Pages,
 ) -> Router {
     let app = Arc::new(App {
         applied: service.replica().applied(),
-        admission: Admission::new(
+        admission: RequestLimiter::new(
             service.limits().requests_in_flight,
             service.limits().event_streams,
         ),

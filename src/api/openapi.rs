@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use axum::http::Method;
 use mesto_booking::{accounts::token::Scope, ledger::EventKind};
-use mesto_service::imports::file::Kind;
+use mesto_service::imports::file::FileKind;
 use serde_json::{Map, Value, json};
 use utoipa::{
     OpenApi,
@@ -247,8 +247,8 @@ fn complete_operation(path: &str, method: &str, operation: &mut Map<String, Valu
 
 /// The pattern of a column's assignment in the import at `path`.
 fn column_pattern(path: &str) -> String {
-    let kind = path.rsplit('/').next().and_then(Kind::from_name);
-    let fields = kind.into_iter().flat_map(Kind::fields);
+    let kind = path.rsplit('/').next().and_then(FileKind::from_name);
+    let fields = kind.into_iter().flat_map(FileKind::fields);
     let names: Vec<&str> = fields.map(|field| field.name()).chain(["ignore"]).collect();
     format!("=({})$", names.join("|"))
 }

@@ -252,7 +252,7 @@ mod tests {
     use mesto_booking::{
         Instant,
         ids::{BookingId, DeskId, WaitId},
-        reply::{Invalid, Kind},
+        reply::{Invalid, RecordKind},
     };
 
     #[test]
@@ -262,7 +262,7 @@ mod tests {
             Refusal::BadCommand,
             Refusal::IdempotencyKeyReused,
             Refusal::Forbidden,
-            Refusal::NotFound(Kind::Desk),
+            Refusal::NotFound(RecordKind::Desk),
             Refusal::VersionMismatch { current: 2 },
             Refusal::EmailTaken,
             Refusal::SlugTaken,

@@ -7,7 +7,7 @@
 //!
 //! `TIME` is the cluster's time when the file was made, in milliseconds since the epoch. It does not advance between writes, so
 //! `WRITTEN` is the time that a write would have got at that moment. Names sort by index, and the folders by hour keep listings
-//! short. `PREVIOUS-HASH` is a [`Link`], which formats before 9 leave out. Encrypted files have a further suffix. Files with other names are left alone.
+//! short. `PREVIOUS-HASH` is a [`SegmentHashes`], which formats before 9 leave out. Encrypted files have a further suffix. Files with other names are left alone.
 
 use std::io::{self, Read, Write};
 use std::ops::RangeInclusive;
@@ -16,10 +16,10 @@ use std::sync::Arc;
 use jiff::Timestamp;
 use mesto_raft::LogSegment;
 
-use super::directory::Directory;
+use super::directory::DirectoryStore;
 use super::s3::Bucket;
-use super::store::{Download, Store};
-use super::{FolderName, Identities, Location, Object, Recipient, S3Options};
+use super::store::{ArchiveStore, Download};
+use super::{AgeRecipient, FolderName, Identities, Location, Object, S3Options};
 
 /// A segment's time is later than the cluster's by up to this many milliseconds, depending on the node.
 pub(super) const NAME_OFFSETS_MS: u64 = 32;
@@ -42,19 +42,19 @@ pub(crate) struct Segment {
     pub(crate) last: u64,
     /// No entry in it is later.
     pub(crate) time_ms: u64,
-    pub(super) link: Option<Link>,
+    pub(super) link: Option<SegmentHashes>,
 }
 
 /// The hashes in a segment's name. With them a node can tell its own entries from others' without the archive's key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Link {
+pub(super) struct SegmentHashes {
     /// The hash of the segment that this one continues; 0 if its writer did not know it.
     pub(super) previous: u64,
     /// The hash of `previous` and the entries.
     pub(super) hash: u64,
 }
 
-impl Link {
+impl SegmentHashes {
     fn parse(text: &str) -> Option<Self> {
         let (previous, hash) = text.split_once('-')?;
         Some(Self {
@@ -68,7 +68,7 @@ impl Segment {
     fn parse(object: Object) -> Option<Self> {
         let (text, link) = match name_parts(&object.name)[..] {
             [text, "log"] => (text, None),
-            [text, link, "log"] => (text, Some(Link::parse(link)?)),
+            [text, link, "log"] => (text, Some(SegmentHashes::parse(link)?)),
             _ => return None,
         };
         let [first, last, time_ms] = numbers(text)?;
@@ -123,8 +123,8 @@ impl Base {
         hour_folder(self.time_ms)
     }
 
-    pub(super) fn is_for(&self, recipient: Option<&Recipient>) -> bool {
-        let suffix = recipient.map_or_else(|| ".base".to_owned(), Recipient::suffix);
+    pub(super) fn is_for(&self, recipient: Option<&AgeRecipient>) -> bool {
+        let suffix = recipient.map_or_else(|| ".base".to_owned(), AgeRecipient::suffix);
         self.object.name.ends_with(&suffix)
     }
 }
@@ -133,13 +133,13 @@ impl Base {
 #[derive(Clone)]
 pub(crate) struct Archive {
     pub(crate) location: Location,
-    store: Arc<dyn Store>,
+    store: Arc<dyn ArchiveStore>,
 }
 
 impl Archive {
     pub(crate) fn open(location: Location, s3: &S3Options) -> anyhow::Result<Self> {
-        let store: Arc<dyn Store> = match &location {
-            Location::Directory(path) => Arc::new(Directory(path.clone())),
+        let store: Arc<dyn ArchiveStore> = match &location {
+            Location::Directory(path) => Arc::new(DirectoryStore(path.clone())),
             Location::S3 { bucket, prefix } => Arc::new(Bucket::open(bucket, prefix, s3)?),
         };
         Ok(Self { location, store })
@@ -237,10 +237,10 @@ impl Archive {
     fn write(
         &self,
         name: String,
-        recipient: Option<&Recipient>,
+        recipient: Option<&AgeRecipient>,
         fill: impl FnOnce(&mut dyn Write) -> anyhow::Result<()>,
     ) -> anyhow::Result<Object> {
-        let name = name + &recipient.map(Recipient::suffix).unwrap_or_default();
+        let name = name + &recipient.map(AgeRecipient::suffix).unwrap_or_default();
         let mut upload = self.store.create(&name)?;
         let mut file = Counting { inner: &mut upload, bytes: 0 };
         match recipient {
@@ -256,7 +256,7 @@ impl Archive {
     pub(super) fn write_base(
         &self,
         [index, time_ms, written_ms]: [u64; 3],
-        recipient: Option<&Recipient>,
+        recipient: Option<&AgeRecipient>,
         fill: impl FnOnce(&mut dyn Write) -> anyhow::Result<()>,
     ) -> anyhow::Result<Base> {
         let name = format!("{BASES}/{index:020}-{time_ms}-{written_ms}.base");
@@ -267,8 +267,8 @@ impl Archive {
         &self,
         segment: &LogSegment,
         time_ms: u64,
-        link: Option<Link>,
-        recipient: Option<&Recipient>,
+        link: Option<SegmentHashes>,
+        recipient: Option<&AgeRecipient>,
     ) -> anyhow::Result<Segment> {
         let folder = hour_folder(time_ms);
         let first = segment.first();
@@ -432,7 +432,7 @@ mod tests {
 
     #[test]
     fn names_are_read_with_and_without_a_link_and_encryption() {
-        let link = Some(Link { previous: 0, hash: 255 });
+        let link = Some(SegmentHashes { previous: 0, hash: 255 });
         for (name, expected) in [
             ("log/h/1-2-3.log", Some(None)),
             ("log/h/1-2-3.log.key.age", Some(None)),

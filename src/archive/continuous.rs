@@ -11,16 +11,16 @@ use mesto_raft::{Node, NodeId};
 use tokio::sync::oneshot;
 
 use super::health::Run;
-use super::{BackupMetrics, Location, Recipient, S3Options, shipper};
+use super::{AgeRecipient, BackupMetrics, Location, S3Options, shipper};
 
 /// How long a stop waits for the last entries to be shipped.
 const STOP_TIMEOUT: Duration = Duration::from_secs(3);
 
 #[derive(Clone, Debug)]
-pub(crate) struct Settings {
+pub(crate) struct ArchiveSettings {
     pub(crate) location: Location,
     pub(crate) s3: S3Options,
-    pub(crate) recipient: Option<Recipient>,
+    pub(crate) recipient: Option<AgeRecipient>,
     pub(crate) ship_every: Duration,
     pub(crate) full_every_ms: u64,
     pub(crate) keep_ms: u64,
@@ -41,7 +41,7 @@ impl ContinuousBackup {
         node: &Node,
         id: NodeId,
         data_dir: &Path,
-        settings: Settings,
+        settings: ArchiveSettings,
         metrics: &BackupMetrics,
         settings_differ: Arc<AtomicBool>,
     ) -> anyhow::Result<Self> {

@@ -57,7 +57,7 @@ impl fmt::Debug for S3Options {
 }
 
 pub(super) struct S3Access {
-    pub(super) credentials: Credentials,
+    pub(super) credentials: S3Credentials,
     pub(super) region: String,
     /// `None` for Amazon's own servers.
     pub(super) endpoint: Option<Url>,
@@ -100,7 +100,7 @@ impl S3Access {
         let endpoint = options.endpoint_in_effect(variable);
         let endpoint = endpoint.as_deref().map(parse_endpoint).transpose();
         Ok(Self {
-            credentials: Credentials { profile, last },
+            credentials: S3Credentials { profile, last },
             region,
             endpoint: endpoint.context("AWS_ENDPOINT_URL or backup.s3_endpoint")?,
         })
@@ -125,13 +125,13 @@ impl Profile {
 }
 
 /// The credentials for each request. A file is read every time, because another program may renew it.
-pub(super) struct Credentials {
+pub(super) struct S3Credentials {
     profile: Option<Profile>,
     /// They stay in use while the file is absent or half written.
     last: Mutex<Arc<AwsCredential>>,
 }
 
-impl Credentials {
+impl S3Credentials {
     fn current(&self) -> Arc<AwsCredential> {
         let renewed = self.profile.as_ref().map(|it| it.read().and_then(checked));
         let mut last = self.last.lock();
@@ -142,13 +142,13 @@ impl Credentials {
     }
 }
 
-impl fmt::Debug for Credentials {
+impl fmt::Debug for S3Credentials {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("Credentials(redacted)")
     }
 }
 
-impl CredentialProvider for Credentials {
+impl CredentialProvider for S3Credentials {
     type Credential = AwsCredential;
 
     fn get_credential<'a, 'b>(&'a self) -> BoxFuture<'b, object_store::Result<Arc<AwsCredential>>>

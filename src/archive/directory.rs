@@ -11,14 +11,14 @@ use anyhow::Context as _;
 use bytes::Bytes;
 use tempfile::NamedTempFile;
 
-use super::store::{Object, PIECE_BYTES, Store, Upload};
+use super::store::{ArchiveStore, Object, PIECE_BYTES, Upload};
 
 const PARTIAL_PREFIX: &str = ".partial-";
 /// A partial file that has not been written for this long is abandoned.
 const PARTIAL_MAX_AGE: Duration = Duration::from_secs(24 * 3_600);
 
 /// It never creates its root: that would hide a volume that is not mounted.
-pub(super) struct Directory(pub(super) PathBuf);
+pub(super) struct DirectoryStore(pub(super) PathBuf);
 
 /// Creates a folder and its parents, durably and for this user only.
 pub(super) fn create_folder(path: &Path) -> io::Result<()> {
@@ -51,7 +51,7 @@ fn if_present<T>(result: io::Result<T>) -> io::Result<Option<T>> {
     }
 }
 
-impl Directory {
+impl DirectoryStore {
     fn walk(&self, folder: &str, after: &str, found: &mut Vec<Object>) -> io::Result<()> {
         let entries = if_present(fs::read_dir(self.0.join(folder)))?;
         for entry in entries.into_iter().flatten() {
@@ -71,14 +71,14 @@ impl Directory {
         Ok(())
     }
 
-    fn begin(&self, name: &str) -> io::Result<Partial> {
+    fn begin(&self, name: &str) -> io::Result<PartialFile> {
         let mut target = self.0.clone();
         for part in Path::new(name).parent().into_iter().flatten() {
             target.push(part);
             create_in_parent(&target)?;
         }
         let mut builder = tempfile::Builder::new();
-        Ok(Partial {
+        Ok(PartialFile {
             file: builder.prefix(PARTIAL_PREFIX).tempfile_in(&self.0)?,
             folder: target,
             target: self.0.join(name),
@@ -87,7 +87,7 @@ impl Directory {
     }
 }
 
-impl Store for Directory {
+impl ArchiveStore for DirectoryStore {
     fn folders(&self, folder: &str) -> anyhow::Result<Vec<String>> {
         let path = self.0.join(folder);
         if self.0.is_dir() && !path.exists() {
@@ -151,14 +151,14 @@ impl Store for Directory {
 }
 
 /// Dropped unfinished, it removes its file.
-struct Partial {
+struct PartialFile {
     file: NamedTempFile,
     folder: PathBuf,
     target: PathBuf,
     unsynced_bytes: usize,
 }
 
-impl Write for Partial {
+impl Write for PartialFile {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         let written = self.file.write(bytes)?;
         self.unsynced_bytes += written;
@@ -175,7 +175,7 @@ impl Write for Partial {
     }
 }
 
-impl Upload for Partial {
+impl Upload for PartialFile {
     fn finish(mut self: Box<Self>) -> anyhow::Result<()> {
         let name = self.target.display().to_string();
         let finished = self.flush().and_then(|()| {

@@ -14,9 +14,9 @@ const TAG_CHARS: usize = 8;
 
 /// An age public key.
 #[derive(Clone, Debug)]
-pub(crate) struct Recipient(x25519::Recipient);
+pub(crate) struct AgeRecipient(x25519::Recipient);
 
-impl Recipient {
+impl AgeRecipient {
     /// No error repeats the text, which may be the secret key.
     pub(crate) fn parse(text: &str) -> anyhow::Result<Self> {
         text.parse().map(Self).map_err(|_| {

@@ -1,7 +1,7 @@
 //! Forks within one folder: the files that two writers have shipped before either noticed the other.
 //!
 //! Successive leaders write overlapping segments with equal entries. Only different entries at one index are a fork. From there on,
-//! the [links](super::catalog::Link) tell which file continues which.
+//! the [links](super::catalog::SegmentHashes) tell which file continues which.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -76,7 +76,7 @@ impl Catalog {
 mod tests {
     use super::*;
     use crate::archive::Object;
-    use crate::archive::catalog::Link;
+    use crate::archive::catalog::SegmentHashes;
 
     /// Segments as their first index, a letter for each entry, and the position of the segment that they continue, from 1.
     fn histories(files: &[(u64, &str, u64)]) -> Vec<String> {
@@ -85,7 +85,7 @@ mod tests {
             first,
             last: first + entries.len() as u64 - 1,
             time_ms: 0,
-            link: Some(Link { previous, hash }),
+            link: Some(SegmentHashes { previous, hash }),
         };
         let catalog =
             Catalog { bases: Vec::new(), segments: files.iter().zip(1..).map(segment).collect() };

@@ -38,7 +38,7 @@ pub(super) enum Task {
 }
 
 #[derive(Debug, Default)]
-pub(super) struct Health {
+pub(super) struct ArchiveHealth {
     /// Counts the starts and stops.
     run: u64,
     is_enabled: bool,
@@ -62,7 +62,7 @@ pub(super) struct Health {
     pub(super) heard: BTreeMap<NodeId, String>,
 }
 
-impl Health {
+impl ArchiveHealth {
     /// Forgets everything but the counter of failures and the notes of others.
     fn begin_next_run(&mut self, is_enabled: bool) {
         *self = Self {
@@ -132,7 +132,7 @@ impl Run {
     }
 
     /// `None` if this run has ended.
-    pub(super) fn update<T>(&self, change: impl FnOnce(&mut Health) -> T) -> Option<T> {
+    pub(super) fn update<T>(&self, change: impl FnOnce(&mut ArchiveHealth) -> T) -> Option<T> {
         let mut health = self.metrics.0.lock();
         (health.run == self.number).then(|| change(&mut health))
     }
@@ -189,7 +189,7 @@ impl Run {
 
 /// The metrics of continuous backup; all are zero without it. Clones share them.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct BackupMetrics(Arc<Mutex<Health>>);
+pub(crate) struct BackupMetrics(Arc<Mutex<ArchiveHealth>>);
 
 /// The state of continuous backup, as this node knows it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -272,8 +272,10 @@ mod tests {
     #[test]
     fn age_comes_from_the_oldest_unshipped_write() {
         let ago = |seconds| clock::monotonic() - Duration::from_secs(seconds);
-        let mut health =
-            Health { unshipped: [(5, ago(30)), (9, ago(10))].into(), ..Health::default() };
+        let mut health = ArchiveHealth {
+            unshipped: [(5, ago(30)), (9, ago(10))].into(),
+            ..ArchiveHealth::default()
+        };
         for (shipped, age_s, has_alarm) in [(4, 30, true), (5, 10, false), (9, 0, false)] {
             health.index = shipped;
             health.note_applied(9);

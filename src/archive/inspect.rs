@@ -9,12 +9,12 @@ use std::time::Duration;
 
 use anyhow::{Context as _, bail, ensure};
 
-use super::{Archive, Location, Settings};
+use super::{Archive, ArchiveSettings, Location};
 
 const TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Proves that this node can list the place and write to it. It blocks for at most [`TIMEOUT`].
-pub(crate) fn check(settings: &Settings) -> anyhow::Result<()> {
+pub(crate) fn check(settings: &ArchiveSettings) -> anyhow::Result<()> {
     within_timeout(settings, |settings| {
         let location = match settings.location {
             Location::Directory(path) if !path.is_dir() => {
@@ -48,9 +48,12 @@ pub(super) fn is_same_volume(one: &Path, other: &Path) -> bool {
 
 /// The last index in a cluster's folders, and when their newest file was written, in milliseconds since the epoch. `None` if they
 /// have no file. It blocks for at most [`TIMEOUT`].
-pub(crate) fn end_of(settings: &Settings, cluster_id: &str) -> anyhow::Result<Option<(u64, u64)>> {
+pub(crate) fn end_of(
+    settings: &ArchiveSettings,
+    cluster_id: &str,
+) -> anyhow::Result<Option<(u64, u64)>> {
     let cluster = cluster_id.to_owned();
-    within_timeout(settings, move |Settings { location, s3, .. }| {
+    within_timeout(settings, move |ArchiveSettings { location, s3, .. }| {
         if let Location::Directory(path) = &location
             && !fs::exists(path).with_context(|| format!("cannot list {location}"))?
         {
@@ -66,8 +69,8 @@ pub(crate) fn end_of(settings: &Settings, cluster_id: &str) -> anyhow::Result<Op
 
 /// A call on a network file system cannot be interrupted, so the work is left behind on its thread.
 fn within_timeout<T: Send + 'static>(
-    settings: &Settings,
-    work: impl FnOnce(Settings) -> anyhow::Result<T> + Send + 'static,
+    settings: &ArchiveSettings,
+    work: impl FnOnce(ArchiveSettings) -> anyhow::Result<T> + Send + 'static,
 ) -> anyhow::Result<T> {
     let own = settings.clone();
     let (send, result) = mpsc::channel();
@@ -86,8 +89,8 @@ mod tests {
     use super::*;
     use crate::archive::S3Options;
 
-    fn settings(path: &Path) -> Settings {
-        Settings {
+    fn settings(path: &Path) -> ArchiveSettings {
+        ArchiveSettings {
             location: Location::Directory(path.to_owned()),
             s3: S3Options::default(),
             recipient: None,

@@ -12,7 +12,7 @@ use mesto_storage::SnapshotReader;
 use super::backoff::Backoff;
 use super::health::{Run, Task};
 use super::store::wait;
-use super::{Archive, Base, Settings, retention};
+use super::{Archive, ArchiveSettings, Base, retention};
 
 /// How often the age of the chains is looked at. That needs no request unless one has expired.
 const PRUNE_INTERVAL: Duration = Duration::from_secs(3_600);
@@ -31,23 +31,23 @@ pub(super) fn trusted_time_ms(node: &Node) -> Option<u64> {
 }
 
 /// The result of a job.
-pub(super) enum Done {
+pub(super) enum JobResult {
     Written(Base),
     Pruned(Vec<Base>),
 }
 
 pub(super) struct Maintenance {
     node: Node,
-    settings: Settings,
+    settings: ArchiveSettings,
     run: Run,
-    job: Option<(Task, JoinHandle<anyhow::Result<Done>>)>,
+    job: Option<(Task, JoinHandle<anyhow::Result<JobResult>>)>,
     prune_at: Instant,
     base_backoff: Backoff,
     prune_backoff: Backoff,
 }
 
 impl Maintenance {
-    pub(super) fn new(node: Node, settings: Settings, run: Run) -> Self {
+    pub(super) fn new(node: Node, settings: ArchiveSettings, run: Run) -> Self {
         Self {
             node,
             settings,
@@ -93,7 +93,7 @@ impl Maintenance {
                 .write_base(numbers, recipient.as_ref(), |file| copy(&*reader, file, &run))?;
             let file = archive.location.join(&base.object.name);
             tracing::info!(%file, bytes = reader.len(), "a base was written to the backup archive");
-            Ok(Done::Written(base))
+            Ok(JobResult::Written(base))
         })?;
         Ok(true)
     }
@@ -121,14 +121,14 @@ impl Maintenance {
             let count = if run.is_current() { expired(&bases) } else { 0 };
             archive.prune(&bases, count)?;
             bases.truncate(count);
-            Ok(Done::Pruned(bases))
+            Ok(JobResult::Pruned(bases))
         })
     }
 
     fn begin(
         &mut self,
         task: Task,
-        job: impl FnOnce() -> anyhow::Result<Done> + Send + 'static,
+        job: impl FnOnce() -> anyhow::Result<JobResult> + Send + 'static,
     ) -> anyhow::Result<()> {
         let thread = thread::Builder::new().name("backup-base".to_owned());
         self.job = Some((task, thread.spawn(job).context("cannot start a thread")?));
@@ -140,7 +140,7 @@ impl Maintenance {
     }
 
     /// Waits for the job, if there is one. A failure goes to the alarm.
-    pub(super) fn finish(&mut self) -> Option<Done> {
+    pub(super) fn finish(&mut self) -> Option<JobResult> {
         let (task, thread) = self.job.take()?;
         let result = thread.join();
         let result = result.unwrap_or_else(|_| Err(anyhow!("writing a base or pruning panicked")));
@@ -150,7 +150,7 @@ impl Maintenance {
         }
         // After a base that failed too: pruning makes room in an archive that is full.
         self.prune_at = match result {
-            Ok(Done::Pruned(_)) => clock::monotonic() + PRUNE_INTERVAL,
+            Ok(JobResult::Pruned(_)) => clock::monotonic() + PRUNE_INTERVAL,
             _ => clock::monotonic(),
         };
         self.run.report(task, result.as_ref().err());

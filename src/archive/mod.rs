@@ -28,9 +28,9 @@ mod view;
 
 pub(crate) use branch::FolderName;
 pub(crate) use catalog::{Archive, Base, Catalog, Segment};
-pub(crate) use continuous::{ContinuousBackup, Settings};
+pub(crate) use continuous::{ArchiveSettings, ContinuousBackup};
 pub(crate) use credentials::{S3Options, check_region, parse_endpoint};
-pub(crate) use encryption::{Identities, Recipient, is_encrypted};
+pub(crate) use encryption::{AgeRecipient, Identities, is_encrypted};
 pub(crate) use health::BackupMetrics;
 pub(crate) use inspect::{check, end_of};
 pub(crate) use location::Location;

@@ -54,7 +54,7 @@ pub(super) fn place(location: &Location, s3: &S3Options) -> String {
 }
 
 /// The other voters that have responded recently.
-pub(super) struct Peers {
+pub(super) struct ResponsiveVoters {
     pub(super) notes: Vec<(NodeId, Note)>,
     leader: Option<NodeId>,
     /// Whether this node is the only voter.
@@ -66,7 +66,7 @@ pub(super) struct Peers {
     pub(super) leader_is_silent: bool,
 }
 
-impl Peers {
+impl ResponsiveVoters {
     pub(super) fn new(node: &Node, heard: &BTreeMap<NodeId, String>) -> Self {
         let status = node.status();
         let voters = || status.members.iter().filter(|it| it.voter);

@@ -18,7 +18,7 @@ use reqwest::{Certificate, redirect};
 
 use super::Location;
 use super::credentials::{S3Access, S3Options};
-use super::store::{Object, PIECE_BYTES, Store, Upload, wait};
+use super::store::{ArchiveStore, Object, PIECE_BYTES, Upload, wait};
 
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(3);
 /// How long one request, of at most [`PIECE_BYTES`], may take.
@@ -126,7 +126,7 @@ fn cause(error: object_store::Error) -> String {
     }
 }
 
-impl Store for Bucket {
+impl ArchiveStore for Bucket {
     fn folders(&self, folder: &str) -> anyhow::Result<Vec<String>> {
         let client = self.client.clone();
         let root = self.path(folder)?;
@@ -174,7 +174,7 @@ impl Store for Bucket {
     }
 
     fn create(&self, name: &str) -> anyhow::Result<Box<dyn Upload>> {
-        Ok(Box::new(Parts {
+        Ok(Box::new(S3Upload {
             bucket: self.clone(),
             path: self.path(name)?,
             piece: Vec::new(),
@@ -195,14 +195,14 @@ impl Store for Bucket {
 }
 
 /// A file of one piece is put with one request, a longer one as a multipart upload.
-struct Parts {
+struct S3Upload {
     bucket: Bucket,
     path: Path,
     piece: Vec<u8>,
     upload: Option<Box<dyn MultipartUpload>>,
 }
 
-impl Parts {
+impl S3Upload {
     fn send_piece(&mut self) -> anyhow::Result<()> {
         let upload = match &mut self.upload {
             Some(upload) => upload,
@@ -218,7 +218,7 @@ impl Parts {
     }
 }
 
-impl Write for Parts {
+impl Write for S3Upload {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         if self.piece.len() == PIECE_BYTES {
             self.send_piece().map_err(io::Error::other)?;
@@ -233,7 +233,7 @@ impl Write for Parts {
     }
 }
 
-impl Upload for Parts {
+impl Upload for S3Upload {
     fn finish(mut self: Box<Self>) -> anyhow::Result<()> {
         if self.upload.is_some() {
             self.send_piece()?;
@@ -256,7 +256,7 @@ impl Upload for Parts {
     }
 }
 
-impl Drop for Parts {
+impl Drop for S3Upload {
     fn drop(&mut self) {
         if let Some(mut upload) = self.upload.take() {
             // If this fails too, the parts stay until a lifecycle rule of the bucket removes them.

@@ -22,11 +22,11 @@ use super::backoff::Backoff;
 use super::catalog::NAME_OFFSETS_MS;
 use super::health::{Run, Task, is_voter};
 use super::inventory::{Damage, Inventory};
-use super::maintenance::{Done, Maintenance, trusted_time_ms};
+use super::maintenance::{JobResult, Maintenance, trusted_time_ms};
 use super::marker::Marker;
-use super::peers::{self, End, Note, Peers};
-use super::view::View;
-use super::{Archive, Base, Location, Settings};
+use super::peers::{self, End, Note, ResponsiveVoters};
+use super::view::ArchiveContents;
+use super::{Archive, ArchiveSettings, Base, Location};
 
 /// The first format whose segments have links, and whose writers [branch](super::branch).
 const BRANCH_FORMAT: u32 = 9;
@@ -61,7 +61,7 @@ const ACCESS_INTERVAL: Duration = Duration::from_secs(3_600);
 pub(super) fn run(
     (node, id): (Node, NodeId),
     data_dir: &Path,
-    settings: Settings,
+    settings: ArchiveSettings,
     (run, settings_differ): (Run, Arc<AtomicBool>),
     stop: &Receiver<oneshot::Sender<()>>,
 ) {
@@ -83,7 +83,7 @@ pub(super) fn run(
     let now = clock::monotonic();
     let mut shipper = Shipper {
         maintenance: Maintenance::new(node.clone(), settings.clone(), run.clone()),
-        view: View::new(Inventory::load(data_dir, &place)),
+        view: ArchiveContents::new(Inventory::load(data_dir, &place)),
         backoff: Backoff::new(pace.backoff),
         node,
         id,
@@ -128,7 +128,7 @@ pub(super) fn run(
 struct Shipper {
     node: Node,
     id: NodeId,
-    settings: Settings,
+    settings: ArchiveSettings,
     run: Run,
     settings_differ: Arc<AtomicBool>,
     branching: Branching,
@@ -139,7 +139,7 @@ struct Shipper {
     /// `None` in a bucket.
     marker: Option<Marker>,
     archive: Option<Archive>,
-    view: View,
+    view: ArchiveContents,
     /// The end that this node reports.
     end: End,
     maintenance: Maintenance,
@@ -160,7 +160,7 @@ struct Shipper {
     end_checked_at: Instant,
     /// Whether this node has shipped since then.
     has_unchecked_writes: bool,
-    /// Whether the base that is being written replaces [one of an older format](View::has_older_base).
+    /// Whether the base that is being written replaces [one of an older format](ArchiveContents::has_older_base).
     is_raising: bool,
     ship_at: Instant,
 }
@@ -214,7 +214,7 @@ impl Shipper {
 
     fn step(&mut self) -> anyhow::Result<()> {
         let heard = self.run.update(|health| health.heard.clone());
-        let peers = Peers::new(&self.node, &heard.unwrap_or_default());
+        let peers = ResponsiveVoters::new(&self.node, &heard.unwrap_or_default());
         if !peers.has_majority {
             self.hearing_since = clock::monotonic();
         }
@@ -256,7 +256,7 @@ impl Shipper {
     }
 
     /// Returns `false` while it is too early to say whether this node may create the marker.
-    fn check_marker(&mut self, peers: &Peers) -> anyhow::Result<bool> {
+    fn check_marker(&mut self, peers: &ResponsiveVoters) -> anyhow::Result<bool> {
         let Some(marker) = &mut self.marker else {
             return Ok(true);
         };
@@ -279,7 +279,12 @@ impl Shipper {
         checked.map(|()| true)
     }
 
-    fn follow(&mut self, archive: &Archive, peers: &Peers, is_due: bool) -> anyhow::Result<()> {
+    fn follow(
+        &mut self,
+        archive: &Archive,
+        peers: &ResponsiveVoters,
+        is_due: bool,
+    ) -> anyhow::Result<()> {
         let is_bucket = self.marker.is_none();
         let word = peers.leader().filter(|note| is_bucket && note.place == self.place);
         let is_waiting = word.is_none() && self.applied() > self.end.index;
@@ -312,7 +317,7 @@ impl Shipper {
     }
 
     /// Makes the next listing. Every other one is of the cluster's folders, because a second writer must raise the alarm within a minute.
-    fn check_next(&mut self, archive: &Archive, peers: &Peers) -> anyhow::Result<()> {
+    fn check_next(&mut self, archive: &Archive, peers: &ResponsiveVoters) -> anyhow::Result<()> {
         let requests = match self.checks % 4 {
             1 | 3 => self.look_for_branches().map(|()| 1)?,
             // The chain is known to be broken until its new base is written.
@@ -329,14 +334,14 @@ impl Shipper {
     }
 
     /// A copy of a single node writes without asking anybody. So while one ships, it also looks at the end before and after.
-    fn is_end_check_due(&self, peers: &Peers) -> bool {
+    fn is_end_check_due(&self, peers: &ResponsiveVoters) -> bool {
         peers.is_alone
             && (self.has_unchecked_writes || self.has_work())
             && self.damage.is_none()
             && clock::since(self.end_checked_at) >= self.pace.check
     }
 
-    fn lead(&mut self, archive: &Archive, peers: &Peers) -> anyhow::Result<()> {
+    fn lead(&mut self, archive: &Archive, peers: &ResponsiveVoters) -> anyhow::Result<()> {
         if !self.view.is_stale && self.is_end_check_due(peers) {
             self.view.check_end_fully(archive)?;
             (self.end_checked_at, self.has_unchecked_writes) = (clock::monotonic(), false);
@@ -412,7 +417,7 @@ impl Shipper {
     }
 
     /// Fails if this node's files would fork the archive, or need a key that nobody may have. `false` means that it is too early to say.
-    fn may_write(&self, peers: &Peers) -> anyhow::Result<bool> {
+    fn may_write(&self, peers: &ResponsiveVoters) -> anyhow::Result<bool> {
         let recipient = self.settings.recipient.as_ref();
         let Some(base) = self.view.bases.last() else {
             let is_found = |(_, note): &&(NodeId, Note)| note.has_marker && note.end.is_some();
@@ -539,7 +544,7 @@ impl Shipper {
 
     fn finish_maintenance(&mut self) {
         match self.maintenance.finish() {
-            Some(Done::Written(base)) => {
+            Some(JobResult::Written(base)) => {
                 self.view.add_base(base);
                 self.view.has_older_base &= !self.is_raising;
                 // The log catches up at once, so that the chain before this base is complete.
@@ -549,7 +554,7 @@ impl Shipper {
                     self.damage = None;
                 }
             }
-            Some(Done::Pruned(removed)) => self.view.bases.retain(|it| !removed.contains(it)),
+            Some(JobResult::Pruned(removed)) => self.view.bases.retain(|it| !removed.contains(it)),
             None => {}
         }
     }

@@ -19,7 +19,7 @@ pub(crate) struct Object {
 }
 
 /// Errors name the file or the location.
-pub(super) trait Store: Send + Sync {
+pub(super) trait ArchiveStore: Send + Sync {
     /// The names of the folders in `folder`, which is empty for the root.
     fn folders(&self, folder: &str) -> anyhow::Result<Vec<String>>;
 
@@ -46,14 +46,14 @@ pub(super) trait Upload: Write {
 
 /// Reads a file from start to end.
 pub(super) struct Download<'a> {
-    store: &'a dyn Store,
+    store: &'a dyn ArchiveStore,
     name: &'a str,
     unread: Range<u64>,
     piece: Bytes,
 }
 
 impl<'a> Download<'a> {
-    pub(super) fn new(store: &'a dyn Store, object: &'a Object) -> Self {
+    pub(super) fn new(store: &'a dyn ArchiveStore, object: &'a Object) -> Self {
         Self { store, name: &object.name, unread: 0..object.bytes, piece: Bytes::new() }
     }
 }

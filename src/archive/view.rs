@@ -6,7 +6,7 @@ use anyhow::Context as _;
 use mesto_raft::{LogSegment, Node};
 use mesto_service::clock::{Clock as _, SystemClock};
 
-use super::catalog::{Link, hour_folder};
+use super::catalog::{SegmentHashes, hour_folder};
 use super::inventory::{Damage, Inventory};
 use super::store::wait;
 use super::{Archive, Base, Catalog, Segment};
@@ -17,7 +17,7 @@ const PAGE_FILES: usize = 1_000;
 /// How many of the last segments are compared with the log at each full listing, besides those that are new.
 const COMPARED_SEGMENTS: usize = 64;
 
-pub(super) struct View {
+pub(super) struct ArchiveContents {
     /// Oldest first.
     pub(super) bases: Vec<Base>,
     /// The index after which the next segment begins. It may be before the newest base.
@@ -35,7 +35,7 @@ pub(super) struct View {
     checked_ms: Option<u64>,
 }
 
-impl View {
+impl ArchiveContents {
     pub(super) fn new(inventory: Inventory) -> Self {
         Self {
             bases: Vec::new(),
@@ -155,11 +155,11 @@ impl View {
     }
 
     /// The link of the next segment.
-    pub(super) fn link_for(&self, segment: &LogSegment) -> Link {
+    pub(super) fn link_for(&self, segment: &LogSegment) -> SegmentHashes {
         let tip = self.tip.filter(|(last, _)| last + 1 == segment.first());
         let previous = tip.map_or(0, |(_, hash)| hash);
         let hash = segment.hash_after(previous);
-        Link { previous, hash }
+        SegmentHashes { previous, hash }
     }
 
     /// Records a segment that this node has written.

@@ -15,7 +15,7 @@ use crate::{
     ids::{BookingId, DeskId, SpaceId, TeamId, UserId},
     instant::{Instant, Interval},
     keys,
-    reply::{Kind, Refusal},
+    reply::{RecordKind, Refusal},
     secret::TokenHash,
     settings::Closed,
     store::Store,
@@ -43,7 +43,7 @@ impl Authority {
         keys::BOOKING
             .get(store, id)
             .filter(|booking| self.covers_booking(booking))
-            .ok_or(Refusal::NotFound(Kind::Booking))
+            .ok_or(Refusal::NotFound(RecordKind::Booking))
     }
 
     /// The authority of an active account.
@@ -110,9 +110,9 @@ pub(crate) fn check_role(store: &dyn Store, role: Role) -> Result<(), Refusal> {
     let Role::FrontDesk(space) = role else {
         return Ok(());
     };
-    let space = keys::SPACE.get(store, space).ok_or(Refusal::NotFound(Kind::Space))?;
+    let space = keys::SPACE.get(store, space).ok_or(Refusal::NotFound(RecordKind::Space))?;
     if space.is_archived() {
-        return Err(Refusal::Archived(Kind::Space));
+        return Err(Refusal::Archived(RecordKind::Space));
     }
     Ok(())
 }
@@ -152,7 +152,7 @@ pub(crate) fn account(store: &dyn Store, actor: Actor, id: UserId) -> Result<Use
 fn existing(store: &dyn Store, id: UserId) -> Result<User, Refusal> {
     match keys::USER.get(store, id) {
         Some(user) if user.status != UserStatus::Erased => Ok(user),
-        _ => Err(Refusal::NotFound(Kind::User)),
+        _ => Err(Refusal::NotFound(RecordKind::User)),
     }
 }
 

@@ -6,7 +6,7 @@
 use crate::{
     accounts::{
         access::AccessCommand,
-        account::{DetailsChange, ProfileChange, Role},
+        account::{AccountDetailsChange, ProfileChange, Role},
         second_factor::FactorProof,
     },
     acme::AcmeRecord,
@@ -16,7 +16,7 @@ use crate::{
         group_and_series::{Seat, SeriesChange},
         info::NewInfo,
         recurrence::Recurrence,
-        waitlist::{Wanted, ZonePlacements},
+        waitlist::{WantedDesks, ZonePlacements},
     },
     branding::{
         BrandingChange,
@@ -33,14 +33,14 @@ use crate::{
     mail::MailCommand,
     meetings::question::Answer,
     memberships::MembershipCommand,
-    memberships::terms::Timing,
+    memberships::terms::ProposerCalendar,
     rotation::RotationCommand,
     secret::{KeySecret, PasswordHash, Seed, TokenHash},
     spaces::{
         block::BlockDraft,
         calendar::LocalStart,
         layout::{DeskDraft, FloorDraft, HallDraft, SpaceDetails},
-        removal::{Removal, Target},
+        removal::{Removal, RemovalTarget},
     },
     text::{ClientLabel, DisplayName, Email, Notice, Title},
     webhooks::WebhookCommand,
@@ -52,7 +52,7 @@ use std::fmt;
 pub const MAX_DESKS_PER_COMMAND: usize = 64;
 /// The most rows in one [`Command::ImportBookings`].
 pub const MAX_IMPORT_ROWS: usize = 500;
-/// How long after its creation [`Command::UndoBooking`] cancels a booking that has started.
+/// How long after its creation [`Command::UndoBookingAsStaff`] cancels a booking that has started.
 pub const UNDO_WITHIN_MS: u64 = 15 * crate::instant::MINUTE_MS;
 /// The longest encoded envelope, in bytes.
 pub const MAX_COMMAND_BYTES: usize = 128 * 1024;
@@ -70,7 +70,7 @@ pub struct Envelope {
     /// months keep their terms. Without it, the month in UTC counts.
     pub month: Added<8, crate::statistics::Month>,
     /// With a command that [needs a date](Command::needs_date).
-    pub timing: Added<9, Timing>,
+    pub timing: Added<9, ProposerCalendar>,
     /// The source of the secrets that the caller is shown, if a retry must show them again. The draw of the attempt that is decided
     /// is stored with the reply, and returned to every other attempt.
     #[serde(skip)]
@@ -144,7 +144,7 @@ impl Command {
             actor: Actor::Member(UserId::from_number(u64::MAX)),
             command: self.clone(),
             month: Added(self.changes_terms().then_some(crate::statistics::Month::LAST)),
-            timing: Added(self.needs_date().then(Timing::longest)),
+            timing: Added(self.needs_date().then(ProposerCalendar::longest)),
             draw: None,
         };
         Envelope::is_readable(&envelope.encode())
@@ -477,7 +477,7 @@ pub enum Command {
         disabled: Option<bool>,
         /// The plan from now on, or none, if it is to change.
         plan: Added<7, Option<MembershipPlanId>>,
-        details: Added<8, DetailsChange>,
+        details: Added<8, AccountDetailsChange>,
         /// Refused if the account's version differs.
         expected_version: Option<u32>,
     },
@@ -515,7 +515,7 @@ pub enum Command {
         /// The user to act for; `None` means the actor.
         for_user: Option<UserId>,
         /// The acceptable desks.
-        wanted: Wanted,
+        wanted: WantedDesks,
         placements: ZonePlacements,
         /// Whether the desk is only to be held until it is confirmed.
         hold: bool,
@@ -579,7 +579,7 @@ pub enum Command {
     /// Deletes or archives a space, hall or desk, as far as one entry may. Operator and admins.
     Remove { since: Since<7>, removal: Removal },
     /// Restores an archived space, hall or desk; any other stays as it is. Operator and admins.
-    Restore { since: Since<7>, target: Target },
+    Restore { since: Since<7>, target: RemovalTarget },
     /// Ends a running booking with its running slot. As [`Self::CreateBooking`].
     EndBooking {
         since: Since<7>,
@@ -658,23 +658,23 @@ pub enum Command {
         placed_from: u32,
     },
     /// Takes one step of a [recount](crate::spaces::recount). System only.
-    Recount { since: Since<8>, step: crate::spaces::recount::Step },
+    Recount { since: Since<8>, step: crate::spaces::recount::RecountStep },
     /// Takes a check-in back; a booking without one stays as it is. Staff of its space.
     UndoCheckIn { since: Since<8>, booking: BookingId },
     /// Cancels a booking, even one that has started, within [`UNDO_WITHIN_MS`] of its creation. Staff of its space.
-    UndoBooking { since: Since<8>, booking: BookingId },
+    UndoBookingAsStaff { since: Since<8>, booking: BookingId },
     /// Moves or renames the upcoming bookings of a series. As [`Self::CreateBooking`].
     ChangeSeries { since: Since<8>, change: SeriesChange },
     /// Approval, attendees, visitors, requests from the public, and devices.
     Meeting { since: Since<8>, command: crate::meetings::MeetingCommand },
     /// Takes one step of a [review](crate::bookings::review). System only.
-    ReviewBookings { since: Since<9>, step: crate::bookings::review::Step },
+    ReviewBookings { since: Since<9>, step: crate::bookings::review::ReviewStep },
     /// Adds some bookings from before format 9 to their users' [history](crate::query::history). System only.
     IndexHistory { since: Since<9> },
     /// Closing months, waivers, and the bookings that only staff can make.
     Statement { since: Since<9>, command: crate::statements::StatementCommand },
     /// [Undoes](crate::bookings::undo) a new booking, with the rest of its series or group. Whoever made it.
-    UndoCreation { since: Since<9>, booking: BookingId },
+    UndoOwnBooking { since: Since<9>, booking: BookingId },
     /// Changes a room's description, photo or own rules. Operator and admins.
     ChangeRoom { since: Since<9>, desk: DeskId, change: crate::spaces::room::RoomChange },
 }

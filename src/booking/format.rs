@@ -16,7 +16,7 @@
 //! | 6 | the first release |
 //! | 7 | names, labels, reasons and notices are limited in characters, not in bytes |
 //! | 7 | the setting against common passwords; `names_seen` in the commands that add halls and desks |
-//! | 7 | rooms and parking spaces, with their user sheets; a slot length by zone; amenities that are not slugs |
+//! | 7 | rooms and parking spaces, with their user timetables; a slot length by zone; amenities that are not slugs |
 //! | 7 | private spaces; users' privacy; archiving and deleting spaces, halls and desks |
 //! | 7 | membership plans and assigned desks |
 //! | 7 | branding, and the pictures of halls |

@@ -13,14 +13,14 @@
 //!
 //! Invariants:
 //! - At most one booking that isn't cancelled holds a desk at a time, and at most one of each kind of desk holds a
-//!   user. The sheets under [`query::Taken`] and [`query::Stay`] assert it with every entry.
+//!   user. The timetables under [`query::Taken`] and [`query::Stay`] assert it with every entry.
 //! - Between the bookings of two users a desk is empty for as long as the buffer was when the later of the two was made.
 //! - No booking that isn't cancelled overlaps a block of its desk.
 //! - A booking without a timely check-in is released, and counts as cancelled for the invariants above.
 //! - No command but the empty one is decided while a timer is due.
 //! - A freed desk goes to the first waitlist entry that satisfies all rules, before anything else is decided.
 //! - The bookings of a group, and those of a series, were made by one entry, all of them or none.
-//! - Sheets mirror the blocks that haven't ended, and the bookings that aren't cancelled exactly.
+//! - Timetables mirror the blocks that haven't ended, and the bookings that aren't cancelled exactly.
 //! - The ledger records every change, in order, in one unbroken chain. Its booking events agree with the stored bookings,
 //!   except for imported ones.
 //! - A dedup key gets the same reply for at least 24 hours.

@@ -1,7 +1,7 @@
 //! A read cache for one decision, valid while nothing is written.
 //!
-//! A search for a desk in twenty zones is judged twenty times, and each time the rules read the same sheets of the same user. Behind
-//! a [`Reader`], each key is read from the store once. The cache also counts its reads, which bounds the work of waitlist promotion.
+//! A search for a desk in twenty zones is judged twenty times, and each time the rules read the same timetables of the same user. Behind
+//! a [`CachedStore`], each key is read from the store once. The cache also counts its reads, which bounds the work of waitlist promotion.
 
 use crate::store::{Order, Pair, Store};
 use std::cell::{Cell, RefCell};
@@ -20,8 +20,8 @@ pub(crate) struct ReadCache {
 
 impl ReadCache {
     /// A store that reads through this cache.
-    pub(crate) fn reader<'a>(&'a self, under: &'a dyn Store) -> Reader<'a> {
-        Reader { cache: self, under }
+    pub(crate) fn reader<'a>(&'a self, under: &'a dyn Store) -> CachedStore<'a> {
+        CachedStore { cache: self, under }
     }
 
     /// How many keys were read from the store itself.
@@ -35,12 +35,12 @@ impl ReadCache {
 }
 
 /// See [`ReadCache::reader`].
-pub(crate) struct Reader<'a> {
+pub(crate) struct CachedStore<'a> {
     cache: &'a ReadCache,
     under: &'a dyn Store,
 }
 
-impl Store for Reader<'_> {
+impl Store for CachedStore<'_> {
     fn get(&self, key: &[u8]) -> Option<Vec<u8>> {
         if let Some(known) = self.cache.values.borrow().get(key) {
             return known.clone();

@@ -207,7 +207,7 @@ pub enum Refusal {
     Forbidden,
     /// The item does not exist, or the caller may not see it.
     #[error("there is no such {0}")]
-    NotFound(Kind),
+    NotFound(RecordKind),
     /// It has been changed meanwhile.
     #[error("it has been changed meanwhile and has version {current} now")]
     VersionMismatch {
@@ -425,7 +425,7 @@ pub enum Refusal {
     },
     /// The command names an archived record, or takes the name of one.
     #[error("this {0} is archived; restore it first")]
-    Archived(Kind),
+    Archived(RecordKind),
     /// The booking has not started, is over, or was released.
     #[error("the booking is not running")]
     NotRunning,
@@ -589,7 +589,7 @@ impl Refusal {
 
 /// The kind of record that was not found.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Kind {
+pub enum RecordKind {
     User,
     Session,
     Space,
@@ -617,33 +617,33 @@ pub enum Kind {
     Device,
 }
 
-impl std::fmt::Display for Kind {
+impl std::fmt::Display for RecordKind {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str(match self {
-            Kind::User => "user",
-            Kind::Team => "team",
-            Kind::Pass => "pass",
-            Kind::Attendee => "attendee",
-            Kind::Visitor => "visitor",
-            Kind::Device => "device",
-            Kind::MembershipPlan => "membership plan",
-            Kind::Provider => "identity provider",
-            Kind::Session => "session",
-            Kind::Space => "space",
-            Kind::Hall => "hall",
-            Kind::Zone => "zone",
-            Kind::Desk => "desk",
-            Kind::Booking => "booking",
-            Kind::Block => "block",
-            Kind::Wait => "waitlist entry",
-            Kind::Invite => "invitation",
-            Kind::ApiToken => "API token",
-            Kind::SecondFactor => "second factor",
-            Kind::Group => "group",
-            Kind::Series => "series",
-            Kind::Email => "letter",
-            Kind::Webhook => "webhook",
-            Kind::Message => "message",
+            RecordKind::User => "user",
+            RecordKind::Team => "team",
+            RecordKind::Pass => "pass",
+            RecordKind::Attendee => "attendee",
+            RecordKind::Visitor => "visitor",
+            RecordKind::Device => "device",
+            RecordKind::MembershipPlan => "membership plan",
+            RecordKind::Provider => "identity provider",
+            RecordKind::Session => "session",
+            RecordKind::Space => "space",
+            RecordKind::Hall => "hall",
+            RecordKind::Zone => "zone",
+            RecordKind::Desk => "desk",
+            RecordKind::Booking => "booking",
+            RecordKind::Block => "block",
+            RecordKind::Wait => "waitlist entry",
+            RecordKind::Invite => "invitation",
+            RecordKind::ApiToken => "API token",
+            RecordKind::SecondFactor => "second factor",
+            RecordKind::Group => "group",
+            RecordKind::Series => "series",
+            RecordKind::Email => "letter",
+            RecordKind::Webhook => "webhook",
+            RecordKind::Message => "message",
         })
     }
 }

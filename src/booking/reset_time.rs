@@ -20,19 +20,19 @@ use crate::{
     instant::{DAY_MS, Instant},
     keys::{
         self,
-        anonymization::Progress,
+        anonymization::AnonymizationProgress,
         timer::{Timer, TimerKind},
     },
     mail::FailedEmail,
     memberships::{
         month::booked_from,
-        settlement::{Cause, Occasion, settle},
+        settlement::{Occasion, SettlementCause, settle},
         team::{TEAM_INVITATION_TTL_MS, TeamInvitation},
     },
     spaces::{calendar::LocalDate, former},
     statements::{
         closed,
-        sales::{AssignedDesk, Period, SoldPass},
+        sales::{AssignmentPeriod, SalesPeriod, SoldPass},
     },
     statistics::Month,
     store::{Order, Store, StoreMut},
@@ -42,7 +42,7 @@ use crate::{
 /// Adjusts the state to a cluster whose time is `now`, so that no credential outlasts its lifetime and no retry waits for the
 /// wrong time.
 pub fn reset_time(store: &mut dyn StoreMut, now: Instant) {
-    keys::answer::delete_after(store, now);
+    keys::stored_reply::delete_after(store, now);
     update(store, keys::SESSION.kind, |session: &mut Session| {
         if session.rotated_at > now {
             session.expires_at = now;
@@ -72,7 +72,7 @@ pub fn reset_time(store: &mut dyn StoreMut, now: Instant) {
             failing.retry_at = failing.retry_at.map(|at| at.min(now));
         }
     });
-    update(store, keys::anonymization::KIND, |progress: &mut Progress| {
+    update(store, keys::anonymization::KIND, |progress: &mut AnonymizationProgress| {
         progress.due = progress.due.min(now);
     });
     reset_former_layouts(store, now);
@@ -91,7 +91,7 @@ fn reset_statements(store: &mut dyn StoreMut, now: Instant) {
     closed::reopen_from(store, Month::in_utc_at(now.plus_ms(DAY_MS)));
     let bring_back =
         |date: &mut Option<LocalDate>| *date = date.map(|it| if it > latest { today } else { it });
-    let reset_period = |it: &mut Period| {
+    let reset_period = |it: &mut SalesPeriod| {
         bring_back(&mut it.from);
         bring_back(&mut it.until);
         it.first = it.from.map_or(it.first.min(month), Month::of);
@@ -99,10 +99,10 @@ fn reset_statements(store: &mut dyn StoreMut, now: Instant) {
     update(store, keys::USER.kind, |it: &mut User| {
         bring_back(&mut it.joined_on.0);
     });
-    update(store, keys::TEAM_PERIOD.kind, |it: &mut Option<Period>| {
+    update(store, keys::TEAM_PERIOD.kind, |it: &mut Option<SalesPeriod>| {
         it.iter_mut().for_each(reset_period);
     });
-    update(store, keys::ASSIGNED_DESK.kind, |it: &mut AssignedDesk| {
+    update(store, keys::ASSIGNED_DESK.kind, |it: &mut AssignmentPeriod| {
         reset_period(&mut it.period);
     });
     for SoldPass { pass, date } in
@@ -154,7 +154,7 @@ fn reset_memberships(store: &mut dyn StoreMut, now: Instant) {
     // The state says which decisions hold: only a later format has stored any of its sales.
     let format = keys::SALES_PROGRESS.get(store).map_or(since::ALLOWANCES, |_| since::STATEMENTS);
     let stamp = Stamp { index: 0, now, format };
-    let occasion = Occasion { stamp, cause: Cause::NewTerms, saved: &[] };
+    let occasion = Occasion { stamp, cause: SettlementCause::NewTerms, saved: &[] };
     let has_terms = |user: &User| user.status != UserStatus::Erased;
     for user in keys::USER.all(store).into_iter().filter(has_terms) {
         for month in booked_from(store, user.id, month) {

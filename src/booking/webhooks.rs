@@ -107,7 +107,7 @@ const KINDS: [&str; 63] = [
 /// A non-empty set of event kinds that a webhook can subscribe to.
 #[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(try_from = "u64")]
-pub struct Kinds(u64);
+pub struct EventKinds(u64);
 
 /// Each format that added kinds, and how many of [`KINDS`] it has.
 const KINDS_OF_FORMAT: [(u32, usize); 3] = [
@@ -116,7 +116,7 @@ const KINDS_OF_FORMAT: [(u32, usize); 3] = [
     (format::since::EVERY_CHANGE, KINDS.len()),
 ];
 
-impl Serialize for Kinds {
+impl Serialize for EventKinds {
     fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         format::require(self.format());
         self.0.serialize(serializer)
@@ -127,7 +127,7 @@ impl Serialize for Kinds {
 #[error("not kinds of events that a webhook can be told of")]
 pub struct KindsError;
 
-impl Kinds {
+impl EventKinds {
     /// The names of all there are.
     pub const NAMES: &'static [&'static str] = &KINDS;
 
@@ -135,12 +135,12 @@ impl Kinds {
     ///
     /// # Errors
     /// Fails if there are no names, or if a name is not an event kind that webhooks can receive.
-    pub fn named<'a>(names: impl IntoIterator<Item = &'a str>) -> Result<Kinds, KindsError> {
+    pub fn named<'a>(names: impl IntoIterator<Item = &'a str>) -> Result<EventKinds, KindsError> {
         let bits = names.into_iter().try_fold(0_u64, |bits, name| {
             let place = KINDS.iter().position(|known| *known == name);
             place.map(|place| bits | 1 << place).ok_or(KindsError)
         });
-        Kinds::try_from(bits?)
+        EventKinds::try_from(bits?)
     }
 
     /// The oldest format that has all of them.
@@ -166,16 +166,16 @@ impl Kinds {
     }
 }
 
-impl TryFrom<u64> for Kinds {
+impl TryFrom<u64> for EventKinds {
     type Error = KindsError;
 
-    fn try_from(bits: u64) -> Result<Kinds, KindsError> {
-        let is_known = bits != 0 && format::has(Kinds(bits).format());
-        is_known.then_some(Kinds(bits)).ok_or(KindsError)
+    fn try_from(bits: u64) -> Result<EventKinds, KindsError> {
+        let is_known = bits != 0 && format::has(EventKinds(bits).format());
+        is_known.then_some(EventKinds(bits)).ok_or(KindsError)
     }
 }
 
-impl fmt::Debug for Kinds {
+impl fmt::Debug for EventKinds {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_list().entries(self.names()).finish()
     }
@@ -271,7 +271,7 @@ pub(crate) fn key_from(signing: &KeySecret) -> KeySecret {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum State {
+pub enum WebhookState {
     Active,
     /// An administrator has switched it off.
     Paused,
@@ -287,8 +287,8 @@ pub struct Webhook {
     pub space: Option<SpaceId>,
     pub url: WebhookUrl,
     /// The subscribed kinds; `None` for all, including future ones.
-    pub kinds: Option<Kinds>,
-    pub state: State,
+    pub kinds: Option<EventKinds>,
+    pub state: WebhookState,
     /// The generation of the secret that signs, from 1.
     pub generation: u16,
     /// Until when the secret before that signs too.
@@ -319,12 +319,12 @@ pub struct Failing {
     pub tried_at: Instant,
     /// The time of the next attempt; `None` if there is none.
     pub retry_at: Option<Instant>,
-    pub trouble: Trouble,
+    pub trouble: DeliveryFailure,
 }
 
 /// Why a message was not delivered. Only the status of the receiver's response is stored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Trouble {
+pub enum DeliveryFailure {
     /// The receiver responded with a status other than success.
     Answered {
         /// The HTTP status, which is outside 200 to 299.
@@ -342,11 +342,11 @@ pub enum Trouble {
     TimedOut,
 }
 
-impl Trouble {
+impl DeliveryFailure {
     /// Whether the receiver said that it will never take anything again (`410 Gone`).
     #[must_use]
     pub fn is_final(self) -> bool {
-        self == Trouble::Answered { status: 410 }
+        self == DeliveryFailure::Answered { status: 410 }
     }
 }
 
@@ -392,13 +392,13 @@ pub enum WebhookCommand {
         space: Option<SpaceId>,
         url: WebhookUrl,
         /// The subscribed kinds; `None` for all.
-        kinds: Option<Kinds>,
+        kinds: Option<EventKinds>,
     },
     /// Changes a webhook. `None` fields keep their values.
     Change {
         webhook: WebhookId,
         url: Option<WebhookUrl>,
-        kinds: Option<Option<Kinds>>,
+        kinds: Option<Option<EventKinds>>,
         /// Whether the webhook delivers. When enabled again, it resumes immediately where it stopped.
         enabled: Option<bool>,
         /// Refused if its version differs.
@@ -433,13 +433,13 @@ pub enum WebhookCommand {
     /// position. System only.
     Advance {
         webhook: WebhookId,
-        progress: Progress,
+        progress: DeliveryProgress,
     },
 }
 
 /// How far a webhook has come.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Progress {
+pub struct DeliveryProgress {
     /// The version that the dispatcher worked with: another version may want other messages.
     pub version: u32,
     /// The cursor position that the caller expects.
@@ -451,7 +451,7 @@ pub struct Progress {
     /// How many messages were delivered.
     pub delivered: u16,
     /// Why the next one was not, if it was tried, and after how long to try it again, in milliseconds.
-    pub failed: Option<(Trouble, u64)>,
+    pub failed: Option<(DeliveryFailure, u64)>,
 }
 
 impl From<WebhookCommand> for Command {
@@ -504,7 +504,7 @@ impl Webhook {
     #[must_use]
     pub fn is_ready(&self, now: Instant) -> bool {
         let waits = self.failing.and_then(|failing| failing.retry_at);
-        self.state == State::Active && waits.is_none_or(|until| until <= now)
+        self.state == WebhookState::Active && waits.is_none_or(|until| until <= now)
     }
 }
 
@@ -558,13 +558,13 @@ mod tests {
 
     #[test]
     fn kinds_are_named_and_there_is_at_least_one() {
-        let kinds = Kinds::named(["moved", "booked", "booked"]).unwrap();
+        let kinds = EventKinds::named(["moved", "booked", "booked"]).unwrap();
         assert_eq!(kinds.names().collect::<Vec<_>>(), ["booked", "moved"]);
         assert!(kinds.contains("moved") && !kinds.contains("cancelled"));
-        assert_eq!(Kinds::named(["session_opened"]), Err(KindsError));
-        assert_eq!(Kinds::named([]), Err(KindsError));
-        let all = Kinds::named(Kinds::NAMES.iter().copied()).unwrap();
+        assert_eq!(EventKinds::named(["session_opened"]), Err(KindsError));
+        assert_eq!(EventKinds::named([]), Err(KindsError));
+        let all = EventKinds::named(EventKinds::NAMES.iter().copied()).unwrap();
         assert_eq!(all.names().count(), KINDS.len());
-        assert_eq!(Kinds::try_from(1 << KINDS.len()), Err(KindsError));
+        assert_eq!(EventKinds::try_from(1 << KINDS.len()), Err(KindsError));
     }
 }

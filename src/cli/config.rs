@@ -10,7 +10,7 @@ use mesto_service::doctor::name_nodes;
 use serde_json::{Map, Value, json};
 
 use super::output::{print_error, table};
-use super::{Answer, Client, ClusterArgs, Method, say};
+use super::{Client, ClusterArgs, Method, NodeResponse, say};
 
 const PATH: &str = "/api/v1/cluster/config";
 
@@ -240,7 +240,7 @@ impl Drop for NoEcho {
 }
 
 /// Returns the body of a successful response. Otherwise the error has one line for each invalid key.
-fn success(answer: Answer, outcome: &str) -> anyhow::Result<Value> {
+fn success(answer: NodeResponse, outcome: &str) -> anyhow::Result<Value> {
     if answer.is_success() {
         return Ok(answer.body);
     }

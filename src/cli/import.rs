@@ -9,11 +9,13 @@ use std::time::{Duration, Instant};
 use anyhow::{Context as _, bail};
 use bytes::Bytes;
 use clap::Args;
-use mesto_service::imports::file::{FileError, Kind, MAX_FILE_BYTES};
+use mesto_service::imports::file::{FileError, FileKind, MAX_FILE_BYTES};
 use serde_json::Value;
 
-use super::client::{Failover, NodeFailure};
-use super::{Answer, Client, ClusterArgs, Method, backup::progress, output::print_error, say};
+use super::client::{NodeFailure, RequestAttempts};
+use super::{
+    Client, ClusterArgs, Method, NodeResponse, backup::progress, output::print_error, say,
+};
 use crate::config::Address;
 
 const PATH: &str = "/api/v1/admin/imports";
@@ -80,7 +82,7 @@ pub(super) async fn run(args: &ImportArgs) -> anyhow::Result<ExitCode> {
     let file = read(&args.file).with_context(|| format!("cannot import {name}"))?;
     let client = args.cluster.client()?;
     let path = args.path();
-    let mut failover = Failover::new(&client, &Method::POST, &path);
+    let mut failover = RequestAttempts::new(&client, &Method::POST, &path);
     let answer = loop {
         let node = failover.node()?;
         let upload = client.upload(node, &path, file.clone());
@@ -100,7 +102,7 @@ pub(super) async fn run(args: &ImportArgs) -> anyhow::Result<ExitCode> {
     if !answer.is_success() {
         bail!("cannot import {name}: {}", cause(&answer));
     }
-    let stored = Kind::from_name(&args.kind).filter(|_| args.dry_run);
+    let stored = FileKind::from_name(&args.kind).filter(|_| args.dry_run);
     let stored = stored.into_iter().flat_map(|kind| preview(&answer.body, kind));
     for line in stored.chain(summary(&answer.body, args.dry_run)) {
         say(&line);
@@ -138,7 +140,7 @@ async fn show_progress(client: &Client, node: &Address) -> std::convert::Infalli
 }
 
 /// The detail of a problem, with flags in place of the API's parameters.
-fn cause(answer: &Answer) -> String {
+fn cause(answer: &NodeResponse) -> String {
     let Some(detail) = answer.body["detail"].as_str() else {
         return answer.problem();
     };
@@ -154,7 +156,7 @@ fn cause(answer: &Answer) -> String {
 }
 
 /// A line for each of the first rows, as it will be stored.
-fn preview(report: &Value, kind: Kind) -> Vec<String> {
+fn preview(report: &Value, kind: FileKind) -> Vec<String> {
     let line = |row: &Value| {
         let names = kind.fields().iter().map(|field| field.name());
         let values =
@@ -227,6 +229,9 @@ mod tests {
     fn the_preview_cannot_control_the_terminal() {
         let report =
             json!({"preview": [{"row": 2, "values": {"name": "A\u{1b}", "email": "a@b.c"}}]});
-        assert_eq!(preview(&report, Kind::Members), ["row 2 is read as email “a@b.c”, name “A ”"]);
+        assert_eq!(
+            preview(&report, FileKind::Members),
+            ["row 2 is read as email “a@b.c”, name “A ”"]
+        );
     }
 }

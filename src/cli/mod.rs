@@ -50,7 +50,9 @@ use anyhow::Context as _;
 use clap::{Args, Parser, Subcommand};
 
 pub(crate) use admin::role_path;
-pub use client::{Answer, Client, ClientError, ClusterArgs, Method, Server, TlsArgs, Transport};
+pub use client::{
+    Client, ClientError, ClusterArgs, Method, NodeResponse, Server, TlsArgs, Transport,
+};
 pub use output::say;
 
 use mesto_service::replica::{FORMATS, VERSION};

@@ -72,7 +72,7 @@ fn check(directory: &Path) -> anyhow::Result<VerifyReport> {
 #[cfg(test)]
 mod tests {
     use mesto_booking::{
-        Actor, DedupKey, Envelope, Fingerprint, codec, command::Command, ledger::Record,
+        Actor, DedupKey, Envelope, Fingerprint, codec, command::Command, ledger::LedgerRecord,
     };
     use mesto_raft::{App as _, Stamp};
     use mesto_storage::{
@@ -166,7 +166,7 @@ mod tests {
         check(&data).expect("it can be checked").damages
     }
 
-    fn records(transaction: &Transaction) -> Vec<(Vec<u8>, Record)> {
+    fn records(transaction: &Transaction) -> Vec<(Vec<u8>, LedgerRecord)> {
         let entries = transaction.scan(&[LEDGER], &[LEDGER + 1], Order::Ascending, 100);
         let read = |(key, value): (Vec<u8>, Vec<u8>)| {
             let record = codec::decode(&value).expect("a record");

@@ -5,8 +5,10 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::{Problem, Secret};
-use crate::archive::{Location, Recipient, S3Options, Settings, check_region, parse_endpoint};
+use super::{ConfigProblem, Secret};
+use crate::archive::{
+    AgeRecipient, ArchiveSettings, Location, S3Options, check_region, parse_endpoint,
+};
 
 const DAY_S: u64 = 24 * 3_600;
 
@@ -75,7 +77,7 @@ impl BackupSettings {
     }
 
     /// The unsound values among the `s3_` keys.
-    pub(super) fn s3_problems(&self) -> impl Iterator<Item = Problem> {
+    pub(super) fn s3_problems(&self) -> impl Iterator<Item = ConfigProblem> {
         let endpoint = self.s3_endpoint.as_deref().map(parse_endpoint);
         let region = self.s3_region.as_deref().map(check_region);
         let errors = [
@@ -85,17 +87,17 @@ impl BackupSettings {
         errors.into_iter().filter_map(|(key, error)| {
             let key = key.to_owned();
             let message = error?.to_string();
-            Some(Problem { key, message })
+            Some(ConfigProblem { key, message })
         })
     }
 
     /// The shipper's settings, if there is an archive. It does not fail for a configuration that was checked.
-    pub(crate) fn for_shipper(&self) -> anyhow::Result<Option<Settings>> {
+    pub(crate) fn for_shipper(&self) -> anyhow::Result<Option<ArchiveSettings>> {
         let Some(to) = &self.to else {
             return Ok(None);
         };
-        let recipient = self.recipient.as_deref().map(Recipient::parse);
-        Ok(Some(Settings {
+        let recipient = self.recipient.as_deref().map(AgeRecipient::parse);
+        Ok(Some(ArchiveSettings {
             location: Location::parse(to)?,
             s3: self.s3_options(),
             recipient: recipient.transpose()?,

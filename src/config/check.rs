@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use mesto_booking::MAX_SESSION_TTL_MS;
 use mesto_service::mail::{Sender, SmtpTls, parse_token_url};
 
-use super::{Address, Config, MAX_NODES, NodeSettings, Problem, SecureCookies};
-use crate::archive::{Location, Recipient};
+use super::{Address, Config, ConfigProblem, MAX_NODES, NodeSettings, SecureCookies};
+use crate::archive::{AgeRecipient, Location};
 
 /// A follower must miss this many heartbeats before it may stand for election; fewer, and one late
 /// packet deposes a healthy leader.
@@ -17,8 +17,8 @@ const MAX_NAME_CHARS: usize = 64;
 const DAY_MS: u64 = 24 * 3_600 * 1_000;
 
 /// Every unsound value, in the order of the file.
-pub(super) fn problems(config: &Config) -> Vec<Problem> {
-    let mut found = Found::default();
+pub(super) fn problems(config: &Config) -> Vec<ConfigProblem> {
+    let mut found = Problems::default();
     let name_chars = config.cluster.name.chars().count();
     found.unless(
         (1..=MAX_NAME_CHARS).contains(&name_chars),
@@ -41,8 +41,8 @@ pub(super) fn problems(config: &Config) -> Vec<Problem> {
 }
 
 /// The unsound values of the tables that the cluster can store.
-pub(super) fn shared_problems(config: &Config) -> Vec<Problem> {
-    let mut found = Found::default();
+pub(super) fn shared_problems(config: &Config) -> Vec<ConfigProblem> {
+    let mut found = Problems::default();
     mail(config, &mut found);
     backup(config, &mut found);
     let networks = config.webhooks.allowed_networks.len();
@@ -52,7 +52,7 @@ pub(super) fn shared_problems(config: &Config) -> Vec<Problem> {
 
 /// Returns warnings about settings that are allowed but questionable.
 pub(super) fn warnings(config: &Config) -> Vec<String> {
-    let mistake = |Problem { key, message }: &Problem| {
+    let mistake = |ConfigProblem { key, message }: &ConfigProblem| {
         format!("mistake in the configuration at `{key}`: {message}")
     };
     let mut said: Vec<String> = config.tolerated.iter().map(mistake).collect();
@@ -82,12 +82,12 @@ pub(super) fn warnings(config: &Config) -> Vec<String> {
 }
 
 #[derive(Default)]
-struct Found(Vec<Problem>);
+struct Problems(Vec<ConfigProblem>);
 
-impl Found {
+impl Problems {
     fn unless(&mut self, holds: bool, key: impl Into<String>, message: impl Into<String>) {
         if !holds {
-            self.0.push(Problem { key: key.into(), message: message.into() });
+            self.0.push(ConfigProblem { key: key.into(), message: message.into() });
         }
     }
 
@@ -104,7 +104,7 @@ impl Found {
     }
 }
 
-fn backup(config: &Config, found: &mut Found) {
+fn backup(config: &Config, found: &mut Problems) {
     let backup = &config.backup;
     if let Some(to) = &backup.to {
         let in_data = config.nodes.iter().any(|node| to.starts_with(&node.data));
@@ -122,12 +122,12 @@ fn backup(config: &Config, found: &mut Found) {
     found.range("backup.ship_every_s", backup.ship_every_s, 1, 86_400);
     found.range("backup.full_every_s", backup.full_every_s, 1, 366 * 86_400);
     found.range("backup.keep_days", backup.keep_days, 1, 36_600);
-    if let Some(Err(error)) = backup.recipient.as_deref().map(Recipient::parse) {
+    if let Some(Err(error)) = backup.recipient.as_deref().map(AgeRecipient::parse) {
         found.unless(false, "backup.recipient", error.to_string());
     }
 }
 
-fn nodes(config: &Config, found: &mut Found) {
+fn nodes(config: &Config, found: &mut Problems) {
     found.count("nodes", config.nodes.len(), 1, MAX_NODES as u64);
     let mut ids = BTreeSet::new();
     let mut directories = BTreeSet::new();
@@ -170,7 +170,7 @@ fn listens_apart(node: &NodeSettings) -> bool {
     node.http_listen() != node.peer_listen() || node.http == node.peer
 }
 
-fn raft(config: &Config, found: &mut Found) {
+fn raft(config: &Config, found: &mut Problems) {
     let raft = &config.raft;
     // A clock is read over the network, which takes up to half a second.
     found.range("raft.max_clock_skew_ms", raft.max_clock_skew_ms, 250, 86_400_000);
@@ -217,7 +217,7 @@ fn raft(config: &Config, found: &mut Found) {
     found.count("raft.max_inflight_proposals", raft.max_inflight_proposals, 1, 1_000_000);
 }
 
-fn storage(config: &Config, found: &mut Found) {
+fn storage(config: &Config, found: &mut Problems) {
     found.range("storage.cache_mb", config.storage.cache_mb, 8, 1_048_576);
     found.range("storage.log_cache_mb", config.storage.log_cache_mb, 1, 65_536);
     if let Some(mb) = config.storage.low_disk_mb {
@@ -225,7 +225,7 @@ fn storage(config: &Config, found: &mut Found) {
     }
 }
 
-fn http(config: &Config, found: &mut Found) {
+fn http(config: &Config, found: &mut Problems) {
     let http = &config.http;
     found.range("http.request_ms", http.request_ms, 100, 600_000);
     found.range("http.header_read_ms", http.header_read_ms, 100, 600_000);
@@ -242,7 +242,7 @@ fn http(config: &Config, found: &mut Found) {
     found.count("http.trusted_proxies", http.trusted_proxies.len(), 0, 64);
 }
 
-fn sign_in(config: &Config, found: &mut Found) {
+fn sign_in(config: &Config, found: &mut Problems) {
     let limits = &config.sign_in;
     found.range(
         "sign_in.max_failures_per_account",
@@ -282,7 +282,7 @@ fn sign_in(config: &Config, found: &mut Found) {
     found.range("sign_in.max_emails_unverified", limits.max_emails_unverified.into(), 0, 1_000_000);
 }
 
-fn mail(config: &Config, found: &mut Found) {
+fn mail(config: &Config, found: &mut Problems) {
     let is_header = |text: &str| {
         !text.is_empty() && text.len() <= 320 && text.bytes().all(|b| (b' '..=b'~').contains(&b))
     };

@@ -59,7 +59,7 @@ pub use shared::{Values, default_values, environment_values};
 pub use tls::TlsSettings;
 
 use mesto_pages::SecureCookies;
-use mesto_service::{limits::Limits, network::Network, text};
+use mesto_service::{limits::Limits, network::IpNetwork, text};
 
 /// Overrides the data directory of the node that is started.
 pub const DATA_DIR_VARIABLE: &str = "MESTO_DATA_DIR";
@@ -116,7 +116,7 @@ pub struct Config {
     pub backup: BackupSettings,
     /// Mistakes that the first release accepted: a node starts with a warning, and `mesto check-config` fails.
     #[serde(skip)]
-    pub tolerated: Vec<Problem>,
+    pub tolerated: Vec<ConfigProblem>,
     /// The keys that the file sets. They override those that the cluster stores.
     #[serde(skip)]
     given: BTreeSet<String>,
@@ -267,7 +267,7 @@ pub struct HttpSettings {
     /// How long requests in flight may take to end when the node is stopped.
     pub shutdown_grace_ms: u64,
     /// Proxies whose `X-Forwarded-For` says who the client is.
-    pub trusted_proxies: Vec<Network>,
+    pub trusted_proxies: Vec<IpNetwork>,
 }
 
 /// `[sign_in]`.
@@ -308,7 +308,7 @@ pub struct WebhookSettings {
     /// Whether anything is delivered.
     pub enabled: bool,
     /// Networks that may be called beside the public Internet, and by plain `http`.
-    pub allowed_networks: Vec<Network>,
+    pub allowed_networks: Vec<IpNetwork>,
 }
 
 /// `[pages]`.
@@ -447,12 +447,12 @@ pub enum ConfigError {
     },
     /// The file reads well, but its values cannot work.
     #[error("the configuration {path} cannot work:{}", list(.problems))]
-    Unsound { path: String, problems: Vec<Problem> },
+    Unsound { path: String, problems: Vec<ConfigProblem> },
 }
 
 /// One unsound value.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Problem {
+pub struct ConfigProblem {
     /// The path of the key, such as `raft.election_min_ms`.
     pub key: String,
     pub message: String,
@@ -465,7 +465,7 @@ fn read_text(path: &Path) -> std::io::Result<String> {
     Ok(text.into_owned())
 }
 
-fn list(problems: &[Problem]) -> String {
+fn list(problems: &[ConfigProblem]) -> String {
     problems.iter().map(|problem| format!("\n  {}: {}", problem.key, problem.message)).collect()
 }
 
@@ -583,10 +583,10 @@ impl Config {
     }
 
     /// The settings of the API's middleware.
-    pub fn http_settings(&self) -> Result<mesto_api::Settings, SecretError> {
+    pub fn http_settings(&self) -> Result<mesto_api::ServerSettings, SecretError> {
         let metrics_token = mesto_api::MetricsToken::default();
         metrics_token.set(self.metrics_token()?.as_ref().map(Secret::expose));
-        Ok(mesto_api::Settings {
+        Ok(mesto_api::ServerSettings {
             trusted_proxies: self.http.trusted_proxies.clone(),
             metrics_token,
         })

@@ -5,11 +5,11 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use super::{Config, Problem};
+use super::{Config, ConfigProblem};
 use crate::archive::Location;
 
 /// Resolves every path against `directory`, and returns those that cannot be resolved.
-pub(super) fn resolve_all(config: &mut Config, directory: &Path) -> Vec<Problem> {
+pub(super) fn resolve_all(config: &mut Config, directory: &Path) -> Vec<ConfigProblem> {
     let nodes = config.nodes.iter_mut().enumerate();
     let nodes = nodes.map(|(position, node)| (format!("nodes[{position}].data"), &mut node.data));
     let archive = config.backup.to.as_mut();
@@ -42,7 +42,7 @@ pub(super) fn resolve_all(config: &mut Config, directory: &Path) -> Vec<Problem>
                 "a folder of that literal name exists, so the path means {}; move its content and write the full path",
                 literal.display()
             );
-            config.tolerated.push(Problem { key, message });
+            config.tolerated.push(ConfigProblem { key, message });
             *path = literal;
         } else if let Some(expanded) = expanded {
             *path = expanded;
@@ -51,7 +51,7 @@ pub(super) fn resolve_all(config: &mut Config, directory: &Path) -> Vec<Problem>
                 "cannot expand {}: variables and `~name` are not supported, and `~/` needs a home directory; write the full path",
                 path.display()
             );
-            problems.push(Problem { key, message });
+            problems.push(ConfigProblem { key, message });
         }
     }
     problems

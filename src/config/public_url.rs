@@ -5,7 +5,7 @@
 
 use url::Url;
 
-use super::{Config, Problem};
+use super::{Config, ConfigProblem};
 
 /// Records the URL's problems, and removes the parts that would break links or reveal a secret in every email. A path stays,
 /// because the operator may redirect it.
@@ -14,7 +14,7 @@ pub(super) fn check(config: &mut Config) {
         return;
     };
     let mut note = |cause: &str| {
-        config.tolerated.push(Problem {
+        config.tolerated.push(ConfigProblem {
             key: "mail.public_url".to_owned(),
             message: format!("{cause}; write it like https://desks.example.com"),
         });

@@ -11,7 +11,9 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use super::mail::{SMTP_CLIENT_SECRET_VARIABLE, SMTP_PASSWORD_VARIABLE};
-use super::{BackupSettings, Config, MailSettings, Problem, WebhookSettings, check, public_url};
+use super::{
+    BackupSettings, Config, ConfigProblem, MailSettings, WebhookSettings, check, public_url,
+};
 use crate::archive::Location;
 
 /// The longest text that is stored, in bytes. All values together must fit into one record.
@@ -97,14 +99,14 @@ impl Config {
 
     /// Returns this configuration with other `[mail]`, `[backup]` and `[webhooks]` values, and the problems with those values.
     /// A key that this build does not know is ignored, because a later build may have stored it.
-    pub fn with_values(&self, values: &Values) -> (Self, Vec<Problem>) {
+    pub fn with_values(&self, values: &Values) -> (Self, Vec<ConfigProblem>) {
         let known = default_values();
         let mut problems = Vec::new();
         let usable = values.iter().filter(|&(key, value)| {
             let error = Tables::parse([(key, value)]).err();
             let problem = error
                 .filter(|_| known.contains_key(key))
-                .map(|message| Problem { key: key.clone(), message });
+                .map(|message| ConfigProblem { key: key.clone(), message });
             let is_usable = known.contains_key(key) && problem.is_none();
             problems.extend(problem);
             is_usable

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use mesto_booking::text::Email;
 use serde::Deserialize;
 
-use super::{Address, Config, Problem};
+use super::{Address, Config, ConfigProblem};
 use crate::tls::{Fields, read_chain};
 
 const LETS_ENCRYPT: &str = "https://acme-v02.api.letsencrypt.org/directory";
@@ -60,12 +60,12 @@ impl TlsSettings {
     }
 
     /// Brings the domains into lower case, and returns every unsound value.
-    pub(super) fn check(&mut self) -> Vec<Problem> {
+    pub(super) fn check(&mut self) -> Vec<ConfigProblem> {
         let mut problems = Vec::new();
         let mut note = |key: &str, message: &str| {
             let key = format!("tls.{key}");
             let message = message.to_owned();
-            problems.push(Problem { key, message });
+            problems.push(ConfigProblem { key, message });
         };
         match (&self.cert_file, &self.key_file) {
             (Some(_), None) => note("key_file", "is needed with tls.cert_file"),

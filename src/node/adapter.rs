@@ -10,7 +10,7 @@ use mesto_booking::data_key::{self, Lost};
 use mesto_booking::{Instant, Order, Pair, Store, StoreMut, query};
 use mesto_raft::{App, Stamp};
 use mesto_service::data_keys::DataKeys;
-use mesto_storage::{StorageError, Transaction, View};
+use mesto_storage::{StateView, StorageError, Transaction};
 
 /// Booking, as consensus applies it.
 #[derive(Clone, Copy, Debug)]
@@ -46,14 +46,14 @@ impl App for BookingApp {
         mesto_booking::apply(&mut Writing(transaction), stamp, command)
     }
 
-    fn has_data(&self, state: &View<'_>) -> bool {
-        let has_account = || !query::users(&Reading(state), None, 1).items.is_empty();
+    fn has_data(&self, state: &StateView<'_>) -> bool {
+        let has_account = || !query::users(&FallibleView(state), None, 1).items.is_empty();
         // A state that cannot be read is not empty.
         catch_unwind(AssertUnwindSafe(has_account)).unwrap_or(true)
     }
 
-    fn is_used_after(&self, state: &View<'_>, index: u64) -> bool {
-        let search = || query::is_used_after(&Reading(state), index);
+    fn is_used_after(&self, state: &StateView<'_>, index: u64) -> bool {
+        let search = || query::is_used_after(&FallibleView(state), index);
         // A state that cannot be read ends its node, and must not fence another cluster first.
         catch_unwind(AssertUnwindSafe(search)).unwrap_or(false)
     }
@@ -110,13 +110,13 @@ impl StoreMut for Writing<'_> {
 
 /// A view whose reader need not handle failures: a read that meets damage unwinds with the [`StorageError`] to the owner of the
 /// view. That is not a panic, so no panic hook reports it.
-pub(super) struct Reading<'a, 'v>(pub(super) &'a View<'v>);
+pub(super) struct FallibleView<'a, 'v>(pub(super) &'a StateView<'v>);
 
 fn or_unwind<T>(read: Result<T, StorageError>) -> T {
     read.unwrap_or_else(|error| resume_unwind(Box::new(error)))
 }
 
-impl Store for Reading<'_, '_> {
+impl Store for FallibleView<'_, '_> {
     fn get(&self, key: &[u8]) -> Option<Vec<u8>> {
         or_unwind(self.0.get(key))
     }

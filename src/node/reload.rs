@@ -40,7 +40,7 @@ pub struct Reloader {
 }
 
 /// The keys that differ from the running configuration.
-struct Changes {
+struct ChangedKeys {
     applied: Vec<&'static str>,
     need_restart: Vec<String>,
 }
@@ -72,7 +72,7 @@ impl Reloader {
         secrets: &Secrets,
         metrics_token: &MetricsToken,
         https: Option<&Https>,
-    ) -> anyhow::Result<Changes> {
+    ) -> anyhow::Result<ChangedKeys> {
         let (config, text) = Config::load_with_text(&self.path)?;
         config.operator_tokens()?;
         let new_metrics_token = config.metrics_token()?;
@@ -116,11 +116,11 @@ impl Reloader {
         need_restart.retain(|key| !handled.contains(&&**key));
         need_restart.retain(|key| !(reads_files && CERTIFICATE.contains(&&**key)));
         need_restart.extend(secret_changed.then(|| CLUSTER_SECRET.to_owned()));
-        Ok(Changes { applied, need_restart })
+        Ok(ChangedKeys { applied, need_restart })
     }
 }
 
-impl Changes {
+impl ChangedKeys {
     fn log(&self) {
         let applied = match self.applied.as_slice() {
             [] => "nothing".to_owned(),

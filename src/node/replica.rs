@@ -18,7 +18,7 @@ use mesto_service::replica::{
 use mesto_storage::StorageError;
 use tokio::sync::watch;
 
-use super::adapter::Reading;
+use super::adapter::FallibleView;
 use super::https::Https;
 use super::rotation::data_key::{self, DataKeyFile};
 use super::rotation::{Secrets, Which, rotate, unfinished::UnfinishedRotations};
@@ -105,7 +105,7 @@ impl Replica for ClusterReplica {
         self.node.state().read(|view| {
             let applied = view.applied();
             let viewed = ViewPosition { index: applied.index, now_ms: applied.now_ms };
-            let outcome = catch_unwind(AssertUnwindSafe(|| f(&Reading(view), viewed)));
+            let outcome = catch_unwind(AssertUnwindSafe(|| f(&FallibleView(view), viewed)));
             outcome.or_else(|unwound| match unwound.downcast::<StorageError>() {
                 // It ends this node, too: see `Node::failed`.
                 Ok(error) => {

@@ -14,7 +14,7 @@ use mesto_raft::{
     serve_peers,
 };
 use mesto_service::{
-    Parts, Service,
+    Service, ServiceParts,
     accounts::passwords::PasswordCost,
     clock::{Clock, SystemClock},
     entropy::SystemEntropy,
@@ -136,7 +136,7 @@ pub async fn serve(
             "this node belongs to no cluster yet: after `mesto join` or `mesto rejoin` it only waits for the leader. If its volume is not mounted, mount it and restart the node. If it has lost its data, run `mesto rejoin`, or `mesto restore` if it was the only node. If it is new, bootstrap a cluster or add it to one"
         );
     }
-    let service = Service::new(Parts {
+    let service = Service::new(ServiceParts {
         replica: Arc::clone(&replica) as _,
         clock: clock as _,
         entropy: Arc::new(SystemEntropy),

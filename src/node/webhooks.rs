@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use mesto_service::Service;
-use mesto_service::network::Network;
+use mesto_service::network::IpNetwork;
 use mesto_service::webhooks::{HttpWebhookClient, SystemResolver, dispatcher::Dispatcher};
 use tokio::sync::watch;
 
@@ -19,7 +19,7 @@ pub(super) async fn run(
         let networks = &current.config.webhooks.allowed_networks;
         current.delivers_webhooks().then(|| networks.clone())
     };
-    let run = |networks: Vec<Network>, stop| {
+    let run = |networks: Vec<IpNetwork>, stop| {
         let dispatcher = Dispatcher {
             service: Arc::clone(&service),
             client: Arc::new(HttpWebhookClient::new(&networks, Arc::new(SystemResolver))),

@@ -19,7 +19,7 @@ use mesto_service::{
     bookings::{history::Listing, my_bookings::BookingWithPlace},
     collation::sorted_by_name,
     spaces::{
-        calendar::{Period, Subject},
+        calendar::{CalendarPeriod, CalendarSubject},
         day::{Cell, Day, WhichDay},
     },
 };
@@ -30,12 +30,12 @@ use crate::{
     memberships::{kind_name, month_name},
     shared::{
         calls::read,
-        context::{Member, PageContext},
+        context::{PageContext, SignedInUser},
         empty, errors,
         layout::{NavItem, Page, icon, redirect},
         links,
     },
-    spaces::{DayParams, DeskState, TimeRange, View, draw},
+    spaces::{DayParams, DayView, DeskState, TimeRange, draw},
 };
 
 /// The number of upcoming bookings shown, in addition to any that are running or due for check-in.
@@ -131,7 +131,7 @@ fn right_now(ctx: &PageContext, days: &[Day]) -> Markup {
         return html! {};
     };
     let view =
-        View { ctx, day, params: &params, chosen: TimeRange::of(&params, day), moving: None };
+        DayView { ctx, day, params: &params, chosen: TimeRange::of(&params, day), moving: None };
     let Some(hall) = view.hall().filter(|_| view.chosen.is_some()) else {
         return html! {};
     };
@@ -154,7 +154,7 @@ fn when(ctx: &PageContext, day: &Day, time: TimeRange) -> String {
 
 async fn member_main(
     ctx: &PageContext,
-    member: &Member,
+    member: &SignedInUser,
     days: &[Day],
     kind: Option<String>,
 ) -> Result<Markup, Failure> {
@@ -196,7 +196,13 @@ async fn member_main(
         let slug = day.space.details.slug.as_str();
         let local = mesto_service::Consistency::LOCAL;
         let coming = service
-            .calendar(Some(caller), local, slug, (Period::Coming, None), &Subject::Viewer)
+            .calendar(
+                Some(caller),
+                local,
+                slug,
+                (CalendarPeriod::Coming, None),
+                &CalendarSubject::Viewer,
+            )
             .await?
             .value;
         let free = |date| {
@@ -242,7 +248,7 @@ fn offer(ctx: &PageContext, day: &Day, recent: &[BookingWithPlace], booked: &[In
     let locale = &ctx.locale;
     let params = DayParams::default();
     let view =
-        View { ctx, day, params: &params, chosen: TimeRange::beside(day, booked), moving: None };
+        DayView { ctx, day, params: &params, chosen: TimeRange::beside(day, booked), moving: None };
     let name = day.space.details.name.as_str();
     let path = format!("/spaces/{}", day.space.details.slug);
     let viewer = ctx.caller().map(|caller| caller.user);

@@ -14,7 +14,7 @@ use mesto_service::Failure;
 
 use crate::{
     PageResult,
-    calendar::{self, Shown},
+    calendar::{self, RequestedCalendar},
     shared::{
         calls::read,
         context::PageContext,
@@ -61,7 +61,7 @@ pub(crate) async fn page(
     let room = found.map_err(|failure| ctx.unless_unknown(failure))?.indexed.value;
     let locale = &ctx.locale;
     let details = &room.space.details;
-    let mut week = Shown::read(ctx, details.slug.as_str(), query, Some(id)).await?;
+    let mut week = RequestedCalendar::read(ctx, details.slug.as_str(), query, Some(id)).await?;
     week.request_link = (ctx.caller().is_none() && room.is_open_to_requests)
         .then(|| crate::meetings::public::link(&room.space, id));
     let main = html! { div.room {

@@ -4,7 +4,7 @@ use mesto_booking::{
     Interval, Refusal,
     data_key::DataKeyId,
     ids::{BookingId, DeskId},
-    memberships::balance::Use,
+    memberships::balance::AllowanceUse,
     text::TimeZoneName,
 };
 use serde_json::{Value, json};
@@ -32,9 +32,9 @@ pub enum Failure {
     /// A form's answers are missing or invalid.
     Questions(Box<OpenQuestions>),
     /// A form would book overage without having said so. These are the allowances that it would use.
-    Overage(Vec<Use>),
+    Overage(Vec<AllowanceUse>),
     /// A form's edit would affect bookings, and its user has not seen them.
-    Affects(Box<crate::bookings::review::Affected>),
+    Affects(Box<crate::bookings::review::AffectedBookings>),
     /// A form's new terms would change days that are over, and its user has not seen how.
     NewTerms(Box<crate::memberships::new_terms::Effects>),
     /// No valid access token.

@@ -3,10 +3,10 @@
 use jiff::{Timestamp, tz::TimeZone};
 use mesto_booking::{
     Instant, Interval,
-    accounts::{account::Role, identity::Identity},
+    accounts::{account::Role, identity::AccountEvent},
     ids::{BookingId, DeskId, WaitId},
     ledger::EventKind,
-    spaces::removal::Target,
+    spaces::removal::RemovalTarget,
     text::TimeZoneName,
 };
 use serde_json::{Value, json};
@@ -81,58 +81,64 @@ pub fn show_kind(kind: &EventKind, zone: &TimeZoneName) -> Value {
         EventKind::HallChanged { hall } => json!({"hall": hall.to_string()}),
         EventKind::Archived(target) | EventKind::Restored(target) | EventKind::Deleted(target) => {
             match target {
-                Target::Space(_) => json!({}),
-                Target::Hall(hall) => json!({"hall": hall.to_string()}),
-                Target::Desk(desk) => json!({"desk": desk.to_string()}),
+                RemovalTarget::Space(_) => json!({}),
+                RemovalTarget::Hall(hall) => json!({"hall": hall.to_string()}),
+                RemovalTarget::Desk(desk) => json!({"desk": desk.to_string()}),
             }
         }
         EventKind::Webhook(it) => json!({"webhook": it.webhook.to_string()}),
-        EventKind::Identity(Identity::PlanSaved { plan } | Identity::PlanDeleted { plan }) => {
+        EventKind::Identity(
+            AccountEvent::PlanSaved { plan } | AccountEvent::PlanDeleted { plan },
+        ) => {
             json!({"plan": plan.to_string()})
         }
         EventKind::Identity(
-            Identity::ProviderSaved { provider }
-            | Identity::ProviderDeleted { provider }
-            | Identity::Linked { provider, .. },
+            AccountEvent::ProviderSaved { provider }
+            | AccountEvent::ProviderDeleted { provider }
+            | AccountEvent::Linked { provider, .. },
         ) => json!({"provider": provider.to_string()}),
-        EventKind::Identity(Identity::NextPlanSet { plan, from, .. }) => {
+        EventKind::Identity(AccountEvent::NextPlanSet { plan, from, .. }) => {
             json!({"plan": plan.map(|it| it.to_string()), "from": from.map(|it| format!("{it}-01"))})
         }
-        EventKind::Identity(Identity::NextTeamSet { team, from, .. }) => {
+        EventKind::Identity(AccountEvent::NextTeamSet { team, from, .. }) => {
             json!({"team": team.map(|it| it.to_string()), "from": from.map(|it| format!("{it}-01"))})
         }
-        EventKind::Identity(Identity::MonthClosed { month }) => json!({"month": month.to_string()}),
-        EventKind::Identity(Identity::TeamSaved { team } | Identity::TeamDeleted { team }) => {
+        EventKind::Identity(AccountEvent::MonthClosed { month }) => {
+            json!({"month": month.to_string()})
+        }
+        EventKind::Identity(
+            AccountEvent::TeamSaved { team } | AccountEvent::TeamDeleted { team },
+        ) => {
             json!({"team": team.to_string()})
         }
-        EventKind::Identity(Identity::TeamSet { team, is_manager, .. }) => {
+        EventKind::Identity(AccountEvent::TeamSet { team, is_manager, .. }) => {
             json!({"team": team.map(|it| it.to_string()), "manages_team": is_manager})
         }
         EventKind::Identity(
-            Identity::TeamInvitationMade { team, invitation }
-            | Identity::TeamInvitationRemoved { team, invitation },
+            AccountEvent::TeamInvitationMade { team, invitation }
+            | AccountEvent::TeamInvitationRemoved { team, invitation },
         ) => {
             json!({"team": team.to_string(), "invitation": invitation.to_string()})
         }
         EventKind::Identity(
-            Identity::PassGiven { pass, .. } | Identity::PassRemoved { pass, .. },
+            AccountEvent::PassGiven { pass, .. } | AccountEvent::PassRemoved { pass, .. },
         ) => json!({"pass": pass.to_string()}),
-        EventKind::Identity(Identity::RoleSet { role, .. }) => json!({"role": match role {
+        EventKind::Identity(AccountEvent::RoleSet { role, .. }) => json!({"role": match role {
             Role::Member => "member",
             Role::FrontDesk(_) => "front_desk",
             Role::Admin => "admin",
         }}),
-        EventKind::Identity(Identity::PlanSet { plan, .. }) => {
+        EventKind::Identity(AccountEvent::PlanSet { plan, .. }) => {
             json!({"plan": plan.map(|plan| plan.to_string())})
         }
         EventKind::Identity(
-            Identity::DeskAssigned { desk, .. } | Identity::DeskUnassigned { desk, .. },
+            AccountEvent::DeskAssigned { desk, .. } | AccountEvent::DeskUnassigned { desk, .. },
         ) => {
             json!({"desk": desk.to_string()})
         }
         EventKind::Identity(
-            Identity::DeskReleased { desk, interval, .. }
-            | Identity::DeskTakenBack { desk, interval, .. },
+            AccountEvent::DeskReleased { desk, interval, .. }
+            | AccountEvent::DeskTakenBack { desk, interval, .. },
         ) => {
             let (from, until) = when(interval);
             json!({"desk": desk.to_string(), "from": from, "until": until})

@@ -75,20 +75,20 @@ use self::{
     concurrency_quota::ConcurrencyQuota,
     data_keys::DataKeys,
     entropy::{Entropy, random},
-    fairness::{Budget, Turn, Turns},
+    fairness::{Turn, Turns, WriteBudget},
     limits::{
         AVAILABILITY_CACHE_BYTES, FAILURES_FROM_ANYWHERE, KNOWN_TOKENS, Limits,
         PASSWORDS_OF_ONE_ACCOUNT, RATE_LIMITER_ENTRIES,
     },
     mail::MailQueue,
-    network::Network,
+    network::IpNetwork,
     rate_limiter::RateLimiter,
     replica::Replica,
     spaces::{availability::AvailabilityCache, events::Events, layout::LayoutCache},
 };
 
 /// The dependencies and settings of a [`Service`].
-pub struct Parts {
+pub struct ServiceParts {
     pub replica: Arc<dyn Replica>,
     pub clock: Arc<dyn Clock>,
     pub entropy: Arc<dyn Entropy>,
@@ -99,7 +99,7 @@ pub struct Parts {
     pub data_keys: Arc<DataKeys>,
     pub mail_queue: Arc<MailQueue>,
     /// Networks that webhooks may call beside the public Internet, unless a [`Configurator`] names them.
-    pub callable_networks: Vec<Network>,
+    pub callable_networks: Vec<IpNetwork>,
 }
 
 /// The service layer of one node.
@@ -123,7 +123,7 @@ pub struct Service {
     mail_queue: Arc<MailQueue>,
     /// The outage that this node's mailer observes while the node leads.
     mail_outage: Mutex<Option<Outage>>,
-    callable_networks: Vec<Network>,
+    callable_networks: Vec<IpNetwork>,
     configurator: OnceLock<Arc<dyn Configurator>>,
     operator_tokens: RwLock<Vec<[u8; 32]>>,
     data_keys: Arc<DataKeys>,
@@ -136,7 +136,7 @@ pub struct Service {
     export_turns: Arc<tokio::sync::Semaphore>,
     imports: imports::Imports,
     turns: Turns,
-    budget: Arc<Budget>,
+    budget: Arc<WriteBudget>,
 }
 
 /// Data that every request has.
@@ -162,8 +162,8 @@ impl Context {
 
 impl Service {
     #[must_use]
-    pub fn new(parts: Parts) -> Arc<Self> {
-        let Parts {
+    pub fn new(parts: ServiceParts) -> Arc<Self> {
+        let ServiceParts {
             replica,
             clock,
             entropy,
@@ -228,7 +228,7 @@ impl Service {
             export_turns: Arc::new(tokio::sync::Semaphore::new(exports::CONCURRENT_EXPORTS)),
             imports: imports::Imports::default(),
             turns: Turns::new(&limits),
-            budget: Arc::new(Budget::new(limits.writes_per_account, RATE_LIMITER_ENTRIES)),
+            budget: Arc::new(WriteBudget::new(limits.writes_per_account, RATE_LIMITER_ENTRIES)),
             replica,
             clock,
             entropy,

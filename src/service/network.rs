@@ -8,20 +8,20 @@ use serde::{Deserialize, Serialize};
 /// An [`IpNet`] that may be written as a bare address, has no host bits, and also contains its IPv4-mapped addresses.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(try_from = "String", into = "String")]
-pub struct Network(IpNet);
+pub struct IpNetwork(IpNet);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("not a network such as 10.1.0.0/16 or fd00::/8")]
 pub struct NetworkError;
 
-impl Network {
+impl IpNetwork {
     #[must_use]
     pub fn contains(&self, address: IpAddr) -> bool {
         self.0.contains(&address.to_canonical())
     }
 }
 
-impl FromStr for Network {
+impl FromStr for IpNetwork {
     type Err = NetworkError;
 
     fn from_str(text: &str) -> Result<Self, NetworkError> {
@@ -36,13 +36,13 @@ impl FromStr for Network {
     }
 }
 
-impl From<Network> for String {
-    fn from(network: Network) -> Self {
+impl From<IpNetwork> for String {
+    fn from(network: IpNetwork) -> Self {
         network.0.to_string()
     }
 }
 
-impl TryFrom<String> for Network {
+impl TryFrom<String> for IpNetwork {
     type Error = NetworkError;
 
     fn try_from(text: String) -> Result<Self, NetworkError> {
@@ -56,7 +56,7 @@ mod tests {
 
     #[test]
     fn a_network_contains_the_addresses_with_its_prefix() {
-        let network = |text: &str| text.parse::<Network>();
+        let network = |text: &str| text.parse::<IpNetwork>();
         let holds = |text: &str, address: &str| {
             network(text).expect("a network").contains(address.parse().expect("an address"))
         };

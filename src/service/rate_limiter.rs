@@ -18,11 +18,11 @@ pub struct RateLimiter {
     limit: u32,
     window_ms: u64,
     entries_max: usize,
-    table: Mutex<Table>,
+    table: Mutex<Counters>,
 }
 
 #[derive(Debug, Default)]
-struct Table {
+struct Counters {
     counters: BTreeMap<[u8; 16], Counter>,
     /// The same entries by the beginning of their windows.
     by_age: BTreeMap<(u64, [u8; 16]), ()>,

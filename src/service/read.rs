@@ -214,7 +214,7 @@ impl Service {
         &self,
         viewer: Viewer,
         consistency: Consistency,
-        reader: Reader<'_>,
+        reader: DynReader<'_>,
     ) -> Result<(), Failure> {
         self.view(&mut |view| match viewer {
             Viewer::Stranger => reader(&ReadView {
@@ -237,7 +237,7 @@ impl Service {
     }
 
     /// Gives `reader` this node's whole state.
-    fn view(&self, reader: Reader<'_>) -> Result<(), Failure> {
+    fn view(&self, reader: DynReader<'_>) -> Result<(), Failure> {
         let clock_ms = self.now_ms();
         let format = self.replica.format();
         let mut result = Ok(());
@@ -261,12 +261,12 @@ impl Service {
 }
 
 /// A reader without its type. There are hundreds of readers, and the code that prepares their views is compiled once for all.
-type Reader<'a> = &'a mut dyn FnMut(&ReadView<'_>) -> Result<(), Failure>;
+type DynReader<'a> = &'a mut dyn FnMut(&ReadView<'_>) -> Result<(), Failure>;
 
-/// Lets `show` call `reader` as a [`Reader`], and returns what it has read.
+/// Lets `show` call `reader` as a [`DynReader`], and returns what it has read.
 fn call_once<T>(
     reader: impl FnOnce(&ReadView<'_>) -> T,
-    show: impl FnOnce(Reader<'_>) -> Result<(), Failure>,
+    show: impl FnOnce(DynReader<'_>) -> Result<(), Failure>,
 ) -> Result<Indexed<T>, Failure> {
     let mut reader = Some(reader);
     let mut indexed = None;

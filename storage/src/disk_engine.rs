@@ -18,7 +18,7 @@ use crate::engine::check_key;
 use crate::journal::Journal;
 use crate::presence::from_root;
 use crate::sled_engine::SledEngine;
-use crate::{Engine, EngineStats, Entry, Order, StorageError, Tree, Value, sync_repair};
+use crate::{Engine, EngineStats, KeyValue, Order, StorageError, Tree, Value, sync_repair};
 
 const STATE: &str = "state";
 const JOURNAL: &str = "journal";
@@ -148,7 +148,7 @@ impl Engine for DiskEngine {
         to: &[u8],
         order: Order,
         limit: usize,
-    ) -> Result<Vec<Entry>, StorageError> {
+    ) -> Result<Vec<KeyValue>, StorageError> {
         self.healthy()?;
         match tree {
             Tree::State => self.state.scan(tree, from, to, order, limit),

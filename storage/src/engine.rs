@@ -90,7 +90,7 @@ pub enum Order {
 }
 
 /// A key and its value.
-pub type Entry = (Vec<u8>, Vec<u8>);
+pub type KeyValue = (Vec<u8>, Vec<u8>);
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct EngineStats {
@@ -119,7 +119,7 @@ pub trait Engine: Send + Sync + 'static {
         to: &[u8],
         order: Order,
         limit: usize,
-    ) -> Result<Vec<Entry>, StorageError>;
+    ) -> Result<Vec<KeyValue>, StorageError>;
 
     /// Sets one key. Fast when keys come in order.
     ///
@@ -176,7 +176,7 @@ pub trait EngineLayer: Send + Sync + 'static {
         to: &[u8],
         order: Order,
         limit: usize,
-    ) -> Result<Vec<Entry>, StorageError> {
+    ) -> Result<Vec<KeyValue>, StorageError> {
         self.below().scan(tree, from, to, order, limit)
     }
 
@@ -205,7 +205,7 @@ impl<L: EngineLayer> Engine for L {
         to: &[u8],
         order: Order,
         limit: usize,
-    ) -> Result<Vec<Entry>, StorageError> {
+    ) -> Result<Vec<KeyValue>, StorageError> {
         EngineLayer::scan(self, tree, from, to, order, limit)
     }
 

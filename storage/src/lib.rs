@@ -68,7 +68,7 @@ mod verify;
 
 pub use data_dir::{DataDir, DataDirOptions};
 pub use engine::{
-    Engine, EngineLayer, EngineStats, Entry, MAX_KEY_BYTES, MAX_VALUE_BYTES, Order, Tree, Value,
+    Engine, EngineLayer, EngineStats, KeyValue, MAX_KEY_BYTES, MAX_VALUE_BYTES, Order, Tree, Value,
 };
 pub use error::StorageError;
 pub use log::{
@@ -80,6 +80,6 @@ pub use rewrite::{RewritePlan, rewrite};
 pub use snapshot_files::{SnapshotFiles, SnapshotReader, SnapshotWriter};
 pub use state::{
     Applied, Digest, Import, MAX_APPLIED_RECORD_BYTES, Mark, ReadSnapshot, State, StateOptions,
-    StateStats, StateWriter, Transaction, View,
+    StateStats, StateView, StateWriter, Transaction,
 };
 pub use verify::{VerifyReport, verify, verify_with};

@@ -24,7 +24,7 @@ use parking_lot::Mutex;
 
 use crate::engine::check_key;
 use crate::snapshot_files::{SnapshotFiles, SnapshotReader, SnapshotWriter, check_name};
-use crate::{Engine, EngineStats, Entry, Order, StorageError, Tree, Value};
+use crate::{Engine, EngineStats, KeyValue, Order, StorageError, Tree, Value};
 
 /// A disk in memory. Clones share it.
 #[derive(Clone, Default)]
@@ -354,7 +354,7 @@ impl Engine for Handle {
         to: &[u8],
         order: Order,
         limit: usize,
-    ) -> Result<Vec<Entry>, StorageError> {
+    ) -> Result<Vec<KeyValue>, StorageError> {
         let disk = self.disk()?;
         if !to.is_empty() && from >= to {
             return Ok(Vec::new());

@@ -26,7 +26,7 @@ use parking_lot::{Mutex, RwLock};
 use crate::engine::check_key;
 use crate::panics::{CatchOnDrop, catching};
 use crate::presence::is_gone;
-use crate::{Engine, EngineStats, Entry, Order, StorageError, Tree, Value, sync_repair};
+use crate::{Engine, EngineStats, KeyValue, Order, StorageError, Tree, Value, sync_repair};
 
 const FLUSH_EVERY_MS: u64 = 500;
 const LOCK_PATIENCE: Duration = Duration::from_secs(5);
@@ -158,7 +158,7 @@ impl Engine for SledEngine {
         to: &[u8],
         order: Order,
         limit: usize,
-    ) -> Result<Vec<Entry>, StorageError> {
+    ) -> Result<Vec<KeyValue>, StorageError> {
         self.healthy()?;
         if !to.is_empty() && from >= to {
             return Ok(Vec::new());

@@ -1,6 +1,6 @@
 //! The fuzz targets for import files, and their examples.
 
-use mesto_service::imports::file::{Kind, Options, Table};
+use mesto_service::imports::file::{FileKind, FileTable, Options};
 
 pub(crate) const TABLES: [&str; 3] = [
     "List;;\r\nE-Mail;Name;Password\r\n a@b.c ;\"Lee; Ann\";x\r\n",
@@ -21,17 +21,17 @@ pub(crate) const DATES: [&str; 4] = [
 
 /// Any file: it gives as many rows as it announces, and its refused rows can be read again.
 pub(crate) fn import_file(bytes: &[u8]) -> Result<(), String> {
-    Kind::ALL.into_iter().try_for_each(|kind| read(bytes, kind))
+    FileKind::ALL.into_iter().try_for_each(|kind| read(bytes, kind))
 }
 
 /// Any text in the cells of a start and an end.
 pub(crate) fn import_date(bytes: &[u8]) -> Result<(), String> {
     let file = [b"email\tdesk\tstart\tend\na@b.c\t1\t", bytes, b"\t", bytes].concat();
-    read(&file, Kind::Bookings)
+    read(&file, FileKind::Bookings)
 }
 
-fn read(bytes: &[u8], kind: Kind) -> Result<(), String> {
-    let Ok(table) = Table::read(bytes, kind, &Options::default()) else {
+fn read(bytes: &[u8], kind: FileKind) -> Result<(), String> {
+    let Ok(table) = FileTable::read(bytes, kind, &Options::default()) else {
         return Ok(());
     };
     let width = table.columns().len();
@@ -45,7 +45,7 @@ fn read(bytes: &[u8], kind: Kind) -> Result<(), String> {
     if reasons.len() != table.row_count() {
         return Err("it has another number of rows than it announces".into());
     }
-    match Table::read(&table.refused_csv(reasons), kind, &Options::default()) {
+    match FileTable::read(&table.refused_csv(reasons), kind, &Options::default()) {
         Err(error) if matches!(error.code(), "unclosed_quote" | "unreadable_file") => {
             Err(format!("its refused rows cannot be read: {error}"))
         }

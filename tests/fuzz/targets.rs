@@ -17,7 +17,7 @@ use mesto_booking::{
     decode_reply,
     ids::{BookingId, DeskId, SpaceId, UserId},
     ledger::Walked,
-    query::{Place, UserCursor},
+    query::{LedgerPosition, UserCursor},
     spaces::calendar::LocalDate,
     statistics::Month,
     text::{DisplayName, Email, Label, Name, Slug, TimeZoneName},
@@ -26,7 +26,7 @@ use mesto_booking::{
 use mesto_service::{
     accounts::tokens::{self, Claims, SecretToken},
     bookings::recurrence::Pattern,
-    network::Network,
+    network::IpNetwork,
 };
 
 use crate::{bodies, files};
@@ -231,11 +231,11 @@ fn text(bytes: &[u8]) -> Result<(), String> {
     round_trip::<Address>(text)?;
     round_trip::<DeskCode>(text)?;
     round_trip::<Month>(text)?;
-    round_trip::<Cursor<Place>>(text)?;
+    round_trip::<Cursor<LedgerPosition>>(text)?;
     round_trip::<Cursor<Walked>>(text)?;
     round_trip::<Cursor<UserCursor>>(text)?;
     round_trip::<Cursor<(Instant, BookingId)>>(text)?;
-    let _parsed = (text.parse::<Network>(), text.parse::<WebhookUrl>(), parse_minute(text));
+    let _parsed = (text.parse::<IpNetwork>(), text.parse::<WebhookUrl>(), parse_minute(text));
     if let Some(token) = SecretToken::parse(text) {
         same(&text.to_owned(), &token.reveal())?;
     }

@@ -1,6 +1,6 @@
 //! Audits of the stored state: bookings are read from the bytes alone and checked by naive rules.
 //!
-//! Nothing here uses the sheets and indexes by which the domain decides; they are what is audited.
+//! Nothing here uses the timetables and indexes by which the domain decides; they are what is audited.
 
 mod charges;
 pub(crate) mod config;
@@ -28,12 +28,12 @@ use mesto_booking::{
     bookings::{
         booking::Booking,
         group_and_series::{Group, Series},
-        sheet::Sheet,
+        timetable::Timetable,
         waitlist::Wait,
     },
     codec,
     ids::{BookingId, DeskId, SpaceId, UserId, WaitId, ZoneId},
-    ledger::Head,
+    ledger::LedgerHead,
     mail::Preferences,
     meetings::approval::Approval,
     memberships::plan::MembershipPlan,
@@ -71,12 +71,12 @@ pub(crate) type Pairs = Vec<(Vec<u8>, Vec<u8>)>;
 const USER: u8 = 0x01;
 const BOOKING: u8 = 0x20;
 const BOOKING_OF_USER: u8 = 0x21;
-const DESK_SHEET: u8 = 0x22;
-const USER_SHEET: u8 = 0x23;
-const USER_SHEET_OF_ROOMS: u8 = 0x74;
-const USER_SHEET_OF_PARKING: u8 = 0x75;
+const DESK_TIMETABLE: u8 = 0x22;
+const USER_TIMETABLE: u8 = 0x23;
+const USER_TIMETABLE_OF_ROOMS: u8 = 0x74;
+const USER_TIMETABLE_OF_PARKING: u8 = 0x75;
 const BLOCK: u8 = 0x24;
-const BLOCK_SHEET: u8 = 0x25;
+const BLOCK_TIMETABLE: u8 = 0x25;
 const GROUP: u8 = 0x27;
 const SERIES: u8 = 0x28;
 const LEDGER: u8 = 0x30;
@@ -127,7 +127,7 @@ pub(crate) fn audit(world: &World) {
     let found = stored_state.and_then(|mut stored_state| {
         stored_state.note_who_was_told(&world.clients.reminded.lock());
         stored_state.check_overlaps()?;
-        stored_state.check_sheets()?;
+        stored_state.check_timetables()?;
         stored_state.check_rules()?;
         stored_state.ledger.check(&stored_state.bookings)?;
         statistics::check(&stored_state.counts, stored_state.bookings.values())?;
@@ -180,7 +180,7 @@ pub(crate) fn look_at(shared: &Shared, id: NodeId, running: &Running) {
     };
     let found = Stored::read(&pairs).and_then(|stored_state| {
         stored_state.check_overlaps()?;
-        stored_state.check_sheets()?;
+        stored_state.check_timetables()?;
         stored_state.check_rules()?;
         statistics::check(&stored_state.counts, stored_state.bookings.values())?;
         stored_state.meetings.check(&stored_state, now_ms)?;
@@ -215,7 +215,7 @@ pub(crate) fn store_of(pairs: &[(Vec<u8>, Vec<u8>)]) -> MemoryStore {
 /// When something happens by itself next, as a node's state has it.
 pub(crate) fn next_due(running: &Running) -> Result<Option<Instant>, StorageError> {
     let head = running.node.state().read(|view| view.get(&[HEAD]))?;
-    let head = head.and_then(|bytes| codec::decode::<Head>(&bytes).ok());
+    let head = head.and_then(|bytes| codec::decode::<LedgerHead>(&bytes).ok());
     Ok(head.and_then(|head| head.next_due))
 }
 
@@ -224,8 +224,8 @@ struct Stored {
     users: BTreeMap<UserId, User>,
     bookings: BTreeMap<BookingId, Booking>,
     of_users: BTreeSet<(UserId, BookingId)>,
-    desk_sheets: BTreeSet<(DeskId, u32, u64, u64, BookingId)>,
-    user_sheets: BTreeSet<(UserId, u8, u32, u64, u64, BookingId)>,
+    desk_timetables: BTreeSet<(DeskId, u32, u64, u64, BookingId)>,
+    user_timetables: BTreeSet<(UserId, u8, u32, u64, u64, BookingId)>,
     blocks: Blocks,
     plans: Vec<MembershipPlan>,
     charges: Charges,
@@ -276,22 +276,22 @@ impl Stored {
                 self.of_users
                     .insert((UserId::from_number(number(1)), BookingId::from_number(number(9))));
             }
-            DESK_SHEET => {
+            DESK_TIMETABLE => {
                 let day = day(9);
                 let desk = DeskId::from_number(number(13));
-                for taken in Sheet::<Taken>::decode(value.to_vec())?.lines() {
+                for taken in Timetable::<Taken>::decode(value.to_vec())?.lines() {
                     let from = taken.interval.starts().as_ms();
                     let to = taken.interval.ends().as_ms();
-                    self.desk_sheets.insert((desk, day, from, to, taken.booking));
+                    self.desk_timetables.insert((desk, day, from, to, taken.booking));
                 }
             }
-            USER_SHEET | USER_SHEET_OF_ROOMS | USER_SHEET_OF_PARKING => {
+            USER_TIMETABLE | USER_TIMETABLE_OF_ROOMS | USER_TIMETABLE_OF_PARKING => {
                 let user = UserId::from_number(number(1));
                 let day = day(9);
-                for stay in Sheet::<Stay>::decode(value.to_vec())?.lines() {
+                for stay in Timetable::<Stay>::decode(value.to_vec())?.lines() {
                     let from = stay.interval.starts().as_ms();
                     let to = stay.interval.ends().as_ms();
-                    self.user_sheets.insert((user, key[0], day, from, to, stay.booking));
+                    self.user_timetables.insert((user, key[0], day, from, to, stay.booking));
                 }
             }
             GROUP => {
@@ -355,13 +355,13 @@ impl Stored {
             }
             BLOCK => self.blocks.blocks.push(codec::decode(value)?),
             MEMBERSHIP_PLAN => self.plans.push(codec::decode(value)?),
-            BLOCK_SHEET => {
+            BLOCK_TIMETABLE => {
                 let desk = DeskId::from_number(number(9));
                 for blocked in codec::decode::<Vec<Blocked>>(value)? {
                     let from = blocked.interval.starts();
                     let to = blocked.interval.ends();
                     let row = (desk, blocked.block, from.as_ms(), to.as_ms());
-                    self.blocks.sheets.insert(row);
+                    self.blocks.timetables.insert(row);
                 }
             }
             meetings::PENDING..=meetings::OUTSIDER => self.meetings.take(key, value)?,
@@ -437,12 +437,12 @@ impl Stored {
         Ok(())
     }
 
-    /// Sheets and indexes hold exactly what the bookings say.
-    fn check_sheets(&self) -> Result<(), String> {
+    /// Timetables and indexes hold exactly what the bookings say.
+    fn check_timetables(&self) -> Result<(), String> {
         self.guests.check(&self.bookings)?;
         let mut desks = BTreeSet::new();
         let mut users = BTreeSet::new();
-        // No simulated change goes to another desk, so the sheets have the approved time that it does not cover.
+        // No simulated change goes to another desk, so the timetables have the approved time that it does not cover.
         let reserved = self.active().flat_map(|booking| {
             let approved = booking.as_approved().into_iter();
             let rest = approved.flat_map(|it| it.interval.without(booking.interval)).flatten();
@@ -451,15 +451,15 @@ impl Stored {
         for booking in self.active().cloned().chain(reserved) {
             let from = booking.interval.starts().as_ms();
             let to = booking.interval.ends().as_ms();
-            let sheet = match booking.kind() {
-                DeskKind::Desk => USER_SHEET,
-                DeskKind::Room => USER_SHEET_OF_ROOMS,
-                DeskKind::Parking => USER_SHEET_OF_PARKING,
+            let timetable = match booking.kind() {
+                DeskKind::Desk => USER_TIMETABLE,
+                DeskKind::Room => USER_TIMETABLE_OF_ROOMS,
+                DeskKind::Parking => USER_TIMETABLE_OF_PARKING,
             };
             for day in booking.interval.days() {
                 desks.insert((booking.desk, day.number(), from, to, booking.id));
                 if !booking.is_guest() && !booking.is_anonymous() {
-                    users.insert((booking.user, sheet, day.number(), from, to, booking.id));
+                    users.insert((booking.user, timetable, day.number(), from, to, booking.id));
                 }
             }
         }
@@ -469,11 +469,11 @@ impl Stored {
             .filter(|booking| !booking.is_anonymous())
             .map(|booking| (booking.user, booking.id))
             .collect();
-        if desks != self.desk_sheets {
-            return Err("the sheets of the desks are not what the bookings say".to_owned());
+        if desks != self.desk_timetables {
+            return Err("the timetables of the desks are not what the bookings say".to_owned());
         }
-        if users != self.user_sheets {
-            return Err("the sheets of the users are not what the bookings say".to_owned());
+        if users != self.user_timetables {
+            return Err("the timetables of the users are not what the bookings say".to_owned());
         }
         if of_users != self.of_users {
             return Err("the lists of the users' bookings are not what the bookings say".to_owned());

@@ -245,7 +245,8 @@ impl App for BadApp {
                 self.app.apply(transaction, stamp, &noop.unwrap_or_default())
             }
             Bug::LimitsForgotten | Bug::BlocksForgotten => {
-                let kind = if self.bug == Bug::LimitsForgotten { ZONE_RULES } else { BLOCK_SHEET };
+                let kind =
+                    if self.bug == Bug::LimitsForgotten { ZONE_RULES } else { BLOCK_TIMETABLE };
                 forget(transaction, kind);
                 self.app.apply(transaction, stamp, command)
             }
@@ -274,7 +275,7 @@ impl App for BadApp {
 /// The kinds of keys that planted bugs forget, as their first byte says.
 const SESSION: u8 = 0x04;
 const ZONE_RULES: u8 = 0x16;
-const BLOCK_SHEET: u8 = 0x25;
+const BLOCK_TIMETABLE: u8 = 0x25;
 const CONFIG: u8 = 0x97;
 
 /// A change of the stored settings that expects the version that is there; `None` for any other command.
@@ -308,14 +309,15 @@ fn forget_reminders(transaction: &mut Transaction, now_ms: u64) {
     }
 }
 
-/// Erases the sheets of the first desk, so that the desk seems free.
+/// Erases the timetables of the first desk, so that the desk seems free.
 fn hide_first_desk(transaction: &mut Transaction) {
     let desks = transaction.scan(&[0x14], &[0x15], mesto_storage::Order::Ascending, 1);
     let Some((desk, _)) = desks.first() else {
         return;
     };
-    let sheets = transaction.scan(&[0x22], &[0x23], mesto_storage::Order::Ascending, usize::MAX);
-    for (key, _) in sheets {
+    let timetables =
+        transaction.scan(&[0x22], &[0x23], mesto_storage::Order::Ascending, usize::MAX);
+    for (key, _) in timetables {
         if key.ends_with(&desk[1..]) {
             transaction.delete(&key);
         }

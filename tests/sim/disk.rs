@@ -9,7 +9,7 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use mesto_storage::{Engine, EngineLayer, Entry, Order, StorageError, Tree};
+use mesto_storage::{Engine, EngineLayer, KeyValue, Order, StorageError, Tree};
 use parking_lot::Mutex;
 
 /// The faults of a disk. They stay with the disk across process restarts.
@@ -97,7 +97,7 @@ impl EngineLayer for FaultyEngine {
         to: &[u8],
         order: Order,
         limit: usize,
-    ) -> Result<Vec<Entry>, StorageError> {
+    ) -> Result<Vec<KeyValue>, StorageError> {
         let pairs = self.engine.scan(tree, from, to, order, limit)?;
         self.disk_faults.check(tree, |bad| pairs.iter().any(|(key, _)| key == bad))?;
         Ok(pairs)

@@ -26,11 +26,11 @@ use mesto_raft::{
     StorageId, TransportError, Tuning, random_u128,
 };
 use mesto_service::{
-    Parts, Service,
+    Service, ServiceParts,
     accounts::passwords::PasswordCost,
     entropy::SeededEntropy,
     limits::Limits,
-    mail::{Origin, mailer::Mailer},
+    mail::{StatedOrigin, mailer::Mailer},
     replica::{Control, Replica},
     webhooks::dispatcher::Dispatcher,
 };
@@ -506,7 +506,7 @@ impl ProcessContext {
             Some(bug) => bug.replica(Arc::clone(&cluster) as _),
             None => Arc::clone(&cluster) as _,
         };
-        let service = Service::new(Parts {
+        let service = Service::new(ServiceParts {
             replica: Arc::clone(&replica),
             clock: Arc::new(self.clock.clone()),
             entropy: Arc::new(SeededEntropy::new(self.seed)),
@@ -528,7 +528,7 @@ impl ProcessContext {
             mail_queue: Arc::clone(&self.site.shared.mail_queue),
             callable_networks: Vec::new(),
         });
-        let origin = Origin {
+        let origin = StatedOrigin {
             sender: "mesto@example.com".to_owned(),
             public_url: "https://mesto.example".to_owned(),
         };
@@ -558,7 +558,7 @@ impl ProcessContext {
             Arc::clone(&service),
             Some(control),
             Registry::default(),
-            mesto_api::Settings::default(),
+            mesto_api::ServerSettings::default(),
             mesto_pages::Site::default(),
         )
         .merge(routes::router(service, &node));

@@ -14,12 +14,12 @@ use mesto_booking::{
     Instant, Store,
     accounts::{
         account::Role,
-        identity::Identity,
+        identity::AccountEvent,
         security::{SecurityEvent, Told},
     },
     ids::EmailId,
     ledger::{Event, EventKind},
-    mail::{self, OutageCause, Trouble},
+    mail::{self, MailFailure, OutageCause},
     meetings::approval::Approval,
     query,
 };
@@ -62,7 +62,7 @@ impl Transport for MailServer {
             if !self.calm.load(Ordering::Relaxed) {
                 match first {
                     _ if mail.to.starts_with(BOUNCING) => {
-                        return Err(SendError::Rejected(Trouble::Refused { code: 550 }));
+                        return Err(SendError::Rejected(MailFailure::Refused { code: 550 }));
                     }
                     _ if mail.to.starts_with(UNLUCKY) && offered == 1 => {
                         return Err(SendError::unavailable(OutageCause::Connection));
@@ -71,8 +71,10 @@ impl Transport for MailServer {
                     12..16 => {
                         return Err(SendError::Inconclusive { code: 554, blames_account: false });
                     }
-                    16..28 => return Err(SendError::Rejected(Trouble::Postponed { code: 451 })),
-                    28..32 => return Err(SendError::Rejected(Trouble::Refused { code: 550 })),
+                    16..28 => {
+                        return Err(SendError::Rejected(MailFailure::Postponed { code: 451 }));
+                    }
+                    28..32 => return Err(SendError::Rejected(MailFailure::Refused { code: 550 })),
                     _ => {}
                 }
             }
@@ -168,9 +170,9 @@ pub(crate) fn check(
                 || matches!(
                     kind,
                     EventKind::Identity(
-                        Identity::Invited { .. }
-                            | Identity::TeamInvitationMade { .. }
-                            | Identity::PassGiven { .. }
+                        AccountEvent::Invited { .. }
+                            | AccountEvent::TeamInvitationMade { .. }
+                            | AccountEvent::PassGiven { .. }
                     ) | EventKind::StaffEmailDue { .. }
                         | EventKind::AttendeeArrived { .. }
                         | EventKind::VisitorArrived { .. }

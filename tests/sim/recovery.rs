@@ -71,7 +71,7 @@ impl World {
         &self,
         id: NodeId,
         size: u64,
-    ) -> Result<(mesto_raft::Restored, Vec<Vec<mesto_storage::Entry>>), String> {
+    ) -> Result<(mesto_raft::Restored, Vec<Vec<mesto_storage::KeyValue>>), String> {
         let disks: Vec<MemoryDisk> = (0..size).map(|_| MemoryDisk::new()).collect();
         let homes = (1..).zip(&disks).map(|(id, disk)| RestoreTarget {
             id,
@@ -106,7 +106,7 @@ impl World {
 }
 
 /// All pairs of the state that a disk holds.
-fn stored(disk: &MemoryDisk) -> Result<Vec<mesto_storage::Entry>, String> {
+fn stored(disk: &MemoryDisk) -> Result<Vec<mesto_storage::KeyValue>, String> {
     let read = || {
         let (log, _) = mesto_storage::Log::open(disk.engine(), LogOptions::default())?;
         let (state, _) = State::open(disk.engine(), &log, StateOptions::default())?;

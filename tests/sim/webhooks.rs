@@ -13,7 +13,7 @@ use futures_util::future::BoxFuture;
 use mesto_booking::{
     ids::MessageId,
     query,
-    webhooks::{State, Trouble},
+    webhooks::{DeliveryFailure, WebhookState},
 };
 use mesto_service::webhooks::{DeliveryError, Post, WebhookClient};
 use parking_lot::Mutex;
@@ -52,7 +52,7 @@ impl WebhookClient for Receiver {
             tokio::time::sleep(Duration::from_millis(u64::from(second % 40))).await;
             let fails = first < 16 && tries <= MOST_FAILURES;
             if fails && !self.calm.load(Ordering::Relaxed) {
-                return Err(Trouble::Answered { status: 503 }.into());
+                return Err(DeliveryFailure::Answered { status: 503 }.into());
             }
             self.taken.lock().entry(url).or_default().push(post.id);
             Ok(())
@@ -85,7 +85,7 @@ pub(crate) fn check(
     let hooks = query::webhooks(&store).into_iter();
     for hook in hooks.filter(|hook| hook.url.as_str() != TENDED_URL) {
         let never = |what: String| Err(Wrong::Never(format!("{}: {what}", hook.id)));
-        if hook.state != State::Active {
+        if hook.state != WebhookState::Active {
             return never(format!("it is {:?}", hook.state));
         }
         let (made, _) = MessageId::from_number(hook.id.number()).origin();

@@ -24,7 +24,7 @@ const READING_LIFE: Duration = Duration::from_secs(5);
 
 /// A reading of a wall clock.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Reading {
+pub(crate) struct ClockReading {
     pub(crate) clock_ms: u64,
     /// Whether a majority has confirmed the clock since it last jumped.
     pub(crate) confirmed: bool,
@@ -45,18 +45,18 @@ pub(crate) struct Comparison {
 pub(crate) struct Clocks {
     node: NodeId,
     max_skew_ms: u64,
-    own: (Instant, Reading),
+    own: (Instant, ClockReading),
     /// Whether it has jumped since [`Clocks::take_jump`].
     has_jumped: bool,
     /// `None` for a node whose build does not report its clock.
-    others: BTreeMap<NodeId, (Instant, Option<Reading>)>,
+    others: BTreeMap<NodeId, (Instant, Option<ClockReading>)>,
     /// The median at the last comparison that included a majority or another node's clock.
     reference: Option<(Instant, u64)>,
 }
 
 impl Clocks {
     pub(crate) fn new(node: NodeId, max_skew_ms: u64, clock_ms: u64) -> Self {
-        let reading = Reading { clock_ms, confirmed: false };
+        let reading = ClockReading { clock_ms, confirmed: false };
         Self {
             node,
             max_skew_ms,
@@ -68,12 +68,12 @@ impl Clocks {
     }
 
     /// Records what another node's clock showed at that moment.
-    pub(crate) fn record(&mut self, node: NodeId, at: Instant, reading: Option<Reading>) {
+    pub(crate) fn record(&mut self, node: NodeId, at: Instant, reading: Option<ClockReading>) {
         self.others.insert(node, (at, reading));
     }
 
     /// Records what this node's clock shows now, and notices a jump.
-    pub(crate) fn read_own(&mut self, clock_ms: u64) -> Reading {
+    pub(crate) fn read_own(&mut self, clock_ms: u64) -> ClockReading {
         let before = carried_forward(self.own);
         let jump_ms = clock_ms.abs_diff(before.clock_ms);
         let has_jumped = jump_ms > self.max_skew_ms;
@@ -83,7 +83,7 @@ impl Clocks {
             let length = describe_ms(jump_ms);
             tracing::warn!("the clock of this node has jumped {direction} by {length}");
         }
-        let reading = Reading { clock_ms, confirmed: before.confirmed && !has_jumped };
+        let reading = ClockReading { clock_ms, confirmed: before.confirmed && !has_jumped };
         self.own = (Instant::now(), reading);
         reading
     }
@@ -123,10 +123,10 @@ impl Clocks {
             let reading = reading.map(|reading| carried_forward((at, reading)));
             (at.elapsed() <= READING_LIFE).then_some(reading)
         });
-        let answers: Vec<Option<Reading>> = answers.collect();
+        let answers: Vec<Option<ClockReading>> = answers.collect();
         let is_majority = |count: usize| count * 2 > voters.len();
         let has_majority = is_majority(answers.len());
-        let mut readings: Vec<Reading> = answers.iter().flatten().copied().collect();
+        let mut readings: Vec<ClockReading> = answers.iter().flatten().copied().collect();
         if !has_majority {
             let is_voter = voters.contains(&self.node);
             if answers.len() == usize::from(is_voter) {
@@ -155,11 +155,11 @@ impl Clocks {
     }
 
     /// The median that clocks are judged by, and the one that is safe to stamp.
-    fn median(&self, readings: &mut [Reading], cluster_ms: u64) -> Option<(u64, u64)> {
+    fn median(&self, readings: &mut [ClockReading], cluster_ms: u64) -> Option<(u64, u64)> {
         readings.sort_by_key(|reading| reading.clock_ms);
         let earlier = readings[readings.len().checked_sub(1)? / 2];
         let later = readings[readings.len() / 2];
-        let rank = |reading: Reading| {
+        let rank = |reading: ClockReading| {
             let is_possible = reading.clock_ms.saturating_add(self.max_skew_ms) >= cluster_ms;
             (reading.confirmed, is_possible)
         };
@@ -170,8 +170,8 @@ impl Clocks {
 }
 
 /// Estimates a clock's current time, assuming that it has not jumped since the reading.
-fn carried_forward((at, reading): (Instant, Reading)) -> Reading {
-    Reading { clock_ms: plus(reading.clock_ms, at.elapsed()), ..reading }
+fn carried_forward((at, reading): (Instant, ClockReading)) -> ClockReading {
+    ClockReading { clock_ms: plus(reading.clock_ms, at.elapsed()), ..reading }
 }
 
 fn plus(clock_ms: u64, elapsed: Duration) -> u64 {
@@ -189,7 +189,7 @@ mod tests {
     fn stamp(own_ms: u64, others: &[Option<(u64, bool)>], cluster_ms: u64) -> Option<u64> {
         let mut clocks = Clocks::new(1, 5_000, own_ms);
         for (node, other) in (2..).zip(others) {
-            let reading = other.map(|(clock_ms, confirmed)| Reading { clock_ms, confirmed });
+            let reading = other.map(|(clock_ms, confirmed)| ClockReading { clock_ms, confirmed });
             clocks.record(node, Instant::now(), reading);
         }
         let comparison = clocks.compare(own_ms, &[1, 2, 3], cluster_ms);
@@ -222,7 +222,7 @@ mod tests {
     async fn of_two_unconfirmed_clocks_one_behind_the_clusters_time_is_blamed() {
         let is_blamed = |cluster_ms| {
             let mut clocks = Clocks::new(1, 5_000, NOW - MINUTE);
-            let reading = Reading { clock_ms: NOW, confirmed: false };
+            let reading = ClockReading { clock_ms: NOW, confirmed: false };
             clocks.record(2, Instant::now(), Some(reading));
             clocks.compare(NOW - MINUTE, &[1, 2, 3], cluster_ms).map(|found| found.is_skewed)
         };
@@ -237,7 +237,7 @@ mod tests {
             assert_eq!(clocks.compare(own_ms, &voters, 0), None);
             assert_eq!(clocks.reference_ms(), None, "nobody was heard");
             let (clock_ms, confirmed) = other;
-            let reading = Reading { clock_ms, confirmed };
+            let reading = ClockReading { clock_ms, confirmed };
             clocks.record(2, Instant::now(), Some(reading));
             assert_eq!(clocks.compare(own_ms, &voters, 0), None);
             (clocks.corrected_ms(own_ms), clocks)
@@ -260,7 +260,7 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn a_jump_ends_the_confirmation_and_readings_expire() {
         let mut clocks = Clocks::new(1, 5_000, NOW);
-        let reading = Reading { clock_ms: NOW, confirmed: true };
+        let reading = ClockReading { clock_ms: NOW, confirmed: true };
         clocks.record(2, Instant::now(), Some(reading));
         clocks.compare(NOW, &[1, 2, 3], 0);
         tokio::time::advance(Duration::from_secs(1)).await;

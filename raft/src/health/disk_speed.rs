@@ -6,7 +6,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
 
-use super::links::Timing;
+use super::links::ProbeTiming;
 
 /// A disk is slow if this many writes in a row were.
 const SAMPLES: usize = 5;
@@ -65,12 +65,12 @@ impl DiskTimer {
 }
 
 impl DiskSpeed {
-    pub(crate) fn hangs(self, timing: Timing) -> bool {
+    pub(crate) fn hangs(self, timing: ProbeTiming) -> bool {
         self.waiting >= timing.silence()
     }
 
     /// Whether this disk is slow, and at its best much slower than the other at its worst.
-    pub(crate) fn is_worse_than(self, other: Self, timing: Timing) -> bool {
+    pub(crate) fn is_worse_than(self, other: Self, timing: ProbeTiming) -> bool {
         let own = if self.hangs(timing) { self.waiting.max(self.shortest) } else { self.shortest };
 
         let others = other.longest.max(other.waiting);

@@ -50,10 +50,10 @@ impl Digests {
 
 /// The members that differ from this node.
 #[derive(Default)]
-pub(crate) struct Divergence(Mutex<BTreeMap<NodeId, Member>>);
+pub(crate) struct Divergence(Mutex<BTreeMap<NodeId, MemberDigests>>);
 
 #[derive(Default)]
-struct Member {
+struct MemberDigests {
     /// The index at which this node found a difference.
     found: Option<u64>,
     /// The index at which the member says that it found one.

@@ -16,14 +16,14 @@ const RECOVERY_PROBES: usize = 5;
 
 /// The intervals and limits of probes. They follow the election timeouts, which an operator raises for a slow network.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Timing {
+pub(crate) struct ProbeTiming {
     /// The time between two small probes. A call that takes longer than this is a reason for a large probe.
     pub(crate) interval: Duration,
     /// A slower round trip is too slow for heartbeats.
     pub(crate) late: Duration,
 }
 
-impl Timing {
+impl ProbeTiming {
     /// A link or a disk that is silent for this long has failed.
     pub(crate) fn silence(self) -> Duration {
         5 * self.interval
@@ -60,7 +60,7 @@ pub(crate) enum LinkState {
 }
 
 pub(crate) struct Link {
-    pub(crate) timing: Timing,
+    pub(crate) timing: ProbeTiming,
     /// The time since the last answer in which this process has run. A node that was paused must not blame its peers.
     silent_for: Duration,
     is_refused: bool,
@@ -71,7 +71,7 @@ pub(crate) struct Link {
 }
 
 impl Link {
-    pub(crate) fn new(timing: Timing) -> Self {
+    pub(crate) fn new(timing: ProbeTiming) -> Self {
         Self {
             timing,
             silent_for: Duration::ZERO,

@@ -8,8 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use super::disk_speed::DiskSpeed;
-use super::links::{LinkFault, LinkState, Timing};
-use super::{Problem, ProblemKind, Severity, describe_ms};
+use super::links::{LinkFault, LinkState, ProbeTiming};
+use super::{HealthProblem, ProblemKind, Severity, describe_ms};
 use crate::types::NodeId;
 
 /// A voter's report about itself, which travels with each probe and each answer.
@@ -35,13 +35,13 @@ pub(crate) struct Exit {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Trouble {
+enum FaultKind {
     Slowness,
     Failure,
 }
 
 pub(crate) struct Survey<'a> {
-    pub(crate) timing: Timing,
+    pub(crate) timing: ProbeTiming,
     /// The voters; two groups while the membership changes.
     pub(crate) groups: &'a [BTreeSet<NodeId>],
     /// This node's own condition, and those that it has heard recently.
@@ -76,8 +76,8 @@ impl Survey<'_> {
         }
 
         match self.trouble(voter, node) {
-            Some(Trouble::Failure) => true,
-            Some(Trouble::Slowness) => !own.tolerates_slowness,
+            Some(FaultKind::Failure) => true,
+            Some(FaultKind::Slowness) => !own.tolerates_slowness,
             None => false,
         }
     }
@@ -85,23 +85,25 @@ impl Survey<'_> {
     /// Whether load could explain all the trouble with `node`.
     pub(crate) fn is_only_slow(&self, node: NodeId) -> bool {
         let troubles = self.conditions.keys().filter_map(|voter| self.trouble(*voter, node));
-        troubles.max() == Some(Trouble::Slowness)
+        troubles.max() == Some(FaultKind::Slowness)
     }
 
-    fn trouble(&self, voter: NodeId, node: NodeId) -> Option<Trouble> {
+    fn trouble(&self, voter: NodeId, node: NodeId) -> Option<FaultKind> {
         let link_faults = [self.link_fault(voter, node), self.link_fault(node, voter)];
         let of_links = link_faults.into_iter().flatten().map(|fault| match fault {
-            LinkFault::Slow | LinkFault::LargeMessages => Trouble::Slowness,
-            LinkFault::Silent | LinkFault::Refused | LinkFault::NewConnections => Trouble::Failure,
+            LinkFault::Slow | LinkFault::LargeMessages => FaultKind::Slowness,
+            LinkFault::Silent | LinkFault::Refused | LinkFault::NewConnections => {
+                FaultKind::Failure
+            }
         });
 
         let of_machine = self.conditions.get(&node).and_then(|other| {
             let has_worse_disk =
                 other.disk.is_worse_than(self.conditions[&voter].disk, self.timing);
             if other.lacks_descriptors || (has_worse_disk && other.disk.hangs(self.timing)) {
-                Some(Trouble::Failure)
+                Some(FaultKind::Failure)
             } else {
-                has_worse_disk.then_some(Trouble::Slowness)
+                has_worse_disk.then_some(FaultKind::Slowness)
             }
         });
         of_links.chain(of_machine).max()
@@ -124,7 +126,7 @@ impl Survey<'_> {
     }
 
     /// The cause of the trouble with a voter that runs. A fault of the machine comes first, because it can make links fail too.
-    pub(crate) fn explain(&self, node: NodeId) -> Option<Problem> {
+    pub(crate) fn explain(&self, node: NodeId) -> Option<HealthProblem> {
         let condition = self.conditions.get(&node);
         let (kind, message) = if condition.is_some_and(|condition| condition.lacks_descriptors) {
             let message = format!(
@@ -137,7 +139,7 @@ impl Survey<'_> {
             (ProblemKind::Network, self.explain_links(node)?)
         };
 
-        Some(Problem { kind, severity: Severity::Warning, message })
+        Some(HealthProblem { kind, severity: Severity::Warning, message })
     }
 
     fn explain_disk(&self, node: NodeId) -> Option<String> {

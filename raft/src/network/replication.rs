@@ -10,7 +10,7 @@ use openraft::raft::{AppendEntriesRequest, AppendError};
 use tokio::time::Instant;
 
 use super::bandwidth::command_bytes;
-use super::{Appended, Client};
+use super::{Appended, PeerConnection};
 use crate::format::PIPELINE_FORMAT;
 use crate::peer::consensus::AppendRange;
 use crate::peer::pipeline::MAX_PIPELINED_CALLS;
@@ -20,18 +20,18 @@ use crate::window::{self, Load};
 /// How many appends with entries overlap on loopback.
 const BASE_SLOTS: usize = 1;
 
-type Request = AppendEntriesRequest<Types>;
+type AppendRequest = AppendEntriesRequest<Types>;
 
 struct Replication<'a> {
-    client: &'a Client,
-    requests: Fuse<BoxStream<'a, Request>>,
-    in_flight: FuturesOrdered<BoxFuture<'a, (Sent, Appended)>>,
+    client: &'a PeerConnection,
+    requests: Fuse<BoxStream<'a, AppendRequest>>,
+    in_flight: FuturesOrdered<BoxFuture<'a, (AppendInFlight, Appended)>>,
     used: Load,
     has_ended: bool,
 }
 
 /// An append in flight, without its entries.
-struct Sent {
+struct AppendInFlight {
     range: AppendRange,
     load: Load,
     at: Instant,
@@ -41,8 +41,8 @@ struct Sent {
 
 /// Sends `requests` to the client's member, and returns the answers in order. They end with the first that is no full success.
 pub(super) fn replicate<'a>(
-    client: &'a Client,
-    requests: BoxStream<'a, Request>,
+    client: &'a PeerConnection,
+    requests: BoxStream<'a, AppendRequest>,
 ) -> BoxStream<'a, Appended> {
     let replication = Replication {
         client,
@@ -83,7 +83,7 @@ impl Replication<'_> {
         self.used.leaves_room(slots) && self.in_flight.len() < MAX_PIPELINED_CALLS
     }
 
-    fn send(&mut self, mut request: Request) {
+    fn send(&mut self, mut request: AppendRequest) {
         let bandwidth = &self.client.bandwidth;
         let fitting = bandwidth.fitting(&request.entries);
         if fitting < request.entries.len() {
@@ -97,7 +97,7 @@ impl Replication<'_> {
             slots: usize::from(!request.entries.is_empty()),
             bytes: request.entries.iter().map(command_bytes).sum(),
         };
-        let sent = Sent {
+        let sent = AppendInFlight {
             range: AppendRange::of(&request),
             load,
             at: Instant::now(),
@@ -110,7 +110,7 @@ impl Replication<'_> {
         self.in_flight.push_back(Box::pin(async { (sent, answer.await) }));
     }
 
-    fn accept(&mut self, sent: &Sent, answer: Appended) -> Option<Appended> {
+    fn accept(&mut self, sent: &AppendInFlight, answer: Appended) -> Option<Appended> {
         self.used -= sent.load;
         self.has_ended = !matches!(answer, Ok(Ok(stored)) if stored == sent.range.last);
 

@@ -15,7 +15,7 @@ use super::errors::broken;
 use super::membership::in_other_cluster;
 use super::{Inner, Node};
 use crate::codec;
-use crate::peer::incoming_calls::Verdict;
+use crate::peer::incoming_calls::Reachability;
 use crate::peer::messages::ControlError;
 use crate::runtime::random_u128;
 use crate::types::{Address, ClusterId, Member, NodeId};
@@ -93,7 +93,7 @@ impl Inner {
         raised.map_err(|error| broken(&error))?;
         // The other members are empty, and cannot call yet.
         let incoming = &self.peers.incoming;
-        incoming.conclude(incoming.count(), Verdict::Confirmed);
+        incoming.conclude(incoming.count(), Reachability::Confirmed);
         self.raft.initialize(members).await.map_err(|error| match error {
             RaftError::APIError(_) => ControlError::AlreadyInitialized,
             RaftError::Fatal(fatal) => broken(&fatal),

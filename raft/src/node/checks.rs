@@ -7,7 +7,7 @@ use tokio::time::Instant;
 
 use super::Inner;
 use crate::health::clocks::Comparison;
-use crate::health::{Problem, ProblemKind, Severity, describe_ms};
+use crate::health::{HealthProblem, ProblemKind, Severity, describe_ms};
 use crate::types::NodeId;
 
 /// From how far ahead the cluster's time makes a node not ready. Below that, most bookings can still be made.
@@ -48,7 +48,7 @@ impl Inner {
         since.elapsed() > self.monitor.grace_period
     }
 
-    fn diverged(&self) -> Option<Problem> {
+    fn diverged(&self) -> Option<HealthProblem> {
         let stored = self.membership();
         let membership = stored.membership();
         let differs = |(id, _): (&NodeId, _)| Some((*id, self.peers.divergence.index_of(*id)?));
@@ -64,7 +64,7 @@ impl Inner {
         } else {
             (Severity::Warning, "this node serves on with the majority")
         };
-        Some(Problem {
+        Some(HealthProblem {
             kind: ProblemKind::Diverged,
             severity,
             message: format!(
@@ -73,9 +73,9 @@ impl Inner {
         })
     }
 
-    fn clock_skew(&self, clocks: Comparison) -> Option<Problem> {
+    fn clock_skew(&self, clocks: Comparison) -> Option<HealthProblem> {
         let direction = if clocks.skew_ms > 0 { "ahead of" } else { "behind" };
-        clocks.is_skewed.then(|| Problem {
+        clocks.is_skewed.then(|| HealthProblem {
             kind: ProblemKind::ClockSkew,
             severity: Severity::Refusing,
             message: format!(
@@ -86,11 +86,11 @@ impl Inner {
         })
     }
 
-    fn time_ahead(&self, clocks: Comparison) -> Option<Problem> {
+    fn time_ahead(&self, clocks: Comparison) -> Option<HealthProblem> {
         let cluster_ms = self.progress.now_ms.load(Ordering::Relaxed);
         let ahead_ms = cluster_ms.saturating_sub(clocks.median_ms);
         // The leader's clock and this one may each be off the median by the most that is allowed.
-        (ahead_ms > self.monitor.max_skew_ms.saturating_mul(2)).then(|| Problem {
+        (ahead_ms > self.monitor.max_skew_ms.saturating_mul(2)).then(|| HealthProblem {
             kind: ProblemKind::TimeAhead,
             severity: if ahead_ms >= DAY_MS { Severity::NotReady } else { Severity::Warning },
             message: format!(
@@ -101,14 +101,14 @@ impl Inner {
         })
     }
 
-    pub(super) fn address_changed(&self) -> Option<Problem> {
+    pub(super) fn address_changed(&self) -> Option<HealthProblem> {
         let id = self.id();
         let member = self.member(id)?;
         let own = self.monitor.configured.get(&id)?;
         // A node that no peer calls is sent no entries, though it may be up to date until the next write.
         let is_uncalled =
             !self.is_alone() && self.peers.incoming.since_last() > self.monitor.grace_period;
-        (member.peer != own.peer || member.http != own.http).then(|| Problem {
+        (member.peer != own.peer || member.http != own.http).then(|| HealthProblem {
             kind: ProblemKind::AddressChanged,
             severity: if is_uncalled { Severity::NotReady } else { Severity::Warning },
             message: format!(
@@ -119,7 +119,7 @@ impl Inner {
         })
     }
 
-    fn writes_stalled(&self) -> Option<Problem> {
+    fn writes_stalled(&self) -> Option<HealthProblem> {
         let leader = self.leader()?;
         let is_stalled = if leader == self.id() {
             self.monitor.stalled.load(Ordering::Relaxed)
@@ -127,7 +127,7 @@ impl Inner {
             self.seen(leader).is_some_and(|seen| seen.stalled)
         };
         // Without a majority nothing else is to be expected, and that is the better explanation.
-        (is_stalled && !self.is_out_of_step()).then(|| Problem {
+        (is_stalled && !self.is_out_of_step()).then(|| HealthProblem {
             kind: ProblemKind::WritesStalled,
             severity: Severity::NotReady,
             message: if self.is_alone() {
@@ -141,17 +141,17 @@ impl Inner {
         })
     }
 
-    fn backup(&self) -> Option<Problem> {
-        Some(Problem {
+    fn backup(&self) -> Option<HealthProblem> {
+        Some(HealthProblem {
             kind: ProblemKind::Backup,
             severity: Severity::Warning,
             message: self.monitor.backup_problem.lock().clone()?,
         })
     }
 
-    fn disk_full(&self) -> Option<Problem> {
+    fn disk_full(&self) -> Option<HealthProblem> {
         let lacks_room = self.progress.lacks_room.load(Ordering::Relaxed);
-        lacks_room.then(|| Problem {
+        lacks_room.then(|| HealthProblem {
             kind: ProblemKind::DiskFull,
             severity: Severity::Warning,
             message: "the disk had no room for a snapshot, which backups and members that are far behind need: make room, then run `mesto cluster snapshot` on this node"
@@ -159,9 +159,9 @@ impl Inner {
         })
     }
 
-    fn disk_low(&self) -> Option<Problem> {
+    fn disk_low(&self) -> Option<HealthProblem> {
         let free_bytes = (*self.monitor.low_disk_bytes.lock())?;
-        Some(Problem {
+        Some(HealthProblem {
             kind: ProblemKind::DiskLow,
             severity: Severity::Warning,
             message: format!(
@@ -175,11 +175,11 @@ impl Inner {
         *self.monitor.mistaken_at.lock() = Some(Instant::now());
     }
 
-    fn disk_replaced(&self) -> Option<Problem> {
+    fn disk_replaced(&self) -> Option<HealthProblem> {
         let mistaken_at = *self.monitor.mistaken_at.lock();
         let is_mistaken = mistaken_at.is_some_and(|at| at.elapsed() <= self.monitor.grace_period);
         let is_empty = self.peers.identity.cluster().is_none();
-        (is_empty && (is_mistaken || self.is_missed())).then(|| Problem {
+        (is_empty && (is_mistaken || self.is_missed())).then(|| HealthProblem {
             kind: ProblemKind::DiskReplaced,
             severity: Severity::Warning,
             message: "a cluster knows this node with data, but its directory is empty: start the node on its own directory, or stop \
@@ -188,7 +188,7 @@ impl Inner {
         })
     }
 
-    fn no_majority(&self) -> Option<Problem> {
+    fn no_majority(&self) -> Option<HealthProblem> {
         if self.peers.identity.cluster().is_none() || !self.is_out_of_step() {
             return None;
         }
@@ -216,7 +216,7 @@ impl Inner {
         for (id, error) in self.silent_members().into_iter().filter(|_| !is_removed) {
             message.push_str(&format!("; node {id}: {error}"));
         }
-        Some(Problem { kind: ProblemKind::NoMajority, severity: Severity::Warning, message })
+        Some(HealthProblem { kind: ProblemKind::NoMajority, severity: Severity::Warning, message })
     }
 
     /// Whether this node has moved to an address at which its peers do not call it. As a leader it would get no forwarded write.

@@ -21,11 +21,11 @@ use tokio::time::{Instant, sleep};
 use super::checks::name_nodes;
 use super::{Inner, Node, SMALL_TIMEOUT};
 use crate::format::CALLBACK_FORMAT;
-use crate::health::{Problem, ProblemKind, Severity};
-use crate::peer::incoming_calls::Verdict;
+use crate::health::{HealthProblem, ProblemKind, Severity};
+use crate::peer::incoming_calls::Reachability;
 use crate::peer::messages::Callback;
 use crate::peer::transport::Lane;
-use crate::peer::wire::Kind;
+use crate::peer::wire::MessageKind;
 use crate::runtime::random_u64;
 use crate::types::{LogId, Member, NodeId, Party, StoredLogId};
 
@@ -86,7 +86,7 @@ impl Inner {
             peer: own.peer.clone(),
             membership: membership.log_id().map(StoredLogId::from),
             incarnation: self.clones.incarnation,
-            is_clone: verdict == Verdict::Clone,
+            is_clone: verdict == Reachability::Clone,
         };
         let ask = async |to: (&NodeId, &Member)| {
             let to = (*to.0, to.1);
@@ -94,19 +94,19 @@ impl Inner {
             let peers = &self.peers;
             self.peers.identity.format() >= CALLBACK_FORMAT
                 && peers
-                    .call_unconfirmed(Lane::Heartbeat, Kind::Callback, to, &request, limit)
+                    .call_unconfirmed(Lane::Heartbeat, MessageKind::Callback, to, &request, limit)
                     .await
                     .unwrap_or(false)
         };
         if self.is_alone() {
             // There is nobody to call back. But a node that has left its address can ask who is there now.
             let is_clone = self.address_changed().is_some() && ask((&self.id(), own)).await;
-            let verdict = if is_clone { Verdict::Clone } else { Verdict::Confirmed };
+            let verdict = if is_clone { Reachability::Clone } else { Reachability::Confirmed };
             calls.conclude(count, verdict);
-        } else if verdict != Verdict::Confirmed || calls.since_last() >= QUIET_TIME {
+        } else if verdict != Reachability::Confirmed || calls.since_last() >= QUIET_TIME {
             let others = membership.nodes().filter(|(id, _)| **id != self.id());
             if join_all(others.map(ask)).await.contains(&true) {
-                calls.conclude(count, Verdict::Clone);
+                calls.conclude(count, Reachability::Clone);
             }
         }
     }
@@ -135,20 +135,20 @@ impl Inner {
 
     /// Whether this process is a clone of a member of a larger cluster, and so takes no part in it.
     pub(super) fn is_shut_out(&self) -> bool {
-        self.peers.incoming.verdict() == Verdict::Clone && !self.is_alone()
+        self.peers.incoming.verdict() == Reachability::Clone && !self.is_alone()
     }
 
-    pub(super) fn cloned(&self) -> Option<Problem> {
+    pub(super) fn cloned(&self) -> Option<HealthProblem> {
         let (severity, message) = self.own_clone_problem().or_else(|| {
             let second_writer = self.clones.second_writer.lock().clone();
             let causes = Vec::from_iter(self.heard_clones().into_iter().chain(second_writer));
             (!causes.is_empty()).then(|| (Severity::Warning, causes.join(". Also, ")))
         })?;
-        Some(Problem { kind: ProblemKind::Cloned, severity, message })
+        Some(HealthProblem { kind: ProblemKind::Cloned, severity, message })
     }
 
     fn own_clone_problem(&self) -> Option<(Severity, String)> {
-        if self.peers.incoming.verdict() != Verdict::Clone {
+        if self.peers.incoming.verdict() != Reachability::Clone {
             return None;
         }
         let (severity, effect) = if self.is_alone() {

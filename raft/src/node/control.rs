@@ -7,11 +7,11 @@ use tokio::time::Instant;
 
 use super::membership::MEMBERSHIP_TIMEOUT;
 use super::{Inner, Node, RETRY_PAUSE, SMALL_TIMEOUT};
-use crate::admissions::Role;
+use crate::admissions::LearnerRole;
 use crate::peer::client::CallError;
 use crate::peer::messages::{ControlAnswer, ControlError, ControlRequest};
 use crate::peer::transport::Lane;
-use crate::peer::wire::{Kind, Refusal};
+use crate::peer::wire::{MessageKind, PeerRefusal};
 use crate::types::{Address, NodeId};
 
 impl Node {
@@ -82,7 +82,7 @@ impl Inner {
         }
         let call = self.peers.call_unconfirmed(
             Lane::Forward,
-            Kind::Control,
+            MessageKind::Control,
             (leader, &member),
             request,
             MEMBERSHIP_TIMEOUT,
@@ -90,7 +90,7 @@ impl Inner {
         match call.await {
             Ok(answer) => answer,
             Err(CallError::Lost(_)) => Err(ControlError::Unknown),
-            Err(CallError::Refused(Refusal::Malformed)) => Err(ControlError::Refused(format!(
+            Err(CallError::Refused(PeerRefusal::Malformed)) => Err(ControlError::Refused(format!(
                 "node {leader} leads and runs an older build, which cannot do this: upgrade it first"
             ))),
             Err(
@@ -127,7 +127,7 @@ impl Inner {
                 }
                 ControlRequest::AddReadOnlyNode { id, peer, http } => {
                     let _turn = inner.lock_membership().await?;
-                    inner.add_member(id, peer, http, Some(Role::ReadOnly)).await
+                    inner.add_member(id, peer, http, Some(LearnerRole::ReadOnly)).await
                 }
                 ControlRequest::AddToken { hash, role, ttl_ms } => {
                     inner.add_token(hash, role, ttl_ms).await

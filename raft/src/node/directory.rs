@@ -10,19 +10,19 @@ use parking_lot::Mutex;
 
 use super::receiver::Receiver;
 use super::{Inner, Node, SMALL_TIMEOUT};
-use crate::health::{Problem, ProblemKind, Severity};
-use crate::peer::wire::{Kind, Refusal};
+use crate::health::{HealthProblem, ProblemKind, Severity};
+use crate::peer::wire::{MessageKind, PeerRefusal};
 
 /// Anybody can read this in `/readyz`, so it names no path.
 pub(super) const LOST: &str =
     "the data directory was deleted, emptied, moved or unmounted, or a volume was mounted over it";
 
-pub(super) struct Directory {
+pub(super) struct DirectoryWatch {
     engine: Arc<dyn Engine>,
     write_error: Mutex<Option<String>>,
 }
 
-impl Directory {
+impl DirectoryWatch {
     pub(super) fn new(engine: Arc<dyn Engine>) -> Self {
         Self { engine, write_error: Mutex::default() }
     }
@@ -48,12 +48,15 @@ impl Receiver {
     /// Withholds an answer that promises something durable. The sync for that answer may be what has found the loss.
     pub(super) fn unless_directory_lost(
         &self,
-        kind: Kind,
-        answer: Result<Vec<u8>, Refusal>,
-    ) -> Result<Vec<u8>, Refusal> {
-        let is_promise = matches!(kind, Kind::AppendEntries | Kind::Vote | Kind::SnapshotChunk);
+        kind: MessageKind,
+        answer: Result<Vec<u8>, PeerRefusal>,
+    ) -> Result<Vec<u8>, PeerRefusal> {
+        let is_promise = matches!(
+            kind,
+            MessageKind::AppendEntries | MessageKind::Vote | MessageKind::SnapshotChunk
+        );
         if is_promise && self.node.get().is_some_and(|node| node.directory.is_lost()) {
-            return Err(Refusal::NotRunning);
+            return Err(PeerRefusal::NotRunning);
         }
         answer
     }
@@ -75,14 +78,14 @@ impl Inner {
         Some(LOST.to_owned())
     }
 
-    pub(super) fn directory_problem(&self) -> Option<Problem> {
+    pub(super) fn directory_problem(&self) -> Option<HealthProblem> {
         if self.directory.is_lost() {
             let consequence = if self.is_only_voter() {
                 "This node refuses writes, and may have the last copy of the data: run `mesto backup FILE` before you stop it"
             } else {
                 "This node exits"
             };
-            return Some(Problem {
+            return Some(HealthProblem {
                 kind: ProblemKind::DirectoryLost,
                 severity: Severity::NotReady,
                 message: format!("{LOST}. {consequence}"),
@@ -90,7 +93,7 @@ impl Inner {
         }
 
         let cause = self.directory.write_error.lock().clone()?;
-        Some(Problem {
+        Some(HealthProblem {
             kind: ProblemKind::DirectoryUnwritable,
             severity: Severity::Warning,
             message: format!(

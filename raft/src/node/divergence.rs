@@ -7,8 +7,8 @@ use openraft::raft::AppendEntriesRequest;
 
 use super::Inner;
 use crate::peer::messages::PeerStatus;
-use crate::peer::report::Report;
-use crate::peer::wire::{Kind, Refusal};
+use crate::peer::report::NodeReport;
+use crate::peer::wire::{MessageKind, PeerRefusal};
 use crate::types::{LogId, NodeId, StoredLogId, Types, decode_entry};
 
 /// How far this node had come at one moment.
@@ -34,16 +34,16 @@ impl Inner {
     }
 
     /// Refuses a member whose state differs everything but its questions about this node.
-    pub(crate) fn admit_call(&self, kind: Kind, from: NodeId) -> Result<(), Refusal> {
-        if kind == Kind::Identify || from == self.id() {
+    pub(crate) fn admit_call(&self, kind: MessageKind, from: NodeId) -> Result<(), PeerRefusal> {
+        if kind == MessageKind::Identify || from == self.id() {
             return Ok(());
         }
         self.peers.incoming.note();
         self.probes.lock().note_call(from);
-        if !matches!(kind, Kind::Status | Kind::Callback)
+        if !matches!(kind, MessageKind::Status | MessageKind::Callback)
             && self.peers.divergence.index_of(from).is_some()
         {
-            return Err(Refusal::Diverged);
+            return Err(PeerRefusal::Diverged);
         }
         Ok(())
     }
@@ -54,7 +54,7 @@ impl Inner {
         id: NodeId,
         before: Option<Position>,
         status: &PeerStatus,
-        report: Option<&Report>,
+        report: Option<&NodeReport>,
     ) {
         let divergence = &self.peers.divergence;
         let told = report.and_then(|report| report.differs.get(&self.id()).copied());

@@ -31,7 +31,7 @@ use crate::peer::client::CallError;
 use crate::peer::consensus::WireVote;
 use crate::peer::messages::Witness;
 use crate::peer::transport::Lane;
-use crate::peer::wire::{Kind, Refusal};
+use crate::peer::wire::{MessageKind, PeerRefusal};
 use crate::types::{LogId, NodeId, StoredLogId, Vote, is_quorum};
 
 /// The steps in which a wait for the leader is counted.
@@ -121,14 +121,14 @@ pub(super) async fn watch_leader(inner: Arc<Inner>) {
 
 impl Inner {
     /// Records that a leader has sent a heartbeat or entries, unless it must be refused.
-    pub(super) fn admit_leader(&self, leader: NodeId, vote: Vote) -> Result<(), Refusal> {
+    pub(super) fn admit_leader(&self, leader: NodeId, vote: Vote) -> Result<(), PeerRefusal> {
         // A replaced leader says nothing about the present one. Consensus tells it of the later term.
         if vote.leader_id.term < self.vote().leader_id.term {
             return Ok(());
         }
 
         if self.is_faulty(leader) {
-            return Err(Refusal::Faulty);
+            return Err(PeerRefusal::Faulty);
         }
         self.failover.heartbeats.lock().note(vote);
         Ok(())
@@ -193,7 +193,7 @@ impl Inner {
                 .peers
                 .call::<_, Option<Witness>>(
                     Lane::Heartbeat,
-                    Kind::LeaderCheck,
+                    MessageKind::LeaderCheck,
                     to,
                     &WireVote(vote),
                     limit,

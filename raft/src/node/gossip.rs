@@ -9,7 +9,7 @@ use parking_lot::Mutex;
 use super::{Node, SMALL_TIMEOUT};
 use crate::format::TLS_FORMAT;
 use crate::peer::transport::Lane;
-use crate::peer::wire::Kind;
+use crate::peer::wire::MessageKind;
 use crate::types::NodeId;
 
 type Handler = Box<dyn Fn(&[u8]) -> bool + Send + Sync>;
@@ -52,7 +52,7 @@ impl Node {
             };
             let peers = &self.inner.peers;
             let to = (to, &member);
-            let call = peers.call(Lane::Forward, Kind::Message, to, &message, SMALL_TIMEOUT);
+            let call = peers.call(Lane::Forward, MessageKind::Message, to, &message, SMALL_TIMEOUT);
             call.await.unwrap_or(false)
         })
     }

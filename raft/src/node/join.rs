@@ -14,12 +14,12 @@ use futures_util::future::BoxFuture;
 
 use super::errors::{broken, refused};
 use super::{Inner, Node};
-use crate::admissions::{Change, Role, Token, TokenHash};
+use crate::admissions::{AdmissionChange, JoinTokenRecord, LearnerRole, TokenHash};
 use crate::identity::describe_formats;
 use crate::log_throttle::LogThrottle;
 use crate::peer::join::{JoinAnswer, JoinRequest, JoinToken, Welcome, hash_secret};
 use crate::peer::messages::{ControlAnswer, ControlError, ControlRequest};
-use crate::peer::tls::Authority;
+use crate::peer::tls::CertificateAuthority;
 use crate::peer::transport::Receive;
 use crate::runtime::random_u128;
 use crate::types::{Member, NodeId, StorageId};
@@ -43,7 +43,7 @@ impl Node {
         Box::pin(async move {
             let inner = &self.inner;
             let key = inner.peers.keys.own();
-            let authority = Authority::derive(&key).and_then(|it| it.fingerprint());
+            let authority = CertificateAuthority::derive(&key).and_then(|it| it.fingerprint());
             let authority = authority.map_err(|error| broken(&error))?;
             let secret = random_u128();
             self.add_token(hash_secret(&key, secret), read_only, ttl).await?;
@@ -133,7 +133,7 @@ impl JoinReceiver {
         let now_ms = self.node.corrected_ms(self.node.inner.monitor.now_ms());
         Ok(Welcome {
             node,
-            read_only: record.admissions.role(node) == Some(Role::ReadOnly),
+            read_only: record.admissions.role(node) == Some(LearnerRole::ReadOnly),
             format: self.node.format(),
             setup,
             is_replacement: record.admissions.replacements.has_recent(&member.peer, now_ms),
@@ -161,7 +161,7 @@ impl Inner {
     pub(super) async fn add_token(
         &self,
         hash: TokenHash,
-        role: Role,
+        role: LearnerRole,
         ttl_ms: u64,
     ) -> ControlAnswer {
         let _turn = self.lock_membership().await?;
@@ -172,9 +172,10 @@ impl Inner {
         let earlier = after.admissions.token(hash);
         let spent_on =
             earlier.and_then(|token| token.spent_on).filter(|(node, _)| !after.is_removed(*node));
-        let token = Token { hash, role, expires_ms: now_ms.saturating_add(ttl_ms), spent_on };
+        let token =
+            JoinTokenRecord { hash, role, expires_ms: now_ms.saturating_add(ttl_ms), spent_on };
 
-        let change = Change::AddToken { token, now_ms };
+        let change = AdmissionChange::AddToken { token, now_ms };
         after.change_admissions(&change);
         if after.admissions.token(hash).is_none() || !after.has_room_for(&Member::default()) {
             return refuse("too many join tokens are unused: use one, or wait until one expires");
@@ -294,7 +295,7 @@ impl Inner {
                 "the highest node id is in use: add the node with `mesto cluster add-node`",
             );
         };
-        self.change_admissions(&Change::SpendToken { hash, node, storage }).await?;
+        self.change_admissions(&AdmissionChange::SpendToken { hash, node, storage }).await?;
         // Another leader may have come in between.
         self.check_token(hash, storage, now_ms)?.ok_or(ControlError::NoLeader)
     }
@@ -310,7 +311,7 @@ impl Inner {
             caught_up.map_err(|_| ControlError::Unknown)??;
         }
         let _turn = self.lock_membership().await?;
-        if self.progress.record.lock().admissions.role(id) == Some(Role::Joining) {
+        if self.progress.record.lock().admissions.role(id) == Some(LearnerRole::Joining) {
             self.promote(id).await?;
             tracing::info!(member = id, "a node has caught up and votes");
         }

@@ -12,7 +12,7 @@ use tokio::sync::MutexGuard;
 
 use super::errors::{CHANGE_UNDER_WAY, refused};
 use super::{Inner, SMALL_TIMEOUT};
-use crate::admissions::{Change, Role};
+use crate::admissions::{AdmissionChange, LearnerRole};
 use crate::codec;
 use crate::format::ADMISSIONS_FORMAT;
 use crate::identity::describe_formats;
@@ -117,7 +117,7 @@ impl Inner {
         id: NodeId,
         peer: String,
         http: String,
-        role: Option<Role>,
+        role: Option<LearnerRole>,
     ) -> ControlAnswer {
         let refuse = |why: String| Err(ControlError::Refused(why));
         let record = self.progress.record.lock().clone();
@@ -149,13 +149,13 @@ impl Inner {
                 "node {id} is a voter: to make it read-only, remove it and add it under a new number"
             ));
         }
-        if role.is_none() && is_member && recorded == Some(Role::ReadOnly) {
+        if role.is_none() && is_member && recorded == Some(LearnerRole::ReadOnly) {
             return refuse(format!(
                 "node {id} is a read-only member: to make it a voter, remove it and add it under a new number"
             ));
         }
         if role != recorded {
-            self.change_admissions(&Change::SetRole { node: id, role }).await?;
+            self.change_admissions(&AdmissionChange::SetRole { node: id, role }).await?;
         }
         if voters.contains(&id) && !joint {
             if self.is_wiped(id, &member).await {
@@ -185,7 +185,7 @@ impl Inner {
     }
 
     /// Commits a change of the admissions, and waits until it is applied here.
-    pub(super) async fn change_admissions(&self, change: &Change) -> ControlAnswer {
+    pub(super) async fn change_admissions(&self, change: &AdmissionChange) -> ControlAnswer {
         let format = self.peers.identity.format();
         if format < ADMISSIONS_FORMAT {
             return Err(ControlError::Refused(format!(

@@ -13,8 +13,8 @@ use tokio::time::Instant;
 use super::checks::DAY_MS;
 use super::{Inner, Node, RETRY_PAUSE, SMALL_TIMEOUT, Tuning};
 use crate::app::Clock;
-use crate::health::clocks::{Clocks, Comparison, Reading};
-use crate::health::{Problem, Severity, describe_ms};
+use crate::health::clocks::{ClockReading, Clocks, Comparison};
+use crate::health::{HealthProblem, Severity, describe_ms};
 use crate::types::{Address, NodeId};
 
 /// How often the monitor checks.
@@ -45,7 +45,7 @@ pub(super) struct Monitor {
     /// Has the members asked for their status now.
     pub(super) poll_now: Notify,
     /// The worst first.
-    problems: RwLock<Vec<Problem>>,
+    problems: RwLock<Vec<HealthProblem>>,
 }
 
 impl Monitor {
@@ -76,22 +76,23 @@ impl Monitor {
         self.clock.now_ms()
     }
 
-    pub(super) fn read_clock(&self) -> Reading {
+    pub(super) fn read_clock(&self) -> ClockReading {
         self.clocks.lock().read_own(self.clock.now_ms())
     }
 
     /// The worst problem, if it is at least that severe.
-    pub(super) fn problem(&self, severity: Severity) -> Option<Problem> {
+    pub(super) fn problem(&self, severity: Severity) -> Option<HealthProblem> {
         let problems = self.problems.read();
         problems.first().filter(|worst| worst.severity >= severity).cloned()
     }
 
     /// Replaces the problems, and logs those that begin or end.
-    pub(super) fn publish(&self, mut problems: Vec<Problem>) {
+    pub(super) fn publish(&self, mut problems: Vec<HealthProblem>) {
         problems.sort_by_key(|problem| std::cmp::Reverse(problem.severity));
         let before = std::mem::replace(&mut *self.problems.write(), problems.clone());
         for new in &problems {
-            let is_known = |old: &Problem| (old.kind, old.severity) == (new.kind, new.severity);
+            let is_known =
+                |old: &HealthProblem| (old.kind, old.severity) == (new.kind, new.severity);
             let problem = new.kind.name();
             let message = &new.message;
             match new.severity {
@@ -110,12 +111,12 @@ impl Monitor {
 
 impl Node {
     /// Returns this node's known problems, the most severe first.
-    pub fn problems(&self) -> Vec<Problem> {
+    pub fn problems(&self) -> Vec<HealthProblem> {
         self.inner.monitor.problems.read().clone()
     }
 
     /// The worst problem, if it is at least that severe. Cheap enough for every request.
-    pub fn problem(&self, severity: Severity) -> Option<Problem> {
+    pub fn problem(&self, severity: Severity) -> Option<HealthProblem> {
         let inner = &self.inner;
         let monitor = &self.inner.monitor;
         // Until the next check, a request would be served by the wrong time, or beside a cluster that began during a pause.

@@ -21,15 +21,15 @@ use bytes::Bytes;
 use futures_util::future::join_all;
 use tokio::time::Instant;
 
-use self::addresses::{Addresses, Claim, Target};
+use self::addresses::{AddressToAsk, Addresses, Claim};
 use self::asking::Heard;
 use self::rivals::Rival;
 pub(super) use self::superseded::load_superseded;
-use self::turn::{GIVE_WAY_TIMEOUT, Turn};
+use self::turn::{GIVE_WAY_TIMEOUT, ServingState};
 pub(super) use self::unfence::load_overruled;
 use super::checks::DAY_MS;
 use super::{Inner, Node};
-use crate::admissions::Role;
+use crate::admissions::LearnerRole;
 use crate::history::{Ancestor, History, MemberList};
 use crate::log_store::MetaError;
 use crate::peer::announcement::{Announcement, Overruled, Standing, Superseded};
@@ -61,7 +61,7 @@ pub(super) struct OtherClusters {
     unused_to: Option<u64>,
     /// The list that an earlier life of this machine has left.
     remembered: Option<MemberList>,
-    turn: Turn,
+    turn: ServingState,
     /// Whether this node asks its rivals to give way whatever their rank.
     insists: bool,
     /// For how many rounds in a row a rival has gone on serving beside this node.
@@ -111,7 +111,7 @@ impl OtherClusters {
             has_data: false,
             unused_to: Some(0),
             remembered: None,
-            turn: Turn::Asking { since: now },
+            turn: ServingState::Asking { since: now },
             insists: false,
             rounds_ignored: 0,
             listening_since: None,
@@ -143,7 +143,7 @@ impl OtherClusters {
         (at.elapsed() <= ANCESTOR_TIME).then_some(cluster)
     }
 
-    fn note_answer(&mut self, target: &Target, heard: Heard, own: Option<&Announcement>) {
+    fn note_answer(&mut self, target: &AddressToAsk, heard: Heard, own: Option<&Announcement>) {
         let known = self.answers.remove(&target.peer);
         let Heard::Cluster { theirs, is_proven } = heard else {
             // A node that is paused or cut off may still book.
@@ -278,7 +278,7 @@ impl Node {
         // A newcomer passes through earlier memberships while it catches up.
         members.contains_key(&inner.id()).then_some(MemberList {
             cluster: inner.peers.identity.cluster()?,
-            read_only: role == Some(Role::ReadOnly),
+            read_only: role == Some(LearnerRole::ReadOnly),
             members,
             predecessors: inner.others.lock().history.predecessors.clone(),
         })
@@ -458,7 +458,7 @@ impl Inner {
         loop {
             self.look_for_other_clusters().await;
 
-            let is_asking = matches!(self.others.lock().turn, Turn::Asking { .. });
+            let is_asking = matches!(self.others.lock().turn, ServingState::Asking { .. });
             let is_held_up = self.is_fenced() && began.elapsed() > GIVE_WAY_TIMEOUT;
             if !is_asking || is_held_up || self.peers.identity.cluster().is_none() {
                 return;
@@ -501,7 +501,7 @@ impl Inner {
         &self,
         began: Instant,
         addresses: &Addresses,
-        answers: Vec<(&Target, Heard)>,
+        answers: Vec<(&AddressToAsk, Heard)>,
     ) -> Option<Superseded> {
         let own = self.announcement(addresses);
         let listen_time = self.listen_time();

@@ -27,7 +27,7 @@ use crate::health::survey::Exit;
 use crate::peer::client::CallError;
 use crate::peer::messages::Probe;
 use crate::peer::transport::Lane;
-use crate::peer::wire::Kind;
+use crate::peer::wire::MessageKind;
 use crate::types::NodeId;
 
 /// The results are looked at this many times between two small probes.
@@ -121,7 +121,7 @@ impl Inner {
         let member = self.member(voter).ok_or(CallError::NoCluster)?;
         let probe = self.probes.lock().new_probe(Bytes::from(vec![0; bytes]));
 
-        let call = self.peers.call(lane, Kind::Probe, (voter, &member), &probe, timeout);
+        let call = self.peers.call(lane, MessageKind::Probe, (voter, &member), &probe, timeout);
         let answer = call.await?;
         self.probes.lock().note_probe(voter, answer);
         Ok(())

@@ -15,12 +15,12 @@ use openraft::raft::WriteOption;
 use tokio::time::Instant;
 
 use super::errors::ProposeError;
-use super::{Inner, Node, RETRY_PAUSE, Route};
+use super::{Destination, Inner, Node, RETRY_PAUSE};
 use crate::group_commit::Submission;
 use crate::peer::client::CallError;
-use crate::peer::messages::{Outcome, ProposeBatch, TracedCommand};
+use crate::peer::messages::{ForwardOutcome, ProposeBatch, TracedCommand};
 use crate::peer::transport::Lane;
-use crate::peer::wire::Kind;
+use crate::peer::wire::MessageKind;
 use crate::types::{Command, Member, NodeId, Vote};
 
 /// The most that one command may take, in bytes; below what one record of the log may.
@@ -65,11 +65,11 @@ impl Node {
             }
             let vote = self.inner.vote();
             match self.inner.submit(&command, end, true).await {
-                Outcome::Applied { index, reply } => return Ok(Decided { index, reply }),
-                Outcome::Overloaded if uncertain => return Err(ProposeError::Unknown),
-                Outcome::Overloaded => return Err(ProposeError::Overloaded),
-                Outcome::Unknown => uncertain = true,
-                Outcome::NotLeader => {}
+                ForwardOutcome::Applied { index, reply } => return Ok(Decided { index, reply }),
+                ForwardOutcome::Overloaded if uncertain => return Err(ProposeError::Unknown),
+                ForwardOutcome::Overloaded => return Err(ProposeError::Overloaded),
+                ForwardOutcome::Unknown => uncertain = true,
+                ForwardOutcome::NotLeader => {}
             }
             let pause = RETRY_PAUSE.min(end.saturating_duration_since(Instant::now()));
             if pause.is_zero() {
@@ -98,28 +98,36 @@ impl Inner {
     }
 
     /// One try: into the log where this node leads, to the leader where it may be forwarded.
-    async fn submit(&self, command: &TracedCommand, end: Instant, may_forward: bool) -> Outcome {
+    async fn submit(
+        &self,
+        command: &TracedCommand,
+        end: Instant,
+        may_forward: bool,
+    ) -> ForwardOutcome {
         let queue = match self.route() {
-            Route::Here => &self.local,
-            Route::To(_) if may_forward => &self.remote,
-            Route::To(_) | Route::Nowhere => return Outcome::NotLeader,
+            Destination::Here => &self.local,
+            Destination::To(_) if may_forward => &self.remote,
+            Destination::To(_) | Destination::Nowhere => return ForwardOutcome::NotLeader,
         };
         let Some(mut ticket) = queue.put(command.clone()) else {
-            return Outcome::Overloaded;
+            return ForwardOutcome::Overloaded;
         };
         match tokio::time::timeout_at(end, &mut ticket.answer).await {
             Ok(Ok(outcome)) => outcome,
-            Ok(Err(_)) | Err(_) if ticket.withdraw() => Outcome::NotLeader,
-            Ok(Err(_)) | Err(_) => Outcome::Unknown,
+            Ok(Err(_)) | Err(_) if ticket.withdraw() => ForwardOutcome::NotLeader,
+            Ok(Err(_)) | Err(_) => ForwardOutcome::Unknown,
         }
     }
 
     /// Commands that a peer forwarded. They are never forwarded again: one hop at most.
-    pub(crate) async fn propose_for_peer(&self, commands: Vec<TracedCommand>) -> Vec<Outcome> {
+    pub(crate) async fn propose_for_peer(
+        &self,
+        commands: Vec<TracedCommand>,
+    ) -> Vec<ForwardOutcome> {
         let end = Instant::now() + FORWARD_TIMEOUT.mul_f32(0.9);
         let tries = commands.iter().map(|command| async move {
             let outcome = self.submit(command, end, false).await;
-            if let Outcome::Applied { index, .. } = &outcome {
+            if let ForwardOutcome::Applied { index, .. } = &outcome {
                 tracing::info!(request_id = %command.request_id, index, "decided for a peer");
             }
             outcome
@@ -130,11 +138,11 @@ impl Inner {
     /// Hands a batch to the leader.
     pub(super) async fn forward(&self, batch: Vec<Submission>) {
         let outcomes = match self.route() {
-            Route::To(leader) => match self.member(leader) {
+            Destination::To(leader) => match self.member(leader) {
                 Some(member) => self.forward_to(leader, &member, &batch).await,
-                None => Err(Outcome::NotLeader),
+                None => Err(ForwardOutcome::NotLeader),
             },
-            Route::Here | Route::Nowhere => Err(Outcome::NotLeader),
+            Destination::Here | Destination::Nowhere => Err(ForwardOutcome::NotLeader),
         };
         match outcomes {
             Ok(outcomes) if outcomes.len() == batch.len() => {
@@ -142,7 +150,7 @@ impl Inner {
                     submission.answer(outcome);
                 }
             }
-            Ok(_) => answer_all(batch, &Outcome::Unknown),
+            Ok(_) => answer_all(batch, &ForwardOutcome::Unknown),
             Err(outcome) => answer_all(batch, &outcome),
         }
     }
@@ -152,27 +160,27 @@ impl Inner {
         leader: NodeId,
         member: &Member,
         batch: &[Submission],
-    ) -> Result<Vec<Outcome>, Outcome> {
+    ) -> Result<Vec<ForwardOutcome>, ForwardOutcome> {
         let message = ProposeBatch {
             commands: batch.iter().map(|submission| submission.command.clone()).collect(),
         };
         let call = self.peers.call(
             Lane::Forward,
-            Kind::Propose,
+            MessageKind::Propose,
             (leader, member),
             &message,
             FORWARD_TIMEOUT,
         );
         let Some(answer) = self.while_leading(leader, call).await else {
-            return Err(Outcome::Unknown);
+            return Err(ForwardOutcome::Unknown);
         };
         answer.map_err(|error| match error {
             // Refused and unreachable mean never delivered; only a lost answer leaves doubt.
             CallError::Unreachable(_)
             | CallError::Refused(_)
             | CallError::NoCluster
-            | CallError::Unconfirmed => Outcome::NotLeader,
-            CallError::Lost(_) => Outcome::Unknown,
+            | CallError::Unconfirmed => ForwardOutcome::NotLeader,
+            CallError::Lost(_) => ForwardOutcome::Unknown,
         })
     }
 }
@@ -180,11 +188,11 @@ impl Inner {
 /// Writes a batch into the log of this node, the leader, and answers each command as it is applied.
 pub(super) async fn write_batch(inner: Arc<Inner>, batch: Vec<Submission>) {
     if inner.is_fenced() || inner.directory.is_lost() {
-        return answer_all(batch, &Outcome::NotLeader);
+        return answer_all(batch, &ForwardOutcome::NotLeader);
     }
     // A leader that hears no majority's clocks could commit nothing either.
     let Some(clocks) = inner.await_clocks().await else {
-        return answer_all(batch, &Outcome::NotLeader);
+        return answer_all(batch, &ForwardOutcome::NotLeader);
     };
     let format = inner.peers.identity.format();
     let stamped = |submission: &Submission| {
@@ -194,31 +202,33 @@ pub(super) async fn write_batch(inner: Arc<Inner>, batch: Vec<Submission>) {
     let began = Instant::now();
     let written = inner.raft.client_write_many(commands, WriteOption::default());
     let Ok(mut answers) = written.await else {
-        return answer_all(batch, &Outcome::Unknown);
+        return answer_all(batch, &ForwardOutcome::Unknown);
     };
     let mut waiting = batch.into_iter();
     while let Some(submission) = waiting.next() {
         match answers.next().await {
             // This node's copy has counted towards the majority, and would not survive a restart.
-            Some(Ok(Ok(_))) if inner.directory.is_lost() => submission.answer(Outcome::Unknown),
+            Some(Ok(Ok(_))) if inner.directory.is_lost() => {
+                submission.answer(ForwardOutcome::Unknown)
+            }
             Some(Ok(Ok(written))) => {
                 let index = written.log_id.index;
                 inner.note_fresh(began);
-                submission.answer(Outcome::Applied { index, reply: written.response.0 });
+                submission.answer(ForwardOutcome::Applied { index, reply: written.response.0 });
             }
             Some(Ok(Err(ClientWriteError::ForwardToLeader(_)))) => {
-                submission.answer(Outcome::NotLeader);
+                submission.answer(ForwardOutcome::NotLeader);
             }
-            Some(Ok(Err(_))) => submission.answer(Outcome::Unknown),
+            Some(Ok(Err(_))) => submission.answer(ForwardOutcome::Unknown),
             Some(Err(_)) | None => {
-                submission.answer(Outcome::Unknown);
-                return answer_all(waiting.collect(), &Outcome::Unknown);
+                submission.answer(ForwardOutcome::Unknown);
+                return answer_all(waiting.collect(), &ForwardOutcome::Unknown);
             }
         }
     }
 }
 
-pub(super) fn answer_all(batch: Vec<Submission>, outcome: &Outcome) {
+pub(super) fn answer_all(batch: Vec<Submission>, outcome: &ForwardOutcome) {
     for submission in batch {
         submission.answer(outcome.clone());
     }

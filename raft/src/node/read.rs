@@ -9,10 +9,10 @@ use openraft::raft::linearizable_read::LinearizerOption;
 use tokio::time::Instant;
 
 use super::errors::ReadError;
-use super::{Inner, Node, RETRY_PAUSE, Route, SMALL_TIMEOUT};
+use super::{Destination, Inner, Node, RETRY_PAUSE, SMALL_TIMEOUT};
 use crate::peer::consensus::{Append, AppendAnswer};
 use crate::peer::transport::Lane;
-use crate::peer::wire::Kind;
+use crate::peer::wire::MessageKind;
 use crate::read_barrier::{NoIndex, ReadIndex};
 use crate::types::{NodeId, Vote, is_quorum};
 
@@ -69,12 +69,12 @@ impl Inner {
     /// The read index, from the leader, wherever it is.
     pub(super) async fn read_index(&self) -> ReadIndex {
         match self.route() {
-            Route::Here => self.read_index_as_leader().await,
-            Route::To(leader) => {
+            Destination::Here => self.read_index_as_leader().await,
+            Destination::To(leader) => {
                 let member = self.member(leader).ok_or(NoIndex::NotLeader)?;
                 let ask = self.peers.call(
                     Lane::Heartbeat,
-                    Kind::ReadIndex,
+                    MessageKind::ReadIndex,
                     (leader, &member),
                     &(),
                     SMALL_TIMEOUT,
@@ -84,13 +84,13 @@ impl Inner {
                     Some(Err(_)) | None => Err(NoIndex::Lost),
                 }
             }
-            Route::Nowhere => Err(NoIndex::NotLeader),
+            Destination::Nowhere => Err(NoIndex::NotLeader),
         }
     }
 
     /// The read index for a follower. It shares a round with this node's own reads.
     pub(super) async fn read_index_for_peer(&self) -> ReadIndex {
-        if !matches!(self.route(), Route::Here) {
+        if !matches!(self.route(), Destination::Here) {
             return Err(NoIndex::NotLeader);
         }
 
@@ -132,7 +132,7 @@ impl Inner {
         let heartbeat = Append::heartbeat(vote);
         let ask = async |voter: NodeId| {
             let to = (voter, membership.get_node(&voter)?);
-            let kind = Kind::AppendEntries;
+            let kind = MessageKind::AppendEntries;
             let call = self.peers.call(Lane::Confirmation, kind, to, &heartbeat, SMALL_TIMEOUT);
             matches!(call.await, Ok(AppendAnswer::Success)).then_some(voter)
         };

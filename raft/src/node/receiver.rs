@@ -23,14 +23,14 @@ use crate::peer::consensus::{
 use crate::peer::messages::{ControlRequest, Introduction, ProposeBatch};
 use crate::peer::report;
 use crate::peer::transport::Receive;
-use crate::peer::wire::{FrameError, Keyring, Kind, Refusal, Request};
-use crate::state_machine::{Filled, Progress, SnapshotData, snapshot_name};
+use crate::peer::wire::{FrameError, Keyring, MessageKind, PeerRefusal, Request};
+use crate::state_machine::{ApplyProgress, Filled, SnapshotData, snapshot_name};
 use crate::types::{LogId, NodeId, Party, SnapshotMeta, Vote};
 
 pub(crate) struct Receiver {
     pub(crate) keys: Arc<Keyring>,
     pub(crate) identity: Arc<Identity>,
-    pub(crate) progress: Arc<Progress>,
+    pub(crate) progress: Arc<ApplyProgress>,
     pub(crate) node: OnceLock<Arc<Inner>>,
     pub(crate) incoming: Mutex<Option<Incoming>>,
     pub(crate) log_throttle: LogThrottle,
@@ -86,17 +86,17 @@ impl Receive for Receiver {
 
 impl Receiver {
     /// Checks that the message is meant for this node and comes from one that may speak to it.
-    async fn admit(&self, request: &Request) -> Result<(), Refusal> {
+    async fn admit(&self, request: &Request) -> Result<(), PeerRefusal> {
         let header = &request.header;
         let us = &self.identity;
-        if header.kind != Kind::Identify && !us.formats.contains(&header.from.format) {
+        if header.kind != MessageKind::Identify && !us.formats.contains(&header.from.format) {
             let theirs = *us.formats.end();
-            return Err(Refusal::Format { theirs });
+            return Err(PeerRefusal::Format { theirs });
         }
         if header.to != us.node {
-            return Err(Refusal::Node);
+            return Err(PeerRefusal::Node);
         }
-        if header.kind == Kind::Identify {
+        if header.kind == MessageKind::Identify {
             return Ok(());
         }
         // Before the cluster: a wiped disk under its old id must hear that it is not known, whatever cluster it is in.
@@ -104,100 +104,100 @@ impl Receiver {
             if let Some(node) = self.node.get() {
                 node.note_call_to_other_disk();
             }
-            return Err(Refusal::Storage);
+            return Err(PeerRefusal::Storage);
         }
-        let cluster = header.cluster.ok_or(Refusal::Cluster)?;
+        let cluster = header.cluster.ok_or(PeerRefusal::Cluster)?;
         match self.identity.cluster() {
-            Some(ours) if ours != cluster => return Err(Refusal::Cluster),
+            Some(ours) if ours != cluster => return Err(PeerRefusal::Cluster),
             Some(_) => {}
             // A sender that knows this disk's id was told to admit it.
             None => {
-                self.identity.join(cluster).await.map_err(|_| Refusal::NotRunning)?;
+                self.identity.join(cluster).await.map_err(|_| PeerRefusal::NotRunning)?;
                 tracing::info!(%cluster, "this node was admitted to a cluster");
             }
         }
         self.admit_sender(header.from)?;
         // The sender may not be able to read the reply. If it can, the next frame raises its format, and it asks again.
-        if header.kind == Kind::Propose && header.from.format < us.format() {
-            return Err(Refusal::Format { theirs: us.format() });
+        if header.kind == MessageKind::Propose && header.from.format < us.format() {
+            return Err(PeerRefusal::Format { theirs: us.format() });
         }
         let raised = us.raise_format(header.from.format).await;
-        raised.map_err(|_| Refusal::NotRunning)
+        raised.map_err(|_| PeerRefusal::NotRunning)
     }
 
-    fn admit_sender(&self, from: Party) -> Result<(), Refusal> {
+    fn admit_sender(&self, from: Party) -> Result<(), PeerRefusal> {
         let record = self.progress.record.lock();
         if record.is_removed(from.node) {
-            return Err(Refusal::Removed);
+            return Err(PeerRefusal::Removed);
         }
         // A sender that we do not know yet may be newer than our membership; one that we know must have its disk.
         match record.members().nodes.get(&from.node) {
-            Some(member) if member.storage != from.storage => Err(Refusal::Sender),
+            Some(member) if member.storage != from.storage => Err(PeerRefusal::Sender),
             _ => Ok(()),
         }
     }
 
-    async fn answer(&self, request: &Request) -> Result<Vec<u8>, Refusal> {
+    async fn answer(&self, request: &Request) -> Result<Vec<u8>, PeerRefusal> {
         let body = request.header.body();
         let kind = request.header.kind;
         let from = request.header.from.node;
-        let node = self.node.get().ok_or(Refusal::NotRunning)?;
+        let node = self.node.get().ok_or(PeerRefusal::NotRunning)?;
         node.admit_call(kind, from)?;
         let raft = &node.raft;
         match kind {
-            Kind::AppendEntries => {
+            MessageKind::AppendEntries => {
                 let rpc = AppendEntriesRequest::from(read::<Append>(body)?);
                 if !node.append_fits(from, &rpc) {
-                    return Err(Refusal::Diverged);
+                    return Err(PeerRefusal::Diverged);
                 }
                 node.admit_leader(from, rpc.vote)?;
                 self.forget_what_others_sent(node, &rpc.vote);
                 reply(raft.append_entries(rpc).await.map(AppendAnswer::from))
             }
-            Kind::Vote | Kind::PreVote => {
+            MessageKind::Vote | MessageKind::PreVote => {
                 let rpc = read::<RequestVote>(body)?.into_request(node.vote());
                 if !node.candidate_fits(from, rpc.last_log_id) {
-                    Err(Refusal::Diverged)
-                } else if kind == Kind::Vote {
+                    Err(PeerRefusal::Diverged)
+                } else if kind == MessageKind::Vote {
                     reply(raft.vote(rpc).await.map(VoteAnswer::from))
                 } else if node.is_faulty(from) {
-                    Err(Refusal::Faulty)
+                    Err(PeerRefusal::Faulty)
                 } else {
                     reply(raft.pre_vote(rpc).await.map(VoteAnswer::from))
                 }
             }
-            Kind::TransferLeader => {
+            MessageKind::TransferLeader => {
                 let request: TransferLeader = read(body)?;
                 let handled = raft.handle_transfer_leader(request.into()).await;
                 reply(handled.map(|answer| answer.map_err(TransferRefusal::from)))
             }
-            Kind::SnapshotChunk => {
+            MessageKind::SnapshotChunk => {
                 let chunk: SnapshotChunk = read(body)?;
                 node.note_leader_term(chunk.vote.0.leader_id.term);
                 Ok(codec::encode(&self.take_chunk(node, from, chunk).await))
             }
-            Kind::Propose => {
+            MessageKind::Propose => {
                 let batch: ProposeBatch = read(body)?;
                 Ok(codec::encode(&node.propose_for_peer(batch.commands).await))
             }
-            Kind::ReadIndex => Ok(codec::encode(&node.read_index_for_peer().await)),
-            Kind::Status => Ok(report::encode(body, &node.own_status(), || node.report())),
-            Kind::Control => {
+            MessageKind::ReadIndex => Ok(codec::encode(&node.read_index_for_peer().await)),
+            MessageKind::Status => Ok(report::encode(body, &node.own_status(), || node.report())),
+            MessageKind::Control => {
                 let control: ControlRequest = read(body)?;
                 Ok(codec::encode(&node.control_as_leader(control).await))
             }
-            Kind::Step => Ok(codec::encode(&node.take_step(read(body)?).await)),
-            Kind::Message => Ok(codec::encode(&node.gossip.receive(&read::<Bytes>(body)?))),
-            Kind::LeaderCheck => {
+            MessageKind::Step => Ok(codec::encode(&node.take_step(read(body)?).await)),
+            MessageKind::Message => Ok(codec::encode(&node.gossip.receive(&read::<Bytes>(body)?))),
+            MessageKind::LeaderCheck => {
                 let WireVote(vote) = read(body)?;
                 Ok(codec::encode(&node.check_leader(vote).await))
             }
-            Kind::Probe => Ok(codec::encode(&node.answer_probe(from, read(body)?))),
-            Kind::Callback => {
+            MessageKind::Probe => Ok(codec::encode(&node.answer_probe(from, read(body)?))),
+            MessageKind::Callback => {
                 let answers = node.call_back(request.header.from, read(body)?).await;
                 Ok(codec::encode(&answers))
             }
-            Kind::Identify => {
+            MessageKind::Identify => {
                 let introduction = Introduction {
                     node: self.identity.node,
                     storage: self.identity.storage,
@@ -343,11 +343,11 @@ fn remove_file(node: &Inner, name: &str) {
     }
 }
 
-fn read<T: DeserializeOwned>(body: &[u8]) -> Result<T, Refusal> {
-    codec::decode(body).map_err(|_| Refusal::Malformed)
+fn read<T: DeserializeOwned>(body: &[u8]) -> Result<T, PeerRefusal> {
+    codec::decode(body).map_err(|_| PeerRefusal::Malformed)
 }
 
 /// Encodes openraft's response. An error means that openraft has stopped, and becomes a refusal.
-fn reply<T: Serialize, E>(answer: Result<T, E>) -> Result<Vec<u8>, Refusal> {
-    answer.map(|value| codec::encode(&value)).map_err(|_| Refusal::NotRunning)
+fn reply<T: Serialize, E>(answer: Result<T, E>) -> Result<Vec<u8>, PeerRefusal> {
+    answer.map(|value| codec::encode(&value)).map_err(|_| PeerRefusal::NotRunning)
 }

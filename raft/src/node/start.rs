@@ -33,7 +33,7 @@ use crate::log_store::{LogStore, get_vote};
 use crate::log_throttle::LogThrottle;
 use crate::network::Network;
 use crate::peer::client::Peers;
-use crate::peer::messages::Outcome;
+use crate::peer::messages::ForwardOutcome;
 use crate::read_barrier::{Barrier, NoIndex, barrier};
 use crate::state_machine::StateMachine;
 use crate::window;
@@ -145,7 +145,7 @@ impl Node {
             changing: tokio::sync::Mutex::default(),
             steps: super::steps::Steps::default(),
             gossip: super::gossip::Gossip::default(),
-            directory: super::directory::Directory::new(parts.engine),
+            directory: super::directory::DirectoryWatch::new(parts.engine),
         });
         own.set(Arc::downgrade(&inner)).expect("it is set once, here");
         let receiver = Arc::new(Receiver {
@@ -197,7 +197,7 @@ fn queue<Sent: Future<Output = ()> + Send + 'static>(
         async move {
             match inner {
                 Some(inner) => send(inner, batch).await,
-                None => answer_all(batch, &Outcome::NotLeader),
+                None => answer_all(batch, &ForwardOutcome::NotLeader),
             }
         }
     })

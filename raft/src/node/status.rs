@@ -10,13 +10,13 @@ use openraft::async_runtime::watch::WatchReceiver;
 use tokio::time::Instant;
 
 use super::{Inner, Node, SMALL_TIMEOUT};
-use crate::admissions::Role;
-use crate::health::clocks::Reading;
+use crate::admissions::LearnerRole;
+use crate::health::clocks::ClockReading;
 use crate::health::{MemberFault, Severity};
 use crate::peer::announcement::Standing;
 use crate::peer::client::CallError;
 use crate::peer::messages::PeerStatus;
-use crate::peer::report::{Build, Report};
+use crate::peer::report::{Build, NodeReport};
 use crate::types::{Member, NodeId};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -71,7 +71,7 @@ pub struct ObservedStatus {
 }
 
 impl ObservedStatus {
-    fn new(status: PeerStatus, report: Option<Report>) -> Self {
+    fn new(status: PeerStatus, report: Option<NodeReport>) -> Self {
         // An older build reports no standing, and serves whenever it leads.
         let assumed = match status.state.as_str() {
             "leader" => Standing::Serving,
@@ -133,7 +133,7 @@ impl Inner {
             member: member.clone(),
             fault: self.member_fault(*id),
             voter: voters.contains(id),
-            read_only: admissions.role(*id) == Some(Role::ReadOnly),
+            read_only: admissions.role(*id) == Some(LearnerRole::ReadOnly),
             seen: if *id == us { Some(own.clone()) } else { self.seen(*id) },
         });
         Status {
@@ -183,7 +183,7 @@ impl Inner {
         }
     }
 
-    pub(crate) fn report(&self) -> Report {
+    pub(crate) fn report(&self) -> NodeReport {
         let leads_in = {
             let metrics = self.raft.server_metrics();
             let metrics = metrics.borrow_watched();
@@ -195,7 +195,7 @@ impl Inner {
         let checkpoint = self.progress.digests.lock().last_checkpoint();
         let clock = self.monitor.read_clock();
         let problem = self.monitor.problem(Severity::NotReady);
-        Report {
+        NodeReport {
             build: Build {
                 version: env!("CARGO_PKG_VERSION").to_owned(),
                 formats: self.peers.identity.formats.clone(),
@@ -293,7 +293,7 @@ impl Inner {
         let answer = answer.map(|(status, report)| {
             // A process that was paused meanwhile cannot tell when the clock was read.
             if began.elapsed() <= SMALL_TIMEOUT {
-                let reading = report.as_ref().map(|report| Reading {
+                let reading = report.as_ref().map(|report| ClockReading {
                     clock_ms: report.clock_ms,
                     confirmed: report.clock_confirmed,
                 });

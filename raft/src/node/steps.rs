@@ -14,9 +14,9 @@ use parking_lot::Mutex;
 use super::{Inner, Node};
 use crate::format::TLS_FORMAT;
 use crate::peer::client::CallError;
-use crate::peer::messages::{ControlAnswer, ControlError, ControlRequest, Step, StepRequest};
+use crate::peer::messages::{ControlAnswer, ControlError, ControlRequest, MemberStep, StepRequest};
 use crate::peer::transport::Lane;
-use crate::peer::wire::{ClusterKey, Kind};
+use crate::peer::wire::{ClusterKey, MessageKind};
 use crate::types::{Member, NodeId};
 
 /// How long a member may take for one step, which may sync a few small files.
@@ -54,7 +54,7 @@ impl Node {
                     "this needs format {TLS_FORMAT}, in which peers speak TLS: run `mesto cluster upgrade`"
                 )));
             }
-            let steps = steps.into_iter().map(Step).collect();
+            let steps = steps.into_iter().map(MemberStep).collect();
             self.control(ControlRequest::RunOnMembers { steps }).await
         })
     }
@@ -70,7 +70,7 @@ impl Inner {
         self.raft.metrics().borrow_watched().current_term
     }
 
-    pub(super) async fn run_steps(self: &Arc<Self>, steps: Vec<Step>) -> ControlAnswer {
+    pub(super) async fn run_steps(self: &Arc<Self>, steps: Vec<MemberStep>) -> ControlAnswer {
         let term = self.term();
         // A leader that was deposed without knowing it has an old list of members.
         let confirmed = self.read_index_as_leader().await;
@@ -117,7 +117,7 @@ impl Inner {
             self.take_step(request.clone()).await
         } else {
             let to = (id, member);
-            let call = self.peers.call(Lane::Forward, Kind::Step, to, request, STEP_TIMEOUT);
+            let call = self.peers.call(Lane::Forward, MessageKind::Step, to, request, STEP_TIMEOUT);
             let answer: Result<_, CallError> = call.await;
             answer.unwrap_or_else(|error| Err(error.to_string()))
         };

@@ -13,7 +13,7 @@ use crate::log_compaction::compaction_limit;
 use crate::log_store::completed;
 use crate::peer::messages::PeerStatus;
 use crate::peer::transport::{IDLE_TIME, Lane};
-use crate::peer::wire::Kind;
+use crate::peer::wire::MessageKind;
 
 /// How long what was applied is in memory alone at the most, however little it is.
 const PERSIST_INTERVAL: Duration = Duration::from_secs(10);
@@ -120,7 +120,7 @@ pub(super) async fn keep_pipelines_open(inner: Arc<Inner>) {
                 let to = (*id, member);
                 calls.push(inner.peers.call::<_, PeerStatus>(
                     lane,
-                    Kind::Status,
+                    MessageKind::Status,
                     to,
                     &(),
                     SMALL_TIMEOUT,

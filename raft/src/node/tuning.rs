@@ -8,7 +8,7 @@ use std::time::Duration;
 use openraft::{Config, SnapshotPolicy};
 
 use super::StartError;
-use crate::health::links::Timing;
+use crate::health::links::ProbeTiming;
 
 /// Timing and bounds of consensus. All durations are in milliseconds.
 #[derive(Clone, Debug)]
@@ -76,8 +76,8 @@ impl Tuning {
         Duration::from_millis(self.heartbeat_ms.max(self.election_min_ms * 3 / 4))
     }
 
-    pub(super) fn probe_timing(&self) -> Timing {
-        Timing {
+    pub(super) fn probe_timing(&self) -> ProbeTiming {
+        ProbeTiming {
             interval: Duration::from_millis(self.election_min_ms),
             late: self.heartbeat_timeout(),
         }

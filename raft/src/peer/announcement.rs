@@ -172,7 +172,7 @@ pub(crate) struct Superseded {
 
 /// The asking node's own announcement. It comes with a question to an address that this node's cluster claims.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Caller {
+pub(crate) struct AskingNode {
     pub(crate) node: NodeId,
     pub(crate) announcement: Announcement,
     /// The address that was called.
@@ -184,7 +184,7 @@ pub(crate) struct Caller {
     pub(crate) is_reserved: bool,
 }
 
-impl Caller {
+impl AskingNode {
     /// The question: a MAC, and then the caller. A question without a caller is empty.
     pub(crate) fn seal(&self, key: &ClusterKey) -> Bytes {
         let json = serde_json::to_vec(self).expect("a caller is plain data");

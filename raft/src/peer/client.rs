@@ -17,12 +17,12 @@ use crate::codec;
 use crate::format::CALLBACK_FORMAT;
 use crate::health::divergence::Divergence;
 use crate::identity::Identity;
-use crate::peer::incoming_calls::{IncomingCalls, Verdict};
+use crate::peer::incoming_calls::{IncomingCalls, Reachability};
 use crate::peer::messages::{Introduction, PeerStatus};
-use crate::peer::report::{self, Report};
+use crate::peer::report::{self, NodeReport};
 use crate::peer::round_trips::RoundTrips;
 use crate::peer::transport::{Lane, Transport, TransportError};
-use crate::peer::wire::{self, ClusterKey, Keyring, Kind, Refusal};
+use crate::peer::wire::{self, ClusterKey, Keyring, MessageKind, PeerRefusal};
 use crate::types::{ClusterId, FIRST_FORMAT, Member, NodeId, Party, StorageId};
 
 /// Why a call has no answer.
@@ -36,7 +36,7 @@ pub(crate) enum CallError {
     Lost(TransportError),
     /// Delivered and refused: certainly not carried out.
     #[error(transparent)]
-    Refused(#[from] Refusal),
+    Refused(#[from] PeerRefusal),
     #[error("this node belongs to no cluster yet")]
     NoCluster,
     /// Not sent, because this process may be a clone.
@@ -95,20 +95,21 @@ impl Peers {
 
     /// Whether this process may speak for its node. See [`clones`](crate::node::clones).
     pub(crate) fn is_confirmed(&self) -> bool {
-        self.identity.format() < CALLBACK_FORMAT || self.incoming.verdict() == Verdict::Confirmed
+        self.identity.format() < CALLBACK_FORMAT
+            || self.incoming.verdict() == Reachability::Confirmed
     }
 
     /// Asks member `to` for `kind` and waits at most `timeout`.
     pub(crate) async fn call<Q: Serialize + Sync, A: DeserializeOwned>(
         &self,
         lane: Lane,
-        kind: Kind,
+        kind: MessageKind,
         to: (NodeId, &Member),
         request: &Q,
         timeout: Duration,
     ) -> Result<A, CallError> {
         if self.divergence.index_of(to.0).is_some() {
-            return Err(Refusal::Diverged.into());
+            return Err(PeerRefusal::Diverged.into());
         }
         if !self.is_confirmed() {
             return Err(CallError::Unconfirmed);
@@ -120,7 +121,7 @@ impl Peers {
     pub(crate) async fn call_unconfirmed<Q: Serialize + Sync, A: DeserializeOwned>(
         &self,
         lane: Lane,
-        kind: Kind,
+        kind: MessageKind,
         to: (NodeId, &Member),
         request: &Q,
         timeout: Duration,
@@ -135,11 +136,12 @@ impl Peers {
         &self,
         to: (NodeId, &Member),
         timeout: Duration,
-    ) -> Result<(PeerStatus, Option<Report>), CallError> {
+    ) -> Result<(PeerStatus, Option<NodeReport>), CallError> {
         let member = self.member(to)?;
         let began = Instant::now();
-        let answer =
-            self.send(Lane::Heartbeat, Kind::Status, member, report::request(), timeout).await?;
+        let answer = self
+            .send(Lane::Heartbeat, MessageKind::Status, member, report::request(), timeout)
+            .await?;
 
         self.round_trips.record(to.0, began.elapsed());
         report::decode(&answer).ok_or_else(|| lost(&to.1.peer))
@@ -151,7 +153,7 @@ impl Peers {
         node: NodeId,
         address: &str,
         timeout: Duration,
-    ) -> Result<(Introduction, Option<Report>), CallError> {
+    ) -> Result<(Introduction, Option<NodeReport>), CallError> {
         let route = Route {
             // Every build answers this format, and none takes it for the sender's.
             from: Party { format: FIRST_FORMAT, ..self.identity.party() },
@@ -161,7 +163,7 @@ impl Peers {
             address: address.into(),
         };
         let body = report::request();
-        let answer = self.send(Lane::Forward, Kind::Identify, route, body, timeout).await?;
+        let answer = self.send(Lane::Forward, MessageKind::Identify, route, body, timeout).await?;
         report::decode(&answer).ok_or_else(|| lost(address))
     }
 
@@ -207,7 +209,7 @@ impl Peers {
     async fn send(
         &self,
         lane: Lane,
-        kind: Kind,
+        kind: MessageKind,
         to: Route<'_>,
         body: Vec<u8>,
         timeout: Duration,
@@ -216,7 +218,7 @@ impl Peers {
         let sealed = wire::seal_request(&key, kind, to.cluster, to.from, to.node, to.storage, body);
         let call = self.transport.call(lane, &to.address, sealed.frame.clone(), timeout);
         let frame = match kind {
-            Kind::AppendEntries | Kind::Propose | Kind::ReadIndex => {
+            MessageKind::AppendEntries | MessageKind::Propose | MessageKind::ReadIndex => {
                 self.note_delay(call, to.node, sealed.frame.len()).await
             }
             _ => call.await,
@@ -227,10 +229,12 @@ impl Peers {
         })?;
         let answer = sealed.open_answer(&key, &frame);
         let answer = answer.map_err(|_| lost(&to.address))?;
-        if let Err(Refusal::Node | Refusal::Storage | Refusal::Cluster) = answer {
+        if let Err(PeerRefusal::Node | PeerRefusal::Storage | PeerRefusal::Cluster) = answer {
             self.transport.disconnect(&to.address);
         }
-        if matches!(answer, Err(Refusal::Removed)) && self.removed_at.set(Instant::now()).is_ok() {
+        if matches!(answer, Err(PeerRefusal::Removed))
+            && self.removed_at.set(Instant::now()).is_ok()
+        {
             tracing::warn!(
                 node = self.identity.node,
                 "this node was removed from its cluster, which does not take it back: stop it. To use the machine again, run \

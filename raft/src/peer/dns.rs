@@ -100,11 +100,11 @@ type Lookup = fn(&str) -> io::Result<Vec<SocketAddr>>;
 
 struct Cache {
     lookup: Lookup,
-    names: Mutex<BTreeMap<String, watch::Sender<Name>>>,
+    names: Mutex<BTreeMap<String, watch::Sender<CachedLookup>>>,
 }
 
 #[derive(Default)]
-struct Name {
+struct CachedLookup {
     addresses: Vec<SocketAddr>,
     /// Why the last lookup failed, if it did.
     error: Option<String>,
@@ -115,7 +115,7 @@ struct Name {
     result_from: Option<Instant>,
 }
 
-impl Name {
+impl CachedLookup {
     fn is_due(&self) -> bool {
         let pause = REFRESH_INTERVAL * self.pending.max(u32::from(!self.addresses.is_empty()));
         self.pending < MAX_PENDING && self.began_at.is_none_or(|at| at.elapsed() >= pause)
@@ -144,7 +144,7 @@ impl Cache {
         Self { lookup, names }
     }
 
-    fn name(&self, host: &str) -> watch::Sender<Name> {
+    fn name(&self, host: &str) -> watch::Sender<CachedLookup> {
         let mut names = self.names.lock();
         names.entry(host.to_owned()).or_default().clone()
     }
@@ -158,7 +158,7 @@ impl Cache {
     }
 
     /// Begins a lookup if one is due. It has a thread of its own, because it blocks and no runtime should wait for it.
-    fn refresh(&self, host: &str, name: &watch::Sender<Name>) {
+    fn refresh(&self, host: &str, name: &watch::Sender<CachedLookup>) {
         let now = Instant::now();
         let is_due = name.send_if_modified(|name| {
             let is_due = name.is_due();
@@ -191,8 +191,9 @@ impl Cache {
             (name.addresses.is_empty(), name.began_at, is_first)
         };
         let mut changes = name.subscribe();
-        let has_ended =
-            |name: &Name| name.result_from >= began_at || is_unknown && !name.addresses.is_empty();
+        let has_ended = |name: &CachedLookup| {
+            name.result_from >= began_at || is_unknown && !name.addresses.is_empty()
+        };
         let ended = async { drop(changes.wait_for(has_ended).await) };
         if is_unknown {
             ended.await;

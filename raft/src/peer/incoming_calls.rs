@@ -8,7 +8,7 @@ use tokio::time::Instant;
 
 /// Whether the members reach this process at its node's address.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Verdict {
+pub(crate) enum Reachability {
     /// None has called since it started.
     Unknown,
     Confirmed,
@@ -19,7 +19,7 @@ pub(crate) enum Verdict {
 pub(crate) struct IncomingCalls(Mutex<Record>);
 
 struct Record {
-    verdict: Verdict,
+    verdict: Reachability,
     count: u64,
     /// The last call, or the start.
     last_at: Instant,
@@ -27,12 +27,16 @@ struct Record {
 
 impl Default for IncomingCalls {
     fn default() -> Self {
-        Self(Mutex::new(Record { verdict: Verdict::Unknown, count: 0, last_at: Instant::now() }))
+        Self(Mutex::new(Record {
+            verdict: Reachability::Unknown,
+            count: 0,
+            last_at: Instant::now(),
+        }))
     }
 }
 
 impl IncomingCalls {
-    pub(crate) fn verdict(&self) -> Verdict {
+    pub(crate) fn verdict(&self) -> Reachability {
         self.0.lock().verdict
     }
 
@@ -48,11 +52,11 @@ impl IncomingCalls {
     pub(crate) fn note(&self) {
         let mut record = self.0.lock();
         record.count += 1;
-        (record.verdict, record.last_at) = (Verdict::Confirmed, Instant::now());
+        (record.verdict, record.last_at) = (Reachability::Confirmed, Instant::now());
     }
 
     /// Sets the verdict, unless a call has come since there were `count`.
-    pub(crate) fn conclude(&self, count: u64, verdict: Verdict) {
+    pub(crate) fn conclude(&self, count: u64, verdict: Reachability) {
         let mut record = self.0.lock();
         if record.count == count {
             record.verdict = verdict;

@@ -20,7 +20,7 @@ use tokio::time::{Instant, timeout};
 use crate::admissions::TokenHash;
 use crate::codec;
 use crate::peer::messages::ControlError;
-use crate::peer::tls::{self, Authority, Fingerprint, SetupError};
+use crate::peer::tls::{self, CertificateAuthority, KeyFingerprint, SetupError};
 use crate::peer::transport::{CONNECT_TIMEOUT, Frames};
 use crate::peer::wire::ClusterKey;
 use crate::types::{ClusterId, NodeId, StorageId};
@@ -39,7 +39,7 @@ const RETRY_PAUSE: Duration = Duration::from_millis(200);
 /// Lets one node join a cluster. `Debug` does not show the secret.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct JoinToken {
-    pub(crate) authority: Fingerprint,
+    pub(crate) authority: KeyFingerprint,
     pub(crate) secret: u128,
     pub(crate) addresses: Vec<String>,
 }
@@ -119,7 +119,7 @@ pub(crate) fn secret_for(key: &ClusterKey, storage: StorageId) -> u128 {
 }
 
 /// How one attempt failed.
-enum Failure {
+enum AttemptFailure {
     OtherAuthority,
     Refused(String),
     NotDone(String),
@@ -134,7 +134,7 @@ impl JoinToken {
         addresses: Vec<String>,
     ) -> Result<Self, SetupError> {
         Ok(Self {
-            authority: Authority::derive(key)?.fingerprint()?,
+            authority: CertificateAuthority::derive(key)?.fingerprint()?,
             secret: secret_for(key, storage),
             addresses,
         })
@@ -179,15 +179,15 @@ impl JoinToken {
                         Ok(welcome) => return Ok(welcome),
                         Err(failure) => failure,
                     };
-                    is_hopeless &= matches!(failure, Failure::OtherAuthority);
-                    may_be_spent |= matches!(failure, Failure::Unknown);
+                    is_hopeless &= matches!(failure, AttemptFailure::OtherAuthority);
+                    may_be_spent |= matches!(failure, AttemptFailure::Unknown);
                     let cause = match failure {
-                        Failure::Refused(message) => return Err(JoinError { message, may_be_spent, is_refusal: true }),
-                        Failure::OtherAuthority => {
+                        AttemptFailure::Refused(message) => return Err(JoinError { message, may_be_spent, is_refusal: true }),
+                        AttemptFailure::OtherAuthority => {
                             "its certificate is not from the cluster that made the token, so the token was not sent".to_owned()
                         }
-                        Failure::NotDone(cause) => cause,
-                        Failure::Unknown => "it did not say whether the node was admitted".to_owned(),
+                        AttemptFailure::NotDone(cause) => cause,
+                        AttemptFailure::Unknown => "it did not say whether the node was admitted".to_owned(),
                     };
                     causes.insert(address, cause);
                 }
@@ -205,26 +205,29 @@ impl JoinToken {
         })
     }
 
-    async fn ask(&self, address: &str, request: &[u8]) -> Result<Welcome, Failure> {
+    async fn ask(&self, address: &str, request: &[u8]) -> Result<Welcome, AttemptFailure> {
         let config = tls::newcomer_config(self.authority);
         let connected = timeout(CONNECT_TIMEOUT, Box::pin(tls::connect(&config, address))).await;
         let mut frames = match connected.unwrap_or_else(|late| Err(late.into())) {
             Ok(stream) => Frames::new(Box::new(stream)),
-            Err(error) if tls::is_other_authority(&error) => return Err(Failure::OtherAuthority),
-            Err(error) => return Err(Failure::NotDone(format!("cannot connect: {error}"))),
+            Err(error) if tls::is_other_authority(&error) => {
+                return Err(AttemptFailure::OtherAuthority);
+            }
+            Err(error) => return Err(AttemptFailure::NotDone(format!("cannot connect: {error}"))),
         };
         let exchange = async {
             frames.send(request).await?;
             frames.receive().await
         };
         let Ok(Ok(Some(answer))) = timeout(ANSWER_TIMEOUT, exchange).await else {
-            return Err(Failure::Unknown);
+            return Err(AttemptFailure::Unknown);
         };
-        let answer: JoinAnswer = serde_json::from_slice(&answer).map_err(|_| Failure::Unknown)?;
+        let answer: JoinAnswer =
+            serde_json::from_slice(&answer).map_err(|_| AttemptFailure::Unknown)?;
         answer.map_err(|error| match error {
-            ControlError::Refused(why) => Failure::Refused(why),
-            ControlError::Unknown => Failure::Unknown,
-            other => Failure::NotDone(other.to_string()),
+            ControlError::Refused(why) => AttemptFailure::Refused(why),
+            ControlError::Unknown => AttemptFailure::Unknown,
+            other => AttemptFailure::NotDone(other.to_string()),
         })
     }
 }

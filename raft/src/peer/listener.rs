@@ -54,7 +54,7 @@ const IDLE_TIMEOUT: Duration = Duration::from_secs(60);
 const ACCEPT_PAUSE: Duration = Duration::from_millis(50);
 
 /// The connections of peers, which end with this.
-struct Peers {
+struct PeerConnections {
     acceptor: Arc<Acceptor>,
     connections: Mutex<JoinSet<()>>,
 }
@@ -87,7 +87,8 @@ pub fn serve_peers(
 }
 
 async fn serve(listener: TcpListener, acceptor: Acceptor, mut stop: BoxFuture<'static, ()>) {
-    let peers = Arc::new(Peers { acceptor: Arc::new(acceptor), connections: Mutex::default() });
+    let peers =
+        Arc::new(PeerConnections { acceptor: Arc::new(acceptor), connections: Mutex::default() });
     let router = Router::new().route("/peer", get(upgrade)).with_state(Arc::clone(&peers));
     let mut handshakes = JoinSet::new();
     loop {
@@ -110,7 +111,7 @@ async fn serve(listener: TcpListener, acceptor: Acceptor, mut stop: BoxFuture<'s
 }
 
 /// Speaks TLS or HTTP with somebody until the connection can carry frames.
-async fn handshake(stream: TcpStream, peers: Arc<Peers>, router: Router) {
+async fn handshake(stream: TcpStream, peers: Arc<PeerConnections>, router: Router) {
     if let Err(error) = stream.set_nodelay(true) {
         tracing::debug!(%error, "cannot switch off Nagle's algorithm for a peer's connection");
     }
@@ -131,7 +132,7 @@ async fn handshake(stream: TcpStream, peers: Arc<Peers>, router: Router) {
     let _ = connection.with_upgrades().await;
 }
 
-async fn accept_tls(stream: TcpStream, peers: &Peers) -> io::Result<()> {
+async fn accept_tls(stream: TcpStream, peers: &PeerConnections) -> io::Result<()> {
     let acceptor = Arc::clone(&peers.acceptor);
     let begun = LazyConfigAcceptor::new(rustls::server::Acceptor::default(), stream).await?;
     let offers = |protocol: &[u8]| {
@@ -170,7 +171,7 @@ async fn accept_tls(stream: TcpStream, peers: &Peers) -> io::Result<()> {
     Ok(())
 }
 
-impl Peers {
+impl PeerConnections {
     /// Runs a connection's task, unless there are too many.
     fn spawn(&self, connection: impl Future<Output = ()> + Send + 'static) -> bool {
         let mut connections = self.connections.lock();
@@ -191,7 +192,7 @@ impl Acceptor {
     }
 }
 
-async fn upgrade(State(peers): State<Arc<Peers>>, mut request: Request) -> Response {
+async fn upgrade(State(peers): State<Arc<PeerConnections>>, mut request: Request) -> Response {
     if *peers.acceptor.transport.tls_only.borrow() {
         return (StatusCode::UPGRADE_REQUIRED, [(header::UPGRADE, TLS_REQUIRED)]).into_response();
     }
@@ -303,8 +304,8 @@ mod tests {
     #[tokio::test]
     async fn a_newcomer_gets_one_short_request_and_never_reaches_the_peers_receiver() {
         let server = serve("127.0.0.1:0").await;
-        let authority =
-            tls::Authority::derive(&server.transport.key).and_then(|it| it.fingerprint());
+        let authority = tls::CertificateAuthority::derive(&server.transport.key)
+            .and_then(|it| it.fingerprint());
         let config = tls::newcomer_config(authority.expect("a fingerprint"));
         for (length, answers) in [(join::MAX_REQUEST_BYTES, 1), (join::MAX_REQUEST_BYTES + 1, 0)] {
             let stream = tls::connect(&config, &server.address).await;

@@ -7,13 +7,13 @@ use bytes::Bytes;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
-use crate::admissions::{Role, TokenHash};
+use crate::admissions::{LearnerRole, TokenHash};
 use crate::health::survey::Condition;
 use crate::types::{ClusterId, Member, NodeId, StorageId, StoredLogId};
 
 /// The outcome of a forwarded command.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Outcome {
+pub(crate) enum ForwardOutcome {
     /// In the log at `index`, and answered.
     Applied { index: u64, reply: Bytes },
     /// Certainly never appended: this node does not lead.
@@ -81,7 +81,7 @@ pub(crate) enum ControlRequest {
     },
     AddToken {
         hash: TokenHash,
-        role: Role,
+        role: LearnerRole,
         ttl_ms: u64,
     },
     Join {
@@ -90,7 +90,7 @@ pub(crate) enum ControlRequest {
         formats: RangeInclusive<u32>,
     },
     RunOnMembers {
-        steps: Vec<Step>,
+        steps: Vec<MemberStep>,
     },
     /// Asks whether `auto_join` may replace the member `old` with a node at `peer`, and records it if so.
     RecordReplacement {
@@ -101,9 +101,9 @@ pub(crate) enum ControlRequest {
 
 /// The application's bytes for one step of a change on every member. They may hold a secret, so `Debug` does not show them.
 #[derive(Clone, Serialize, Deserialize)]
-pub(crate) struct Step(pub(crate) Vec<u8>);
+pub(crate) struct MemberStep(pub(crate) Vec<u8>);
 
-impl std::fmt::Debug for Step {
+impl std::fmt::Debug for MemberStep {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str("Step(…)")
     }
@@ -115,7 +115,7 @@ pub(crate) struct StepRequest {
     pub(crate) term: u64,
     /// Rises with each step that this leader sends.
     pub(crate) number: u64,
-    pub(crate) step: Step,
+    pub(crate) step: MemberStep,
 }
 
 pub(crate) type ControlAnswer = Result<(), ControlError>;
@@ -170,7 +170,7 @@ pub(crate) struct Callback {
 mod tests {
     use super::*;
     use crate::codec;
-    use crate::peer::wire::Kind;
+    use crate::peer::wire::MessageKind;
 
     #[test]
     fn a_callback_has_stable_bytes() {
@@ -180,8 +180,8 @@ mod tests {
             incarnation: 4,
             is_clone: true,
         };
-        let bytes = codec::encode(&(Kind::Callback, &callback));
+        let bytes = codec::encode(&(MessageKind::Callback, &callback));
         assert_eq!(bytes, b"\x01\x0d\x03a:1\x01\x02\x03\x04\x01");
-        assert_eq!(codec::decode(&bytes).ok(), Some((Kind::Callback, callback)));
+        assert_eq!(codec::decode(&bytes).ok(), Some((MessageKind::Callback, callback)));
     }
 }

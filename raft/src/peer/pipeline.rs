@@ -16,17 +16,17 @@ use crate::peer::transport::{Connection, Frames, IDLE_TIME, TransportError};
 /// The most calls that wait for their answers on one connection. As many again may wait to be sent.
 pub(crate) const MAX_PIPELINED_CALLS: usize = 128;
 
-type Answer = Result<Bytes, TransportError>;
+type CallResult = Result<Bytes, TransportError>;
 
 struct Call {
     frame: Bytes,
-    caller: Caller,
+    caller: WaitingCall,
 }
 
-struct Caller {
+struct WaitingCall {
     /// Counts from the answer to the call before, so that a narrow link may take its time for a full window.
     timeout: Duration,
-    answer: oneshot::Sender<Answer>,
+    answer: oneshot::Sender<CallResult>,
 }
 
 /// The connection closes when this is dropped and its calls are answered.
@@ -69,9 +69,9 @@ impl Pipeline {
         &self,
         frame: Bytes,
         timeout: Duration,
-    ) -> Option<oneshot::Receiver<Answer>> {
+    ) -> Option<oneshot::Receiver<CallResult>> {
         let (answer, answered) = oneshot::channel();
-        let caller = Caller { timeout, answer };
+        let caller = WaitingCall { timeout, answer };
         self.calls.try_send(Call { frame, caller }).ok()?;
         Some(answered)
     }
@@ -102,7 +102,7 @@ async fn exchange(
 async fn send_calls(
     mut frames: Frames<impl AsyncWrite + Unpin>,
     queue: &mut mpsc::Receiver<Call>,
-    sent: mpsc::Sender<Caller>,
+    sent: mpsc::Sender<WaitingCall>,
     may_send: impl Fn() -> bool,
 ) {
     while let Ok(Some(Call { frame, caller })) = timeout(IDLE_TIME, queue.recv()).await {
@@ -119,7 +119,7 @@ async fn send_calls(
 
 async fn receive_answers(
     mut frames: Frames<impl AsyncRead + Unpin>,
-    mut unanswered: mpsc::Receiver<Caller>,
+    mut unanswered: mpsc::Receiver<WaitingCall>,
 ) {
     loop {
         let next = tokio::select! {

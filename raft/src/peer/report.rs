@@ -28,7 +28,7 @@ pub struct Build {
 
 impl Build {
     /// The build that sent this report, or none.
-    pub(crate) fn of(report: Option<&Report>) -> Self {
+    pub(crate) fn of(report: Option<&NodeReport>) -> Self {
         let first =
             || Self { version: FIRST_VERSION.to_owned(), formats: FIRST_FORMAT..=FIRST_FORMAT };
         report.map_or_else(first, |report| report.build.clone())
@@ -36,7 +36,7 @@ impl Build {
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Report {
+pub(crate) struct NodeReport {
     pub(crate) build: Build,
     /// Its wall clock, in milliseconds since the epoch.
     pub(crate) clock_ms: u64,
@@ -86,7 +86,7 @@ pub(crate) fn request() -> Vec<u8> {
 pub(crate) fn encode<T: Serialize>(
     request: &[u8],
     answer: &T,
-    report: impl FnOnce() -> Report,
+    report: impl FnOnce() -> NodeReport,
 ) -> Vec<u8> {
     let mut bytes = codec::encode(answer);
     if matches!(codec::decode(request), Ok(true)) {
@@ -96,7 +96,7 @@ pub(crate) fn encode<T: Serialize>(
 }
 
 /// Reads what [`encode`] wrote.
-pub(crate) fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Option<(T, Option<Report>)> {
+pub(crate) fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Option<(T, Option<NodeReport>)> {
     let (answer, left) = codec::decode_first(bytes).ok()?;
     let report = match &bytes[bytes.len() - left..] {
         [] => None,

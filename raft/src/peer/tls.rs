@@ -60,12 +60,12 @@ impl SetupError {
 }
 
 /// The hash of an authority's public key.
-pub(crate) type Fingerprint = [u8; 32];
+pub(crate) type KeyFingerprint = [u8; 32];
 
 /// The certificate authority of all nodes with one secret.
-pub(crate) struct Authority(CertifiedIssuer<'static, KeyPair>);
+pub(crate) struct CertificateAuthority(CertifiedIssuer<'static, KeyPair>);
 
-impl Authority {
+impl CertificateAuthority {
     pub(crate) fn derive(key: &ClusterKey) -> Result<Self, SetupError> {
         let pkcs8 = [&ED25519_PKCS8_PREFIX[..], &key.derive(AUTHORITY_CONTEXT)].concat();
         let pair = KeyPair::from_pkcs8_der_and_sign_algo(&pkcs8.into(), &PKCS_ED25519);
@@ -76,7 +76,7 @@ impl Authority {
         issuer.map(Self).map_err(SetupError::of)
     }
 
-    pub(crate) fn fingerprint(&self) -> Result<Fingerprint, SetupError> {
+    pub(crate) fn fingerprint(&self) -> Result<KeyFingerprint, SetupError> {
         Ok(as_root(self.0.der()).map_err(SetupError::of)?.1)
     }
 
@@ -103,7 +103,10 @@ pub(crate) struct Tls {
 
 impl Tls {
     /// Presents a certificate of `issuer`, and accepts those of the `trusted` authorities.
-    pub(crate) fn new(issuer: &Authority, trusted: &[&Authority]) -> Result<Self, SetupError> {
+    pub(crate) fn new(
+        issuer: &CertificateAuthority,
+        trusted: &[&CertificateAuthority],
+    ) -> Result<Self, SetupError> {
         let mut roots = RootCertStore::empty();
         for authority in trusted {
             roots.add(authority.0.der().clone()).map_err(SetupError::of)?;
@@ -137,7 +140,7 @@ impl Tls {
 }
 
 /// The settings of a newcomer, which knows only the fingerprint of the authority.
-pub(crate) fn newcomer_config(authority: Fingerprint) -> Arc<ClientConfig> {
+pub(crate) fn newcomer_config(authority: KeyFingerprint) -> Arc<ClientConfig> {
     config_without_certificate(Some(authority), JOIN_PROTOCOL)
 }
 
@@ -147,7 +150,7 @@ pub(crate) fn stranger_config() -> Arc<ClientConfig> {
 }
 
 fn config_without_certificate(
-    authority: Option<Fingerprint>,
+    authority: Option<KeyFingerprint>,
     protocol: &[u8],
 ) -> Arc<ClientConfig> {
     let verifier =
@@ -161,7 +164,7 @@ fn config_without_certificate(
 
 fn as_root(
     certificate: &CertificateDer<'_>,
-) -> Result<(RootCertStore, Fingerprint), rustls::Error> {
+) -> Result<(RootCertStore, KeyFingerprint), rustls::Error> {
     let mut store = RootCertStore::empty();
     store.add(certificate.clone())?;
     let fingerprint = blake3::hash(&store.roots[0].subject_public_key_info);
@@ -172,7 +175,7 @@ fn as_root(
 #[derive(Debug)]
 struct PinnedAuthority {
     /// `None` accepts every server.
-    authority: Option<Fingerprint>,
+    authority: Option<KeyFingerprint>,
     algorithms: WebPkiSupportedAlgorithms,
 }
 
@@ -296,8 +299,9 @@ mod tests {
 
     use super::*;
 
-    fn authority(secret: &str) -> Authority {
-        Authority::derive(&ClusterKey::from_secret(secret.as_bytes())).expect("it is derived")
+    fn authority(secret: &str) -> CertificateAuthority {
+        CertificateAuthority::derive(&ClusterKey::from_secret(secret.as_bytes()))
+            .expect("it is derived")
     }
 
     fn tls(own: &str, trusted: &[&str]) -> Tls {

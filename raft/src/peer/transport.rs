@@ -27,7 +27,7 @@ use tokio::time::Instant;
 
 use crate::format::TLS_FORMAT;
 use crate::peer::pipeline::Pipeline;
-use crate::peer::tls::{self, Authority, SetupError, TCP_TIMEOUT, Tls};
+use crate::peer::tls::{self, CertificateAuthority, SetupError, TCP_TIMEOUT, Tls};
 use crate::peer::wire::{Challenge, ClusterKey};
 use crate::peer::{announcement, dns};
 use crate::window;
@@ -252,7 +252,7 @@ impl HttpTransport {
     /// Connections are made when they are first needed, to nodes that share the key. Fails only where TLS or the HTTP client
     /// cannot be set up.
     pub fn new(key: ClusterKey) -> Result<Self, SetupError> {
-        let authority = Authority::derive(&key)?;
+        let authority = CertificateAuthority::derive(&key)?;
         let client = http_client_builder()
             // Its only use of HTTPS is to ask another cluster's `/readyz`, which is sent no secret.
             .tls_danger_accept_invalid_certs(true)
@@ -273,7 +273,7 @@ impl HttpTransport {
     /// Shows a certificate of `own` in new connections, and accepts those of the `others` too. Open connections stay; each of
     /// their frames is checked against the node's keys.
     pub fn set_keys(&self, own: &ClusterKey, others: &[ClusterKey]) -> Result<(), SetupError> {
-        let trusted = [own].into_iter().chain(others).map(Authority::derive);
+        let trusted = [own].into_iter().chain(others).map(CertificateAuthority::derive);
         let trusted = trusted.collect::<Result<Vec<_>, _>>()?;
         *self.tls.write() = Arc::new(Tls::new(&trusted[0], &Vec::from_iter(&trusted))?);
         Ok(())

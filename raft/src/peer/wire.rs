@@ -123,7 +123,7 @@ impl Challenge {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Kind {
+pub(crate) enum MessageKind {
     AppendEntries,
     Vote,
     PreVote,
@@ -157,7 +157,7 @@ pub(crate) struct Header {
     protocol: u16,
     /// Drawn for each request, so that no recorded answer can pass for the answer to a later one.
     nonce: u128,
-    pub(crate) kind: Kind,
+    pub(crate) kind: MessageKind,
     /// Absent only in `Identify`.
     pub(crate) cluster: Option<ClusterId>,
     pub(crate) from: Party,
@@ -175,7 +175,7 @@ impl Header {
 
 /// Why a receiver refused a message. Refusals are authenticated like answers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, Error)]
-pub enum Refusal {
+pub enum PeerRefusal {
     /// It speaks another version of the protocol. Always first: see the module.
     #[error("the peer speaks another version of the protocol: run the same build on all nodes")]
     Protocol,
@@ -231,7 +231,7 @@ pub(crate) struct Sealed {
 
 pub(crate) fn seal_request(
     key: &ClusterKey,
-    kind: Kind,
+    kind: MessageKind,
     cluster: Option<ClusterId>,
     from: Party,
     to: NodeId,
@@ -272,14 +272,18 @@ pub(crate) fn open_request(key: &ClusterKey, frame: &[u8]) -> Result<Request, Fr
     }
     let (protocol, _) = codec::decode_first::<u16>(payload)?;
     if protocol != PROTOCOL {
-        let answer = seal_answer(key, &mac, Err(Refusal::Protocol));
+        let answer = seal_answer(key, &mac, Err(PeerRefusal::Protocol));
         return Err(FrameError::Protocol { protocol, answer });
     }
     Ok(Request { header: codec::decode(payload)?, mac })
 }
 
 impl Request {
-    pub(crate) fn seal_answer(&self, key: &ClusterKey, answer: Result<Vec<u8>, Refusal>) -> Bytes {
+    pub(crate) fn seal_answer(
+        &self,
+        key: &ClusterKey,
+        answer: Result<Vec<u8>, PeerRefusal>,
+    ) -> Bytes {
         seal_answer(key, &self.mac, answer)
     }
 }
@@ -287,7 +291,7 @@ impl Request {
 fn seal_answer(
     key: &ClusterKey,
     request_mac: &[u8; MAC_BYTES],
-    answer: Result<Vec<u8>, Refusal>,
+    answer: Result<Vec<u8>, PeerRefusal>,
 ) -> Bytes {
     let payload = codec::encode(&answer.map(Bytes::from));
     let mac = answer_mac(key, request_mac, &payload);
@@ -299,7 +303,7 @@ impl Sealed {
         &self,
         key: &ClusterKey,
         frame: &[u8],
-    ) -> Result<Result<Bytes, Refusal>, FrameError> {
+    ) -> Result<Result<Bytes, PeerRefusal>, FrameError> {
         let (mac, payload) = split(frame)?;
         if answer_mac(key, &self.mac, payload) != blake3::Hash::from_bytes(mac) {
             return Err(FrameError::NotAuthentic);
@@ -339,7 +343,7 @@ mod tests {
     fn sealed(key: &ClusterKey) -> Sealed {
         seal_request(
             key,
-            Kind::Vote,
+            MessageKind::Vote,
             Some(ClusterId(9)),
             party(1),
             2,
@@ -353,7 +357,7 @@ mod tests {
         let key = ClusterKey::from_secret(b"secret");
         let sealed = sealed(&key);
         let request = open_request(&key, &sealed.frame).expect("an authentic request");
-        assert_eq!(request.header.kind, Kind::Vote);
+        assert_eq!(request.header.kind, MessageKind::Vote);
         assert_eq!(request.header.from, party(1));
         assert_eq!(&request.header.body()[..], [1, 2, 3]);
         let answer = request.seal_answer(&key, Ok(vec![4]));
@@ -361,10 +365,10 @@ mod tests {
             sealed.open_answer(&key, &answer).expect("an authentic answer"),
             Ok(Bytes::from_static(&[4]))
         );
-        let refusal = request.seal_answer(&key, Err(Refusal::Storage));
+        let refusal = request.seal_answer(&key, Err(PeerRefusal::Storage));
         assert_eq!(
             sealed.open_answer(&key, &refusal).expect("an authentic refusal"),
-            Err(Refusal::Storage)
+            Err(PeerRefusal::Storage)
         );
     }
 
@@ -382,7 +386,7 @@ mod tests {
             assert_eq!(named, protocol);
             let (mac, _) = split(&frame).expect("a frame");
             let refused = Sealed { frame, mac }.open_answer(&key, &answer);
-            assert_eq!(refused.expect("authentic"), Err(Refusal::Protocol));
+            assert_eq!(refused.expect("authentic"), Err(PeerRefusal::Protocol));
             // Every build must be able to read these bytes, which follow the response's MAC.
             assert_eq!(answer[MAC_BYTES..], [1, 1, 0]);
         }
@@ -409,8 +413,15 @@ mod tests {
     fn an_answer_belongs_to_one_request() {
         let key = ClusterKey::from_secret(b"secret");
         let first = sealed(&key);
-        let second =
-            seal_request(&key, Kind::PreVote, Some(ClusterId(9)), party(1), 2, None, vec![1, 2, 3]);
+        let second = seal_request(
+            &key,
+            MessageKind::PreVote,
+            Some(ClusterId(9)),
+            party(1),
+            2,
+            None,
+            vec![1, 2, 3],
+        );
         let request = open_request(&key, &first.frame).expect("an authentic request");
         let answer = request.seal_answer(&key, Ok(vec![]));
         assert!(matches!(second.open_answer(&key, &answer), Err(FrameError::NotAuthentic)));

@@ -19,7 +19,7 @@ use parking_lot::Mutex;
 use tokio::sync::{Mutex as AsyncMutex, oneshot};
 use tokio::time::Instant;
 
-use super::{AppliedRecord, Progress};
+use super::{AppliedRecord, ApplyProgress};
 use crate::backup::Provenance;
 use crate::blocking::Blocking;
 use crate::history::Predecessor;
@@ -71,7 +71,7 @@ pub(crate) struct Snapshots {
     state: State,
     files: Arc<dyn SnapshotFiles>,
     blocking: Blocking,
-    progress: Arc<Progress>,
+    progress: Arc<ApplyProgress>,
     cluster: OwnCluster,
     /// The predecessors in the cluster's history, for the headers of new files.
     pub(crate) predecessors: Mutex<Vec<Predecessor>>,
@@ -88,7 +88,7 @@ impl Snapshots {
         purged: Option<u64>,
         files: Arc<dyn SnapshotFiles>,
         blocking: Blocking,
-        progress: Arc<Progress>,
+        progress: Arc<ApplyProgress>,
         cluster: OwnCluster,
     ) -> io::Result<Arc<Self>> {
         let purged = purged.unwrap_or(0);

@@ -10,7 +10,7 @@ use mesto_storage::MemoryDisk;
 use super::harness::{Cluster, place, snapshots_every};
 use crate::ControlError;
 use crate::node::{ProposeError, ReadError, Tuning};
-use crate::peer::wire::{ClusterKey, Kind, Refusal, seal_request};
+use crate::peer::wire::{ClusterKey, MessageKind, PeerRefusal, seal_request};
 use crate::runtime::{random_u128, seed_this_thread};
 use crate::types::{Address, ClusterId, Party, StorageId};
 
@@ -295,7 +295,7 @@ async fn a_receiver_says_why_it_refuses() {
     let receiver = cluster.nodes[&1].receiver();
     let ask = async |cluster, from, to, to_storage| {
         let body = Vec::new();
-        let request = seal_request(&key, Kind::Status, cluster, from, to, to_storage, body);
+        let request = seal_request(&key, MessageKind::Status, cluster, from, to, to_storage, body);
         let answer = receiver.receive(request.frame.clone()).await;
         let answer = request.open_answer(&key, &answer.expect("it answers"));
         answer.expect("it is authentic").map(drop)
@@ -304,15 +304,15 @@ async fn a_receiver_says_why_it_refuses() {
     let us = Some(storage(1));
     let peer = party(2, storage(2));
     assert_eq!(ask(ours, peer, 1, us).await, Ok(()));
-    assert_eq!(ask(ours, peer, 3, us).await, Err(Refusal::Node));
-    assert_eq!(ask(ours, peer, 1, Some(storage(3))).await, Err(Refusal::Storage));
-    assert_eq!(ask(ours, peer, 1, None).await, Err(Refusal::Storage));
-    assert_eq!(ask(None, peer, 1, us).await, Err(Refusal::Cluster));
-    assert_eq!(ask(Some(ClusterId(!id)), peer, 1, us).await, Err(Refusal::Cluster));
+    assert_eq!(ask(ours, peer, 3, us).await, Err(PeerRefusal::Node));
+    assert_eq!(ask(ours, peer, 1, Some(storage(3))).await, Err(PeerRefusal::Storage));
+    assert_eq!(ask(ours, peer, 1, None).await, Err(PeerRefusal::Storage));
+    assert_eq!(ask(None, peer, 1, us).await, Err(PeerRefusal::Cluster));
+    assert_eq!(ask(Some(ClusterId(!id)), peer, 1, us).await, Err(PeerRefusal::Cluster));
     let wiped = party(2, StorageId(random_u128()));
-    assert_eq!(ask(ours, wiped, 1, us).await, Err(Refusal::Sender));
+    assert_eq!(ask(ours, wiped, 1, us).await, Err(PeerRefusal::Sender));
     let removed = party(4, storage(4));
-    assert_eq!(ask(ours, removed, 1, us).await, Err(Refusal::Removed));
+    assert_eq!(ask(ours, removed, 1, us).await, Err(PeerRefusal::Removed));
     // An unknown sender may be a member that joined after this node's latest membership.
     let unknown = party(5, StorageId(random_u128()));
     assert_eq!(ask(ours, unknown, 1, us).await, Ok(()));
@@ -320,7 +320,7 @@ async fn a_receiver_says_why_it_refuses() {
     // that format.
     let format = format + 1;
     let newer = Party { format, ..removed };
-    assert_eq!(ask(None, newer, 1, us).await, Err(Refusal::Format { theirs: 6 }));
+    assert_eq!(ask(None, newer, 1, us).await, Err(PeerRefusal::Format { theirs: 6 }));
 }
 
 #[tokio::test(start_paused = true)]

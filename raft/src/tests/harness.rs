@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::future::BoxFuture;
-use mesto_storage::{Engine, LogOptions, MemoryDisk, Order, StateOptions, Transaction, View};
+use mesto_storage::{Engine, LogOptions, MemoryDisk, Order, StateOptions, StateView, Transaction};
 use parking_lot::Mutex;
 
 use crate::app::{App, Clock, Stamp};
@@ -45,12 +45,12 @@ pub(crate) const PROBES: Register =
     Register { newest_format: crate::format::PROBE_FORMAT, node: 0 };
 
 impl App for Register {
-    fn has_data(&self, state: &View<'_>) -> bool {
+    fn has_data(&self, state: &StateView<'_>) -> bool {
         let answers = state.scan(b"answer/", b"answer0", Order::Ascending, 1);
         !answers.is_ok_and(|it| it.is_empty())
     }
 
-    fn is_used_after(&self, state: &View<'_>, index: u64) -> bool {
+    fn is_used_after(&self, state: &StateView<'_>, index: u64) -> bool {
         let answers = state.scan(b"answer/", b"answer0", Order::Ascending, 10_000);
         answers.expect("a sound disk").iter().any(|(_, answer)| {
             let answer = String::from_utf8_lossy(answer);

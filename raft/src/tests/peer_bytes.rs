@@ -13,17 +13,17 @@ use std::time::Duration;
 use bytes::Bytes;
 
 use self::golden::Golden;
-use crate::admissions::Role;
+use crate::admissions::LearnerRole;
 use crate::codec;
 use crate::health::disk_speed::DiskSpeed;
 use crate::health::links::{LinkFault, LinkState};
 use crate::health::survey::{Condition, Exit};
 use crate::peer::messages::{
-    Callback, ControlAnswer, ControlError, ControlRequest, Introduction, Outcome, PeerStatus,
-    Probe, ProposeBatch, Step, StepRequest, TracedCommand,
+    Callback, ControlAnswer, ControlError, ControlRequest, ForwardOutcome, Introduction,
+    MemberStep, PeerStatus, Probe, ProposeBatch, StepRequest, TracedCommand,
 };
 use crate::peer::report;
-use crate::peer::wire::{ClusterKey, Kind};
+use crate::peer::wire::{ClusterKey, MessageKind};
 use crate::read_barrier::{NoIndex, ReadIndex};
 use crate::types::{ClusterId, Member, NodeId, StorageId, StoredLogId};
 
@@ -50,21 +50,21 @@ fn the_request_and_answer_of_every_kind_keep_their_bytes() {
     for kind in kinds {
         // No wildcard, so that a new kind does not compile until it is pinned.
         let (name, pin): (_, fn(&mut Golden)) = match kind {
-            Kind::AppendEntries => ("append_entries", consensus::append_entries),
-            Kind::Vote => ("vote", consensus::vote),
-            Kind::PreVote => ("pre_vote", consensus::vote),
-            Kind::TransferLeader => ("transfer_leader", consensus::transfer_leader),
-            Kind::SnapshotChunk => ("snapshot_chunk", consensus::snapshot_chunk),
-            Kind::Propose => ("propose", propose),
-            Kind::ReadIndex => ("read_index", read_index),
-            Kind::Identify => ("identify", identify),
-            Kind::Status => ("status", status),
-            Kind::Control => ("control", control),
-            Kind::Step => ("step", step),
-            Kind::LeaderCheck => ("leader_check", consensus::leader_check),
-            Kind::Message => ("message", message),
-            Kind::Callback => ("callback", callback),
-            Kind::Probe => ("probe", probe),
+            MessageKind::AppendEntries => ("append_entries", consensus::append_entries),
+            MessageKind::Vote => ("vote", consensus::vote),
+            MessageKind::PreVote => ("pre_vote", consensus::vote),
+            MessageKind::TransferLeader => ("transfer_leader", consensus::transfer_leader),
+            MessageKind::SnapshotChunk => ("snapshot_chunk", consensus::snapshot_chunk),
+            MessageKind::Propose => ("propose", propose),
+            MessageKind::ReadIndex => ("read_index", read_index),
+            MessageKind::Identify => ("identify", identify),
+            MessageKind::Status => ("status", status),
+            MessageKind::Control => ("control", control),
+            MessageKind::Step => ("step", step),
+            MessageKind::LeaderCheck => ("leader_check", consensus::leader_check),
+            MessageKind::Message => ("message", message),
+            MessageKind::Callback => ("callback", callback),
+            MessageKind::Probe => ("probe", probe),
         };
         golden.section(name);
         golden.pin("kind", &kind);
@@ -79,11 +79,11 @@ fn propose(golden: &mut Golden) {
         TracedCommand { request_id: "req_1".into(), bytes: Bytes::from_static(b"command") };
     golden.pin("request", &ProposeBatch { commands: vec![command] });
 
-    let applied = Outcome::Applied { index: 70_000, reply: Bytes::from_static(b"reply") };
-    golden.pin("answer", &vec![applied.clone(), Outcome::Unknown]);
+    let applied = ForwardOutcome::Applied { index: 70_000, reply: Bytes::from_static(b"reply") };
+    golden.pin("answer", &vec![applied.clone(), ForwardOutcome::Unknown]);
     golden.pin_variants(
         "outcome",
-        &[applied, Outcome::NotLeader, Outcome::Overloaded, Outcome::Unknown],
+        &[applied, ForwardOutcome::NotLeader, ForwardOutcome::Overloaded, ForwardOutcome::Unknown],
     );
 }
 
@@ -123,14 +123,14 @@ fn control(golden: &mut Golden) {
         ControlRequest::Upgrade,
         ControlRequest::UpdateNode { id: 4, peer: Some(peer.clone()), http: Some(http.clone()) },
         ControlRequest::AddReadOnlyNode { id: 4, peer, http },
-        ControlRequest::AddToken { hash: [7; 16], role: Role::Joining, ttl_ms: 3_600_000 },
+        ControlRequest::AddToken { hash: [7; 16], role: LearnerRole::Joining, ttl_ms: 3_600_000 },
         ControlRequest::Join { hash: [7; 16], member: member(4), formats: 6..=9 },
-        ControlRequest::RunOnMembers { steps: vec![Step(vec![1, 255]), Step(vec![3])] },
+        ControlRequest::RunOnMembers { steps: vec![MemberStep(vec![1, 255]), MemberStep(vec![3])] },
         ControlRequest::RecordReplacement { old: 2, peer: member(2).peer },
     ];
     golden.pin_variants("request", &requests);
     golden.pin("request_to_any_voter", &ControlRequest::TransferLeader { to: None });
-    golden.pin_variants("role", &[Role::ReadOnly, Role::Joining]);
+    golden.pin_variants("role", &[LearnerRole::ReadOnly, LearnerRole::Joining]);
 
     let errors = [
         ControlError::AlreadyInitialized,
@@ -144,7 +144,7 @@ fn control(golden: &mut Golden) {
 }
 
 fn step(golden: &mut Golden) {
-    let request = StepRequest { term: 300, number: 5, step: Step(vec![1, 255]) };
+    let request = StepRequest { term: 300, number: 5, step: MemberStep(vec![1, 255]) };
     golden.pin("request", &request);
     golden.pin_variants("answer", &[Ok(()), Err("why".to_owned())]);
 }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use mesto_booking::{ids::BookingId, query::StartCursor};
-use mesto_service::bookings::booking_list::{BookingList, Order};
+use mesto_service::bookings::booking_list::{BookingList, ListOrder};
 
 use super::wire::{
     admin::{BulkCancelBody, BulkCancelRequest, ImportBody, ImportRequest, ListedBookingBody},
@@ -95,14 +95,14 @@ impl Parameters for BookingList {
         let (order, limit) = match query.one("order").as_deref() {
             None | Some("newest") => {
                 let PageOf { cursor, limit } = PageOf::<BookingId>::take(query)?;
-                (Order::Newest(cursor), limit)
+                (ListOrder::Newest(cursor), limit)
             }
             Some("start") if space.is_none() => {
                 return Err(bad_query("space", "order=start needs it"));
             }
             Some("start") => {
                 let PageOf { cursor, limit } = PageOf::<Cursor<StartCursor>>::take(query)?;
-                (Order::Start(cursor.map(|Cursor(place)| place)), limit)
+                (ListOrder::Start(cursor.map(|Cursor(place)| place)), limit)
             }
             Some(_) => return Err(bad_query("order", "it is newest or start")),
         };

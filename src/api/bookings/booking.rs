@@ -8,7 +8,7 @@ use mesto_service::{
     Indexed,
     bookings::booking::NewDetails,
     bookings::channel::Channel,
-    bookings::{booking_list::Order, history::Listing, shown::ShownBooking},
+    bookings::{booking_list::ListOrder, history::Listing, shown::ShownBooking},
 };
 
 use super::wire::{
@@ -149,11 +149,11 @@ impl Parameters for ListQuery {
         let (order, limit) = match query.one("order").as_deref() {
             None | Some("newest") => {
                 let PageOf { cursor, limit } = PageOf::<BookingId>::take(query)?;
-                (Order::Newest(cursor), limit)
+                (ListOrder::Newest(cursor), limit)
             }
             Some(name @ ("start" | "-start")) => {
                 let PageOf { cursor, limit } = PageOf::<Cursor<StartCursor>>::take(query)?;
-                let order = if name == "start" { Order::Start } else { Order::LatestStart };
+                let order = if name == "start" { ListOrder::Start } else { ListOrder::LatestStart };
                 (order(cursor.map(|Cursor(place)| place)), limit)
             }
             Some(_) => return Err(bad_query("order", "it is newest, start or -start")),

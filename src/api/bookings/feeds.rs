@@ -10,7 +10,7 @@ use axum::{
 };
 use mesto_service::{
     Failure, Indexed,
-    bookings::{feeds::FeedToken, ical::Calendar},
+    bookings::{feeds::FeedToken, ical::IcalCalendar},
 };
 
 use super::wire::feeds::FeedBody;
@@ -182,7 +182,7 @@ pub(crate) async fn of_desk(
 
 /// Responds with the calendar, unless the client already has this version. A program that polls a feed gets the same text until
 /// something changes.
-fn calendar(headers: &HeaderMap, result: &Indexed<Calendar>) -> Response<Body> {
+fn calendar(headers: &HeaderMap, result: &Indexed<IcalCalendar>) -> Response<Body> {
     let text = result.value.render();
     let hash = blake3::hash(text.as_bytes()).to_hex();
     let tag = format!("\"{}\"", &hash[..32]);

@@ -5,7 +5,7 @@ use std::{collections::BTreeMap, sync::Arc};
 use axum::extract::State;
 use mesto_service::{
     Admin, Failure,
-    cluster_config::{Changes, ConfigView, Setting, pointer},
+    cluster_config::{ConfigView, Setting, SettingChanges, pointer},
     text,
 };
 use serde::{Deserialize, Serialize};
@@ -65,8 +65,8 @@ pub(crate) struct TestEmailBody {
 }
 
 impl ConfigPatch {
-    fn into_changes(self) -> Result<Changes, Problem> {
-        let mut changes = Changes::new();
+    fn into_changes(self) -> Result<SettingChanges, Problem> {
+        let mut changes = SettingChanges::new();
         for (name, value) in self.0 {
             let values = match value {
                 Value::Object(table) => {

@@ -10,7 +10,7 @@ use axum::{
     http::{HeaderMap, header, request::Parts},
 };
 use mesto_booking::text::ClientLabel;
-use mesto_service::network::Network;
+use mesto_service::network::IpNetwork;
 
 use crate::{App, problem::Problem};
 
@@ -63,7 +63,7 @@ fn network_of(address: IpAddr) -> IpAddr {
 
 /// The nearest address that is not a trusted proxy. Each proxy appends its own client to `X-Forwarded-For`, so the entries before
 /// that address could be forged.
-fn behind_proxies(connected: IpAddr, headers: &HeaderMap, trusted: &[Network]) -> IpAddr {
+fn behind_proxies(connected: IpAddr, headers: &HeaderMap, trusted: &[IpNetwork]) -> IpAddr {
     let mut nearest = connected.to_canonical();
     let lines = headers.get_all("x-forwarded-for").iter().rev();
     let mut before = lines.flat_map(|line| line.as_bytes().rsplit(|byte| *byte == b','));

@@ -9,7 +9,7 @@ use mesto_service::{
     Admin,
     imports::{
         Import, ImportFailure,
-        file::{FileError, Kind, MAX_FILE_BYTES, Options},
+        file::{FileError, FileKind, MAX_FILE_BYTES, Options},
     },
 };
 
@@ -43,7 +43,7 @@ pub(crate) async fn members(
     Administrator(admin): Administrator,
     request: Request,
 ) -> Result<JsonResponse<ImportReportBody>, Problem> {
-    import(&app, &admin, Kind::Members, request).await
+    import(&app, &admin, FileKind::Members, request).await
 }
 
 /// Import desks from a file
@@ -69,7 +69,7 @@ pub(crate) async fn desks(
     Administrator(admin): Administrator,
     request: Request,
 ) -> Result<JsonResponse<ImportReportBody>, Problem> {
-    import(&app, &admin, Kind::Desks, request).await
+    import(&app, &admin, FileKind::Desks, request).await
 }
 
 /// Import bookings from a file
@@ -97,7 +97,7 @@ pub(crate) async fn bookings(
     Administrator(admin): Administrator,
     request: Request,
 ) -> Result<JsonResponse<ImportReportBody>, Problem> {
-    import(&app, &admin, Kind::Bookings, request).await
+    import(&app, &admin, FileKind::Bookings, request).await
 }
 
 /// The progress of an import
@@ -117,7 +117,7 @@ pub(crate) async fn progress(
 async fn import(
     app: &Arc<App>,
     admin: &Admin,
-    kind: Kind,
+    kind: FileKind,
     request: Request,
 ) -> Result<JsonResponse<ImportReportBody>, Problem> {
     let (mut parts, body) = request.into_parts();

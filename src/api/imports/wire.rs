@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use mesto_service::imports::{
-    self, Progress, Report,
+    self, ImportProgress, ImportReport,
     file::{DateOrder, Field, MAX_COLUMNS},
 };
 use serde::Serialize;
@@ -142,11 +142,11 @@ pub struct ImportProblemBody {
 
 impl ImportReportBody {
     #[must_use]
-    pub fn show(report: Report) -> Self {
+    pub fn show(report: ImportReport) -> Self {
         let columns = report.problems.len() - report.refused;
         let listed = report.problems.into_iter().take(columns + PROBLEMS_MAX);
         let listed = listed.chain(report.warnings.into_iter().take(PROBLEMS_MAX));
-        let show = |problem: imports::Problem| ImportProblemBody {
+        let show = |problem: imports::ImportProblem| ImportProblemBody {
             row: problem.row,
             column: problem.column,
             code: problem.code.to_owned(),
@@ -179,7 +179,7 @@ pub struct ImportProgressBody {
 
 impl ImportProgressBody {
     #[must_use]
-    pub fn show(progress: Option<Progress>) -> Self {
+    pub fn show(progress: Option<ImportProgress>) -> Self {
         Self {
             kind: progress.map(|it| it.kind.name().to_owned()),
             rows: progress.map_or(0, |it| it.rows),

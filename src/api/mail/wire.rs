@@ -2,7 +2,7 @@
 
 use mesto_booking::{
     ids::index_of,
-    mail::{self, Outage, Preferences, Subject, Topic, Trouble},
+    mail::{self, MailFailure, Outage, Preferences, Subject, Topic},
 };
 use mesto_service::mail::{
     outage_advice, outage_reply_code,
@@ -185,9 +185,9 @@ impl FailedEmailBody {
         let subject = shown.event.as_ref();
         let subject = subject.and_then(|event| mail::subject(&event.kind));
         let trouble = match failed.trouble {
-            Trouble::Postponed { .. } => "postponed",
-            Trouble::Refused { .. } => "refused",
-            Trouble::Malformed => "malformed",
+            MailFailure::Postponed { .. } => "postponed",
+            MailFailure::Refused { .. } => "refused",
+            MailFailure::Malformed => "malformed",
         };
         Self {
             id: failed.email.to_string(),

@@ -15,7 +15,7 @@ use crate::{
 
 /// Limits the requests in flight, and those that wait for a log index before admission.
 #[derive(Debug)]
-pub(crate) struct Admission {
+pub(crate) struct RequestLimiter {
     permits: Arc<Semaphore>,
     limit: usize,
     index_waits: Semaphore,
@@ -30,7 +30,7 @@ pub(crate) struct Admission {
 #[derive(Debug, Clone)]
 pub(crate) struct SlowBodies(pub(crate) Arc<Semaphore>);
 
-impl Admission {
+impl RequestLimiter {
     /// Admits `limit` requests at once, and `streams` event streams, of which one client gets half.
     #[must_use]
     pub(crate) fn new(limit: usize, streams: usize) -> Self {

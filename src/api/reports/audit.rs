@@ -5,7 +5,7 @@ use std::sync::Arc;
 use axum::extract::State;
 use mesto_booking::{
     ledger::{EventKind, Walked},
-    query::Place,
+    query::LedgerPosition,
 };
 use mesto_service::reports::audit::{ActorFilter, AuditQuery};
 
@@ -84,7 +84,7 @@ impl Parameters for AuditQuery {
         };
         let from = query.number("from", LOG_INDEXES)?;
         let to = query.number("to", LOG_INDEXES)?;
-        let PageOf { cursor, limit } = PageOf::<Cursor<Place>>::take(query)?;
+        let PageOf { cursor, limit } = PageOf::<Cursor<LedgerPosition>>::take(query)?;
         Ok(Self {
             space,
             actor,

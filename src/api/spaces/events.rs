@@ -15,7 +15,7 @@ use mesto_booking::text::TimeZoneName;
 use mesto_service::{
     Viewer,
     json::show_kind,
-    spaces::events::{Change, Item},
+    spaces::events::{SpaceUpdate, StreamItem},
 };
 use serde_json::{Value, json};
 
@@ -100,18 +100,18 @@ fn sse(
     ([("x-accel-buffering", "no")], events).into_response()
 }
 
-fn show_item(item: &Item, zone: &TimeZoneName) -> Event {
+fn show_item(item: &StreamItem, zone: &TimeZoneName) -> Event {
     let (name, index, data) = match item {
-        Item::Ready { index } => ("ready", *index, json!({"index": index})),
-        Item::Reset { index } => ("reset", *index, json!({"index": index})),
-        Item::Change(change) => ("change", change.index, show_change(change, zone)),
+        StreamItem::Ready { index } => ("ready", *index, json!({"index": index})),
+        StreamItem::Reset { index } => ("reset", *index, json!({"index": index})),
+        StreamItem::Change(change) => ("change", change.index, show_change(change, zone)),
     };
     // JSON on one line: it holds no line break that an event could not carry.
     Event::default().event(name).id(index.to_string()).data(data.to_string())
 }
 
 /// Formats the changes of one log entry as the data of an event.
-fn show_change(change: &Change, zone: &TimeZoneName) -> Value {
+fn show_change(change: &SpaceUpdate, zone: &TimeZoneName) -> Value {
     let kinds: Vec<Value> = change.kinds.iter().map(|kind| show_kind(kind, zone)).collect();
     json!({"index": change.index, "at": show_instant(change.at, zone), "changes": kinds})
 }

@@ -4,7 +4,8 @@ use mesto_booking::{
     ids::MessageId,
     instant::HOUR_MS,
     webhooks::{
-        Failing, Kinds, MAX_OVERLAP_MS, SigningSecret, State, Trouble, Webhook, WebhookUrl,
+        DeliveryFailure, EventKinds, Failing, MAX_OVERLAP_MS, SigningSecret, Webhook, WebhookState,
+        WebhookUrl,
     },
 };
 use mesto_service::{
@@ -231,12 +232,12 @@ impl FailingBody {
     #[must_use]
     pub fn show(failing: &Failing) -> Self {
         let (trouble, status) = match failing.trouble {
-            Trouble::Answered { status } => ("answered", Some(status)),
-            Trouble::Unresolved => ("unresolved", None),
-            Trouble::Forbidden => ("address_forbidden", None),
-            Trouble::Unreachable => ("unreachable", None),
-            Trouble::Tls => ("tls", None),
-            Trouble::TimedOut => ("timed_out", None),
+            DeliveryFailure::Answered { status } => ("answered", Some(status)),
+            DeliveryFailure::Unresolved => ("unresolved", None),
+            DeliveryFailure::Forbidden => ("address_forbidden", None),
+            DeliveryFailure::Unreachable => ("unreachable", None),
+            DeliveryFailure::Tls => ("tls", None),
+            DeliveryFailure::TimedOut => ("timed_out", None),
         };
         Self {
             attempts: failing.attempts,
@@ -255,11 +256,11 @@ impl MadeWebhookBody {
     }
 }
 
-fn show_state(state: State) -> &'static str {
+fn show_state(state: WebhookState) -> &'static str {
     match state {
-        State::Active => "active",
-        State::Paused => "paused",
-        State::Disabled => "disabled",
+        WebhookState::Active => "active",
+        WebhookState::Paused => "paused",
+        WebhookState::Disabled => "disabled",
     }
 }
 
@@ -276,14 +277,14 @@ fn address(fields: &mut Fields, text: &str) -> Option<WebhookUrl> {
     }
 }
 
-fn kinds(fields: &mut Fields, names: Option<&[String]>) -> Option<Option<Kinds>> {
+fn kinds(fields: &mut Fields, names: Option<&[String]>) -> Option<Option<EventKinds>> {
     let Some(names) = names else {
         return Some(None);
     };
-    match Kinds::named(names.iter().map(String::as_str)) {
+    match EventKinds::named(names.iter().map(String::as_str)) {
         Ok(kinds) => Some(Some(kinds)),
         Err(error) => {
-            let known = Kinds::NAMES.join(", ");
+            let known = EventKinds::NAMES.join(", ");
             fields.refuse("/events", "unknown_value", format!("{error}: {known}"));
             None
         }

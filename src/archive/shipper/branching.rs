@@ -11,9 +11,9 @@ use super::{HEARING, Shipper};
 use crate::archive::branch::Branch;
 use crate::archive::inventory::Inventory;
 use crate::archive::marker::Marker;
-use crate::archive::peers::{self, Peers};
-use crate::archive::view::View;
-use crate::archive::{Archive, Location, Settings};
+use crate::archive::peers::{self, ResponsiveVoters};
+use crate::archive::view::ArchiveContents;
+use crate::archive::{Archive, ArchiveSettings, Location};
 
 pub(super) struct Branching {
     cluster: String,
@@ -36,7 +36,7 @@ impl Branching {
         }
     }
 
-    pub(super) fn location(&self, settings: &Settings) -> Location {
+    pub(super) fn location(&self, settings: &ArchiveSettings) -> Location {
         settings.location.join(&self.branch.folder)
     }
 
@@ -60,7 +60,7 @@ impl Shipper {
     }
 
     /// Takes over a later branch from another voter.
-    pub(super) fn follow_branch(&mut self, peers: &Peers) -> anyhow::Result<()> {
+    pub(super) fn follow_branch(&mut self, peers: &ResponsiveVoters) -> anyhow::Result<()> {
         let Branching { branch, cluster, .. } = &self.branching;
         let theirs = peers.notes.iter().filter_map(|(_, note)| note.branch.as_ref());
         match theirs.filter(|it| *it > branch && it.belongs_to(cluster)).max() {
@@ -110,7 +110,7 @@ impl Shipper {
     }
 
     /// Changes the folder if this leader must not write on in it, or may go back. Returns whether it has.
-    pub(super) fn leave_folder(&mut self, peers: &Peers) -> anyhow::Result<bool> {
+    pub(super) fn leave_folder(&mut self, peers: &ResponsiveVoters) -> anyhow::Result<bool> {
         // Another voter may have begun a branch already.
         let is_early = !peers.is_alone && clock::since(self.hearing_since) < HEARING;
         if !self.has_links() || is_early {
@@ -151,7 +151,7 @@ impl Shipper {
         self.place = peers::place(&self.location, &self.settings.s3);
         let mut inventory = Inventory::load(&data_dir, &self.place);
         inventory.clear();
-        (self.view, self.archive, self.damage) = (View::new(inventory), None, None);
+        (self.view, self.archive, self.damage) = (ArchiveContents::new(inventory), None, None);
         // The end of the folder before would make the new one look up to date.
         self.set_end_from_view();
         Ok(())

@@ -85,7 +85,7 @@ pub struct User {
 
 /// An administrator's change of an account's details; a `None` leaves its field unchanged.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct DetailsChange {
+pub struct AccountDetailsChange {
     pub display_name: Option<Option<DisplayName>>,
     /// The new address is not verified. Only the operator may change an administrator's.
     pub email: Option<Email>,

@@ -13,7 +13,7 @@ use crate::{
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Identity {
+pub enum AccountEvent {
     Registered {
         user: UserId,
         /// The invitation that was used up by it.
@@ -232,124 +232,124 @@ pub enum Identity {
     },
 }
 
-named! { Identity:
-    Identity::Registered { .. } => "registered",
-    Identity::Invited { .. } => "invited",
-    Identity::InvitationCopied { .. } => "invitation_copied",
-    Identity::Renamed { .. } => "renamed",
-    Identity::PhoneChanged { .. } => "phone_changed",
-    Identity::NoteChanged { .. } => "note_changed",
-    Identity::PrivacyChanged { .. } => "privacy_changed",
-    Identity::RoleSet { .. } => "role_set",
-    Identity::PlanSaved { .. } => "plan_saved",
-    Identity::PlanDeleted { .. } => "plan_deleted",
-    Identity::PlanSet { .. } => "plan_set",
-    Identity::NextPlanSet { .. } => "next_plan_set",
-    Identity::NextTeamSet { .. } => "next_team_set",
-    Identity::MonthClosed { .. } => "month_closed",
-    Identity::TeamSaved { .. } => "team_saved",
-    Identity::TeamDeleted { .. } => "team_deleted",
-    Identity::TeamSet { .. } => "team_set",
-    Identity::TeamInvitationMade { .. } => "team_invitation_made",
-    Identity::TeamInvitationRemoved { .. } => "team_invitation_removed",
-    Identity::PassGiven { .. } => "pass_given",
-    Identity::PassRemoved { .. } => "pass_removed",
-    Identity::DeskAssigned { .. } => "desk_assigned",
-    Identity::DeskUnassigned { .. } => "desk_unassigned",
-    Identity::DeskReleased { .. } => "desk_released",
-    Identity::DeskTakenBack { .. } => "desk_taken_back",
-    Identity::Suspended { .. } => "barred",
-    Identity::Admitted { .. } => "admitted",
-    Identity::PasswordChanged { .. } => "password_changed",
-    Identity::PasswordReset { .. } => "password_reset",
-    Identity::SessionOpened { .. } => "session_opened",
-    Identity::SessionClosed { .. } => "session_closed",
-    Identity::TokenMade { .. } => "api_token_made",
-    Identity::TokenRevoked { .. } => "api_token_revoked",
-    Identity::SecondFactorOn { .. } => "second_factor_on",
-    Identity::SecondFactorOff { .. } => "second_factor_off",
-    Identity::EmailVerified { .. } => "email_verified",
-    Identity::Erased { .. } => "erased",
-    Identity::SettingsChanged { .. } => "settings_changed",
-    Identity::BrandingChanged => "branding_changed",
-    Identity::InviteMade { .. } => "invite_made",
-    Identity::InviteRemoved { .. } => "invite_removed",
-    Identity::SigningKeyInstalled { .. } => "signing_key_installed",
-    Identity::AccessTokensRevoked => "access_tokens_revoked",
-    Identity::DeskCodesRotated => "desk_codes_rotated",
-    Identity::WebhookKeyRotated => "webhook_key_rotated",
-    Identity::DataKeyInstalled => "data_key_installed",
-    Identity::ProviderSaved { .. } => "provider_saved",
-    Identity::ProviderDeleted { .. } => "provider_deleted",
-    Identity::PasswordsOn => "passwords_on",
-    Identity::PasswordsOff => "passwords_off",
-    Identity::Linked { .. } => "identity_linked",
-    Identity::Unlinked { .. } => "identities_unlinked",
-    Identity::EmailChanged { .. } => "email_changed",
-    Identity::PasswordRemoved { .. } => "password_removed",
-    Identity::ConfigChanged { .. } => "config_changed",
+named! { AccountEvent:
+    AccountEvent::Registered { .. } => "registered",
+    AccountEvent::Invited { .. } => "invited",
+    AccountEvent::InvitationCopied { .. } => "invitation_copied",
+    AccountEvent::Renamed { .. } => "renamed",
+    AccountEvent::PhoneChanged { .. } => "phone_changed",
+    AccountEvent::NoteChanged { .. } => "note_changed",
+    AccountEvent::PrivacyChanged { .. } => "privacy_changed",
+    AccountEvent::RoleSet { .. } => "role_set",
+    AccountEvent::PlanSaved { .. } => "plan_saved",
+    AccountEvent::PlanDeleted { .. } => "plan_deleted",
+    AccountEvent::PlanSet { .. } => "plan_set",
+    AccountEvent::NextPlanSet { .. } => "next_plan_set",
+    AccountEvent::NextTeamSet { .. } => "next_team_set",
+    AccountEvent::MonthClosed { .. } => "month_closed",
+    AccountEvent::TeamSaved { .. } => "team_saved",
+    AccountEvent::TeamDeleted { .. } => "team_deleted",
+    AccountEvent::TeamSet { .. } => "team_set",
+    AccountEvent::TeamInvitationMade { .. } => "team_invitation_made",
+    AccountEvent::TeamInvitationRemoved { .. } => "team_invitation_removed",
+    AccountEvent::PassGiven { .. } => "pass_given",
+    AccountEvent::PassRemoved { .. } => "pass_removed",
+    AccountEvent::DeskAssigned { .. } => "desk_assigned",
+    AccountEvent::DeskUnassigned { .. } => "desk_unassigned",
+    AccountEvent::DeskReleased { .. } => "desk_released",
+    AccountEvent::DeskTakenBack { .. } => "desk_taken_back",
+    AccountEvent::Suspended { .. } => "barred",
+    AccountEvent::Admitted { .. } => "admitted",
+    AccountEvent::PasswordChanged { .. } => "password_changed",
+    AccountEvent::PasswordReset { .. } => "password_reset",
+    AccountEvent::SessionOpened { .. } => "session_opened",
+    AccountEvent::SessionClosed { .. } => "session_closed",
+    AccountEvent::TokenMade { .. } => "api_token_made",
+    AccountEvent::TokenRevoked { .. } => "api_token_revoked",
+    AccountEvent::SecondFactorOn { .. } => "second_factor_on",
+    AccountEvent::SecondFactorOff { .. } => "second_factor_off",
+    AccountEvent::EmailVerified { .. } => "email_verified",
+    AccountEvent::Erased { .. } => "erased",
+    AccountEvent::SettingsChanged { .. } => "settings_changed",
+    AccountEvent::BrandingChanged => "branding_changed",
+    AccountEvent::InviteMade { .. } => "invite_made",
+    AccountEvent::InviteRemoved { .. } => "invite_removed",
+    AccountEvent::SigningKeyInstalled { .. } => "signing_key_installed",
+    AccountEvent::AccessTokensRevoked => "access_tokens_revoked",
+    AccountEvent::DeskCodesRotated => "desk_codes_rotated",
+    AccountEvent::WebhookKeyRotated => "webhook_key_rotated",
+    AccountEvent::DataKeyInstalled => "data_key_installed",
+    AccountEvent::ProviderSaved { .. } => "provider_saved",
+    AccountEvent::ProviderDeleted { .. } => "provider_deleted",
+    AccountEvent::PasswordsOn => "passwords_on",
+    AccountEvent::PasswordsOff => "passwords_off",
+    AccountEvent::Linked { .. } => "identity_linked",
+    AccountEvent::Unlinked { .. } => "identities_unlinked",
+    AccountEvent::EmailChanged { .. } => "email_changed",
+    AccountEvent::PasswordRemoved { .. } => "password_removed",
+    AccountEvent::ConfigChanged { .. } => "config_changed",
 }
 
-impl Identity {
+impl AccountEvent {
     /// Returns the user whose account the event concerns.
     #[must_use]
     pub const fn user(&self) -> Option<UserId> {
         match *self {
-            Identity::Registered { user, .. }
-            | Identity::Invited { user }
-            | Identity::InvitationCopied { user }
-            | Identity::Renamed { user }
-            | Identity::PhoneChanged { user }
-            | Identity::NoteChanged { user }
-            | Identity::PrivacyChanged { user }
-            | Identity::RoleSet { user, .. }
-            | Identity::PlanSet { user, .. }
-            | Identity::NextPlanSet { user, .. }
-            | Identity::TeamSet { user, .. }
-            | Identity::NextTeamSet { user, .. }
-            | Identity::PassGiven { user, .. }
-            | Identity::PassRemoved { user, .. }
-            | Identity::DeskAssigned { user, .. }
-            | Identity::DeskUnassigned { user, .. }
-            | Identity::DeskReleased { user, .. }
-            | Identity::DeskTakenBack { user, .. }
-            | Identity::Suspended { user }
-            | Identity::Admitted { user }
-            | Identity::Linked { user, .. }
-            | Identity::Unlinked { user }
-            | Identity::EmailChanged { user }
-            | Identity::PasswordRemoved { user }
-            | Identity::PasswordChanged { user }
-            | Identity::PasswordReset { user }
-            | Identity::SessionOpened { user, .. }
-            | Identity::SessionClosed { user, .. }
-            | Identity::TokenMade { user, .. }
-            | Identity::TokenRevoked { user, .. }
-            | Identity::SecondFactorOn { user }
-            | Identity::SecondFactorOff { user }
-            | Identity::EmailVerified { user }
-            | Identity::Erased { user } => Some(user),
-            Identity::SettingsChanged { .. }
-            | Identity::ConfigChanged { .. }
-            | Identity::MonthClosed { .. }
-            | Identity::InviteMade { .. }
-            | Identity::PlanSaved { .. }
-            | Identity::PlanDeleted { .. }
-            | Identity::TeamSaved { .. }
-            | Identity::TeamDeleted { .. }
-            | Identity::TeamInvitationMade { .. }
-            | Identity::TeamInvitationRemoved { .. }
-            | Identity::ProviderSaved { .. }
-            | Identity::ProviderDeleted { .. }
-            | Identity::PasswordsOn
-            | Identity::PasswordsOff
-            | Identity::InviteRemoved { .. }
-            | Identity::AccessTokensRevoked
-            | Identity::BrandingChanged
-            | Identity::DeskCodesRotated
-            | Identity::WebhookKeyRotated
-            | Identity::DataKeyInstalled
-            | Identity::SigningKeyInstalled { .. } => None,
+            AccountEvent::Registered { user, .. }
+            | AccountEvent::Invited { user }
+            | AccountEvent::InvitationCopied { user }
+            | AccountEvent::Renamed { user }
+            | AccountEvent::PhoneChanged { user }
+            | AccountEvent::NoteChanged { user }
+            | AccountEvent::PrivacyChanged { user }
+            | AccountEvent::RoleSet { user, .. }
+            | AccountEvent::PlanSet { user, .. }
+            | AccountEvent::NextPlanSet { user, .. }
+            | AccountEvent::TeamSet { user, .. }
+            | AccountEvent::NextTeamSet { user, .. }
+            | AccountEvent::PassGiven { user, .. }
+            | AccountEvent::PassRemoved { user, .. }
+            | AccountEvent::DeskAssigned { user, .. }
+            | AccountEvent::DeskUnassigned { user, .. }
+            | AccountEvent::DeskReleased { user, .. }
+            | AccountEvent::DeskTakenBack { user, .. }
+            | AccountEvent::Suspended { user }
+            | AccountEvent::Admitted { user }
+            | AccountEvent::Linked { user, .. }
+            | AccountEvent::Unlinked { user }
+            | AccountEvent::EmailChanged { user }
+            | AccountEvent::PasswordRemoved { user }
+            | AccountEvent::PasswordChanged { user }
+            | AccountEvent::PasswordReset { user }
+            | AccountEvent::SessionOpened { user, .. }
+            | AccountEvent::SessionClosed { user, .. }
+            | AccountEvent::TokenMade { user, .. }
+            | AccountEvent::TokenRevoked { user, .. }
+            | AccountEvent::SecondFactorOn { user }
+            | AccountEvent::SecondFactorOff { user }
+            | AccountEvent::EmailVerified { user }
+            | AccountEvent::Erased { user } => Some(user),
+            AccountEvent::SettingsChanged { .. }
+            | AccountEvent::ConfigChanged { .. }
+            | AccountEvent::MonthClosed { .. }
+            | AccountEvent::InviteMade { .. }
+            | AccountEvent::PlanSaved { .. }
+            | AccountEvent::PlanDeleted { .. }
+            | AccountEvent::TeamSaved { .. }
+            | AccountEvent::TeamDeleted { .. }
+            | AccountEvent::TeamInvitationMade { .. }
+            | AccountEvent::TeamInvitationRemoved { .. }
+            | AccountEvent::ProviderSaved { .. }
+            | AccountEvent::ProviderDeleted { .. }
+            | AccountEvent::PasswordsOn
+            | AccountEvent::PasswordsOff
+            | AccountEvent::InviteRemoved { .. }
+            | AccountEvent::AccessTokensRevoked
+            | AccountEvent::BrandingChanged
+            | AccountEvent::DeskCodesRotated
+            | AccountEvent::WebhookKeyRotated
+            | AccountEvent::DataKeyInstalled
+            | AccountEvent::SigningKeyInstalled { .. } => None,
         }
     }
 }

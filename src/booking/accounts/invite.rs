@@ -27,13 +27,13 @@ pub struct Invite {
     pub created_by: Option<UserId>,
     pub created_at: Instant,
     pub expires_at: Instant,
-    pub used: Option<Use>,
+    pub used: Option<InviteUse>,
     /// Set if the link was emailed to the address, so that registering with it verifies the address.
     pub emailed: Added<9, ()>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Use {
+pub struct InviteUse {
     pub by: UserId,
     pub at: Instant,
 }

@@ -1,6 +1,6 @@
 //! The table of an account's security: for each event, which credentials end and who is told.
 
-use super::{identity::Identity, token::Purpose};
+use super::{identity::AccountEvent, token::Purpose};
 use crate::{
     command::Actor,
     ids::UserId,
@@ -26,7 +26,7 @@ pub enum SecurityEvent {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Ends {
+pub enum Revocation {
     Never,
     /// If it was made before the address was verified, because somebody else may have registered the address.
     IfUnproven,
@@ -42,12 +42,12 @@ pub enum Told {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Effects {
+pub struct SecurityEffects {
     /// All but the one in which the member makes the change.
     pub ends_sessions: bool,
-    pub api_tokens: Ends,
-    pub feed: Ends,
-    pub second_factor: Ends,
+    pub api_tokens: Revocation,
+    pub feed: Revocation,
+    pub second_factor: Revocation,
     /// The emailed links that end.
     pub links: &'static [Purpose],
     /// Whether failed sign-ins are counted anew.
@@ -58,8 +58,8 @@ pub struct Effects {
 impl SecurityEvent {
     #[must_use]
     #[rustfmt::skip]
-    pub const fn effects(self) -> Effects {
-        use Ends::{Always, IfUnproven, Never};
+    pub const fn effects(self) -> SecurityEffects {
+        use Revocation::{Always, IfUnproven, Never};
         use Told::{FormerAddress, Member, Nobody};
         const NONE: &[Purpose] = &[];
         const ENTRY: &[Purpose] = &[Purpose::PasswordReset, Purpose::EmailChange];
@@ -78,7 +78,7 @@ impl SecurityEvent {
             Self::Suspended                  => (true,    Always,     Never,      Never,      ENTRY, false,  Member),
             Self::Readmitted                 => (false,   Never,      Never,      Never,      NONE,  true,   Nobody),
         };
-        Effects { ends_sessions, api_tokens, feed, second_factor, links, ends_lockout, told }
+        SecurityEffects { ends_sessions, api_tokens, feed, second_factor, links, ends_lockout, told }
     }
 
     /// The security event that a ledger record tells of, and its account.
@@ -90,21 +90,21 @@ impl SecurityEvent {
         }
     }
 
-    pub(crate) fn of_change(what: &Identity, actor: Actor) -> Option<(Self, UserId)> {
+    pub(crate) fn of_change(what: &AccountEvent, actor: Actor) -> Option<(Self, UserId)> {
         let user = what.user()?;
         let is_own = actor == Actor::Member(user);
         let event = match what {
-            Identity::PasswordChanged { .. } if is_own => Self::PasswordChanged,
-            Identity::PasswordChanged { .. } => Self::PasswordSetByStaff,
-            Identity::PasswordReset { .. } => Self::PasswordReset,
-            Identity::PasswordRemoved { .. } => Self::PasswordRemoved,
-            Identity::EmailChanged { .. } => Self::AddressChanged,
-            Identity::SecondFactorOn { .. } => Self::SecondFactorOn,
-            Identity::SecondFactorOff { .. } if is_own => Self::SecondFactorOff,
-            Identity::SecondFactorOff { .. } => Self::SecondFactorRemovedByStaff,
-            Identity::RoleSet { .. } => Self::RoleChanged,
-            Identity::Suspended { .. } => Self::Suspended,
-            Identity::Admitted { .. } => Self::Readmitted,
+            AccountEvent::PasswordChanged { .. } if is_own => Self::PasswordChanged,
+            AccountEvent::PasswordChanged { .. } => Self::PasswordSetByStaff,
+            AccountEvent::PasswordReset { .. } => Self::PasswordReset,
+            AccountEvent::PasswordRemoved { .. } => Self::PasswordRemoved,
+            AccountEvent::EmailChanged { .. } => Self::AddressChanged,
+            AccountEvent::SecondFactorOn { .. } => Self::SecondFactorOn,
+            AccountEvent::SecondFactorOff { .. } if is_own => Self::SecondFactorOff,
+            AccountEvent::SecondFactorOff { .. } => Self::SecondFactorRemovedByStaff,
+            AccountEvent::RoleSet { .. } => Self::RoleChanged,
+            AccountEvent::Suspended { .. } => Self::Suspended,
+            AccountEvent::Admitted { .. } => Self::Readmitted,
             _ => return None,
         };
         Some((event, user))

@@ -4,7 +4,7 @@
 //! new. It takes one short step a second, so no command waits for it. An anonymous booking keeps its desk and its times, which is all
 //! that statistics count, and its month keeps its [sums](crate::memberships::anonymous). The ledger still says which account made or cancelled a booking.
 
-use super::Entry;
+use super::Applier;
 use crate::{
     bookings::booking::Booking,
     format,
@@ -12,7 +12,7 @@ use crate::{
     instant::DAY_MS,
     keys::{
         self,
-        anonymization::Progress,
+        anonymization::AnonymizationProgress,
         timer::{Timer, TimerKind},
     },
     query,
@@ -22,7 +22,7 @@ use crate::{
 const STEP_BOOKINGS: usize = 100;
 const STEP_PAUSE_MS: u64 = 1_000;
 
-impl Entry<'_> {
+impl Applier<'_> {
     /// Begins a pass, because the setting has changed.
     pub(super) fn restart_anonymization(&mut self) {
         let old = keys::anonymization::get(self.store);
@@ -39,7 +39,7 @@ impl Entry<'_> {
             return;
         };
         let progress = keys::anonymization::get(self.store).expect("it is stored with its timer");
-        let Progress { mut done, mut seen, .. } = progress;
+        let AnonymizationProgress { mut done, mut seen, .. } = progress;
         // Until then, a booking that becomes anonymous could not be told from those that format 8 left.
         if format::stores_sales(self.stamp.format) && !query::is_history_indexed(self.store) {
             self.index_some_history();
@@ -69,7 +69,7 @@ impl Entry<'_> {
 
     fn continue_anonymization(&mut self, in_ms: u64, done: BookingId, seen: BookingId) {
         let due = self.now().plus_ms(in_ms);
-        let progress = Progress { due, done, seen };
+        let progress = AnonymizationProgress { due, done, seen };
         keys::anonymization::put(self.store, &progress);
         self.arm(timer(&progress));
     }
@@ -100,6 +100,6 @@ impl Entry<'_> {
     }
 }
 
-fn timer(progress: &Progress) -> Timer {
+fn timer(progress: &AnonymizationProgress) -> Timer {
     Timer { due: progress.due, kind: TimerKind::Anonymize, id: 0 }
 }

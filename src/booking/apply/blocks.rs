@@ -5,15 +5,15 @@
 //! mistaken block evicts nobody. A booking that has started is never cancelled, because the desk is in use: the block must
 //! begin when the booking ends. The past part of a block is dropped, so the past never changes.
 
-use super::{Entry, full};
+use super::{Applier, full};
 use crate::{
     bookings::booking::Booking,
     format,
     ids::{BlockId, SpaceId},
     instant::{DAY_MS, Interval},
-    keys::{self, block_sheet::Blocked},
+    keys::{self, block_timetable::Blocked},
     ledger::EventKind,
-    reply::{Kind, Outcome, Refusal},
+    reply::{Outcome, RecordKind, Refusal},
     spaces::block::{Block, BlockDraft, InTheWay, MAX_BLOCKS_PER_DESK, MAX_IN_THE_WAY},
     text::Notice,
 };
@@ -23,7 +23,7 @@ const BLOCK_RETENTION_MS: u64 = 90 * DAY_MS;
 /// How many old blocks of a space each new one makes way for: two, so that sweeping catches up.
 const SWEPT_BLOCKS: usize = 2;
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(super) fn create_block(
         &mut self,
         space: SpaceId,
@@ -33,7 +33,7 @@ impl Entry<'_> {
         spares_started: bool,
     ) -> Result<Outcome, Refusal> {
         self.require_staff_of(space)?;
-        keys::SPACE.get(self.store, space).ok_or(Refusal::NotFound(Kind::Space))?;
+        keys::SPACE.get(self.store, space).ok_or(Refusal::NotFound(RecordKind::Space))?;
         draft.validate().map_err(Refusal::Invalid)?;
         self.check_blockable(space, &draft)?;
         let starts = draft.interval.starts().max(self.now());
@@ -65,9 +65,9 @@ impl Entry<'_> {
     fn check_blockable(&self, space: SpaceId, draft: &BlockDraft) -> Result<(), Refusal> {
         for desk in &draft.desks {
             let found = keys::DESK.get(self.store, *desk).filter(|desk| desk.space == space);
-            found.ok_or(Refusal::NotFound(Kind::Desk))?;
-            let sheet = keys::block_sheet::get(self.store, space, *desk).into_iter();
-            let left = sheet.filter(|blocked| blocked.interval.ends() > self.now());
+            found.ok_or(Refusal::NotFound(RecordKind::Desk))?;
+            let timetable = keys::block_timetable::get(self.store, space, *desk).into_iter();
+            let left = timetable.filter(|blocked| blocked.interval.ends() > self.now());
             if left.count() >= MAX_BLOCKS_PER_DESK {
                 return Err(full(MAX_BLOCKS_PER_DESK));
             }
@@ -86,8 +86,8 @@ impl Entry<'_> {
         let mut found: Vec<InTheWay> = Vec::new();
         for day in interval.days() {
             for desk in &draft.desks {
-                let sheet = keys::desk_sheet::get(self.store, space, day, *desk);
-                let overlapping = sheet
+                let timetable = keys::desk_timetable::get(self.store, space, day, *desk);
+                let overlapping = timetable
                     .overlapping(interval)
                     .filter(|it| !spares_started || it.interval.starts() > self.now());
                 found.extend(overlapping.map(|taken| InTheWay {
@@ -96,7 +96,7 @@ impl Entry<'_> {
                     booking: taken.booking,
                 }));
             }
-            // A booking across midnight is on two sheets.
+            // A booking across midnight is on two timetables.
             found.sort_unstable();
             found.dedup();
             if found.len() > MAX_IN_THE_WAY {
@@ -119,7 +119,7 @@ impl Entry<'_> {
         };
         let blocked = Blocked { interval, block: block.id };
         for desk in &block.desks {
-            keys::block_sheet::insert(self.store, space, *desk, blocked, self.stamp.now);
+            keys::block_timetable::insert(self.store, space, *desk, blocked, self.stamp.now);
         }
         keys::BLOCK.save(self.store, &block);
         keys::block_by_end::put(self.store, &block);
@@ -132,9 +132,9 @@ impl Entry<'_> {
 
     pub(super) fn delete_block(&mut self, space: SpaceId, id: BlockId) -> Result<Outcome, Refusal> {
         self.require_staff_of(space)?;
-        keys::SPACE.get(self.store, space).ok_or(Refusal::NotFound(Kind::Space))?;
+        keys::SPACE.get(self.store, space).ok_or(Refusal::NotFound(RecordKind::Space))?;
         let block =
-            keys::BLOCK.get(self.store, (space, id)).ok_or(Refusal::NotFound(Kind::Block))?;
+            keys::BLOCK.get(self.store, (space, id)).ok_or(Refusal::NotFound(RecordKind::Block))?;
         self.forget_block(&block);
         for desk in &block.desks {
             self.promotion.freed.push((space, *desk, block.interval));
@@ -147,7 +147,7 @@ impl Entry<'_> {
 
     pub(super) fn forget_block(&mut self, block: &Block) {
         for desk in &block.desks {
-            keys::block_sheet::remove(self.store, block.space, *desk, block.id);
+            keys::block_timetable::remove(self.store, block.space, *desk, block.id);
         }
         keys::block_by_end::delete(self.store, block);
         keys::BLOCK.delete(self.store, (block.space, block.id));

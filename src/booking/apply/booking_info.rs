@@ -1,6 +1,6 @@
 //! The texts of bookings: copying them, and erasing them with an account.
 
-use super::Entry;
+use super::Applier;
 use crate::{
     bookings::{booking::Booking, info::BookingInfo},
     format::Added,
@@ -12,7 +12,7 @@ use crate::{
 /// The maximum number of bookings whose text one entry erases.
 const MAX_ERASED: usize = 500;
 
-impl Entry<'_> {
+impl Applier<'_> {
     /// Gives the part of a booking that stays at its old desk the same title and guest.
     pub(super) fn copy_booking_info(&mut self, from: &Booking, to: &Booking) {
         let mut info = keys::booking_info::get(self.store, from);

@@ -4,28 +4,28 @@
 //! cancelled or read enough, and returns where to resume. Bookings that have started are left alone, as everywhere. Cancellation
 //! deadlines do not apply, since it is not the users who cancel.
 
-use super::Entry;
+use super::Applier;
 use crate::{
     bookings::{
         booking::Booking,
-        bulk_cancel::{BulkCancel, MAX_BULK_CANCEL_BOOKINGS, MAX_SHEETS_READ},
+        bulk_cancel::{BulkCancel, MAX_BULK_CANCEL_BOOKINGS, MAX_TIMETABLES_READ},
     },
     ids::{BookingId, DeskId, SpaceId},
     instant::{Instant, Interval, UtcDay},
-    keys::{self, desk_sheet::Taken},
-    reply::{Kind, Outcome, Refusal},
+    keys::{self, desk_timetable::Taken},
+    reply::{Outcome, RecordKind, Refusal},
     spaces::layout::Desk,
 };
 use std::collections::BTreeSet;
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(super) fn bulk_cancel(
         &mut self,
         space: SpaceId,
         bulk_cancel: &BulkCancel,
     ) -> Result<Outcome, Refusal> {
         self.require_staff_of(space)?;
-        keys::SPACE.get(self.store, space).ok_or(Refusal::NotFound(Kind::Space))?;
+        keys::SPACE.get(self.store, space).ok_or(Refusal::NotFound(RecordKind::Space))?;
         bulk_cancel.validate().map_err(Refusal::Invalid)?;
         let desks = self.selected_desks(space, bulk_cancel)?;
         let starts = bulk_cancel.interval.starts().max(self.now());
@@ -53,19 +53,19 @@ impl Entry<'_> {
     ) -> Result<Option<BTreeSet<DeskId>>, Refusal> {
         for desk in &bulk_cancel.desks {
             let found = keys::DESK.get(self.store, *desk).filter(|desk| desk.space == space);
-            found.ok_or(Refusal::NotFound(Kind::Desk))?;
+            found.ok_or(Refusal::NotFound(RecordKind::Desk))?;
         }
         let halls = keys::HALL.all_of(self.store, space);
         if let Some(hall) = bulk_cancel.hall
             && halls.iter().all(|known| known.id != hall)
         {
-            return Err(Refusal::NotFound(Kind::Hall));
+            return Err(Refusal::NotFound(RecordKind::Hall));
         }
         let mut zones = halls.iter().flat_map(|hall| &hall.zones);
         if let Some(zone) = bulk_cancel.zone
             && zones.all(|known| known.id != zone)
         {
-            return Err(Refusal::NotFound(Kind::Zone));
+            return Err(Refusal::NotFound(RecordKind::Zone));
         }
         if bulk_cancel.hall.is_none() && bulk_cancel.zone.is_none() && bulk_cancel.desks.is_empty()
         {
@@ -93,19 +93,19 @@ impl Entry<'_> {
         interval: Interval,
     ) -> (Vec<BookingId>, Option<Instant>) {
         let (mut found, mut looked_at): (Vec<BookingId>, usize) = (Vec::new(), 0);
-        for day in keys::desk_sheet::days(self.store, space, interval) {
+        for day in keys::desk_timetable::days(self.store, space, interval) {
             let resume_at = Some(interval.starts().max(day.starts()));
-            if looked_at >= MAX_SHEETS_READ {
+            if looked_at >= MAX_TIMETABLES_READ {
                 return (found, resume_at);
             }
-            let (read, sheets) = self.sheets(space, day, desks);
+            let (read, timetables) = self.timetables(space, day, desks);
             looked_at += read;
-            for sheet in sheets {
+            for timetable in timetables {
                 let may_go = |taken: &&Taken| {
                     taken.interval.overlaps(interval) && taken.interval.starts() > self.now()
                 };
-                for taken in sheet.iter().filter(may_go) {
-                    // A booking across midnight is on two sheets.
+                for taken in timetable.iter().filter(may_go) {
+                    // A booking across midnight is on two timetables.
                     if found.contains(&taken.booking) {
                         continue;
                     }
@@ -119,8 +119,8 @@ impl Entry<'_> {
         (found, None)
     }
 
-    /// The sheets of these desks on a day, or of all, and how many were read for them: those of a few are got one by one.
-    fn sheets(
+    /// The timetables of these desks on a day, or of all, and how many were read for them: those of a few are got one by one.
+    fn timetables(
         &self,
         space: SpaceId,
         day: UtcDay,
@@ -129,17 +129,17 @@ impl Entry<'_> {
         match desks {
             Some(desks) if desks.len() <= crate::bookings::bulk_cancel::MAX_BULK_CANCEL_DESKS => {
                 let get = |desk: &DeskId| {
-                    keys::desk_sheet::get(self.store, space, day, *desk).lines().collect()
+                    keys::desk_timetable::get(self.store, space, day, *desk).lines().collect()
                 };
                 (desks.len(), desks.iter().map(get).collect())
             }
             _ => {
-                let all = keys::desk_sheet::of_day(self.store, space, day);
+                let all = keys::desk_timetable::of_day(self.store, space, day);
                 let read = all.len();
                 let meant = all
                     .into_iter()
                     .filter(|(desk, _)| desks.is_none_or(|desks| desks.contains(desk)));
-                (read, meant.map(|(_, sheet)| sheet).collect())
+                (read, meant.map(|(_, timetable)| timetable).collect())
             }
         }
     }

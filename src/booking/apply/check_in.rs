@@ -6,7 +6,7 @@
 //! neither cancelled nor active. If the space has switched check-in off meanwhile, or the cluster was down when the window ended,
 //! nobody loses a desk.
 
-use super::{Entry, bookings::Draft};
+use super::{Applier, bookings::Draft};
 use crate::{
     accounts::unproven::is_stranger,
     authorization::{authority, own_booking},
@@ -31,14 +31,14 @@ use crate::{
         question::{Answer, check_answers},
     },
     query,
-    reply::{Kind, Outcome, Refusal},
+    reply::{Outcome, RecordKind, Refusal},
     spaces::layout::{DeskKind, Rules},
 };
 
 /// On how many UTC days, from today on, a booking can begin into which one can check in now.
 const DAYS_TO_CHECK_IN: usize = 2;
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(super) fn check_in(&mut self, id: BookingId) -> Result<Outcome, Refusal> {
         let attended =
             || keys::BOOKING.get(self.store, id).filter(|it| self.as_attendee(it).is_some());
@@ -171,13 +171,13 @@ impl Entry<'_> {
         let Actor::Member(user) = self.actor else {
             return Err(Refusal::BadCommand);
         };
-        let desk = keys::DESK.get(self.store, desk).ok_or(Refusal::NotFound(Kind::Desk))?;
+        let desk = keys::DESK.get(self.store, desk).ok_or(Refusal::NotFound(RecordKind::Desk))?;
         let secret = keys::CHECK_IN_SECRET.get(self.store);
         if secret.map(|secret| DeskCode::of(&secret, desk.id)) != Some(code) {
             return Err(Refusal::WrongDeskCode);
         }
         let today = self.now().day();
-        let stays = keys::user_sheet::from_day(self.store, user, today, DAYS_TO_CHECK_IN);
+        let stays = keys::user_timetable::from_day(self.store, user, today, DAYS_TO_CHECK_IN);
         let here = stays
             .iter()
             .filter(|stay| stay.space == desk.space && stay.interval.ends() > self.now());

@@ -3,14 +3,14 @@
 //! `removal.rs` has archived the target and ended its waitlist entries. Parts go before the whole, so the state is sound after
 //! every entry. The ledger, webhooks, invitations and blocks that have ended keep the ids; their readers expect that.
 
-use super::{Entry, removal::Record};
+use super::{Applier, removal::TargetRecord};
 use crate::{
-    accounts::{account::Role, identity::Identity},
+    accounts::{account::Role, identity::AccountEvent},
     keys,
     ledger::EventKind,
     spaces::{
         layout::{Desk, Hall, Space, ZoneRules},
-        removal::{Progress, RemovalState},
+        removal::{RemovalProgress, RemovalState},
     },
 };
 
@@ -21,17 +21,21 @@ const MAX_BLOCKS: usize = 32;
 /// The most accounts that one entry looks through for the front desk of a space.
 const MAX_ACCOUNTS: usize = 2_048;
 
-impl Entry<'_> {
+impl Applier<'_> {
     /// Deletes as much of a record as one entry may.
-    pub(super) fn delete(&mut self, record: Record, mut progress: Progress) -> RemovalState {
+    pub(super) fn delete(
+        &mut self,
+        record: TargetRecord,
+        mut progress: RemovalProgress,
+    ) -> RemovalState {
         let mut records = 0;
         let is_gone = match record {
-            Record::Space(space) => self.delete_space(&space, &mut records, &mut progress),
-            Record::Hall(hall) => {
+            TargetRecord::Space(space) => self.delete_space(&space, &mut records, &mut progress),
+            TargetRecord::Hall(hall) => {
                 self.record(hall.space, EventKind::HallChanged { hall: hall.id });
                 self.delete_hall(&hall, &mut records)
             }
-            Record::Desk(desk) => {
+            TargetRecord::Desk(desk) => {
                 self.record(desk.space, EventKind::DeskChanged { desk: desk.id });
                 self.raise_hall(self.hall_of_desk(&desk));
                 self.delete_desk(&desk);
@@ -45,7 +49,7 @@ impl Entry<'_> {
         &mut self,
         space: &Space,
         records: &mut usize,
-        progress: &mut Progress,
+        progress: &mut RemovalProgress,
     ) -> bool {
         let halls = keys::HALL.all_of(self.store, space.id);
         if !halls.iter().all(|hall| self.delete_hall(hall, records)) {
@@ -67,7 +71,7 @@ impl Entry<'_> {
     }
 
     /// Makes the front desk of a space ordinary members. Returns whether all accounts have been looked through.
-    fn dismiss_front_desk(&mut self, space: &Space, progress: &mut Progress) -> bool {
+    fn dismiss_front_desk(&mut self, space: &Space, progress: &mut RemovalProgress) -> bool {
         let users = keys::USER.list(self.store, progress.user, MAX_ACCOUNTS);
         let is_last = users.len() < MAX_ACCOUNTS;
         for mut user in users {
@@ -76,7 +80,7 @@ impl Entry<'_> {
                 user.role = Role::Member;
                 self.save_user(&mut user);
                 let (user, role) = (user.id, user.role);
-                self.secure(Identity::RoleSet { user, role }, None);
+                self.secure(AccountEvent::RoleSet { user, role }, None);
             }
         }
         is_last
@@ -119,9 +123,9 @@ impl Entry<'_> {
         if let Some(user) = desk.owner() {
             keys::DESK_OF_OWNER.remove(self.store, (user, desk.id));
             self.end_assignment(user, desk, false);
-            self.note(Identity::DeskUnassigned { user, desk: desk.id });
+            self.note(AccountEvent::DeskUnassigned { user, desk: desk.id });
         }
-        keys::block_sheet::delete(self.store, desk.space, desk.id);
+        keys::block_timetable::delete(self.store, desk.space, desk.id);
         keys::DESK_OF_SPACE.remove(self.store, ((desk.space, desk.hall), desk.id));
         keys::DESK.delete(self.store, desk.id);
         self.keep_former_desk(Some(desk), None);

@@ -1,6 +1,6 @@
 //! Opening and closing calendar feeds.
 
-use super::{Entry, check_unknown};
+use super::{Applier, check_unknown};
 use crate::{
     bookings::feed::{Feed, MAX_ROOM_FEEDS, RoomFeed},
     command::Actor,
@@ -8,11 +8,11 @@ use crate::{
     keys,
     ledger::EventKind,
     query,
-    reply::{Kind, Outcome, Refusal},
+    reply::{Outcome, RecordKind, Refusal},
     secret::TokenHash,
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     /// Gives the caller's feed a new token, which invalidates the previous one.
     pub(super) fn open_feed(&mut self, token_hash: TokenHash) -> Result<Outcome, Refusal> {
         let Actor::Member(user) = self.actor else {
@@ -59,7 +59,7 @@ impl Entry<'_> {
         let room = keys::DESK
             .get(self.store, desk)
             .filter(|it| query::may_follow_room(self.store, user, it));
-        room.ok_or(Refusal::NotFound(Kind::Desk))?;
+        room.ok_or(Refusal::NotFound(RecordKind::Desk))?;
         check_unknown(keys::ROOM_FEED_BY_TOKEN.get(self.store, token_hash).is_some())?;
         let others = keys::ROOM_FEED.all_of(self.store, user);
         if others.iter().filter(|it| it.desk != desk).count() >= MAX_ROOM_FEEDS {

@@ -4,13 +4,13 @@
 //! change of a desk raises its hall's version, so a caller who names the version they edited cannot undo another's change. Desks
 //! that are left out stay as they are: bookings refer to them for ever.
 
-use super::{Entry, check_version, full};
+use super::{Applier, check_version, full};
 use crate::{
     format::Added,
     ids::{DeskId, HallId, SpaceId, ZoneId},
     keys,
     ledger::EventKind,
-    reply::{Invalid, Kind, Outcome, Refusal},
+    reply::{Invalid, Outcome, RecordKind, Refusal},
     spaces::layout::{
         Desk, DeskDraft, FloorDesk, FloorDraft, Hall, MAX_DESKS_PER_HALL, MAX_HALLS_PER_SPACE, Zone,
     },
@@ -18,7 +18,7 @@ use crate::{
 };
 use std::collections::{BTreeMap, BTreeSet};
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(super) fn put_floor(
         &mut self,
         space: SpaceId,
@@ -32,7 +32,7 @@ impl Entry<'_> {
             None => None,
             Some(id) => {
                 let old = keys::HALL.get(self.store, (space, id));
-                Some(old.ok_or(Refusal::NotFound(Kind::Hall))?)
+                Some(old.ok_or(Refusal::NotFound(RecordKind::Hall))?)
             }
         };
         let old_version = old.as_ref().map_or(0, |old| old.version);
@@ -74,7 +74,8 @@ impl Entry<'_> {
     }
 
     fn schedule_revision(&self, space: SpaceId) -> Result<u32, Refusal> {
-        let space = keys::SPACE.get(self.store, space).ok_or(Refusal::NotFound(Kind::Space))?;
+        let space =
+            keys::SPACE.get(self.store, space).ok_or(Refusal::NotFound(RecordKind::Space))?;
         Ok(space.schedule_revision)
     }
 
@@ -106,14 +107,14 @@ impl Entry<'_> {
         let named: Vec<ZoneId> = floor.hall.zones.iter().filter_map(|zone| zone.id).collect();
         let kept: BTreeSet<ZoneId> = named.iter().copied().collect();
         if !kept.is_subset(&known) {
-            return Err(Refusal::NotFound(Kind::Zone));
+            return Err(Refusal::NotFound(RecordKind::Zone));
         }
         if kept.len() < named.len() {
             return Err(Refusal::Invalid(Invalid::Zones));
         }
         let drafted: BTreeSet<DeskId> = floor.desks.iter().filter_map(|desk| desk.id).collect();
         if !drafted.iter().all(|id| present.contains_key(id)) {
-            return Err(Refusal::NotFound(Kind::Desk));
+            return Err(Refusal::NotFound(RecordKind::Desk));
         }
         let left_out = || present.values().filter(|desk| !drafted.contains(&desk.id));
         for desk in left_out().filter(|desk| !desk.is_archived()) {

@@ -1,6 +1,6 @@
 //! Stores the [former layout](crate::spaces::former) that an edit replaces.
 
-use super::Entry;
+use super::Applier;
 use crate::{
     format::{self, Added},
     ids::{SpaceId, ZoneId},
@@ -11,7 +11,7 @@ use crate::{
     },
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     /// Keeps a space's hours if they change, and has its bookings reviewed.
     pub(super) fn replace_hours(&mut self, space: SpaceId, old: &SpaceDetails, new: &SpaceDetails) {
         let has_new_hours = (&old.opening_hours, &old.closures, old.slot_minutes)

@@ -6,7 +6,7 @@ mod change;
 
 use std::convert::Infallible;
 
-use super::{Entry, bookings::Draft};
+use super::{Applier, bookings::Draft};
 use crate::{
     accounts::{account::User, unproven::is_stranger},
     authorization::{account_to_seat, user_booked_for},
@@ -31,11 +31,11 @@ use crate::{
         question::{Answer, check_answers, check_shared_answers},
     },
     query,
-    reply::{Invalid, Kind, Outcome, Refusal},
+    reply::{Invalid, Outcome, RecordKind, Refusal},
 };
 
 /// One booking of a group or series.
-struct Part<'a> {
+struct PlannedBooking<'a> {
     /// Its user, or why that user cannot have it.
     user: Result<UserId, Refusal>,
     desk: DeskId,
@@ -45,13 +45,13 @@ struct Part<'a> {
 }
 
 /// A part that has been booked.
-struct Booked {
+struct CreatedBooking {
     number: u16,
     admitted: Admitted,
     booking: Booking,
 }
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(super) fn create_group(
         &mut self,
         seats: &[Seat],
@@ -65,13 +65,13 @@ impl Entry<'_> {
         if seats.iter().any(|seat| seat.placement.interval != interval) {
             return Err(Refusal::BadCommand);
         }
-        let parts = seats.iter().map(|seat| Part {
+        let parts = seats.iter().map(|seat| PlannedBooking {
             user: self.guest_of_group(organiser, seat),
             desk: seat.desk,
             placement: &seat.placement,
             is_discreet: false,
         });
-        let parts: Vec<Part<'_>> = parts.collect();
+        let parts: Vec<PlannedBooking<'_>> = parts.collect();
         check_shared_answers(answers.as_deref())?;
         let id = GroupId::assigned(self.stamp.index, self.next_ordinal);
         let draft = Draft { group: Some(id), ..Draft::answering(answers) };
@@ -99,7 +99,7 @@ impl Entry<'_> {
         &mut self,
         organiser: UserId,
         space: SpaceId,
-        mut parts: Vec<Part<'_>>,
+        mut parts: Vec<PlannedBooking<'_>>,
         refusal: Refusal,
     ) -> Refusal {
         if !format::hides_colleagues_in_conflicts(self.stamp.format)
@@ -127,12 +127,12 @@ impl Entry<'_> {
         let known = keys::USER_BY_EMAIL.get(self.store, email);
         let known = known.and_then(|id| keys::USER.get(self.store, id));
         let guest = known.filter(User::is_active);
-        let guest = guest.ok_or(Refusal::NotFound(Kind::User))?;
+        let guest = guest.ok_or(Refusal::NotFound(RecordKind::User))?;
         // A member vouches for nobody: where addresses must be verified, a guest's must be, too.
         let is_vouched_for =
             guest.id == organiser || self.authority()?.manages(seat.placement.space);
         if !is_vouched_for && !guest.privacy().bookable_by_others {
-            return Err(Refusal::NotFound(Kind::User));
+            return Err(Refusal::NotFound(RecordKind::User));
         }
         if !is_vouched_for
             && guest.email_verified_at.is_none()
@@ -161,14 +161,14 @@ impl Entry<'_> {
             occurrences.len() <= max_occurrences(self.stamp.format) && in_order(occurrences)
         });
         let space = first.ok_or(Refusal::Invalid(Invalid::Occurrences))?.space;
-        keys::DESK.get(self.store, desk).ok_or(Refusal::NotFound(Kind::Desk))?;
-        let parts = occurrences.iter().map(|placement| Part {
+        keys::DESK.get(self.store, desk).ok_or(Refusal::NotFound(RecordKind::Desk))?;
+        let parts = occurrences.iter().map(|placement| PlannedBooking {
             user: Ok(user),
             desk,
             placement,
             is_discreet: false,
         });
-        let parts: Vec<Part<'_>> = parts.collect();
+        let parts: Vec<PlannedBooking<'_>> = parts.collect();
         check_answers(answers.as_deref())?;
         let id = SeriesId::assigned(self.stamp.index, self.next_ordinal);
         let first = details.as_ref().map(|it| it.first);
@@ -206,7 +206,7 @@ impl Entry<'_> {
     fn book_all(
         &mut self,
         space: SpaceId,
-        parts: &[Part<'_>],
+        parts: &[PlannedBooking<'_>],
         draft: &Draft,
     ) -> Result<Vec<Booking>, Refusal> {
         let result = self.atomically(|entry| {
@@ -221,7 +221,7 @@ impl Entry<'_> {
             // Older formats pass on what a team gets back after each booking. That changes none of the verdicts.
             let booked = unfinished?;
             self.ordinal();
-            let book = |it: &Booked| {
+            let book = |it: &CreatedBooking| {
                 let booking = self.create(&it.admitted, draft.clone());
                 self.settle_marked();
                 booking
@@ -233,15 +233,15 @@ impl Entry<'_> {
     fn book_parts(
         &mut self,
         space: SpaceId,
-        parts: &[Part<'_>],
+        parts: &[PlannedBooking<'_>],
         draft: &Draft,
-    ) -> Result<Vec<Booked>, Refusal> {
+    ) -> Result<Vec<CreatedBooking>, Refusal> {
         let mut booked = Vec::with_capacity(parts.len());
         let mut conflicts = Vec::new();
         for (part, number) in parts.iter().zip(0u16..) {
             check_coherent(part.placement)?;
             match self.admit_part(space, part) {
-                Ok(admitted) => booked.push(Booked {
+                Ok(admitted) => booked.push(CreatedBooking {
                     number,
                     booking: self.create(&admitted, draft.clone()),
                     admitted,
@@ -260,7 +260,7 @@ impl Entry<'_> {
         Err(Refusal::Conflicts(conflicts))
     }
 
-    fn admit_part(&self, space: SpaceId, part: &Part<'_>) -> Result<Admitted, Refusal> {
+    fn admit_part(&self, space: SpaceId, part: &PlannedBooking<'_>) -> Result<Admitted, Refusal> {
         let user = part.user.clone()?;
         let authority = self.authority()?;
         let admission = Admission::by(self.view(), authority, user);
@@ -280,7 +280,7 @@ impl Entry<'_> {
         let group = keys::GROUP
             .get(self.store, id)
             .filter(|group| authority.covers(group.organiser) || authority.manages(group.space))
-            .ok_or(Refusal::NotFound(Kind::Group))?;
+            .ok_or(Refusal::NotFound(RecordKind::Group))?;
         let time = query::group_interval(self.store, &group)
             .filter(|_| format::follows_groups(self.stamp.format));
         let is_with_group = |it: &Booking| time.is_none_or(|time| time.overlaps(it.interval));
@@ -314,7 +314,7 @@ impl Entry<'_> {
         keys::SERIES
             .get(self.store, id)
             .filter(|series| authority.covers(series.user) || authority.manages(series.space))
-            .ok_or(Refusal::NotFound(Kind::Series))
+            .ok_or(Refusal::NotFound(RecordKind::Series))
     }
 
     /// Cancels the bookings that are wanted and can still be cancelled. The others stay, as do bookings that were
@@ -358,8 +358,8 @@ impl Entry<'_> {
 }
 
 /// Adjusts a refusal whose conflict is an earlier part of the same request, because that part's booking will never exist.
-fn among_themselves(booked: &[Booked], desk: DeskId, refusal: Refusal) -> Refusal {
-    let is_that = |it: &&Booked| match &refusal {
+fn among_themselves(booked: &[CreatedBooking], desk: DeskId, refusal: Refusal) -> Refusal {
+    let is_that = |it: &&CreatedBooking| match &refusal {
         Refusal::SlotTaken { taken } => (it.booking.desk, it.booking.interval) == (desk, *taken),
         Refusal::UserAlreadyBooked { booking } => *booking == it.booking.id,
         _ => false,

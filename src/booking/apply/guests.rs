@@ -6,12 +6,12 @@
 //!
 //! The timer is first due a day after the booking, and then daily. So a change of the setting reaches every guest within a day.
 
-use super::Entry;
+use super::Applier;
 use crate::{
     bookings::{
         booking::Booking,
         info::{Guest, MAX_GUEST_EMAILS_PER_DAY, MAX_OPEN_GUESTS, StoredGuest},
-        origin::When,
+        origin::Applies,
     },
     format::{self, Added},
     ids::{BookingId, UserId},
@@ -29,17 +29,17 @@ use crate::{
 /// A host's list of today's recipients takes members up to this length, so that it fits one value.
 const MAX_REMEMBERED: usize = 150;
 
-impl Entry<'_> {
+impl Applier<'_> {
     /// The record of a new booking's guest. Sets the timer that erases it.
     pub(super) fn admit_guest(
         &mut self,
         booking: &Booking,
         person: Guest,
-        emails: When,
+        emails: Applies,
     ) -> StoredGuest {
         let timer_due = over_at(booking).max(self.now()).plus_ms(DAY_MS);
         self.arm(erasure_timer(booking, timer_due));
-        let is_within_limit = emails == When::ByRules
+        let is_within_limit = emails == Applies::ByRules
             && person.email.as_ref().is_some_and(|it| self.admit_recipient(booking, it, false));
         StoredGuest {
             emailed: emails.holds(is_within_limit),

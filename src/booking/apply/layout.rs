@@ -1,6 +1,6 @@
 //! Creating and changing spaces, halls and desks.
 
-use super::{Entry, check_version, full};
+use super::{Applier, check_version, full};
 use crate::{
     command::MAX_DESKS_PER_COMMAND,
     format::Added,
@@ -9,7 +9,7 @@ use crate::{
     keys,
     ledger::EventKind,
     query,
-    reply::{Invalid, Kind, Outcome, Refusal},
+    reply::{Invalid, Outcome, RecordKind, Refusal},
     spaces::layout::{
         Desk, DeskDraft, Hall, HallDraft, MAX_DESKS_PER_HALL, MAX_HALLS_PER_SPACE, Rules, Space,
         SpaceDetails, Zone, ZoneDraft, ZoneRules,
@@ -20,7 +20,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 const MAX_SPACES: u32 = 1_000;
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(super) fn put_space(
         &mut self,
         id: Option<SpaceId>,
@@ -32,7 +32,7 @@ impl Entry<'_> {
             None => None,
             Some(id) => {
                 let old = keys::SPACE.get(self.store, id);
-                Some(old.ok_or(Refusal::NotFound(Kind::Space))?)
+                Some(old.ok_or(Refusal::NotFound(RecordKind::Space))?)
             }
         };
         check_version(expected_revision, old.as_ref().map_or(0, |old| old.schedule_revision))?;
@@ -98,12 +98,12 @@ impl Entry<'_> {
         expected_version: Option<u32>,
     ) -> Result<Outcome, Refusal> {
         self.require_admin()?;
-        keys::SPACE.get(self.store, space).ok_or(Refusal::NotFound(Kind::Space))?;
+        keys::SPACE.get(self.store, space).ok_or(Refusal::NotFound(RecordKind::Space))?;
         let old = match id {
             None => None,
             Some(id) => {
                 let old = keys::HALL.get(self.store, (space, id));
-                Some(old.ok_or(Refusal::NotFound(Kind::Hall))?)
+                Some(old.ok_or(Refusal::NotFound(RecordKind::Hall))?)
             }
         };
         let old_version = old.as_ref().map_or(0, |old| old.version);
@@ -144,12 +144,12 @@ impl Entry<'_> {
         draft: &HallDraft,
     ) -> Result<(), Refusal> {
         if old.is_some_and(Hall::is_archived) {
-            return Err(Refusal::Archived(Kind::Hall));
+            return Err(Refusal::Archived(RecordKind::Hall));
         }
         let is_kept = old.is_some_and(|old| old.name == draft.name);
         let mut halls = keys::HALL.all_of(self.store, space).into_iter();
         match halls.find(|hall| !is_kept && hall.name == draft.name) {
-            Some(hall) if hall.is_archived() => Err(Refusal::Archived(Kind::Hall)),
+            Some(hall) if hall.is_archived() => Err(Refusal::Archived(RecordKind::Hall)),
             Some(_) => Err(Refusal::NameTaken),
             None => Ok(()),
         }
@@ -223,7 +223,7 @@ impl Entry<'_> {
         let named: Vec<ZoneId> = draft.zones.iter().filter_map(|zone| zone.id).collect();
         let kept: BTreeSet<ZoneId> = named.iter().copied().collect();
         if !kept.is_subset(&present) {
-            return Err(Refusal::NotFound(Kind::Zone));
+            return Err(Refusal::NotFound(RecordKind::Zone));
         }
         if kept.len() < named.len() {
             return Err(Refusal::Invalid(Invalid::Zones));
@@ -255,7 +255,7 @@ impl Entry<'_> {
         let hall = keys::HALL_BY_ID
             .get(self.store, hall)
             .and_then(|space| keys::HALL.get(self.store, (space, hall)))
-            .ok_or(Refusal::NotFound(Kind::Hall))?;
+            .ok_or(Refusal::NotFound(RecordKind::Hall))?;
         self.check_not_archived(&hall, drafts.iter().map(|it| (it.id, &it.label)))?;
         self.check_desks(&hall, &drafts)?;
         if drafts.iter().any(|draft| self.changes_rules(&hall, draft)) {
@@ -276,13 +276,13 @@ impl Entry<'_> {
         for draft in drafts {
             draft.validate(&hall.plan).map_err(Refusal::Invalid)?;
             if draft.zone.is_some_and(|id| hall.zones.iter().all(|zone| zone.id != id)) {
-                return Err(Refusal::NotFound(Kind::Zone));
+                return Err(Refusal::NotFound(RecordKind::Zone));
             }
             let Some(id) = draft.id else { continue };
             if !changed.insert(id) {
                 return Err(Refusal::Invalid(Invalid::DeskCount));
             }
-            labels.remove(&id).ok_or(Refusal::NotFound(Kind::Desk))?;
+            labels.remove(&id).ok_or(Refusal::NotFound(RecordKind::Desk))?;
         }
         let mut taken: BTreeSet<&Label> = labels.values().collect();
         let all_free = drafts.iter().all(|draft| taken.insert(&draft.label));
@@ -326,9 +326,9 @@ impl Entry<'_> {
 
     pub(super) fn set_desk_active(&mut self, id: DeskId, active: bool) -> Result<Outcome, Refusal> {
         self.require_admin()?;
-        let mut desk = keys::DESK.get(self.store, id).ok_or(Refusal::NotFound(Kind::Desk))?;
+        let mut desk = keys::DESK.get(self.store, id).ok_or(Refusal::NotFound(RecordKind::Desk))?;
         if desk.is_archived() {
-            return Err(Refusal::Archived(Kind::Desk));
+            return Err(Refusal::Archived(RecordKind::Desk));
         }
         if desk.active != active {
             let old = desk.clone();

@@ -1,14 +1,14 @@
 //! Appending events to the ledger (the audit log).
 
-use super::Entry;
+use super::Applier;
 use crate::{
-    accounts::identity::Identity,
+    accounts::identity::AccountEvent,
     ids::SpaceId,
     keys,
-    ledger::{Event, EventKind, Record, Totals},
+    ledger::{Event, EventKind, LedgerRecord, Totals},
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     /// Appends an event, of one space or of none.
     pub(super) fn record(&mut self, space: impl Into<Option<SpaceId>>, kind: EventKind) {
         let ordinal = self.next_event;
@@ -25,11 +25,11 @@ impl Entry<'_> {
         head.records += 1;
         head.chain = event.chained(head.chain);
         let chain = head.chain;
-        keys::ledger::put(self.store, &Record { event, chain });
+        keys::ledger::put(self.store, &LedgerRecord { event, chain });
     }
 
     /// Appends an event about accounts, settings or invitations.
-    pub(super) fn note(&mut self, what: Identity) {
+    pub(super) fn note(&mut self, what: AccountEvent) {
         self.record(None, EventKind::Identity(what));
     }
 

@@ -1,6 +1,6 @@
 //! Mail outbox changes: advancing the cursor, and retrying or dropping failed emails.
 
-use super::Entry;
+use super::Applier;
 use crate::{
     format,
     ids::{EmailId, UserId},
@@ -9,10 +9,10 @@ use crate::{
         FailedEmail, MAX_ATTEMPTS, MAX_REPORTED, MAX_RETRY_MS, MailCommand, MailOutbox, Outage,
         OutageReason, Preferences, SendAttempt, max_failed_emails,
     },
-    reply::{Invalid, Kind, Outcome, Refusal},
+    reply::{Invalid, Outcome, RecordKind, Refusal},
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(super) fn decide_mail(&mut self, command: MailCommand) -> Result<Outcome, Refusal> {
         match command {
             MailCommand::AdvanceMail { from, to, failed } => self.advance_mail(from, to, &failed),
@@ -104,7 +104,7 @@ impl Entry<'_> {
 
     fn failed_email(&self, email: EmailId) -> Result<FailedEmail, Refusal> {
         let failed = keys::FAILED_EMAIL.get(self.store, email);
-        failed.ok_or(Refusal::NotFound(Kind::Email))
+        failed.ok_or(Refusal::NotFound(RecordKind::Email))
     }
 
     fn set_preferences(

@@ -14,7 +14,7 @@
 //!   time-zone data, no configuration. Equal stores and equal entries give equal bytes.
 //! - A refused command stores only its reply, though timers that are due still fire; the one exception is a
 //!   refresh token shown twice, which closes its session. So a handler checks first and writes after, or runs
-//!   [atomically](Entry::atomically).
+//!   [atomically](Applier::atomically).
 //! - The work of one entry is bounded, housekeeping included.
 //! - It never panics on a command, whatever bytes it has. It does panic on a state that can't be
 //!   (an unreadable value, a desk booked twice): such a replica must stop.
@@ -62,8 +62,8 @@ use crate::{
     ids::{BookingId, SpaceId, UserId},
     instant::Instant,
     keys,
-    ledger::Head,
-    memberships::{settlement::Cause, terms::Timing},
+    ledger::LedgerHead,
+    memberships::{settlement::SettlementCause, terms::ProposerCalendar},
     reply::{Outcome, Refusal, Reply},
     scratch_store::ScratchStore,
     statistics::Month,
@@ -71,7 +71,7 @@ use crate::{
 };
 use accounts::Opening;
 use bookings::{Destination, Patch};
-use keys::{answer::Answer, pending_work::Refund};
+use keys::{pending_work::Refund, stored_reply::StoredReply};
 use meetings::SeriesNotes;
 pub use preview::{Preview, preview, preview_terms, read_after};
 use waitlist_promotion::Promotion;
@@ -80,7 +80,7 @@ use waitlist_promotion::Promotion;
 const SWEEP_EVERY_ENTRIES: u64 = 8;
 /// The number of expired replies of each kind that one housekeeping pass removes. It exceeds the number that can be added
 /// between passes, so that sweeping catches up.
-const SWEPT_ANSWERS: usize = 32;
+const SWEPT_REPLIES: usize = 32;
 
 /// Applies one log entry: a command's bytes in, a reply's bytes out.
 ///
@@ -90,10 +90,10 @@ const SWEPT_ANSWERS: usize = 32;
 /// The state can't be: see the module's invariants.
 pub fn apply(store: &mut dyn StoreMut, stamp: Stamp, command: &[u8]) -> Vec<u8> {
     if stamp.index.is_multiple_of(SWEEP_EVERY_ENTRIES) {
-        keys::answer::sweep(store, stamp.now, SWEPT_ANSWERS);
+        keys::stored_reply::sweep(store, stamp.now, SWEPT_REPLIES);
     }
     let head = keys::HEAD.get_or_default(store);
-    let mut entry = Entry::new(store, stamp, head);
+    let mut entry = Applier::new(store, stamp, head);
     let caught_up = entry.fire_due();
     // A build of the active format could not read a newer command, so no build may.
     let is_active = codec::format_of(command) <= stamp.format;
@@ -113,21 +113,21 @@ pub fn apply(store: &mut dyn StoreMut, stamp: Stamp, command: &[u8]) -> Vec<u8> 
 }
 
 /// One log entry while it is being applied.
-struct Entry<'a> {
+struct Applier<'a> {
     store: &'a mut dyn StoreMut,
     stamp: Stamp,
     actor: Actor,
     next_ordinal: u16,
     next_event: u16,
     /// The ledger's head, which is written at the end of the entry if it has changed.
-    head: Head,
+    head: LedgerHead,
     /// Pending waitlist promotion.
     promotion: Promotion,
     /// See [`Envelope::month`].
     proposed_month: Option<Month>,
-    timing: Option<Timing>,
+    timing: Option<ProposerCalendar>,
     /// The months of members whose charges are out of date, in the order in which they are to be settled.
-    unsettled: Vec<((UserId, Month), Cause)>,
+    unsettled: Vec<((UserId, Month), SettlementCause)>,
     /// The teams that have got some of a month's allowance back, which their other members may use.
     refunded: Vec<Refund>,
     /// The bookings that have become pending, and that staff are still to be told of.
@@ -137,9 +137,9 @@ struct Entry<'a> {
     series: SeriesNotes,
 }
 
-impl<'a> Entry<'a> {
-    fn new(store: &'a mut dyn StoreMut, stamp: Stamp, head: Head) -> Self {
-        Entry {
+impl<'a> Applier<'a> {
+    fn new(store: &'a mut dyn StoreMut, stamp: Stamp, head: LedgerHead) -> Self {
+        Applier {
             store,
             stamp,
             actor: Actor::System,
@@ -160,10 +160,10 @@ impl<'a> Entry<'a> {
     /// All or nothing: keeps what `work` has done only if it succeeds.
     fn atomically<T, E>(
         &mut self,
-        work: impl FnOnce(&mut Entry<'_>) -> Result<T, E>,
+        work: impl FnOnce(&mut Applier<'_>) -> Result<T, E>,
     ) -> Result<T, E> {
         let mut scratch = ScratchStore::over(self.store);
-        let mut copy = Entry {
+        let mut copy = Applier {
             store: &mut scratch,
             promotion: self.promotion.clone(),
             unsettled: self.unsettled.clone(),
@@ -174,7 +174,7 @@ impl<'a> Entry<'a> {
             ..*self
         };
         let value = work(&mut copy)?;
-        Entry {
+        Applier {
             store: _,
             stamp: _,
             actor: _,
@@ -202,7 +202,7 @@ impl<'a> Entry<'a> {
     /// Replays the stored reply of an idempotency key, or decides the command unless timers are still due.
     fn answer(&mut self, envelope: Envelope, caught_up: Result<(), Refusal>) -> Reply {
         let Envelope { dedup, fingerprint, actor, command, month, timing, draw } = envelope;
-        if let Some(answer) = keys::answer::get(self.store, dedup, self.stamp.now) {
+        if let Some(answer) = keys::stored_reply::get(self.store, dedup, self.stamp.now) {
             return answer.replay(fingerprint, self.stamp);
         }
         let index = self.stamp.index;
@@ -221,8 +221,8 @@ impl<'a> Entry<'a> {
         let draw = draw.filter(|_| result.is_ok());
         let is_transient = result.as_ref().is_err_and(Refusal::is_transient);
         if !is_empty && !is_transient {
-            let answer = Answer { fingerprint, index, result, draw };
-            keys::answer::put_new(self.store, dedup, self.stamp.now, &answer);
+            let answer = StoredReply { fingerprint, index, result, draw };
+            keys::stored_reply::put_new(self.store, dedup, self.stamp.now, &answer);
             result = answer.result;
         }
         Reply { index, replayed: false, result, draw }
@@ -416,7 +416,7 @@ impl<'a> Entry<'a> {
             }
             Command::Recount { step, .. } => self.take_recount_step(&step),
             Command::UndoCheckIn { booking, .. } => self.undo_check_in(booking),
-            Command::UndoBooking { booking, .. } => self.undo_booking(booking),
+            Command::UndoBookingAsStaff { booking, .. } => self.undo_booking_as_staff(booking),
             Command::ReviewBookings { step, .. } => self.take_review_step(&step),
             Command::IndexHistory { .. } => {
                 self.require_system()?;
@@ -424,7 +424,7 @@ impl<'a> Entry<'a> {
                 Ok(Outcome::Done)
             }
             Command::Statement { command, .. } => self.decide_statement(command),
-            Command::UndoCreation { booking, .. } => self.undo_creation(booking),
+            Command::UndoOwnBooking { booking, .. } => self.undo_own_booking(booking),
             Command::ChangeRoom { desk, change, .. } => self.change_room(desk, change),
         }
     }

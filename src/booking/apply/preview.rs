@@ -1,21 +1,21 @@
 //! Previews: the effects of a command, without deciding it.
 
-use super::{Entry, Promotion};
+use super::{Applier, Promotion};
 use crate::{
     Stamp, View,
     authorization::managed_team,
     bookings::{
         booking::Booking,
-        dry_run::{self, Question},
+        dry_run::{self, DryRun},
     },
     command::{Actor, Command},
     ids::index_of,
     keys,
     memberships::{
-        balance::{self, Use},
-        charges::{Source, quantities},
-        month::Booked,
-        terms::Timing,
+        balance::{self, AllowanceUse},
+        charges::{AllowanceSource, quantities},
+        month::CountedBooking,
+        terms::ProposerCalendar,
     },
     reply::Outcome,
     scratch_store::ScratchStore,
@@ -28,7 +28,7 @@ use std::collections::BTreeSet;
 pub struct Preview {
     pub makes_booking: bool,
     /// The allowances that it would use more of, as far as the actor may know them.
-    pub uses: Vec<Use>,
+    pub uses: Vec<AllowanceUse>,
 }
 
 /// Decides a command as the entry after `index`, and discards the result. A command that would be refused does nothing.
@@ -57,7 +57,7 @@ pub fn preview_terms<T>(
     view: View<'_>,
     index: u64,
     actor: Actor,
-    timing: Timing,
+    timing: ProposerCalendar,
     commands: Vec<Command>,
     read: impl FnOnce(View<'_>, bool) -> T,
 ) -> T {
@@ -88,11 +88,11 @@ fn on_scratch<T>(
     view: View<'_>,
     index: u64,
     actor: Actor,
-    work: impl FnOnce(&mut Entry<'_>, &dyn Store) -> T,
+    work: impl FnOnce(&mut Applier<'_>, &dyn Store) -> T,
 ) -> T {
     let stamp = Stamp { index: index + 1, now: view.now, format: view.format };
     let mut before = ScratchStore::over(view.store);
-    let mut entry = Entry::new(&mut before, stamp, keys::HEAD.get_or_default(view.store));
+    let mut entry = Applier::new(&mut before, stamp, keys::HEAD.get_or_default(view.store));
     // With more timers due than one entry fires, the result is as good as this state allows.
     entry.fire_due().ok();
     let head = entry.head;
@@ -100,11 +100,11 @@ fn on_scratch<T>(
     let next_event = entry.next_event;
     let mut after = ScratchStore::over(&before);
     let mut entry =
-        Entry { actor, next_ordinal, next_event, ..Entry::new(&mut after, stamp, head) };
+        Applier { actor, next_ordinal, next_event, ..Applier::new(&mut after, stamp, head) };
     work(&mut entry, &before)
 }
 
-impl Entry<'_> {
+impl Applier<'_> {
     fn preview(&mut self, before: &dyn Store, command: Command) -> Preview {
         let bookings = match self.decide(command) {
             Ok(Outcome::Booking(booking)) => vec![booking],
@@ -113,7 +113,7 @@ impl Entry<'_> {
                 let hall = self.hall_of(&wait.wanted).ok();
                 let desk = hall.and_then(|hall| self.desks_of(&hall, &wait.wanted).pop());
                 let uses = desk.and_then(|desk| {
-                    let question = Question::new(self.actor, Some(wait.user), desk.id);
+                    let question = DryRun::new(self.actor, Some(wait.user), desk.id);
                     dry_run::uses(self.view(), &question, &[*wait.placements.of(desk.zone)]).ok()
                 });
                 return Preview { makes_booking: false, uses: uses.unwrap_or_default() };
@@ -128,7 +128,7 @@ impl Entry<'_> {
     }
 
     /// A colleague's allowances are not a group's organiser's to know, and a member's passes not their manager's.
-    fn uses_since(&self, before: &dyn Store, bookings: &[Booking]) -> Vec<Use> {
+    fn uses_since(&self, before: &dyn Store, bookings: &[Booking]) -> Vec<AllowanceUse> {
         let Ok(authority) = self.authority() else {
             return Vec::new();
         };
@@ -140,7 +140,8 @@ impl Entry<'_> {
             let is_managed =
                 || keys::USER.get(self.store, user).is_some_and(|it| it.team() == team);
             if sees_all || team.is_some() && is_managed() {
-                months.extend(Booked::from(booking).months().map(|it| (user, it, sees_all)));
+                months
+                    .extend(CountedBooking::from(booking).months().map(|it| (user, it, sees_all)));
             }
         }
         let mut uses = Vec::new();
@@ -151,9 +152,9 @@ impl Entry<'_> {
                 let quantity = new.saturating_sub(old.get(&key).copied().unwrap_or(0));
                 let after = balances.iter().find(|it| it.key() == key.0);
                 let is_shown = |it: &&balance::Balance| {
-                    quantity > 0 && (sees_all || !matches!(it.source, Source::Pass(_)))
+                    quantity > 0 && (sees_all || !matches!(it.source, AllowanceSource::Pass(_)))
                 };
-                uses.extend(after.filter(is_shown).map(|after| Use {
+                uses.extend(after.filter(is_shown).map(|after| AllowanceUse {
                     month,
                     after: *after,
                     cover: key.1,

@@ -8,7 +8,7 @@
 //! Nobody is reminded of the same start twice, whatever time they choose later and wherever the booking is moved. A timer of its own
 //! kind, set at the start, marks the reminder as sent; once it fires, there is nothing left to remember.
 
-use super::Entry;
+use super::Applier;
 use crate::{
     bookings::booking::Booking,
     ids::{BookingId, UserId},
@@ -24,7 +24,7 @@ use crate::{
 /// the old time, and so get no reminder.
 const MAX_RESET: usize = 500;
 
-impl Entry<'_> {
+impl Applier<'_> {
     /// Sets the reminder of a booking, if there is time left and the user wants one.
     pub(super) fn schedule_reminder(&mut self, booking: &Booking) {
         let minutes =
@@ -51,7 +51,7 @@ impl Entry<'_> {
         }
         for id in self.upcoming(user, MAX_RESET) {
             let booking = keys::BOOKING.get(self.store, id);
-            let booking = booking.expect("a sheet names bookings that exist");
+            let booking = booking.expect("a timetable names bookings that exist");
             if let Some(timer) = reminder(&booking, before) {
                 self.disarm(timer);
             }

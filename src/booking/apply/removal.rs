@@ -7,7 +7,7 @@
 //! The work of an entry is bounded, so a removal may take several. The first one archives the target, so nobody can book it or wait
 //! for it in between, and an interrupted removal is finished by asking again. A booking that has started runs to its end.
 
-use super::Entry;
+use super::Applier;
 use crate::{
     bookings::{
         booking::Booking, bulk_cancel::MAX_BULK_CANCEL_BOOKINGS, waitlist::MAX_WAITS_PER_SPACE,
@@ -17,11 +17,11 @@ use crate::{
     instant::{Instant, Interval, UtcDay},
     keys,
     ledger::{EndOfWait, EventKind},
-    reply::{Kind, Outcome, Refusal},
+    reply::{Outcome, RecordKind, Refusal},
     spaces::{
         block::{InTheWay, MAX_IN_THE_WAY},
         layout::{Desk, Hall, Space},
-        removal::{Archived, Progress, Removal, RemovalState, Target},
+        removal::{Archived, Removal, RemovalProgress, RemovalState, RemovalTarget},
     },
     text::Label,
 };
@@ -32,39 +32,39 @@ const MAX_SEEKS: usize = 8_192;
 /// The most waitlist entries that one log entry ends.
 const MAX_ENDED_WAITS: usize = 100;
 
-/// The record of a [`Target`].
-pub(super) enum Record {
+/// The record of a [`RemovalTarget`].
+pub(super) enum TargetRecord {
     Space(Box<Space>),
     Hall(Hall),
     Desk(Desk),
 }
 
-impl Record {
+impl TargetRecord {
     fn space(&self) -> SpaceId {
         match self {
-            Record::Space(space) => space.id,
-            Record::Hall(hall) => hall.space,
-            Record::Desk(desk) => desk.space,
+            TargetRecord::Space(space) => space.id,
+            TargetRecord::Hall(hall) => hall.space,
+            TargetRecord::Desk(desk) => desk.space,
         }
     }
 
     fn archived(&self) -> Option<Archived> {
         match self {
-            Record::Space(space) => space.archived.0,
-            Record::Hall(hall) => hall.archived.0,
-            Record::Desk(desk) => desk.archived.0,
+            TargetRecord::Space(space) => space.archived.0,
+            TargetRecord::Hall(hall) => hall.archived.0,
+            TargetRecord::Desk(desk) => desk.archived.0,
         }
     }
 }
 
 /// The desks that a removal concerns.
-struct Scope {
+struct AffectedDesks {
     space: SpaceId,
     /// `None` for all desks of the space.
     desks: Option<BTreeSet<DeskId>>,
 }
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(super) fn remove(&mut self, removal: &Removal) -> Result<Outcome, Refusal> {
         self.require_admin()?;
         let target = removal.target;
@@ -92,14 +92,14 @@ impl Entry<'_> {
     fn continue_removal(
         &mut self,
         removal: &Removal,
-        scope: &Scope,
-        progress: Progress,
+        scope: &AffectedDesks,
+        progress: RemovalProgress,
     ) -> RemovalState {
         if !self.end_waits(scope.space, removal.target) {
             return RemovalState::Unfinished(progress);
         }
         if let Some(day) = self.cancel_ahead(removal, scope, progress.day) {
-            return RemovalState::Unfinished(Progress { day: Some(day), ..progress });
+            return RemovalState::Unfinished(RemovalProgress { day: Some(day), ..progress });
         }
         if self.was_ever_booked(scope) {
             return RemovalState::Archived;
@@ -112,13 +112,13 @@ impl Entry<'_> {
         state
     }
 
-    pub(super) fn restore(&mut self, target: Target) -> Result<Outcome, Refusal> {
+    pub(super) fn restore(&mut self, target: RemovalTarget) -> Result<Outcome, Refusal> {
         self.require_admin()?;
         let record = self.record_of(target)?;
-        if let Record::Desk(desk) = &record
+        if let TargetRecord::Desk(desk) = &record
             && self.hall_of_desk(desk).is_archived()
         {
-            return Err(Refusal::Archived(Kind::Hall));
+            return Err(Refusal::Archived(RecordKind::Hall));
         }
         if record.archived().is_some() {
             let space = record.space();
@@ -135,24 +135,29 @@ impl Entry<'_> {
         mut drafts: impl Iterator<Item = (Option<DeskId>, &'l Label)>,
     ) -> Result<(), Refusal> {
         if hall.is_archived() {
-            return Err(Refusal::Archived(Kind::Hall));
+            return Err(Refusal::Archived(RecordKind::Hall));
         }
         let archived = self.desks(hall).filter(Desk::is_archived);
         let (ids, labels): (BTreeSet<_>, BTreeSet<_>) =
             archived.map(|desk| (Some(desk.id), desk.label)).unzip();
         if drafts.any(|(id, label)| ids.contains(&id) || labels.contains(label)) {
-            return Err(Refusal::Archived(Kind::Desk));
+            return Err(Refusal::Archived(RecordKind::Desk));
         }
         Ok(())
     }
 
-    fn record_of(&self, target: Target) -> Result<Record, Refusal> {
+    fn record_of(&self, target: RemovalTarget) -> Result<TargetRecord, Refusal> {
         let (record, kind) = match target {
-            Target::Space(id) => {
-                (keys::SPACE.get(self.store, id).map(Box::new).map(Record::Space), Kind::Space)
+            RemovalTarget::Space(id) => (
+                keys::SPACE.get(self.store, id).map(Box::new).map(TargetRecord::Space),
+                RecordKind::Space,
+            ),
+            RemovalTarget::Hall(id) => {
+                (crate::query::hall(self.store, id).map(TargetRecord::Hall), RecordKind::Hall)
             }
-            Target::Hall(id) => (crate::query::hall(self.store, id).map(Record::Hall), Kind::Hall),
-            Target::Desk(id) => (keys::DESK.get(self.store, id).map(Record::Desk), Kind::Desk),
+            RemovalTarget::Desk(id) => {
+                (keys::DESK.get(self.store, id).map(TargetRecord::Desk), RecordKind::Desk)
+            }
         };
         record.ok_or(Refusal::NotFound(kind))
     }
@@ -161,20 +166,20 @@ impl Entry<'_> {
         keys::HALL.get(self.store, (desk.space, desk.hall)).expect("a desk's hall exists")
     }
 
-    fn scope(&self, record: &Record) -> Scope {
+    fn scope(&self, record: &TargetRecord) -> AffectedDesks {
         let desks = match record {
-            Record::Space(_) => None,
-            Record::Hall(hall) => Some(BTreeSet::from_iter(
+            TargetRecord::Space(_) => None,
+            TargetRecord::Hall(hall) => Some(BTreeSet::from_iter(
                 keys::DESK_OF_SPACE.all_of(self.store, (hall.space, hall.id)),
             )),
-            Record::Desk(desk) => Some(BTreeSet::from([desk.id])),
+            TargetRecord::Desk(desk) => Some(BTreeSet::from([desk.id])),
         };
-        Scope { space: record.space(), desks }
+        AffectedDesks { space: record.space(), desks }
     }
 
-    fn set_archived(&mut self, record: Record, archived: Option<Archived>) {
+    fn set_archived(&mut self, record: TargetRecord, archived: Option<Archived>) {
         match record {
-            Record::Space(mut space) => {
+            TargetRecord::Space(mut space) => {
                 space.archived = Added(archived);
                 space.schedule_revision += 1;
                 self.save_space(&space);
@@ -184,7 +189,7 @@ impl Entry<'_> {
                     }
                 }
             }
-            Record::Hall(mut hall) => {
+            TargetRecord::Hall(mut hall) => {
                 // The booking rules read a desk but not its hall, so each desk carries the mark.
                 let follows_hall = |desk: &Desk| desk.archived.0.is_none_or(|it| it.with_hall);
                 let desks: Vec<Desk> = self.desks(&hall).filter(follows_hall).collect();
@@ -196,7 +201,7 @@ impl Entry<'_> {
                 self.record(hall.space, EventKind::HallChanged { hall: hall.id });
                 self.raise_hall(hall);
             }
-            Record::Desk(mut desk) => {
+            TargetRecord::Desk(mut desk) => {
                 let hall = self.hall_of_desk(&desk);
                 if archived.is_none() {
                     // An archived desk does not keep its hall from shrinking or from losing a zone.
@@ -224,7 +229,7 @@ impl Entry<'_> {
         self.follow_archiving(&desk);
     }
 
-    fn check_no_bookings_ahead(&self, scope: &Scope) -> Result<(), Refusal> {
+    fn check_no_bookings_ahead(&self, scope: &AffectedDesks) -> Result<(), Refusal> {
         let has_not_ended = |interval: Interval| interval.ends() > self.now();
         let (bookings, rest) =
             self.find_bookings(scope, self.now().day(), MAX_IN_THE_WAY, has_not_ended);
@@ -238,7 +243,7 @@ impl Entry<'_> {
     fn cancel_ahead(
         &mut self,
         removal: &Removal,
-        scope: &Scope,
+        scope: &AffectedDesks,
         from: Option<UtcDay>,
     ) -> Option<UtcDay> {
         let today = self.now().day();
@@ -260,24 +265,25 @@ impl Entry<'_> {
     /// At most `limit` wanted bookings from a day on, and the day at which the search stopped early, if it did.
     fn find_bookings(
         &self,
-        scope: &Scope,
+        scope: &AffectedDesks,
         from: UtcDay,
         limit: usize,
         is_wanted: impl Fn(Interval) -> bool,
     ) -> (BTreeSet<InTheWay>, Option<UtcDay>) {
         let mut found = BTreeSet::new();
-        let steps = keys::desk_scan::sheets(self.store, scope.space, scope.desks.as_ref(), from);
+        let steps =
+            keys::desk_scan::timetables(self.store, scope.space, scope.desks.as_ref(), from);
         for (seeks, step) in steps.enumerate() {
             let day = UtcDay::from_number(step.period);
-            // A search that resumes must get past its first day, whose sheets the number of desks bounds.
+            // A search that resumes must get past its first day, whose timetables the number of desks bounds.
             if seeks >= MAX_SEEKS && day > from {
                 return (found, Some(day));
             }
             let Some(desk) = step.desk else { continue };
-            let sheet = keys::desk_sheet::get(self.store, scope.space, day, desk);
-            for taken in sheet.lines().filter(|taken| is_wanted(taken.interval)) {
+            let timetable = keys::desk_timetable::get(self.store, scope.space, day, desk);
+            for taken in timetable.lines().filter(|taken| is_wanted(taken.interval)) {
                 let booking = InTheWay { interval: taken.interval, desk, booking: taken.booking };
-                // A booking across midnight is on two sheets.
+                // A booking across midnight is on two timetables.
                 if found.len() == limit && !found.contains(&booking) {
                     return (found, Some(day));
                 }
@@ -288,12 +294,12 @@ impl Entry<'_> {
     }
 
     /// Ends the waitlist entries that only the target can satisfy. Returns whether none is left.
-    pub(super) fn end_waits(&mut self, space: SpaceId, target: Target) -> bool {
+    pub(super) fn end_waits(&mut self, space: SpaceId, target: RemovalTarget) -> bool {
         let mut list = keys::wait_of_space::after(self.store, space, None, MAX_WAITS_PER_SPACE);
         list.retain(|(_, listed)| match target {
-            Target::Space(_) => true,
-            Target::Hall(hall) => listed.wanted.hall == hall,
-            Target::Desk(desk) => listed.wanted.desk == Some(desk),
+            RemovalTarget::Space(_) => true,
+            RemovalTarget::Hall(hall) => listed.wanted.hall == hall,
+            RemovalTarget::Desk(desk) => listed.wanted.desk == Some(desk),
         });
         for (id, _) in list.iter().take(MAX_ENDED_WAITS) {
             let wait = keys::WAIT.get(self.store, *id);
@@ -303,8 +309,8 @@ impl Entry<'_> {
     }
 
     /// Whether any desk has or had a booking, even a cancelled one. A search that gets too long says yes: archiving loses nothing.
-    fn was_ever_booked(&self, scope: &Scope) -> bool {
-        let Scope { space, desks } = scope;
+    fn was_ever_booked(&self, scope: &AffectedDesks) -> bool {
+        let AffectedDesks { space, desks } = scope;
         let was_left = match desks {
             None => !keys::FORMER_DESK.newest_of(self.store, *space, None, 1).is_empty(),
             Some(desks) => {

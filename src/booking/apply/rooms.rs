@@ -1,20 +1,20 @@
 //! Changing a room's description, photo and own rules.
 
-use super::Entry;
+use super::Applier;
 use crate::{
     branding::image::ImageOwner,
     format::{Added, Since},
     ids::DeskId,
     keys,
     ledger::EventKind,
-    reply::{Kind, Outcome, Refusal},
+    reply::{Outcome, RecordKind, Refusal},
     spaces::{
         layout::DeskKind,
         room::{Room, RoomChange},
     },
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     /// The hall's version stays: saving a floor plan keeps all of this, so an open editor need not reload.
     pub(super) fn change_room(
         &mut self,
@@ -23,9 +23,9 @@ impl Entry<'_> {
     ) -> Result<Outcome, Refusal> {
         self.require_admin()?;
         let desk = keys::DESK.get(self.store, id).filter(|it| it.kind() == DeskKind::Room);
-        let mut desk = desk.ok_or(Refusal::NotFound(Kind::Desk))?;
+        let mut desk = desk.ok_or(Refusal::NotFound(RecordKind::Desk))?;
         if desk.is_archived() {
-            return Err(Refusal::Archived(Kind::Desk));
+            return Err(Refusal::Archived(RecordKind::Desk));
         }
         let old = desk.room().cloned().unwrap_or_default();
         let new = old.changed(change);

@@ -3,7 +3,7 @@
 //! A booking keeps its id, and its check-in, through all of them. When it changes desks, the slots that have passed become a past
 //! booking of the old desk, so that the history and the statistics show which desk was used when.
 
-use super::{Entry, check_version};
+use super::{Applier, check_version};
 use crate::{
     authorization::own_booking,
     bookings::{
@@ -15,7 +15,7 @@ use crate::{
     reply::{Outcome, Refusal},
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     /// Ends a booking early. No rule is checked, because this takes nothing from other users.
     pub(super) fn end_booking(
         &mut self,

@@ -1,8 +1,8 @@
 //! Changing the cluster's settings, and its stored configuration.
 
-use super::{Entry, accounts::check_wrapped, check_version};
+use super::{Applier, accounts::check_wrapped, check_version};
 use crate::{
-    accounts::identity::Identity,
+    accounts::identity::AccountEvent,
     cluster_config::{ADMIN_TABLE, ConfigChange},
     codec,
     command::Actor,
@@ -13,7 +13,7 @@ use crate::{
     settings::{Language, Registration, RetentionChange, Settings},
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(super) fn change_settings(
         &mut self,
         registration: Option<Registration>,
@@ -63,7 +63,7 @@ impl Entry<'_> {
         if new != old {
             new.version += 1;
             keys::SETTINGS.put(self.store, &new);
-            self.note(Identity::SettingsChanged { version: new.version });
+            self.note(AccountEvent::SettingsChanged { version: new.version });
         }
         if new.default_plan != old.default_plan {
             self.default_plan_changed(old.default_plan.0, new.former_default_plan.0);
@@ -99,7 +99,7 @@ impl Entry<'_> {
             keys::cluster_config::set_secret(self.store, *secret, value.as_ref());
         }
         let version = new.version;
-        self.note(Identity::ConfigChanged { version });
+        self.note(AccountEvent::ConfigChanged { version });
         Ok(Outcome::Done)
     }
 

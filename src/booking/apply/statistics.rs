@@ -1,6 +1,6 @@
 //! Updating the statistics: see [`crate::statistics`], and [`crate::spaces::recount`] for a change of time zone.
 
-use super::Entry;
+use super::Applier;
 use crate::{
     bookings::booking::Booking,
     command::Actor,
@@ -10,12 +10,12 @@ use crate::{
     reply::{Outcome, Refusal},
     spaces::{
         layout::Space,
-        recount::{self, MAX_STEP_BOOKINGS, Progress, Step},
+        recount::{self, MAX_STEP_BOOKINGS, RecountProgress, RecountStep},
     },
     statistics::{Counts, Month},
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     /// Counts a booking that is new.
     pub(super) fn count(&mut self, booking: &Booking) {
         let counts = Counts::of(booking);
@@ -48,7 +48,7 @@ impl Entry<'_> {
         if format::recounts_after_time_zone_change(self.stamp.format)
             && keys::desk_scan::months(self.store, space.id, None).next().is_some()
         {
-            let progress = Progress {
+            let progress = RecountProgress {
                 space: space.id,
                 revision: space.schedule_revision,
                 done: BookingId::from_number(0),
@@ -57,7 +57,7 @@ impl Entry<'_> {
         }
     }
 
-    pub(super) fn take_recount_step(&mut self, step: &Step) -> Result<Outcome, Refusal> {
+    pub(super) fn take_recount_step(&mut self, step: &RecountStep) -> Result<Outcome, Refusal> {
         if self.actor != Actor::System {
             return Err(Refusal::Forbidden);
         }
@@ -83,7 +83,7 @@ impl Entry<'_> {
         }
         match step.reached {
             Some(done) => {
-                keys::pending_work::put_recount(self.store, &Progress { done, ..step.from });
+                keys::pending_work::put_recount(self.store, &RecountProgress { done, ..step.from });
             }
             None => keys::pending_work::delete_recount(self.store, space),
         }

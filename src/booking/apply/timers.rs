@@ -11,7 +11,7 @@
 //! check in counts as present, and a hold is extended, or confirmed if its booking has begun. Everything else happens late, as it
 //! would have happened in time.
 
-use super::Entry;
+use super::Applier;
 use crate::command::Actor;
 use crate::ids::{BookingId, CustomerId, TeamInvitationId, UserId};
 use crate::instant::Instant;
@@ -24,7 +24,7 @@ const MAX_FIRED_PER_ENTRY: usize = 32;
 /// How late a timer fires at the most, in milliseconds, while the cluster serves: finding a new leader takes a second.
 const MAX_LATE_MS: u64 = 10_000;
 
-impl Entry<'_> {
+impl Applier<'_> {
     /// Fires the timers that are due.
     ///
     /// # Errors

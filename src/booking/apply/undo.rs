@@ -2,7 +2,7 @@
 //!
 //! A restored booking keeps its id, and with it its series, group, title, guest and check-in. It is judged as a new booking is.
 
-use super::{Entry, guests::erasure_timer};
+use super::{Applier, guests::erasure_timer};
 use crate::{
     authorization::{host_booked_for, own_booking, user_booked_for},
     bookings::{
@@ -16,10 +16,10 @@ use crate::{
     ids::BookingId,
     keys,
     ledger::EventKind,
-    reply::{Kind, Outcome, Refusal},
+    reply::{Outcome, RecordKind, Refusal},
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(super) fn undo_check_in(&mut self, id: BookingId) -> Result<Outcome, Refusal> {
         let mut booking = own_booking(self.store, self.actor, id)?;
         self.require_staff_of(booking.space)?;
@@ -40,7 +40,7 @@ impl Entry<'_> {
         Ok(Outcome::Booking(booking))
     }
 
-    pub(super) fn undo_booking(&mut self, id: BookingId) -> Result<Outcome, Refusal> {
+    pub(super) fn undo_booking_as_staff(&mut self, id: BookingId) -> Result<Outcome, Refusal> {
         let booking = own_booking(self.store, self.actor, id)?;
         self.require_staff_of(booking.space)?;
         let is_new = self.now().ms_since(booking.created_at) <= UNDO_WITHIN_MS;
@@ -54,7 +54,7 @@ impl Entry<'_> {
         self.cancel_booking(id, None, None)
     }
 
-    pub(super) fn undo_creation(&mut self, id: BookingId) -> Result<Outcome, Refusal> {
+    pub(super) fn undo_own_booking(&mut self, id: BookingId) -> Result<Outcome, Refusal> {
         let authority = self.authority()?;
         for booking in undo::by_maker(self.view(), self.actor, id).ok_or(Refusal::Forbidden)? {
             if booking.is_running(self.now()) && !authority.manages(booking.space) {
@@ -86,7 +86,7 @@ impl Entry<'_> {
         if old.is_guest() {
             host_booked_for(self.view(), self.actor, Some(old.user), old.desk)?;
             // A guest who has been erased cannot be expected.
-            info.guest.as_ref().ok_or(Refusal::NotFound(Kind::Booking))?;
+            info.guest.as_ref().ok_or(Refusal::NotFound(RecordKind::Booking))?;
         } else {
             user_booked_for(self.store, self.actor, Some(old.user), old.desk)?;
         }

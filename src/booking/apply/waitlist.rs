@@ -4,8 +4,8 @@
 //! ([`Command::ResolveWaitlist`](crate::Command::ResolveWaitlist)); until then such entries are skipped.
 
 use super::{
-    Entry, full,
-    waitlist_promotion::{LayoutCache, Search},
+    Applier, full,
+    waitlist_promotion::{DeskSearchResult, PromotionCache},
 };
 use crate::{
     authorization::{authority, user_booked_for},
@@ -13,7 +13,7 @@ use crate::{
         booking::{Booking, Hold},
         judge::check_coherent,
         waitlist::{
-            Held, MAX_RESOLVED, MAX_WAITS_PER_SPACE, MAX_WAITS_PER_USER, Wait, Wanted,
+            Held, MAX_RESOLVED, MAX_WAITS_PER_SPACE, MAX_WAITS_PER_USER, Wait, WantedDesks,
             ZonePlacements, is_within_bounds,
         },
     },
@@ -26,15 +26,15 @@ use crate::{
     },
     ledger::{EndOfWait, EventKind},
     meetings::question::{Answer, check_shared_answers},
-    reply::{Invalid, Kind, Outcome, Refusal},
+    reply::{Invalid, Outcome, RecordKind, Refusal},
     spaces::layout::{Desk, Hall},
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(super) fn join_waitlist(
         &mut self,
         for_user: Option<UserId>,
-        wanted: Wanted,
+        wanted: WantedDesks,
         placements: ZonePlacements,
         hold: bool,
         answers: Option<Vec<Answer>>,
@@ -47,11 +47,11 @@ impl Entry<'_> {
         }
         let hall = self.hall_of(&wanted)?;
         let desks = self.desks_of(&hall, &wanted);
-        let one = desks.first().ok_or(Refusal::NotFound(Kind::Desk))?;
+        let one = desks.first().ok_or(Refusal::NotFound(RecordKind::Desk))?;
         // All the desks are in one space, which determines the users that the caller may act for.
         let user = user_booked_for(self.store, self.actor, for_user, one.id)?;
-        let Search { free, may_wait, passed_over, refusal, .. } =
-            self.search(user, &placements, &desks, &mut LayoutCache::default());
+        let DeskSearchResult { free, may_wait, passed_over, refusal, .. } =
+            self.search(user, &placements, &desks, &mut PromotionCache::default());
         if let Some(desk) = free {
             return Err(Refusal::SlotFree { desk });
         }
@@ -91,18 +91,18 @@ impl Entry<'_> {
         Ok(Outcome::Waiting(wait))
     }
 
-    pub(super) fn hall_of(&self, wanted: &Wanted) -> Result<Hall, Refusal> {
+    pub(super) fn hall_of(&self, wanted: &WantedDesks) -> Result<Hall, Refusal> {
         let space = keys::HALL_BY_ID.get(self.store, wanted.hall);
         let hall = space.and_then(|space| keys::HALL.get(self.store, (space, wanted.hall)));
-        let hall = hall.ok_or(Refusal::NotFound(Kind::Hall))?;
+        let hall = hall.ok_or(Refusal::NotFound(RecordKind::Hall))?;
         let has = |zone: ZoneId| hall.zones.iter().any(|known| known.id == zone);
         if wanted.zone.is_some_and(|zone| !has(zone)) {
-            return Err(Refusal::NotFound(Kind::Zone));
+            return Err(Refusal::NotFound(RecordKind::Zone));
         }
         Ok(hall)
     }
 
-    pub(super) fn desks_of(&self, hall: &Hall, wanted: &Wanted) -> Vec<Desk> {
+    pub(super) fn desks_of(&self, hall: &Hall, wanted: &WantedDesks) -> Vec<Desk> {
         match wanted.desk {
             Some(desk) => keys::DESK
                 .get(self.store, desk)
@@ -117,7 +117,7 @@ impl Entry<'_> {
     fn check_waits_once(
         &self,
         user: UserId,
-        wanted: &Wanted,
+        wanted: &WantedDesks,
         placements: &ZonePlacements,
     ) -> Result<(), Refusal> {
         for (id, _) in keys::WAIT_OF_USER.all_entries_of(self.store, user) {
@@ -147,7 +147,7 @@ impl Entry<'_> {
         keys::WAIT
             .get(self.store, id)
             .filter(|wait| authority.covers(wait.user) || authority.manages(wait.space))
-            .ok_or(Refusal::NotFound(Kind::Wait))
+            .ok_or(Refusal::NotFound(RecordKind::Wait))
     }
 
     pub(super) fn leave_waitlist(&mut self, id: WaitId) -> Result<Outcome, Refusal> {
@@ -307,7 +307,7 @@ impl Entry<'_> {
     }
 
     /// Whether the space is open for that, and the zone still there.
-    fn is_available(&self, wanted: &Wanted, placements: &ZonePlacements) -> bool {
+    fn is_available(&self, wanted: &WantedDesks, placements: &ZonePlacements) -> bool {
         let is_open = |zone| placements.of(zone).grid.is_ok();
         match (wanted.desk, wanted.zone) {
             (Some(desk), _) => {
@@ -328,7 +328,8 @@ impl Entry<'_> {
         if self.actor != Actor::System {
             return Err(Refusal::Forbidden);
         }
-        let present = keys::SPACE.get(self.store, space).ok_or(Refusal::NotFound(Kind::Space))?;
+        let present =
+            keys::SPACE.get(self.store, space).ok_or(Refusal::NotFound(RecordKind::Space))?;
         let current = present.schedule_revision;
         if rows.len() > MAX_RESOLVED {
             return Err(Refusal::BadCommand);

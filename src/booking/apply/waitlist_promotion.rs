@@ -18,7 +18,7 @@
 //! The work of one log entry is bounded by [`MAX_CHECKS_PER_ENTRY`]. The rest is stored, with a timer that is due at once. No
 //! command is decided while a timer is due, so nobody can jump the queue.
 
-use super::{Entry, bookings::Draft, waitlist::expires};
+use super::{Applier, bookings::Draft, waitlist::expires};
 use crate::{
     View,
     accounts::{account::User, unproven::is_stranger},
@@ -97,13 +97,13 @@ impl Promotion {
 
 /// Spaces, zones and desks that were read. Promotion changes none of them, so each is read once.
 #[derive(Default)]
-pub(super) struct LayoutCache {
+pub(super) struct PromotionCache {
     contexts: BTreeMap<(SpaceId, Option<ZoneId>), Rc<ZoneContext>>,
     halls: BTreeMap<HallId, Rc<[Desk]>>,
 }
 
 /// The result of a search through all matching desks.
-pub(super) struct Search {
+pub(super) struct DeskSearchResult {
     /// A desk that could be booked.
     pub(super) free: Option<DeskId>,
     /// Whether some desk could be booked if it were not taken.
@@ -125,14 +125,19 @@ enum Offer {
     Unavailable,
 }
 
-impl Entry<'_> {
-    fn context(&self, layout: &mut LayoutCache, desk: &Desk) -> Rc<ZoneContext> {
+impl Applier<'_> {
+    fn context(&self, layout: &mut PromotionCache, desk: &Desk) -> Rc<ZoneContext> {
         let read = || Rc::new(ZoneContext::of_desk(self.store, desk));
         let context = layout.contexts.entry((desk.space, desk.zone));
         Rc::clone(context.or_insert_with(read))
     }
 
-    fn desks_of_hall(&self, layout: &mut LayoutCache, space: SpaceId, hall: HallId) -> Rc<[Desk]> {
+    fn desks_of_hall(
+        &self,
+        layout: &mut PromotionCache,
+        space: SpaceId,
+        hall: HallId,
+    ) -> Rc<[Desk]> {
         let read = |id| keys::DESK.get(self.store, id).expect("the index of desks names them");
         let all = || keys::DESK_OF_SPACE.all_of(self.store, (space, hall));
         let desks = layout.halls.entry(hall);
@@ -140,7 +145,7 @@ impl Entry<'_> {
     }
 
     /// The desks that match an entry.
-    fn desks_for(&self, layout: &mut LayoutCache, wait: &Wait) -> Vec<Desk> {
+    fn desks_for(&self, layout: &mut PromotionCache, wait: &Wait) -> Vec<Desk> {
         let wanted = &wait.wanted;
         let would_do = |desk: &&Desk| wanted.takes(desk);
         match wanted.desk {
@@ -161,8 +166,8 @@ impl Entry<'_> {
         user: UserId,
         placements: &ZonePlacements,
         desks: &[Desk],
-        layout: &mut LayoutCache,
-    ) -> Search {
+        layout: &mut PromotionCache,
+    ) -> DeskSearchResult {
         self.search_cached(&ReadCache::default(), user, placements, desks, layout)
     }
 
@@ -174,13 +179,18 @@ impl Entry<'_> {
         user: UserId,
         placements: &ZonePlacements,
         desks: &[Desk],
-        layout: &mut LayoutCache,
-    ) -> Search {
+        layout: &mut PromotionCache,
+    ) -> DeskSearchResult {
         let store = reads.reader(self.store);
         let admission = self.admission_of_wait(&store, user, false);
         let mut zones: BTreeMap<_, Option<Refusal>> = BTreeMap::new();
-        let mut search =
-            Search { free: None, may_wait: false, passed_over: false, refusal: None, checks: 0 };
+        let mut search = DeskSearchResult {
+            free: None,
+            may_wait: false,
+            passed_over: false,
+            refusal: None,
+            checks: 0,
+        };
         let mut but_for_the_user = Vec::new();
         for desk in desks {
             let context = self.context(layout, desk);
@@ -239,7 +249,7 @@ impl Entry<'_> {
             return;
         }
         let actor = std::mem::replace(&mut self.actor, Actor::System);
-        let mut layout = LayoutCache::default();
+        let mut layout = PromotionCache::default();
         let mut spaces: BTreeMap<SpaceId, Vec<(DeskId, Interval)>> = BTreeMap::new();
         for (space, desk, interval) in freed {
             spaces.entry(space).or_default().push((desk, interval));
@@ -283,7 +293,7 @@ impl Entry<'_> {
 
     /// Resumes work that an earlier log entry could not finish.
     pub(super) fn resume_promotion(&mut self, timer: Timer) {
-        let mut layout = LayoutCache::default();
+        let mut layout = PromotionCache::default();
         self.promotion.resumed = Some(timer);
         match keys::pending_work::take(self.store, timer.id) {
             Some(PendingWork::Freed { space, freed, after }) => {
@@ -325,7 +335,7 @@ impl Entry<'_> {
         mut after: Option<WaitId>,
         is_meant: impl Fn(&Self, &Wait) -> bool,
         rest: impl Fn(Option<WaitId>) -> PendingWork,
-        layout: &mut LayoutCache,
+        layout: &mut PromotionCache,
     ) {
         while let Some(wait) = keys::WAIT.list(self.store, after, 1).pop() {
             if self.promotion.is_exhausted() {
@@ -383,7 +393,7 @@ impl Entry<'_> {
         space: SpaceId,
         freed: Vec<(DeskId, Interval)>,
         after: Option<WaitId>,
-        layout: &mut LayoutCache,
+        layout: &mut PromotionCache,
     ) {
         let list = keys::wait_of_space::after(self.store, space, after, MAX_WAITS_PER_SPACE);
         if list.is_empty() {
@@ -431,7 +441,7 @@ impl Entry<'_> {
     fn with_buffers(
         &self,
         freed: &[(DeskId, Interval)],
-        layout: &mut LayoutCache,
+        layout: &mut PromotionCache,
     ) -> Vec<(Desk, Interval, Rc<ZoneContext>)> {
         let with_buffer = |(desk, interval): &(DeskId, Interval)| {
             // A block that has ended may name a deleted desk.
@@ -444,7 +454,7 @@ impl Entry<'_> {
     }
 
     /// Tries all matching desks for an entry.
-    fn retry(&mut self, id: WaitId, layout: &mut LayoutCache) {
+    fn retry(&mut self, id: WaitId, layout: &mut PromotionCache) {
         let Some(wait) = keys::WAIT.get(self.store, id).filter(|wait| wait.held.is_none()) else {
             return;
         };

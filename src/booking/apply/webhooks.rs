@@ -1,6 +1,6 @@
 //! Creating, changing and advancing webhooks.
 
-use super::{Entry, check_version, full};
+use super::{Applier, check_version, full};
 use crate::{
     command::Actor,
     data_key::Wrappable,
@@ -8,15 +8,15 @@ use crate::{
     ids::{MessageId, SpaceId, UserId, WebhookId},
     keys,
     ledger::EventKind,
-    reply::{Invalid, Kind, Outcome, Refusal},
+    reply::{Invalid, Outcome, RecordKind, Refusal},
     webhooks::{
-        Failing, Kinds, MAX_ATTEMPTS, MAX_OVERLAP_MS, MAX_REDELIVERIES, MAX_RETRY_MS, MAX_WEBHOOKS,
-        Progress, State, Webhook, WebhookAction, WebhookCommand, WebhookEvent, WebhookUrl,
-        key_from,
+        DeliveryProgress, EventKinds, Failing, MAX_ATTEMPTS, MAX_OVERLAP_MS, MAX_REDELIVERIES,
+        MAX_RETRY_MS, MAX_WEBHOOKS, Webhook, WebhookAction, WebhookCommand, WebhookEvent,
+        WebhookState, WebhookUrl, key_from,
     },
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(super) fn webhook(&mut self, command: WebhookCommand) -> Result<Outcome, Refusal> {
         if let WebhookCommand::Advance { webhook, progress } = command {
             return self.advance_webhook(webhook, &progress);
@@ -29,13 +29,13 @@ impl Entry<'_> {
                 check_version(expected_version, hook.version)?;
                 let has_new_url = url.as_ref().is_some_and(|url| *url != hook.url);
                 if has_new_url
-                    && hook.state == State::Active
+                    && hook.state == WebhookState::Active
                     && format::reports_every_change(self.stamp.format)
                 {
                     hook.failing = None;
                 }
                 let takes_over =
-                    has_new_url || (enabled == Some(true) && hook.state != State::Active);
+                    has_new_url || (enabled == Some(true) && hook.state != WebhookState::Active);
                 if takes_over && format::ends_access_with_its_maker(self.stamp.format) {
                     hook.set_owner(self.actor);
                 }
@@ -69,7 +69,7 @@ impl Entry<'_> {
             }
             WebhookCommand::Ping { webhook } => {
                 let mut hook = self.existing_webhook(webhook)?;
-                if hook.state != State::Active {
+                if hook.state != WebhookState::Active {
                     return Err(Refusal::WebhookOff);
                 }
                 if self.end_wait_of(&mut hook) {
@@ -86,7 +86,7 @@ impl Entry<'_> {
                 if format::reports_every_change(self.stamp.format) {
                     hook.again.clear();
                 }
-                hook.failing = hook.failing.filter(|_| hook.state == State::Disabled);
+                hook.failing = hook.failing.filter(|_| hook.state == WebhookState::Disabled);
                 self.changed_webhook(hook, WebhookAction::Replayed)
             }
             WebhookCommand::ReplayOne { webhook, message } => self.replay_one(webhook, message),
@@ -98,10 +98,10 @@ impl Entry<'_> {
         &mut self,
         space: Option<SpaceId>,
         url: WebhookUrl,
-        kinds: Option<Kinds>,
+        kinds: Option<EventKinds>,
     ) -> Result<Outcome, Refusal> {
         if space.is_some_and(|space| keys::SPACE.get(self.store, space).is_none()) {
-            return Err(Refusal::NotFound(Kind::Space));
+            return Err(Refusal::NotFound(RecordKind::Space));
         }
         if keys::WEBHOOK.list(self.store, None, MAX_WEBHOOKS).len() >= MAX_WEBHOOKS {
             return Err(full(MAX_WEBHOOKS));
@@ -112,7 +112,7 @@ impl Entry<'_> {
             space,
             url,
             kinds,
-            state: State::Active,
+            state: WebhookState::Active,
             generation: 1,
             old_secret_until: None,
             cursor: MessageId::assigned(self.stamp.index + 1, 0).number(),
@@ -150,14 +150,14 @@ impl Entry<'_> {
         let event = records.first().map(|record| &record.event);
         let is_it = event.is_some_and(|event| {
             // An older build knows fewer kinds.
-            let kind = Kinds::named([event.kind.name()]);
+            let kind = EventKinds::named([event.kind.name()]);
             (event.index, event.ordinal) == message.origin()
                 && hook.wants(event)
                 && (!kind.is_ok_and(|it| it.format() == format::since::EVERY_CHANGE)
                     || format::reports_every_change(self.stamp.format))
         });
         if !is_it {
-            return Err(Refusal::NotFound(Kind::Message));
+            return Err(Refusal::NotFound(RecordKind::Message));
         }
         if hook.again.contains(&message) {
             return Ok(Outcome::Webhook(hook));
@@ -196,7 +196,11 @@ impl Entry<'_> {
         true
     }
 
-    fn advance_webhook(&mut self, id: WebhookId, progress: &Progress) -> Result<Outcome, Refusal> {
+    fn advance_webhook(
+        &mut self,
+        id: WebhookId,
+        progress: &DeliveryProgress,
+    ) -> Result<Outcome, Refusal> {
         self.require_system()?;
         // The cursor may not pass this entry, or later records would be skipped.
         let bound = MessageId::assigned(self.stamp.index, 0).number();
@@ -218,7 +222,7 @@ impl Entry<'_> {
             hook.failing = None;
         }
         if let Some((trouble, retry_in_ms)) = progress.failed
-            && hook.state == State::Active
+            && hook.state == WebhookState::Active
         {
             let attempts = hook.failing.map_or(0, |failing| failing.attempts) + 1;
             let gives_up = trouble.is_final() || attempts >= MAX_ATTEMPTS;
@@ -230,7 +234,7 @@ impl Entry<'_> {
                 trouble,
             });
             if gives_up {
-                hook.state = State::Disabled;
+                hook.state = WebhookState::Disabled;
                 self.record_webhook(id, WebhookAction::Disabled);
             }
         }
@@ -241,7 +245,7 @@ impl Entry<'_> {
     /// A former administrator must get no more events. The cursor stays, so nothing is lost if another one switches a webhook on.
     pub(super) fn pause_webhooks_of(&mut self, user: UserId) {
         for mut hook in keys::WEBHOOK.list(self.store, None, MAX_WEBHOOKS) {
-            if hook.owner() == Actor::Member(user) && hook.state == State::Active {
+            if hook.owner() == Actor::Member(user) && hook.state == WebhookState::Active {
                 switch(&mut hook, false);
                 hook.version += 1;
                 keys::WEBHOOK.save(self.store, &hook);
@@ -251,7 +255,7 @@ impl Entry<'_> {
     }
 
     fn existing_webhook(&self, id: WebhookId) -> Result<Webhook, Refusal> {
-        keys::WEBHOOK.get(self.store, id).ok_or(Refusal::NotFound(Kind::Webhook))
+        keys::WEBHOOK.get(self.store, id).ok_or(Refusal::NotFound(RecordKind::Webhook))
     }
 
     /// Stores an administrator's change of a webhook.
@@ -277,9 +281,9 @@ const MAX_ROTATIONS: usize = u16::MAX as usize;
 /// Switches a webhook on or off. Switching on resets its attempts.
 fn switch(hook: &mut Webhook, enabled: bool) {
     if enabled {
-        hook.state = State::Active;
+        hook.state = WebhookState::Active;
         hook.failing = None;
-    } else if hook.state == State::Active {
-        hook.state = State::Paused;
+    } else if hook.state == WebhookState::Active {
+        hook.state = WebhookState::Paused;
     }
 }

@@ -24,7 +24,7 @@ use crate::{
     ids::{DeskId, SpaceId, UserId},
     instant::Interval,
     keys,
-    reply::{Kind, Refusal},
+    reply::{RecordKind, Refusal},
     spaces::layout::Desk,
 };
 
@@ -42,7 +42,7 @@ impl Seated {
 }
 
 #[derive(Clone, Copy)]
-enum Source {
+enum AdmissionSource {
     /// A caller, whose origin depends on the desk's space.
     Caller(Authority),
     Known(Origin),
@@ -51,7 +51,7 @@ enum Source {
 /// A user who may book, and who asks for them.
 pub(crate) struct Admission<'a> {
     view: View<'a>,
-    source: Source,
+    source: AdmissionSource,
     /// The booking's user: its occupant, or the host of a guest.
     user: UserId,
     is_guest: bool,
@@ -66,7 +66,7 @@ impl<'a> Admission<'a> {
     pub(crate) fn new(view: View<'a>, origin: Origin, user: UserId) -> Self {
         Admission {
             view,
-            source: Source::Known(origin),
+            source: AdmissionSource::Known(origin),
             user,
             is_guest: false,
             account: None,
@@ -76,7 +76,10 @@ impl<'a> Admission<'a> {
 
     /// As [`Self::new`], for the origin that a caller's role gives.
     pub(crate) fn by(view: View<'a>, authority: Authority, user: UserId) -> Self {
-        Admission { source: Source::Caller(authority), ..Self::new(view, Origin::Member, user) }
+        Admission {
+            source: AdmissionSource::Caller(authority),
+            ..Self::new(view, Origin::Member, user)
+        }
     }
 
     /// For a caller's new booking. Checks rule 1.
@@ -117,7 +120,7 @@ impl<'a> Admission<'a> {
 
     /// For a caller who is known to have the right to this origin.
     pub(crate) fn with_origin(self, origin: Origin) -> Self {
-        Admission { source: Source::Known(origin), ..self }
+        Admission { source: AdmissionSource::Known(origin), ..self }
     }
 
     /// With `is_guest`, the user is a host.
@@ -131,8 +134,10 @@ impl<'a> Admission<'a> {
 
     fn origin_in(&self, space: SpaceId) -> Origin {
         match self.source {
-            Source::Caller(it) => Origin::of_caller(it.manages(space), it.covers(self.user)),
-            Source::Known(origin) => origin,
+            AdmissionSource::Caller(it) => {
+                Origin::of_caller(it.manages(space), it.covers(self.user))
+            }
+            AdmissionSource::Known(origin) => origin,
         }
     }
 
@@ -152,7 +157,7 @@ impl<'a> Admission<'a> {
         placement: &'c Placement,
     ) -> Result<Case<'c>, Refusal> {
         let desk = keys::DESK.get(self.view.store, desk);
-        let desk = desk.ok_or(Refusal::NotFound(Kind::Desk))?;
+        let desk = desk.ok_or(Refusal::NotFound(RecordKind::Desk))?;
         let case = Case::of(self.view, self.candidate(&desk, placement), desk);
         Ok(case.with_account(self.account.as_ref()))
     }
@@ -191,7 +196,7 @@ impl<'a> Admission<'a> {
         if !self.is_guest || old.is_some_and(|old| only_shrinks(old, desk, placement.interval)) {
             return Ok(());
         }
-        let desk = keys::DESK.get(store, desk).ok_or(Refusal::NotFound(Kind::Desk))?;
+        let desk = keys::DESK.get(store, desk).ok_or(Refusal::NotFound(RecordKind::Desk))?;
         let hosting = Hosting {
             host: self.user,
             moving: old.map(|old| old.id),

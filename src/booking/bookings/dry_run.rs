@@ -16,9 +16,9 @@ use crate::{
     instant::{Instant, Interval},
     keys,
     memberships::{
-        balance::{Proposal, Use},
-        charges::Source,
-        month::Booked,
+        balance::{AllowanceUse, Proposal},
+        charges::AllowanceSource,
+        month::CountedBooking,
     },
     reply::Refusal,
     secret::TokenHash,
@@ -30,7 +30,7 @@ use std::collections::BTreeMap;
 
 /// The booking to check, apart from its interval.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Question {
+pub struct DryRun {
     pub actor: Actor,
     /// The user to book for, if not the actor. Unused for a move.
     pub for_user: Option<UserId>,
@@ -42,12 +42,12 @@ pub struct Question {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Finding {
+pub struct RuleResult {
     pub rule: Rule,
     pub verdict: Verdict,
 }
 
-impl Question {
+impl DryRun {
     /// About a new booking of a user's own.
     #[must_use]
     pub fn new(actor: Actor, for_user: Option<UserId>, desk: DeskId) -> Self {
@@ -94,8 +94,8 @@ impl<'a> DeskFilter<'a> {
             return Self::new(view, admission, Rule::OF_PEOPLE);
         }
         let has_desk = interval.days().take(MAX_DAYS_TOUCHED).any(|day| {
-            let sheet = keys::user_sheet::get(view.store, user, DeskKind::Desk, day);
-            sheet.overlapping(interval).next().is_some()
+            let timetable = keys::user_timetable::get(view.store, user, DeskKind::Desk, day);
+            timetable.overlapping(interval).next().is_some()
         });
         let waived = if has_desk { Rule::OF_OTHER_BOOKINGS } else { &[] };
         Self::new(view, Admission::new(view, Origin::Member, user), waived)
@@ -108,7 +108,7 @@ impl<'a> DeskFilter<'a> {
     /// Fails if the caller may not ask this, or if the user or booking does not exist.
     pub fn for_question(
         view: View<'a>,
-        question: &Question,
+        question: &DryRun,
         interval: Interval,
     ) -> Result<Self, Refusal> {
         Ok(Self::new(view, question.admission(view, interval)?, &[]))
@@ -150,9 +150,9 @@ pub fn check_registration(
 /// Fails before any rule is checked if the caller may not ask this, or if the user, booking or desk does not exist.
 pub fn check(
     view: View<'_>,
-    question: &Question,
+    question: &DryRun,
     placement: &Placement,
-) -> Result<Vec<Finding>, Refusal> {
+) -> Result<Vec<RuleResult>, Refusal> {
     check_coherent(placement)?;
     let admission = question.admission(view, placement.interval)?;
     let booking = admission.moving();
@@ -167,7 +167,7 @@ pub fn check(
     let applies = |rule: &&Rule| booking.is_some() || !Rule::OF_MOVES.contains(rule);
     Ok(rules
         .filter(applies)
-        .map(|rule| Finding { rule: *rule, verdict: case.judge(*rule) })
+        .map(|rule| RuleResult { rule: *rule, verdict: case.judge(*rule) })
         .collect())
 }
 
@@ -177,9 +177,9 @@ pub fn check(
 /// As [`check`].
 pub fn uses(
     view: View<'_>,
-    question: &Question,
+    question: &DryRun,
     placements: &[Placement],
-) -> Result<Vec<Use>, Refusal> {
+) -> Result<Vec<AllowanceUse>, Refusal> {
     let store = view.store;
     let mut added = Vec::new();
     let mut payer = None;
@@ -187,7 +187,7 @@ pub fn uses(
         let admission = question.admission(view, placement.interval)?;
         let case = admission.case(question.desk, placement)?;
         added.extend(case.while_waiting().unwrap_or_else(|| case.as_booked().collect()));
-        payer = case.payer().map(|user| (user, admission.moving().map(Booked::from)));
+        payer = case.payer().map(|user| (user, admission.moving().map(CountedBooking::from)));
     }
     let Some((user, replaced)) = payer else {
         return Ok(Vec::new());
@@ -198,7 +198,7 @@ pub fn uses(
     let authority = authority(store, question.actor)?;
     let desk = keys::DESK.get(store, question.desk);
     if !authority.covers(user) && !desk.is_some_and(|desk| authority.manages(desk.space)) {
-        uses.retain(|it| !matches!(it.after.source, Source::Pass(_)));
+        uses.retain(|it| !matches!(it.after.source, AllowanceSource::Pass(_)));
     }
     Ok(uses)
 }

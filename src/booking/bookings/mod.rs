@@ -13,6 +13,6 @@ pub mod nearby;
 pub mod origin;
 pub mod recurrence;
 pub mod review;
-pub mod sheet;
+pub mod timetable;
 pub mod undo;
 pub mod waitlist;

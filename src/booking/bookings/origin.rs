@@ -29,14 +29,14 @@ pub enum Origin {
 
 /// When something applies to an origin.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum When {
+pub(crate) enum Applies {
     Never,
     /// As the space's rules and the daily limits say.
     ByRules,
     Always,
 }
 
-impl When {
+impl Applies {
     pub(crate) fn holds(self, by_rules: bool) -> bool {
         self == Self::Always || self == Self::ByRules && by_rules
     }
@@ -47,10 +47,10 @@ impl When {
 pub struct Policy {
     pub(crate) rules: &'static [Rule],
     /// Whether it may book the slot that has begun.
-    pub(crate) running_slot: When,
-    pub(crate) needs_approval: When,
+    pub(crate) running_slot: Applies,
+    pub(crate) needs_approval: Applies,
     /// Whether a booking's guest is emailed.
-    pub(crate) emails_guest: When,
+    pub(crate) emails_guest: Applies,
     /// Whether the cancellation deadline and the rules for hosts bind it.
     pub(crate) has_member_limits: bool,
     /// Whether required questions must be answered. Those who book for others may not know the answers.
@@ -76,7 +76,7 @@ impl Origin {
     #[must_use]
     #[rustfmt::skip]
     pub const fn policy(self) -> Policy {
-        use When::{Always, ByRules, Never};
+        use Applies::{Always, ByRules, Never};
         let all = Rule::ALL;
         let imports = Rule::OF_IMPORTS;
         let past = Rule::OF_PAST_IMPORTS;

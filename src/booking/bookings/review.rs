@@ -31,7 +31,7 @@ named! { Unavailable:
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Progress {
+pub struct ReviewProgress {
     pub space: SpaceId,
     /// The log index of the last edit. Another one begins the review anew.
     pub edit: u64,
@@ -40,17 +40,17 @@ pub struct Progress {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Step {
+pub struct ReviewStep {
     /// The step does nothing unless the review stands here.
-    pub from: Progress,
+    pub from: ReviewProgress,
     /// `None` ends the review.
     pub reached: Option<StartCursor>,
-    pub findings: Vec<Finding>,
+    pub findings: Vec<ReviewFinding>,
 }
 
 /// A booking whose mark is out of date, or whose desk was renamed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Finding {
+pub struct ReviewFinding {
     pub booking: BookingId,
     /// A booking that has left this desk or time was judged by its move.
     pub desk: DeskId,

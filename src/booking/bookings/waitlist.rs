@@ -32,7 +32,7 @@ pub struct Wait {
     pub id: WaitId,
     pub user: UserId,
     pub space: SpaceId,
-    pub wanted: Wanted,
+    pub wanted: WantedDesks,
     /// The interval, as the proposer placed it.
     pub placements: ZonePlacements,
     /// Whether the desk is only held until it is confirmed.
@@ -54,7 +54,7 @@ pub struct Held {
 
 /// The desks that an entry accepts: those of a hall that meet all given conditions.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Wanted {
+pub struct WantedDesks {
     pub hall: HallId,
     /// Only in this zone.
     pub zone: Option<ZoneId>,
@@ -66,7 +66,7 @@ pub struct Wanted {
     pub kind: Added<7, DeskKind>,
 }
 
-impl Wanted {
+impl WantedDesks {
     /// The kind that is wanted. An entry for one desk takes it even if its kind changes.
     #[must_use]
     pub fn kind(&self) -> DeskKind {
@@ -85,7 +85,7 @@ impl Wanted {
 
     /// Whether both are for the same desk, zone or hall. Features are ignored, or a user could join once per feature.
     #[must_use]
-    pub fn is_for_the_same(&self, other: &Wanted) -> bool {
+    pub fn is_for_the_same(&self, other: &WantedDesks) -> bool {
         match (self.desk, other.desk) {
             (None, None) => {
                 (self.hall, self.zone, self.kind) == (other.hall, other.zone, other.kind)
@@ -96,7 +96,11 @@ impl Wanted {
 
     /// Whether the two may want the same desk. `zone_of` returns a desk's zone.
     #[must_use]
-    pub fn competes(&self, other: &Wanted, zone_of: impl Fn(DeskId) -> Option<ZoneId>) -> bool {
+    pub fn competes(
+        &self,
+        other: &WantedDesks,
+        zone_of: impl Fn(DeskId) -> Option<ZoneId>,
+    ) -> bool {
         if self.hall != other.hall {
             return false;
         }
@@ -106,12 +110,13 @@ impl Wanted {
         if self.kind != other.kind {
             return false;
         }
-        let zone = |wanted: &Wanted| wanted.zone.or_else(|| wanted.desk.and_then(&zone_of));
+        let zone = |wanted: &WantedDesks| wanted.zone.or_else(|| wanted.desk.and_then(&zone_of));
         match (zone(self), zone(other)) {
             (Some(one), Some(another)) => one == another,
             // A desk without a zone never matches a wait for a zone.
             _ => {
-                let outside = |wanted: &Wanted| wanted.desk.is_some() && zone(wanted).is_none();
+                let outside =
+                    |wanted: &WantedDesks| wanted.desk.is_some() && zone(wanted).is_none();
                 !(outside(self) && other.zone.is_some() || outside(other) && self.zone.is_some())
             }
         }
@@ -171,6 +176,6 @@ impl ZonePlacements {
 
 /// Whether the request is within the limits.
 #[must_use]
-pub fn is_within_bounds(wanted: &Wanted) -> bool {
+pub fn is_within_bounds(wanted: &WantedDesks) -> bool {
     wanted.features.len() <= MAX_FEATURES
 }

@@ -2,24 +2,24 @@
 
 use super::{
     Batch, BatchOutcome, RowOutcome,
-    judge::{self, Change, Importer},
+    judge::{self, Importer, RowChange},
 };
 use crate::{
     Stamp, View,
     bookings::judge::Admitted,
     command::Actor,
     ids::BookingId,
-    keys::{self, desk_sheet::Taken, user_sheet::Stay},
+    keys::{self, desk_timetable::Taken, user_timetable::Stay},
     reply::Refusal,
     scratch_store::{ScratchStore, Writes},
     store::Store,
 };
 
-/// Remembers the sheets that earlier rows would have changed, so that rows which conflict with each other are found. It does not
+/// Remembers the timetables that earlier rows would have changed, so that rows which conflict with each other are found. It does not
 /// find a member or a booking that is listed twice; the caller leaves such rows out.
 #[derive(Debug, Default)]
 pub struct DryRun {
-    sheets: Writes,
+    timetables: Writes,
     bookings: u64,
 }
 
@@ -50,19 +50,19 @@ impl DryRun {
                 }
             }
             Batch::Bookings { space, schedule_revision, rows } => {
-                let mut scratch = ScratchStore::resume(store, std::mem::take(&mut self.sheets));
+                let mut scratch = ScratchStore::resume(store, std::mem::take(&mut self.timetables));
                 let importer =
                     Importer { actor, space: *space, schedule_revision: *schedule_revision };
                 for row in rows {
                     let store = &scratch;
                     let change = importer.judge(View { store, now, format }, row);
-                    if let Ok(Change::Create(admitted)) = &change {
+                    if let Ok(RowChange::Create(admitted)) = &change {
                         self.occupy(&mut scratch, admitted);
                     }
                     let row = change.map_or_else(RowOutcome::Refused, |change| change.outcome());
                     outcome.rows.push(row);
                 }
-                self.sheets = scratch.into_writes();
+                self.timetables = scratch.into_writes();
             }
         }
         Ok(outcome)
@@ -74,12 +74,12 @@ impl DryRun {
         let booking = BookingId::from_number(u64::MAX - self.bookings);
         let desk = &admitted.desk;
         let interval = admitted.placement.interval;
-        keys::desk_sheet::insert(scratch, desk.space, desk.id, Taken { interval, booking });
+        keys::desk_timetable::insert(scratch, desk.space, desk.id, Taken { interval, booking });
         if admitted.is_guest {
             return;
         }
         let stay =
             Stay { is_reserved: false, interval, booking, space: desk.space, zone: desk.zone };
-        keys::user_sheet::insert(scratch, admitted.user, desk.kind(), stay);
+        keys::user_timetable::insert(scratch, admitted.user, desk.kind(), stay);
     }
 }

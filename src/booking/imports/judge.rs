@@ -17,20 +17,20 @@ use crate::{
     instant::Instant,
     keys,
     memberships::{anonymous, team::MAX_TEAMS},
-    reply::{Invalid, Kind, Refusal},
+    reply::{Invalid, RecordKind, Refusal},
     spaces::layout::Desk,
     store::Store,
 };
 
 /// The change that a row requests.
-pub(crate) enum Change<New, Old> {
+pub(crate) enum RowChange<New, Old> {
     Create(New),
     Update(Old),
     Nothing,
 }
 
 pub(crate) struct MemberVerdict {
-    pub(crate) change: Change<(), User>,
+    pub(crate) change: RowChange<(), User>,
     /// Whether the member needs an invitation, and has not been sent one.
     pub(crate) is_uninvited: bool,
 }
@@ -41,7 +41,8 @@ pub(crate) fn batch(store: &dyn Store, actor: Actor, batch: &Batch) -> Result<()
     match batch {
         Batch::Members { rows, .. } if rows.len() <= MAX_MEMBER_ROWS => Ok(()),
         Batch::Bookings { space, schedule_revision, rows } if rows.len() <= MAX_BOOKING_ROWS => {
-            let space = keys::SPACE.get(store, *space).ok_or(Refusal::NotFound(Kind::Space))?;
+            let space =
+                keys::SPACE.get(store, *space).ok_or(Refusal::NotFound(RecordKind::Space))?;
             let current = space.schedule_revision;
             if current == *schedule_revision {
                 Ok(())
@@ -66,14 +67,16 @@ pub(crate) fn member(
         check_role(store, role)?;
     }
     if let Some(plan) = row.plan {
-        keys::MEMBERSHIP_PLAN.get(store, plan).ok_or(Refusal::NotFound(Kind::MembershipPlan))?;
+        keys::MEMBERSHIP_PLAN
+            .get(store, plan)
+            .ok_or(Refusal::NotFound(RecordKind::MembershipPlan))?;
     }
     let team = row.team.0.as_ref().map(|name| keys::TEAM_BY_NAME.get(store, name));
     if team == Some(None) && keys::TEAM_COUNT.get_or_default(store) >= MAX_TEAMS {
         return Err(crate::apply::full(MAX_TEAMS));
     }
     let Some(user) = user else {
-        return Ok(MemberVerdict { change: Change::Create(()), is_uninvited: true });
+        return Ok(MemberVerdict { change: RowChange::Create(()), is_uninvited: true });
     };
     // An importer who lost their role could neither finish the import nor undo that.
     if role.is_some() && actor == Actor::Member(user.id) {
@@ -95,7 +98,7 @@ pub(crate) fn member(
     }
     Ok(MemberVerdict {
         is_uninvited: needs_invitation(store, &user) && !keys::INVITED.contains(store, user.id),
-        change: if differs { Change::Update(user) } else { Change::Nothing },
+        change: if differs { RowChange::Update(user) } else { RowChange::Nothing },
     })
 }
 
@@ -113,7 +116,7 @@ impl Importer {
         self,
         view: View<'_>,
         row: &BookingRow,
-    ) -> Result<Change<Admitted, Booking>, Refusal> {
+    ) -> Result<RowChange<Admitted, Booking>, Refusal> {
         let store = view.store;
         let stored = stored(store, self.space, &row.booking);
         if let Some(booking) = stored.filter(|it| has_guest_of(store, it, row)) {
@@ -124,11 +127,11 @@ impl Importer {
                 || row.title == info().title
                 || format::imports_guests(view.format) && is_erased()
             {
-                return Ok(Change::Nothing);
+                return Ok(RowChange::Nothing);
             }
             // Nothing would erase a title whose user is gone.
             self.check_holder(view, &row.booking, booking.is_guest())?;
-            return Ok(Change::Update(booking));
+            return Ok(RowChange::Update(booking));
         }
         let is_out_of_service = |desk: Desk| !desk.active && !desk.is_archived();
         let is_past = row.booking.interval.ends() <= view.now
@@ -136,7 +139,7 @@ impl Importer {
             && keys::DESK.get(store, row.booking.desk).is_some_and(is_out_of_service);
         let origin = if is_past { Origin::PastImport } else { Origin::Import };
         match self.admit(view, origin, &row.booking, row.is_guest()) {
-            Ok(admitted) => Ok(Change::Create(admitted)),
+            Ok(admitted) => Ok(RowChange::Create(admitted)),
             // With their reasons, the refusals of a batch would not fit into a stored reply.
             Err(Refusal::DeskBlocked { blocked, .. }) => {
                 Err(Refusal::DeskBlocked { blocked, reason: None })
@@ -177,7 +180,7 @@ impl Importer {
         let admission = Admission::new(view, origin, row.user).for_guest(is_guest);
         let case = admission.case(row.desk, &placement)?;
         if !case.is_in(self.space) {
-            return Err(Refusal::NotFound(Kind::Desk));
+            return Err(Refusal::NotFound(RecordKind::Desk));
         }
         if case.is_over_a_week() {
             return Err(Refusal::TooLong);
@@ -209,8 +212,8 @@ fn check_proven(view: View<'_>, user: &User) -> Result<(), Refusal> {
 
 /// The booking by which this user has this desk for exactly this time.
 fn stored(store: &dyn Store, space: SpaceId, row: &ImportRow) -> Option<Booking> {
-    let sheet = keys::desk_sheet::get(store, space, row.interval.starts().day(), row.desk);
-    let taken = sheet.lines().find(|taken| taken.interval == row.interval)?;
+    let timetable = keys::desk_timetable::get(store, space, row.interval.starts().day(), row.desk);
+    let taken = timetable.lines().find(|taken| taken.interval == row.interval)?;
     keys::BOOKING.get(store, taken.booking).filter(|booking| booking.user == row.user)
 }
 
@@ -224,12 +227,12 @@ fn has_guest_of(store: &dyn Store, booking: &Booking, row: &BookingRow) -> bool 
     booking.is_guest() && both.is_none_or(|(stored, guest)| stored.person.name == guest.name)
 }
 
-impl<New, Old> Change<New, Old> {
+impl<New, Old> RowChange<New, Old> {
     pub(crate) fn outcome(&self) -> RowOutcome {
         match self {
-            Change::Create(_) => RowOutcome::Created,
-            Change::Update(_) => RowOutcome::Updated,
-            Change::Nothing => RowOutcome::Unchanged,
+            RowChange::Create(_) => RowOutcome::Created,
+            RowChange::Update(_) => RowOutcome::Updated,
+            RowChange::Nothing => RowOutcome::Unchanged,
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The progress of making past bookings anonymous.
 //!
-//! Key: `0x7b`. Value: [`Progress`]. It exists once the setting has been on.
+//! Key: `0x7b`. Value: [`AnonymizationProgress`]. It exists once the setting has been on.
 
 use crate::{
     ids::BookingId,
@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 pub(crate) const KIND: u8 = 0x7b;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Progress {
+pub(crate) struct AnonymizationProgress {
     /// When the timer is due.
     pub(crate) due: Instant,
     /// This booking and all older ones are anonymous.
@@ -21,10 +21,10 @@ pub(crate) struct Progress {
     pub(crate) seen: BookingId,
 }
 
-pub(crate) fn get(store: &dyn Store) -> Option<Progress> {
+pub(crate) fn get(store: &dyn Store) -> Option<AnonymizationProgress> {
     super::get(store, &[KIND])
 }
 
-pub(crate) fn put(store: &mut dyn StoreMut, progress: &Progress) {
+pub(crate) fn put(store: &mut dyn StoreMut, progress: &AnonymizationProgress) {
     super::put(store, &[KIND], progress);
 }

@@ -1,4 +1,4 @@
-//! A skip scan over the records of some desks, where keys are space, period, desk: desk sheets and monthly statistics.
+//! A skip scan over the records of some desks, where keys are space, period, desk: desk timetables and monthly statistics.
 //!
 //! Each step is one seek, and skips to the next wanted desk or period. So its caller bounds the work by counting steps.
 
@@ -11,21 +11,21 @@ use crate::{
 use std::collections::BTreeSet;
 
 /// The record that one seek found.
-pub(crate) struct Step {
+pub(crate) struct SeekResult {
     /// The number of its day or month.
     pub(crate) period: u32,
     /// Its desk, if that is a wanted one.
     pub(crate) desk: Option<DeskId>,
 }
 
-/// The desk sheets of these desks, or of all, from a day on.
-pub(crate) fn sheets<'a>(
+/// The desk timetables of these desks, or of all, from a day on.
+pub(crate) fn timetables<'a>(
     store: &'a dyn Store,
     space: SpaceId,
     desks: Option<&'a BTreeSet<DeskId>>,
     from: UtcDay,
-) -> impl Iterator<Item = Step> + 'a {
-    scan(store, super::desk_sheet::KIND, space, desks, from.number())
+) -> impl Iterator<Item = SeekResult> + 'a {
+    scan(store, super::desk_timetable::KIND, space, desks, from.number())
 }
 
 /// The monthly statistics of these desks, or of all.
@@ -33,7 +33,7 @@ pub(crate) fn months<'a>(
     store: &'a dyn Store,
     space: SpaceId,
     desks: Option<&'a BTreeSet<DeskId>>,
-) -> impl Iterator<Item = Step> + 'a {
+) -> impl Iterator<Item = SeekResult> + 'a {
     scan(store, super::desk_month::KIND, space, desks, 0)
 }
 
@@ -49,7 +49,7 @@ fn scan<'a>(
     space: SpaceId,
     desks: Option<&'a BTreeSet<DeskId>>,
     from: u32,
-) -> impl Iterator<Item = Step> + 'a {
+) -> impl Iterator<Item = SeekResult> + 'a {
     let prefix = super::key(kind, &[&space.number().to_be_bytes()]);
     let end = super::after(&prefix);
     let first_wanted = move |from: u64| match desks {
@@ -68,6 +68,6 @@ fn scan<'a>(
             None => period.checked_add(1).zip(first_wanted(0)),
         };
         let is_wanted = first_wanted(desk) == Some(desk);
-        Some(Step { period, desk: is_wanted.then(|| DeskId::from_number(desk)) })
+        Some(SeekResult { period, desk: is_wanted.then(|| DeskId::from_number(desk)) })
     })
 }

@@ -1,10 +1,10 @@
 //! The ledger's records, in the order in which things were done. None is ever removed.
 //!
-//! Key: `0x30`, log index 8, ordinal within the entry 2. Value: [`Record`].
+//! Key: `0x30`, log index 8, ordinal within the entry 2. Value: [`LedgerRecord`].
 
 use crate::{
     codec,
-    ledger::Record,
+    ledger::LedgerRecord,
     store::{Order, Store, StoreMut},
 };
 
@@ -14,18 +14,18 @@ fn key((index, ordinal): (u64, u16)) -> super::Key {
     super::key(KIND, &[&index.to_be_bytes(), &ordinal.to_be_bytes()])
 }
 
-pub(crate) fn put(store: &mut dyn StoreMut, record: &Record) {
+pub(crate) fn put(store: &mut dyn StoreMut, record: &LedgerRecord) {
     let event = &record.event;
     super::put_new(store, &key((event.index, event.ordinal)), record);
 }
 
 /// At most `limit` records, in order, from the one at this index and ordinal on.
-pub(crate) fn from(store: &dyn Store, at: (u64, u16), limit: usize) -> Vec<Record> {
+pub(crate) fn from(store: &dyn Store, at: (u64, u16), limit: usize) -> Vec<LedgerRecord> {
     scan(store, &key(at), &super::after(&[KIND]), Order::Ascending, limit)
 }
 
 /// At most `limit` records, the newest first, of those before this index and ordinal.
-pub(crate) fn before(store: &dyn Store, at: (u64, u16), limit: usize) -> Vec<Record> {
+pub(crate) fn before(store: &dyn Store, at: (u64, u16), limit: usize) -> Vec<LedgerRecord> {
     scan(store, &[KIND], &key(at), Order::Descending, limit)
 }
 
@@ -35,27 +35,34 @@ pub(crate) fn unverified(
     store: &dyn Store,
     at: (u64, u16),
     limit: usize,
-) -> Vec<((u64, u16), Option<Record>)> {
+) -> Vec<((u64, u16), Option<LedgerRecord>)> {
     let pairs = store.scan(&key(at), &super::after(&[KIND]), Order::Ascending, limit);
     let row = |(key, value): &(Vec<u8>, Vec<u8>)| read_unverified(key, value);
     pairs.iter().map(row).collect()
 }
 
 /// The place that a key says, and the record there if it is one of that place.
-pub(crate) fn read_unverified(key: &[u8], value: &[u8]) -> ((u64, u16), Option<Record>) {
+pub(crate) fn read_unverified(key: &[u8], value: &[u8]) -> ((u64, u16), Option<LedgerRecord>) {
     let index = key.get(1..).and_then(<[u8]>::first_chunk);
     let ordinal = key.get(9..).and_then(<[u8]>::first_chunk);
     let place = (
         index.map_or(0, |bytes| u64::from_be_bytes(*bytes)),
         ordinal.map_or(0, |bytes| u16::from_be_bytes(*bytes)),
     );
-    let record: Option<Record> = codec::decode(value).ok();
-    let is_of_place =
-        |record: &Record| key.len() == 11 && (record.event.index, record.event.ordinal) == place;
+    let record: Option<LedgerRecord> = codec::decode(value).ok();
+    let is_of_place = |record: &LedgerRecord| {
+        key.len() == 11 && (record.event.index, record.event.ordinal) == place
+    };
     (place, record.filter(is_of_place))
 }
 
-fn scan(store: &dyn Store, from: &[u8], to: &[u8], order: Order, limit: usize) -> Vec<Record> {
+fn scan(
+    store: &dyn Store,
+    from: &[u8],
+    to: &[u8],
+    order: Order,
+    limit: usize,
+) -> Vec<LedgerRecord> {
     let pairs = store.scan(from, to, order, limit);
     pairs.iter().map(|(key, value)| super::read(key, value)).collect()
 }

@@ -2,16 +2,16 @@
 //!
 //! Every key starts with one byte for its kind. Numbers are big-endian, so that bytes sort as
 //! numbers do; the only variable part (an address, a slug) comes last. Every value goes through
-//! [`codec`](crate::codec), except [sheets](crate::bookings::sheet) and chunks of images, and where a key alone says everything and the value is empty.
+//! [`codec`](crate::codec), except [timetables](crate::bookings::timetable) and chunks of images, and where a key alone says everything and the value is empty.
 //!
 //! | byte | record | layout of the key |
 //! |---|---|---|
 //! | `0x05` | [`session_by_token`] | lineage of the token's hash 16 |
 //! | `0x16` | [`zone_rules`] | space 8, zone 8 |
-//! | `0x22` | [`desk_sheet`] | space 8, UTC day 4, desk 8 |
-//! | `0x23` | [`user_sheet`] | user 8, UTC day 4 |
-//! | `0x74`, `0x75` | [`user_sheet`] of rooms, of parking | user 8, UTC day 4 |
-//! | `0x25` | [`block_sheet`] | space 8, desk 8 |
+//! | `0x22` | [`desk_timetable`] | space 8, UTC day 4, desk 8 |
+//! | `0x23` | [`user_timetable`] | user 8, UTC day 4 |
+//! | `0x74`, `0x75` | [`user_timetable`] of rooms, of parking | user 8, UTC day 4 |
+//! | `0x25` | [`block_timetable`] | space 8, desk 8 |
 //! | `0x26` | [`block_by_end`] | space 8, end 8, block 8 |
 //! | `0x2d` | [`wait_of_space`] | space 8, wait 8 |
 //! | `0x2f` | [`pending_work`] | kind 1, id 8 |
@@ -33,14 +33,13 @@
 
 pub(crate) mod acme;
 pub(crate) mod anonymization;
-pub(crate) mod answer;
 pub(crate) mod block_by_end;
-pub(crate) mod block_sheet;
+pub(crate) mod block_timetable;
 pub(crate) mod booking_info;
 pub(crate) mod cluster_config;
 pub(crate) mod desk_month;
 pub(crate) mod desk_scan;
-pub(crate) mod desk_sheet;
+pub(crate) mod desk_timetable;
 pub(crate) mod guest_emails;
 pub(crate) mod guest_of_host;
 pub(crate) mod identity_of_user;
@@ -52,20 +51,21 @@ pub(crate) mod pending_work;
 pub(crate) mod session_by_token;
 pub(crate) mod settings;
 pub(crate) mod space;
+pub(crate) mod stored_reply;
 mod table;
 mod tables;
 pub(crate) mod timer;
 pub(crate) mod user_by_email;
 pub(crate) mod user_by_identity;
-pub(crate) mod user_sheet;
+pub(crate) mod user_timetable;
 pub(crate) mod wait_of_space;
 pub(crate) mod zone_rules;
 
-pub(crate) use table::{Part, Table};
+pub(crate) use table::{KeyPart, Table};
 pub(crate) use tables::*;
 
 use crate::{
-    bookings::sheet::{Line, Sheet},
+    bookings::timetable::{Timetable, TimetableRow},
     codec,
     store::{Store, StoreMut},
 };
@@ -80,15 +80,15 @@ pub(crate) const MAX_VALUE_BYTES: usize = 7 * 1024;
 pub(crate) const LAYOUT_MARK: &[u8] = &[SPACE.kind];
 
 /// The change mark of a key, if it has one. A cache uses marks to learn that the data behind a result has changed. A space's desk
-/// sheets have one mark per day.
+/// timetables have one mark per day.
 #[must_use]
 pub fn mark(key: &[u8]) -> Option<&[u8]> {
     let kind = *key.first()?;
-    if kind == desk_sheet::KIND {
-        return key.get(..desk_sheet::DAY_PREFIX_BYTES);
+    if kind == desk_timetable::KIND {
+        return key.get(..desk_timetable::DAY_PREFIX_BYTES);
     }
-    let is_layout =
-        (SPACE.kind..=zone_rules::TABLE.kind).contains(&kind) || kind == block_sheet::TABLE.kind;
+    let is_layout = (SPACE.kind..=zone_rules::TABLE.kind).contains(&kind)
+        || kind == block_timetable::TABLE.kind;
     is_layout.then_some(LAYOUT_MARK)
 }
 
@@ -99,9 +99,9 @@ pub(crate) fn space_of(key: &[u8], value: &[u8]) -> Option<crate::ids::SpaceId> 
         HALL.kind,
         DESK_OF_SPACE.kind,
         zone_rules::TABLE.kind,
-        desk_sheet::KIND,
+        desk_timetable::KIND,
         BLOCK.kind,
-        block_sheet::TABLE.kind,
+        block_timetable::TABLE.kind,
         desk_month::KIND,
     ];
     match *key.first()? {
@@ -186,27 +186,31 @@ pub(super) fn readable<T>(key: &[u8], read: Result<T, codec::DecodeError>) -> T 
     }
 }
 
-/// Returns the sheet under a key, or an empty sheet if there is none.
-fn get_sheet<L: Line>(store: &dyn Store, key: &[u8]) -> Sheet<L> {
-    store.get(key).map_or_else(Sheet::default, |bytes| read_sheet(key, bytes))
+/// Returns the timetable under a key, or an empty timetable if there is none.
+fn get_timetable<L: TimetableRow>(store: &dyn Store, key: &[u8]) -> Timetable<L> {
+    store.get(key).map_or_else(Timetable::default, |bytes| read_timetable(key, bytes))
 }
 
-/// The sheet in these stored bytes.
-fn read_sheet<L: Line>(key: &[u8], bytes: Vec<u8>) -> Sheet<L> {
-    readable(key, Sheet::decode(bytes))
+/// The timetable in these stored bytes.
+fn read_timetable<L: TimetableRow>(key: &[u8], bytes: Vec<u8>) -> Timetable<L> {
+    readable(key, Timetable::decode(bytes))
 }
 
-/// Changes the sheet under a key; one that is empty then is removed.
-fn change_sheet<L: Line>(store: &mut dyn StoreMut, key: &[u8], change: impl FnOnce(&mut Sheet<L>)) {
-    let mut sheet = None;
+/// Changes the timetable under a key; one that is empty then is removed.
+fn change_timetable<L: TimetableRow>(
+    store: &mut dyn StoreMut,
+    key: &[u8],
+    change: impl FnOnce(&mut Timetable<L>),
+) {
+    let mut timetable = None;
     store.visit(key, &mut |stored| {
-        let mut bytes = Vec::with_capacity(stored.len() + Sheet::<L>::LINE_BYTES);
+        let mut bytes = Vec::with_capacity(stored.len() + Timetable::<L>::LINE_BYTES);
         bytes.extend_from_slice(stored);
-        sheet = Some(read_sheet(key, bytes));
+        timetable = Some(read_timetable(key, bytes));
     });
-    let mut sheet = sheet.unwrap_or_default();
-    change(&mut sheet);
-    match sheet.into_bytes() {
+    let mut timetable = timetable.unwrap_or_default();
+    change(&mut timetable);
+    match timetable.into_bytes() {
         Some(bytes) => put_bytes(store, key, bytes),
         None => store.delete(key),
     }
@@ -253,9 +257,9 @@ mod tests {
         assert_eq!(layout, [0x10, 0x11, 0x12, 0x13, 0x14, 0x15, 0x16, 0x25]);
         let space = SpaceId::from_number(1);
         let day = UtcDay::from_number(2);
-        let prefix = desk_sheet::day_prefix(space, day);
-        let sheet = [&prefix[..], &[7; 8]].concat();
-        assert_eq!(mark(&sheet), Some(&prefix[..]));
+        let prefix = desk_timetable::day_prefix(space, day);
+        let timetable = [&prefix[..], &[7; 8]].concat();
+        assert_eq!(mark(&timetable), Some(&prefix[..]));
         assert_eq!(mark(&[0x21; 17]), None);
         assert_eq!(mark(&[]), None);
     }

@@ -2,12 +2,12 @@
 //!
 //! Key: `0x2f`, kind 1, id 8. Kind 0 has an id of its own and the value [`PendingWork`]: promotion that one log entry left to the
 //! next ones. A timer that is due at once names it. Kind 1 has a space's id and an empty value: the space's schedule has changed,
-//! and its waitlist must be re-resolved. Kind 2 has a space's id and the value [`Progress`]: its time zone has changed.
+//! and its waitlist must be re-resolved. Kind 2 has a space's id and the value [`RecountProgress`]: its time zone has changed.
 
 use crate::{
     ids::{DeskId, MembershipPlanId, SpaceId, TeamId, UserId, WaitId},
     instant::Interval,
-    spaces::recount::Progress,
+    spaces::recount::RecountProgress,
     statistics::Month,
     store::{Order, Store, StoreMut},
 };
@@ -40,7 +40,7 @@ pub(crate) enum PendingWork {
     RetryWaits { team: Option<TeamId>, after: Option<WaitId> },
     /// Allowances have changed, so their users are charged anew. From format 8.
     Resettle {
-        whose: Affected,
+        whose: AffectedUsers,
         from: Month,
         /// The last user who was looked at.
         after: Option<UserId>,
@@ -66,7 +66,7 @@ pub(crate) struct Refund {
 
 /// The users whose allowances have changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Affected {
+pub(crate) enum AffectedUsers {
     /// Those with this plan now or next; with `None`, those without one.
     Plan(Option<MembershipPlanId>),
     Team(TeamId),
@@ -106,11 +106,11 @@ pub(crate) fn stale(store: &dyn Store, limit: usize) -> Vec<SpaceId> {
     pairs.iter().map(|(key, _)| space(key)).collect()
 }
 
-pub(crate) fn recount(store: &dyn Store, space: SpaceId) -> Option<Progress> {
+pub(crate) fn recount(store: &dyn Store, space: SpaceId) -> Option<RecountProgress> {
     super::get(store, &key(RECOUNT, space.number()))
 }
 
-pub(crate) fn put_recount(store: &mut dyn StoreMut, progress: &Progress) {
+pub(crate) fn put_recount(store: &mut dyn StoreMut, progress: &RecountProgress) {
     super::put(store, &key(RECOUNT, progress.space.number()), progress);
 }
 
@@ -119,7 +119,7 @@ pub(crate) fn delete_recount(store: &mut dyn StoreMut, space: SpaceId) {
 }
 
 /// The unfinished recounts, in order of space.
-pub fn recounts(store: &dyn Store, limit: usize) -> Vec<Progress> {
+pub fn recounts(store: &dyn Store, limit: usize) -> Vec<RecountProgress> {
     let end = super::after(&[KIND, RECOUNT]);
     let pairs = store.scan(&[KIND, RECOUNT], &end, Order::Ascending, limit);
     pairs.iter().map(|(key, value)| super::read(key, value)).collect()

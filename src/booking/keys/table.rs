@@ -1,6 +1,6 @@
 //! Typed tables, indexes and single values over the ordered store.
 //!
-//! A key is the kind's byte and then the [parts](Part) of the key type, in order. A value goes through the codec.
+//! A key is the kind's byte and then the [parts](KeyPart) of the key type, in order. A value goes through the codec.
 
 use std::{borrow::Borrow, marker::PhantomData};
 
@@ -13,12 +13,12 @@ use crate::{
 };
 
 /// A part of a key. Its bytes sort as it does.
-pub(crate) trait Part {
+pub(crate) trait KeyPart {
     fn write(&self, key: &mut Key);
 }
 
 /// A part of eight bytes, which can be read back from the end of a key.
-pub(crate) trait Number: Part + Copy {
+pub(crate) trait Number: KeyPart + Copy {
     fn from_number(number: u64) -> Self;
 }
 
@@ -33,7 +33,7 @@ pub(crate) trait Keyed<K> {
     fn key(&self) -> K;
 }
 
-impl<A: Part, B: Part> Part for (A, B) {
+impl<A: KeyPart, B: KeyPart> KeyPart for (A, B) {
     #[inline]
     fn write(&self, key: &mut Key) {
         self.0.write(key);
@@ -42,12 +42,12 @@ impl<A: Part, B: Part> Part for (A, B) {
 }
 
 /// The empty prefix, with which all keys of a kind start.
-impl Part for () {
+impl KeyPart for () {
     fn write(&self, _: &mut Key) {}
 }
 
 #[inline]
-fn key_of(kind: u8, parts: &impl Part) -> Key {
+fn key_of(kind: u8, parts: &impl KeyPart) -> Key {
     let mut key = Key::from_buf_and_len([kind; INLINE_KEY_BYTES], 1);
     parts.write(&mut key);
     key
@@ -89,7 +89,7 @@ pub(crate) struct Table<K, V> {
     types: PhantomData<(K, V)>,
 }
 
-impl<K: Part, V: Serialize + DeserializeOwned> Table<K, V> {
+impl<K: KeyPart, V: Serialize + DeserializeOwned> Table<K, V> {
     pub(super) const fn new(kind: u8) -> Self {
         Self { kind, types: PhantomData }
     }
@@ -146,7 +146,7 @@ impl<K: Part, V: Serialize + DeserializeOwned> Table<K, V> {
     fn scan(
         &self,
         store: &dyn Store,
-        prefix: &impl Part,
+        prefix: &impl KeyPart,
         past: Option<K>,
         order: Order,
         limit: usize,
@@ -179,7 +179,7 @@ impl<K: Part, V: Serialize + DeserializeOwned> Table<K, V> {
     }
 }
 
-impl<A: Part + Copy, B: Part, V: Serialize + DeserializeOwned> Table<(A, B), V> {
+impl<A: KeyPart + Copy, B: KeyPart, V: Serialize + DeserializeOwned> Table<(A, B), V> {
     /// At most `limit` values whose keys start with `first`, those after `after`.
     pub(crate) fn list_of(
         &self,
@@ -259,7 +259,7 @@ impl<A: Part + Copy, B: Part, V: Serialize + DeserializeOwned> Table<(A, B), V> 
     }
 }
 
-impl<A: Part + Copy, B: Part + Copy, C: Number, V: Serialize + DeserializeOwned>
+impl<A: KeyPart + Copy, B: KeyPart + Copy, C: Number, V: Serialize + DeserializeOwned>
     Table<(A, (B, C)), V>
 {
     /// The last part of all keys that start with the other two.
@@ -270,7 +270,7 @@ impl<A: Part + Copy, B: Part + Copy, C: Number, V: Serialize + DeserializeOwned>
 }
 
 /// A history: each value held up to the month in its key.
-impl<A: Part + Copy, V: Serialize + DeserializeOwned> Table<(A, Month), V> {
+impl<A: KeyPart + Copy, V: Serialize + DeserializeOwned> Table<(A, Month), V> {
     /// The value that held in a month, unless that is the present one.
     pub(crate) fn first_from(&self, store: &dyn Store, owner: A, month: Month) -> Option<V> {
         self.list_of(store, owner, month.previous(), 1).pop()
@@ -311,7 +311,7 @@ pub(crate) struct Index<K> {
     types: PhantomData<K>,
 }
 
-impl<K: Part> Index<K> {
+impl<K: KeyPart> Index<K> {
     pub(super) const fn new(kind: u8) -> Self {
         Self { kind, types: PhantomData }
     }
@@ -334,7 +334,7 @@ impl<K: Part> Index<K> {
     }
 }
 
-impl<A: Part + Copy, B: Number> Index<(A, B)> {
+impl<A: KeyPart + Copy, B: Number> Index<(A, B)> {
     /// The last part of all keys that start with `first`, where `apply` keeps those few.
     pub(crate) fn all_of(&self, store: &dyn Store, first: A) -> Vec<B> {
         self.last_parts(store, &first, None, Order::Ascending, usize::MAX)
@@ -355,7 +355,7 @@ impl<A: Part + Copy, B: Number> Index<(A, B)> {
     fn last_parts(
         &self,
         store: &dyn Store,
-        prefix: &impl Part,
+        prefix: &impl KeyPart,
         past: Option<Key>,
         order: Order,
         limit: usize,
@@ -365,7 +365,7 @@ impl<A: Part + Copy, B: Number> Index<(A, B)> {
     }
 }
 
-impl<A: Part + Copy, B: Part + Copy, C: Number> Index<((A, B), C)> {
+impl<A: KeyPart + Copy, B: KeyPart + Copy, C: Number> Index<((A, B), C)> {
     /// As [`Self::all_of`], by the first of three parts.
     pub(crate) fn all_under(&self, store: &dyn Store, first: A) -> Vec<C> {
         self.last_parts(store, &first, None, Order::Ascending, usize::MAX)

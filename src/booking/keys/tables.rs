@@ -2,7 +2,7 @@
 
 use super::{
     Key,
-    table::{Index, Keyed, Number, Part, Single, Table},
+    table::{Index, KeyPart, Keyed, Number, Single, Table},
 };
 use crate::{
     accounts::{
@@ -31,16 +31,16 @@ use crate::{
         TeamId, TeamInvitationId, UserId, VisitorId, WaitId, WebhookId, ZoneId,
     },
     instant::{Instant, Interval, UtcDay},
-    ledger::Head,
+    ledger::LedgerHead,
     mail::{FailedEmail, MailOutbox, Preferences},
     meetings::{attendee::Attendee, device::Device, question::Answer, visitor::Visitor},
     memberships::{
         anonymous::Sums,
-        charges::{Day, Quantities},
-        month::Booked,
+        charges::{DayCharges, Quantities},
+        month::CountedBooking,
         pass::Pass,
         plan::MembershipPlan,
-        saved::{Change, SavedDay},
+        saved::{SavedChange, SavedDay},
         settlement::SettledMonth,
         team::{FormerMember, Team, TeamInvitation},
         terms::Grant,
@@ -58,7 +58,7 @@ use crate::{
         closed::ClosedMonths,
         customer::Customer,
         line::{Contact, Line, Payer, PayerMonth},
-        sales::{AssignedDesk, Period, PlanDates, SoldPass},
+        sales::{AssignmentPeriod, PlanDates, SalesPeriod, SoldPass},
     },
     statistics::Month,
     text::{Email, Name, Slug},
@@ -122,7 +122,7 @@ pub(crate) const RENAMED_DESK: Table<DeskId, u64> = Table::new(0xd2);
 pub(crate) const FORMER_ASSIGNMENT: Table<DeskId, crate::memberships::assignment::Assignment> =
     Table::new(0xd7);
 /// The unfinished reviews.
-pub(crate) const REVIEW: Table<SpaceId, review::Progress> = Table::new(0xd3);
+pub(crate) const REVIEW: Table<SpaceId, review::ReviewProgress> = Table::new(0xd3);
 /// Images, pending or in use.
 pub(crate) const IMAGE: Table<ImageId, ImageRecord> = Table::new(0x8e);
 
@@ -139,8 +139,9 @@ pub(crate) const INVITATION_OF_TEAM: Index<(TeamId, TeamInvitationId)> = Index::
 pub(crate) const TEAM_INVITATIONS_TO: Table<Email, Vec<TeamInvitationId>> = Table::new(0xb7);
 pub(crate) const PASS: Table<(UserId, PassId), Pass> = Table::new(0xb8);
 pub(crate) const SETTLED_MONTH: Table<(Month, UserId), SettledMonth> = Table::new(0xb9);
-/// By date and [person](Day::person).
-pub(crate) const CHARGED_DAY: Table<((Month, UserId), DateAndPerson), Day> = Table::new(0xba);
+/// By date and [person](DayCharges::person).
+pub(crate) const CHARGED_DAY: Table<((Month, UserId), DateAndPerson), DayCharges> =
+    Table::new(0xba);
 /// The sum of all charges to a team.
 pub(crate) const TEAM_MONTH: Table<(Month, TeamId), Quantities> = Table::new(0xbb);
 /// No-shows that stay charged, in order of end.
@@ -157,12 +158,13 @@ pub(crate) const FORMER_MEMBER: Table<(TeamId, UserId), FormerMember> = Table::n
 /// The users whose next team it is.
 pub(crate) const FUTURE_MEMBER: Index<(TeamId, UserId)> = Index::new(0xd9);
 /// The recent changes of a member's month that can be undone, oldest first.
-pub(crate) const RECENT_CHANGES: Table<(UserId, Month), Vec<Change>> = Table::new(0xda);
+pub(crate) const RECENT_CHANGES: Table<(UserId, Month), Vec<SavedChange>> = Table::new(0xda);
 /// By that member's month and the change's log index, and then by the user whose day it is.
 pub(crate) const SAVED_DAY: Table<(ChangeKey, (UserId, DateAndPerson)), SavedDay> =
     Table::new(0xdb);
 /// A member's anonymous bookings, until the month has no other.
-pub(crate) const ANONYMOUS_BOOKING: Table<((Month, UserId), BookingId), Booked> = Table::new(0xdc);
+pub(crate) const ANONYMOUS_BOOKING: Table<((Month, UserId), BookingId), CountedBooking> =
+    Table::new(0xdc);
 /// Their sums from then on. [`UserId::NOBODY`] has those that became anonymous before format 9.
 pub(crate) const ANONYMOUS_SUMS: Table<(Month, UserId), Sums> = Table::new(0xdd);
 
@@ -171,10 +173,10 @@ pub(crate) const SOLD_PASS: Table<(UserId, PassId), SoldPass> = Table::new(0xde)
 pub(crate) const PASS_OF_MONTH: Index<((Month, UserId), PassId)> = Index::new(0xdf);
 pub(crate) const PLAN_DATES: Table<(Month, UserId), PlanDates> = Table::new(0xe0);
 /// By the first date.
-pub(crate) const ASSIGNED_DESK: Table<(UserId, (DeskId, LocalDate)), AssignedDesk> =
+pub(crate) const ASSIGNED_DESK: Table<(UserId, (DeskId, LocalDate)), AssignmentPeriod> =
     Table::new(0xe1);
 /// Deleted teams too.
-pub(crate) const TEAM_PERIOD: Table<TeamId, Option<Period>> = Table::new(0xe2);
+pub(crate) const TEAM_PERIOD: Table<TeamId, Option<SalesPeriod>> = Table::new(0xe2);
 /// It is deleted when the customer's name is erased.
 pub(crate) const CUSTOMER: Table<CustomerId, Customer> = Table::new(0xe3);
 /// By the hash of name and address.
@@ -211,7 +213,7 @@ type PlanAndTeam = (Option<MembershipPlanId>, Option<TeamId>);
 /// Active, past and cancelled ones.
 pub(crate) const BOOKING: Table<BookingId, Booking> = Table::new(0x20);
 pub(crate) const BOOKING_OF_USER: Index<(UserId, BookingId)> = Index::new(0x21);
-/// A user's bookings that are not on their sheets, by start: cancelled and released ones, and those of their guests.
+/// A user's bookings that are not on their timetables, by start: cancelled and released ones, and those of their guests.
 pub(crate) const HISTORY: Table<(UserId, StartCursor), StartCursor> = Table::new(0xd4);
 /// The last booking from before format 9 that was indexed; `None` once all are.
 pub(crate) const HISTORY_PROGRESS: Single<Option<BookingId>> = Single::new(0xd5);
@@ -270,7 +272,7 @@ pub(crate) const SETTINGS: Single<Settings> = Single::new(0x0d);
 /// Written with the first signing key, and again only by a rotation, because the codes are printed and hang on desks.
 pub(crate) const CHECK_IN_SECRET: Single<KeySecret> = Single::new(0x17);
 /// The head of the ledger and the totals are one record, because they change together.
-pub(crate) const HEAD: Single<Head> = Single::new(0x50);
+pub(crate) const HEAD: Single<LedgerHead> = Single::new(0x50);
 pub(crate) const MAIL_OUTBOX: Single<MailOutbox> = Single::new(0x63);
 pub(crate) const FAILED_EMAIL: Table<EmailId, FailedEmail> = Table::new(0x64);
 pub(crate) const WEBHOOK: Table<WebhookId, Webhook> = Table::new(0x65);
@@ -282,7 +284,7 @@ pub(crate) const BRANDING: Single<Branding> = Single::new(0x90);
 
 macro_rules! numbers {
     ($($id:ty),*) => {$(
-        impl Part for $id {
+        impl KeyPart for $id {
             #[inline]
             fn write(&self, key: &mut Key) {
                 key.extend_from_slice(&self.number().to_be_bytes());
@@ -304,7 +306,7 @@ numbers! {
 
 macro_rules! parts {
     ($($part:ty: |$it:ident| $bytes:expr;)*) => {$(
-        impl Part for $part {
+        impl KeyPart for $part {
             fn write(&self, key: &mut Key) {
                 let $it = self;
                 key.extend_from_slice($bytes);
@@ -330,7 +332,7 @@ parts! {
     [u8; 32]: |it| it;
 }
 
-impl Part for Payer {
+impl KeyPart for Payer {
     fn write(&self, key: &mut Key) {
         let (kind, number) = match self {
             Payer::Team(id) => (0, id.number()),

@@ -1,24 +1,24 @@
 //! The waitlist of a space, in its order.
 //!
-//! Key: `0x2d`, space 8, wait 8. Value: [`Listed`], the part of an entry that promotion needs. A list is short, so promotion reads
+//! Key: `0x2d`, space 8, wait 8. Value: [`ListedWait`], the part of an entry that promotion needs. A list is short, so promotion reads
 //! it whole, in one scan.
 
 use super::table::Table;
 use crate::{
-    bookings::waitlist::{Wait, Wanted},
+    bookings::waitlist::{Wait, WantedDesks},
     ids::{SpaceId, WaitId},
     instant::Interval,
     store::{Store, StoreMut},
 };
 use serde::{Deserialize, Serialize};
 
-const TABLE: Table<(SpaceId, WaitId), Listed> = Table::new(0x2d);
+const TABLE: Table<(SpaceId, WaitId), ListedWait> = Table::new(0x2d);
 
 /// An entry of the list.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Listed {
+pub(crate) struct ListedWait {
     pub(crate) interval: Interval,
-    pub(crate) wanted: Wanted,
+    pub(crate) wanted: WantedDesks,
     /// By which schedule it was placed.
     pub(crate) revision: u32,
     /// Whether something is held for it already.
@@ -26,7 +26,7 @@ pub(crate) struct Listed {
 }
 
 pub(crate) fn put(store: &mut dyn StoreMut, wait: &Wait) {
-    let listed = Listed {
+    let listed = ListedWait {
         interval: wait.placements.interval(),
         wanted: wait.wanted.clone(),
         revision: wait.placements.revision(),
@@ -45,12 +45,12 @@ pub(crate) fn after(
     space: SpaceId,
     after: Option<WaitId>,
     limit: usize,
-) -> Vec<(WaitId, Listed)> {
+) -> Vec<(WaitId, ListedWait)> {
     TABLE.entries_of(store, space, after, limit)
 }
 
 /// The entries before one, in order.
-pub(crate) fn before(store: &dyn Store, space: SpaceId, id: WaitId) -> Vec<(WaitId, Listed)> {
+pub(crate) fn before(store: &dyn Store, space: SpaceId, id: WaitId) -> Vec<(WaitId, ListedWait)> {
     let mut all = after(store, space, None, usize::MAX);
     all.retain(|(other, _)| *other < id);
     all

@@ -10,8 +10,8 @@
 mod walk;
 
 use crate::{
-    accounts::identity::Identity,
-    bookings::waitlist::Wanted,
+    accounts::identity::AccountEvent,
+    bookings::waitlist::WantedDesks,
     codec,
     command::Actor,
     format::Since,
@@ -22,7 +22,7 @@ use crate::{
     instant::{Instant, Interval},
     mail::Topic,
     named::named,
-    spaces::removal::Target,
+    spaces::removal::RemovalTarget,
     statements::Exception,
     webhooks::{WebhookAction, WebhookEvent},
 };
@@ -48,7 +48,7 @@ pub struct Event {
 
 /// An event and its place in the chain.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Record {
+pub struct LedgerRecord {
     pub event: Event,
     /// [`Event::chained`] over the record before.
     pub chain: ChainHash,
@@ -102,7 +102,7 @@ impl Event {
 
 /// The end of the ledger, and other data that any entry may need.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Head {
+pub struct LedgerHead {
     pub totals: Totals,
     /// How many records the ledger has.
     pub records: u64,
@@ -112,9 +112,14 @@ pub struct Head {
     pub next_due: Option<Instant>,
 }
 
-impl Default for Head {
-    fn default() -> Head {
-        Head { totals: Totals::default(), records: 0, chain: ChainHash::START, next_due: None }
+impl Default for LedgerHead {
+    fn default() -> LedgerHead {
+        LedgerHead {
+            totals: Totals::default(),
+            records: 0,
+            chain: ChainHash::START,
+            next_due: None,
+        }
     }
 }
 
@@ -202,7 +207,7 @@ pub enum EventKind {
         user: UserId,
     },
     /// Something about accounts, settings or invitations. Belongs to no space.
-    Identity(Identity),
+    Identity(AccountEvent),
     /// A user checked in.
     CheckedIn {
         booking: BookingId,
@@ -220,7 +225,7 @@ pub enum EventKind {
         wait: WaitId,
         user: UserId,
         interval: Interval,
-        wanted: Wanted,
+        wanted: WantedDesks,
     },
     /// A waitlist entry was removed: its user left, can book no more, or gave back a hold.
     WaitLeft {
@@ -268,9 +273,9 @@ pub enum EventKind {
         interval: Interval,
     },
     /// A space, hall or desk was archived. The event of its change comes just before, as for the next two.
-    Archived(Target),
-    Restored(Target),
-    Deleted(Target),
+    Archived(RemovalTarget),
+    Restored(RemovalTarget),
+    Deleted(RemovalTarget),
     /// A booking's guest is to be sent an email.
     GuestEmailDue {
         booking: BookingId,
@@ -429,7 +434,7 @@ impl EventKind {
 
     /// Everything that a record can be called.
     pub fn names() -> impl Iterator<Item = &'static str> {
-        let held = Identity::NAMES.iter().chain(WebhookAction::NAMES).chain(Exception::NAMES);
+        let held = AccountEvent::NAMES.iter().chain(WebhookAction::NAMES).chain(Exception::NAMES);
         Self::NAMES.iter().chain(held).copied()
     }
 

@@ -4,7 +4,7 @@
 //! place than the head says. A walk cannot detect a ledger that was rewritten completely with all its hashes; that takes a
 //! comparison with a hash kept elsewhere.
 
-use super::{ChainHash, Head, Record};
+use super::{ChainHash, LedgerHead, LedgerRecord};
 use crate::{codec, keys};
 use serde::{Deserialize, Serialize};
 
@@ -59,7 +59,7 @@ impl Walked {
     ///
     /// # Errors
     /// It doesn't follow; the walk stays where it was.
-    pub fn step(&mut self, record: &Record) -> Result<(), Break> {
+    pub fn step(&mut self, record: &LedgerRecord) -> Result<(), Break> {
         let event = &record.event;
         let index = event.index;
         let ordinal = event.ordinal;
@@ -79,7 +79,7 @@ impl Walked {
     ///
     /// # Errors
     /// It is not where the head says.
-    pub fn ends_at(&self, head: &Head) -> Result<(), Break> {
+    pub fn ends_at(&self, head: &LedgerHead) -> Result<(), Break> {
         if self.records != head.records {
             return Err(Break::Records { found: self.records, known: head.records });
         }
@@ -91,7 +91,7 @@ impl Walked {
 #[derive(Debug, Default)]
 pub struct StateWalk {
     walked: Walked,
-    head: Head,
+    head: LedgerHead,
     broken: Option<Break>,
 }
 

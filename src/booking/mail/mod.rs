@@ -184,12 +184,12 @@ pub struct FailedEmail {
     pub tried_at: Instant,
     /// When it is tried again; `None` if it was given up.
     pub retry_at: Option<Instant>,
-    pub trouble: Trouble,
+    pub trouble: MailFailure,
 }
 
 /// Why an email could not be handed over. The mail server's text is not stored: it may name people.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Trouble {
+pub enum MailFailure {
     /// It could not be sent now, and may be later.
     Postponed {
         /// The mail server's reply code, or [`NO_REPLY`].
@@ -204,22 +204,22 @@ pub enum Trouble {
     Malformed,
 }
 
-impl Trouble {
+impl MailFailure {
     /// The mail server's reply code, if it gave one.
     #[must_use]
     pub fn code(self) -> Option<u16> {
         match self {
-            Trouble::Postponed { code } | Trouble::Refused { code } => {
+            MailFailure::Postponed { code } | MailFailure::Refused { code } => {
                 (code != NO_REPLY).then_some(code)
             }
-            Trouble::Malformed => None,
+            MailFailure::Malformed => None,
         }
     }
 
     /// Whether trying again is of no use.
     #[must_use]
     pub fn is_final(self) -> bool {
-        matches!(self, Trouble::Refused { .. } | Trouble::Malformed)
+        matches!(self, MailFailure::Refused { .. } | MailFailure::Malformed)
     }
 }
 
@@ -228,7 +228,7 @@ impl Trouble {
 pub struct SendAttempt {
     pub email: EmailId,
     /// `None` if the email was handed over, or is no longer needed.
-    pub trouble: Option<Trouble>,
+    pub trouble: Option<MailFailure>,
     /// After how long to try again, in milliseconds.
     pub retry_in_ms: u64,
 }

@@ -2,7 +2,7 @@
 
 use super::{MAX_AGE_MS, Topic};
 use crate::{
-    accounts::{account::User, identity::Identity},
+    accounts::{account::User, identity::AccountEvent},
     bookings::booking::Booking,
     ids::{BookingId, EmailId, UserId, WaitId},
     instant::Instant,
@@ -190,7 +190,7 @@ fn attendee_to_tell(
 /// The member to whom an event sends an invitation, if they still need one. It has no age limit: nothing else lets them know.
 #[must_use]
 pub fn invitee(store: &dyn Store, event: &Event) -> Option<User> {
-    let EventKind::Identity(Identity::Invited { user }) = event.kind else {
+    let EventKind::Identity(AccountEvent::Invited { user }) = event.kind else {
         return None;
     };
     keys::USER.get(store, user).filter(|user| crate::imports::needs_invitation(store, user))

@@ -4,14 +4,14 @@
 //! move, check-in or outage does. It expires when it would start, so a booking never runs while it is pending.
 //!
 //! A change of a booking that was certain keeps that booking's place as [`ApprovedAs`]. The time that the change does not cover stays on
-//! the sheets of the desk and the user, so every rule finds it, and a return to it needs no rule.
+//! the timetables of the desk and the user, so every rule finds it, and a return to it needs no rule.
 
 use crate::{
     bookings::{booking::Booking, review::Unavailable},
     format::Added,
     ids::{DeskId, HallId, SpaceId, ZoneId},
     instant::{Instant, Interval},
-    memberships::month::Booked,
+    memberships::month::CountedBooking,
     spaces::{calendar::LocalStart, desk_kind::DeskKind},
     statistics::Month,
 };
@@ -133,7 +133,8 @@ impl Booking {
         let Some(approved) = self.as_approved() else {
             return [Some(self), None].into_iter().flatten();
         };
-        let (own, is_held) = charged_while_waiting(Booked::from(&self), Booked::from(&approved));
+        let (own, is_held) =
+            charged_while_waiting(CountedBooking::from(&self), CountedBooking::from(&approved));
         let own = own.map(|it| Booking {
             interval: it.interval,
             waived_minutes: Added(Some(it.waived_minutes).filter(|it| *it > 0)),
@@ -147,8 +148,11 @@ impl Booking {
 ///
 /// A return to the approved place is never refused, so its date and its length stay charged. Within one allowance, the change is
 /// charged only for the length that it adds, so that a member who has used everything can still ask for another time.
-pub(crate) fn charged_while_waiting(new: Booked, approved: Booked) -> (Option<Booked>, bool) {
-    let allowance = |it: Booked| (it.kind, Month::of(it.local.date));
+pub(crate) fn charged_while_waiting(
+    new: CountedBooking,
+    approved: CountedBooking,
+) -> (Option<CountedBooking>, bool) {
+    let allowance = |it: CountedBooking| (it.kind, Month::of(it.local.date));
     if new.kind == approved.kind && new.interval.covers(approved.interval) {
         return (Some(new), false);
     }
@@ -161,5 +165,5 @@ pub(crate) fn charged_while_waiting(new: Booked, approved: Booked) -> (Option<Bo
     }
     let added = Interval::new(new.interval.starts(), new.interval.starts().plus_ms(added_ms)).ok();
     let waived_minutes = new.waived_minutes.saturating_sub(approved.waived_minutes);
-    (added.map(|interval| Booked { interval, waived_minutes, ..new }), true)
+    (added.map(|interval| CountedBooking { interval, waived_minutes, ..new }), true)
 }

@@ -37,9 +37,9 @@ impl Unit {
 
 /// The kinds of desks that an allowance is for. An empty set stands for all kinds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub struct Kinds(u8);
+pub struct DeskKinds(u8);
 
-impl Kinds {
+impl DeskKinds {
     #[must_use]
     pub const fn includes(self, kind: DeskKind) -> bool {
         self.0 == 0 || self.0 & 1 << kind as u8 != 0
@@ -52,9 +52,9 @@ impl Kinds {
     }
 }
 
-impl FromIterator<DeskKind> for Kinds {
-    fn from_iter<I: IntoIterator<Item = DeskKind>>(kinds: I) -> Kinds {
-        Kinds(kinds.into_iter().fold(0, |bits, it| bits | 1 << it as u8))
+impl FromIterator<DeskKind> for DeskKinds {
+    fn from_iter<I: IntoIterator<Item = DeskKind>>(kinds: I) -> DeskKinds {
+        DeskKinds(kinds.into_iter().fold(0, |bits, it| bits | 1 << it as u8))
     }
 }
 
@@ -63,7 +63,7 @@ pub struct Allowance {
     pub unit: Unit,
     /// `None` is unlimited.
     pub amount: Option<u32>,
-    pub kinds: Kinds,
+    pub kinds: DeskKinds,
     /// Whether a member may book more, which is then counted as overage.
     pub overage: bool,
 }

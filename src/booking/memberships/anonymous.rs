@@ -5,9 +5,9 @@
 
 use super::{
     allowance::Unit,
-    charged_time::{Part, parts},
-    charges::{Day, Quantities, quantities},
-    month::{self, Booked},
+    charged_time::{ChargedPart, parts},
+    charges::{DayCharges, Quantities, quantities},
+    month::{self, CountedBooking},
     settlement::SettledMonth,
 };
 use crate::{
@@ -47,7 +47,7 @@ impl Sums {
         for kind in DeskKind::ALL {
             for of_guests in [false, true] {
                 let is_meant =
-                    |it: &&Part| (it.booking.kind, it.booking.is_guest) == (kind, of_guests);
+                    |it: &&ChargedPart| (it.booking.kind, it.booking.is_guest) == (kind, of_guests);
                 let booked_ms: u64 =
                     parts.iter().filter(is_meant).map(|it| it.interval.length_ms()).sum();
                 let charged = days.iter().filter(|it| (it.person > 0) == of_guests);
@@ -63,7 +63,7 @@ impl Sums {
         sums
     }
 
-    pub(crate) fn add_charges(&mut self, days: &[Day]) {
+    pub(crate) fn add_charges(&mut self, days: &[DayCharges]) {
         for (key, quantity) in quantities(days) {
             *self.charges.entry(key).or_default() += quantity;
         }
@@ -84,7 +84,12 @@ pub(crate) fn hides_paid_dates(
 }
 
 /// As [`month::bookings`], with the anonymous ones that are not reduced to sums yet.
-pub(crate) fn bookings(store: &dyn Store, user: UserId, month: Month, format: u32) -> Vec<Booked> {
+pub(crate) fn bookings(
+    store: &dyn Store,
+    user: UserId,
+    month: Month,
+    format: u32,
+) -> Vec<CountedBooking> {
     let mut all = month::bookings(store, user, month);
     if format::stores_sales(format) {
         all.extend(keys::ANONYMOUS_BOOKING.all_of(store, (month, user)));
@@ -97,7 +102,7 @@ pub(crate) fn keep(
     store: &mut dyn StoreMut,
     user: UserId,
     month: Month,
-    booked: &Booked,
+    booked: &CountedBooking,
     stamp: Stamp,
 ) {
     let key = (month, user);

@@ -2,10 +2,10 @@
 
 use super::{
     allowance::{Allowance, Unit},
-    charges::{AllowanceKey, Cover, Day, Quantities, Source, quantities},
-    month::Booked,
+    charges::{AllowanceKey, AllowanceSource, Cover, DayCharges, Quantities, quantities},
+    month::CountedBooking,
     pass::Pass,
-    settlement::{self, Cause, Left, Occasion, Settlement},
+    settlement::{self, Left, Occasion, Settlement, SettlementCause},
     terms::Terms,
 };
 use crate::{
@@ -22,7 +22,7 @@ use crate::{
 /// One allowance in one month. Quantities are minutes or days, by its unit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Balance {
-    pub source: Source,
+    pub source: AllowanceSource,
     pub allowance: Allowance,
     /// By the whole team for a team's allowance, and in all months for a pass. It does not include overage.
     pub used: u32,
@@ -32,7 +32,7 @@ pub struct Balance {
 }
 
 impl Balance {
-    fn of(source: Source, allowance: &Allowance, sum: &Quantities) -> Balance {
+    fn of(source: AllowanceSource, allowance: &Allowance, sum: &Quantities) -> Balance {
         let key = AllowanceKey::of(source, allowance);
         let of = |cover| sum.get(&(key, cover)).copied().unwrap_or(0);
         Balance {
@@ -58,7 +58,7 @@ impl Balance {
 
 /// The charges of a member's month, by date.
 #[must_use]
-pub fn charged_days(store: &dyn Store, user: UserId, month: Month) -> Vec<Day> {
+pub fn charged_days(store: &dyn Store, user: UserId, month: Month) -> Vec<DayCharges> {
     keys::CHARGED_DAY.all_of(store, (month, user))
 }
 
@@ -73,8 +73,8 @@ pub fn charges(store: &dyn Store, user: UserId, month: Month) -> Quantities {
 /// Whether a booking's user, or their guests for a guest's booking, have overage for its kind on one of its dates.
 #[must_use]
 pub fn has_overage(store: &dyn Store, booking: &Booking) -> bool {
-    let booked = Booked::from(booking);
-    let is_over = |day: &Day| {
+    let booked = CountedBooking::from(booking);
+    let is_over = |day: &DayCharges| {
         (day.person > 0) == booked.is_guest
             && booked.local.days(booked.interval).any(|(date, _)| date == day.date)
             && day.charges.iter().any(|it| it.kind == booked.kind && it.cover != Cover::Included)
@@ -93,7 +93,7 @@ pub fn of_team(
     month: Month,
 ) -> Vec<Balance> {
     let sum = keys::TEAM_MONTH.get(store, (month, team)).unwrap_or_default();
-    let balance = |it| Balance::of(Source::Team(team), it, &sum);
+    let balance = |it| Balance::of(AllowanceSource::Team(team), it, &sum);
     allowances.iter().map(balance).collect()
 }
 
@@ -103,7 +103,7 @@ pub fn of_member(store: &dyn Store, user: UserId, month: Month) -> Vec<Balance> 
     let terms = settlement::terms(store, user, month);
     let own = charges(store, user, month);
     let of_plan = terms.plan_allowances.iter();
-    let mut all = Vec::from_iter(of_plan.map(|it| Balance::of(Source::Plan, it, &own)));
+    let mut all = Vec::from_iter(of_plan.map(|it| Balance::of(AllowanceSource::Plan, it, &own)));
     if let Some(team) = terms.team {
         all.extend(of_team(store, team, &terms.team_allowances, month));
     }
@@ -113,7 +113,7 @@ pub fn of_member(store: &dyn Store, user: UserId, month: Month) -> Vec<Balance> 
     all.extend(passes.iter().map(|pass: &Pass| Balance {
         used: pass.used,
         expires_on: pass.expires_on,
-        ..Balance::of(Source::Pass(pass.id), &pass.allowance, &own)
+        ..Balance::of(AllowanceSource::Pass(pass.id), &pass.allowance, &own)
     }));
     all
 }
@@ -153,8 +153,8 @@ pub fn minutes_that_fit(
 /// Bookings that are not stored: new ones, or those that take the place of a stored one.
 pub struct Proposal<'a> {
     pub user: UserId,
-    pub replaced: Option<Booked>,
-    pub added: &'a [Booked],
+    pub replaced: Option<CountedBooking>,
+    pub added: &'a [CountedBooking],
     pub now: Instant,
     pub format: u32,
 }
@@ -165,19 +165,19 @@ pub const PROPOSED: BookingId = BookingId::from_number(u64::MAX);
 impl Proposal<'_> {
     /// Settles the months that it touches, first those that lose time.
     pub(crate) fn settle(&self, scratch: &mut ScratchStore<'_>) -> Vec<(Month, Settlement)> {
-        let edit = |bookings: &mut Vec<Booked>| {
+        let edit = |bookings: &mut Vec<CountedBooking>| {
             bookings.retain(|it| self.replaced.is_none_or(|old| old.id != it.id));
             bookings.extend(self.added);
         };
         let mut settled: Vec<(Month, Settlement)> = Vec::new();
-        for month in self.replaced.iter().chain(self.added).flat_map(Booked::months) {
+        for month in self.replaced.iter().chain(self.added).flat_map(CountedBooking::months) {
             if settled.iter().all(|(done, _)| *done != month) {
                 let index = u64::MAX;
                 let now = self.now;
                 let format = self.format;
                 let occasion = Occasion {
                     stamp: Stamp { index, now, format },
-                    cause: Cause::Booked(index),
+                    cause: SettlementCause::Booked(index),
                     saved: &[],
                 };
                 settled.push((
@@ -191,7 +191,7 @@ impl Proposal<'_> {
 
     /// The allowances that it would use more of.
     #[must_use]
-    pub fn uses(&self, store: &dyn Store) -> Vec<Use> {
+    pub fn uses(&self, store: &dyn Store) -> Vec<AllowanceUse> {
         let mut scratch = ScratchStore::over(store);
         let mut uses = Vec::new();
         for (month, settlement) in self.settle(&mut scratch) {
@@ -199,7 +199,7 @@ impl Proposal<'_> {
             for (allowance, cover, difference) in settlement.changes() {
                 let after = balances.iter().find(|it| it.key() == allowance);
                 if let (Some(after), Ok(quantity)) = (after.copied(), u32::try_from(difference)) {
-                    uses.push(Use { month, after, cover, quantity });
+                    uses.push(AllowanceUse { month, after, cover, quantity });
                 }
             }
         }
@@ -209,7 +209,7 @@ impl Proposal<'_> {
 
 /// The minutes or days that a booking would take from one allowance.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Use {
+pub struct AllowanceUse {
     pub month: Month,
     /// The allowance with the booking.
     pub after: Balance,
@@ -221,7 +221,7 @@ impl Terms {
     /// The amount of one of its allowances.
     pub(crate) fn amount(&self, key: AllowanceKey) -> u32 {
         let own = match key.source {
-            Source::Plan => &self.plan_allowances,
+            AllowanceSource::Plan => &self.plan_allowances,
             _ => &self.team_allowances,
         };
         let found = own.iter().find(|it| AllowanceKey::of(key.source, it) == key);

@@ -1,8 +1,8 @@
 //! The time that is charged of a member's bookings, by local date. Nothing here reads the store.
 
 use super::{
-    charges::{Day, MinutesByKind},
-    month::Booked,
+    charges::{DayCharges, MinutesByKind},
+    month::CountedBooking,
 };
 use crate::{
     Stamp, format,
@@ -15,13 +15,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// A charged part of a booking, within one local date.
 #[derive(Clone, Copy, Debug)]
-pub struct Part {
-    pub booking: Booked,
+pub struct ChargedPart {
+    pub booking: CountedBooking,
     pub date: LocalDate,
     pub interval: Interval,
 }
 
-impl Part {
+impl ChargedPart {
     /// The midnights before and after it.
     fn midnights(&self) -> (Instant, Instant) {
         let local = self.booking.local;
@@ -35,14 +35,14 @@ impl Part {
     }
 }
 
-impl Booked {
+impl CountedBooking {
     fn unwaived(&self) -> Option<Interval> {
         let waived_ms = u64::from(self.waived_minutes) * MINUTE_MS;
         Interval::new(self.interval.starts().plus_ms(waived_ms), self.interval.ends()).ok()
     }
 
     /// Whether it takes the place of this no-show, so that their common time is charged once.
-    fn replaces(&self, no_show: &Booked) -> bool {
+    fn replaces(&self, no_show: &CountedBooking) -> bool {
         let is_later = match (no_show.is_guest, self.released_index) {
             // Several guests can be there at one time, so only a booking after the release is the same guest's.
             (true, _) => Some(index_of(self.id.number())) >= no_show.released_index,
@@ -58,7 +58,7 @@ impl Booked {
 
 /// The charged parts of one member's bookings in a month, in order of booking's start. Waived time is left out.
 #[must_use]
-pub fn parts(mut bookings: Vec<Booked>, month: Month, format: u32) -> Vec<Part> {
+pub fn parts(mut bookings: Vec<CountedBooking>, month: Month, format: u32) -> Vec<ChargedPart> {
     bookings.sort_unstable_by_key(|it| (it.interval, it.id));
     let mut parts = Vec::with_capacity(bookings.len());
     let mut used_guests = BTreeSet::new();
@@ -70,22 +70,22 @@ pub fn parts(mut bookings: Vec<Booked>, month: Month, format: u32) -> Vec<Part> 
             let others = bookings.iter().filter(|it| it.replaces(booking));
             let others = others.filter(|it| !it.is_guest || used_guests.insert(it.id));
             let most = if booking.is_guest { 1 } else { usize::MAX };
-            for other in others.take(most).filter_map(Booked::unwaived) {
+            for other in others.take(most).filter_map(CountedBooking::unwaived) {
                 let rest = charged.iter().flat_map(|it| it.without(other));
                 charged = rest.flatten().collect();
             }
         }
         for (date, of_date) in booking.days_in(month) {
             let within = charged.iter().filter_map(|it| it.intersection(of_date));
-            parts.extend(within.map(|interval| Part { booking: *booking, date, interval }));
+            parts.extend(within.map(|interval| ChargedPart { booking: *booking, date, interval }));
         }
     }
     parts
 }
 
 /// A day, with the minutes that it is to be charged for.
-pub(crate) struct Wanted {
-    pub(crate) day: Day,
+pub(crate) struct DayToCharge {
+    pub(crate) day: DayCharges,
     pub(crate) minutes: MinutesByKind,
     /// Its oldest booking, and its newest.
     pub(crate) first: BookingId,
@@ -102,8 +102,12 @@ pub(crate) struct Wanted {
 }
 
 /// The days that have charges or bookings, in the order in which they were booked.
-pub(crate) fn wanted_days(old: &[Day], parts: &[Part], stamp: Stamp) -> Vec<Wanted> {
-    let wanted = |day, stored| Wanted {
+pub(crate) fn wanted_days(
+    old: &[DayCharges],
+    parts: &[ChargedPart],
+    stamp: Stamp,
+) -> Vec<DayToCharge> {
+    let wanted = |day, stored| DayToCharge {
         day,
         minutes: MinutesByKind::default(),
         first: BookingId::from_number(u64::MAX),
@@ -134,7 +138,7 @@ pub(crate) fn wanted_days(old: &[Day], parts: &[Part], stamp: Stamp) -> Vec<Want
             person = u16::try_from(free + 1).unwrap_or(u16::MAX);
         }
         let day = days.entry((date, person));
-        let day = day.or_insert_with(|| wanted(Day::new(date, person), None));
+        let day = day.or_insert_with(|| wanted(DayCharges::new(date, person), None));
         let minutes = &mut day.minutes[booking.kind as usize];
         let more = u16::try_from(interval.length_ms().div_ceil(MINUTE_MS));
         *minutes = minutes.saturating_add(more.unwrap_or(u16::MAX));

@@ -3,7 +3,7 @@
 //! The plan pays first, then the team, then the pass that expires first. Hours can come from several of them. A day pays for the whole
 //! date, so the hours that earlier allowances would have given stay with them.
 
-use super::allowance::{Allowance, Kinds, Unit};
+use super::allowance::{Allowance, DeskKinds, Unit};
 use crate::{
     ids::{self, PassId, TeamId},
     spaces::{
@@ -22,20 +22,20 @@ pub type MinutesByKind = [u16; DeskKind::ALL.len()];
 
 /// The owner of an allowance, in the order of charging.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum Source {
+pub enum AllowanceSource {
     Plan,
     Team(TeamId),
     Pass(PassId),
 }
 
-impl Source {
+impl AllowanceSource {
     /// Its stable name.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
-            Source::Plan => "plan",
-            Source::Team(_) => "team",
-            Source::Pass(_) => "pass",
+            AllowanceSource::Plan => "plan",
+            AllowanceSource::Team(_) => "team",
+            AllowanceSource::Pass(_) => "pass",
         }
     }
 }
@@ -43,14 +43,14 @@ impl Source {
 /// Identifies an allowance, whatever its amount.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct AllowanceKey {
-    pub source: Source,
-    pub kinds: Kinds,
+    pub source: AllowanceSource,
+    pub kinds: DeskKinds,
     pub unit: Unit,
 }
 
 impl AllowanceKey {
     #[must_use]
-    pub const fn of(source: Source, allowance: &Allowance) -> AllowanceKey {
+    pub const fn of(source: AllowanceSource, allowance: &Allowance) -> AllowanceKey {
         AllowanceKey { source, kinds: allowance.kinds, unit: allowance.unit }
     }
 }
@@ -79,7 +79,7 @@ pub struct Charge {
 
 /// The charges of one person on one local date.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Day {
+pub struct DayCharges {
     pub date: LocalDate,
     /// 0 for the member. Guests who are there at the same time have different numbers.
     pub person: u16,
@@ -92,9 +92,9 @@ pub struct Day {
     pub(crate) had_pass: bool,
 }
 
-impl Day {
-    pub(crate) fn new(date: LocalDate, person: u16) -> Day {
-        Day {
+impl DayCharges {
+    pub(crate) fn new(date: LocalDate, person: u16) -> DayCharges {
+        DayCharges {
             date,
             person,
             charges: Vec::new(),
@@ -109,21 +109,20 @@ impl Day {
     }
 
     pub(crate) fn minutes_on_passes(&self, kind: DeskKind) -> u16 {
-        let on_passes = self
-            .charges
-            .iter()
-            .filter(|it| it.kind == kind && matches!(it.allowance.source, Source::Pass(_)));
+        let on_passes = self.charges.iter().filter(|it| {
+            it.kind == kind && matches!(it.allowance.source, AllowanceSource::Pass(_))
+        });
         on_passes.map(|it| it.minutes).sum()
     }
 
     pub(crate) fn spends_a_pass(&self) -> bool {
         let mut sources = self.charges.iter().map(|it| it.allowance.source);
-        sources.any(|source| matches!(source, Source::Pass(_)))
+        sources.any(|source| matches!(source, AllowanceSource::Pass(_)))
     }
 }
 
 /// The sum of the charges of these days.
-pub fn quantities<'a>(days: impl IntoIterator<Item = &'a Day>) -> Quantities {
+pub fn quantities<'a>(days: impl IntoIterator<Item = &'a DayCharges>) -> Quantities {
     let mut sum = Quantities::new();
     for (key, quantity) in days.into_iter().flat_map(|day| of_one_day(&day.charges)) {
         *sum.entry(key).or_default() += quantity;
@@ -164,28 +163,32 @@ pub(crate) struct Available {
 }
 
 /// The allowances of a member in a month, in the order of charging.
-pub(crate) struct Budget(pub(crate) Vec<Available>);
+pub(crate) struct MonthAllowances(pub(crate) Vec<Available>);
 
 /// The facts about a day that say which of its charges can move.
 #[derive(Clone, Copy)]
-pub(crate) struct Standing {
+pub(crate) struct MonthStanding {
     /// The member's team in the month.
     pub(crate) team: Option<TeamId>,
     pub(crate) is_over: bool,
 }
 
-impl Budget {
+impl MonthAllowances {
     /// Whether a charge stays where it is: it was made to a team that the member has left, or to a pass that was removed, has paid for
     /// a day that is over, or is for a kind that has no limit any more.
-    pub(crate) fn is_final(&self, charge: &Charge, Standing { team, is_over }: Standing) -> bool {
+    pub(crate) fn is_final(
+        &self,
+        charge: &Charge,
+        MonthStanding { team, is_over }: MonthStanding,
+    ) -> bool {
         let limits = |it: &Available| {
-            !matches!(it.key.source, Source::Pass(_)) && it.key.kinds.includes(charge.kind)
+            !matches!(it.key.source, AllowanceSource::Pass(_)) && it.key.kinds.includes(charge.kind)
         };
         match charge.allowance.source {
-            Source::Plan => false,
-            Source::Team(own) => Some(own) != team,
-            Source::Pass(_) if is_over && charge.cover == Cover::Included => true,
-            Source::Pass(_) => {
+            AllowanceSource::Plan => false,
+            AllowanceSource::Team(own) => Some(own) != team,
+            AllowanceSource::Pass(_) if is_over && charge.cover == Cover::Included => true,
+            AllowanceSource::Pass(_) => {
                 self.0.iter().all(|it| it.key != charge.allowance) || !self.0.iter().any(limits)
             }
         }
@@ -193,12 +196,16 @@ impl Budget {
 
     /// Whether a pass was given after a log index.
     pub(crate) fn has_pass_after(&self, index: u64) -> bool {
-        let is_later = |it: &Available| matches!(it.key.source, Source::Pass(id) if ids::index_of(id.number()) > index);
+        let is_later = |it: &Available| matches!(it.key.source, AllowanceSource::Pass(id) if ids::index_of(id.number()) > index);
         self.0.iter().any(is_later)
     }
 
     /// Gives back the charges of a day for which `is_kept` is false.
-    pub(crate) fn release(&mut self, day: &mut Day, is_kept: impl Fn(&Budget, &Charge) -> bool) {
+    pub(crate) fn release(
+        &mut self,
+        day: &mut DayCharges,
+        is_kept: impl Fn(&MonthAllowances, &Charge) -> bool,
+    ) {
         let mut kept = day.charges.clone();
         kept.retain(|charge| is_kept(self, charge));
         self.replace(day, kept);
@@ -211,14 +218,14 @@ impl Budget {
             match self.0.iter().find(|it| it.key == key) {
                 Some(available) => available.left.max(0) >= included(charges, key),
                 None => {
-                    !matches!(key.source, Source::Pass(id) if !sold.contains(&id))
+                    !matches!(key.source, AllowanceSource::Pass(id) if !sold.contains(&id))
                         || present.iter().any(|it| it.allowance == key)
                 }
             }
         })
     }
 
-    pub(crate) fn replace(&mut self, day: &mut Day, charges: Vec<Charge>) {
+    pub(crate) fn replace(&mut self, day: &mut DayCharges, charges: Vec<Charge>) {
         for available in &mut self.0 {
             available.left +=
                 included(&day.charges, available.key) - included(&charges, available.key);
@@ -228,7 +235,12 @@ impl Budget {
     }
 
     /// Charges a day anew for these minutes. Its own charges are given back first, so it never ends up worse than it was.
-    pub(crate) fn charge(&mut self, day: &mut Day, minutes: MinutesByKind, standing: Standing) {
+    pub(crate) fn charge(
+        &mut self,
+        day: &mut DayCharges,
+        minutes: MinutesByKind,
+        standing: MonthStanding,
+    ) {
         self.release(day, |budget, charge| budget.is_final(charge, standing));
         let mut kept = day.charges.clone();
         let mut for_passes = day.pass_minutes;
@@ -275,7 +287,7 @@ impl Budget {
 
     fn charge_kind(
         &self,
-        day: &Day,
+        day: &DayCharges,
         kind: DeskKind,
         minutes: u16,
         mut for_passes: u16,
@@ -283,7 +295,8 @@ impl Budget {
     ) {
         let is_for_kind = |it: &&Available| it.key.kinds.includes(kind);
         let first = self.0.iter().find(is_for_kind);
-        let Some(first) = first.filter(|it| !matches!(it.key.source, Source::Pass(_))) else {
+        let Some(first) = first.filter(|it| !matches!(it.key.source, AllowanceSource::Pass(_)))
+        else {
             return;
         };
         let charge = |allowance, cover, minutes| Charge { allowance, cover, kind, minutes };
@@ -297,7 +310,7 @@ impl Budget {
         let mut permits_overage = None;
         for available in self.0.iter().filter(is_for_kind) {
             let mut wanted = rest;
-            if let Source::Pass(pass) = available.key.source {
+            if let AllowanceSource::Pass(pass) = available.key.source {
                 wanted = wanted.min(for_passes);
                 if wanted == 0
                     || ids::index_of(pass.number()) > day.booked_index
@@ -322,7 +335,7 @@ impl Budget {
             if rest == 0 {
                 return charges.append(&mut hours);
             }
-            if matches!(available.key.source, Source::Pass(_)) {
+            if matches!(available.key.source, AllowanceSource::Pass(_)) {
                 for_passes -= taken;
             }
         }
@@ -357,9 +370,9 @@ fn cost(charges: &[Charge]) -> [u32; 5] {
         let rank = match (cover, allowance.source) {
             (Cover::Excess, _) => 0,
             (Cover::Overage, _) => 1,
-            (Cover::Included, Source::Pass(_)) => 2,
-            (Cover::Included, Source::Team(_)) => 3,
-            (Cover::Included, Source::Plan) => 4,
+            (Cover::Included, AllowanceSource::Pass(_)) => 2,
+            (Cover::Included, AllowanceSource::Team(_)) => 3,
+            (Cover::Included, AllowanceSource::Plan) => 4,
         };
         cost[rank] += match allowance.unit {
             Unit::Hours => quantity,

@@ -2,10 +2,12 @@
 
 use super::{
     allowance::Unit,
-    charged_time::Wanted,
-    charges::{AllowanceKey, Budget, Charge, Cover, Day, Quantities, Source},
+    charged_time::DayToCharge,
+    charges::{
+        AllowanceKey, AllowanceSource, Charge, Cover, DayCharges, MonthAllowances, Quantities,
+    },
     saved::UNDO_TERMS_WITHIN_MS,
-    settlement::{self, Cause, Occasion},
+    settlement::{self, Occasion, SettlementCause},
     terms::{Terms, team_grant},
 };
 use crate::{
@@ -19,10 +21,10 @@ use crate::{
 use std::collections::BTreeSet;
 
 /// The allowances that these days are charged to, of other teams than the present one.
-fn allowances(days: &[Wanted], present: Option<TeamId>) -> BTreeSet<(TeamId, AllowanceKey)> {
+fn allowances(days: &[DayToCharge], present: Option<TeamId>) -> BTreeSet<(TeamId, AllowanceKey)> {
     let charges = days.iter().flat_map(|it| &it.day.charges);
     let former = charges.filter_map(|it| match it.allowance.source {
-        Source::Team(team) if Some(team) != present => Some((team, it.allowance)),
+        AllowanceSource::Team(team) if Some(team) != present => Some((team, it.allowance)),
         _ => None,
     });
     former.collect()
@@ -35,7 +37,7 @@ pub(super) fn release(
     (user, month): (UserId, Month),
     present: Option<TeamId>,
     now: Instant,
-    days: &mut [Wanted],
+    days: &mut [DayToCharge],
 ) {
     for (team, key) in allowances(days, present) {
         let ended = keys::FORMER_MEMBER.get(store, (team, user)).and_then(|it| it.ended);
@@ -58,14 +60,14 @@ pub(super) fn charge_late(
     store: &dyn Store,
     month: Month,
     left: &[(TeamId, Instant)],
-    (terms, budget): (&Terms, &mut Budget),
-    days: &mut [Wanted],
+    (terms, budget): (&Terms, &mut MonthAllowances),
+    days: &mut [DayToCharge],
     Occasion { stamp, cause, .. }: Occasion<'_>,
 ) -> bool {
     let index = match cause {
-        Cause::Booked(index) => index,
-        Cause::Other => stamp.index,
-        Cause::NewTerms | Cause::Refund => return false,
+        SettlementCause::Booked(index) => index,
+        SettlementCause::Other => stamp.index,
+        SettlementCause::NewTerms | SettlementCause::Refund => return false,
     };
     let mut has_any = false;
     for wanted in days.iter_mut().filter(|it| !it.is_restored) {
@@ -84,13 +86,14 @@ pub(super) fn charge_late(
         };
         // The plan and the passes are as they are now, and the team takes the present one's place between them.
         let mut then = settlement::budget(store, month, &terms, &[], &Quantities::new());
-        then.0.retain(|it| it.key.source != Source::Plan);
-        let others = budget.0.iter().filter(|it| !matches!(it.key.source, Source::Team(_)));
+        then.0.retain(|it| it.key.source != AllowanceSource::Plan);
+        let others =
+            budget.0.iter().filter(|it| !matches!(it.key.source, AllowanceSource::Team(_)));
         then.0.extend(others.cloned());
         then.0.sort_by_key(|it| match it.key.source {
-            Source::Plan => 0,
-            Source::Team(_) => 1,
-            Source::Pass(_) => 2,
+            AllowanceSource::Plan => 0,
+            AllowanceSource::Team(_) => 1,
+            AllowanceSource::Pass(_) => 2,
         });
         let before = wanted.day.charges.clone();
         settlement::charge_all(&mut then, std::slice::from_mut(wanted), &terms, cause, stamp);
@@ -107,7 +110,7 @@ pub(super) fn cover(
     month: Month,
     present: Option<TeamId>,
     own: &Quantities,
-    days: &mut [Wanted],
+    days: &mut [DayToCharge],
 ) {
     for (team, key) in allowances(days, present) {
         let granted = team_grant(store, team, month).map_or_else(Vec::new, |it| it.allowances);
@@ -126,7 +129,7 @@ pub(super) fn cover(
     }
 }
 
-fn cover_day(day: &mut Day, allowance: AllowanceKey, left: &mut u32, beyond: Cover) {
+fn cover_day(day: &mut DayCharges, allowance: AllowanceKey, left: &mut u32, beyond: Cover) {
     let (own, others): (Vec<Charge>, _) =
         day.charges.iter().partition(|it| it.allowance == allowance);
     let pays_day = allowance.unit == Unit::Days && !own.is_empty() && *left > 0;

@@ -7,7 +7,7 @@ use crate::{
     bookings::booking::Booking,
     ids::{BookingId, UserId},
     instant::{DAY_MS, Instant, Interval, UtcDay},
-    keys::{self, user_sheet::Stay},
+    keys::{self, user_timetable::Stay},
     spaces::{
         calendar::{LocalDate, LocalStart},
         desk_kind::DeskKind,
@@ -23,7 +23,7 @@ const MAX_LISTED: usize = 4_096;
 
 /// The part of a booking that allowances count.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Booked {
+pub struct CountedBooking {
     pub id: BookingId,
     pub kind: DeskKind,
     pub interval: Interval,
@@ -35,9 +35,9 @@ pub struct Booked {
     pub released_index: Option<u64>,
 }
 
-impl From<&Booking> for Booked {
-    fn from(booking: &Booking) -> Booked {
-        Booked {
+impl From<&Booking> for CountedBooking {
+    fn from(booking: &Booking) -> CountedBooking {
+        CountedBooking {
             id: booking.id,
             kind: booking.kind(),
             interval: booking.interval,
@@ -49,7 +49,7 @@ impl From<&Booking> for Booked {
     }
 }
 
-impl Booked {
+impl CountedBooking {
     /// Its parts on the local dates of a month.
     pub fn days_in(&self, month: Month) -> impl Iterator<Item = (LocalDate, Interval)> + use<> {
         let days = self.local.days(self.interval);
@@ -66,15 +66,15 @@ impl Booked {
 
 /// The bookings that are charged to a user in a local month: their own, their guests', and no-shows where the space charges them.
 #[must_use]
-pub fn bookings(store: &dyn Store, user: UserId, month: Month) -> Vec<Booked> {
+pub fn bookings(store: &dyn Store, user: UserId, month: Month) -> Vec<CountedBooking> {
     let Some(around) = in_utc(month).map(|utc| utc.widened(DAY_MS)) else {
         return Vec::new();
     };
     let first = around.starts().day();
-    let sheets = around.days().count();
+    let timetables = around.days().count();
     let mut all = Vec::new();
     for kind in DeskKind::ALL {
-        let stays = keys::user_sheet::of_kind_from_day(store, user, kind, first, sheets);
+        let stays = keys::user_timetable::of_kind_from_day(store, user, kind, first, timetables);
         let near = stays.iter().filter(|stay| stay.interval.overlaps(around));
         for booking in near.map(|stay| booking_of(store, stay)) {
             add_charged(&mut all, booking);
@@ -89,15 +89,15 @@ pub fn bookings(store: &dyn Store, user: UserId, month: Month) -> Vec<Booked> {
 }
 
 /// A booking with a waiting change can be found several times.
-fn add_charged(all: &mut Vec<Booked>, booking: Booking) {
+fn add_charged(all: &mut Vec<CountedBooking>, booking: Booking) {
     if booking.approved_as.0.is_none() {
-        all.push(Booked::from(&booking));
+        all.push(CountedBooking::from(&booking));
     } else if all.iter().all(|it| it.id != booking.id) {
-        all.extend(booking.as_charged().map(|it| Booked::from(&it)));
+        all.extend(booking.as_charged().map(|it| CountedBooking::from(&it)));
     }
 }
 
-/// The charged bookings that are on none of the user's sheets.
+/// The charged bookings that are on none of the user's timetables.
 fn others_ending_after(
     store: &dyn Store,
     user: UserId,
@@ -126,14 +126,15 @@ pub(crate) fn booked_from(store: &dyn Store, user: UserId, first: Month) -> Vec<
     months
 }
 
-fn all_stays(store: &dyn Store, user: UserId, first: UtcDay, sheets: usize) -> Vec<Stay> {
-    let of_kind = |kind| keys::user_sheet::of_kind_from_day(store, user, kind, first, sheets);
+fn all_stays(store: &dyn Store, user: UserId, first: UtcDay, timetables: usize) -> Vec<Stay> {
+    let of_kind =
+        |kind| keys::user_timetable::of_kind_from_day(store, user, kind, first, timetables);
     DeskKind::ALL.into_iter().flat_map(of_kind).collect()
 }
 
 fn booking_of(store: &dyn Store, stay: &Stay) -> Booking {
     let booking = keys::BOOKING.get(store, stay.booking);
-    booking.expect("a sheet names bookings that exist")
+    booking.expect("a timetable names bookings that exist")
 }
 
 /// A month in UTC; `None` beyond the calendar. In every time zone, the local month begins and ends within a day of it.
@@ -165,14 +166,14 @@ pub(crate) fn booked_ms(store: &dyn Store, user: UserId, month: Month) -> u64 {
     };
     let around = utc.widened(DAY_MS);
     let first = around.starts().day();
-    let sheets = around.days().count();
+    let timetables = around.days().count();
     let part = |stay: &Stay| {
         if utc.covers(stay.interval.widened(DAY_MS)) {
             return Some(stay.interval);
         }
         part_in(month, stay.interval, booking_of(store, stay).local)
     };
-    let mut stays = all_stays(store, user, first, sheets);
+    let mut stays = all_stays(store, user, first, timetables);
     stays.retain(|stay| stay.interval.overlaps(around));
     let waiting =
         BTreeSet::from_iter(stays.iter().filter(|it| it.is_reserved).map(|it| it.booking));

@@ -4,8 +4,8 @@
 //! of the colleagues who take over time that the team gets back. A later change is its Undo if it returns to the same terms.
 
 use super::{
-    charged_time::Wanted,
-    charges::{Budget, Day, MinutesByKind},
+    charged_time::DayToCharge,
+    charges::{DayCharges, MinutesByKind, MonthAllowances},
     terms::Terms,
 };
 use crate::{
@@ -21,17 +21,17 @@ pub const UNDO_TERMS_WITHIN_MS: u64 = 12 * HOUR_MS;
 pub(crate) const MAX_CHANGES: usize = 8;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Change {
+pub(crate) struct SavedChange {
     pub(crate) month: Month,
     pub(crate) index: u64,
     pub(crate) at: Instant,
     /// The member's terms before it.
     pub(crate) terms: Terms,
-    pub(crate) action: Action,
+    pub(crate) action: SavedAction,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Action {
+pub(crate) enum SavedAction {
     NewTerms,
     Waiver(BookingId),
     Cancellation(BookingId),
@@ -43,7 +43,7 @@ pub(crate) struct SavedDay {
     pub(crate) terms: Terms,
     /// The booked minutes, whether they were charged or not.
     pub(crate) minutes: MinutesByKind,
-    pub(crate) day: Day,
+    pub(crate) day: DayCharges,
     /// The passes that paid for it although they were removed. One that is removed later may have been refunded.
     pub(crate) removed_passes: Vec<PassId>,
 }
@@ -51,8 +51,8 @@ pub(crate) struct SavedDay {
 /// Gives back their former charges to the days that have the same bookings and terms as then, as far as the allowances have room.
 /// Returns whether the whole month is as it was.
 pub(super) fn restore(
-    budget: &mut Budget,
-    days: &mut [Wanted],
+    budget: &mut MonthAllowances,
+    days: &mut [DayToCharge],
     terms: &Terms,
     saved: &[SavedDay],
 ) -> bool {

@@ -6,13 +6,13 @@
 use super::{
     allowance::{Allowance, Unit},
     anonymous,
-    charged_time::{Wanted, parts, wanted_days},
+    charged_time::{DayToCharge, parts, wanted_days},
     charges::{
-        AllowanceKey, Available, Budget, Charge, Cover, Day, MinutesByKind, Quantities, Source,
-        Standing, quantities,
+        AllowanceKey, AllowanceSource, Available, Charge, Cover, DayCharges, MinutesByKind,
+        MonthAllowances, MonthStanding, Quantities, quantities,
     },
     former_teams,
-    month::Booked,
+    month::CountedBooking,
     pass::Pass,
     saved::{self, SavedDay},
     terms::Terms,
@@ -36,7 +36,7 @@ pub(crate) struct SettledMonth {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Cause {
+pub(crate) enum SettlementCause {
     /// The rules allowed a booking or a change at this log index. The time that it adds may spend passes.
     Booked(u64),
     /// Bookings were imported, given back or moved to another time zone.
@@ -51,7 +51,7 @@ pub(crate) enum Cause {
 #[derive(Clone, Copy)]
 pub(crate) struct Occasion<'a> {
     pub(crate) stamp: Stamp,
-    pub(crate) cause: Cause,
+    pub(crate) cause: SettlementCause,
     /// The days to restore, if it is an Undo.
     pub(crate) saved: &'a [SavedDay],
 }
@@ -94,7 +94,7 @@ pub(crate) fn settle(
     store: &mut dyn StoreMut,
     (user, month): (UserId, Month),
     Occasion { stamp, mut cause, saved }: Occasion<'_>,
-    edit: &dyn Fn(&mut Vec<Booked>),
+    edit: &dyn Fn(&mut Vec<CountedBooking>),
 ) -> Settlement {
     let is_by_date = format::charges_by_date(stamp.format);
     let mut stored = keys::SETTLED_MONTH.get(store, (month, user));
@@ -106,7 +106,7 @@ pub(crate) fn settle(
         _ => {}
     }
     let terms = match &stored {
-        Some(stored) if cause != Cause::NewTerms => stored.terms.clone(),
+        Some(stored) if cause != SettlementCause::NewTerms => stored.terms.clone(),
         _ => terms_by_history(store, user, month),
     };
     let left = is_by_date.then(|| keys::LEFT_TEAMS.get(store, (month, user)));
@@ -114,9 +114,11 @@ pub(crate) fn settle(
     if stored.is_none() && !terms.has_allowances() && saved.is_empty() && left.is_empty() {
         return Settlement::default();
     }
-    if is_by_date && cause == Cause::NewTerms && stored.as_ref().is_some_and(|it| it.terms == terms)
+    if is_by_date
+        && cause == SettlementCause::NewTerms
+        && stored.as_ref().is_some_and(|it| it.terms == terms)
     {
-        cause = Cause::Refund;
+        cause = SettlementCause::Refund;
     }
     let old = keys::CHARGED_DAY.all_of(store, (month, user));
     let mut days = days_of(store, (user, month), &terms, &old, stamp, edit);
@@ -128,7 +130,7 @@ pub(crate) fn settle(
     let passes = keys::PASS.all_of(store, user);
     let mut budget = budget(store, month, &terms, &passes, &own.charges);
     if saved.is_empty() || !saved::restore(&mut budget, &mut days, &terms, saved) {
-        if is_by_date && cause == Cause::NewTerms {
+        if is_by_date && cause == SettlementCause::NewTerms {
             former_teams::release(store, (user, month), terms.team, stamp.now, &mut days);
         }
         let occasion = Occasion { stamp, cause, saved };
@@ -141,12 +143,12 @@ pub(crate) fn settle(
             occasion,
         );
         charge_all(&mut budget, &mut days, &terms, cause, stamp);
-        if is_late || is_by_date && !matches!(cause, Cause::Booked(_)) {
+        if is_late || is_by_date && !matches!(cause, SettlementCause::Booked(_)) {
             former_teams::cover(store, month, terms.team, &before, &mut days);
         }
     }
 
-    for Wanted { day, stored, .. } in &days {
+    for DayToCharge { day, stored, .. } in &days {
         let key = ((month, user), (day.date, day.person));
         match stored.map(|at| &old[at]) {
             Some(_) if day.charges.is_empty() => keys::CHARGED_DAY.delete(store, key),
@@ -176,10 +178,10 @@ fn days_of(
     store: &dyn Store,
     (user, month): (UserId, Month),
     terms: &Terms,
-    stored: &[Day],
+    stored: &[DayCharges],
     stamp: Stamp,
-    edit: &dyn Fn(&mut Vec<Booked>),
-) -> Vec<Wanted> {
+    edit: &dyn Fn(&mut Vec<CountedBooking>),
+) -> Vec<DayToCharge> {
     let mut bookings = anonymous::bookings(store, user, month, stamp.format);
     edit(&mut bookings);
     bookings.retain(|it| !it.is_guest || terms.charges_guests);
@@ -197,10 +199,10 @@ pub(crate) fn days_to_save(
     let stored = keys::CHARGED_DAY.all_of(store, (month, user));
     let days = days_of(store, (user, month), &terms, &stored, stamp, &|_| {});
     let removed_pass = |charge: &Charge| match charge.allowance.source {
-        Source::Pass(id) => keys::PASS.get(store, (user, id)).is_none().then_some(id),
-        Source::Plan | Source::Team(_) => None,
+        AllowanceSource::Pass(id) => keys::PASS.get(store, (user, id)).is_none().then_some(id),
+        AllowanceSource::Plan | AllowanceSource::Team(_) => None,
     };
-    let saved = |Wanted { day, minutes, .. }| SavedDay {
+    let saved = |DayToCharge { day, minutes, .. }| SavedDay {
         removed_passes: day.charges.iter().filter_map(removed_pass).collect(),
         user,
         terms: terms.clone(),
@@ -217,7 +219,7 @@ pub(crate) fn budget(
     terms: &Terms,
     passes: &[Pass],
     own: &Quantities,
-) -> Budget {
+) -> MonthAllowances {
     let available = |source, allowance: &Allowance, used: u32| Available {
         key: AllowanceKey::of(source, allowance),
         permits_overage: allowance.overage,
@@ -231,31 +233,31 @@ pub(crate) fn budget(
             all.push(available(source, allowance, used.copied().unwrap_or(0)));
         }
     };
-    add(Source::Plan, &terms.plan_allowances, own);
+    add(AllowanceSource::Plan, &terms.plan_allowances, own);
     if let Some(team) = terms.team {
         let sum = keys::TEAM_MONTH.get(store, (month, team)).unwrap_or_default();
-        add(Source::Team(team), &terms.team_allowances, &sum);
+        add(AllowanceSource::Team(team), &terms.team_allowances, &sum);
     }
     let mut passes = Vec::from_iter(passes);
     passes.sort_by_key(|it| (it.expires_on.is_none(), it.expires_on, it.id));
     all.extend(passes.into_iter().map(|pass| Available {
         expires_on: pass.expires_on,
-        ..available(Source::Pass(pass.id), &pass.allowance, pass.used)
+        ..available(AllowanceSource::Pass(pass.id), &pass.allowance, pass.used)
     }));
-    Budget(all)
+    MonthAllowances(all)
 }
 
 /// Days that lose time give it back first, so that a moved booking finds what it had. Then the days that gain time are charged, and
 /// then the others move to what has become free.
 pub(super) fn charge_all(
-    budget: &mut Budget,
-    days: &mut [Wanted],
+    budget: &mut MonthAllowances,
+    days: &mut [DayToCharge],
     terms: &Terms,
-    cause: Cause,
+    cause: SettlementCause,
     stamp: Stamp,
 ) {
-    let standing = |it: &Wanted| Standing { team: terms.team, is_over: it.is_over };
-    let charge = |budget: &mut Budget, it: &mut Wanted| {
+    let standing = |it: &DayToCharge| MonthStanding { team: terms.team, is_over: it.is_over };
+    let charge = |budget: &mut MonthAllowances, it: &mut DayToCharge| {
         let standing = standing(it);
         budget.charge(&mut it.day, it.minutes, standing);
     };
@@ -264,7 +266,7 @@ pub(super) fn charge_all(
     let mut grown = Vec::new();
     for (at, wanted) in days.iter_mut().enumerate().filter(|(_, it)| !it.is_restored) {
         let standing = standing(wanted);
-        let Wanted { day, minutes, .. } = wanted;
+        let DayToCharge { day, minutes, .. } = wanted;
         let mut shrinks = false;
         let mut grows = false;
         let has_new_pass = budget.has_pass_after(day.booked_index);
@@ -273,7 +275,7 @@ pub(super) fn charge_all(
             let old = day.minutes(kind);
             let new = minutes[kind as usize];
             let added = if terms.limits(kind) { new.saturating_sub(old) } else { 0 };
-            if let (Cause::Booked(index), 1..) = (cause, added) {
+            if let (SettlementCause::Booked(index), 1..) = (cause, added) {
                 // A new pass pays for the added time, and not for the day's earlier overage.
                 if has_new_pass && !grows {
                     day.pass_minutes = on_passes;
@@ -290,7 +292,7 @@ pub(super) fn charge_all(
         } else if shrinks {
             shrunk.push(at);
         }
-        if cause == Cause::NewTerms {
+        if cause == SettlementCause::NewTerms {
             if format::charges_by_date(stamp.format) && !standing.is_over {
                 // The member did not agree to overage for this day, so any pass in hand pays first.
                 (day.pass_minutes, day.booked_index) = (*minutes, stamp.index);
@@ -298,16 +300,16 @@ pub(super) fn charge_all(
                 day.pass_minutes = MinutesByKind::default();
             }
             budget.release(day, |budget, charge| {
-                let is_of_pass = matches!(charge.allowance.source, Source::Pass(_));
+                let is_of_pass = matches!(charge.allowance.source, AllowanceSource::Pass(_));
                 is_of_pass || budget.is_final(charge, standing)
             });
         }
     }
     let mut order = [&shrunk[..], &grown].concat();
-    if cause == Cause::NewTerms {
+    if cause == SettlementCause::NewTerms {
         order.clear();
     }
-    let left = |budget: &Budget| Vec::from_iter(budget.0.iter().map(|it| it.left));
+    let left = |budget: &MonthAllowances| Vec::from_iter(budget.0.iter().map(|it| it.left));
     let before = left(budget);
     for at in order {
         charge(budget, &mut days[at]);
@@ -316,10 +318,12 @@ pub(super) fn charge_all(
     if has_freed
         || !shrunk.is_empty()
         || is_undone_in_part
-        || matches!(cause, Cause::NewTerms | Cause::Refund)
+        || matches!(cause, SettlementCause::NewTerms | SettlementCause::Refund)
     {
         // Days with a pass come last, so that the plan covers overage before it frees a pass. The second round uses what the first freed.
-        days.sort_by_key(|it| (it.day.spends_a_pass(), cause == Cause::NewTerms && !it.is_over));
+        days.sort_by_key(|it| {
+            (it.day.spends_a_pass(), cause == SettlementCause::NewTerms && !it.is_over)
+        });
         for at in (0..days.len()).chain(0..days.len()) {
             charge(budget, &mut days[at]);
         }
@@ -338,20 +342,20 @@ fn update_sums(
     };
     for (allowance, cover, difference) in settlement.changes() {
         match allowance.source {
-            Source::Team(team) => {
+            AllowanceSource::Team(team) => {
                 let mut sum = keys::TEAM_MONTH.get(store, (month, team)).unwrap_or_default();
                 let quantity = sum.entry((allowance, cover)).or_default();
                 *quantity = plus(*quantity, difference);
                 sum.retain(|_, quantity| *quantity > 0);
                 keys::TEAM_MONTH.put_unless_default(store, (month, team), &sum);
             }
-            Source::Pass(id) if cover == Cover::Included => {
+            AllowanceSource::Pass(id) if cover == Cover::Included => {
                 if let Some(pass) = passes.iter_mut().find(|it| it.id == id) {
                     pass.used = plus(pass.used, difference);
                     keys::PASS.save(store, pass);
                 }
             }
-            Source::Plan | Source::Pass(_) => {}
+            AllowanceSource::Plan | AllowanceSource::Pass(_) => {}
         }
     }
 }
@@ -363,7 +367,7 @@ pub struct Left {
     pub minutes: u32,
 }
 
-impl Budget {
+impl MonthAllowances {
     pub(crate) fn left(&self, kind: DeskKind, date: LocalDate) -> Left {
         let mut left = Left::default();
         let is_usable = |it: &&Available| {

@@ -41,17 +41,17 @@ pub struct NextTeam {
 
 /// The calendar as the proposer of a command saw it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Timing {
+pub struct ProposerCalendar {
     /// The latest date that has begun in any space.
     pub today: LocalDate,
     /// Set if the command's new terms are to begin with the next month: when that begins.
     pub postponed_until: Option<Instant>,
 }
 
-impl Timing {
+impl ProposerCalendar {
     /// The one with the longest encoding.
-    pub(crate) fn longest() -> Timing {
-        Timing {
+    pub(crate) fn longest() -> ProposerCalendar {
+        ProposerCalendar {
             today: LocalDate::new(9_999, 12, 31).expect("it is a date"),
             postponed_until: Some(Instant::MAX),
         }

@@ -4,7 +4,7 @@ use super::{MAX_EXAMINED, MAX_PAGE_ITEMS, Page};
 use crate::command::Actor;
 use crate::ids::{BookingId, SpaceId, UserId};
 use crate::keys;
-use crate::ledger::{Break, EventKind, Record, Walked};
+use crate::ledger::{Break, EventKind, LedgerRecord, Walked};
 use crate::store::Store;
 
 /// The maximum number of records that one call verifies.
@@ -30,7 +30,7 @@ pub struct AuditFilter {
 }
 
 impl AuditFilter {
-    fn takes(&self, store: &dyn Store, record: &Record) -> bool {
+    fn takes(&self, store: &dyn Store, record: &LedgerRecord) -> bool {
         let event = &record.event;
         self.space.is_none_or(|space| event.space == Some(space))
             && self.actor.is_none_or(|actor| event.actor == actor)
@@ -47,20 +47,20 @@ fn account_of(store: &dyn Store, kind: &EventKind) -> Option<UserId> {
 }
 
 /// A place in the ledger: log index and ordinal.
-pub type Place = (u64, u16);
+pub type LedgerPosition = (u64, u16);
 
 /// Records, the newest first; `before` is the last one looked at for the page before.
 #[must_use]
 pub fn audit(
     store: &dyn Store,
     filter: &AuditFilter,
-    before: Option<Place>,
+    before: Option<LedgerPosition>,
     limit: usize,
-) -> Page<Record, Place> {
+) -> Page<LedgerRecord, LedgerPosition> {
     let limit = limit.clamp(1, MAX_PAGE_ITEMS);
     let after_all = filter.to.map_or((u64::MAX, u16::MAX), |to| (to.saturating_add(1), 0));
     let mut cursor = before.map_or(after_all, |before| before.min(after_all));
-    let mut items: Vec<Record> = Vec::new();
+    let mut items: Vec<LedgerRecord> = Vec::new();
     for _ in 0..MAX_EXAMINED / CHUNK {
         let chunk = keys::ledger::before(store, cursor, CHUNK);
         let is_last = chunk.len() < CHUNK;
@@ -107,6 +107,6 @@ pub fn walk(store: &dyn Store, from: Walked, limit: usize) -> Result<(Walked, bo
 
 /// The last record up to a log index, for comparing its hash with one that was saved earlier.
 #[must_use]
-pub fn last_record_upto(store: &dyn Store, index: u64) -> Option<Record> {
+pub fn last_record_upto(store: &dyn Store, index: u64) -> Option<LedgerRecord> {
     keys::ledger::before(store, (index.saturating_add(1), 0), 1).pop()
 }

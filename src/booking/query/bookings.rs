@@ -22,8 +22,8 @@ pub fn stays(store: &dyn Store, user: UserId, span: Interval) -> Vec<Stay> {
     let mut row: Vec<Stay> = Vec::new();
     for kind in DeskKind::ALL {
         for day in span.days() {
-            let sheet = keys::user_sheet::get(store, user, kind, day);
-            for stay in sheet.overlapping(span) {
+            let timetable = keys::user_timetable::get(store, user, kind, day);
+            for stay in timetable.overlapping(span) {
                 if !stay.is_reserved && row.last() != Some(&stay) {
                     row.push(stay);
                 }
@@ -63,12 +63,12 @@ pub fn groups_of_organiser(store: &dyn Store, user: UserId, now: Instant) -> Vec
     keys::GROUP_OF_ORGANISER.list_of(store, user, Some(past), MAX_PAGE_ITEMS)
 }
 
-/// The booking that has a line of a desk's sheet. For approved time that is reserved, it has that line's place.
+/// The booking that has a line of a desk's timetable. For approved time that is reserved, it has that line's place.
 #[must_use]
-pub fn booking_on_sheet(
+pub fn booking_on_timetable(
     store: &dyn Store,
     desk: crate::ids::DeskId,
-    taken: &crate::keys::desk_sheet::Taken,
+    taken: &crate::keys::desk_timetable::Taken,
 ) -> Option<Booking> {
     let booking = booking(store, taken.booking)?;
     match booking.as_approved() {
@@ -132,7 +132,7 @@ pub fn bookings_of_user(
     Page { items, next: cursor }
 }
 
-/// Active bookings are few among many: the user's sheets from today on and the list of their guests name exactly those.
+/// Active bookings are few among many: the user's timetables from today on and the list of their guests name exactly those.
 fn active_bookings(
     store: &dyn Store,
     user: UserId,
@@ -140,17 +140,18 @@ fn active_bookings(
     limit: usize,
     now: Instant,
 ) -> Page<Booking, BookingId> {
-    let sheets = usize::from(MAX_DAYS_AHEAD) + 31;
+    let timetables = usize::from(MAX_DAYS_AHEAD) + 31;
     let guests = keys::guest_of_host::ending_after(store, user, now, MAX_OPEN_GUESTS.into());
-    let ids: BTreeSet<BookingId> = keys::user_sheet::from_day(store, user, now.day(), sheets)
-        .into_iter()
-        .filter(|stay| stay.interval.ends() > now)
-        .map(|stay| stay.booking)
-        .chain(guests.iter().map(|stay| stay.booking))
-        .filter(|id| before.is_none_or(|before| *id < before))
-        .collect();
+    let ids: BTreeSet<BookingId> =
+        keys::user_timetable::from_day(store, user, now.day(), timetables)
+            .into_iter()
+            .filter(|stay| stay.interval.ends() > now)
+            .map(|stay| stay.booking)
+            .chain(guests.iter().map(|stay| stay.booking))
+            .filter(|id| before.is_none_or(|before| *id < before))
+            .collect();
     let oldest = ids.first().copied();
-    let read = |id: &BookingId| booking(store, *id).expect("a sheet names bookings that exist");
+    let read = |id: &BookingId| booking(store, *id).expect("a timetable names bookings that exist");
     let items = ids.iter().rev().take(limit).map(read).collect();
     finish(items, |id| oldest.is_some_and(|oldest| oldest < id))
 }

@@ -20,7 +20,7 @@ use crate::{
 };
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Reader {
+pub enum DetailsReader {
     /// An account or the operator, with the rights that it has in this state.
     Account(Actor),
     /// The same, reading the reply to its own command at this log index. The reply may be an old one.
@@ -41,7 +41,7 @@ pub enum Reader {
     Outsider,
 }
 
-impl From<Actor> for Reader {
+impl From<Actor> for DetailsReader {
     fn from(actor: Actor) -> Self {
         Self::Account(actor)
     }
@@ -92,7 +92,7 @@ pub struct BookingDetails {
 pub fn booking_details(
     store: &dyn Store,
     booking: Booking,
-    reader: Reader,
+    reader: DetailsReader,
 ) -> Option<BookingDetails> {
     use Audience::{Attendee, Colleague, Guest, Holder};
     let desk = super::desk(store, booking.desk)?;
@@ -111,7 +111,7 @@ pub fn booking_details(
         language,
         has_more: _,
     } = keys::booking_info::get(store, &booking);
-    let has_account = matches!(reader, Reader::Account(_) | Reader::Proposer { .. });
+    let has_account = matches!(reader, DetailsReader::Account(_) | DetailsReader::Proposer { .. });
     let mut attendees = if has_account { super::attendees(store, &booking) } else { Vec::new() };
     let bulk_notice =
         (booking.cancelled_at).and_then(|_| keys::notice::get(store, booking.index, booking.id));
@@ -122,12 +122,12 @@ pub fn booking_details(
     let is_requester = is(Guest) && booking.has_no_host();
     let sees_reason =
         is(Holder) || is_requester || is(Guest) && booking.approval.0 == Some(Approval::Declined);
-    let is_display = matches!(reader, Reader::Display { .. });
+    let is_display = matches!(reader, DetailsReader::Display { .. });
     let approved_desk = booking.approved_as.0.as_ref().and_then(|it| super::desk(store, it.desk));
     let sees_answers = is(Holder) || is(Guest) && request_token.0.is_some();
     attendees.retain(|it| is(Holder) && it.state != Attendance::Removed);
     let is_staff = || match reader {
-        Reader::Account(actor) | Reader::Proposer { actor, .. } => {
+        DetailsReader::Account(actor) | DetailsReader::Proposer { actor, .. } => {
             authority(store, actor).is_ok_and(|it| it.manages(booking.space))
         }
         _ => false,
@@ -153,7 +153,7 @@ pub fn booking_details(
     })
 }
 
-impl Reader {
+impl DetailsReader {
     fn audience(self, store: &dyn Store, booking: &Booking, attendees: &[Attendee]) -> Audience {
         match self {
             Self::Account(actor) => of_account(store, actor, booking, attendees),

@@ -2,16 +2,16 @@
 
 use crate::{
     Actor,
-    accounts::identity::Identity,
+    accounts::identity::AccountEvent,
     ids::{EmailId, MessageId, SpaceId, WaitId, index_of},
     keys,
-    ledger::{Event, EventKind, Head, Record},
+    ledger::{Event, EventKind, LedgerHead, LedgerRecord},
     store::Store,
 };
 
 /// The events of a space after a log index, as far as one scan of the ledger reached.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Changes {
+pub struct SpaceEvents {
     /// The space's events in order, never only a part of one index's.
     pub events: Vec<Event>,
     /// The log index up to which the ledger was looked at: the next look begins after it.
@@ -23,7 +23,12 @@ pub struct Changes {
 /// Returns the events of a space after a log index, except for personal events. Examines `limit` ledger records of any space,
 /// plus the remaining records at the last one's index, whose number is bounded for one entry.
 #[must_use]
-pub fn changes_of(store: &dyn Store, space: SpaceId, after_index: u64, limit: usize) -> Changes {
+pub fn changes_of(
+    store: &dyn Store,
+    space: SpaceId,
+    after_index: u64,
+    limit: usize,
+) -> SpaceEvents {
     let limit = limit.max(1);
     let mut from = (after_index.saturating_add(1), 0);
     let mut events = Vec::new();
@@ -32,9 +37,9 @@ pub fn changes_of(store: &dyn Store, space: SpaceId, after_index: u64, limit: us
     loop {
         let records = keys::ledger::from(store, from, limit);
         let last = records.len() < limit;
-        for Record { event, .. } in records {
+        for LedgerRecord { event, .. } in records {
             if looked >= limit && event.index != upto {
-                return Changes { events, upto, more: true };
+                return SpaceEvents { events, upto, more: true };
             }
             looked += 1;
             upto = event.index;
@@ -44,25 +49,25 @@ pub fn changes_of(store: &dyn Store, space: SpaceId, after_index: u64, limit: us
             }
         }
         if last {
-            return Changes { events, upto, more: false };
+            return SpaceEvents { events, upto, more: false };
         }
     }
 }
 
 /// At most `limit` records of the ledger, in order, from the one at this log index and ordinal on.
 #[must_use]
-pub fn ledger(store: &dyn Store, from: (u64, u16), limit: usize) -> Vec<Record> {
+pub fn ledger(store: &dyn Store, from: (u64, u16), limit: usize) -> Vec<LedgerRecord> {
     keys::ledger::from(store, from, limit)
 }
 
 /// At most `limit` records of the ledger before this log index and ordinal, the newest first.
 #[must_use]
-pub fn ledger_before(store: &dyn Store, before: (u64, u16), limit: usize) -> Vec<Record> {
+pub fn ledger_before(store: &dyn Store, before: (u64, u16), limit: usize) -> Vec<LedgerRecord> {
     keys::ledger::before(store, before, limit)
 }
 
 #[must_use]
-pub fn head(store: &dyn Store) -> Head {
+pub fn head(store: &dyn Store) -> LedgerHead {
     keys::HEAD.get_or_default(store)
 }
 
@@ -91,7 +96,7 @@ pub fn is_used_after(store: &dyn Store, index: u64) -> bool {
             return true;
         }
         match page.last() {
-            Some(Record { event, .. }) => from = (event.index, event.ordinal + 1),
+            Some(LedgerRecord { event, .. }) => from = (event.index, event.ordinal + 1),
             None => return false,
         }
     }
@@ -109,7 +114,7 @@ fn is_by_person(store: &dyn Store, event: &Event) -> bool {
             })
         }
         // A closing ends in the background, in the name of the administrator who began it.
-        (EventKind::Identity(Identity::MonthClosed { .. }), _) => false,
+        (EventKind::Identity(AccountEvent::MonthClosed { .. }), _) => false,
         (_, actor) => actor != Actor::System,
     }
 }

@@ -8,7 +8,7 @@ use crate::{
     ids::{BookingId, UserId},
     instant::{Instant, Interval},
     keys,
-    ledger::Record,
+    ledger::LedgerRecord,
     secret::TokenHash,
     spaces::{block::Block, layout::Desk},
     store::Store,
@@ -58,8 +58,9 @@ pub fn bookings_within(
     window: Interval,
     limit: usize,
 ) -> Vec<Booking> {
-    let read = |id: BookingId| super::booking(store, id).expect("sheets name bookings that exist");
-    let stays = keys::user_sheet::from_day(store, user, window.starts().day(), limit);
+    let read =
+        |id: BookingId| super::booking(store, id).expect("timetables name bookings that exist");
+    let stays = keys::user_timetable::from_day(store, user, window.starts().day(), limit);
     let guests = keys::guest_of_host::ending_after(store, user, window.starts(), limit);
     let guests = guests.iter().filter(|stay| stay.interval.overlaps(window));
     let held: BTreeSet<BookingId> = stays
@@ -81,7 +82,7 @@ pub fn bookings_within(
 /// The blocks of a desk, in order of start; some that have ended may be among them.
 #[must_use]
 pub fn blocks_of_desk(store: &dyn Store, desk: &Desk) -> Vec<Block> {
-    let blocked = keys::block_sheet::get(store, desk.space, desk.id);
+    let blocked = keys::block_timetable::get(store, desk.space, desk.id);
     blocked
         .into_iter()
         .filter_map(|blocked| keys::BLOCK.get(store, (desk.space, blocked.block)))
@@ -98,7 +99,7 @@ pub fn changed_at(store: &dyn Store, booking: &Booking) -> Instant {
         return booking.created_at;
     }
     let records = keys::ledger::from(store, (booking.index, 0), 1);
-    let of_that_index = |record: &Record| record.event.index == booking.index;
+    let of_that_index = |record: &LedgerRecord| record.event.index == booking.index;
     let record = records.into_iter().find(of_that_index);
     record.map_or(booking.created_at, |record| record.event.at)
 }

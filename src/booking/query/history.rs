@@ -1,6 +1,6 @@
 //! A user's bookings in order of start.
 //!
-//! A plain booking writes nothing for this list: it is on its user's sheets already. Only the others have an index, and a page
+//! A plain booking writes nothing for this list: it is on its user's timetables already. Only the others have an index, and a page
 //! merges the two.
 
 use super::{BookingFilter, MAX_EXAMINED, MAX_PAGE_ITEMS, Page, StartCursor, booking};
@@ -112,7 +112,7 @@ impl Rest {
             };
             let kinds = DeskKind::ALL.into_iter();
             for kind in kinds.filter(|_| status != Some(BookingStatus::Cancelled)) {
-                let stays = keys::user_sheet::by_start(store, user, kind, edge.0.day(), order);
+                let stays = keys::user_timetable::by_start(store, user, kind, edge.0.day(), order);
                 let all = stays.map(|stay| (stay.interval.starts(), stay.booking));
                 places.extend(all.skip_while(is_passed).take(limit));
             }

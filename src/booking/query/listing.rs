@@ -9,7 +9,7 @@ use crate::{
     bookings::booking::{Booking, BookingStatus},
     ids::{BookingId, DeskId, HallId, SpaceId, UserId},
     instant::{Instant, Interval},
-    keys::{self, desk_sheet::Taken},
+    keys::{self, desk_timetable::Taken},
     meetings::approval::Approval,
     store::Store,
     text::Email,
@@ -17,8 +17,8 @@ use crate::{
 
 /// How many records are read at once while a page is put together.
 const CHUNK: usize = 100;
-/// After how many sheets of desks a page of bookings in order of start ends with the day it is at.
-const MAX_SHEETS_EXAMINED: usize = 10_000;
+/// After how many timetables of desks a page of bookings in order of start ends with the day it is at.
+const MAX_TIMETABLES_EXAMINED: usize = 10_000;
 
 /// A filter for bookings. A `None` field matches everything.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -115,18 +115,18 @@ pub fn bookings_by_start(
     };
     let mut items = Vec::new();
     let mut examined = 0;
-    let mut sheets_examined = 0;
+    let mut timetables_examined = 0;
     let mut cursor = after;
-    for day in keys::desk_sheet::days(store, space, span) {
-        if sheets_examined >= MAX_SHEETS_EXAMINED {
+    for day in keys::desk_timetable::days(store, space, span) {
+        if timetables_examined >= MAX_TIMETABLES_EXAMINED {
             let next = Some((day.starts(), BookingId::from_number(0)));
             return Page { items, next };
         }
         let is_here =
             |starts: Instant| starts.day() == day || (day == first.day() && starts < first);
-        let sheets = sheets(store, space, filter, day);
-        sheets_examined += sheets.len();
-        let mut row: Vec<StartCursor> = sheets
+        let timetables = timetables(store, space, filter, day);
+        timetables_examined += timetables.len();
+        let mut row: Vec<StartCursor> = timetables
             .into_iter()
             .flatten()
             .filter(|taken| is_here(taken.interval.starts()))
@@ -141,7 +141,7 @@ pub fn bookings_by_start(
             }
             examined += 1;
             cursor = Some(place);
-            let booking = booking(store, place.1).expect("a sheet names bookings that exist");
+            let booking = booking(store, place.1).expect("a timetable names bookings that exist");
             let is_reserved_time = (booking.space, booking.interval.starts()) != (space, place.0);
             if !is_reserved_time && filter.takes(&booking, now) {
                 items.push(booking);
@@ -151,17 +151,17 @@ pub fn bookings_by_start(
     Page { items, next: None }
 }
 
-fn sheets(
+fn timetables(
     store: &dyn Store,
     space: SpaceId,
     filter: &BookingFilter,
     day: crate::instant::UtcDay,
 ) -> Vec<Vec<Taken>> {
     match filter.desk {
-        Some(desk) => vec![keys::desk_sheet::get(store, space, day, desk).lines().collect()],
+        Some(desk) => vec![keys::desk_timetable::get(store, space, day, desk).lines().collect()],
         None => {
-            let sheets = keys::desk_sheet::of_day(store, space, day).into_iter();
-            sheets.map(|(_, sheet)| sheet).collect()
+            let timetables = keys::desk_timetable::of_day(store, space, day).into_iter();
+            timetables.map(|(_, timetable)| timetable).collect()
         }
     }
 }

@@ -7,7 +7,7 @@ use crate::{
     bookings::{
         admission::Admission,
         booking::Booking,
-        dry_run::{self, Question},
+        dry_run::{self, DryRun},
         judge::{Admitted, Verdict, ZoneContext, check_coherent},
         origin::Origin,
     },
@@ -21,8 +21,8 @@ use crate::{
         device::{Device, EARLY_ENTRY_MS},
         visitor::Visitor,
     },
-    memberships::charges::{Cover, Source},
-    reply::{Kind, Refusal},
+    memberships::charges::{AllowanceSource, Cover},
+    reply::{RecordKind, Refusal},
     secret::TokenHash,
     spaces::{desk_kind::DeskKind, layout::Desk},
     store::Store,
@@ -141,7 +141,7 @@ pub(crate) fn admit_request(
     check_coherent(placement)?;
     let store = view.store;
     let room = keys::DESK.get(store, desk).filter(|it| is_open_to_requests(store, it));
-    let space = room.ok_or(Refusal::NotFound(Kind::Desk))?.space;
+    let space = room.ok_or(Refusal::NotFound(RecordKind::Desk))?.space;
     let admission = Admission::new(view, Origin::Public, UserId::NOBODY).for_guest(true);
     let admitted = admission.admit(desk, placement)?;
     let pending = keys::PUBLIC_PENDING.all_of(store, space);
@@ -206,7 +206,9 @@ pub fn check_extension(
 ) -> Result<(), Refusal> {
     let question = check_rules_of_extension(view, booking, placement)?;
     let mut uses = dry_run::uses(view, &question, &[*placement])?.into_iter();
-    if uses.any(|it| it.cover != Cover::Included || matches!(it.after.source, Source::Pass(_))) {
+    if uses.any(|it| {
+        it.cover != Cover::Included || matches!(it.after.source, AllowanceSource::Pass(_))
+    }) {
         return Err(Refusal::Forbidden);
     }
     Ok(())
@@ -222,8 +224,8 @@ fn check_rules_of_extension(
     view: View<'_>,
     booking: &Booking,
     placement: &Placement,
-) -> Result<Question, Refusal> {
-    let question = Question {
+) -> Result<DryRun, Refusal> {
+    let question = DryRun {
         actor: if booking.is_anonymous() { Actor::System } else { Actor::Member(booking.user) },
         for_user: None,
         desk: booking.desk,

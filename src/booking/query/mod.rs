@@ -30,15 +30,15 @@ pub use accounts::{
     second_factor, session, session_by_token, sessions_of_user, signing_key, signing_keys,
     token_owner, user, user_by_email, users,
 };
-pub use audit::{AuditFilter, MAX_WALKED, Place, audit, last_record_upto, walk};
+pub use audit::{AuditFilter, LedgerPosition, MAX_WALKED, audit, last_record_upto, walk};
 pub use bookings::{
-    booking, booking_on_sheet, bookings_of_user, group, group_interval, groups_of_organiser,
+    booking, booking_on_timetable, bookings_of_user, group, group_interval, groups_of_organiser,
     series, stays,
 };
-pub use details::{BookingDetails, Reader, booking_details};
+pub use details::{BookingDetails, DetailsReader, booking_details};
 pub use events::{
-    Changes, changes_of, event_of_email, event_of_message, event_of_wait, events_of_entry, head,
-    is_used_after, ledger, ledger_before,
+    SpaceEvents, changes_of, event_of_email, event_of_message, event_of_wait, events_of_entry,
+    head, is_used_after, ledger, ledger_before,
 };
 pub use feeds::{
     blocks_of_desk, bookings_within, changed_at, feed, feed_by_token, may_follow_room,
@@ -83,7 +83,9 @@ pub use sso_lifetime::have_tokens_lapsed;
 pub(crate) use sso_lifetime::session_limit;
 pub(crate) use stored_keys::stored_key;
 pub use stored_keys::stored_keys;
-pub use waitlist::{Waiting, outdated_lists, outdated_waits, wait, waiting, waits_of_user};
+pub use waitlist::{
+    WaitlistPosition, outdated_lists, outdated_waits, wait, waiting, waits_of_user,
+};
 pub use webhooks::{webhook, webhooks, webhooks_page};
 
 pub use crate::authorization::managed_team;
@@ -92,7 +94,7 @@ pub use crate::keys::acme::{
     challenges as acme_challenges,
 };
 pub use crate::keys::cluster_config::{get as cluster_config, secret as config_secret};
-pub use crate::keys::{block_sheet::Blocked, desk_sheet::Taken, user_sheet::Stay};
+pub use crate::keys::{block_timetable::Blocked, desk_timetable::Taken, user_timetable::Stay};
 pub use crate::keys::{image_chunk::bytes as image_bytes, pending_work::recounts};
 
 use crate::{
@@ -162,7 +164,7 @@ pub fn answer(
     fingerprint: Fingerprint,
     stamp: Stamp,
 ) -> Option<Reply> {
-    let answer = keys::answer::get(store, dedup, stamp.now)?;
+    let answer = keys::stored_reply::get(store, dedup, stamp.now)?;
     Some(answer.replay(fingerprint, stamp))
 }
 

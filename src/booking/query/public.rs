@@ -24,7 +24,7 @@ impl<'a> PublicStore<'a> {
         PublicStore { under, user: None, last: Cell::new(None) }
     }
 
-    /// Keeps the records of this user's own bookings, because the user's sheets name them. Their places stay hidden.
+    /// Keeps the records of this user's own bookings, because the user's timetables name them. Their places stay hidden.
     #[must_use]
     pub fn for_user(self, user: UserId) -> Self {
         PublicStore { user: Some(user), ..self }

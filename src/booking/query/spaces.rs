@@ -147,7 +147,7 @@ pub fn desks_of_hall(store: &dyn Store, hall: &Hall) -> Vec<Desk> {
 /// with its whole interval. Costs one scan for each UTC day that the span touches.
 #[must_use]
 pub fn occupied(store: &dyn Store, space: SpaceId, span: Interval) -> BTreeMap<DeskId, Vec<Taken>> {
-    occupied_among(store, space, &keys::desk_sheet::ALL_DESKS, span)
+    occupied_among(store, space, &keys::desk_timetable::ALL_DESKS, span)
 }
 
 /// Like [`occupied`], for the desks in a range of ids. Desks that were created together, as most of a hall's are, have adjacent
@@ -161,12 +161,12 @@ pub fn occupied_among(
 ) -> BTreeMap<DeskId, Vec<Taken>> {
     let mut occupied: BTreeMap<DeskId, Vec<Taken>> = BTreeMap::new();
     for day in span.days() {
-        for (desk, sheet) in keys::desk_sheet::of_desks(store, space, day, desks) {
-            occupied.entry(desk).or_default().extend(sheet.overlapping(span));
+        for (desk, timetable) in keys::desk_timetable::of_desks(store, space, day, desks) {
+            occupied.entry(desk).or_default().extend(timetable.overlapping(span));
         }
     }
     occupied.retain(|_, row| {
-        // An interval that spans midnight is on the sheets of both days.
+        // An interval that spans midnight is on the timetables of both days.
         row.dedup();
         !row.is_empty()
     });
@@ -182,8 +182,9 @@ pub fn free_desks_changed_at(
     around: Option<Interval>,
 ) -> Option<u64> {
     let days = around.into_iter().flat_map(Interval::days);
-    let sheets = days.map(|day| store.changed_at(&keys::desk_sheet::day_prefix(space, day)));
-    sheets.fold(layouts_changed_at(store), |latest, changed| Some(latest?.max(changed?)))
+    let timetables =
+        days.map(|day| store.changed_at(&keys::desk_timetable::day_prefix(space, day)));
+    timetables.fold(layouts_changed_at(store), |latest, changed| Some(latest?.max(changed?)))
 }
 
 /// The log index at which something of any space last changed but its bookings, or a later one; `None` where nobody keeps
@@ -198,8 +199,8 @@ pub fn layouts_changed_at(store: &dyn Store) -> Option<u64> {
 pub fn desk_occupied(store: &dyn Store, desk: &Desk, span: Interval) -> Vec<Taken> {
     let mut row: Vec<Taken> = Vec::new();
     for day in span.days() {
-        let sheet = keys::desk_sheet::get(store, desk.space, day, desk.id);
-        for taken in sheet.overlapping(span) {
+        let timetable = keys::desk_timetable::get(store, desk.space, day, desk.id);
+        for taken in timetable.overlapping(span) {
             if row.last() != Some(&taken) {
                 row.push(taken);
             }
@@ -211,7 +212,7 @@ pub fn desk_occupied(store: &dyn Store, desk: &Desk, span: Interval) -> Vec<Take
 /// Returns the blocked intervals of a space's desks, in order of start. Blocks that have ended may be included.
 #[must_use]
 pub fn blocked(store: &dyn Store, space: SpaceId) -> BTreeMap<DeskId, Vec<Blocked>> {
-    keys::block_sheet::of_space(store, space)
+    keys::block_timetable::of_space(store, space)
 }
 
 /// A block of a space.
@@ -267,7 +268,7 @@ pub struct Surroundings<'a> {
 }
 
 /// Desks of the same hall that are active, open at the same times, not blocked, and free in the interval with their buffers around it:
-/// the nearest first. Sheets are read only as far as desks are taken from it.
+/// the nearest first. Timetables are read only as far as desks are taken from it.
 pub fn alternatives<'a>(
     store: &'a dyn Store,
     desk: &Desk,
@@ -284,7 +285,7 @@ pub fn alternatives<'a>(
         own(desk).and_then(|own| own.buffer_minutes).unwrap_or(space.details.rules.buffer_minutes)
     };
     let is_free = move |other: &&Desk| {
-        let blocks = keys::block_sheet::get(store, other.space, other.id);
+        let blocks = keys::block_timetable::get(store, other.space, other.id);
         let around = interval.widened(u64::from(buffer_minutes(other)) * MINUTE_MS);
         blocks.iter().all(|blocked| !blocked.interval.overlaps(interval))
             && desk_occupied(store, other, around).is_empty()
@@ -308,7 +309,7 @@ pub fn questions_at(store: &dyn Store, desk: &Desk) -> Vec<Question> {
 /// When a desk is blocked, in order of start; some blocks that have ended may be among them.
 #[must_use]
 pub fn desk_blocked(store: &dyn Store, desk: &Desk) -> Vec<Blocked> {
-    keys::block_sheet::get(store, desk.space, desk.id)
+    keys::block_timetable::get(store, desk.space, desk.id)
 }
 
 fn distance_squared(a: &Desk, b: &Desk) -> u64 {
@@ -328,13 +329,13 @@ pub fn former_layouts(store: &dyn Store, space: SpaceId) -> Vec<FormerLayout> {
 
 /// The unfinished review of a space.
 #[must_use]
-pub fn review(store: &dyn Store, space: SpaceId) -> Option<review::Progress> {
+pub fn review(store: &dyn Store, space: SpaceId) -> Option<review::ReviewProgress> {
     keys::REVIEW.get(store, space)
 }
 
 /// The unfinished reviews, in order of space.
 #[must_use]
-pub fn reviews(store: &dyn Store, limit: usize) -> Vec<review::Progress> {
+pub fn reviews(store: &dyn Store, limit: usize) -> Vec<review::ReviewProgress> {
     keys::REVIEW.list(store, None, limit)
 }
 

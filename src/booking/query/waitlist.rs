@@ -3,7 +3,7 @@
 use crate::{
     bookings::waitlist::{MAX_RESOLVED, MAX_WAITS_PER_SPACE, Wait},
     ids::{DeskId, SpaceId, UserId, WaitId},
-    keys::{self, wait_of_space::Listed},
+    keys::{self, wait_of_space::ListedWait},
     spaces::layout::Space,
     store::Store,
     text::TimeZoneName,
@@ -11,7 +11,7 @@ use crate::{
 
 /// An entry of a waitlist, and how many come before it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Waiting {
+pub struct WaitlistPosition {
     pub wait: Wait,
     /// The position, from 1, among the entries that may want the same desk at an overlapping time.
     pub position: usize,
@@ -21,28 +21,28 @@ pub struct Waiting {
 
 /// Returns a user's waitlist entries, oldest first. A user has only a few.
 #[must_use]
-pub fn waits_of_user(store: &dyn Store, user: UserId) -> Vec<Waiting> {
+pub fn waits_of_user(store: &dyn Store, user: UserId) -> Vec<WaitlistPosition> {
     let ids = keys::WAIT_OF_USER.all_entries_of(store, user).into_iter();
     ids.filter_map(|(id, _)| waiting(store, keys::WAIT.get(store, id)?)).collect()
 }
 
 #[must_use]
-pub fn wait(store: &dyn Store, id: WaitId) -> Option<Waiting> {
+pub fn wait(store: &dyn Store, id: WaitId) -> Option<WaitlistPosition> {
     waiting(store, keys::WAIT.get(store, id)?)
 }
 
 /// An entry with its place; `None` where this state does not know its space.
 #[must_use]
-pub fn waiting(store: &dyn Store, wait: Wait) -> Option<Waiting> {
+pub fn waiting(store: &dyn Store, wait: Wait) -> Option<WaitlistPosition> {
     let space = keys::SPACE.get(store, wait.space)?;
     let zone_of = |desk: DeskId| keys::DESK.get(store, desk)?.zone;
-    let competes = |listed: &Listed| {
+    let competes = |listed: &ListedWait| {
         let overlaps = listed.interval.overlaps(wait.placements.interval());
         overlaps && listed.wanted.competes(&wait.wanted, zone_of)
     };
     let before = keys::wait_of_space::before(store, wait.space, wait.id).into_iter();
     let position = before.filter(|(_, listed)| competes(listed)).count() + 1;
-    Some(Waiting { position, time_zone: space.details.time_zone, wait })
+    Some(WaitlistPosition { position, time_zone: space.details.time_zone, wait })
 }
 
 /// The most spaces whose lists are looked at to place them again, at a time.
@@ -59,7 +59,7 @@ pub fn outdated_lists(store: &dyn Store) -> Vec<SpaceId> {
 pub fn outdated_waits(store: &dyn Store, space: SpaceId) -> Option<(Space, Vec<Wait>)> {
     let space = keys::SPACE.get(store, space)?;
     let list = keys::wait_of_space::after(store, space.id, None, MAX_WAITS_PER_SPACE);
-    let is_outdated = |listed: &Listed| listed.revision != space.schedule_revision;
+    let is_outdated = |listed: &ListedWait| listed.revision != space.schedule_revision;
     let waits = list
         .into_iter()
         .filter(|(_, listed)| is_outdated(listed))

@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 
 /// The most desks of one block.
 pub const MAX_DESKS_PER_BLOCK: usize = 64;
-/// The maximum of a block's desks multiplied by its UTC days. It bounds the number of sheets that are searched for conflicting
+/// The maximum of a block's desks multiplied by its UTC days. It bounds the number of timetables that are searched for conflicting
 /// bookings.
 pub const MAX_BLOCKED_DESK_DAYS: u64 = 2_048;
 /// The most blocks of one desk that haven't ended.

@@ -4,7 +4,7 @@
 
 use super::{
     desk_kind::{DeskKind, MAX_CAPACITY, MIN_DESK_SIDE, Size},
-    layout::{MAX_FEATURES, MAX_PLAN_SIDE, Plan, Point, check},
+    layout::{FloorPlan, MAX_FEATURES, MAX_PLAN_SIDE, Point, check},
     removal::Archived,
     room::{Room, RoomChange},
 };
@@ -196,7 +196,7 @@ impl<Z> DeskDraft<Z> {
         }
     }
 
-    pub fn validate(&self, plan: &Plan) -> Result<(), Invalid> {
+    pub fn validate(&self, plan: &FloorPlan) -> Result<(), Invalid> {
         check(plan.holds(self.at), Invalid::DeskPosition)?;
         check(self.rotation_degrees < 360, Invalid::DeskRotation)?;
         check(self.features.len() <= MAX_FEATURES, Invalid::DeskFeatures)?;

@@ -172,7 +172,7 @@ pub struct Hall {
     pub id: HallId,
     pub space: SpaceId,
     pub name: Name,
-    pub plan: Plan,
+    pub plan: FloorPlan,
     pub zones: Vec<Zone>,
     /// Counts changes of this record and of its desks, from 1. Changes of `image` do not count.
     pub version: u32,
@@ -190,7 +190,7 @@ impl Hall {
 
 /// A floor plan. Coordinates are plan units from the upper left corner.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Plan {
+pub struct FloorPlan {
     /// 1 to [`MAX_PLAN_SIDE`].
     pub width: u16,
     /// 1 to [`MAX_PLAN_SIDE`].
@@ -236,7 +236,7 @@ pub struct Zone {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HallDraft {
     pub name: Name,
-    pub plan: Plan,
+    pub plan: FloorPlan,
     /// All its zones; a zone that is left out is removed, which only an empty one can be.
     pub zones: Vec<ZoneDraft>,
 }
@@ -276,7 +276,7 @@ impl HallDraft {
     }
 }
 
-impl Plan {
+impl FloorPlan {
     /// Whether the point lies on the plan, its edges included.
     #[must_use]
     pub fn holds(&self, point: Point) -> bool {

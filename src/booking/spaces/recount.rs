@@ -25,7 +25,7 @@ pub fn keeps_date(booking: &Booking, view: View<'_>) -> bool {
 
 /// How far a recount has come.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Progress {
+pub struct RecountProgress {
     pub space: SpaceId,
     /// The schedule revision that changed the time zone.
     pub revision: u32,
@@ -34,9 +34,9 @@ pub struct Progress {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Step {
+pub struct RecountStep {
     /// The progress that the proposer saw.
-    pub from: Progress,
+    pub from: RecountProgress,
     /// The last booking that it looked at; `None` if there are no more.
     pub reached: Option<BookingId>,
     /// Bookings with their starts, and those starts in the new local time. At most [`MAX_STEP_BOOKINGS`].

@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 
 /// A space, a hall or a desk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Target {
+pub enum RemovalTarget {
     Space(SpaceId),
     Hall(HallId),
     Desk(DeskId),
@@ -29,18 +29,18 @@ pub struct Archived {
 /// A request to remove something.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Removal {
-    pub target: Target,
+    pub target: RemovalTarget,
     /// Whether bookings that have not started are cancelled. Otherwise any booking that has not ended refuses the removal.
     pub cancel_bookings: bool,
     /// The message for the users who lose a booking.
     pub notice: Option<Notice>,
     /// How far earlier log entries got.
-    pub progress: Progress,
+    pub progress: RemovalProgress,
 }
 
 /// The cursor of a removal that takes several log entries.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Progress {
+pub struct RemovalProgress {
     /// No booking is left to cancel before this day.
     pub day: Option<UtcDay>,
     /// No account up to this one is at the front desk of the space.
@@ -51,7 +51,7 @@ pub struct Progress {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RemovalState {
     /// The target is only archived at this point. Repeating the command with this progress continues the removal.
-    Unfinished(Progress),
+    Unfinished(RemovalProgress),
     Archived,
     Deleted,
 }

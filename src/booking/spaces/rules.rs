@@ -18,7 +18,7 @@ pub const DEFAULT_DAYS_AHEAD: u16 = 30;
 pub const MAX_DAYS_AHEAD: u16 = 366;
 /// The most that `minimum_notice_minutes` and `cancel_notice_minutes` can be (31 days).
 pub const MAX_NOTICE_MINUTES: u32 = 31 * 1440;
-/// The maximum of `buffer_minutes` (one day). It bounds the number of sheets that a buffer reaches.
+/// The maximum of `buffer_minutes` (one day). It bounds the number of timetables that a buffer reaches.
 pub const MAX_BUFFER_MINUTES: u16 = 1440;
 
 /// The most that the minutes of [`CheckIn`] can be (one day).

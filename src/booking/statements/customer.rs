@@ -10,7 +10,7 @@ use crate::{
     codec,
     ids::CustomerId,
     keys,
-    memberships::{charged_time::parts, month::Booked},
+    memberships::{charged_time::parts, month::CountedBooking},
     spaces::desk_kind::DeskKind,
     statistics::Month,
 };
@@ -48,7 +48,7 @@ pub fn lines_of(
 ) -> Option<PayerMonth> {
     let time = |has_requests: bool| {
         let counts = |it: &&Booking| it.is_active() && (has_requests || !it.is_pending());
-        let booked = bookings.iter().filter(counts).map(Booked::from).collect();
+        let booked = bookings.iter().filter(counts).map(CountedBooking::from).collect();
         Used::of(&parts(booked, month, view.format), view.now)
     };
     let used = time(true);

@@ -5,8 +5,8 @@ use crate::{
     accounts::account::User,
     ids::{CustomerId, DeskId, PassId, TeamId, UserId},
     memberships::{
-        allowance::{Allowance, Kinds, Unit},
-        charges::{AllowanceKey, Cover, Quantities, Source},
+        allowance::{Allowance, DeskKinds, Unit},
+        charges::{AllowanceKey, AllowanceSource, Cover, Quantities},
     },
     named::named,
     spaces::{calendar::LocalDate, desk_kind::DeskKind},
@@ -104,7 +104,7 @@ named! { Item:
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Line {
     pub item: Item,
-    pub kinds: Kinds,
+    pub kinds: DeskKinds,
     /// `None` is months.
     pub unit: Option<Unit>,
     /// The amount of an allowance or of a pass that was given, unless it is unlimited.
@@ -121,7 +121,7 @@ pub struct Line {
 }
 
 impl Line {
-    pub(crate) fn new(item: Item, kinds: Kinds, unit: Option<Unit>, used: i64) -> Line {
+    pub(crate) fn new(item: Item, kinds: DeskKinds, unit: Option<Unit>, used: i64) -> Line {
         Line {
             item,
             kinds,
@@ -146,23 +146,23 @@ impl Line {
     /// `None` without any.
     pub(crate) fn of_minutes(item: Item, kind: DeskKind, minutes: u64) -> Option<Line> {
         let used = i64::try_from(minutes).ok().filter(|it| *it > 0)?;
-        Some(Line::new(item, Kinds::from_iter([kind]), Some(Unit::Hours), used))
+        Some(Line::new(item, DeskKinds::from_iter([kind]), Some(Unit::Hours), used))
     }
 
     /// A member's part of each allowance of a team, from the member's charges.
     #[must_use]
     pub fn of_share(charges: &Quantities, team: TeamId) -> Vec<Line> {
         let mut charges = charges.clone();
-        charges.retain(|(key, _), _| key.source == Source::Team(team));
-        Line::of_allowances(&charges, Source::Team(team), &[], |_| Item::TeamShare(team))
+        charges.retain(|(key, _), _| key.source == AllowanceSource::Team(team));
+        Line::of_allowances(&charges, AllowanceSource::Team(team), &[], |_| Item::TeamShare(team))
     }
 
     /// A line for each of these allowances of `owner`, and for every other one that has charges.
     pub(crate) fn of_allowances(
         charges: &Quantities,
-        owner: Source,
+        owner: AllowanceSource,
         allowances: &[Allowance],
-        item: impl Fn(Source) -> Item,
+        item: impl Fn(AllowanceSource) -> Item,
     ) -> Vec<Line> {
         let own = allowances.iter().map(|it| AllowanceKey::of(owner, it));
         let mut keys = Vec::from_iter(charges.keys().map(|(key, _)| *key).chain(own));

@@ -10,9 +10,9 @@ use crate::{
     ids::MembershipPlanId,
     keys,
     memberships::{
-        allowance::Kinds,
+        allowance::DeskKinds,
         anonymous::Sums,
-        charges::Source,
+        charges::AllowanceSource,
         terms::{Terms, default_plan_in, plan_grant, team_grant},
     },
     spaces::desk_kind::DeskKind,
@@ -38,15 +38,17 @@ pub fn lines_now(
     let sums = Sums::of_month(store, user.id, month, now, format);
     let mut lines = plans(store, user, month, terms.plan);
     let item = |source| match source {
-        Source::Plan => Item::PlanAllowance,
-        Source::Team(team) => Item::TeamShare(team),
-        Source::Pass(pass) => Item::PassUsed(pass),
+        AllowanceSource::Plan => Item::PlanAllowance,
+        AllowanceSource::Team(team) => Item::TeamShare(team),
+        AllowanceSource::Pass(pass) => Item::PassUsed(pass),
     };
     let sold = |pass| {
         let former = || unrecorded.iter().find(|it| it.pass.id == pass).cloned();
         keys::SOLD_PASS.get(store, (user.id, pass)).or_else(former)
     };
-    for mut line in Line::of_allowances(&sums.charges, Source::Plan, &terms.plan_allowances, item) {
+    for mut line in
+        Line::of_allowances(&sums.charges, AllowanceSource::Plan, &terms.plan_allowances, item)
+    {
         if let Item::PassUsed(pass) = line.item
             && let Some(sold) = sold(pass)
         {
@@ -96,7 +98,7 @@ fn plans(
         from,
         until,
         note: plan_grant(store, plan, month).map(|it| it.name.into()),
-        ..Line::new(Item::Plan, Kinds::default(), None, months)
+        ..Line::new(Item::Plan, DeskKinds::default(), None, months)
     };
     let mut from = user.joined_on.0.filter(|it| Month::of(*it) == month);
     let mut lines = Vec::new();
@@ -128,7 +130,7 @@ fn assigned_desks(store: &dyn Store, user: &User, month: Month) -> Vec<Line> {
         }
         let line = it.period.line(Item::AssignedDesk(it.desk), month);
         lines.extend(line.map(|line| Line {
-            kinds: Kinds::from_iter([it.kind]),
+            kinds: DeskKinds::from_iter([it.kind]),
             note: Some(it.label.into()),
             ..line
         }));

@@ -5,7 +5,7 @@ use crate::{
     ids::{DeskId, MembershipPlanId, UserId},
     instant::Instant,
     keys,
-    memberships::{allowance::Kinds, pass::Pass},
+    memberships::{allowance::DeskKinds, pass::Pass},
     spaces::{calendar::LocalDate, desk_kind::DeskKind, layout::Desk},
     statistics::Month,
     store::Store,
@@ -41,16 +41,16 @@ impl SoldPass {
 
 /// The dates on which a team existed, or a desk was assigned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Period {
+pub(crate) struct SalesPeriod {
     pub(crate) first: Month,
     /// `None` if it began before format 9.
     pub(crate) from: Option<LocalDate>,
     pub(crate) until: Option<LocalDate>,
 }
 
-impl Period {
-    pub(crate) fn starting(date: LocalDate) -> Period {
-        Period { first: Month::of(date), from: Some(date), until: None }
+impl SalesPeriod {
+    pub(crate) fn starting(date: LocalDate) -> SalesPeriod {
+        SalesPeriod { first: Month::of(date), from: Some(date), until: None }
     }
 
     /// Its line for a month that it touches.
@@ -60,20 +60,20 @@ impl Period {
         touches.then(|| Line {
             from: within(self.from),
             until: within(self.until),
-            ..Line::new(item, Kinds::default(), None, 1)
+            ..Line::new(item, DeskKinds::default(), None, 1)
         })
     }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct AssignedDesk {
+pub(crate) struct AssignmentPeriod {
     pub(crate) desk: DeskId,
     /// The date in its key.
     pub(crate) recorded_on: LocalDate,
     /// As they were when the period began or ended.
     pub(crate) label: Label,
     pub(crate) kind: DeskKind,
-    pub(crate) period: Period,
+    pub(crate) period: SalesPeriod,
     pub(crate) changed_at: Instant,
 }
 

@@ -4,7 +4,7 @@ use super::line::{Item, Line, Payer, PayerMonth};
 use crate::{
     ids::TeamId,
     keys,
-    memberships::{charges::Source, terms::team_grant},
+    memberships::{charges::AllowanceSource, terms::team_grant},
     statistics::Month,
     store::Store,
 };
@@ -28,9 +28,12 @@ pub fn allowances(store: &dyn Store, team: TeamId, month: Month) -> Option<Payer
     let grant = team_grant(store, team, month)?;
     let charges = keys::TEAM_MONTH.get(store, (month, team)).unwrap_or_default();
     Some(PayerMonth {
-        lines: Line::of_allowances(&charges, Source::Team(team), &grant.allowances, |_| {
-            Item::TeamAllowance
-        }),
+        lines: Line::of_allowances(
+            &charges,
+            AllowanceSource::Team(team),
+            &grant.allowances,
+            |_| Item::TeamAllowance,
+        ),
         team: Some((team, grant.name)),
         ..PayerMonth::empty(Payer::Team(team))
     })

@@ -2,7 +2,7 @@
 
 use crate::{
     instant::{Instant, MINUTE_MS},
-    memberships::charged_time::Part,
+    memberships::charged_time::ChargedPart,
     spaces::desk_kind::DeskKind,
 };
 use serde::{Deserialize, Serialize};
@@ -21,18 +21,21 @@ struct OfKind {
 impl Used {
     /// The figures of one payer's parts in one month, without no-shows.
     #[must_use]
-    pub fn of(parts: &[Part], now: Instant) -> Used {
+    pub fn of(parts: &[ChargedPart], now: Instant) -> Used {
         let held = parts.iter().filter(|it| it.booking.released_index.is_none());
         Used::with_no_shows(held, now)
     }
 
     /// As [`Self::of`], and counts the no-shows that are charged.
     #[must_use]
-    pub fn with_no_shows<'a>(parts: impl IntoIterator<Item = &'a Part>, now: Instant) -> Used {
+    pub fn with_no_shows<'a>(
+        parts: impl IntoIterator<Item = &'a ChargedPart>,
+        now: Instant,
+    ) -> Used {
         let now = now.minus_ms(now.as_ms() % MINUTE_MS);
         let mut used = Used::default();
         let mut dates = [0_u32; DeskKind::ALL.len()];
-        for Part { booking, date, interval } in parts {
+        for ChargedPart { booking, date, interval } in parts {
             let kind = booking.kind as usize;
             let whose = usize::from(booking.is_guest);
             let past_ms = now.ms_since(interval.starts()).min(interval.length_ms());

@@ -16,12 +16,12 @@ pub(super) struct Destination {
     /// How many bytes were written.
     pub(super) bytes: u64,
     file: File,
-    kind: Kind,
+    kind: DestinationKind,
 }
 
-enum Kind {
+enum DestinationKind {
     /// A regular file: written under another name, checked, then renamed.
-    File(Partial),
+    File(PartialFile),
     /// Standard output, a pipe or a device: checked as it is written.
     Stream(Box<StreamCheck>),
 }
@@ -44,8 +44,13 @@ impl Destination {
                 Self::stream(name, file)
             }
             _ => {
-                let partial = Partial::beside(path)?;
-                Ok(Self { name, bytes: 0, file: partial.create()?, kind: Kind::File(partial) })
+                let partial = PartialFile::beside(path)?;
+                Ok(Self {
+                    name,
+                    bytes: 0,
+                    file: partial.create()?,
+                    kind: DestinationKind::File(partial),
+                })
             }
         }
     }
@@ -55,15 +60,15 @@ impl Destination {
             !file.is_terminal(),
             "{name} is a terminal, and a backup is binary and holds secrets: redirect it, or name a file"
         );
-        Ok(Self { name, bytes: 0, file, kind: Kind::Stream(Box::default()) })
+        Ok(Self { name, bytes: 0, file, kind: DestinationKind::Stream(Box::default()) })
     }
 
     pub(super) fn is_stream(&self) -> bool {
-        matches!(self.kind, Kind::Stream(_))
+        matches!(self.kind, DestinationKind::Stream(_))
     }
 
     pub(super) fn write(&mut self, piece: &[u8]) -> anyhow::Result<()> {
-        if let Kind::Stream(check) = &mut self.kind {
+        if let DestinationKind::Stream(check) = &mut self.kind {
             check.push(piece).with_context(|| invalid(&self.name))?;
         }
         let written = self.file.write_all(piece);
@@ -75,8 +80,8 @@ impl Destination {
     /// Discards the written data, so that another node's backup can take its place. This is impossible for a stream.
     pub(super) fn restart(&mut self) -> anyhow::Result<()> {
         match &self.kind {
-            Kind::File(partial) => self.file = partial.create()?,
-            Kind::Stream(_) => ensure!(
+            DestinationKind::File(partial) => self.file = partial.create()?,
+            DestinationKind::Stream(_) => ensure!(
                 self.bytes == 0,
                 "the {} bytes written to {} are an incomplete backup; discard them",
                 self.bytes,
@@ -95,12 +100,12 @@ impl Destination {
             synced => synced.with_context(|| format!("cannot sync {}", self.name))?,
         }
         match self.kind {
-            Kind::File(partial) => {
+            DestinationKind::File(partial) => {
                 let checked = super::check(&partial.path)?;
                 partial.keep()?;
                 Ok(checked)
             }
-            Kind::Stream(mut check) => {
+            DestinationKind::Stream(mut check) => {
                 let summary = check.finish().with_context(|| invalid(&self.name))?;
                 let info = BackupInfo::read(check.head()).with_context(|| invalid(&self.name))?;
                 Ok((info, summary.entries))
@@ -132,12 +137,12 @@ fn directory_of(path: &Path) -> &Path {
 }
 
 /// The file while it is being fetched; it disappears unless it is kept.
-struct Partial {
+struct PartialFile {
     path: PathBuf,
     target: PathBuf,
 }
 
-impl Partial {
+impl PartialFile {
     fn beside(target: &Path) -> anyhow::Result<Self> {
         let name =
             target.file_name().with_context(|| format!("{} names no file", target.display()))?;
@@ -174,7 +179,7 @@ impl Partial {
     }
 }
 
-impl Drop for Partial {
+impl Drop for PartialFile {
     fn drop(&mut self) {
         self.remove();
     }

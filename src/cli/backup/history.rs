@@ -13,12 +13,12 @@ use crate::cli::say;
 const MOVED_LEAD_MS: u64 = 24 * 3_600_000;
 
 /// One folder of an archive, which has at least one base.
-pub(super) struct History {
+pub(super) struct ArchiveFolder {
     pub(super) archive: Archive,
     pub(super) bases: Vec<Base>,
 }
 
-impl History {
+impl ArchiveFolder {
     /// The histories at a location, in the order in which they began. There is at least one.
     pub(super) fn find(location: &Location) -> anyhow::Result<Vec<Self>> {
         let mut found = Vec::new();

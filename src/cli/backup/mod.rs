@@ -19,7 +19,7 @@ use mesto_raft::BackupInfo;
 use self::destination::Destination;
 pub(super) use self::source::Source;
 pub(super) use self::until::Until;
-use super::client::{Failover, LONG_TRY_TIMEOUT, NodeFailure};
+use super::client::{LONG_TRY_TIMEOUT, NodeFailure, RequestAttempts};
 use super::output::print_error;
 use super::{Client, ClusterArgs, Method, say};
 use crate::archive::{Identities, S3Options};
@@ -104,7 +104,7 @@ async fn fetch<'a>(
     path: &str,
     destination: &mut Destination,
 ) -> anyhow::Result<&'a Address> {
-    let mut failover = Failover::new(client, &Method::GET, path);
+    let mut failover = RequestAttempts::new(client, &Method::GET, path);
     loop {
         let node = failover.node()?;
         let opening = client.unless_hung(node, 1, client.open(node, path, FETCH_TIMEOUT));

@@ -45,15 +45,15 @@ pub(in crate::cli) fn reading(
     reader: Arc<dyn SnapshotReader>,
 ) -> Arc<dyn SnapshotReader> {
     let bar = bytes(label, reader.len());
-    Arc::new(Reading { reader, bar })
+    Arc::new(ProgressReader { reader, bar })
 }
 
-struct Reading {
+struct ProgressReader {
     reader: Arc<dyn SnapshotReader>,
     bar: ProgressBar,
 }
 
-impl SnapshotReader for Reading {
+impl SnapshotReader for ProgressReader {
     fn len(&self) -> u64 {
         self.reader.len()
     }

@@ -17,7 +17,7 @@ use indicatif::ProgressBar;
 use mesto_raft::{App as _, BackupInfo, LogSegment, RestoreSource, describe_formats};
 use mesto_storage::{SnapshotReader, StorageError, snapshot};
 
-use super::history::History;
+use super::history::ArchiveFolder;
 use super::until::Until;
 use super::{progress, show_time};
 use crate::archive::{Archive, Base, Identities, Location, Segment, is_encrypted};
@@ -104,7 +104,7 @@ impl Source {
         branch: Option<usize>,
         identities: &Identities,
     ) -> anyhow::Result<Self> {
-        let history = History::choose(location, until)?;
+        let history = ArchiveFolder::choose(location, until)?;
         let catalog = history.catalog_for(until, branch, identities)?;
         let archive = &history.archive;
         let bases = &catalog.bases;

@@ -14,7 +14,7 @@ use mesto_raft::{Address, Blocking, RestoreTarget, Restored, StorageId};
 use mesto_storage::{DataDir, DataDirOptions};
 
 use super::data_key::{Inspecting, KeyReport};
-use super::history::History;
+use super::history::ArchiveFolder;
 use super::source::{Source, check_format, no_room, read_identities};
 use super::{print_summary, show_time};
 use crate::archive::{Archive, Base, Catalog, Identities, Location, S3Options};
@@ -59,7 +59,7 @@ pub(in crate::cli) async fn archive(
     let mut failed = 0;
     let mut keys = KeyReport::new();
     let mut catalogs = Vec::new();
-    for history in History::find(location)? {
+    for history in ArchiveFolder::find(location)? {
         let first = if is_latest_only { history.bases.len() - 1 } else { 0 };
         let (branches, fork) = history.branches(first, &identities)?;
         for (mut catalog, number) in branches.into_iter().zip(1..) {

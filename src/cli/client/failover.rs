@@ -11,7 +11,7 @@ use futures_util::future::join_all;
 use serde_json::Value;
 use thiserror::Error;
 
-use super::{Answer, Client, ClientError, Method, root_cause};
+use super::{Client, ClientError, Method, NodeResponse, root_cause};
 use crate::cli::output::print_error;
 use crate::cli::status::VIEW_PATH;
 use crate::config::Address;
@@ -28,7 +28,7 @@ const PROBE_TIMEOUT: Duration = Duration::from_secs(1);
 pub(crate) enum NodeFailure {
     /// The node returned a retryable problem.
     #[error("{}", .0.problem())]
-    Unavailable(Answer),
+    Unavailable(NodeResponse),
     /// The node sent no response, or an incomplete one.
     #[error("{0}")]
     NoAnswer(String),
@@ -41,7 +41,7 @@ impl From<reqwest::Error> for NodeFailure {
 }
 
 /// The attempts of one request.
-pub(crate) struct Failover<'a> {
+pub(crate) struct RequestAttempts<'a> {
     client: &'a Client,
     /// Method and path.
     request: String,
@@ -53,7 +53,7 @@ pub(crate) struct Failover<'a> {
     failures: BTreeMap<&'a Address, NodeFailure>,
 }
 
-impl<'a> Failover<'a> {
+impl<'a> RequestAttempts<'a> {
     pub(crate) fn new(client: &'a Client, method: &Method, path: &str) -> Self {
         Self {
             client,

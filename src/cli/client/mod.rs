@@ -25,7 +25,7 @@ use serde_json::Value;
 use thiserror::Error;
 
 pub use args::ClusterArgs;
-pub(super) use failover::{Failover, NodeFailure};
+pub(super) use failover::{NodeFailure, RequestAttempts};
 pub use reqwest::Method;
 pub(super) use transport::NO_TLS;
 pub use transport::{Server, TlsArgs, Transport};
@@ -61,7 +61,7 @@ pub struct Client {
 
 /// A node's response.
 #[derive(Clone, Debug)]
-pub struct Answer {
+pub struct NodeResponse {
     pub status: u16,
     /// The body; `null` where it is empty or no JSON.
     pub body: Value,
@@ -102,7 +102,7 @@ pub enum ClientError {
     },
 }
 
-impl Answer {
+impl NodeResponse {
     /// The `code` of a problem, or an empty text.
     pub fn code(&self) -> &str {
         self.body["code"].as_str().unwrap_or_default()
@@ -226,9 +226,9 @@ impl Client {
         method: Method,
         path: &str,
         body: Option<&Value>,
-    ) -> Result<Answer, ClientError> {
+    ) -> Result<NodeResponse, ClientError> {
         let key = new_key();
-        let mut failover = Failover::new(self, &method, path);
+        let mut failover = RequestAttempts::new(self, &method, path);
         loop {
             let node = failover.node()?;
             let attempt = self.try_once(node, method.clone(), path, body, &key);
@@ -274,7 +274,7 @@ impl Client {
         path: &str,
         body: Option<&Value>,
         key: &str,
-    ) -> Result<Answer, reqwest::Error> {
+    ) -> Result<NodeResponse, reqwest::Error> {
         let writes = method != Method::GET;
         let request = self.http.request(method, self.transport.url(node, path));
         let mut request = request.timeout(self.try_timeout);
@@ -293,12 +293,15 @@ impl Client {
         node: &Address,
         path: &str,
         file: bytes::Bytes,
-    ) -> Result<Answer, reqwest::Error> {
+    ) -> Result<NodeResponse, reqwest::Error> {
         let request = self.http.post(self.transport.url(node, path)).body(file);
         self.answer(request.timeout(UPLOAD_TIMEOUT)).await
     }
 
-    async fn answer(&self, mut request: reqwest::RequestBuilder) -> Result<Answer, reqwest::Error> {
+    async fn answer(
+        &self,
+        mut request: reqwest::RequestBuilder,
+    ) -> Result<NodeResponse, reqwest::Error> {
         if let Some(token) = &self.token {
             request = request.bearer_auth(token);
         }
@@ -311,7 +314,7 @@ impl Client {
             }
             bytes.extend_from_slice(&chunk);
         }
-        Ok(Answer { status, body: serde_json::from_slice(&bytes).unwrap_or(Value::Null) })
+        Ok(NodeResponse { status, body: serde_json::from_slice(&bytes).unwrap_or(Value::Null) })
     }
 }
 
@@ -322,7 +325,7 @@ impl Client {
         node: &Address,
         path: &str,
         timeout: Duration,
-    ) -> Result<Result<reqwest::Response, Answer>, reqwest::Error> {
+    ) -> Result<Result<reqwest::Response, NodeResponse>, reqwest::Error> {
         let mut request = self.http.get(self.transport.url(node, path));
         if let Some(token) = &self.token {
             request = request.bearer_auth(token);
@@ -333,7 +336,7 @@ impl Client {
         }
         let status = response.status().as_u16();
         let body = response.json().await.unwrap_or(Value::Null);
-        Ok(Err(Answer { status, body }))
+        Ok(Err(NodeResponse { status, body }))
     }
 }
 

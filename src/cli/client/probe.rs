@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use anyhow::anyhow;
 
-use super::{Answer, Client, Method, Transport, root_cause, transport::trust_of};
+use super::{Client, Method, NodeResponse, Transport, root_cause, transport::trust_of};
 use crate::config::{Address, Config};
 
 /// How long a node may take to respond.
@@ -42,7 +42,11 @@ pub(crate) async fn client_if_ready(
     Ok(answer.is_success().then_some(client))
 }
 
-pub(crate) async fn get(client: &Client, node: &Address, path: &str) -> Result<Answer, String> {
+pub(crate) async fn get(
+    client: &Client,
+    node: &Address,
+    path: &str,
+) -> Result<NodeResponse, String> {
     let call = client.try_once(node, Method::GET, path, None, "");
     match tokio::time::timeout(PROBE_TIMEOUT, call).await {
         Ok(answer) => answer.map_err(|error| root_cause(&error)),

@@ -6,7 +6,7 @@ use rand::{RngExt, SeedableRng, rngs::StdRng, seq::SliceRandom};
 use super::{
     MEMBER,
     large::{BOARDROOM, DISPLAY_ROOM, ROOMS},
-    members::{Member, SMALL_PLAN, managers},
+    members::{DemoMember, SMALL_PLAN, managers},
 };
 
 const DAYS_BACK: i32 = 365;
@@ -69,14 +69,14 @@ pub(super) fn of_example_member(today: Date, desk: &str) -> String {
 }
 
 /// The import file of all other members. The same arguments always give the same file.
-pub(super) fn of_members(today: Date, members: &[Member], desks: &[&str]) -> String {
+pub(super) fn of_members(today: Date, members: &[DemoMember], desks: &[&str]) -> String {
     let mut random = StdRng::seed_from_u64(1);
     let mut file = HEADER.to_owned() + &team_meetings(today, members);
     let mut desks = desks.to_vec();
     for days in -DAYS_BACK..=DAYS_AHEAD {
         let date = today.saturating_add(days.days());
         // Members with a larger plan come more often, so that few exceed theirs.
-        let mut people: Vec<&Member> = members.iter().collect();
+        let mut people: Vec<&DemoMember> = members.iter().collect();
         people.sort_by_cached_key(|it| {
             random.random_range(0..100) + if it.plan == SMALL_PLAN { 30 } else { 0 }
         });
@@ -102,7 +102,7 @@ pub(super) fn of_members(today: Date, members: &[Member], desks: &[&str]) -> Str
 }
 
 /// Meetings that use each team's hours, even on the first of a month. The boardroom stays free for requests.
-fn team_meetings(today: Date, members: &[Member]) -> String {
+fn team_meetings(today: Date, members: &[DemoMember]) -> String {
     let rooms = ROOMS.iter().filter(|(room, _)| *room != BOARDROOM);
     let times = rooms.flat_map(|(room, _)| [(room, LUNCH), (room, MORNING)]);
     let mut rows = String::new();
@@ -124,7 +124,7 @@ mod tests {
     fn every_team_pays_for_a_meeting_on_the_first_of_a_month() {
         let members = members(300);
         let rows = team_meetings(Date::constant(2027, 3, 1), &members);
-        let meets = |host: &Member| {
+        let meets = |host: &DemoMember| {
             let mut own = rows.lines().filter(|row| row.starts_with(&host.email));
             host.plan == TEAM_PLAN && own.any(|row| row.contains("2027-03-01"))
         };

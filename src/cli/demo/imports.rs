@@ -4,7 +4,7 @@ use anyhow::ensure;
 use bytes::Bytes;
 use serde_json::Value;
 
-use crate::cli::client::{Failover, NodeFailure};
+use crate::cli::client::{NodeFailure, RequestAttempts};
 use crate::cli::{Client, Method};
 
 /// An unoptimised node takes longer than the election timeout to apply a full batch, and the cluster then keeps losing its leader.
@@ -31,7 +31,7 @@ pub(super) async fn all(client: &Client, list: &str, file: &str) -> anyhow::Resu
 pub(super) async fn upload(client: &Client, list: &str, file: String) -> anyhow::Result<Value> {
     let path = format!("/api/v1/admin/imports/{list}");
     let file = Bytes::from(file);
-    let mut failover = Failover::new(client, &Method::POST, &path);
+    let mut failover = RequestAttempts::new(client, &Method::POST, &path);
     loop {
         let node = failover.node()?;
         let failure = match client.upload(node, &path, file.clone()).await {

@@ -7,7 +7,7 @@ use jiff::{Timestamp, ZonedDateTime, civil::Date};
 use mesto_service::clock::{Clock as _, SystemClock};
 use serde_json::{Value, json};
 
-use super::members::{self, Member};
+use super::members::{self, DemoMember};
 use super::requests::{self, Boardroom};
 use super::{ADMIN, MEMBER, Mailbox, bookings, imports, label, memberships, row, wall, zone};
 use crate::cli::{Client, ClientError, Method, client::new_key};
@@ -107,7 +107,7 @@ pub async fn fill(
 /// Does what only members can do for themselves: agree to be shown, and request a room. Returns the number of requests.
 async fn act_as_members(
     client: &Client,
-    shown: &[Member],
+    shown: &[DemoMember],
     boardroom: &Boardroom<'_>,
 ) -> anyhow::Result<usize> {
     let mut accepted = 0;
@@ -131,7 +131,11 @@ async fn act_as_members(
 }
 
 /// Assigns the first desks to these members.
-async fn assign(client: &Client, desks: &[&Value], owners: &[Member]) -> Result<(), ClientError> {
+async fn assign(
+    client: &Client,
+    desks: &[&Value],
+    owners: &[DemoMember],
+) -> Result<(), ClientError> {
     for (desk, owner) in desks.iter().zip(owners) {
         let id = desk["id"].as_str().unwrap_or_default();
         let path = format!("/api/v1/admin/desks/{id}");
@@ -145,7 +149,7 @@ async fn assign(client: &Client, desks: &[&Value], owners: &[Member]) -> Result<
 async fn book(
     client: &Client,
     today: Date,
-    members: &[Member],
+    members: &[DemoMember],
     desks: &[&Value],
 ) -> anyhow::Result<u64> {
     let labels = Vec::from_iter(desks.iter().filter_map(|desk| desk["label"].as_str()));
@@ -282,7 +286,7 @@ pub(super) async fn sign_out(own: &Client) -> Result<(), ClientError> {
 }
 
 /// Registers a member with a random password, and signs in. `None` if the account exists or cannot be made.
-async fn register(client: &Client, member: &Member) -> Result<Option<Client>, ClientError> {
+async fn register(client: &Client, member: &DemoMember) -> Result<Option<Client>, ClientError> {
     let password = new_key();
     let account =
         json!({ "email": member.email, "password": password, "display_name": member.name });

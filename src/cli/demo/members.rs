@@ -24,7 +24,7 @@ const LAST: &str = "Adams Brown Chen Dubois Evans Fischer García Haddad Ivanova
     Park Richter Santos Smith Thomas Vogel Wilson Wong Becker Clarke Dimitrov Engel Flores Green Hoffmann Ibrahim Jones Khan Lee Meyer Murphy \
     Nowak Ortiz";
 
-pub(super) struct Member {
+pub(super) struct DemoMember {
     pub(super) name: String,
     pub(super) email: String,
     pub(super) phone: String,
@@ -33,7 +33,7 @@ pub(super) struct Member {
 }
 
 /// `count` members with different addresses. The lengths of the lists have no common factor, so a name repeats only after thousands.
-pub(super) fn members(count: usize) -> Vec<Member> {
+pub(super) fn members(count: usize) -> Vec<DemoMember> {
     let names = FIRST.split_whitespace().cycle().zip(LAST.split_whitespace().cycle());
     let distinct = FIRST.split_whitespace().count() * LAST.split_whitespace().count();
     let member = |(number, (first, last)): (usize, (&str, &str))| {
@@ -42,7 +42,7 @@ pub(super) fn members(count: usize) -> Vec<Member> {
         let suffix =
             if number < distinct { String::new() } else { (number / distinct).to_string() };
         let team = TEAMS.get(number / 50).filter(|_| (20..28).contains(&(number % 50)));
-        Member {
+        DemoMember {
             name: format!("{first} {last}"),
             email: format!("{}{suffix}{DOMAIN}", local.replace('-', ".")),
             // Numbers of this range are reserved for fiction.
@@ -62,13 +62,14 @@ pub(super) fn members(count: usize) -> Vec<Member> {
 }
 
 /// The manager of each team, who is its first member.
-pub(super) fn managers(members: &[Member]) -> impl Iterator<Item = &Member> {
+pub(super) fn managers(members: &[DemoMember]) -> impl Iterator<Item = &DemoMember> {
     let first_of = move |team| members.iter().find(|it| it.team == team);
     TEAMS.into_iter().filter_map(first_of)
 }
 
-pub(super) fn csv(members: &[Member]) -> String {
-    let row =
-        |it: &Member| format!("{},{},{},{},{}\n", it.email, it.name, it.plan, it.phone, it.team);
+pub(super) fn csv(members: &[DemoMember]) -> String {
+    let row = |it: &DemoMember| {
+        format!("{},{},{},{},{}\n", it.email, it.name, it.plan, it.phone, it.team)
+    };
     "email,name,plan,phone,team\n".to_owned() + &members.iter().map(row).collect::<String>()
 }

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use super::{
     MEMBER,
-    members::{Member, SMALL_PLAN, TEAM_PLAN, TEAMS, managers},
+    members::{DemoMember, SMALL_PLAN, TEAM_PLAN, TEAMS, managers},
 };
 use crate::cli::{Client, ClientError, Method};
 
@@ -40,7 +40,11 @@ pub(super) async fn create_plans_and_teams(client: &Client) -> anyhow::Result<()
 }
 
 /// Gives each team a manager, some members a pass, and some another plan from next month. The example's own member manages a team too.
-pub(super) async fn fill(client: &Client, today: Date, members: &[Member]) -> anyhow::Result<()> {
+pub(super) async fn fill(
+    client: &Client,
+    today: Date,
+    members: &[DemoMember],
+) -> anyhow::Result<()> {
     let user = |email: &str| format!("/api/v1/admin/users/{email}");
     let mut changes = vec![(MEMBER.0, json!({ "team": TEAMS[0], "manages_team": true }))];
     changes

@@ -13,21 +13,21 @@ use super::{
 use crate::cli::{Client, Method};
 
 /// A request expires at its start, so each lies some days ahead.
-pub(super) struct Request {
+pub(super) struct DemoRequest {
     days_ahead: i32,
     hours: Hours,
     purpose: &'static str,
 }
 
-const fn request(days_ahead: i32, hours: Hours, purpose: &'static str) -> Request {
-    Request { days_ahead, hours, purpose }
+const fn request(days_ahead: i32, hours: Hours, purpose: &'static str) -> DemoRequest {
+    DemoRequest { days_ahead, hours, purpose }
 }
 
-pub(super) const OF_EXAMPLE_MEMBER: Request = request(5, LUNCH, "Pitch to a new client");
-pub(super) const OF_OTHER_MEMBERS: [Request; 2] =
+pub(super) const OF_EXAMPLE_MEMBER: DemoRequest = request(5, LUNCH, "Pitch to a new client");
+pub(super) const OF_OTHER_MEMBERS: [DemoRequest; 2] =
     [request(2, LUNCH, "Lunchtime talk on pricing"), request(8, EVENING, "Board meeting")];
 /// Each with a name, and an address in a domain that is reserved for examples.
-const OF_THE_PUBLIC: [(&str, &str, Request); 2] = [
+const OF_THE_PUBLIC: [(&str, &str, DemoRequest); 2] = [
     ("Nora Lindqvist", "nora@bookclub.example", request(3, EVENING, "Book club")),
     ("Omar Siddiqui", "omar@meetup.example", request(12, EVENING, "Photography meetup")),
 ];
@@ -45,7 +45,7 @@ pub(super) struct Boardroom<'a> {
 }
 
 impl Boardroom<'_> {
-    fn body(&self, request: &Request) -> anyhow::Result<Value> {
+    fn body(&self, request: &DemoRequest) -> anyhow::Result<Value> {
         let date = self.now.date().saturating_add(request.days_ahead.days());
         let at = |hour| {
             let time = date.at(hour, 0, 0, 0).to_zoned_datetime(self.now.time_zone().clone());
@@ -61,7 +61,7 @@ impl Boardroom<'_> {
     pub(super) async fn request_as(
         &self,
         member: &Client,
-        request: &Request,
+        request: &DemoRequest,
     ) -> anyhow::Result<bool> {
         let body = self.body(request)?;
         let answer = member.send(Method::POST, "/api/v1/bookings", Some(&body));

@@ -17,13 +17,13 @@ const MARKER: &str = "# Written by `mesto dev`";
 const PEER_PORT_OFFSET: u16 = 100;
 
 /// A directory with a configuration and secrets, whose ports were free a moment ago.
-pub(super) struct Directory {
+pub(super) struct DevDirectory {
     pub(super) path: PathBuf,
     pub(super) config: Config,
     _lock: File,
 }
 
-impl Directory {
+impl DevDirectory {
     /// Opens the directory of an earlier run, or prepares a new one.
     pub(super) fn open(args: &DevArgs) -> anyhow::Result<Self> {
         let path = &args.dir;

@@ -14,7 +14,7 @@ use anyhow::Context as _;
 use clap::{Args, value_parser};
 use serde_json::json;
 
-use self::directory::Directory;
+use self::directory::DevDirectory;
 use self::nodes::{Nodes, RESTART_DELAY};
 use super::bootstrap::bootstrap;
 use super::{Client, Method, cluster, demo, output::print_error, say, upgrade};
@@ -49,7 +49,7 @@ pub(super) struct DevArgs {
 
 pub(super) async fn run(args: &DevArgs) -> anyhow::Result<ExitCode> {
     let stop_requested = stop_signal()?;
-    let directory = Directory::open(args)?;
+    let directory = DevDirectory::open(args)?;
     let mut nodes = Nodes::start(&directory)?;
     // The nodes say so too, but their logs go to files.
     if let Some(warning) = unoptimised_warning() {
@@ -70,7 +70,7 @@ pub(super) async fn run(args: &DevArgs) -> anyhow::Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-async fn serve(directory: &Directory, nodes: &mut Nodes<'_>, large: bool) -> anyhow::Result<()> {
+async fn serve(directory: &DevDirectory, nodes: &mut Nodes<'_>, large: bool) -> anyhow::Result<()> {
     let config = &directory.config;
     let addresses = config.nodes.iter().map(|node| node.http.clone());
     let client = Client::new(addresses.collect(), START_TIMEOUT)?;
@@ -101,7 +101,7 @@ async fn prepare(client: &Client, config: &Config, large: bool) -> anyhow::Resul
     Ok(demo::exists(client, demo::ADMIN.0).await?)
 }
 
-fn greet(directory: &Directory, nodes: &mut Nodes<'_>, has_example: bool) -> anyhow::Result<()> {
+fn greet(directory: &DevDirectory, nodes: &mut Nodes<'_>, has_example: bool) -> anyhow::Result<()> {
     let all = &directory.config.nodes;
     let first = &all.first().context("there is no node")?.http;
     say(&format!("Open http://{first} in your browser."));

@@ -10,7 +10,7 @@ use std::time::{Duration, Instant};
 use anyhow::{Context as _, bail};
 use rustix::process::{Pid, Signal, kill_process};
 
-use super::directory::Directory;
+use super::directory::DevDirectory;
 use crate::cli::{output::print_error, say};
 use crate::config::DATA_DIR_VARIABLE;
 
@@ -22,7 +22,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(50);
 /// How much of the end of a log is searched for the error.
 const LOG_TAIL_BYTES: u64 = 4_096;
 
-enum State {
+enum ProcessState {
     Running(Child),
     RestartsAt(Instant),
     /// It exited with an error, which a restart would only repeat.
@@ -31,14 +31,14 @@ enum State {
 
 /// Dropping this kills the nodes that still run.
 pub(super) struct Nodes<'a> {
-    directory: &'a Directory,
+    directory: &'a DevDirectory,
     /// Looked up once: after the file is replaced, the system no longer names its path.
     binary: PathBuf,
-    states: Vec<(u64, State)>,
+    states: Vec<(u64, ProcessState)>,
 }
 
 impl<'a> Nodes<'a> {
-    pub(super) fn start(directory: &'a Directory) -> anyhow::Result<Self> {
+    pub(super) fn start(directory: &'a DevDirectory) -> anyhow::Result<Self> {
         let mut nodes = Self {
             directory,
             binary: std::env::current_exe().context("cannot find this program's file")?,
@@ -46,15 +46,15 @@ impl<'a> Nodes<'a> {
         };
         for node in &directory.config.nodes {
             let child = spawn(&nodes.binary, directory, node.id)?;
-            nodes.states.push((node.id, State::Running(child)));
+            nodes.states.push((node.id, ProcessState::Running(child)));
         }
         Ok(nodes)
     }
 
     fn running(&mut self) -> impl Iterator<Item = (u64, &mut Child)> {
         self.states.iter_mut().filter_map(|(id, state)| match state {
-            State::Running(child) => Some((*id, child)),
-            State::RestartsAt(_) | State::Failed => None,
+            ProcessState::Running(child) => Some((*id, child)),
+            ProcessState::RestartsAt(_) | ProcessState::Failed => None,
         })
     }
 
@@ -84,7 +84,7 @@ impl<'a> Nodes<'a> {
                 advance(&self.binary, self.directory, *id, state)?;
             }
             let mut states = self.states.iter();
-            if states.all(|(_, state)| matches!(state, State::Failed)) {
+            if states.all(|(_, state)| matches!(state, ProcessState::Failed)) {
                 bail!("every node has failed");
             }
             tokio::time::sleep(POLL_INTERVAL).await;
@@ -119,33 +119,38 @@ impl Drop for Nodes<'_> {
     }
 }
 
-fn advance(binary: &Path, directory: &Directory, id: u64, state: &mut State) -> anyhow::Result<()> {
+fn advance(
+    binary: &Path,
+    directory: &DevDirectory,
+    id: u64,
+    state: &mut ProcessState,
+) -> anyhow::Result<()> {
     match state {
-        State::Running(child) => match child.try_wait()? {
+        ProcessState::Running(child) => match child.try_wait()? {
             None => {}
             Some(status) if status.code().is_some_and(|code| code != 0) => {
                 let cause = logged_error(&directory.log_file(id));
                 print_error(&format!("node {id} has failed ({status}): {cause}"));
-                *state = State::Failed;
+                *state = ProcessState::Failed;
             }
             Some(status) => {
                 let delay_s = RESTART_DELAY.as_secs();
                 say(&format!("node {id} has exited ({status}); it starts again in {delay_s} s"));
-                *state = State::RestartsAt(Instant::now() + RESTART_DELAY);
+                *state = ProcessState::RestartsAt(Instant::now() + RESTART_DELAY);
             }
         },
-        State::RestartsAt(time) if *time <= Instant::now() => {
+        ProcessState::RestartsAt(time) if *time <= Instant::now() => {
             let child = spawn(binary, directory, id)?;
             say(&format!("node {id} runs again, pid {}", child.id()));
-            *state = State::Running(child);
+            *state = ProcessState::Running(child);
         }
-        State::RestartsAt(_) | State::Failed => {}
+        ProcessState::RestartsAt(_) | ProcessState::Failed => {}
     }
     Ok(())
 }
 
 /// Must be called on the main thread: the kernel kills the node when the thread that started it ends.
-fn spawn(binary: &Path, directory: &Directory, id: u64) -> anyhow::Result<Child> {
+fn spawn(binary: &Path, directory: &DevDirectory, id: u64) -> anyhow::Result<Child> {
     let path = directory.log_file(id);
     let log = File::options().create(true).append(true).open(&path);
     let log = log.with_context(|| format!("cannot open {}", path.display()))?;

@@ -6,8 +6,8 @@ use std::time::Duration;
 use bytes::Bytes;
 use serde::Deserialize;
 
-use super::mix::Kind;
-use super::tally::Outcome;
+use super::mix::RequestKind;
+use super::tally::RequestOutcome;
 use crate::cli::{Method, Transport};
 use crate::config::Address;
 
@@ -27,7 +27,7 @@ pub(super) struct Nodes {
 
 #[derive(Clone, Debug)]
 pub(super) struct Call {
-    pub(super) kind: Kind,
+    pub(super) kind: RequestKind,
     pub(super) path: String,
     pub(super) token: String,
     pub(super) body: Option<String>,
@@ -36,8 +36,8 @@ pub(super) struct Call {
 }
 
 #[derive(Debug)]
-pub(super) struct Reply {
-    pub(super) outcome: Outcome,
+pub(super) struct CallResponse {
+    pub(super) outcome: RequestOutcome,
     pub(super) retried: bool,
     pub(super) body: Bytes,
 }
@@ -56,7 +56,7 @@ impl Nodes {
     }
 
     /// Sends to the next node that takes a connection; if that cannot serve, once more to the next such node after it.
-    pub(super) async fn send(&self, call: &Call) -> Reply {
+    pub(super) async fn send(&self, call: &Call) -> CallResponse {
         let begin = self.next.fetch_add(1, Ordering::Relaxed) % self.addresses.len();
         let mut turn = begin;
         let mut answer = self.try_reachable(call, &mut turn).await;
@@ -93,7 +93,8 @@ impl Nodes {
 
     async fn try_once(&self, call: &Call, address: &str) -> reqwest::Result<(u16, Bytes)> {
         let url = format!("{address}{}", call.path);
-        let method = if call.kind == Kind::Availability { Method::GET } else { Method::POST };
+        let method =
+            if call.kind == RequestKind::Availability { Method::GET } else { Method::POST };
         let mut request = self.http.request(method, url).bearer_auth(&call.token);
         if let Some(key) = &call.key {
             request = request.header("Idempotency-Key", key);
@@ -109,31 +110,37 @@ impl Nodes {
 }
 
 /// Classifies a response. Any response that a correct cluster never gives is *unexpected*.
-fn judge(kind: Kind, answer: Result<(u16, Bytes), String>, retried: bool) -> Reply {
+fn judge(kind: RequestKind, answer: Result<(u16, Bytes), String>, retried: bool) -> CallResponse {
     let (status, body) = match answer {
         Ok(answer) => answer,
         Err(name) => {
-            return Reply { outcome: Outcome::Failed(name), retried, body: Bytes::new() };
+            return CallResponse {
+                outcome: RequestOutcome::Failed(name),
+                retried,
+                body: Bytes::new(),
+            };
         }
     };
     let code = || serde_json::from_slice::<Problem>(&body).unwrap_or_default().code;
     let outcome = match (kind, status) {
-        (Kind::Availability | Kind::Cancel, 200) | (Kind::Book, 201) => Outcome::Done,
-        (Kind::Book, 409) => match code().as_str() {
-            "slot_taken" | "user_already_booked" => Outcome::Conflict,
-            other => Outcome::Unexpected(format!("409 {other}")),
+        (RequestKind::Availability | RequestKind::Cancel, 200) | (RequestKind::Book, 201) => {
+            RequestOutcome::Done
+        }
+        (RequestKind::Book, 409) => match code().as_str() {
+            "slot_taken" | "user_already_booked" => RequestOutcome::Conflict,
+            other => RequestOutcome::Unexpected(format!("409 {other}")),
         },
-        (_, 429 | 503) => Outcome::Failed(format!("{status} {}", code())),
-        _ => Outcome::Unexpected(format!("{status} {}", code())),
+        (_, 429 | 503) => RequestOutcome::Failed(format!("{status} {}", code())),
+        _ => RequestOutcome::Unexpected(format!("{status} {}", code())),
     };
-    Reply { outcome, retried, body }
+    CallResponse { outcome, retried, body }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn outcome(kind: Kind, status: u16, code: &str) -> Outcome {
+    fn outcome(kind: RequestKind, status: u16, code: &str) -> RequestOutcome {
         let body = Bytes::from(format!("{{\"code\":\"{code}\"}}"));
         judge(kind, Ok((status, body)), false).outcome
     }
@@ -149,7 +156,7 @@ mod tests {
         let router = axum::Router::new().fallback(async || "");
         tokio::spawn(axum::serve(listener, router).into_future());
         let call = Call {
-            kind: Kind::Availability,
+            kind: RequestKind::Availability,
             path: "/".to_owned(),
             token: "token".to_owned(),
             body: None,
@@ -159,46 +166,52 @@ mod tests {
         let nodes = Nodes::new(&Transport::default(), &[down.clone(), down.clone(), up])?;
         for retried in [true, true, false] {
             let reply = nodes.send(&call).await;
-            assert_eq!((reply.outcome, reply.retried), (Outcome::Done, retried));
+            assert_eq!((reply.outcome, reply.retried), (RequestOutcome::Done, retried));
         }
         let reply = Nodes::new(&Transport::default(), &[down])?.send(&call).await;
-        assert_eq!(reply.outcome, Outcome::Failed("no connection".to_owned()));
+        assert_eq!(reply.outcome, RequestOutcome::Failed("no connection".to_owned()));
         Ok(())
     }
 
     #[test]
     fn responses_are_classified_by_status_and_code() {
-        assert_eq!(outcome(Kind::Availability, 200, ""), Outcome::Done);
-        assert_eq!(outcome(Kind::Book, 201, ""), Outcome::Done);
-        assert_eq!(outcome(Kind::Cancel, 200, ""), Outcome::Done);
-        assert_eq!(outcome(Kind::Book, 409, "slot_taken"), Outcome::Conflict);
-        assert_eq!(outcome(Kind::Book, 409, "user_already_booked"), Outcome::Conflict);
+        assert_eq!(outcome(RequestKind::Availability, 200, ""), RequestOutcome::Done);
+        assert_eq!(outcome(RequestKind::Book, 201, ""), RequestOutcome::Done);
+        assert_eq!(outcome(RequestKind::Cancel, 200, ""), RequestOutcome::Done);
+        assert_eq!(outcome(RequestKind::Book, 409, "slot_taken"), RequestOutcome::Conflict);
         assert_eq!(
-            outcome(Kind::Book, 503, "no_leader"),
-            Outcome::Failed("503 no_leader".to_owned())
+            outcome(RequestKind::Book, 409, "user_already_booked"),
+            RequestOutcome::Conflict
+        );
+        assert_eq!(
+            outcome(RequestKind::Book, 503, "no_leader"),
+            RequestOutcome::Failed("503 no_leader".to_owned())
         );
     }
 
     #[test]
     fn impossible_response_is_unexpected() {
         for (kind, status, code) in [
-            (Kind::Book, 500, "internal"),
-            (Kind::Book, 409, "quota_exceeded"),
-            (Kind::Book, 422, "off_grid"),
-            (Kind::Book, 200, ""),
-            (Kind::Cancel, 404, "not_found"),
-            (Kind::Cancel, 409, "already_started"),
-            (Kind::Availability, 401, "unauthorized"),
+            (RequestKind::Book, 500, "internal"),
+            (RequestKind::Book, 409, "quota_exceeded"),
+            (RequestKind::Book, 422, "off_grid"),
+            (RequestKind::Book, 200, ""),
+            (RequestKind::Cancel, 404, "not_found"),
+            (RequestKind::Cancel, 409, "already_started"),
+            (RequestKind::Availability, 401, "unauthorized"),
         ] {
             let judged = outcome(kind, status, code);
-            assert!(matches!(judged, Outcome::Unexpected(_)), "{kind:?} {status}: {judged:?}");
+            assert!(
+                matches!(judged, RequestOutcome::Unexpected(_)),
+                "{kind:?} {status}: {judged:?}"
+            );
         }
     }
 
     #[test]
     fn response_without_a_problem_document_is_still_named() {
-        let judged = judge(Kind::Book, Ok((502, Bytes::from_static(b"<html>"))), true);
-        assert_eq!(judged.outcome, Outcome::Unexpected("502 ".to_owned()));
+        let judged = judge(RequestKind::Book, Ok((502, Bytes::from_static(b"<html>"))), true);
+        assert_eq!(judged.outcome, RequestOutcome::Unexpected("502 ".to_owned()));
         assert!(judged.retried);
     }
 }

@@ -13,7 +13,7 @@ use tokio::task::{JoinHandle, JoinSet};
 
 use super::{
     LoadArgs, Pattern, counters::Counters, fixture::Fixture, report::Summary, schedule::Schedule,
-    view::View, work::Work,
+    view::LiveDisplay, work::Workload,
 };
 use crate::cli::Client;
 
@@ -25,10 +25,10 @@ const REFRESH_EVERY: Duration = Duration::from_secs(20);
 /// Sends for the given time and sums up.
 pub(super) async fn run(args: &LoadArgs, fixture: Fixture) -> anyhow::Result<Summary> {
     check(args)?;
-    let work = Arc::new(Work::new(args, fixture, SystemClock.now_ms())?);
+    let work = Arc::new(Workload::new(args, fixture, SystemClock.now_ms())?);
     let inflight = Arc::new(AtomicU64::new(0));
     let refresher = refresh_tokens(Arc::clone(&work));
-    let view = View::start(args, Arc::clone(&work), Arc::clone(&inflight));
+    let view = LiveDisplay::start(args, Arc::clone(&work), Arc::clone(&inflight));
     let operator = args.cluster.client()?;
     let before = read_counters_when_warm(args, &work, operator.clone());
 
@@ -56,7 +56,11 @@ fn check(args: &LoadArgs) -> anyhow::Result<()> {
     Ok(())
 }
 
-fn read_counters_when_warm(args: &LoadArgs, work: &Work, operator: Client) -> JoinHandle<Counters> {
+fn read_counters_when_warm(
+    args: &LoadArgs,
+    work: &Workload,
+    operator: Client,
+) -> JoinHandle<Counters> {
     let warm_at = work.started + args.warmup();
     tokio::spawn(async move {
         tokio::time::sleep_until(warm_at.into()).await;
@@ -67,7 +71,7 @@ fn read_counters_when_warm(args: &LoadArgs, work: &Work, operator: Client) -> Jo
 /// Runs the open loop, and returns the number of requests that were due after the warm-up.
 async fn open_loop(
     args: &LoadArgs,
-    work: &Arc<Work>,
+    work: &Arc<Workload>,
     inflight: &Arc<AtomicU64>,
 ) -> anyhow::Result<u64> {
     let permits = Arc::new(Semaphore::new(args.max_inflight as usize));
@@ -89,7 +93,7 @@ async fn open_loop(
 
 fn dispatch(
     args: &LoadArgs,
-    work: &Arc<Work>,
+    work: &Arc<Workload>,
     inflight: &Arc<AtomicU64>,
     permits: &Arc<Semaphore>,
     runtime: &tokio::runtime::Handle,
@@ -122,7 +126,7 @@ fn dispatch(
 
 async fn closed_loop(
     args: &LoadArgs,
-    work: &Arc<Work>,
+    work: &Arc<Workload>,
     inflight: &Arc<AtomicU64>,
     clients: u32,
 ) -> u64 {
@@ -159,7 +163,7 @@ async fn closed_loop(
     tasks.join_all().await.into_iter().sum()
 }
 
-fn refresh_tokens(work: Arc<Work>) -> JoinHandle<()> {
+fn refresh_tokens(work: Arc<Workload>) -> JoinHandle<()> {
     tokio::spawn(async move {
         loop {
             tokio::time::sleep(REFRESH_EVERY).await;

@@ -18,10 +18,10 @@ use super::{
     LoadArgs,
     counters::Counters,
     fixture::{Fixture, rfc3339},
-    mix::Kind,
+    mix::RequestKind,
     report::Summary,
     setup::{SLOT_S, SLOTS},
-    tally::{Outcome, Sample, Tally},
+    tally::{RequestOutcome, Sample, Tally},
     view::show,
 };
 use crate::cli::{Client, Method};
@@ -72,7 +72,7 @@ pub(super) async fn run(
     let counters = Counters::read(operator).await.since(&before);
     let imported = imported.load(Ordering::Relaxed);
     let refused = refused.load(Ordering::Relaxed);
-    Ok(Summary::of_fill(imported, refused, elapsed, &tally.kind(Kind::Book), &counters))
+    Ok(Summary::of_fill(imported, refused, elapsed, &tally.kind(RequestKind::Book), &counters))
 }
 
 /// Returns the user, desk and slot of the booking with this number.
@@ -109,9 +109,9 @@ async fn import(operator: &Client, page: Value, tally: &Tally) -> anyhow::Result
     let answer = operator.expect(Method::POST, PATH, Some(&page)).await?;
     let latency = began.elapsed();
     tally.record(Sample {
-        kind: Kind::Book,
+        kind: RequestKind::Book,
         latency,
-        outcome: Outcome::Done,
+        outcome: RequestOutcome::Done,
         retried: false,
         warmup: false,
     });

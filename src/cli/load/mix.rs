@@ -6,7 +6,7 @@ use anyhow::{Context as _, bail, ensure};
 
 /// The kinds of request, in the order in which they are reported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Kind {
+pub(super) enum RequestKind {
     /// A query for the free desks on a day.
     Availability,
     /// Book a desk.
@@ -15,7 +15,7 @@ pub(super) enum Kind {
     Cancel,
 }
 
-impl Kind {
+impl RequestKind {
     /// Every kind.
     pub(super) const ALL: [Self; 3] = [Self::Availability, Self::Book, Self::Cancel];
 
@@ -28,7 +28,7 @@ impl Kind {
         }
     }
 
-    /// Its place in [`Kind::ALL`].
+    /// Its place in [`RequestKind::ALL`].
     pub(super) fn position(self) -> usize {
         self as usize
     }
@@ -37,7 +37,7 @@ impl Kind {
 /// Weights of the kinds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Mix {
-    weights: [u32; Kind::ALL.len()],
+    weights: [u32; RequestKind::ALL.len()],
 }
 
 impl Mix {
@@ -47,19 +47,19 @@ impl Mix {
     }
 
     /// The kind for a number below [`Mix::total`].
-    pub(super) fn pick(&self, mut number: u32) -> Kind {
-        for kind in Kind::ALL {
+    pub(super) fn pick(&self, mut number: u32) -> RequestKind {
+        for kind in RequestKind::ALL {
             let weight = self.weights[kind.position()];
             if number < weight {
                 return kind;
             }
             number -= weight;
         }
-        Kind::Availability
+        RequestKind::Availability
     }
 
     /// Whether the kind is sent at all.
-    pub(super) fn has(&self, kind: Kind) -> bool {
+    pub(super) fn has(&self, kind: RequestKind) -> bool {
         self.weights[kind.position()] > 0
     }
 }
@@ -68,10 +68,11 @@ impl FromStr for Mix {
     type Err = anyhow::Error;
 
     fn from_str(text: &str) -> anyhow::Result<Self> {
-        let mut weights = [0; Kind::ALL.len()];
+        let mut weights = [0; RequestKind::ALL.len()];
         for part in text.split(',') {
             let (name, weight) = part.split_once('=').context("write kind=weight,kind=weight")?;
-            let Some(kind) = Kind::ALL.into_iter().find(|kind| kind.name() == name.trim()) else {
+            let Some(kind) = RequestKind::ALL.into_iter().find(|kind| kind.name() == name.trim())
+            else {
                 bail!("`{name}` is not one of availability, book, cancel");
             };
             let weight: u32 = weight
@@ -84,7 +85,7 @@ impl FromStr for Mix {
         let mix = Self { weights };
         ensure!(mix.total() > 0, "every weight is 0");
         ensure!(
-            !mix.has(Kind::Cancel) || mix.has(Kind::Book),
+            !mix.has(RequestKind::Cancel) || mix.has(RequestKind::Book),
             "without bookings there is nothing to cancel"
         );
         Ok(mix)
@@ -109,8 +110,8 @@ mod tests {
     fn a_kind_that_is_left_out_is_never_sent() {
         let mix: Mix = "book=1".parse().expect("a mix");
         assert_eq!(mix.total(), 1);
-        assert_eq!(mix.pick(0), Kind::Book);
-        assert!(!mix.has(Kind::Availability));
+        assert_eq!(mix.pick(0), RequestKind::Book);
+        assert!(!mix.has(RequestKind::Availability));
     }
 
     #[test]

@@ -6,10 +6,10 @@ use serde_json::{Value, json};
 
 use super::LoadArgs;
 use super::counters::Counters;
-use super::mix::Kind;
+use super::mix::RequestKind;
 use super::schedule::count;
 use super::tally::KindTally;
-use super::work::Work;
+use super::work::Workload;
 
 const QUANTILES: [(&str, f64); 6] =
     [("p50", 0.5), ("p90", 0.9), ("p99", 0.99), ("p99_9", 0.999), ("p99_99", 0.9999), ("max", 1.0)];
@@ -40,13 +40,13 @@ impl Summary {
     /// Sums up a run of the open or the closed loop.
     pub(super) fn of_load(
         args: &LoadArgs,
-        work: &Work,
+        work: &Workload,
         sent: u64,
         elapsed: Duration,
         counters: &Counters,
     ) -> Self {
-        let kinds: Vec<(Kind, KindTally)> =
-            Kind::ALL.into_iter().map(|kind| (kind, work.tally.kind(kind))).collect();
+        let kinds: Vec<(RequestKind, KindTally)> =
+            RequestKind::ALL.into_iter().map(|kind| (kind, work.tally.kind(kind))).collect();
         Self::of_counts(&way(args), sent, elapsed, &kinds, &work.tally.doubles(), counters)
     }
 
@@ -54,7 +54,7 @@ impl Summary {
         way: &str,
         sent: u64,
         elapsed: Duration,
-        kinds: &[(Kind, KindTally)],
+        kinds: &[(RequestKind, KindTally)],
         doubles: &[String],
         counters: &Counters,
     ) -> Self {
@@ -152,7 +152,7 @@ fn lines(
     sent: u64,
     served: u64,
     seconds: f64,
-    kinds: &[(Kind, KindTally)],
+    kinds: &[(RequestKind, KindTally)],
     doubles: &[String],
     counters: &Counters,
     is_good: bool,
@@ -225,25 +225,25 @@ pub(super) fn round(number: f64) -> f64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cli::load::tally::{Outcome, Sample, Tally};
+    use crate::cli::load::tally::{RequestOutcome, Sample, Tally};
 
-    fn kinds(outcomes: &[Outcome]) -> Vec<(Kind, KindTally)> {
+    fn kinds(outcomes: &[RequestOutcome]) -> Vec<(RequestKind, KindTally)> {
         let tally = Tally::new();
         for outcome in outcomes {
             let latency = Duration::from_millis(3);
             let outcome = outcome.clone();
             tally.record(Sample {
-                kind: Kind::Book,
+                kind: RequestKind::Book,
                 latency,
                 outcome,
                 retried: false,
                 warmup: false,
             });
         }
-        vec![(Kind::Book, tally.kind(Kind::Book))]
+        vec![(RequestKind::Book, tally.kind(RequestKind::Book))]
     }
 
-    fn summary(outcomes: &[Outcome], doubles: &[String]) -> Summary {
+    fn summary(outcomes: &[RequestOutcome], doubles: &[String]) -> Summary {
         let second = Duration::from_secs(2);
         Summary::of_counts(
             "closed loop",
@@ -257,8 +257,11 @@ mod tests {
 
     #[test]
     fn conflicts_and_failures_are_counted_but_are_not_wrong() {
-        let failed = Outcome::Failed("503 no_leader".to_owned());
-        let summary = summary(&[Outcome::Done, Outcome::Done, Outcome::Conflict, failed], &[]);
+        let failed = RequestOutcome::Failed("503 no_leader".to_owned());
+        let summary = summary(
+            &[RequestOutcome::Done, RequestOutcome::Done, RequestOutcome::Conflict, failed],
+            &[],
+        );
         assert!(summary.is_good());
         assert!(summary.to_lines()[0].contains("4 sent, 3 served"));
         let book = &summary.to_json()["kinds"]["book"];
@@ -271,8 +274,8 @@ mod tests {
 
     #[test]
     fn unexpected_response_double_booking_or_silence_fails_the_run() {
-        assert!(!summary(&[Outcome::Unexpected("500 internal".to_owned())], &[]).is_good());
-        assert!(!summary(&[Outcome::Done], &["desk 1 at 3600".to_owned()]).is_good());
+        assert!(!summary(&[RequestOutcome::Unexpected("500 internal".to_owned())], &[]).is_good());
+        assert!(!summary(&[RequestOutcome::Done], &["desk 1 at 3600".to_owned()]).is_good());
         assert!(!summary(&[], &[]).is_good(), "a run without answers proves nothing");
     }
 }

@@ -9,7 +9,7 @@ use std::time::Duration;
 use hdrhistogram::Histogram;
 use parking_lot::Mutex;
 
-use super::mix::Kind;
+use super::mix::RequestKind;
 use super::schedule::count;
 
 const HIGHEST_US: u64 = 120_000_000;
@@ -19,7 +19,7 @@ const MAX_ERROR_KINDS: usize = 64;
 
 /// How a request ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Outcome {
+pub(super) enum RequestOutcome {
     /// It succeeded.
     Done,
     /// The desk is taken, or the user has another booking: a correct refusal.
@@ -32,9 +32,9 @@ pub(super) enum Outcome {
 
 #[derive(Clone, Debug)]
 pub(super) struct Sample {
-    pub(super) kind: Kind,
+    pub(super) kind: RequestKind,
     pub(super) latency: Duration,
-    pub(super) outcome: Outcome,
+    pub(super) outcome: RequestOutcome,
     pub(super) retried: bool,
     pub(super) warmup: bool,
 }
@@ -42,7 +42,7 @@ pub(super) struct Sample {
 /// Everything that was counted.
 #[derive(Debug)]
 pub(super) struct Tally {
-    kinds: [Mutex<KindTally>; Kind::ALL.len()],
+    kinds: [Mutex<KindTally>; RequestKind::ALL.len()],
     held: Mutex<BTreeSet<(usize, i64)>>,
     doubles: Mutex<Vec<String>>,
 }
@@ -104,7 +104,7 @@ impl Tally {
     }
 
     /// A copy of the counts of one kind.
-    pub(super) fn kind(&self, kind: Kind) -> KindTally {
+    pub(super) fn kind(&self, kind: RequestKind) -> KindTally {
         self.kinds[kind.position()].lock().clone()
     }
 
@@ -144,16 +144,16 @@ impl KindTally {
     fn record(&mut self, sample: Sample) {
         let micros = u64::try_from(sample.latency.as_micros()).unwrap_or(u64::MAX);
         self.recent.saturating_record(micros.max(1));
-        if sample.warmup && !matches!(sample.outcome, Outcome::Unexpected(_)) {
+        if sample.warmup && !matches!(sample.outcome, RequestOutcome::Unexpected(_)) {
             return;
         }
         self.whole.saturating_record(micros.max(1));
         self.retried += u64::from(sample.retried);
         match sample.outcome {
-            Outcome::Done => self.done += 1,
-            Outcome::Conflict => self.conflicts += 1,
-            Outcome::Failed(name) => note(&mut self.failed, name),
-            Outcome::Unexpected(name) => note(&mut self.unexpected, name),
+            RequestOutcome::Done => self.done += 1,
+            RequestOutcome::Conflict => self.conflicts += 1,
+            RequestOutcome::Failed(name) => note(&mut self.failed, name),
+            RequestOutcome::Unexpected(name) => note(&mut self.unexpected, name),
         }
     }
 
@@ -185,7 +185,7 @@ fn quantile_ms(histogram: &Histogram<u64>, quantile: f64) -> f64 {
 mod tests {
     use super::*;
 
-    fn sample(kind: Kind, ms: u64, outcome: Outcome) -> Sample {
+    fn sample(kind: RequestKind, ms: u64, outcome: RequestOutcome) -> Sample {
         Sample { kind, latency: Duration::from_millis(ms), outcome, retried: false, warmup: false }
     }
 
@@ -193,23 +193,27 @@ mod tests {
     fn quantiles_match_the_samples() {
         let tally = Tally::new();
         for ms in 1..=1_000 {
-            tally.record(sample(Kind::Book, ms, Outcome::Done));
+            tally.record(sample(RequestKind::Book, ms, RequestOutcome::Done));
         }
-        let book = tally.kind(Kind::Book);
+        let book = tally.kind(RequestKind::Book);
         for (quantile, ms) in [(0.5, 500.0), (0.99, 990.0), (1.0, 1_000.0)] {
             let measured = book.quantile_ms(quantile);
             assert!((measured - ms).abs() <= ms * 0.002, "{quantile}: {measured}");
         }
         assert_eq!((book.done, book.total()), (1_000, 1_000));
-        assert_eq!(tally.kind(Kind::Cancel).total(), 0);
+        assert_eq!(tally.kind(RequestKind::Cancel).total(), 0);
     }
 
     #[test]
     fn a_stall_longer_than_the_histogram_still_counts() {
         let tally = Tally::new();
-        tally.record(sample(Kind::Book, 10_000_000, Outcome::Failed("no_leader".to_owned())));
-        assert_eq!(tally.kind(Kind::Book).total(), 1);
-        assert!(tally.kind(Kind::Book).quantile_ms(1.0) >= 119_000.0);
+        tally.record(sample(
+            RequestKind::Book,
+            10_000_000,
+            RequestOutcome::Failed("no_leader".to_owned()),
+        ));
+        assert_eq!(tally.kind(RequestKind::Book).total(), 1);
+        assert!(tally.kind(RequestKind::Book).quantile_ms(1.0) >= 119_000.0);
     }
 
     #[test]
@@ -229,20 +233,20 @@ mod tests {
     #[test]
     fn warm_up_counts_only_incorrect_responses() {
         let tally = Tally::new();
-        let warm = |outcome| Sample { warmup: true, ..sample(Kind::Book, 5, outcome) };
-        tally.record(warm(Outcome::Done));
-        tally.record(warm(Outcome::Failed("503 no_leader".to_owned())));
-        assert_eq!(tally.kind(Kind::Book).total(), 0);
+        let warm = |outcome| Sample { warmup: true, ..sample(RequestKind::Book, 5, outcome) };
+        tally.record(warm(RequestOutcome::Done));
+        tally.record(warm(RequestOutcome::Failed("503 no_leader".to_owned())));
+        assert_eq!(tally.kind(RequestKind::Book).total(), 0);
         assert_eq!(tally.take_recent().answers, 2);
-        tally.record(warm(Outcome::Unexpected("500".to_owned())));
-        assert_eq!(tally.kind(Kind::Book).unexpected.len(), 1);
+        tally.record(warm(RequestOutcome::Unexpected("500".to_owned())));
+        assert_eq!(tally.kind(RequestKind::Book).unexpected.len(), 1);
     }
 
     #[test]
     fn recent_statistics_reset_when_taken() {
         let tally = Tally::new();
-        tally.record(sample(Kind::Availability, 4, Outcome::Done));
-        tally.record(sample(Kind::Book, 8, Outcome::Failed("no_leader".to_owned())));
+        tally.record(sample(RequestKind::Availability, 4, RequestOutcome::Done));
+        tally.record(sample(RequestKind::Book, 8, RequestOutcome::Failed("no_leader".to_owned())));
         let recent = tally.take_recent();
         assert_eq!((recent.answers, recent.failures_so_far), (2, 1));
         assert!((7.9..8.1).contains(&recent.max_ms), "{recent:?}");
@@ -253,9 +257,13 @@ mod tests {
     fn kinds_of_errors_are_bounded() {
         let tally = Tally::new();
         for number in 0..1_000 {
-            tally.record(sample(Kind::Book, 1, Outcome::Failed(format!("e{number}"))));
+            tally.record(sample(
+                RequestKind::Book,
+                1,
+                RequestOutcome::Failed(format!("e{number}")),
+            ));
         }
-        let failed = tally.kind(Kind::Book).failed;
+        let failed = tally.kind(RequestKind::Book).failed;
         assert_eq!(failed.len(), MAX_ERROR_KINDS + 1);
         assert_eq!(failed.values().sum::<u64>(), 1_000);
     }

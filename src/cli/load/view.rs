@@ -11,18 +11,18 @@ use tokio::task::JoinHandle;
 
 use super::LoadArgs;
 use super::tally::Recent;
-use super::work::Work;
+use super::work::Workload;
 
 /// A running live view.
 #[derive(Debug)]
-pub(super) struct View {
+pub(super) struct LiveDisplay {
     task: Option<JoinHandle<()>>,
     in_place: bool,
 }
 
-impl View {
+impl LiveDisplay {
     /// Starts showing the counts once a second.
-    pub(super) fn start(args: &LoadArgs, work: Arc<Work>, inflight: Arc<AtomicU64>) -> Self {
+    pub(super) fn start(args: &LoadArgs, work: Arc<Workload>, inflight: Arc<AtomicU64>) -> Self {
         let in_place = std::io::stderr().is_terminal();
         if args.quiet {
             return Self { task: None, in_place: false };

@@ -8,9 +8,9 @@ use serde::Deserialize;
 
 use super::calls::{Call, Nodes};
 use super::fixture::{Fixture, rfc3339};
-use super::mix::{Kind, Mix};
+use super::mix::{Mix, RequestKind};
 use super::setup::{SLOT_S, SLOTS};
-use super::tally::{Outcome, Sample, Tally};
+use super::tally::{RequestOutcome, Sample, Tally};
 use super::{LoadArgs, Pattern};
 use crate::cli::Client;
 
@@ -22,7 +22,7 @@ const DAY_S: i64 = 24 * 3_600;
 
 /// Everything that the workers share.
 #[derive(Debug)]
-pub(super) struct Work {
+pub(super) struct Workload {
     pub(super) fixture: Fixture,
     pub(super) nodes: Nodes,
     /// For refreshing tokens.
@@ -39,15 +39,15 @@ pub(super) struct Work {
 
 /// A request, chosen before it is due.
 #[derive(Clone, Debug)]
-pub(super) struct Plan {
-    kind: Kind,
+pub(super) struct PlannedRequest {
+    kind: RequestKind,
     user: usize,
-    target: Target,
+    target: RequestTarget,
     key: String,
 }
 
 #[derive(Clone, Debug)]
-enum Target {
+enum RequestTarget {
     Availability { hall: usize, day: i64, hour: u8 },
     Desk { desk: usize, slot: i64 },
     Held { id: String, desk: usize, slot: i64 },
@@ -58,7 +58,7 @@ struct Booked {
     id: String,
 }
 
-impl Work {
+impl Workload {
     pub(super) fn new(args: &LoadArgs, fixture: Fixture, run: u64) -> anyhow::Result<Self> {
         let nodes = Nodes::new(&fixture.transport, &fixture.nodes)?;
         let timeout = Duration::from_secs(args.cluster.timeout_s);
@@ -83,54 +83,56 @@ impl Work {
     }
 
     /// Chooses what `user` does next. A cancellation with nothing to cancel becomes a booking.
-    pub(super) fn plan(&self, random: &mut StdRng, user: usize, number: u64) -> Plan {
+    pub(super) fn plan(&self, random: &mut StdRng, user: usize, number: u64) -> PlannedRequest {
         let mut kind = self.mix.pick(random.random_range(0..self.mix.total()));
-        let held = if kind == Kind::Cancel {
+        let held = if kind == RequestKind::Cancel {
             self.fixture.users[user].held.lock().pop_front()
         } else {
             None
         };
         let target = match (kind, held) {
-            (Kind::Availability, _) => Target::Availability {
+            (RequestKind::Availability, _) => RequestTarget::Availability {
                 hall: random.random_range(0..self.fixture.halls.len()),
                 day: random.random_range(0..AVAILABILITY_DAYS),
                 hour: random.random_range(6..18),
             },
-            (Kind::Cancel, Some((id, desk, slot))) => Target::Held { id, desk, slot },
-            (Kind::Book | Kind::Cancel, _) => {
-                kind = Kind::Book;
+            (RequestKind::Cancel, Some((id, desk, slot))) => RequestTarget::Held { id, desk, slot },
+            (RequestKind::Book | RequestKind::Cancel, _) => {
+                kind = RequestKind::Book;
                 self.desk_for(random, user)
             }
         };
-        Plan { kind, user, target, key: format!("load-{:x}-{number}", self.run) }
+        PlannedRequest { kind, user, target, key: format!("load-{:x}-{number}", self.run) }
     }
 
-    fn desk_for(&self, random: &mut StdRng, user: usize) -> Target {
+    fn desk_for(&self, random: &mut StdRng, user: usize) -> RequestTarget {
         let desks = self.fixture.desks.len();
         match self.pattern {
-            Pattern::Spread => Target::Desk {
+            Pattern::Spread => RequestTarget::Desk {
                 desk: random.random_range(0..desks),
                 slot: self.fixture.users[user].take_slot(),
             },
-            Pattern::Distinct => {
-                Target::Desk { desk: user % desks, slot: self.fixture.users[user].take_slot() }
-            }
+            Pattern::Distinct => RequestTarget::Desk {
+                desk: user % desks,
+                slot: self.fixture.users[user].take_slot(),
+            },
             Pattern::Hot => {
                 let seconds = i64::try_from(self.started.elapsed().as_secs()).unwrap_or(0);
                 let slot = (self.hot_start + seconds).rem_euclid(SLOTS);
-                Target::Desk { desk: random.random_range(0..desks.min(HOT_DESKS)), slot }
+                RequestTarget::Desk { desk: random.random_range(0..desks.min(HOT_DESKS)), slot }
             }
         }
     }
 
     /// Does it, and counts it. `intended` is when it should have started.
-    pub(super) async fn execute(&self, plan: Plan, intended: Instant) {
-        if let Target::Held { desk, slot, .. } = &plan.target {
+    pub(super) async fn execute(&self, plan: PlannedRequest, intended: Instant) {
+        if let RequestTarget::Held { desk, slot, .. } = &plan.target {
             self.tally.release(*desk, self.fixture.starts_at_s(*slot));
         }
         let call = self.call(&plan);
         let mut reply = self.nodes.send(&call).await;
-        if matches!(&reply.outcome, Outcome::Unexpected(what) if what == "401 token_expired") {
+        if matches!(&reply.outcome, RequestOutcome::Unexpected(what) if what == "401 token_expired")
+        {
             let refresh = self.fixture.users[plan.user].refresh_after(&self.client, &call.token);
             if Box::pin(refresh).await.is_ok() {
                 reply = self.nodes.send(&self.call(&plan)).await;
@@ -139,19 +141,20 @@ impl Work {
         }
         let latency = intended.elapsed();
         let mut outcome = reply.outcome;
-        if let (Target::Desk { desk, slot }, Outcome::Done) = (&plan.target, &outcome) {
+        if let (RequestTarget::Desk { desk, slot }, RequestOutcome::Done) = (&plan.target, &outcome)
+        {
             match serde_json::from_slice::<Booked>(&reply.body) {
                 Ok(booked) => {
                     self.tally.acknowledge(*desk, self.fixture.starts_at_s(*slot));
                     // Bookings only need to be remembered if the mix cancels some.
-                    if self.mix.has(Kind::Cancel) {
+                    if self.mix.has(RequestKind::Cancel) {
                         self.fixture.users[plan.user]
                             .held
                             .lock()
                             .push_back((booked.id, *desk, *slot));
                     }
                 }
-                Err(_) => outcome = Outcome::Unexpected("201 without a booking".to_owned()),
+                Err(_) => outcome = RequestOutcome::Unexpected("201 without a booking".to_owned()),
             }
         }
         let warmup = intended < self.warm_at;
@@ -164,13 +167,13 @@ impl Work {
         });
     }
 
-    fn call(&self, plan: &Plan) -> Call {
+    fn call(&self, plan: &PlannedRequest) -> Call {
         let token = self.fixture.users[plan.user].token();
         let (path, body) = match &plan.target {
-            Target::Availability { hall, day, hour } => {
+            RequestTarget::Availability { hall, day, hour } => {
                 (self.availability_path(*hall, *day, *hour), None)
             }
-            Target::Desk { desk, slot } => {
+            RequestTarget::Desk { desk, slot } => {
                 let starts_at_s = self.fixture.starts_at_s(*slot);
                 let body = format!(
                     r#"{{"desk":"{}","starts_at":"{}","ends_at":"{}"}}"#,
@@ -180,9 +183,9 @@ impl Work {
                 );
                 ("/api/v1/bookings".to_owned(), Some(body))
             }
-            Target::Held { id, .. } => (format!("/api/v1/bookings/{id}/cancel"), None),
+            RequestTarget::Held { id, .. } => (format!("/api/v1/bookings/{id}/cancel"), None),
         };
-        let key = (plan.kind != Kind::Availability).then(|| plan.key.clone());
+        let key = (plan.kind != RequestKind::Availability).then(|| plan.key.clone());
         Call { kind: plan.kind, path, token, body, key }
     }
 

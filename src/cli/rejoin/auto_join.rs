@@ -13,7 +13,7 @@ use tokio::sync::watch;
 
 use super::own_address::check_own_address;
 use super::restart::{JOIN_VARIABLE, restart_with};
-use super::{Cause, Machine, directory, find_cluster, other_addresses};
+use super::{Machine, RejoinReason, directory, find_cluster, other_addresses};
 use crate::config::{Config, NodeSettings, read_own_member_list};
 use crate::node::{MustJoin, answer_probes, foreign_data_owner, stop_signal};
 
@@ -150,7 +150,7 @@ async fn attempt(config_path: &Path, config: &Config, node: &NodeSettings) -> an
     let folder = config.data_dir(node);
     if !is_due(config, node) || directory::is_swapping(&folder) {
         // This fails while the person's command still runs.
-        return directory::Directory::open(folder).map(drop);
+        return directory::LockedDirectory::open(folder).map(drop);
     }
     ensure!(
         foreign_data_owner(config, node).is_none(),
@@ -171,7 +171,8 @@ async fn attempt(config_path: &Path, config: &Config, node: &NodeSettings) -> an
 
     // A member that an operator has removed stays out.
     let member_of = remembered.filter(|own| *own == cluster || has_removed_store(&folder));
-    let rejoined = machine.rejoin(None, serving, Cause::AutoJoin { member_of }, PATIENCE).await?;
+    let rejoined =
+        machine.rejoin(None, serving, RejoinReason::AutoJoin { member_of }, PATIENCE).await?;
     tracing::info!(node = rejoined.node, "this node has joined its cluster");
     Ok(())
 }

@@ -47,7 +47,7 @@ const NODE_ENTRIES: [&str; 14] = [
     "verify.aside",
 ];
 
-pub(super) struct Directory {
+pub(super) struct LockedDirectory {
     path: PathBuf,
     _lock: CommandLock,
 }
@@ -81,12 +81,12 @@ fn places(data: &Path, number: u32) -> [PathBuf; 2] {
 }
 
 /// An empty store.
-pub(super) struct Store {
+pub(super) struct EmptyStore {
     pub(super) path: PathBuf,
     pub(super) id: StorageId,
 }
 
-impl Store {
+impl EmptyStore {
     fn open(path: PathBuf) -> anyhow::Result<Self> {
         let data = DataDir::open(&path, &DataDirOptions::default())?;
         let id = StorageId(data.storage_id());
@@ -94,7 +94,7 @@ impl Store {
     }
 }
 
-impl Directory {
+impl LockedDirectory {
     pub(super) fn open(path: PathBuf) -> anyhow::Result<Self> {
         let advice = "stop the node first, or wait for the other command";
         let lock = CommandLock::take(&path, LOCK_FILE, advice)?;
@@ -105,22 +105,22 @@ impl Directory {
     }
 
     /// The store of an earlier rejoin, finished or not, on which no node has started.
-    pub(super) fn unused_store(&self) -> Option<Store> {
+    pub(super) fn unused_store(&self) -> Option<EmptyStore> {
         let read = |path: PathBuf| {
             let id = fs::read_to_string(path.join(UNUSED_STORE_FILE)).ok()?;
             let id = StorageId(u128::from_str_radix(&id, 16).ok()?);
-            has_store(&path).then_some(Store { path, id })
+            has_store(&path).then_some(EmptyStore { path, id })
         };
         read(self.path.join(NEW_STORE)).or_else(|| read(self.path.clone()))
     }
 
-    pub(super) fn create_store(&self) -> anyhow::Result<Store> {
+    pub(super) fn create_store(&self) -> anyhow::Result<EmptyStore> {
         let path = self.path.join(NEW_STORE);
         let create = || {
             if path.exists() {
                 fs::remove_dir_all(&path)?;
             }
-            let store = Store::open(path.clone())?;
+            let store = EmptyStore::open(path.clone())?;
             fs::write(path.join(UNUSED_STORE_FILE), store.id.to_string())?;
             anyhow::Ok(store)
         };
@@ -129,7 +129,7 @@ impl Directory {
             .with_context(|| format!("cannot create {}", path.display()))
     }
 
-    /// Undoes [`Directory::create_store`]. If that fails, the next rejoin removes the store.
+    /// Undoes [`LockedDirectory::create_store`]. If that fails, the next rejoin removes the store.
     pub(super) fn discard_store(&self) {
         let _ = fs::remove_dir_all(self.path.join(NEW_STORE));
     }
@@ -219,10 +219,10 @@ mod tests {
     use super::*;
 
     fn id_of(path: &Path) -> StorageId {
-        Store::open(path.to_owned()).expect("it is whole").id
+        EmptyStore::open(path.to_owned()).expect("it is whole").id
     }
 
-    fn admit_store(directory: &Directory) -> StorageId {
+    fn admit_store(directory: &LockedDirectory) -> StorageId {
         let store = directory.create_store().expect("a store");
         let replacement =
             Replacement { former_ids: vec![1], id: 4, repaired_at_ms: None, replaced_at_ms: None };
@@ -242,8 +242,8 @@ mod tests {
                 fs::write(file, "").expect("our own folder");
             }
 
-            let directory = Directory::open(path.clone()).expect("it is not in use");
-            assert!(Directory::open(path.clone()).is_err());
+            let directory = LockedDirectory::open(path.clone()).expect("it is not in use");
+            assert!(LockedDirectory::open(path.clone()).is_err());
             let new = admit_store(&directory);
             let aside = directory.finish_swap().expect("it is moved");
             assert_eq!(aside.as_ref(), Some(&places(&directory.path, 1)[place]));
@@ -262,7 +262,7 @@ mod tests {
             let folder = tempfile::tempdir().expect("a folder");
             let path = folder.path().join("data");
             let old = id_of(&path);
-            let directory = Directory::open(path.clone()).expect("it is not in use");
+            let directory = LockedDirectory::open(path.clone()).expect("it is not in use");
             let new = admit_store(&directory);
 
             let mut allowed = 0..renames;
@@ -271,7 +271,7 @@ mod tests {
                 rename_durably(from, to)
             });
             drop(directory);
-            drop(Directory::open(path.clone()).expect("it is finished"));
+            drop(LockedDirectory::open(path.clone()).expect("it is finished"));
 
             assert!(!is_swapping(&path) && Replacement::read(&path).is_some());
             assert_eq!(id_of(&path), new, "after {renames} renames");

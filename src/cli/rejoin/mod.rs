@@ -24,7 +24,7 @@ use mesto_raft::{
 };
 use mesto_service::clock::{Clock as _, SystemClock};
 
-use self::directory::Directory;
+use self::directory::LockedDirectory;
 pub(super) use self::directory::old_data;
 use super::command_lock::InUse;
 use super::serve::choose_node;
@@ -63,12 +63,12 @@ struct Machine<'a> {
     config_path: &'a Path,
     config: &'a Config,
     node: &'a NodeSettings,
-    directory: Directory,
+    directory: LockedDirectory,
 }
 
 /// The reason for a rejoin.
 #[derive(Clone, Copy)]
-enum Cause {
+enum RejoinReason {
     Operator,
     /// `member_of` is set if the machine remembers being a member of the cluster that it asks.
     AutoJoin {
@@ -111,7 +111,7 @@ pub(super) async fn run(args: &RejoinArgs) -> anyhow::Result<ExitCode> {
     };
     let remembered = node.read_member_list(&config).map(|list| list.cluster);
     let (cluster, serving) = find_cluster(&addresses, remembered, patience).await?;
-    let rejoined = machine.rejoin(token, serving, Cause::Operator, patience).await?;
+    let rejoined = machine.rejoin(token, serving, RejoinReason::Operator, patience).await?;
 
     if let Some(path) = &rejoined.old_data {
         let advice = match read_own_member_list(path) {
@@ -149,7 +149,7 @@ pub(super) fn finish_interrupted(config: &Config, wanted: Option<u64>) -> anyhow
         let folder = config.data_dir(node);
         if directory::is_swapping(&folder) {
             super::owner::check_node(config, &folder)?;
-            Directory::open(folder).context("cannot finish an interrupted rejoin")?;
+            LockedDirectory::open(folder).context("cannot finish an interrupted rejoin")?;
         }
     }
     Ok(())
@@ -226,7 +226,7 @@ impl<'a> Machine<'a> {
         node: &'a NodeSettings,
     ) -> anyhow::Result<Self> {
         super::owner::check_node(config, &config.data_dir(node))?;
-        let directory = Directory::open(config.data_dir(node))?;
+        let directory = LockedDirectory::open(config.data_dir(node))?;
         let listen = node.peer_listen();
         TcpListener::bind((listen.host(), listen.port())).with_context(|| {
             format!(
@@ -257,22 +257,22 @@ impl<'a> Machine<'a> {
         &self,
         token: Option<JoinToken>,
         serving: Vec<String>,
-        cause: Cause,
+        cause: RejoinReason,
         patience: Duration,
     ) -> anyhow::Result<Rejoined> {
         // An earlier attempt of this process may have failed halfway.
         self.directory.finish_swap()?;
 
         let member_of = match cause {
-            Cause::SelfRepair { cluster } => Some(cluster),
-            Cause::AutoJoin { member_of } => member_of,
-            Cause::Operator => None,
+            RejoinReason::SelfRepair { cluster } => Some(cluster),
+            RejoinReason::AutoJoin { member_of } => member_of,
+            RejoinReason::Operator => None,
         };
         let list = self.node.read_member_list(self.config);
         let rejoin = Rejoin {
             read_only: list.is_some_and(|list| list.read_only),
             member_of,
-            is_auto_join: matches!(cause, Cause::AutoJoin { .. }),
+            is_auto_join: matches!(cause, RejoinReason::AutoJoin { .. }),
         };
         let spend = async |storage: StorageId| {
             let token = match &token {
@@ -316,11 +316,16 @@ impl<'a> Machine<'a> {
         Err(error.context("nothing was changed"))
     }
 
-    fn finish(&self, store: &Path, welcome: &Welcome, cause: Cause) -> anyhow::Result<Rejoined> {
+    fn finish(
+        &self,
+        store: &Path,
+        welcome: &Welcome,
+        cause: RejoinReason,
+    ) -> anyhow::Result<Rejoined> {
         let now_ms = SystemClock.now_ms();
-        let is_repair = matches!(cause, Cause::SelfRepair { .. });
+        let is_repair = matches!(cause, RejoinReason::SelfRepair { .. });
         // Before format 10 the cluster keeps no record, and only a machine that remembers it can tell.
-        let is_replacement = matches!(cause, Cause::AutoJoin { member_of } if welcome.is_replacement || member_of.is_some());
+        let is_replacement = matches!(cause, RejoinReason::AutoJoin { member_of } if welcome.is_replacement || member_of.is_some());
 
         let install = || {
             let setup = Setup::parse(&welcome.setup)?;

@@ -11,7 +11,7 @@ use mesto_storage::StorageError;
 use tokio::sync::watch;
 
 use super::restart::{FAILURE_VARIABLE, restart_with};
-use super::{Cause, Machine, other_addresses, serving_clusters};
+use super::{Machine, RejoinReason, other_addresses, serving_clusters};
 use crate::cli::output::chain;
 use crate::config::{Config, NodeSettings, Replacement, read_own_member_list};
 use crate::node::{ConsensusFailed, answer_probes};
@@ -69,7 +69,7 @@ pub(in crate::cli) async fn repair(
         let mut refusals = 0;
         loop {
             if let Some(serving) = serving_clusters(&addresses).await.remove(&list.cluster) {
-                let repair = Cause::SelfRepair { cluster: list.cluster };
+                let repair = RejoinReason::SelfRepair { cluster: list.cluster };
                 match machine.rejoin(None, serving, repair, PATIENCE).await {
                     Err(error) if refusals < MAX_REFUSALS => {
                         refusals += u32::from(super::is_final(&error));

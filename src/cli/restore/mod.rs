@@ -20,7 +20,7 @@ use mesto_service::clock::{Clock as _, SystemClock};
 use mesto_storage::{DataDir, DataDirOptions};
 
 use self::data_key::Restoring;
-use super::{Answer, backup, client::probe, owner, say, setup::empty_dir};
+use super::{NodeResponse, backup, client::probe, owner, say, setup::empty_dir};
 use crate::{
     config::{Config, DATA_DIR_VARIABLE, NodeSettings},
     node::BookingApp,
@@ -381,7 +381,7 @@ async fn refuse_if_cluster_serves(config: &Config, info: &SurvivingDiskInfo) -> 
             continue;
         };
         let view = probe::get(&client, &node, "/api/v1/cluster").await.ok();
-        let view = view.filter(Answer::is_success);
+        let view = view.filter(NodeResponse::is_success);
         let serving = view.as_ref().and_then(|view| view.body["cluster"].as_str());
         match (serving, info.cluster.as_deref()) {
             (Some(serving), Some(old)) if serving != old => say(&format!(

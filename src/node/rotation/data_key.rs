@@ -14,7 +14,7 @@ use mesto_service::data_keys::DataKeys;
 use mesto_service::replica::NodeProblem;
 use parking_lot::Mutex;
 
-use super::{Step, run};
+use super::{RotationStep, run};
 use crate::config::{Secret, add_data_keys, read_data_keys};
 
 /// The kind of the problem that the active key is missing.
@@ -194,20 +194,20 @@ impl DataKeyFile {
     async fn find(&self, node: &Node, id: DataKeyId) -> anyhow::Result<()> {
         tokio::task::block_in_place(|| self.load())?;
         if !self.keys.contains(id) {
-            run(node, &[Step::RequestDataKey(id)]).await?;
+            run(node, &[RotationStep::RequestDataKey(id)]).await?;
         }
         Ok(())
     }
 
     async fn share(&self, node: &Node) -> anyhow::Result<()> {
         let keys = tokio::task::block_in_place(|| self.load())?;
-        Ok(run(node, &[Step::StoreDataKeys(keys)]).await?)
+        Ok(run(node, &[RotationStep::StoreDataKeys(keys)]).await?)
     }
 }
 
 /// Makes a data key and has every member, this node included, store it.
 pub(in crate::node) async fn distribute_new(node: &Node) -> Result<DataKeyId, ControlError> {
     let key = Secret::random();
-    run(node, &[Step::StoreDataKeys(vec![key.expose().to_owned()])]).await?;
+    run(node, &[RotationStep::StoreDataKeys(vec![key.expose().to_owned()])]).await?;
     Ok(DataKeys::id_of(key.expose()))
 }

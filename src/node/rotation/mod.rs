@@ -1,6 +1,6 @@
 //! Rotation of the secrets that nodes keep in files.
 //!
-//! A rotation is a list of [`Step`]s. Every member finishes one step before any member begins the next
+//! A rotation is a list of [`RotationStep`]s. Every member finishes one step before any member begins the next
 //! ([`Node::run_on_members`]), so any two nodes have a valid value in common at all times, also after an interruption.
 
 pub(super) mod data_key;
@@ -29,7 +29,7 @@ pub(super) enum Which {
 /// A rotation step that one member is asked to perform. Steps travel as JSON, so an older build refuses a step that it does not
 /// know.
 #[derive(Serialize, Deserialize)]
-pub(super) enum Step {
+pub(super) enum RotationStep {
     Check(Which),
     Accept(Which, String),
     Switch(Which, String),
@@ -40,7 +40,7 @@ pub(super) enum Step {
 }
 
 /// Has every member do these steps.
-pub(super) async fn run(node: &Node, steps: &[Step]) -> Result<(), ControlError> {
+pub(super) async fn run(node: &Node, steps: &[RotationStep]) -> Result<(), ControlError> {
     let encode = |step| serde_json::to_vec(step).expect("a step is plain data");
     node.run_on_members(steps.iter().map(encode).collect()).await
 }
@@ -48,10 +48,10 @@ pub(super) async fn run(node: &Node, steps: &[Step]) -> Result<(), ControlError>
 /// Replaces a secret with `new` on every member.
 pub(super) async fn rotate(node: &Node, which: Which, new: &str) -> Result<(), ControlError> {
     let steps = [
-        Step::Check(which),
-        Step::Accept(which, new.to_owned()),
-        Step::Switch(which, new.to_owned()),
-        Step::Finish(which),
+        RotationStep::Check(which),
+        RotationStep::Accept(which, new.to_owned()),
+        RotationStep::Switch(which, new.to_owned()),
+        RotationStep::Finish(which),
     ];
     run(node, &steps).await
 }
@@ -120,18 +120,18 @@ impl Secrets {
         });
     }
 
-    fn take(&self, step: Step) -> anyhow::Result<()> {
+    fn take(&self, step: RotationStep) -> anyhow::Result<()> {
         let value = |text: String| Secret::new(&text, "the request");
         match step {
-            Step::Check(which) => self.change(which, |it| it.check_writable()),
-            Step::Accept(which, new) => self.change(which, |it| it.accept(&value(new)?)),
-            Step::Switch(which, new) => self.change(which, |it| it.switch_to(&value(new)?)),
-            Step::StoreDataKeys(keys) => self.data_keys.store(&keys),
-            Step::RequestDataKey(id) => {
+            RotationStep::Check(which) => self.change(which, |it| it.check_writable()),
+            RotationStep::Accept(which, new) => self.change(which, |it| it.accept(&value(new)?)),
+            RotationStep::Switch(which, new) => self.change(which, |it| it.switch_to(&value(new)?)),
+            RotationStep::StoreDataKeys(keys) => self.data_keys.store(&keys),
+            RotationStep::RequestDataKey(id) => {
                 self.data_keys.note_request(id);
                 Ok(())
             }
-            Step::Finish(which) => {
+            RotationStep::Finish(which) => {
                 self.change(which, RotatingSecret::finish)?;
                 tracing::info!(secret = ?which, "a secret was rotated");
                 Ok(())

@@ -6,16 +6,17 @@ use std::sync::Arc;
 
 use mesto_booking::cluster_config::{ConfigSecret, ConfigValue};
 use mesto_service::FieldError;
-use mesto_service::cluster_config::{Setting, Source, StoredConfig, pointer};
+use mesto_service::cluster_config::{Setting, SettingSource, StoredConfig, pointer};
 use mesto_service::limits::MAIL_FOLDER_EMAILS;
 use mesto_service::mail::{
-    FileTransport, FolderKind, Origin, Sender, SmtpLogin, SmtpOptions, SmtpTransport, helo_name,
+    FileTransport, FolderKind, Sender, SmtpLogin, SmtpOptions, SmtpTransport, StatedOrigin,
+    helo_name,
 };
 use serde_json::Value;
 
 use super::Pause;
 use crate::config::{
-    Address, BackupSettings, Config, MailTransport, Problem, Secret, Values, default_values,
+    Address, BackupSettings, Config, ConfigProblem, MailTransport, Secret, Values, default_values,
     environment_values,
 };
 
@@ -73,10 +74,10 @@ pub(in crate::node) struct Effective {
     pub(super) settings: Vec<Setting>,
     /// With the tables that are in effect.
     pub(in crate::node) config: Config,
-    pub(super) problems: Vec<Problem>,
+    pub(super) problems: Vec<ConfigProblem>,
     pub(super) deviations: BTreeMap<String, String>,
     pub(in crate::node) route: Route,
-    pub(in crate::node) origin: Origin,
+    pub(in crate::node) origin: StatedOrigin,
     /// The tables that are off because of a [`Pause`].
     pub(in crate::node) paused: Vec<&'static str>,
     pause: Pause,
@@ -133,7 +134,7 @@ impl Effective {
 
         let paused = layers.paused_tables(&config, pause);
         let from: Option<Sender> = config.mail.from.parse().ok();
-        let origin = Origin {
+        let origin = StatedOrigin {
             sender: from.as_ref().map(|it| it.email.to_string()).unwrap_or_default(),
             public_url: config.public_url(&local.http),
         };
@@ -188,7 +189,7 @@ impl Effective {
         (is_on && is_sound).then_some(&self.config.backup)
     }
 
-    pub(super) fn backup_mistake(&self) -> Option<&Problem> {
+    pub(super) fn backup_mistake(&self) -> Option<&ConfigProblem> {
         self.problems.iter().find(|it| it.key.starts_with("backup."))
     }
 
@@ -207,22 +208,22 @@ impl Layers<'_> {
         serde_json::from_str(&self.stored.config.values.get(key)?.json).ok()
     }
 
-    fn source(&self, key: &str) -> Source {
+    fn source(&self, key: &str) -> SettingSource {
         if self.local.environment.contains_key(key) {
-            Source::Environment
+            SettingSource::Environment
         } else if self.local.file.contains_key(key) {
-            Source::File
+            SettingSource::File
         } else if self.stored.config.values.contains_key(key) {
-            Source::Cluster
+            SettingSource::Cluster
         } else {
-            Source::Default
+            SettingSource::Default
         }
     }
 
     /// The stored value, if it is the one in effect.
     fn of_cluster(&self, key: &str) -> Option<&ConfigValue> {
         let stored = self.stored.config.values.get(key);
-        stored.filter(|_| self.source(key) == Source::Cluster)
+        stored.filter(|_| self.source(key) == SettingSource::Cluster)
     }
 
     fn is_admins(&self, key: &str) -> bool {
@@ -230,14 +231,14 @@ impl Layers<'_> {
     }
 
     /// The operator's secret never goes to a server that an administrator has named.
-    fn secret_source(&self, secret: ConfigSecret) -> Source {
+    fn secret_source(&self, secret: ConfigSecret) -> SettingSource {
         let is_redirected = secret.recipients().iter().any(|key| self.is_admins(key));
         if self.local.environment.contains_key(secret.key()) && !is_redirected {
-            Source::Environment
+            SettingSource::Environment
         } else if self.stored.secrets.contains_key(&secret) {
-            Source::Cluster
+            SettingSource::Cluster
         } else {
-            Source::Default
+            SettingSource::Default
         }
     }
 
@@ -245,13 +246,13 @@ impl Layers<'_> {
         let key = secret.key();
         let missing = |detail: String| error(key, "secret_missing", detail);
         match self.secret_source(secret) {
-            Source::Environment => {
+            SettingSource::Environment => {
                 Ok(self.local.environment[key].as_str().unwrap_or_default().to_owned())
             }
-            Source::Cluster => self.stored.secrets[&secret].clone().ok_or_else(|| {
+            SettingSource::Cluster => self.stored.secrets[&secret].clone().ok_or_else(|| {
                 missing("cannot be read, because this node lacks the data key".to_owned())
             }),
-            Source::Default | Source::File => Err(missing(format!(
+            SettingSource::Default | SettingSource::File => Err(missing(format!(
                 "is needed for mail.smtp_user; add {key}=- to `mesto config set`, which then reads it from standard input"
             ))),
         }
@@ -270,7 +271,7 @@ impl Layers<'_> {
         let mut keys = self.stored.config.values.keys();
         let webhooks = config.webhooks.enabled
             && match self.source("webhooks.enabled") {
-                Source::Default => keys.any(|key| is_restored(key)),
+                SettingSource::Default => keys.any(|key| is_restored(key)),
                 _ => is_restored("webhooks.enabled"),
             };
         let tables = [("mail", mail), ("backup", backup), ("webhooks", webhooks)];
@@ -301,7 +302,7 @@ impl Layers<'_> {
                 })
             }
             MailTransport::Smtp => {
-                let is_default_host = self.source("mail.smtp_host") == Source::Default;
+                let is_default_host = self.source("mail.smtp_host") == SettingSource::Default;
                 let is_guarded = SERVER_KEYS.iter().any(|key| self.is_admins(key))
                     || (is_default_host && self.is_admins("mail.transport"));
                 let default_name = || helo_name(mail.public_url.as_deref(), &from);

@@ -10,11 +10,11 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use futures_util::{FutureExt as _, future::BoxFuture};
-use mesto_service::cluster_config::{Changes, Configurator, Setting, StoredConfig};
+use mesto_service::cluster_config::{Configurator, Setting, SettingChanges, StoredConfig};
 use mesto_service::data_keys::DataKeys;
 use mesto_service::doctor::{BackupReport, MAIL_OUTAGE, MailRoute, NodeReport};
-use mesto_service::mail::{Email, Origin, Transport as _};
-use mesto_service::{FieldError, network::Network, replica::Replica};
+use mesto_service::mail::{Email, StatedOrigin, Transport as _};
+use mesto_service::{FieldError, network::IpNetwork, replica::Replica};
 use parking_lot::Mutex;
 use serde_json::Value;
 
@@ -177,7 +177,7 @@ impl Configurator for LiveSettings {
         self.current().settings.clone()
     }
 
-    fn local_values(&self) -> Changes {
+    fn local_values(&self) -> SettingChanges {
         let current = self.current();
         let mail = &current.config.mail;
         let to = current.config.backup.to.as_deref();
@@ -252,11 +252,11 @@ impl Configurator for LiveSettings {
         .boxed()
     }
 
-    fn origin(&self) -> Origin {
+    fn origin(&self) -> StatedOrigin {
         self.current().origin.clone()
     }
 
-    fn callable_networks(&self) -> Vec<Network> {
+    fn callable_networks(&self) -> Vec<IpNetwork> {
         self.current().config.webhooks.allowed_networks.clone()
     }
 

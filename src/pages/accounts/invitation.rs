@@ -6,7 +6,7 @@ use mesto_booking::accounts::account::Role;
 use mesto_service::Failure;
 
 use crate::shared::{
-    context::{PageContext, Visitor},
+    context::{PageContext, SignInState},
     layout::{NavItem, Page},
 };
 
@@ -37,7 +37,7 @@ pub(super) async fn obstacle(
                 (sign_in)
             },
         ),
-        (Some((invite, false)), Visitor::Member(member)) => (
+        (Some((invite, false)), SignInState::Member(member)) => (
             "invitation-new-account",
             html! {
                 p.lead.user-text { (locale.t_with("invitation-signed-in", &[("name", member.name.clone().into())])) }

@@ -31,7 +31,7 @@ use crate::{
 
 /// The result of the form that was just submitted.
 #[derive(Default)]
-struct Sent<'a> {
+struct FormResult<'a> {
     /// With the name as it was typed.
     name: Option<(&'a Problem, &'a str)>,
     password: Option<&'a Problem>,
@@ -43,10 +43,10 @@ struct Sent<'a> {
 pub(crate) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
     let done = query.as_deref().and_then(|query| query.strip_prefix("done="));
     let done = done.filter(|done| matches!(*done, "name" | "password" | "calendar"));
-    page(&ctx, Sent::default(), done).await
+    page(&ctx, FormResult::default(), done).await
 }
 
-async fn page(ctx: &PageContext, sent: Sent<'_>, done: Option<&str>) -> PageResult {
+async fn page(ctx: &PageContext, sent: FormResult<'_>, done: Option<&str>) -> PageResult {
     let caller = ctx.member()?.caller;
     let service = ctx.service();
     let user = read(|consistency| service.me(&caller, consistency)).await?;
@@ -231,7 +231,7 @@ pub(crate) async fn rename(ctx: PageContext, form: Form) -> PageResult {
         Err(failure) => {
             let problem = Problem::from(failure);
             let typed = form.text("display_name");
-            let sent = Sent { name: Some((&problem, &typed)), ..Sent::default() };
+            let sent = FormResult { name: Some((&problem, &typed)), ..FormResult::default() };
             return page(&ctx, sent, None).await;
         }
     };
@@ -279,7 +279,7 @@ pub(crate) async fn change_password(ctx: PageContext, form: Form) -> PageResult 
             if !about_it {
                 return Err(problem.into());
             }
-            let sent = Sent { password: Some(&problem), ..Sent::default() };
+            let sent = FormResult { password: Some(&problem), ..FormResult::default() };
             page(&ctx, sent, None).await
         }
     }
@@ -294,7 +294,7 @@ pub(crate) async fn open_calendar(ctx: PageContext, form: Form) -> PageResult {
         Ok(indexed) => {
             let path = FeedBody::show(&indexed.value).path;
             let address = format!("{}{path}", ctx.origin());
-            let sent = Sent { calendar: Some(&address), ..Sent::default() };
+            let sent = FormResult { calendar: Some(&address), ..FormResult::default() };
             page(&ctx, sent, None).await
         }
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
@@ -341,7 +341,7 @@ pub(crate) async fn erase(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     if form.optional("sure").is_none() {
         let problem = Problem::from(Failure::field("/sure", "missing_field", "it is needed"));
-        let sent = Sent { erase: Some(&problem), ..Sent::default() };
+        let sent = FormResult { erase: Some(&problem), ..FormResult::default() };
         return page(&ctx, sent, None).await;
     }
     let keyed = form.write();
@@ -350,7 +350,7 @@ pub(crate) async fn erase(ctx: PageContext, form: Form) -> PageResult {
         Ok(_) => Ok(redirect("/?done=erased", ctx.sign_out_cookies())),
         Err(Failure::Refused(refused)) if refused.refusal == Refusal::SignInTooOld => {
             let problem = Problem::from(Failure::Refused(refused));
-            let sent = Sent { erase: Some(&problem), ..Sent::default() };
+            let sent = FormResult { erase: Some(&problem), ..FormResult::default() };
             page(&ctx, sent, None).await
         }
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),

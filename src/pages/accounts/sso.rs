@@ -18,7 +18,7 @@ use mesto_service::{
     Consistency, Failure,
     accounts::{
         sso::{
-            sign_in::{Attempt, Callback, SIGN_IN_TTL_S, SignInMethods, Started, Stopped},
+            sign_in::{Callback, SIGN_IN_TTL_S, SignInAttempt, SignInMethods, Started, Stopped},
             sign_in_path,
         },
         tokens::SecretToken,
@@ -146,7 +146,7 @@ pub(crate) async fn callback(
         return stopped_page(&ctx, &started.next, stopped);
     }
     let refresh_token = SecretToken::random(service.entropy());
-    finish(&ctx, &started, &Attempt { label, code: None, refresh_token }).await
+    finish(&ctx, &started, &SignInAttempt { label, code: None, refresh_token }).await
 }
 
 /// Takes the code of the second factor.
@@ -161,10 +161,10 @@ pub(crate) async fn code(
     };
     let code = form.optional("code");
     let refresh_token = SecretToken::random(ctx.service().entropy());
-    finish(&ctx, &started, &Attempt { label, code, refresh_token }).await
+    finish(&ctx, &started, &SignInAttempt { label, code, refresh_token }).await
 }
 
-async fn finish(ctx: &PageContext, started: &Started, attempt: &Attempt) -> PageResult {
+async fn finish(ctx: &PageContext, started: &Started, attempt: &SignInAttempt) -> PageResult {
     let call = || Box::pin(ctx.service().finish_provider_sign_in(&ctx.context, started, attempt));
     match write(call).await.0 {
         Ok(Ok(session)) => {

@@ -2,7 +2,7 @@
 
 use axum::{body::Body, http::Response};
 use maud::{Markup, html};
-use mesto_service::bookings::{booking_list::Listed, review::Affected};
+use mesto_service::bookings::{booking_list::ListedBooking, review::AffectedBookings};
 
 use super::{
     bookings::occupant_name,
@@ -17,7 +17,11 @@ use crate::{
 };
 
 /// The page that asks first, and then sends the form again.
-pub(crate) fn warning(ctx: &PageContext, form: &Form, affected: &Affected) -> Response<Body> {
+pub(crate) fn warning(
+    ctx: &PageContext,
+    form: &Form,
+    affected: &AffectedBookings,
+) -> Response<Body> {
     let locale = &ctx.locale;
     let main = html! {
         section.narrow #affected {
@@ -36,7 +40,7 @@ pub(crate) fn warning(ctx: &PageContext, form: &Form, affected: &Affected) -> Re
     page(ctx, Section::Spaces, locale.t("affected-title"), &main).show(ctx)
 }
 
-pub(super) fn lines(ctx: &PageContext, affected: &Affected) -> Vec<String> {
+pub(super) fn lines(ctx: &PageContext, affected: &AffectedBookings) -> Vec<String> {
     let lines = affected.bookings.iter().map(|(listed, why)| {
         let why = why.map_or("affected-renamed", unavailable_id);
         format!("{} · {}", line(ctx, listed), ctx.locale.t(why))
@@ -46,7 +50,7 @@ pub(super) fn lines(ctx: &PageContext, affected: &Affected) -> Vec<String> {
 }
 
 /// A booking as its holder, desk and time.
-pub(super) fn line(ctx: &PageContext, listed: &Listed) -> String {
+pub(super) fn line(ctx: &PageContext, listed: &ListedBooking) -> String {
     let details = &listed.shown.details;
     let when = ctx.interval(details.booking.interval, &details.time_zone);
     format!("{} · {} · {when}", occupant_name(ctx, listed), details.desk_label)

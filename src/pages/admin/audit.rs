@@ -8,7 +8,7 @@ use mesto_api::wire::Cursor;
 use mesto_booking::{
     ids::BookingId,
     ledger::{EventKind, Walked},
-    query::Place,
+    query::LedgerPosition,
 };
 use mesto_service::{
     Failure,
@@ -42,7 +42,7 @@ struct ListParams {
     account: String,
     booking: Option<BookingId>,
     kind: String,
-    before: Option<Place>,
+    before: Option<LedgerPosition>,
     /// Whether the hash chain is verified and shown.
     proof: bool,
     ignored: IgnoredParams,
@@ -91,7 +91,7 @@ impl ListParams {
         }
     }
 
-    fn link(&self, before: Place) -> String {
+    fn link(&self, before: LedgerPosition) -> String {
         let pairs = [
             ("actor", self.actor.clone()),
             ("account", self.account.clone()),

@@ -12,7 +12,7 @@ use super::{
     context::StaffContext,
     layout::{self, Section},
     today,
-    undo::{self, Action},
+    undo::{self, StaffAction},
 };
 use crate::{
     PageResult,
@@ -54,5 +54,5 @@ pub(crate) fn booked(
         today::PATH,
         [("space", details.booking.space.to_string()), ("date", date.to_string())],
     );
-    Ok(undo::notice(&staff_ctx, Action::Book, booked)?.at(ctx, back.unwrap_or(&today), ""))
+    Ok(undo::notice(&staff_ctx, StaffAction::Book, booked)?.at(ctx, back.unwrap_or(&today), ""))
 }

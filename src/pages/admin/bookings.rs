@@ -14,8 +14,8 @@ use mesto_booking::{
 };
 use mesto_service::{
     Failure,
-    bookings::booking_list::{BookingList, Listed, Order},
-    exports::Subject,
+    bookings::booking_list::{BookingList, ListOrder, ListedBooking},
+    exports::ExportKind,
     spaces::schedule::at_clock,
 };
 
@@ -100,9 +100,9 @@ impl ListParams {
         let midnight = |date: Option<LocalDate>| at_clock(zone, date?, 0);
         let order = if self.by_start() {
             let cursor: Option<Cursor<StartCursor>> = self.after.parse().ok();
-            Order::Start(cursor.map(|Cursor(place)| place))
+            ListOrder::Start(cursor.map(|Cursor(place)| place))
         } else {
-            Order::Newest(self.after.parse().ok())
+            ListOrder::Newest(self.after.parse().ok())
         };
         BookingList {
             space: given(&self.space),
@@ -195,7 +195,7 @@ pub(crate) async fn list(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
                 }
             }
         }
-        @if staff_ctx.caller.role == Role::Admin { (imports::file_links(ctx, Subject::Bookings, &params.of_export())) }
+        @if staff_ctx.caller.role == Role::Admin { (imports::file_links(ctx, ExportKind::Bookings, &params.of_export())) }
         (filters(ctx, &params, spaces))
         (params.ignored.show(locale))
         @if spaces.is_empty() { (empty::no_spaces(ctx)) }
@@ -256,7 +256,7 @@ fn filters(ctx: &PageContext, params: &ListParams, spaces: &[Space]) -> Markup {
 }
 
 /// Renders the booking's user, or its guest and host, and its title.
-pub(super) fn who(ctx: &PageContext, listed: &Listed) -> Markup {
+pub(super) fn who(ctx: &PageContext, listed: &ListedBooking) -> Markup {
     let details = &listed.shown.details;
     let user = listed.user.as_ref();
     html! {
@@ -279,7 +279,7 @@ pub(super) fn who(ctx: &PageContext, listed: &Listed) -> Markup {
 }
 
 /// The name of the person who has the desk.
-pub(super) fn occupant_name(ctx: &PageContext, listed: &Listed) -> String {
+pub(super) fn occupant_name(ctx: &PageContext, listed: &ListedBooking) -> String {
     let own = listed.user.as_ref().map(|user| people::name(ctx, user));
     guest_name(ctx, &listed.shown.details).or(own).unwrap_or_else(|| "–".to_owned())
 }
@@ -290,7 +290,7 @@ pub(super) async fn ahead(
     space: SpaceId,
     hall: Option<HallId>,
     desk: Option<DeskId>,
-) -> Result<Vec<Listed>, Failure> {
+) -> Result<Vec<ListedBooking>, Failure> {
     let wanted = BookingList {
         space: Some(space.to_string()),
         hall,
@@ -299,7 +299,7 @@ pub(super) async fn ahead(
         status: Some(BookingStatus::Active),
         from: None,
         to: None,
-        order: Order::Start(None),
+        order: ListOrder::Start(None),
         limit: PAGE,
         approval: None,
     };
@@ -313,13 +313,18 @@ pub(super) async fn ahead(
 }
 
 /// "Kate Kim, A-12, Tomorrow, 09:00–17:00".
-pub(super) fn in_words(ctx: &PageContext, listed: &Listed) -> String {
+pub(super) fn in_words(ctx: &PageContext, listed: &ListedBooking) -> String {
     let details = &listed.shown.details;
     let when = ctx.interval(details.booking.interval, &details.time_zone);
     format!("{}, {}, {when}", occupant_name(ctx, listed), details.desk_label)
 }
 
-fn row(ctx: &PageContext, listed: &Listed, now: Instant, spaces: Option<&[Space]>) -> Markup {
+fn row(
+    ctx: &PageContext,
+    listed: &ListedBooking,
+    now: Instant,
+    spaces: Option<&[Space]>,
+) -> Markup {
     let locale = &ctx.locale;
     let details = &listed.shown.details;
     let booking = &details.booking;

@@ -8,7 +8,7 @@ use mesto_booking::{
 };
 use mesto_service::{
     Consistency, Failure,
-    bookings::booking_list::{BookingList, BulkCancelled, NewBulkCancel, Order},
+    bookings::booking_list::{BookingList, BulkCancelled, ListOrder, NewBulkCancel},
 };
 
 use super::{
@@ -39,12 +39,12 @@ pub(crate) async fn form(
     let query = query.unwrap_or_default();
     let mut days = form_urlencoded::parse(query.as_bytes()).filter(|(name, _)| name == "date");
     let day = days.next().and_then(|(_, day)| day.parse().ok());
-    bulk_cancel_page(&staff_ctx, &space, day, Outcome::None).await
+    bulk_cancel_page(&staff_ctx, &space, day, FormResult::None).await
 }
 
 /// The result of a form that was sent.
 #[derive(Clone, Copy)]
-enum Outcome<'a> {
+enum FormResult<'a> {
     None,
     Refused(&'a Form, &'a Problem),
     /// The bookings that it would cancel.
@@ -56,7 +56,7 @@ async fn bulk_cancel_page(
     staff_ctx: &StaffContext,
     space: &str,
     day: Option<LocalDate>,
-    result: Outcome<'_>,
+    result: FormResult<'_>,
 ) -> PageResult {
     let ctx = &staff_ctx.ctx;
     let service = ctx.service();
@@ -68,9 +68,9 @@ async fn bulk_cancel_page(
     let locale = &ctx.locale;
     let title = locale.t("clear");
     let (sent, problem) = match result {
-        Outcome::Refused(form, problem) => (Some(form), Some(problem)),
-        Outcome::Preview(form, _) => (Some(form), None),
-        Outcome::None | Outcome::Cancelled(..) => (None, None),
+        FormResult::Refused(form, problem) => (Some(form), Some(problem)),
+        FormResult::Preview(form, _) => (Some(form), None),
+        FormResult::None | FormResult::Cancelled(..) => (None, None),
     };
     let now = Instant::from_ms(service.now_ms());
     let today = dates::local_date(now, &details.time_zone);
@@ -81,7 +81,7 @@ async fn bulk_cancel_page(
     let hall = sent.map(|form| form.text("hall")).unwrap_or_default();
     let main = html! {
         div.page-head { h1 { (title) " " small { (place(staff_ctx, details)) } } }
-        @if let Outcome::Cancelled(form, cancelled, left) = result {
+        @if let FormResult::Cancelled(form, cancelled, left) = result {
             (outcome(ctx, &path, form, cancelled))
             @if cancelled.resume_at.is_none() && !left.is_empty() { div.card { (affected::list(left)) } }
         }
@@ -96,7 +96,7 @@ async fn bulk_cancel_page(
                 label.check { input type="checkbox" name="block" value="yes" checked[sent.is_none_or(|it| it.optional("block").is_some())]; span { (locale.t("clear-block")) } }
             }
             p { button.small name="preview" value="yes" formnovalidate { (locale.t("clear-preview")) } }
-            @if let Outcome::Preview(_, lines) = result {
+            @if let FormResult::Preview(_, lines) = result {
                 div #affected role="status" { @if lines.is_empty() { p { (locale.t("clear-nobody")) } } @else { (affected::list(lines)) } }
             }
             label.check { input type="checkbox" name="sure" value="yes" required; span { (locale.t("clear-sure")) } }
@@ -144,9 +144,13 @@ pub(crate) async fn submit(
         let wanted = request_of(&form, &space, &whole.value.space.details.time_zone).parse()?;
         if form.optional("preview").is_some() {
             let lines = preview(&staff_ctx, &wanted).await?;
-            return Ok(
-                bulk_cancel_page(&staff_ctx, &space, None, Outcome::Preview(&form, &lines)).await
-            );
+            return Ok(bulk_cancel_page(
+                &staff_ctx,
+                &space,
+                None,
+                FormResult::Preview(&form, &lines),
+            )
+            .await);
         }
         if form.optional("sure").is_none() {
             return Err(Failure::field("/sure", "missing_field", "it is needed"));
@@ -154,14 +158,19 @@ pub(crate) async fn submit(
         let keyed = form.write();
         let cancelled = write(|| service.bulk_cancel(staff, &keyed, wanted.clone())).await.0?.value;
         let left = preview(&staff_ctx, &wanted).await.unwrap_or_default();
-        Ok(bulk_cancel_page(&staff_ctx, &space, None, Outcome::Cancelled(&form, &cancelled, &left))
-            .await)
+        Ok(bulk_cancel_page(
+            &staff_ctx,
+            &space,
+            None,
+            FormResult::Cancelled(&form, &cancelled, &left),
+        )
+        .await)
     };
     match page.await {
         Ok(page) => page,
         Err(failure) => {
             let problem = form_problem(failure, ctx, &form)?;
-            bulk_cancel_page(&staff_ctx, &space, None, Outcome::Refused(&form, &problem)).await
+            bulk_cancel_page(&staff_ctx, &space, None, FormResult::Refused(&form, &problem)).await
         }
     }
 }
@@ -192,12 +201,12 @@ async fn preview(staff_ctx: &StaffContext, wanted: &NewBulkCancel) -> Result<Vec
         approval: None,
         from: Some(wanted.interval.starts().max(now)),
         to: Some(wanted.interval.ends()),
-        order: Order::Start(None),
+        order: ListOrder::Start(None),
         limit: MAX_PAGE_ITEMS,
     };
     let found = read(|consistency| ctx.service().list_bookings(staff, consistency, &list));
     let (all, next) = found.await?.indexed.value;
-    let line = |it: &mesto_service::bookings::booking_list::Listed| {
+    let line = |it: &mesto_service::bookings::booking_list::ListedBooking| {
         let line = affected::line(ctx, it);
         if it.shown.details.booking.interval.starts() > now {
             line

@@ -4,7 +4,7 @@ use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_api::{bookings::wire::info::CancelRequest, problem::Problem};
 use mesto_booking::bookings::booking::BookingStatus;
-use mesto_service::bookings::booking_list::Listed;
+use mesto_service::bookings::booking_list::ListedBooking;
 
 use super::{
     bookings::{occupant_name, who},
@@ -12,7 +12,7 @@ use super::{
     form_problem,
     inputs::{FormField, error_summary},
     layout::{Section, page},
-    undo::{self, Action},
+    undo::{self, StaffAction},
 };
 use crate::{
     PageResult,
@@ -26,7 +26,7 @@ use crate::{
 };
 
 /// The link to the page, which leads `back` afterwards.
-pub(super) fn link(ctx: &PageContext, listed: &Listed, back: &str) -> Markup {
+pub(super) fn link(ctx: &PageContext, listed: &ListedBooking, back: &str) -> Markup {
     let details = &listed.shown.details;
     let path = format!("/admin/bookings/{}/cancel", details.booking.id);
     let cancel = ctx.locale.t("cancel");
@@ -57,7 +57,7 @@ async fn question(
     let read = read(|consistency| service.booking(caller, consistency, id)).await?;
     let shown = read.indexed.value;
     let user = service.whose(caller, &shown.details.booking)?;
-    let listed = Listed { shown, user };
+    let listed = ListedBooking { shown, user };
     let details = &listed.shown.details;
     let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
@@ -115,7 +115,7 @@ pub(crate) async fn submit(
     };
     let back = form.text("back");
     match cancelled.await {
-        Ok(cancelled) => Ok(undo::notice(&staff_ctx, Action::Cancel, cancelled.value)?.at(
+        Ok(cancelled) => Ok(undo::notice(&staff_ctx, StaffAction::Cancel, cancelled.value)?.at(
             ctx,
             return_page(&back),
             "",

@@ -35,7 +35,7 @@ const LAG_WARNING_ENTRIES: u64 = 1_000;
 
 /// A state that this page shows at once, beside the doctor's findings, which are about lasting problems.
 #[derive(Debug, Clone, PartialEq, Eq)]
-enum Verdict {
+enum ClusterCondition {
     /// Nobody leads.
     NoLeader,
     /// Too few nodes respond for a majority.
@@ -48,7 +48,7 @@ enum Verdict {
     Upgrade(Upgrade),
 }
 
-impl Verdict {
+impl ClusterCondition {
     const fn is_bad(&self) -> bool {
         !matches!(self, Self::Upgrade(_))
     }
@@ -80,7 +80,7 @@ impl Verdict {
 }
 
 /// Returns the verdicts on a cluster, worst first.
-fn judge(view: &ClusterView) -> Vec<Verdict> {
+fn judge(view: &ClusterView) -> Vec<ClusterCondition> {
     if view.cluster.is_none() {
         return Vec::new();
     }
@@ -99,21 +99,21 @@ fn judge(view: &ClusterView) -> Vec<Verdict> {
             && other.digest.is_some()
             && one.digest != other.digest
         {
-            verdicts.push(Verdict::Diverged { one: one.id, other: other.id });
+            verdicts.push(ClusterCondition::Diverged { one: one.id, other: other.id });
         }
     }
     if up < needed {
-        verdicts.push(Verdict::NoMajority { up, needed });
+        verdicts.push(ClusterCondition::NoMajority { up, needed });
     } else if view.leader.is_none() {
-        verdicts.push(Verdict::NoLeader);
+        verdicts.push(ClusterCondition::NoLeader);
     }
     for node in view.nodes.iter().filter(|node| node.up) {
         if let Some(lag) = node.lag.filter(|lag| *lag > LAG_WARNING_ENTRIES) {
-            verdicts.push(Verdict::Behind { node: node.id, lag });
+            verdicts.push(ClusterCondition::Behind { node: node.id, lag });
         }
     }
     let highest = view.nodes.iter().map(|node| node.formats.map(|[_, highest]| highest));
-    verdicts.extend(Upgrade::of(view.format, highest).map(Verdict::Upgrade));
+    verdicts.extend(Upgrade::of(view.format, highest).map(ClusterCondition::Upgrade));
     verdicts
 }
 
@@ -141,7 +141,7 @@ fn health(ctx: &PageContext, view: &ClusterView, diagnosis: &Diagnosis) -> Marku
     let mut verdicts = judge(view);
     verdicts.retain(|verdict| !verdict.is_in(diagnosis));
     let has = |severity| diagnosis.findings.iter().any(|it| it.severity == severity);
-    let is_healthy = !has(Severity::Problem) && !verdicts.iter().any(Verdict::is_bad);
+    let is_healthy = !has(Severity::Problem) && !verdicts.iter().any(ClusterCondition::is_bad);
     let tolerated = diagnosis.failures_tolerated;
     html! {
         ul.verdicts #cluster-problems data-polled {
@@ -351,23 +351,26 @@ mod tests {
         let three =
             |second: bool, third: bool| view(vec![node(1, true), node(2, second), node(3, third)]);
         assert_eq!(judge(&three(true, true)), []);
-        assert_eq!(judge(&three(false, false))[0], Verdict::NoMajority { up: 1, needed: 2 });
+        assert_eq!(
+            judge(&three(false, false))[0],
+            ClusterCondition::NoMajority { up: 1, needed: 2 }
+        );
         let mut leaderless = three(true, true);
         leaderless.leader = None;
-        assert_eq!(judge(&leaderless), [Verdict::NoLeader]);
+        assert_eq!(judge(&leaderless), [ClusterCondition::NoLeader]);
         let mut behind = three(true, true);
         behind.nodes[1].lag = Some(5_000);
-        assert_eq!(judge(&behind), [Verdict::Behind { node: 2, lag: 5_000 }]);
+        assert_eq!(judge(&behind), [ClusterCondition::Behind { node: 2, lag: 5_000 }]);
         let mut torn = three(true, true);
         torn.nodes[2].digest = Some("other".to_owned());
-        assert!(judge(&torn).contains(&Verdict::Diverged { one: 1, other: 3 }));
+        assert!(judge(&torn).contains(&ClusterCondition::Diverged { one: 1, other: 3 }));
         // States at different places of the log are expected to differ.
         torn.nodes[2].applied = Some(9);
         assert_eq!(judge(&torn), []);
         let mut upgrading = three(true, true);
         upgrading.format = 6;
-        assert_eq!(judge(&upgrading)[0], Verdict::Upgrade(Upgrade::Waiting));
+        assert_eq!(judge(&upgrading)[0], ClusterCondition::Upgrade(Upgrade::Waiting));
         upgrading.nodes[0].formats = Some([6, 6]);
-        assert_eq!(judge(&upgrading)[0], Verdict::Upgrade(Upgrade::Rolling));
+        assert_eq!(judge(&upgrading)[0], ClusterCondition::Upgrade(Upgrade::Rolling));
     }
 }

@@ -16,7 +16,7 @@ use crate::{
     PageError,
     shared::{
         calls::{all_spaces, read},
-        context::{PageContext, Visitor},
+        context::{PageContext, SignInState},
         form::Form,
     },
 };
@@ -85,7 +85,7 @@ pub(crate) async fn keep_input(
     let is_form = request.method() == Method::POST
         && has_media_type(request.headers(), "application/x-www-form-urlencoded");
     let ctx = request.extensions().get::<PageContext>();
-    let Some(ctx) = ctx.filter(|it| is_form && matches!(it.visitor, Visitor::Anonymous)) else {
+    let Some(ctx) = ctx.filter(|it| is_form && matches!(it.visitor, SignInState::Anonymous)) else {
         return Ok(next.run(request).await);
     };
     let sign_in = PageError::Redirect(ctx.sign_in());

@@ -5,7 +5,7 @@ use maud::{Markup, html};
 use mesto_api::mail::wire::OutboxBody;
 use mesto_booking::{
     ids::EmailId,
-    mail::{NO_REPLY, Outage, Subject, Trouble, subject},
+    mail::{MailFailure, NO_REPLY, Outage, Subject, subject},
     text::TimeZoneName,
 };
 use mesto_service::{
@@ -92,15 +92,15 @@ fn row(ctx: &PageContext, shown: &ShownEmail) -> Markup {
     let about = shown.event.as_ref().and_then(|event| subject(&event.kind));
     let topic = about.map_or_else(|| failed.email.to_string(), |(topic, _)| locale.t(&word(topic)));
     let reason = match failed.trouble {
-        Trouble::Postponed { code: NO_REPLY } => locale.t("trouble-unsent"),
-        Trouble::Refused { code: NO_REPLY } => locale.t("trouble-rate-limit"),
-        Trouble::Postponed { code } => {
+        MailFailure::Postponed { code: NO_REPLY } => locale.t("trouble-unsent"),
+        MailFailure::Refused { code: NO_REPLY } => locale.t("trouble-rate-limit"),
+        MailFailure::Postponed { code } => {
             locale.t_with("trouble-postponed", &[("code", code.to_string().into())])
         }
-        Trouble::Refused { code } => {
+        MailFailure::Refused { code } => {
             locale.t_with("trouble-refused", &[("code", code.to_string().into())])
         }
-        Trouble::Malformed => locale.t("trouble-malformed"),
+        MailFailure::Malformed => locale.t("trouble-malformed"),
     };
     let button = |action: &str| {
         let word = locale.t(&format!("outbox-{action}"));

@@ -9,8 +9,8 @@ use mesto_booking::{
 };
 use mesto_service::{
     Admin, Failure,
-    accounts::directory::{UserSearch, Window},
-    bookings::today::{Attendance, Today},
+    accounts::directory::{DirectoryRange, UserSearch},
+    bookings::today::{Arrival, Today},
     doctor::Severity,
 };
 
@@ -87,10 +87,10 @@ fn figures(ctx: &PageContext, today: &Today) -> Markup {
     let share = (100 * taken).checked_div(desks.len()).unwrap_or(0);
     let count = |group| Group::of_all(today).filter(|(own, _)| *own == group).count();
     let counts = [
-        ("today-arrived", count(Group::Of(Attendance::Arrived))),
-        ("today-expected", count(Group::Of(Attendance::Expected))),
+        ("today-arrived", count(Group::Of(Arrival::Arrived))),
+        ("today-expected", count(Group::Of(Arrival::Expected))),
         ("today-late", count(Group::Late)),
-        ("today-no-show", count(Group::Of(Attendance::NoShow))),
+        ("today-no-show", count(Group::Of(Arrival::NoShow))),
     ];
     let with = [("share", share.into()), ("taken", taken.into()), ("all", desks.len().into())];
     html! {
@@ -126,8 +126,9 @@ async fn attention(ctx: &PageContext, admin: &Admin) -> Result<Markup, Failure> 
     let locale = &ctx.locale;
     let staff = (*admin).into();
     let everybody = UserSearch::default();
-    let people =
-        read(|consistency| service.directory(&staff, consistency, &everybody, Window::default()));
+    let people = read(|consistency| {
+        service.directory(&staff, consistency, &everybody, DirectoryRange::default())
+    });
     let people = people.await?.indexed.value;
     let mail_state =
         read(|consistency| service.mail_state(admin, consistency, None, 1)).await?.indexed.value;

@@ -33,13 +33,13 @@ use crate::{
 
 /// The path parameters of all these routes.
 #[derive(Deserialize)]
-pub(crate) struct Names {
+pub(crate) struct PathParams {
     space: String,
     hall: Option<String>,
     desk: Option<String>,
 }
 
-impl Names {
+impl PathParams {
     fn target(&self) -> Result<TargetName<'_>, Failure> {
         Ok(match (&self.hall, &self.desk) {
             (_, Some(desk)) => {
@@ -61,18 +61,22 @@ impl Names {
 }
 
 /// A form that was refused, with the bookings that it was refused for.
-struct Sent<'a> {
+struct RefusedForm<'a> {
     form: &'a Form,
     problem: Problem,
     bookings: Vec<InTheWay>,
     more: bool,
 }
 
-pub(crate) async fn form(admin_ctx: AdminContext, Path(names): Path<Names>) -> PageResult {
+pub(crate) async fn form(admin_ctx: AdminContext, Path(names): Path<PathParams>) -> PageResult {
     shown(&admin_ctx, &names, None).await
 }
 
-async fn shown(admin_ctx: &AdminContext, names: &Names, sent: Option<Sent<'_>>) -> PageResult {
+async fn shown(
+    admin_ctx: &AdminContext,
+    names: &PathParams,
+    sent: Option<RefusedForm<'_>>,
+) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let service = ctx.service();
     let locale = &ctx.locale;
@@ -108,7 +112,7 @@ async fn shown(admin_ctx: &AdminContext, names: &Names, sent: Option<Sent<'_>>) 
         let user = service.user_of_booking(&admin_ctx.caller, &shown.details.booking)?;
         let name = super::bookings::occupant_name(
             ctx,
-            &mesto_service::bookings::booking_list::Listed { shown, user },
+            &mesto_service::bookings::booking_list::ListedBooking { shown, user },
         );
         lines.push(
             html! { li { a href={ "/bookings/" (booking.booking) } { (label) ", " (when) } " · " (name) } },
@@ -140,7 +144,7 @@ async fn shown(admin_ctx: &AdminContext, names: &Names, sent: Option<Sent<'_>>) 
 
 pub(crate) async fn remove(
     admin_ctx: AdminContext,
-    Path(names): Path<Names>,
+    Path(names): Path<PathParams>,
     form: Form,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
@@ -171,13 +175,13 @@ pub(crate) async fn remove(
         _ => (Vec::new(), false),
     };
     let problem = form_problem(failure, ctx, &form)?;
-    let sent = Sent { form: &form, problem, bookings, more };
+    let sent = RefusedForm { form: &form, problem, bookings, more };
     shown(&admin_ctx, &names, Some(sent)).await
 }
 
 pub(crate) async fn restore(
     admin_ctx: AdminContext,
-    Path(names): Path<Names>,
+    Path(names): Path<PathParams>,
     form: Form,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;

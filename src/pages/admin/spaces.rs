@@ -26,7 +26,7 @@ use mesto_service::{
     Failure, FieldError, Staff,
     bookings::outside_hours::OutsideHours,
     collation::sorted_by_name,
-    exports::Subject,
+    exports::ExportKind,
     spaces::{floors::SpaceCounts, layout::WholeSpace},
 };
 
@@ -246,7 +246,7 @@ fn halls(ctx: &PageContext, whole: &WholeSpace) -> Markup {
         }
         @let rooms = Vec::from_iter(whole.halls.iter().flat_map(|(_, desks)| desks).filter(|it| it.kind() == mesto_booking::spaces::layout::DeskKind::Room && !it.is_archived()));
         @if !rooms.is_empty() { p.links { (locale.t("membership-rooms")) ":" @for room in rooms { a.user-text href=(crate::rooms::path(room.id)) { (room.label) } } } }
-        (imports::file_links(ctx, Subject::Desks, &[("space", slug.to_string())]))
+        (imports::file_links(ctx, ExportKind::Desks, &[("space", slug.to_string())]))
     }
 }
 

@@ -14,7 +14,7 @@ use mesto_booking::{
 use mesto_service::{
     Consistency, Failure,
     limits::ANALYTICS_MONTHS_MAX,
-    reports::analytics::{Analytics, AnalyticsQuery, Usage, permille},
+    reports::analytics::{Analytics, AnalyticsQuery, Utilisation, permille},
 };
 
 use super::{
@@ -177,7 +177,7 @@ fn share(locale: &Locale, name: String, part: u64, whole: u64) -> Bar {
     Bar { name, under: None, value: value.unwrap_or(0).max(part.min(1)), formatted }
 }
 
-fn totals(locale: &Locale, total: &Usage) -> Markup {
+fn totals(locale: &Locale, total: &Utilisation) -> Markup {
     let fact = |id: &str, value: String| html! { div { dt { (locale.t(id)) } dd { (value) } } };
     html! {
         dl.facts.strip {

@@ -3,7 +3,7 @@
 use axum::extract::Path;
 use mesto_service::{
     Failure,
-    bookings::{booking_list::Listed, shown::ShownBooking},
+    bookings::{booking_list::ListedBooking, shown::ShownBooking},
 };
 
 use super::{bookings::occupant_name, context::StaffContext};
@@ -19,14 +19,14 @@ use crate::{
 
 /// An action on a booking.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Action {
+pub(super) enum StaffAction {
     Book,
     Seat,
     CheckIn,
     Cancel,
 }
 
-impl Action {
+impl StaffAction {
     const ALL: [Self; 4] = [Self::Book, Self::Seat, Self::CheckIn, Self::Cancel];
 
     /// The messages for the action, which also names it in a form, and for its reversal.
@@ -43,7 +43,7 @@ impl Action {
 /// Says what happened to whom at which desk, and offers to undo it.
 pub(super) fn notice(
     staff_ctx: &StaffContext,
-    action: Action,
+    action: StaffAction,
     shown: ShownBooking,
 ) -> Result<Notice, Failure> {
     let id = action.messages().0;
@@ -58,7 +58,7 @@ pub(super) fn message(
 ) -> Result<Notice, Failure> {
     let StaffContext { ctx, caller, .. } = staff_ctx;
     let user = ctx.service().user_of_booking(caller, &shown.details.booking)?;
-    let listed = Listed { shown, user };
+    let listed = ListedBooking { shown, user };
     let details = &listed.shown.details;
     let with = [
         ("name", occupant_name(ctx, &listed).into()),
@@ -75,12 +75,14 @@ pub(super) async fn submit(
 ) -> PageResult {
     let StaffContext { ctx, caller, .. } = &staff_ctx;
     let (service, id, keyed) = (ctx.service(), booking_id(&id)?, form.write());
-    let action = Action::ALL.into_iter().find(|it| it.messages().0 == form.text("undo"));
+    let action = StaffAction::ALL.into_iter().find(|it| it.messages().0 == form.text("undo"));
     let action = action.ok_or(Failure::NotFound("page"))?;
     let undone = match action {
-        Action::Book | Action::Seat => write(|| service.undo_booking(caller, &keyed, id)).await.0,
-        Action::CheckIn => write(|| service.undo_check_in(caller, &keyed, id)).await.0,
-        Action::Cancel => {
+        StaffAction::Book | StaffAction::Seat => {
+            write(|| service.undo_booking_as_staff(caller, &keyed, id)).await.0
+        }
+        StaffAction::CheckIn => write(|| service.undo_check_in(caller, &keyed, id)).await.0,
+        StaffAction::Cancel => {
             let cancelled = read(|consistency| service.booking(caller, consistency, id)).await?;
             write(|| {
                 service.restore_booking(

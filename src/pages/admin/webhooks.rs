@@ -14,7 +14,7 @@ use mesto_booking::{
     instant::HOUR_MS,
     text::TimeZoneName,
     webhooks::MAX_OVERLAP_MS,
-    webhooks::{Kinds, SigningSecret, State, Trouble, Webhook},
+    webhooks::{DeliveryFailure, EventKinds, SigningSecret, Webhook, WebhookState},
 };
 use mesto_service::{
     Failure, limits::WEBHOOK_OVERLAP_HOURS_DEFAULT, webhooks::admin::WebhookChange,
@@ -44,7 +44,7 @@ const HOME: &str = "/admin/webhooks";
 
 /// How a webhook is doing, as far as deliveries have shown.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Health {
+enum WebhookHealth {
     /// Nothing was delivered yet, and nothing went wrong: nobody knows whether it works.
     Untried,
     /// The last delivery went well.
@@ -57,14 +57,14 @@ enum Health {
     GaveUp,
 }
 
-impl Health {
+impl WebhookHealth {
     const fn of(hook: &Webhook) -> Self {
         match hook.state {
-            State::Paused => Self::Paused,
-            State::Disabled => Self::GaveUp,
-            State::Active if hook.failing.is_some() => Self::Failing,
-            State::Active if hook.delivered == 0 => Self::Untried,
-            State::Active => Self::Healthy,
+            WebhookState::Paused => Self::Paused,
+            WebhookState::Disabled => Self::GaveUp,
+            WebhookState::Active if hook.failing.is_some() => Self::Failing,
+            WebhookState::Active if hook.delivered == 0 => Self::Untried,
+            WebhookState::Active => Self::Healthy,
         }
     }
 
@@ -177,7 +177,7 @@ fn row(ctx: &PageContext, hook: &Webhook, spaces: &Spaces) -> Markup {
 }
 
 fn tag(ctx: &PageContext, hook: &Webhook) -> Markup {
-    let (word, class) = Health::of(hook).shown();
+    let (word, class) = WebhookHealth::of(hook).shown();
     html! { span class=(class) { (ctx.locale.t(word)) } }
 }
 
@@ -198,7 +198,7 @@ fn space_name(ctx: &PageContext, space: Option<SpaceId>, spaces: &Spaces) -> Str
     name.map_or_else(|| space.to_string(), |(_, name)| name.clone())
 }
 
-fn kinds_in_short(ctx: &PageContext, kinds: Option<Kinds>) -> String {
+fn kinds_in_short(ctx: &PageContext, kinds: Option<EventKinds>) -> String {
     match kinds {
         None => ctx.locale.t("webhook-everything"),
         Some(kinds) => {
@@ -246,13 +246,13 @@ fn fields(
             (draft.choice("which", &locale.t("webhook-of"), all, which))
         }
         fieldset.chips.kinds { legend { (locale.t("webhook-which")) }
-            @for name in Kinds::NAMES {
+            @for name in EventKinds::NAMES {
                 label.chip {
                     input type="checkbox" name="events" value=(name) checked[draft.ticked("events", name, chosen(name))];
                     span { (locale.t(&format!("kind-{}", name.replace('_', "-")))) }
                 }
             }
-            (draft.shown("events", Kinds::NAMES.iter().copied().filter(|name| chosen(name))))
+            (draft.shown("events", EventKinds::NAMES.iter().copied().filter(|name| chosen(name))))
         }
     }
 }
@@ -352,8 +352,8 @@ async fn shown(
 /// How it is doing, in words.
 fn health(ctx: &PageContext, hook: &Webhook, spaces: &Spaces) -> Markup {
     let locale = &ctx.locale;
-    let health = Health::of(hook);
-    let bad = matches!(health, Health::Failing | Health::GaveUp);
+    let health = WebhookHealth::of(hook);
+    let bad = matches!(health, WebhookHealth::Failing | WebhookHealth::GaveUp);
     let since = utc(ctx, hook.delivered_at.unwrap_or(hook.created_at));
     let (id, _) = health.shown();
     html! {
@@ -364,7 +364,7 @@ fn health(ctx: &PageContext, hook: &Webhook, spaces: &Spaces) -> Markup {
                 p {
                     (failure_reason(ctx, failing.trouble)) " · "
                     (locale.t_with("webhook-tries", &[("count", failing.attempts.into()), ("at", utc(ctx, failing.tried_at).into())]))
-                    @if let Some(at) = failing.retry_at.filter(|_| hook.state == State::Active) {
+                    @if let Some(at) = failing.retry_at.filter(|_| hook.state == WebhookState::Active) {
                         " · " (locale.t_with("webhook-next", &[("at", utc(ctx, at).into())]))
                     }
                 }
@@ -381,17 +381,17 @@ fn health(ctx: &PageContext, hook: &Webhook, spaces: &Spaces) -> Markup {
     }
 }
 
-fn failure_reason(ctx: &PageContext, failure: Trouble) -> String {
+fn failure_reason(ctx: &PageContext, failure: DeliveryFailure) -> String {
     let locale = &ctx.locale;
     match failure {
-        Trouble::Answered { status } => {
+        DeliveryFailure::Answered { status } => {
             locale.t_with("webhook-answered", &[("status", status.to_string().into())])
         }
-        Trouble::Unresolved => locale.t("webhook-unresolved"),
-        Trouble::Forbidden => locale.t("webhook-forbidden"),
-        Trouble::Unreachable => locale.t("webhook-unreachable"),
-        Trouble::Tls => locale.t("webhook-tls"),
-        Trouble::TimedOut => locale.t("webhook-timed-out"),
+        DeliveryFailure::Unresolved => locale.t("webhook-unresolved"),
+        DeliveryFailure::Forbidden => locale.t("webhook-forbidden"),
+        DeliveryFailure::Unreachable => locale.t("webhook-unreachable"),
+        DeliveryFailure::Tls => locale.t("webhook-tls"),
+        DeliveryFailure::TimedOut => locale.t("webhook-timed-out"),
     }
 }
 
@@ -434,7 +434,7 @@ fn actions(ctx: &PageContext, hook: &Webhook, result: FormResult<'_>) -> Markup 
     let index = mesto_booking::ids::MessageId::from_number(hook.cursor).origin().0;
     html! {
         div.actions {
-            @if hook.state == State::Active {
+            @if hook.state == WebhookState::Active {
                 (press("ping", "webhook-ping", ""))
                 (press("off", "webhook-off", ""))
             } @else {

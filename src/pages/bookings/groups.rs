@@ -40,7 +40,7 @@ use crate::{
         layout::{NavItem, Page, icon, redirect},
         links,
     },
-    spaces::{DayParams, DeskState, SelectedTime, View, when},
+    spaces::{DayParams, DayView, DeskState, SelectedTime, when},
 };
 
 /// The default number of seats to search for.
@@ -167,7 +167,7 @@ fn wanted_form(ctx: &PageContext, when: &SelectedTime, seats: usize) -> Markup {
     let locale = &ctx.locale;
     let day = &when.day;
     let params = &when.params;
-    let view = View { ctx, day, params, chosen: Some(when.time), moving: None };
+    let view = DayView { ctx, day, params, chosen: Some(when.time), moving: None };
     html! {
         form.filter #wanted method="get" action=(path(when)) {
             label.field { span { (locale.t("date")) }

@@ -14,7 +14,7 @@ use mesto_booking::{
 use mesto_service::{
     Caller, Failure, Indexed,
     bookings::{
-        booking_list::{Next, Order},
+        booking_list::{ListOrder, Next},
         history::Listing,
         my_bookings::BookingWithPlace,
     },
@@ -86,7 +86,7 @@ impl ListParams {
             status,
             from: self.from.map(|it| midnight(it).minus_ms(14 * HOUR_MS)),
             to: self.to.map(|it| midnight(it).plus_ms(DAY_MS + 12 * HOUR_MS)),
-            order: Order::LatestStart(self.before),
+            order: ListOrder::LatestStart(self.before),
             limit: PAGE,
         }
     }

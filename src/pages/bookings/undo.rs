@@ -35,7 +35,7 @@ pub(super) fn offer(ctx: &PageContext, notice: Notice, booking: &Booking) -> Not
 
 pub(crate) async fn submit(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let (caller, id, keyed) = (ctx.member()?.caller, booking_id(&id)?, form.write());
-    let notice = match write(|| ctx.service().undo_creation(&caller, &keyed, id)).await.0 {
+    let notice = match write(|| ctx.service().undo_own_booking(&caller, &keyed, id)).await.0 {
         Ok(_) => Notice::new(ctx.locale.t("undone")),
         Err(failure) if failure.refusal() == Some(&Refusal::Forbidden) => {
             Notice::refusal(ctx.locale.t("undo-too-late"))

@@ -2,9 +2,9 @@
 
 use maud::{Markup, html};
 use mesto_booking::{Interval, ids::DeskId, spaces::calendar::LocalDate};
-use mesto_service::spaces::calendar::{Calendar, Entry, What};
+use mesto_service::spaces::calendar::{Calendar, CalendarItem, What};
 
-use super::{Shown, View};
+use super::{CalendarMode, RequestedCalendar};
 use crate::shared::{context::PageContext, dates, links};
 
 /// The most bookings that a day of a month names.
@@ -23,7 +23,7 @@ pub(super) struct Label {
 pub(super) fn label(
     ctx: &PageContext,
     calendar: &Calendar,
-    entry: &Entry,
+    entry: &CalendarItem,
     names_desk: bool,
 ) -> Label {
     let locale = &ctx.locale;
@@ -73,7 +73,7 @@ impl Label {
 }
 
 /// The entries of each of the calendar's dates.
-fn by_date(calendar: &Calendar) -> Vec<Vec<&Entry>> {
+fn by_date(calendar: &Calendar) -> Vec<Vec<&CalendarItem>> {
     let zone = &calendar.space.details.time_zone;
     let mut days = vec![Vec::new(); calendar.dates.len()];
     for entry in &calendar.entries {
@@ -86,12 +86,12 @@ fn by_date(calendar: &Calendar) -> Vec<Vec<&Entry>> {
     days
 }
 
-pub(super) fn show(shown: &Shown<'_>) -> Markup {
+pub(super) fn show(shown: &RequestedCalendar<'_>) -> Markup {
     let ctx = shown.ctx;
     let locale = &shown.ctx.locale;
     let calendar = shown.calendar();
     let days = by_date(calendar);
-    if shown.view == View::Month {
+    if shown.view == CalendarMode::Month {
         return month(shown, &days);
     }
     let cells = |desk: Option<(DeskId, &str)>| {
@@ -107,11 +107,11 @@ pub(super) fn show(shown: &Shown<'_>) -> Markup {
     };
     html! { div.scroll tabindex="0" role="region" aria-label=(locale.t("calendar")) { table.agenda {
         thead { tr {
-            @if shown.view != View::Mine { th scope="col" { (locale.t_of("desk-kind-name", calendar.kind, &[])) } }
+            @if shown.view != CalendarMode::Mine { th scope="col" { (locale.t_of("desk-kind-name", calendar.kind, &[])) } }
             @for date in &calendar.dates { th scope="col" { (locale.short_date(*date)) } }
         } }
         tbody {
-            @if shown.view == View::Mine { tr { (cells(None)) } }
+            @if shown.view == CalendarMode::Mine { tr { (cells(None)) } }
             @for desk in &calendar.desks { tr data-desk=(desk.id) {
                 th scope="row" { a href=(shown.desk_link(desk.id)) { (desk.label) } @if let Some(capacity) = crate::spaces::capacity(locale, desk) { " " small { (capacity) } } }
                 (cells(Some((desk.id, desk.label.as_str()))))
@@ -121,7 +121,7 @@ pub(super) fn show(shown: &Shown<'_>) -> Markup {
 }
 
 /// Each day says how many bookings it has and how full it is. It names those of one desk, or else the visitor's own.
-fn month(shown: &Shown<'_>, days: &[Vec<&Entry>]) -> Markup {
+fn month(shown: &RequestedCalendar<'_>, days: &[Vec<&CalendarItem>]) -> Markup {
     let ctx = shown.ctx;
     let locale = &shown.ctx.locale;
     let calendar = shown.calendar();
@@ -146,7 +146,7 @@ fn month(shown: &Shown<'_>, days: &[Vec<&Entry>]) -> Markup {
             .map(Interval::length_ms)
             .sum();
         html! { td.other[date.month() != calendar.date.month()].closed[open_ms == 0] aria-current=[(date == calendar.today).then_some("date")] {
-            a.day href=(shown.link(View::Day, date)) {
+            a.day href=(shown.link(CalendarMode::Day, date)) {
                 b { (date.day()) } span.vh { " " (locale.date(date)) }
                 @if !bookings.is_empty() { " " span.count { (locale.t_with("calendar-count", &[("count", bookings.len().into())])) } i aria-hidden="true" { (bookings.len()) } }
             }
@@ -172,7 +172,7 @@ pub(crate) fn coming_days(
     let week = |date: LocalDate| {
         links::with_query(
             &path,
-            [("view", View::Mine.name().to_owned()), ("date", date.to_string())],
+            [("view", CalendarMode::Mine.name().to_owned()), ("date", date.to_string())],
         )
     };
     html! { nav.my-week aria-label=(locale.t("calendar-mine")) { @for (date, entries) in calendar.dates.iter().zip(&days) {

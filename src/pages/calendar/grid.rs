@@ -14,7 +14,7 @@ use mesto_booking::{
 use mesto_service::spaces::{calendar::What, local_time::LocalTime, schedule::Slot};
 use serde_json::{Value, json};
 
-use super::{Shown, View, agenda::label};
+use super::{CalendarMode, RequestedCalendar, agenda::label};
 
 /// The hours of a day on which nothing is open.
 const USUAL_MINUTES: (u16, u16) = (8 * 60, 18 * 60);
@@ -40,20 +40,20 @@ const fn gcd(a: u16, b: u16) -> u16 {
 }
 
 /// `None` for a view that has no grid.
-pub(super) fn data(shown: &Shown<'_>) -> Option<Value> {
+pub(super) fn data(shown: &RequestedCalendar<'_>) -> Option<Value> {
     let ctx = shown.ctx;
     let locale = &shown.ctx.locale;
     let calendar = shown.calendar();
     let zone = &calendar.space.details.time_zone;
     let view = match (shown.view, calendar.desks.len()) {
-        (View::Mine, _) | (View::Week, 1) => "timeGridWeek",
-        (View::Month, _) | (_, 0) => return None,
-        (View::Day, _) => "resourceTimeGridDay",
-        (View::Week, _) => "resourceTimelineWeek",
+        (CalendarMode::Mine, _) | (CalendarMode::Week, 1) => "timeGridWeek",
+        (CalendarMode::Month, _) | (_, 0) => return None,
+        (CalendarMode::Day, _) => "resourceTimeGridDay",
+        (CalendarMode::Week, _) => "resourceTimelineWeek",
     };
     let has_hours = view != "resourceTimelineWeek";
     let mut events = Vec::from_iter(calendar.entries.iter().map(|entry| {
-        let words = label(ctx, calendar, entry, shown.view == View::Mine);
+        let words = label(ctx, calendar, entry, shown.view == CalendarMode::Mine);
         let [start, end] = ends(entry.interval, zone);
         let booked = match &entry.what {
             What::Booking(it) => Some(it),
@@ -78,9 +78,10 @@ pub(super) fn data(shown: &Shown<'_>) -> Option<Value> {
     let now = LocalTime::of(calendar.now, zone);
     let soonest =
         calendar.entries.iter().map(|it| LocalTime::of(it.interval.starts(), zone).minute).min();
-    let now_minute =
-        (calendar.dates.contains(&now.date) && now.minute < last && shown.view != View::Mine)
-            .then_some(now.minute);
+    let now_minute = (calendar.dates.contains(&now.date)
+        && now.minute < last
+        && shown.view != CalendarMode::Mine)
+        .then_some(now.minute);
     let resource = |desk: &Desk| {
         let about = json!({"link": shown.desk_link(desk.id), "capacity": crate::spaces::capacity(locale, desk)});
         json!({"id": desk.id.to_string(), "title": desk.label.as_str(), "extendedProps": about})
@@ -94,12 +95,12 @@ pub(super) fn data(shown: &Shown<'_>) -> Option<Value> {
         "first": first, "last": last, "step": step,
         "focus": shown.params.from.or(now_minute).or(soonest).unwrap_or(USUAL_MINUTES.0),
         "labels": BTreeMap::from_iter(calendar.dates.iter().map(day_label).chain((first..last).step_by(60).map(hour_label))),
-        "hour12": locale.american, "sheet": shown.sheet_link(shown.desk.filter(|_| shown.view != View::Mine), None), "name": locale.t("calendar"),
+        "hour12": locale.american, "sheet": shown.sheet_link(shown.desk.filter(|_| shown.view != CalendarMode::Mine), None), "name": locale.t("calendar"),
     }))
 }
 
 /// The first and the last minute that the grid shows, in whole hours, and the step in minutes on which every slot begins.
-fn hours(shown: &Shown<'_>) -> (u16, u16, u16) {
+fn hours(shown: &RequestedCalendar<'_>) -> (u16, u16, u16) {
     let calendar = shown.calendar();
     let zone = &shown.calendar().space.details.time_zone;
     let slots = calendar.slots.values().flatten().flatten().map(|it| it.interval);
@@ -126,7 +127,7 @@ fn hours(shown: &Shown<'_>) -> (u16, u16, u16) {
 }
 
 /// The times in which a desk can be booked, which are drawn light, and the line of the present time.
-fn backgrounds(shown: &Shown<'_>, desk: Option<&Desk>) -> Vec<Value> {
+fn backgrounds(shown: &RequestedCalendar<'_>, desk: Option<&Desk>) -> Vec<Value> {
     let calendar = shown.calendar();
     let viewer = shown.ctx.caller().map(|it| it.user);
     let is_open = |slot: &&Slot| {
@@ -152,7 +153,7 @@ fn backgrounds(shown: &Shown<'_>, desk: Option<&Desk>) -> Vec<Value> {
 }
 
 /// The days of a week on which a desk has no slot.
-fn closed_days(shown: &Shown<'_>, desk: &Desk) -> Vec<Value> {
+fn closed_days(shown: &RequestedCalendar<'_>, desk: &Desk) -> Vec<Value> {
     let calendar = shown.calendar();
     let days = calendar.dates.iter().zip(&calendar.slots[&desk.zone]);
     let event = |(date, _)| json!({"start": format!("{date}T00:00:00"), "end": format!("{date}T23:59:00"), "display": "background", "classNames": ["closed"], "resourceId": desk.id.to_string()});

@@ -18,7 +18,7 @@ use mesto_booking::{
     spaces::{calendar::LocalDate, layout::DeskKind},
     statistics::Month,
 };
-use mesto_service::spaces::calendar::{Calendar, DeskFilter, Period, Subject};
+use mesto_service::spaces::calendar::{Calendar, CalendarFilter, CalendarPeriod, CalendarSubject};
 
 pub(crate) use self::agenda::coming_days;
 use crate::{
@@ -39,14 +39,14 @@ use crate::{
 pub(crate) const SCRIPTS: &[&str] = &["calendar.js"];
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum View {
+enum CalendarMode {
     Day,
     Week,
     Month,
     Mine,
 }
 
-impl View {
+impl CalendarMode {
     const ALL: [Self; 4] = [Self::Day, Self::Week, Self::Month, Self::Mine];
 
     const fn message(self) -> &'static str {
@@ -70,10 +70,10 @@ impl View {
 }
 
 /// A calendar as one request asks for it.
-pub(crate) struct Shown<'a> {
+pub(crate) struct RequestedCalendar<'a> {
     ctx: &'a PageContext,
     pub(crate) read: Read<Calendar>,
-    view: View,
+    view: CalendarMode,
     /// The date, the time to scroll to, the filters and the booking that is moved.
     params: DayParams,
     /// The one desk that is shown.
@@ -93,7 +93,7 @@ pub(super) async fn show(
     Path(space): Path<String>,
     RawQuery(query): RawQuery,
 ) -> PageResult {
-    let shown = Shown::read(&ctx, &space, &query.unwrap_or_default(), None).await?;
+    let shown = RequestedCalendar::read(&ctx, &space, &query.unwrap_or_default(), None).await?;
     let title = format!("{} · {}", ctx.locale.t("calendar"), shown.calendar().space.details.name);
     let page = Page::new(title, NavItem::Calendar, shown.show()).scripts(SCRIPTS).wide();
     Ok(page.at_index(shown.read.indexed.index, shown.read.stale).show(&ctx))
@@ -107,7 +107,7 @@ pub(super) async fn live(
 ) -> PageResult {
     let query = query.unwrap_or_default();
     let room = links::parameter(&query, "room").and_then(|it| it.parse().ok());
-    let shown = Shown::read(&ctx, &space, &query, room).await?;
+    let shown = RequestedCalendar::read(&ctx, &space, &query, room).await?;
     let index = shown.read.indexed.index;
     let body = match grid::data(&shown) {
         Some(grid) => serde_json::json!({"index": index, "grid": grid}),
@@ -116,7 +116,7 @@ pub(super) async fn live(
     Ok(([(header::CACHE_CONTROL, "no-store")], Json(body)).into_response())
 }
 
-impl<'a> Shown<'a> {
+impl<'a> RequestedCalendar<'a> {
     /// With `room`, it is the calendar on that room's page.
     pub(crate) async fn read(
         ctx: &'a PageContext,
@@ -127,17 +127,17 @@ impl<'a> Shown<'a> {
         let value = |name| links::parameter(query, name).unwrap_or_default();
         let others = links::replacing(&format!("?{query}"), "view", None);
         let mut params = DayParams::parse(others.trim_start_matches('?'));
-        let named = View::ALL.into_iter().find(|it| it.name() == value("view"));
+        let named = CalendarMode::ALL.into_iter().find(|it| it.name() == value("view"));
         let view = params
             .ignored
             .known("shapes", &value("view"), named)
-            .unwrap_or(if room.is_some() { View::Week } else { View::Day });
+            .unwrap_or(if room.is_some() { CalendarMode::Week } else { CalendarMode::Day });
         let desk = room.or_else(|| value("desk").parse().ok());
-        let subject = if view == View::Mine {
+        let subject = if view == CalendarMode::Mine {
             ctx.member()?;
-            Subject::Viewer
+            CalendarSubject::Viewer
         } else {
-            Subject::Desks(DeskFilter {
+            CalendarSubject::Desks(CalendarFilter {
                 kind: params.kind,
                 hall: params.hall.as_ref().and_then(|it| it.parse().ok()),
                 zone: params.zone.as_ref().and_then(|it| it.parse().ok()),
@@ -146,9 +146,9 @@ impl<'a> Shown<'a> {
             })
         };
         let period = match view {
-            View::Day => Period::Day,
-            View::Week | View::Mine => Period::Week,
-            View::Month => Period::Month,
+            CalendarMode::Day => CalendarPeriod::Day,
+            CalendarMode::Week | CalendarMode::Mine => CalendarPeriod::Week,
+            CalendarMode::Month => CalendarPeriod::Month,
         };
         let read = read(|consistency| {
             ctx.service().calendar(
@@ -178,7 +178,7 @@ impl<'a> Shown<'a> {
             .map_or_else(|| format!("{}/calendar", self.space_path()), crate::rooms::path)
     }
 
-    fn link(&self, view: View, date: LocalDate) -> String {
+    fn link(&self, view: CalendarMode, date: LocalDate) -> String {
         let params =
             DayParams { from: None, to: None, end_day: 0, all_day: false, ..self.params.on(date) };
         let link = links::replacing(&params.link(&self.path()), "view", Some(view.name()));
@@ -199,7 +199,7 @@ impl<'a> Shown<'a> {
             let date = date.map(|it| it.max(self.calendar().today).to_string());
             return links::replacing(link, "date", date.as_deref());
         }
-        let kind = (desk.is_none() && self.view != View::Mine)
+        let kind = (desk.is_none() && self.view != CalendarMode::Mine)
             .then(|| self.calendar().kind.name().to_owned());
         let pairs = [
             ("desk", desk.map(|it| it.to_string())),
@@ -239,7 +239,7 @@ impl<'a> Shown<'a> {
                     span.tag.user-text { (locale.short_date(closure.date)) ": " (reason) } " "
                 } }
                 @if calendar.kinds.is_empty() { (crate::shared::empty::no_desks(ctx, details.slug.as_str())) }
-                @else if calendar.desks.is_empty() && self.view != View::Mine { p.lead { (locale.t_of("desk-kind-none", calendar.kind, &[])) } }
+                @else if calendar.desks.is_empty() && self.view != CalendarMode::Mine { p.lead { (locale.t_of("desk-kind-none", calendar.kind, &[])) } }
                 @if let Some(grid) = &grid {
                     div #grid data-grid=(grid) {}
                     @if ctx.caller().is_some() { form #drag method="post" action="/bookings" hidden { (ctx.hidden_fields()) input type="hidden" name=(BACK) value=(self.here()); } }
@@ -264,11 +264,11 @@ impl<'a> Shown<'a> {
         let last = calendar.dates[calendar.dates.len() - 1];
         let day = i32::from(date.day());
         let (back, on, name) = match self.view {
-            View::Day => (-1, 1, locale.near_date(date, calendar.today)),
-            View::Week | View::Mine => {
+            CalendarMode::Day => (-1, 1, locale.near_date(date, calendar.today)),
+            CalendarMode::Week | CalendarMode::Mine => {
                 (-7, 7, format!("{} – {}", locale.short_date(first), locale.short_date(last)))
             }
-            View::Month => (-day, 32 - day, month_name(locale, Month::of(date))),
+            CalendarMode::Month => (-day, 32 - day, month_name(locale, Month::of(date))),
         };
         let step = |days, id, picture| {
             html! { @if let Some(date) = dates::plus_days(date, days) {
@@ -277,7 +277,7 @@ impl<'a> Shown<'a> {
         };
         html! { div.days {
             (step(back, "calendar-earlier", "left"))
-            strong #date { span { (name) } @if self.view == View::Day && name != locale.date(date) { small { (locale.date(date)) } } }
+            strong #date { span { (name) } @if self.view == CalendarMode::Day && name != locale.date(date) { small { (locale.date(date)) } } }
             (step(on, "calendar-later", "right"))
         } }
     }
@@ -286,16 +286,17 @@ impl<'a> Shown<'a> {
         let ctx = self.ctx;
         let locale = &self.ctx.locale;
         let calendar = self.calendar();
-        let has_view =
-            |view: &View| *view != View::Mine || ctx.caller().is_some() && !self.is_embedded;
+        let has_view = |view: &CalendarMode| {
+            *view != CalendarMode::Mine || ctx.caller().is_some() && !self.is_embedded
+        };
         let of_kind = |kind| DayParams {
             date: Some(calendar.date),
             kind: Some(kind),
             ..DayParams::default()
         };
-        let is_of_space = self.view != View::Mine && !self.is_embedded;
+        let is_of_space = self.view != CalendarMode::Mine && !self.is_embedded;
         html! { div.find-bar {
-            nav.tabs aria-label=(locale.t("shapes")) { @for view in View::ALL.into_iter().filter(has_view) {
+            nav.tabs aria-label=(locale.t("shapes")) { @for view in CalendarMode::ALL.into_iter().filter(has_view) {
                 a href=(self.link(view, calendar.date)) aria-current=[(view == self.view).then_some("true")] { (locale.t(view.message())) }
             } }
             @if is_of_space {
@@ -331,7 +332,7 @@ impl<'a> Shown<'a> {
                 [("date", self.calendar().date.to_string())],
             ),
             DeskKind::Desk | DeskKind::Parking => links::replacing(
-                &self.link(View::Week, self.calendar().date),
+                &self.link(CalendarMode::Week, self.calendar().date),
                 "desk",
                 Some(&desk.to_string()),
             ),

@@ -58,7 +58,7 @@ async fn page(ctx: &PageContext, token: &str, refused: Option<Failure>) -> PageR
     let mut status = problem.as_ref().map(|it| it.code().status()).unwrap_or_default();
     let body = match ctx.service().invitation(token).await {
         Ok(shown) => {
-            let link = Link { ctx, token, shown: &shown.value };
+            let link = InvitationPage { ctx, token, shown: &shown.value };
             html! {
                 @if let Some(problem) = problem.filter(|_| shown.value.ending.is_none()) { p.alert role="alert" { (errors::title(locale, &problem)) } }
                 (link.meeting())
@@ -78,13 +78,13 @@ async fn page(ctx: &PageContext, token: &str, refused: Option<Failure>) -> PageR
         .show(ctx))
 }
 
-struct Link<'a> {
+struct InvitationPage<'a> {
     ctx: &'a PageContext,
     token: &'a str,
     shown: &'a ShownInvitation,
 }
 
-impl Link<'_> {
+impl InvitationPage<'_> {
     fn form(&self, only: Option<BookingId>, buttons: &Markup) -> Markup {
         html! { form.actions method="post" action=(PATH) data-send {
             (self.ctx.hidden_fields())

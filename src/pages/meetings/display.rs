@@ -10,7 +10,7 @@ use mesto_api::{extract::ClientAddress, problem::Problem};
 use mesto_booking::{Instant, instant::MINUTE_MS, meetings::device::Device};
 use mesto_service::{
     Failure,
-    meetings::display::{Action, Meeting, RoomNow, RoomState, Screen},
+    meetings::display::{DisplayAction, DisplayedMeeting, RoomNow, RoomState, Screen},
 };
 
 use crate::{
@@ -103,7 +103,7 @@ fn room(ctx: &PageContext, screen: &Screen, room: &RoomNow) -> Markup {
         RoomState::Free { until: Some(at) } => ("free", with_time("display-free-until", at)),
         RoomState::Free { until: None } => ("free", locale.t("display-free")),
     };
-    let about = |it: &Meeting| {
+    let about = |it: &DisplayedMeeting| {
         html! {
             strong { (locale.span(it.interval, zone)) } @if let Some(title) = &it.title { " " span.user-text { (title) } }
             @if it.is_checked_in { " " span.tag.free { (locale.t("today-arrived")) } }
@@ -127,11 +127,11 @@ fn room(ctx: &PageContext, screen: &Screen, room: &RoomNow) -> Markup {
             @if let Some(meeting) = running { p { (about(meeting)) } }
             div.actions { @for action in offered(&room.actions, screen.now) {
                 @let (name, id, at, label) = match action {
-                    Action::CheckIn(id) => ("check-in", id.to_string(), screen.now, check_in(id)),
-                    Action::Book(id, at) => ("book", id.to_string(), at, with_time("display-book", at)),
-                    Action::Extend(id, at) => ("extend", id.to_string(), at, with_time("extend-to", at)),
-                    Action::End(id, at) => ("end", id.to_string(), at, with_time("display-end", at)),
-                    Action::Undo(id) => ("undo", id.to_string(), screen.now, locale.t("notice-undo")),
+                    DisplayAction::CheckIn(id) => ("check-in", id.to_string(), screen.now, check_in(id)),
+                    DisplayAction::Book(id, at) => ("book", id.to_string(), at, with_time("display-book", at)),
+                    DisplayAction::Extend(id, at) => ("extend", id.to_string(), at, with_time("extend-to", at)),
+                    DisplayAction::End(id, at) => ("end", id.to_string(), at, with_time("display-end", at)),
+                    DisplayAction::Undo(id) => ("undo", id.to_string(), screen.now, locale.t("notice-undo")),
                 };
                 form method="post" action={ (PATH) "/press" } data-send {
                     (ctx.hidden_fields())
@@ -151,15 +151,16 @@ fn room(ctx: &PageContext, screen: &Screen, room: &RoomNow) -> Markup {
 }
 
 /// Of many lengths, the first and those that end on the half hour.
-fn offered(actions: &[Action], now: Instant) -> Vec<Action> {
-    let is_many = actions.iter().filter(|it| matches!(it, Action::Book(..))).count() > LENGTHS_MAX;
+fn offered(actions: &[DisplayAction], now: Instant) -> Vec<DisplayAction> {
+    let is_many =
+        actions.iter().filter(|it| matches!(it, DisplayAction::Book(..))).count() > LENGTHS_MAX;
     let is_round = |at: Instant| {
         at.as_ms().is_multiple_of(30 * MINUTE_MS) || at.ms_since(now) <= 15 * MINUTE_MS
     };
     actions
         .iter()
         .copied()
-        .filter(|it| !is_many || !matches!(it, Action::Book(_, at) if !is_round(*at)))
+        .filter(|it| !is_many || !matches!(it, DisplayAction::Book(_, at) if !is_round(*at)))
         .collect()
 }
 
@@ -167,11 +168,11 @@ pub(crate) async fn press(ctx: PageContext, headers: HeaderMap, form: Form) -> P
     let (id, at, keyed) =
         (form.text("id"), links::instant_in_query(&form.text("at")), form.write());
     let action = || match form.text("action").as_str() {
-        "check-in" => Some(Action::CheckIn(id.parse().ok()?)),
-        "book" => Some(Action::Book(id.parse().ok()?, at?)),
-        "extend" => Some(Action::Extend(id.parse().ok()?, at?)),
-        "end" => Some(Action::End(id.parse().ok()?, at?)),
-        "undo" => Some(Action::Undo(id.parse().ok()?)),
+        "check-in" => Some(DisplayAction::CheckIn(id.parse().ok()?)),
+        "book" => Some(DisplayAction::Book(id.parse().ok()?, at?)),
+        "extend" => Some(DisplayAction::Extend(id.parse().ok()?, at?)),
+        "end" => Some(DisplayAction::End(id.parse().ok()?, at?)),
+        "undo" => Some(DisplayAction::Undo(id.parse().ok()?)),
         _ => None,
     };
     let pressed = async {

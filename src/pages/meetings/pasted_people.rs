@@ -8,7 +8,7 @@ const LABELS: &str = "to|cc|bcc|from|an|von|para|de|à|кому|копия";
 const CONJUNCTIONS: &str = "and|&|und|y|et|и";
 
 /// An address, with the text between it and the one before.
-struct Found<'a> {
+struct PastedAddress<'a> {
     before: &'a str,
     address: &'a str,
     /// In `<` and `>`, so that its name stands before it.
@@ -97,9 +97,9 @@ fn without_address(text: &str) -> Option<AttendeeRequest> {
 }
 
 /// The addresses in an entry, and the text after the last. Programs repeat an address as its own name or link: that is one.
-fn addresses(entry: &str) -> (Vec<Found<'_>>, &str) {
+fn addresses(entry: &str) -> (Vec<PastedAddress<'_>>, &str) {
     let is_delimiter = |it: char| it.is_whitespace() || ",<>()[]\"“”".contains(it);
-    let mut found = Vec::<Found<'_>>::new();
+    let mut found = Vec::<PastedAddress<'_>>::new();
     let mut from = 0;
     let mut at = 0;
     for part in entry.split_inclusive(is_delimiter) {
@@ -122,7 +122,7 @@ fn addresses(entry: &str) -> (Vec<Found<'_>>, &str) {
             Some(last) if is_bracketed && before.starts_with('"') && name(before).is_none() => {
                 (last.address, last.is_bracketed) = (address, true);
             }
-            _ => found.push(Found { before, address, is_bracketed }),
+            _ => found.push(PastedAddress { before, address, is_bracketed }),
         }
         from = end;
     }
@@ -132,7 +132,7 @@ fn addresses(entry: &str) -> (Vec<Found<'_>>, &str) {
 /// Divides the text after an address into that address's name and the rest.
 fn split_following_name<'a>(
     text: &'a str,
-    next: Option<&Found<'_>>,
+    next: Option<&PastedAddress<'_>>,
     names_follow: bool,
 ) -> (&'a str, &'a str) {
     let text = text.trim_start_matches(|it: char| it.is_whitespace() || it == '>');

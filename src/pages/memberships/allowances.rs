@@ -4,8 +4,8 @@ use maud::{Markup, html};
 use mesto_booking::{
     instant::MINUTE_MS,
     memberships::{
-        allowance::{Allowance, Kinds, Unit},
-        balance::{Balance, Use},
+        allowance::{Allowance, DeskKinds, Unit},
+        balance::{AllowanceUse, Balance},
         charges::Cover,
     },
 };
@@ -29,7 +29,7 @@ pub(crate) fn amount(locale: &Locale, allowance: &Allowance) -> String {
     all.map_or_else(|| locale.t("allowance-no-limit"), |all| quantity(locale, allowance.unit, all))
 }
 
-pub(crate) fn kinds(locale: &Locale, kinds: Kinds) -> String {
+pub(crate) fn kinds(locale: &Locale, kinds: DeskKinds) -> String {
     let names = Vec::from_iter(kinds.listed().map(|kind| kind_name(locale, kind)));
     if names.is_empty() { locale.t("allowance-everything") } else { names.join(" + ") }
 }
@@ -91,13 +91,13 @@ pub(crate) fn balances(locale: &Locale, balances: &[Balance]) -> Markup {
     }
 }
 
-pub(crate) fn has_overage(uses: &[Use]) -> bool {
+pub(crate) fn has_overage(uses: &[AllowanceUse]) -> bool {
     uses.iter().any(|it| it.cover != Cover::Included)
 }
 
 /// The share of each allowance that a booking would take, and the rest. Overage is a warning.
-pub(crate) fn uses(locale: &Locale, uses: &[Use]) -> Markup {
-    let sentence = |used: &Use| {
+pub(crate) fn uses(locale: &Locale, uses: &[AllowanceUse]) -> Markup {
+    let sentence = |used: &AllowanceUse| {
         let unit = used.after.allowance.unit;
         let left = used.after.left().map(|left| quantity(locale, unit, left));
         let id = match (used.cover, &left) {

@@ -28,7 +28,7 @@ use crate::{
 };
 
 /// A form that was refused.
-pub(super) struct Refused<'a> {
+pub(super) struct RefusedForm<'a> {
     desk: DeskId,
     form: &'a Form,
     pub(super) problem: Problem,
@@ -44,7 +44,11 @@ pub(super) fn title(locale: &Locale, own: &AssignedDesk) -> String {
     locale.t_with("assigned-desk", &with)
 }
 
-pub(super) fn card(ctx: &PageContext, own: &AssignedDesk, refused: Option<&Refused<'_>>) -> Markup {
+pub(super) fn card(
+    ctx: &PageContext,
+    own: &AssignedDesk,
+    refused: Option<&RefusedForm<'_>>,
+) -> Markup {
     let locale = &ctx.locale;
     let desk = own.desk.id;
     let refused = refused.filter(|refused| refused.desk == desk);
@@ -161,6 +165,6 @@ async fn change(ctx: &PageContext, desk: &str, form: &Form, action: ReleaseActio
         },
         _ => None,
     };
-    let refused = Refused { desk, form, problem, in_the_way };
+    let refused = RefusedForm { desk, form, problem, in_the_way };
     super::page(ctx, None, None, Some(&refused)).await
 }

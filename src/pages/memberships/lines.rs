@@ -6,7 +6,7 @@ use mesto_booking::{
     spaces::calendar::LocalDate,
     statements::line::{Item, Line, Overage},
 };
-use mesto_service::statements::read::{Entry, Statement};
+use mesto_service::statements::read::{PayerStatement, Statement};
 
 use super::{
     allowances::{kinds, quantity},
@@ -92,10 +92,10 @@ pub(crate) fn own<'a>(locale: &Locale, lines: impl IntoIterator<Item = &'a Line>
 /// The corrections of closed months that are to be invoiced.
 pub(crate) fn corrections<'a>(
     locale: &Locale,
-    entries: impl Iterator<Item = &'a Entry>,
-    payer: impl Fn(&Entry) -> Markup,
+    entries: impl Iterator<Item = &'a PayerStatement>,
+    payer: impl Fn(&PayerStatement) -> Markup,
 ) -> Markup {
-    let of_entry = |entry: &'a Entry| {
+    let of_entry = |entry: &'a PayerStatement| {
         entry.figures.invoiced().filter_map(move |line| Some((entry, line.corrects?, line)))
     };
     let all = Vec::from_iter(entries.flat_map(of_entry));
@@ -127,11 +127,15 @@ pub(crate) fn closed_tag(locale: &Locale, statement: &Statement) -> Markup {
 }
 
 /// One payer's part of a statement, with its corrections.
-pub(crate) fn card(locale: &Locale, statement: &Statement, entry: Option<&Entry>) -> Markup {
+pub(crate) fn card(
+    locale: &Locale,
+    statement: &Statement,
+    entry: Option<&PayerStatement>,
+) -> Markup {
     html! {
         section.card.stack #statement {
             h2 { (locale.t("statement-own")) ": " (month_name(locale, statement.month)) " " (closed_tag(locale, statement)) }
-            @if let Some(Entry { figures, .. }) = entry.filter(|it| !it.figures.lines.is_empty()) {
+            @if let Some(PayerStatement { figures, .. }) = entry.filter(|it| !it.figures.lines.is_empty()) {
                 div {
                     @if let Some(plan) = &figures.plan { p.user-text { strong { (plan) } } }
                     (own(locale, &figures.lines))

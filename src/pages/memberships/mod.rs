@@ -12,18 +12,18 @@ use maud::{Markup, html};
 use mesto_booking::{
     ids::ZoneId,
     instant::HOUR_MS,
-    memberships::{allowance::Unit, charges::Source, plan::MembershipPlan},
+    memberships::{allowance::Unit, charges::AllowanceSource, plan::MembershipPlan},
     spaces::desk_kind::DeskKind,
     statements::{line::Payer, used::Used},
     statistics::Month,
 };
 use mesto_service::{
     Consistency, Failure,
-    memberships::{assignments::AssignedDesk, balances::MemberMonth, plans::Place},
+    memberships::{assignments::AssignedDesk, balances::MemberMonth, plans::SpaceWithHalls},
     spaces::day::{Cell, WhichDay},
 };
 
-use self::desks::Refused;
+use self::desks::RefusedForm;
 use crate::{
     PageResult,
     shared::{
@@ -52,7 +52,7 @@ async fn page(
     ctx: &PageContext,
     month: Option<Month>,
     done: Option<&str>,
-    refused: Option<&Refused<'_>>,
+    refused: Option<&RefusedForm<'_>>,
 ) -> PageResult {
     let caller = ctx.member()?.caller;
     let service = ctx.service();
@@ -119,7 +119,7 @@ pub(crate) async fn summary(ctx: &PageContext, month: Option<Month>) -> Result<M
     let balances = allowance
         .balances
         .iter()
-        .filter(|it| !matches!(it.source, Source::Pass(_)) || it.left() != Some(0))
+        .filter(|it| !matches!(it.source, AllowanceSource::Pass(_)) || it.left() != Some(0))
         .filter(|it| it.allowance.amount != Some(0));
     let balances = Vec::from_iter(balances.cloned());
     Ok(html! {
@@ -227,7 +227,7 @@ pub(crate) fn kind_name(locale: &Locale, kind: DeskKind) -> String {
 }
 
 /// Every zone, with a name that says where it is.
-pub(crate) fn zones(places: &[Place]) -> Vec<(ZoneId, String)> {
+pub(crate) fn zones(places: &[SpaceWithHalls]) -> Vec<(ZoneId, String)> {
     let mut all = Vec::new();
     for (space, halls) in places {
         for hall in halls {
@@ -239,7 +239,7 @@ pub(crate) fn zones(places: &[Place]) -> Vec<(ZoneId, String)> {
 }
 
 /// Renders a plan's terms.
-pub(crate) fn terms(locale: &Locale, plan: &MembershipPlan, places: &[Place]) -> Markup {
+pub(crate) fn terms(locale: &Locale, plan: &MembershipPlan, places: &[SpaceWithHalls]) -> Markup {
     let list = |is_open: bool, names: Vec<String>| match (is_open, names.is_empty()) {
         (true, _) => locale.t("membership-all"),
         (false, true) => locale.t("membership-none"),

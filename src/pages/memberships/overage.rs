@@ -2,7 +2,7 @@
 
 use axum::{body::Body, http::Response};
 use maud::{Markup, html};
-use mesto_booking::memberships::balance::Use;
+use mesto_booking::memberships::balance::AllowanceUse;
 
 use super::allowances;
 use crate::shared::{
@@ -12,12 +12,12 @@ use crate::shared::{
 };
 
 /// The field that consents, for a form that shows these uses.
-pub(crate) fn accepted(uses: &[Use]) -> Markup {
+pub(crate) fn accepted(uses: &[AllowanceUse]) -> Markup {
     html! { @if allowances::has_overage(uses) { input type="hidden" name=(OVERAGE_ACCEPTED) value="yes"; } }
 }
 
 /// The page that asks first, for a form that would book overage and has not said so.
-pub(crate) fn warning(ctx: &PageContext, form: &Form, uses: &[Use]) -> Response<Body> {
+pub(crate) fn warning(ctx: &PageContext, form: &Form, uses: &[AllowanceUse]) -> Response<Body> {
     let locale = &ctx.locale;
     let main = html! {
         section.narrow #overage {

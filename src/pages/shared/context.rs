@@ -22,7 +22,7 @@ pub(crate) const YEAR_S: u64 = 365 * 24 * 60 * 60;
 #[derive(Clone)]
 pub struct PageContext {
     pub locale: Locale,
-    pub visitor: Visitor,
+    pub visitor: SignInState,
     pub context: Context,
     pub(super) app: Arc<App>,
     /// The browser's refresh token, if it has one.
@@ -40,17 +40,17 @@ pub struct PageContext {
 
 /// Whether the visitor is signed in.
 #[derive(Debug, Clone)]
-pub enum Visitor {
+pub enum SignInState {
     Anonymous,
     /// Signed in.
-    Member(Member),
+    Member(SignedInUser),
     /// The session could not be looked up at present.
     Unknown(Failure),
 }
 
 /// A signed-in user and their display name.
 #[derive(Debug, Clone)]
-pub struct Member {
+pub struct SignedInUser {
     pub caller: Caller,
     /// The name to show: the display name, or else the email address.
     pub name: String,
@@ -61,16 +61,16 @@ impl PageContext {
     ///
     /// # Errors
     /// Redirects an anonymous visitor to the sign-in page, and back afterwards if there is a page to return to.
-    pub fn member(&self) -> Result<&Member, PageError> {
+    pub fn member(&self) -> Result<&SignedInUser, PageError> {
         match &self.visitor {
-            Visitor::Member(member) => Ok(member),
-            Visitor::Anonymous => Err(PageError::Redirect(self.sign_in())),
-            Visitor::Unknown(failure) => Err(failure.clone().into()),
+            SignInState::Member(member) => Ok(member),
+            SignInState::Anonymous => Err(PageError::Redirect(self.sign_in())),
+            SignInState::Unknown(failure) => Err(failure.clone().into()),
         }
     }
 
     /// The signed-in administrator. Other members get a 404.
-    pub fn admin(&self) -> Result<&Member, PageError> {
+    pub fn admin(&self) -> Result<&SignedInUser, PageError> {
         let member = self.member()?;
         if member.caller.role == Role::Admin {
             Ok(member)
@@ -80,7 +80,7 @@ impl PageContext {
     }
 
     /// The signed-in administrator or front desk user. Other members get a 404.
-    pub fn staff(&self) -> Result<&Member, PageError> {
+    pub fn staff(&self) -> Result<&SignedInUser, PageError> {
         let member = self.member()?;
         match member.caller.role {
             Role::Admin | Role::FrontDesk(_) => Ok(member),
@@ -92,8 +92,8 @@ impl PageContext {
     #[must_use]
     pub fn caller(&self) -> Option<&Caller> {
         match &self.visitor {
-            Visitor::Member(member) => Some(&member.caller),
-            Visitor::Anonymous | Visitor::Unknown(_) => None,
+            SignInState::Member(member) => Some(&member.caller),
+            SignInState::Anonymous | SignInState::Unknown(_) => None,
         }
     }
 
@@ -101,7 +101,7 @@ impl PageContext {
     /// checked at present.
     pub(crate) fn unless_unknown(&self, failure: Failure) -> Failure {
         match (failure, &self.visitor) {
-            (Failure::NotFound(_), Visitor::Unknown(cause)) => cause.clone(),
+            (Failure::NotFound(_), SignInState::Unknown(cause)) => cause.clone(),
             (failure, _) => failure,
         }
     }

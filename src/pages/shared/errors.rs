@@ -14,11 +14,11 @@ use mesto_api::{
     ErrorPage,
     problem::{Code, Outcome, Problem},
 };
-use mesto_booking::{Refusal, reply::Kind};
+use mesto_booking::{Refusal, reply::RecordKind};
 use mesto_service::{Failure, FieldError, RefusedPart};
 
 use super::{
-    context::{PageContext, Visitor},
+    context::{PageContext, SignInState},
     form::Form,
     i18n,
     layout::{self, NavItem, Page},
@@ -218,7 +218,7 @@ fn kept_input(ctx: &PageContext, again: &RetryForm) -> Markup {
         form.stack #kept-input method="post" action=(again.path) {
             (again.fields())
             @match &ctx.visitor {
-                Visitor::Member(member) => p.user-text { (locale.t_with("input-kept-as", &[("name", member.name.clone().into())])) },
+                SignInState::Member(member) => p.user-text { (locale.t_with("input-kept-as", &[("name", member.name.clone().into())])) },
                 _ if again.token.is_empty() => {
                     p { (locale.t("input-kept-sign-in")) }
                     p { a.button.main href=(ctx.sign_in()) target="_blank" { (locale.t("sign-in")) } }
@@ -234,7 +234,7 @@ fn kept_input(ctx: &PageContext, again: &RetryForm) -> Markup {
 fn back_link(ctx: &PageContext) -> Markup {
     let locale = &ctx.locale;
     html! {
-        @if matches!(ctx.visitor, Visitor::Anonymous) {
+        @if matches!(ctx.visitor, SignInState::Anonymous) {
             a.button.main href=(ctx.sign_in()) { (locale.t("sign-in")) }
         } @else if ctx.back() != "/" {
             a.button.main href=(ctx.back()) { (locale.t("back")) }
@@ -351,7 +351,7 @@ fn allowance_refusal(locale: &Locale, quota: &serde_json::Value) -> String {
 #[must_use]
 pub fn of_part(locale: &Locale, part: &RefusedPart) -> String {
     match &part.refusal {
-        Refusal::NotFound(Kind::User) => locale.t("user-unknown"),
+        Refusal::NotFound(RecordKind::User) => locale.t("user-unknown"),
         Refusal::UserAlreadyBooked { .. }
         | Refusal::QuotaExceeded(_)
         | Refusal::NotInPlan

@@ -22,7 +22,7 @@ use mesto_service::{
 };
 
 use super::{
-    context::{PageContext, Visitor},
+    context::{PageContext, SignInState},
     csrf,
 };
 use crate::PageError;
@@ -269,7 +269,7 @@ impl Form {
         };
         if ctx.is_valid_csrf_token(&token) || is_sign_in_retry {
             Ok(form)
-        } else if form.path == "/sign-out" && matches!(ctx.visitor, Visitor::Anonymous) {
+        } else if form.path == "/sign-out" && matches!(ctx.visitor, SignInState::Anonymous) {
             Err(PageError::Redirect("/".to_owned()))
         } else if keeps_input {
             Err(PageError::of_other_session(ctx, &form))

@@ -10,7 +10,7 @@ use mesto_api::middleware::{Rendered, ResponseIndex};
 use mesto_booking::{accounts::account::Role, branding::Branding};
 
 use super::{
-    context::{PageContext, Visitor},
+    context::{PageContext, SignInState},
     locale::{Language, Locale, Theme},
 };
 use crate::{
@@ -234,8 +234,8 @@ pub(crate) fn document(locale: &Locale, ctx: Option<&PageContext>, page: &Page) 
 
 fn head(locale: &Locale, ctx: Option<&PageContext>, place: NavItem, branding: &Branding) -> Markup {
     let member = ctx.and_then(|ctx| match &ctx.visitor {
-        Visitor::Member(member) => Some(member),
-        Visitor::Anonymous | Visitor::Unknown(_) => None,
+        SignInState::Member(member) => Some(member),
+        SignInState::Anonymous | SignInState::Unknown(_) => None,
     });
     let item = |at: NavItem, to: &str, id: &str, picture: &str| {
         html! {

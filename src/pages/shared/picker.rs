@@ -9,7 +9,7 @@ use mesto_api::problem::Problem;
 use mesto_booking::{ids::UserId, text::Email};
 use mesto_service::{
     Failure, Staff,
-    accounts::directory::Suggestion,
+    accounts::directory::SuggestedPerson,
     text::{self, PersonSearch},
 };
 use serde_json::json;
@@ -68,7 +68,7 @@ pub(crate) fn in_query(value: &str) -> String {
     if value.contains('@') { mesto_api::extract::address_in_query(value) } else { value.to_owned() }
 }
 
-async fn find(ctx: &PageContext, typed: &str) -> Result<Vec<Suggestion>, Failure> {
+async fn find(ctx: &PageContext, typed: &str) -> Result<Vec<SuggestedPerson>, Failure> {
     let caller = ctx.caller().ok_or(Failure::Unauthenticated)?;
     let typed: String = typed.chars().take(PersonSearch::MAX_CHARS).collect();
     let search = PersonSearch::new(&typed);
@@ -84,7 +84,7 @@ pub(crate) async fn suggestions(ctx: PageContext, RawQuery(query): RawQuery) -> 
     ctx.member()?;
     let typed = links::parameter(&query.unwrap_or_default(), "q").unwrap_or_default();
     let people = find(&ctx, &typed).await?;
-    let show = |person: &Suggestion| {
+    let show = |person: &SuggestedPerson| {
         let namesakes = text::named(&person.name, people.iter().map(|it| (it.name.as_str(), ())));
         let email = person.email.as_ref().map(ToString::to_string);
         let by_name = || {

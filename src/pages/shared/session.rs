@@ -27,7 +27,7 @@ use mesto_service::{
 
 use super::{
     calls::write,
-    context::{Member, PageContext, Visitor},
+    context::{PageContext, SignInState, SignedInUser},
     cookies, csrf, dates, layout,
     locale::{Locale, is_api_path},
 };
@@ -82,7 +82,7 @@ pub(crate) async fn middleware(
     let (visitor, refresh_token) =
         authenticate(&app, &context, &parts.headers, (&csrf_secret, secure), &mut set_cookies)
             .await;
-    if let (Visitor::Member(member), Some(principal)) =
+    if let (SignInState::Member(member), Some(principal)) =
         (&visitor, parts.extensions.get::<Principal>())
     {
         principal.note(&member.caller.user);
@@ -126,7 +126,7 @@ async fn authenticate(
     headers: &HeaderMap,
     (csrf_secret, secure): (&[u8; 32], bool),
     set_cookies: &mut Vec<HeaderValue>,
-) -> (Visitor, Option<Arc<str>>) {
+) -> (SignInState, Option<Arc<str>>) {
     let service = app.service();
     let sent = |name| cookies::get(headers, name, secure).filter(|token| !token.is_empty());
     let refresh_token = sent(REFRESH_COOKIE);
@@ -137,11 +137,11 @@ async fn authenticate(
                 return (member(app, caller).await, refresh_token.map(Arc::from));
             }
             Ok(_) | Err(Failure::TokenExpired | Failure::Unauthenticated) => {}
-            Err(failure) => return (Visitor::Unknown(failure), None),
+            Err(failure) => return (SignInState::Unknown(failure), None),
         }
     }
     let Some(token) = refresh_token else {
-        return (Visitor::Anonymous, None);
+        return (SignInState::Anonymous, None);
     };
     let key = blake3::keyed_hash(csrf_secret, b"refresh").to_hex();
     let key = IdempotencyKey::parse(&key);
@@ -151,16 +151,16 @@ async fn authenticate(
             let authenticated = service.authenticate(session.value.access_token.reveal());
             let visitor = match authenticated.await {
                 Ok(caller) => member(app, caller).await,
-                Err(failure) => Visitor::Unknown(failure),
+                Err(failure) => SignInState::Unknown(failure),
             };
             let refresh_token = session.value.refresh_token.reveal();
             (visitor, Some(Arc::from(refresh_token)))
         }
         Err(failure) if is_over(&failure) => {
             set_cookies.extend(sign_out_cookies(secure));
-            (Visitor::Anonymous, None)
+            (SignInState::Anonymous, None)
         }
-        Err(failure) => (Visitor::Unknown(failure), None),
+        Err(failure) => (SignInState::Unknown(failure), None),
     }
 }
 
@@ -177,17 +177,17 @@ fn is_over(failure: &Failure) -> bool {
 }
 
 /// Builds the visitor for a caller. The name is only displayed, so a local read is enough.
-async fn member(app: &App, caller: Caller) -> Visitor {
+async fn member(app: &App, caller: Caller) -> SignInState {
     let local = Consistency::LOCAL;
     match app.service().me(&caller, local).await {
         Ok(indexed) => {
             let user = indexed.value;
             let name = user.display_name.map(String::from);
             let name = name.or_else(|| user.email.map(String::from));
-            Visitor::Member(Member { caller, name: name.unwrap_or_default() })
+            SignInState::Member(SignedInUser { caller, name: name.unwrap_or_default() })
         }
-        Err(Failure::Unauthenticated) => Visitor::Anonymous,
-        Err(failure) => Visitor::Unknown(failure),
+        Err(Failure::Unauthenticated) => SignInState::Anonymous,
+        Err(failure) => SignInState::Unknown(failure),
     }
 }
 

@@ -41,7 +41,7 @@ pub struct UploadedFile {
 }
 
 /// One field of a multipart body.
-struct Part {
+struct MultipartField {
     field: String,
     file_name: Option<String>,
     bytes: Bytes,
@@ -117,14 +117,14 @@ fn too_large(max_bytes: usize) -> Problem {
 }
 
 /// Stops after more parts than a form may have.
-async fn parts(media_type: &str, body: Bytes) -> multer::Result<Vec<Part>> {
+async fn parts(media_type: &str, body: Bytes) -> multer::Result<Vec<MultipartField>> {
     let boundary = multer::parse_boundary(media_type)?;
     let mut multipart = multer::Multipart::new(Full::new(body).into_data_stream(), boundary);
     let mut parts = Vec::new();
     while parts.len() <= FIELDS_MAX
         && let Some(field) = multipart.next_field().await?
     {
-        parts.push(Part {
+        parts.push(MultipartField {
             field: field.name().unwrap_or_default().to_owned(),
             file_name: field.file_name().map(str::to_owned),
             bytes: field.bytes().await?,

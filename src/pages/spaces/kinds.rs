@@ -7,7 +7,7 @@ use maud::{Markup, html};
 use mesto_api::problem::{Code, Problem};
 use mesto_booking::spaces::layout::{Desk, DeskKind};
 
-use super::{View, features};
+use super::{DayView, features};
 use crate::shared::{context::PageContext, errors::title, locale::Locale};
 
 impl Locale {
@@ -59,7 +59,7 @@ pub(crate) fn kind_switch(
     } } }
 }
 
-impl View<'_> {
+impl DayView<'_> {
     fn kinds(&self) -> BTreeSet<DeskKind> {
         self.desks().map(|(desk, _)| desk.kind()).collect()
     }

@@ -55,7 +55,7 @@ use crate::{
 };
 
 /// A day of a space, as one reader wants to see it.
-pub(super) struct View<'a> {
+pub(super) struct DayView<'a> {
     pub(super) ctx: &'a PageContext,
     pub(super) day: &'a Day,
     pub(super) params: &'a DayParams,
@@ -99,13 +99,13 @@ pub(super) async fn choose_space_for(ctx: PageContext, rest: &str, place: NavIte
 }
 
 /// The requested day of a space, as used by the page and its live updates.
-struct Found {
+struct RequestedDay {
     read: Read<Day>,
     params: DayParams,
     moving: Option<BookingWithPlace>,
 }
 
-async fn find(ctx: &PageContext, space: &str, query: &str) -> Result<Found, PageError> {
+async fn find(ctx: &PageContext, space: &str, query: &str) -> Result<RequestedDay, PageError> {
     let params = DayParams::parse(query);
     let moving = moving(ctx, &params).await?;
     let which = params.date.map_or(WhichDay::Next, WhichDay::On);
@@ -126,13 +126,13 @@ async fn find(ctx: &PageContext, space: &str, query: &str) -> Result<Found, Page
     {
         ctx.service().add_people(caller, &mut read.indexed.value, hall, chosen).await?;
     }
-    Ok(Found { read, params, moving })
+    Ok(RequestedDay { read, params, moving })
 }
 
-impl Found {
-    fn view<'a>(&'a self, ctx: &'a PageContext) -> View<'a> {
+impl RequestedDay {
+    fn view<'a>(&'a self, ctx: &'a PageContext) -> DayView<'a> {
         let day = &self.read.indexed.value;
-        View {
+        DayView {
             ctx,
             day,
             params: &self.params,
@@ -245,7 +245,7 @@ fn hall_of<'a>(
         .or_else(|| day.halls.iter().min_by_key(|hall| hall.id))
 }
 
-impl<'a> View<'a> {
+impl<'a> DayView<'a> {
     /// The hall that is wanted, or the oldest.
     pub(super) fn hall(&self) -> Option<&'a Hall> {
         hall_of(self.day, self.params, self.moving)

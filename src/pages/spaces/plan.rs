@@ -13,7 +13,7 @@ use mesto_booking::{
 };
 
 use super::{
-    DeskState, View,
+    DayView, DeskState,
     furniture::{Shape, footprint, label, scale_of, table_scale},
 };
 use crate::{
@@ -62,7 +62,7 @@ pub(crate) struct Drawing<'a> {
     pub(crate) live: bool,
 }
 
-impl<'a> View<'a> {
+impl<'a> DayView<'a> {
     /// The hall as it is drawn.
     pub(crate) fn drawing(&self, hall: &'a Hall) -> Drawing<'a> {
         let spots = self.desks().map(|(desk, cells)| DrawnDesk {
@@ -87,7 +87,7 @@ impl<'a> View<'a> {
 }
 
 /// Renders the plan and the content beside it.
-pub(super) fn show(view: &View<'_>) -> Markup {
+pub(super) fn show(view: &DayView<'_>) -> Markup {
     let locale = &view.ctx.locale;
     let Some(hall) = view.hall() else {
         return html! {};
@@ -125,7 +125,7 @@ pub(super) fn show(view: &View<'_>) -> Markup {
 }
 
 /// How to read the plan.
-fn legend(view: &View<'_>) -> Markup {
+fn legend(view: &DayView<'_>) -> Markup {
     let states =
         [DeskState::Free, DeskState::Partly, DeskState::Mine, DeskState::Taken, DeskState::Blocked];
     html! {
@@ -141,7 +141,7 @@ fn legend(view: &View<'_>) -> Markup {
 }
 
 /// Renders the card for the selected desk. A script fills it; without scripts it stays hidden.
-fn card(view: &View<'_>) -> Markup {
+fn card(view: &DayView<'_>) -> Markup {
     let locale = &view.ctx.locale;
     let Some(chosen) = view.chosen else {
         return html! {};

@@ -4,10 +4,10 @@ use maud::{Markup, html};
 use mesto_booking::spaces::layout::Desk;
 use mesto_service::spaces::day::Cell;
 
-use super::{DeskState, View, traits};
+use super::{DayView, DeskState, traits};
 use crate::{bookings::waitlist::wait_link, shared::links};
 
-pub(super) fn show(view: &View<'_>) -> Markup {
+pub(super) fn show(view: &DayView<'_>) -> Markup {
     let locale = &view.ctx.locale;
     let caption = view.chosen.map(|chosen| chosen.dated(locale, view.day)).unwrap_or_default();
     let wait = view.params.moving.is_none().then(|| locale.t("wait-join"));
@@ -49,7 +49,7 @@ pub(super) fn show(view: &View<'_>) -> Markup {
     }
 }
 
-fn verb(view: &View<'_>) -> &'static str {
+fn verb(view: &DayView<'_>) -> &'static str {
     match view.params.moving {
         Some(_) => "move-here",
         None => "book",
@@ -58,7 +58,7 @@ fn verb(view: &View<'_>) -> &'static str {
 
 /// The link that books a desk, books its free part, or joins the waitlist. It is rendered hidden when there is none, so that
 /// the script that keeps the table live can fill it in.
-fn way(view: &View<'_>, desk: &Desk, cells: &[Cell]) -> Markup {
+fn way(view: &DayView<'_>, desk: &Desk, cells: &[Cell]) -> Markup {
     let state = view.state(desk, cells);
     let (link, class, word) = match (view.book_link(desk, cells), view.chosen_for(desk)) {
         (Some(link), _) if state == DeskState::Partly => (Some(link), "button small", "book-part"),

@@ -24,7 +24,7 @@ use mesto_booking::{
     ids::UserId,
     mail::Preferences,
     memberships::plan::MembershipPlan,
-    query::{self, Waiting},
+    query::{self, WaitlistPosition},
     secret::{PasswordHash, TokenHash},
     text::{DisplayName, Email},
 };
@@ -60,7 +60,7 @@ pub struct NewAccount {
 
 /// Everything that is stored about a user.
 #[derive(Debug, Clone)]
-pub struct Export {
+pub struct AccountExport {
     pub user: User,
     /// A new address that is not confirmed yet.
     pub requested_email: Option<Email>,
@@ -76,7 +76,7 @@ pub struct Export {
     pub preferences: Preferences,
     /// When the calendar feed was opened, if it is.
     pub feed_since: Option<Instant>,
-    pub waits: Vec<Waiting>,
+    pub waits: Vec<WaitlistPosition>,
     pub plan: Option<MembershipPlan>,
     pub passes: Vec<Pass>,
     /// The name of the team.
@@ -294,7 +294,7 @@ impl Service {
         &self,
         caller: &Caller,
         consistency: Consistency,
-    ) -> Result<Indexed<Export>, Failure> {
+    ) -> Result<Indexed<AccountExport>, Failure> {
         let indexed = self.read_own(caller, consistency, |view| {
             let user = query::user(view.store, caller.user)?;
             Some(identity(view, user))
@@ -395,8 +395,8 @@ impl Service {
 }
 
 /// Collects the data stored about a user, except for the bookings.
-fn identity(view: &ReadView<'_>, user: User) -> Export {
-    Export {
+fn identity(view: &ReadView<'_>, user: User) -> AccountExport {
+    AccountExport {
         requested_email: query::requested_email(view.store, user.id),
         sessions: open_sessions(view, user.id),
         api_tokens: query::api_tokens_of_user(view.store, user.id),

@@ -54,7 +54,7 @@ pub enum SortKey {
 
 /// The order of the directory, and the part of it that is wanted.
 #[derive(Debug, Clone, Copy, Default)]
-pub struct Window {
+pub struct DirectoryRange {
     pub sort: SortKey,
     pub descending: bool,
     pub offset: usize,
@@ -62,21 +62,21 @@ pub struct Window {
 }
 
 #[derive(Debug, Clone, Default)]
-pub struct Directory {
+pub struct MemberDirectory {
     /// The accounts in the window, each with whether it still needs its invitation.
     pub rows: Vec<(User, bool)>,
     pub teams: Vec<Team>,
     pub plans: Vec<MembershipPlan>,
     /// The number of accounts that the search finds.
     pub found: usize,
-    pub totals: Totals,
+    pub totals: AccountTotals,
     /// Whether every account was read.
     pub complete: bool,
 }
 
 /// Counts of all accounts that are not erased, whatever the search.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub struct Totals {
+pub struct AccountTotals {
     pub all: usize,
     pub suspended: usize,
     pub without_plan: usize,
@@ -98,7 +98,7 @@ pub struct MemberDetails {
 
 /// A person that a picker offers.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Suggestion {
+pub struct SuggestedPerson {
     pub id: UserId,
     pub name: String,
     /// Only for staff.
@@ -251,14 +251,14 @@ impl Service {
         staff: &Staff,
         consistency: Consistency,
         search: &UserSearch,
-        window: Window,
-    ) -> Result<Indexed<Directory>, Failure> {
+        window: DirectoryRange,
+    ) -> Result<Indexed<MemberDirectory>, Failure> {
         let first = self.read(staff, consistency, |view| {
             Matcher::new(view, search).map(|it| (it, plans_by_name(view), teams_by_name(view)))
         });
         let Indexed { value: (matcher, plans, teams), index } = first.await?.transpose()?;
         let mut users = Vec::new();
-        let mut totals = Totals::default();
+        let mut totals = AccountTotals::default();
         let complete = self.each_user(|_, user| {
             let is_erased = user.status == UserStatus::Erased;
             totals.all += usize::from(!is_erased);
@@ -293,7 +293,7 @@ impl Service {
             };
             shown.map(row).collect()
         });
-        let value = Directory { rows: rows?.value, teams, plans, found, totals, complete };
+        let value = MemberDirectory { rows: rows?.value, teams, plans, found, totals, complete };
         Ok(Indexed { value, index })
     }
 
@@ -306,7 +306,7 @@ impl Service {
         consistency: Consistency,
         search: &PersonSearch,
         limit: usize,
-    ) -> Result<Indexed<Vec<Suggestion>>, Failure> {
+    ) -> Result<Indexed<Vec<SuggestedPerson>>, Failure> {
         let rights = self.read_own(caller, consistency, |view| {
             let caller = view.caller.filter(|caller| !caller.is_stranger)?;
             Some(may_search(view, caller.role))
@@ -330,7 +330,7 @@ impl Service {
         keep_first(&mut users, limit, |one, other| {
             compare(one.name(), other.name()).then(one.id.cmp(&other.id))
         });
-        let suggest = |user: User| Suggestion {
+        let suggest = |user: User| SuggestedPerson {
             id: user.id,
             name: user.name().to_owned(),
             email: user.email.filter(|_| sees_all == Some(true)),

@@ -126,7 +126,7 @@ pub struct Passwords {
 
 /// The right to hash one password now.
 #[derive(Debug)]
-pub struct Turn(#[expect(dead_code, reason = "held for its drop")] OwnedSemaphorePermit);
+pub struct HashPermit(#[expect(dead_code, reason = "held for its drop")] OwnedSemaphorePermit);
 
 impl Passwords {
     /// A pool of the given cost, bounded as `limits` say. `salt` is for the hash that no password matches.
@@ -155,20 +155,20 @@ impl Passwords {
     /// # Errors
     /// [`Busy`] at once where the queue is full, and later where the wait was too long.
     #[crate::boxed]
-    pub async fn turn(&self) -> Result<Turn, Busy> {
+    pub async fn turn(&self) -> Result<HashPermit, Busy> {
         if let Ok(permit) = Arc::clone(&self.turns).try_acquire_owned() {
-            return Ok(Turn(permit));
+            return Ok(HashPermit(permit));
         }
-        let _place = Place::take(&self.waiting, self.queue)?;
+        let _place = QueuePermit::take(&self.waiting, self.queue)?;
         match tokio::time::timeout(self.wait, Arc::clone(&self.turns).acquire_owned()).await {
-            Ok(Ok(permit)) => Ok(Turn(permit)),
+            Ok(Ok(permit)) => Ok(HashPermit(permit)),
             Ok(Err(_)) | Err(_) => Err(Busy),
         }
     }
 
     /// The hash of a password in PHC form, with this salt.
     #[crate::boxed]
-    pub async fn hash(&self, turn: Turn, password: Password, salt: [u8; 16]) -> String {
+    pub async fn hash(&self, turn: HashPermit, password: Password, salt: [u8; 16]) -> String {
         let argon2 = self.argon2.clone();
         self.run_blocking(move || {
             let text = hash(&argon2, password.0.as_bytes(), salt);
@@ -185,10 +185,10 @@ impl Passwords {
     #[crate::boxed]
     pub async fn verify(
         &self,
-        turn: Turn,
+        turn: HashPermit,
         password: Password,
         stored: Option<String>,
-    ) -> (bool, Turn) {
+    ) -> (bool, HashPermit) {
         let argon2 = self.argon2.clone();
         let known = stored.is_some();
         let stored = stored.unwrap_or_else(|| self.dummy_hash.clone());
@@ -228,9 +228,9 @@ impl fmt::Debug for Passwords {
 }
 
 /// A place in the queue, given back when dropped, also when the request goes away while it waits.
-struct Place<'a>(&'a AtomicUsize);
+struct QueuePermit<'a>(&'a AtomicUsize);
 
-impl<'a> Place<'a> {
+impl<'a> QueuePermit<'a> {
     fn take(waiting: &'a AtomicUsize, queue: usize) -> Result<Self, Busy> {
         waiting
             .try_update(Ordering::AcqRel, Ordering::Acquire, |count| {
@@ -241,7 +241,7 @@ impl<'a> Place<'a> {
     }
 }
 
-impl Drop for Place<'_> {
+impl Drop for QueuePermit<'_> {
     fn drop(&mut self) {
         self.0.fetch_sub(1, Ordering::AcqRel);
     }

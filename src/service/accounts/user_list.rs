@@ -3,7 +3,7 @@
 use mesto_booking::{
     Command, Fingerprint,
     accounts::{
-        account::{DetailsChange, User},
+        account::{AccountDetailsChange, User},
         unproven::is_stranger,
     },
     format::Added,
@@ -29,7 +29,7 @@ pub struct UserChange {
     pub disabled: Option<bool>,
     /// The membership plan from now on, by id or name, or none.
     pub plan: Option<Option<String>>,
-    pub details: DetailsChange,
+    pub details: AccountDetailsChange,
     pub membership: MembershipRequest,
     /// Only if the account still has this version.
     pub expected_version: Option<u32>,
@@ -116,7 +116,7 @@ impl Service {
                 role: role?,
                 disabled,
                 plan: Added(plan?),
-                details: Added((details != DetailsChange::default()).then_some(details)),
+                details: Added((details != AccountDetailsChange::default()).then_some(details)),
                 expected_version,
             })
         });

@@ -1,12 +1,12 @@
 //! Alternative desks to offer when a booking is refused.
 //!
-//! When many want one desk, nearly every response is a refusal, so this uses the cached layout and reads few sheets.
+//! When many want one desk, nearly every response is a refusal, so this uses the cached layout and reads few timetables.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::{
     Interval,
-    bookings::dry_run::{DeskFilter, Question},
+    bookings::dry_run::{DeskFilter, DryRun},
     ids::DeskId,
     query::{self, Surroundings},
     spaces::layout::Desk,
@@ -30,7 +30,7 @@ impl Service {
         view: &ReadView<'_>,
         desk: DeskId,
         interval: Interval,
-        question: Option<Question>,
+        question: Option<DryRun>,
         attendees: usize,
         but: &BTreeSet<DeskId>,
     ) -> Option<Vec<(String, String)>> {

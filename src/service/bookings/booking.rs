@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 use mesto_booking::{
     Command, Instant, Interval, Placement, Refusal,
     accounts::account::Role,
-    bookings::{booking::Booking, dry_run::Question, info::NewInfo},
+    bookings::{booking::Booking, dry_run::DryRun, info::NewInfo},
     command::MoveTo,
     format::{Added, Since},
     ids::{BookingId, DeskId, SpaceId, UserId},
@@ -99,7 +99,7 @@ pub struct DetailsEdit {
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Requested {
     pub(super) user: UserId,
-    pub(super) question: Question,
+    pub(super) question: DryRun,
     pub(super) attendees: usize,
 }
 
@@ -113,7 +113,7 @@ impl Requested {
     ) -> Self {
         Self {
             user: user.unwrap_or(caller.user),
-            question: Question { for_guest, ..Question::new(caller.actor(), user, desk) },
+            question: DryRun { for_guest, ..DryRun::new(caller.actor(), user, desk) },
             attendees: 0,
         }
     }
@@ -171,7 +171,7 @@ impl Service {
         wanted: Move,
         edit: &DetailsEdit,
     ) -> Result<Indexed<ShownBooking>, Failure> {
-        let change = Change { caller, channel, wanted, edit };
+        let change = BookingChange { caller, channel, wanted, edit };
         if (None, None, None) == (wanted.desk, wanted.starts_at, wanted.ends_at)
             && *edit != DetailsEdit::default()
         {
@@ -402,14 +402,14 @@ pub(super) fn own(view: &ReadView<'_>, id: BookingId) -> Result<Booking, Failure
 }
 
 /// A request to change a booking.
-struct Change<'a> {
+struct BookingChange<'a> {
     caller: &'a Caller,
     channel: Channel,
     wanted: Move,
     edit: &'a DetailsEdit,
 }
 
-impl Change<'_> {
+impl BookingChange<'_> {
     fn asking(&self, view: &ReadView<'_>, booking: &Booking, space: SpaceId) -> Asking {
         let asking = Asking::of(self.channel, self.caller, Some(booking.user), space);
         if booking.is_guest() { asking.only_on_pages(view.format) } else { asking }

@@ -39,13 +39,13 @@ pub struct BookingList {
     pub from: Option<Instant>,
     /// Starting before this.
     pub to: Option<Instant>,
-    pub order: Order,
+    pub order: ListOrder,
     pub limit: usize,
 }
 
 /// The order of a list of bookings, and the last one that was looked at for the page before.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Order {
+pub enum ListOrder {
     /// The newest first, the cancelled ones too.
     Newest(Option<BookingId>),
     /// By start. For staff: within one space, and only bookings that hold a desk.
@@ -54,7 +54,7 @@ pub enum Order {
     LatestStart(Option<StartCursor>),
 }
 
-impl Order {
+impl ListOrder {
     /// The same order, for the page that a cursor leads to.
     #[must_use]
     pub const fn continued(self, next: Next) -> Self {
@@ -83,7 +83,7 @@ pub enum Next {
 
 /// A booking, and whose it is.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Listed {
+pub struct ListedBooking {
     /// The booking.
     pub shown: ShownBooking,
     /// The current account of the booking's user.
@@ -131,7 +131,7 @@ impl Service {
         staff: &Staff,
         consistency: Consistency,
         wanted: &BookingList,
-    ) -> Result<Indexed<(Vec<Listed>, Option<Next>)>, Failure> {
+    ) -> Result<Indexed<(Vec<ListedBooking>, Option<Next>)>, Failure> {
         let indexed = self.read(staff, consistency, |view| list(view, staff.actor(), wanted));
         indexed.await?.transpose()
     }
@@ -193,7 +193,7 @@ fn list(
     view: &ReadView<'_>,
     actor: Actor,
     wanted: &BookingList,
-) -> Result<(Vec<Listed>, Option<Next>), Failure> {
+) -> Result<(Vec<ListedBooking>, Option<Next>), Failure> {
     let space = match &wanted.space {
         None => None,
         Some(name) => {
@@ -229,25 +229,25 @@ fn list(
         to: wanted.to,
     };
     let (items, next) = match (wanted.order, space) {
-        (Order::Newest(before), _) => {
+        (ListOrder::Newest(before), _) => {
             let page = query::bookings_newest(view.store, &filter, before, wanted.limit, view.now);
             let Page { items, next } = page;
             (items, next.map(Next::Newest))
         }
-        (Order::Start(after), Some(space)) => {
+        (ListOrder::Start(after), Some(space)) => {
             let page =
                 query::bookings_by_start(view.store, space, &filter, after, wanted.limit, view.now);
             let Page { items, next } = page;
             (items, next.map(Next::Start))
         }
-        (Order::LatestStart(past), _) => {
+        (ListOrder::LatestStart(past), _) => {
             let order = wanted.order.direction();
             let page = query::history(view.store, &filter, order, past, wanted.limit, view.now);
             (page.items, page.next.map(Next::Start))
         }
-        (Order::Start(_), None) => return Err(Failure::NotFound("space")),
+        (ListOrder::Start(_), None) => return Err(Failure::NotFound("space")),
     };
-    let show = |booking: Booking| Listed {
+    let show = |booking: Booking| ListedBooking {
         user: query::user(view.store, booking.user),
         shown: view.show(&booking, actor),
     };

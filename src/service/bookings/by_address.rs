@@ -6,7 +6,7 @@
 use mesto_booking::{
     accounts::{account::Role, unproven::is_stranger},
     ids::UserId,
-    query::{self, Waiting},
+    query::{self, WaitlistPosition},
     text::Email,
 };
 
@@ -68,7 +68,7 @@ impl Service {
         address: &Email,
         space: Option<&str>,
         mut wanted: NewWait,
-    ) -> Result<Indexed<Waiting>, Failure> {
+    ) -> Result<Indexed<WaitlistPosition>, Failure> {
         match self.user_to_book_for(caller, Consistency::Linearizable, address, wanted.wanted).await
         {
             Ok(user) => wanted.user = Some(user),

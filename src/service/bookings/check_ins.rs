@@ -4,7 +4,7 @@ use mesto_booking::{
     Command, Instant, Placement,
     bookings::{
         desk_code::DeskCode,
-        dry_run::{DeskFilter, Question},
+        dry_run::{DeskFilter, DryRun},
     },
     format::{self, Added, Since},
     ids::{BookingId, DeskId},
@@ -26,7 +26,7 @@ use crate::{
 
 /// A desk's code, and what is needed if it makes a booking.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Scan {
+pub struct ScannedCode {
     pub code: DeskCode,
     pub ends_at: Option<Instant>,
     pub answers: GivenAnswers,
@@ -76,7 +76,7 @@ impl Service {
         write: &Write,
         channel: Channel,
         desk: DeskId,
-        scan: &Scan,
+        scan: &ScannedCode,
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let code = scan.code;
         let ends_at = scan.ends_at;
@@ -119,7 +119,7 @@ impl Service {
     ) -> Result<Vec<Instant>, Failure> {
         let ends = self.read(Some(caller), Consistency::LOCAL, |view| {
             let first = place_walk_in(view, caller, desk, None).ok()??;
-            let question = Question::new(caller.actor(), None, desk);
+            let question = DryRun::new(caller.actor(), None, desk);
             let space = space_at(view, desk).ok()?;
             let filter = DeskFilter::for_question(view.judged(), &question, first.interval);
             let mut filter = filter.ok()?;

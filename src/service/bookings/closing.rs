@@ -21,7 +21,7 @@ use super::booking_list::NewBulkCancel;
 use crate::{Failure, Indexed, Service, Staff, Write, write::outcome};
 
 /// The desks and the time of one block.
-struct Part {
+struct BlockExtent {
     desks: Vec<DeskId>,
     interval: Interval,
 }
@@ -85,7 +85,7 @@ fn first_parts(
     now: Instant,
     space: SpaceId,
     wanted: &NewBulkCancel,
-) -> Result<Vec<Part>, Failure> {
+) -> Result<Vec<BlockExtent>, Failure> {
     let interval = wanted.interval;
     let halls = query::halls(store, space);
     if interval.length_ms() > MAX_BULK_CANCEL_DAYS * DAY_MS {
@@ -122,10 +122,12 @@ fn first_parts(
     let desks = Vec::from_iter(selected.map(|desk| desk.id));
     let most = MAX_BLOCKED_DESK_DAYS / (interval.length_ms().div_ceil(DAY_MS) + 1);
     let most = usize::try_from(most).map_or(MAX_DESKS_PER_BLOCK, |it| it.min(MAX_DESKS_PER_BLOCK));
-    Ok(Vec::from_iter(desks.chunks(most).map(|desks| Part { desks: desks.to_vec(), interval })))
+    Ok(Vec::from_iter(
+        desks.chunks(most).map(|desks| BlockExtent { desks: desks.to_vec(), interval }),
+    ))
 }
 
-impl Part {
+impl BlockExtent {
     /// Smaller parts, for a block that was refused because of these bookings.
     fn split(&self, in_the_way: &[InTheWay]) -> Vec<Self> {
         let part = |desks: &[DeskId], interval| Self { desks: desks.to_vec(), interval };

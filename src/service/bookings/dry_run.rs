@@ -6,13 +6,13 @@
 use mesto_booking::{
     Actor, Instant, Interval, Refusal,
     bookings::{
-        dry_run::{Finding, Question, check, uses},
+        dry_run::{DryRun, RuleResult, check, uses},
         judge::{Rule, Verdict},
     },
     ids::{BookingId, DeskId, UserId},
-    memberships::balance::Use,
+    memberships::balance::AllowanceUse,
     query,
-    reply::Kind,
+    reply::RecordKind,
     text::TimeZoneName,
 };
 
@@ -22,7 +22,7 @@ use super::{
     running::moved_span,
 };
 use crate::{
-    Caller, Consistency, Context, Failure, Indexed, ReadView, Service, fairness::Work,
+    Caller, Consistency, Context, Failure, Indexed, ReadView, Service, fairness::WorkKind,
     spaces::schedule::Schedule,
 };
 
@@ -47,9 +47,9 @@ pub struct DryRunResult {
     pub desk: DeskId,
     pub time_zone: TimeZoneName,
     /// Each interval with the verdict of every rule, in order of precedence.
-    pub intervals: Vec<(Interval, Vec<Finding>)>,
+    pub intervals: Vec<(Interval, Vec<RuleResult>)>,
     /// The allowances that the intervals which pass would use together.
-    pub uses: Vec<Use>,
+    pub uses: Vec<AllowanceUse>,
 }
 
 impl Service {
@@ -66,7 +66,7 @@ impl Service {
         wanted: &DryRunQuery,
     ) -> Result<Indexed<DryRunResult>, Failure> {
         let _turn = if wanted.spans.len() > 1 {
-            Some(self.turns.take(context, caller.user, Work::Large).await?)
+            Some(self.turns.take(context, caller.user, WorkKind::Large).await?)
         } else {
             None
         };
@@ -121,8 +121,8 @@ fn judge(
     let booking = wanted.moving.and_then(|id| query::booking(view.store, id));
     let desk = wanted.desk.or(booking.as_ref().map(|booking| booking.desk));
     // Whether the caller may know of the booking is for the domain to say; a booking that is not there has no desk.
-    let desk = desk.ok_or_else(|| refused(Refusal::NotFound(Kind::Booking)))?;
-    let question = Question {
+    let desk = desk.ok_or_else(|| refused(Refusal::NotFound(RecordKind::Booking)))?;
+    let question = DryRun {
         actor: Actor::Member(caller),
         for_user: wanted.user,
         desk,

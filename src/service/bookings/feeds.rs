@@ -20,7 +20,7 @@ use mesto_booking::{
 };
 use sha2::{Digest, Sha256};
 
-use super::ical::{Calendar, Event, Method, Status};
+use super::ical::{EventStatus, IcalCalendar, IcalEvent, Method};
 use crate::{
     Admin, Caller, Consistency, Failure, Indexed, ReadView, Service, Write,
     limits::{FEED_DAYS_AHEAD, FEED_DAYS_BACK, FEED_ITEMS_MAX},
@@ -106,7 +106,7 @@ impl Service {
         &self,
         consistency: Consistency,
         token: &FeedToken,
-    ) -> Result<Indexed<Calendar>, Failure> {
+    ) -> Result<Indexed<IcalCalendar>, Failure> {
         let indexed = self.read(crate::Viewer::System, consistency, |view| {
             let user = query::feed_by_token(view.store, token.hash())?;
             let user = query::user(view.store, user).filter(User::is_active)?;
@@ -123,7 +123,7 @@ impl Service {
         caller: &Caller,
         consistency: Consistency,
         booking: BookingId,
-    ) -> Result<Indexed<Calendar>, Failure> {
+    ) -> Result<Indexed<IcalCalendar>, Failure> {
         let indexed = self.read_own(caller, consistency, |view| {
             let own = super::booking::own(view, booking);
             let known = own.or_else(|failure| attended(view, booking).ok_or(failure))?;
@@ -141,7 +141,7 @@ impl Service {
                 }
                 None => vec![event],
             };
-            Ok(Calendar { name: "Mesto".to_owned(), method: Some(Method::Publish), events })
+            Ok(IcalCalendar { name: "Mesto".to_owned(), method: Some(Method::Publish), events })
         });
         indexed.await?.transpose()
     }
@@ -153,7 +153,7 @@ impl Service {
         admin: &Admin,
         consistency: Consistency,
         desk: DeskId,
-    ) -> Result<Indexed<Calendar>, Failure> {
+    ) -> Result<Indexed<IcalCalendar>, Failure> {
         let indexed = self.read_as_admin_at(admin, consistency, |view| {
             let desk = query::desk(view.store, desk)?;
             Some(feed_of_desk(view, admin, &desk))
@@ -180,9 +180,9 @@ pub(super) fn window(now: Instant) -> Interval {
         .expect("a feed looks ahead by some days")
 }
 
-fn feed_of(view: &ReadView<'_>, user: &User) -> Calendar {
+fn feed_of(view: &ReadView<'_>, user: &User) -> IcalCalendar {
     let bookings = query::bookings_within(view.store, user.id, window(view.now), FEED_ITEMS_MAX);
-    let mut events: Vec<Event> =
+    let mut events: Vec<IcalEvent> =
         bookings.iter().map(|booking| event_for(view, booking, Actor::Member(user.id))).collect();
     if !is_stranger(view.store, user) {
         let attended = query::attended_by(view.store, user.id, None, FEED_ITEMS_MAX).items;
@@ -190,11 +190,11 @@ fn feed_of(view: &ReadView<'_>, user: &User) -> Calendar {
         events.extend(attended.map(|it| event_for(view, it, Actor::Member(user.id))));
     }
     events.truncate(FEED_ITEMS_MAX);
-    Calendar { name: "Mesto".to_owned(), method: None, events }
+    IcalCalendar { name: "Mesto".to_owned(), method: None, events }
 }
 
 /// A booking as an event of an account's calendar.
-fn event_for(view: &ReadView<'_>, booking: &Booking, actor: Actor) -> Event {
+fn event_for(view: &ReadView<'_>, booking: &Booking, actor: Actor) -> IcalEvent {
     let BookingDetails { title, guest, description, .. } = view.details(booking, actor);
     let texts = [title.map(String::from), guest.map(|it| it.person.name.into())];
     event_of(view, booking, texts.into_iter().flatten()).described(description.map(String::from))
@@ -211,7 +211,7 @@ pub(crate) fn event_of(
     view: &ReadView<'_>,
     booking: &Booking,
     texts: impl IntoIterator<Item = String>,
-) -> Event {
+) -> IcalEvent {
     let label = query::desk(view.store, booking.desk).map(|desk| desk.label.to_string());
     let space = query::space(view.store, booking.space);
     let address = space.as_ref().and_then(|it| it.details.address.0.clone());
@@ -220,15 +220,15 @@ pub(crate) fn event_of(
     let label = label.unwrap_or_default();
     let space = space.unwrap_or_default();
     let status = if booking.is_pending() || booking.is_active() && booking.unavailable.0.is_some() {
-        Status::Tentative
+        EventStatus::Tentative
     } else if booking.is_active() {
-        Status::Confirmed
+        EventStatus::Confirmed
     } else {
-        Status::Cancelled
+        EventStatus::Cancelled
     };
     let room = (booking.kind() == DeskKind::Room).then(|| label.clone());
     let place = [room, Some(space.clone()), hall, address.map(String::from)];
-    Event {
+    IcalEvent {
         uid: uid(booking.id, booking.created_at),
         sequence: booking.version,
         changed_at: query::changed_at(view.store, booking),
@@ -246,7 +246,7 @@ pub(crate) fn event_of(
     }
 }
 
-impl Event {
+impl IcalEvent {
     /// With these paragraphs before its description.
     pub(crate) fn described(mut self, paragraphs: impl IntoIterator<Item = String>) -> Self {
         self.description =
@@ -256,23 +256,23 @@ impl Event {
 }
 
 /// Leaves no more events than a feed may have: of those in order, the next ones, and the latest that are over where there is room.
-pub(super) fn keep_what_is_near(events: &mut Vec<Event>, now: Instant) {
+pub(super) fn keep_what_is_near(events: &mut Vec<IcalEvent>, now: Instant) {
     let over = events.partition_point(|event| event.interval.ends() <= now);
     let first = over.min(events.len().saturating_sub(FEED_ITEMS_MAX));
     events.drain(..first);
     events.truncate(FEED_ITEMS_MAX);
 }
 
-fn feed_of_desk(view: &ReadView<'_>, admin: &Admin, desk: &Desk) -> Calendar {
+fn feed_of_desk(view: &ReadView<'_>, admin: &Admin, desk: &Desk) -> IcalCalendar {
     let window = window(view.now);
     let taken = query::desk_occupied(view.store, desk, window);
-    let mut events: Vec<Event> = taken
+    let mut events: Vec<IcalEvent> = taken
         .iter()
         .filter_map(|taken| {
             query::booking(view.store, taken.booking)
                 .filter(|it| (it.desk, it.interval) == (desk.id, taken.interval))
         })
-        .map(|booking| Event {
+        .map(|booking| IcalEvent {
             summary: summary_for_staff(view, view.details(&booking, admin.actor())),
             ..event_of(view, &booking, None)
         })
@@ -280,7 +280,7 @@ fn feed_of_desk(view: &ReadView<'_>, admin: &Admin, desk: &Desk) -> Calendar {
     let blocks = query::blocks_of_desk(view.store, desk);
     let blocks = blocks.into_iter().filter(|block| block.interval.overlaps(window));
     events.extend(
-        blocks.map(|block| Event {
+        blocks.map(|block| IcalEvent {
             uid: uid(format_args!("{}.{}", block.id, desk.id), block.created_at),
             sequence: 0,
             changed_at: block.created_at,
@@ -291,7 +291,7 @@ fn feed_of_desk(view: &ReadView<'_>, admin: &Admin, desk: &Desk) -> Calendar {
                 .map_or_else(|| "Blocked".to_owned(), |reason| format!("Blocked: {reason}")),
             location: String::new(),
             description: block.id.to_string(),
-            status: Status::Confirmed,
+            status: EventStatus::Confirmed,
             is_busy: desk.kind() == DeskKind::Room,
             parties: None,
             recurring: None,
@@ -299,7 +299,7 @@ fn feed_of_desk(view: &ReadView<'_>, admin: &Admin, desk: &Desk) -> Calendar {
     );
     events.sort_by(|a, b| (a.interval, &a.uid).cmp(&(b.interval, &b.uid)));
     keep_what_is_near(&mut events, view.now);
-    Calendar { name: format!("Mesto {}", desk.label), method: None, events }
+    IcalCalendar { name: format!("Mesto {}", desk.label), method: None, events }
 }
 
 /// Returns the booking's occupant and title.
@@ -335,7 +335,7 @@ mod tests {
     #[test]
     fn oversized_feed_keeps_the_next_events() {
         let hour = |n: usize| Instant::from_ms(u64::try_from(n).expect("small") * 3_600_000);
-        let event = |n: usize| Event {
+        let event = |n: usize| IcalEvent {
             uid: n.to_string(),
             sequence: 1,
             changed_at: hour(0),
@@ -344,7 +344,7 @@ mod tests {
             summary: String::new(),
             location: String::new(),
             description: String::new(),
-            status: Status::Confirmed,
+            status: EventStatus::Confirmed,
             is_busy: false,
             parties: None,
             recurring: None,
@@ -353,7 +353,7 @@ mod tests {
         for (all, over, first) in
             [(10, 5, 0), (FEED_ITEMS_MAX + 10, FEED_ITEMS_MAX, 10), (FEED_ITEMS_MAX + 10, 3, 3)]
         {
-            let mut events: Vec<Event> = (0..all).map(event).collect();
+            let mut events: Vec<IcalEvent> = (0..all).map(event).collect();
             keep_what_is_near(&mut events, hour(over));
             assert_eq!(events[0].uid, first.to_string());
             assert_eq!(events.len(), all.min(FEED_ITEMS_MAX));

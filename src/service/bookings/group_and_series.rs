@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use mesto_booking::{
     Command, Interval, Refusal,
-    bookings::{booking::Booking, dry_run::Question, group_and_series::Conflict},
+    bookings::{booking::Booking, dry_run::DryRun, group_and_series::Conflict},
     ids::{BookingId, DeskId, UserId},
     query,
     text::TimeZoneName,
@@ -99,7 +99,7 @@ impl Service {
             let helps = helps && number < CONFLICTS_WITH_ALTERNATIVES_MAX;
             let alternatives = interval.filter(|_| helps);
             let question =
-                Question { actor: caller.actor(), for_user, desk, moving, for_guest: false };
+                DryRun { actor: caller.actor(), for_user, desk, moving, for_guest: false };
             let question = (!is_anothers).then_some(question);
             Some(RefusedPart {
                 name,
@@ -138,7 +138,7 @@ impl Service {
         &self,
         desk: DeskId,
         interval: Interval,
-        question: Option<Question>,
+        question: Option<DryRun>,
         wanted: &[RequestedPart],
     ) -> Vec<(String, String)> {
         let asked_for: BTreeSet<DeskId> = wanted.iter().map(|wanted| wanted.desk).collect();

@@ -8,7 +8,7 @@ use mesto_booking::{
     Command, Instant, Interval, Placement,
     bookings::group_and_series::{Group, Seat},
     ids::{DeskId, GroupId, UserId},
-    query::{self, Reader},
+    query::{self, DetailsReader},
     text::{Email, Name, TimeZoneName},
 };
 
@@ -22,7 +22,7 @@ use super::{
 use crate::{
     Caller, Consistency, Failure, Indexed, Proposed, ReadView, Service, Write,
     failure::unexpected,
-    fairness::Work,
+    fairness::WorkKind,
     meetings::questions::{Asking, GivenAnswers},
     write::outcome,
 };
@@ -102,7 +102,7 @@ impl Service {
         channel: Channel,
         wanted: &NewGroup,
     ) -> Result<Indexed<ShownGroup>, Failure> {
-        let write = &self.write_in_turn(caller, write, Work::Large).await?;
+        let write = &self.write_in_turn(caller, write, WorkKind::Large).await?;
 
         let blank: Vec<RequestedPart> = wanted.seats.iter().map(seat_wanted).collect();
         let build =
@@ -211,7 +211,7 @@ impl Service {
         let (group, bookings) = value;
         let actor = caller.actor();
         let mut bookings =
-            self.show_all(&bookings, Reader::Proposer { actor, index }, index).await?;
+            self.show_all(&bookings, DetailsReader::Proposer { actor, index }, index).await?;
         let first = bookings.first().ok_or_else(unexpected)?;
         let time_zone = first.details.time_zone.clone();
         bookings.retain(|shown| may_see(caller, group.organiser, &shown.details.booking));

@@ -8,7 +8,7 @@ use mesto_booking::{
 };
 
 use super::{
-    booking_list::{Next, Order},
+    booking_list::{ListOrder, Next},
     shown::ShownBooking,
 };
 use crate::{Caller, Consistency, Failure, Indexed, ReadView, Service};
@@ -21,7 +21,7 @@ pub struct Listing {
     pub from: Option<Instant>,
     /// Starting before this.
     pub to: Option<Instant>,
-    pub order: Order,
+    pub order: ListOrder,
     pub limit: usize,
 }
 
@@ -29,7 +29,7 @@ impl Listing {
     /// The first page of those with a status, or of all, newest first.
     #[must_use]
     pub const fn newest(status: Option<BookingStatus>, limit: usize) -> Self {
-        Self { status, from: None, to: None, order: Order::Newest(None), limit }
+        Self { status, from: None, to: None, order: ListOrder::Newest(None), limit }
     }
 
     pub(crate) fn filter(self) -> BookingFilter {
@@ -64,7 +64,7 @@ pub(crate) fn page(
     let Listing { status, limit, .. } = listing;
     let filter = BookingFilter { user: Some(user), ..listing.filter() };
     let (items, next) = match listing.order {
-        Order::Newest(before) => {
+        ListOrder::Newest(before) => {
             let Page { items, next } = if (listing.from, listing.to) == (None, None) {
                 query::bookings_of_user(view.store, user, status, before, limit, view.now)
             } else {
@@ -72,7 +72,7 @@ pub(crate) fn page(
             };
             (items, next.map(Next::Newest))
         }
-        Order::Start(past) | Order::LatestStart(past) => {
+        ListOrder::Start(past) | ListOrder::LatestStart(past) => {
             let order = listing.order.direction();
             let Page { items, next } =
                 query::history(view.store, &filter, order, past, limit, view.now);

@@ -23,17 +23,17 @@ const YEAR_MS: u64 = 366 * DAY_MS;
 
 /// A calendar of events.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Calendar {
+pub struct IcalCalendar {
     /// The calendar's name, for programs that show one.
     pub name: String,
     /// The action for a program that receives the calendar by email; `None` for a fetched calendar.
     pub method: Option<Method>,
-    pub events: Vec<Event>,
+    pub events: Vec<IcalEvent>,
 }
 
 /// One event.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Event {
+pub struct IcalEvent {
     /// An id that is stable for one event and globally unique.
     pub uid: String,
     /// Grows with each change.
@@ -45,7 +45,7 @@ pub struct Event {
     pub summary: String,
     pub location: String,
     pub description: String,
-    pub status: Status,
+    pub status: EventStatus,
     /// Whether the person is busy meanwhile, as in a room. At a desk they can still be invited to meetings.
     pub is_busy: bool,
     /// The sender and recipient, if the event is sent by email.
@@ -105,14 +105,14 @@ impl Method {
 
 /// Whether an event takes place.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Status {
+pub enum EventStatus {
     /// It awaits approval.
     Tentative,
     Confirmed,
     Cancelled,
 }
 
-impl Calendar {
+impl IcalCalendar {
     /// The text, for `text/calendar`.
     #[must_use]
     pub fn render(&self) -> String {
@@ -150,7 +150,7 @@ impl Calendar {
 struct Text(String);
 
 impl Text {
-    fn event(&mut self, event: &Event) {
+    fn event(&mut self, event: &IcalEvent) {
         self.line("BEGIN", "VEVENT");
         self.escaped_line("UID", &event.uid);
         self.line("SEQUENCE", &event.sequence.to_string());
@@ -162,12 +162,13 @@ impl Text {
         self.escaped_line("LOCATION", &event.location);
         self.escaped_line("DESCRIPTION", &event.description);
         let status = match event.status {
-            Status::Tentative => "TENTATIVE",
-            Status::Confirmed => "CONFIRMED",
-            Status::Cancelled => "CANCELLED",
+            EventStatus::Tentative => "TENTATIVE",
+            EventStatus::Confirmed => "CONFIRMED",
+            EventStatus::Cancelled => "CANCELLED",
         };
         self.line("STATUS", status);
-        let (transparency, in_outlook) = if event.is_busy && event.status == Status::Tentative {
+        let (transparency, in_outlook) = if event.is_busy && event.status == EventStatus::Tentative
+        {
             ("OPAQUE", "TENTATIVE")
         } else if event.is_busy {
             ("OPAQUE", "BUSY")
@@ -192,7 +193,7 @@ impl Text {
         self.line("END", "VEVENT");
     }
 
-    fn times(&mut self, event: &Event) {
+    fn times(&mut self, event: &IcalEvent) {
         if let Some(Recurring::Rule { zone, first, rule, until, skipped, added }) = &event.recurring
         {
             self.local("DTSTART", zone, *first);
@@ -316,9 +317,9 @@ fn utc(at: Instant) -> String {
 mod tests {
     use super::*;
 
-    fn event(summary: &str) -> Event {
+    fn event(summary: &str) -> IcalEvent {
         let from = Instant::from_ms(1_772_526_600_999);
-        Event {
+        IcalEvent {
             uid: "bkg_1@mesto".to_owned(),
             sequence: 2,
             changed_at: from,
@@ -327,7 +328,7 @@ mod tests {
             summary: summary.to_owned(),
             location: "Nevsky".to_owned(),
             description: String::new(),
-            status: Status::Cancelled,
+            status: EventStatus::Cancelled,
             is_busy: false,
             parties: None,
             recurring: None,
@@ -336,7 +337,7 @@ mod tests {
 
     fn render(summary: &str) -> String {
         let calendar =
-            Calendar { name: "Mesto".to_owned(), method: None, events: vec![event(summary)] };
+            IcalCalendar { name: "Mesto".to_owned(), method: None, events: vec![event(summary)] };
         calendar.render()
     }
 

@@ -12,7 +12,7 @@ use mesto_booking::{
     ids::{BookingId, DeskId, HallId, SpaceId},
     instant::MINUTE_MS,
     ledger::EventKind,
-    query::{self, Waiting},
+    query::{self, WaitlistPosition},
     spaces::layout::{Desk, Hall, Space},
 };
 
@@ -43,7 +43,7 @@ pub struct BookingWithPlace {
 /// An entry of a waitlist and where its desk would be.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct WaitWithPlace {
-    pub waiting: Waiting,
+    pub waiting: WaitlistPosition,
     pub space: Space,
     pub hall: Hall,
     /// The desk, if the entry waits for one specific desk.
@@ -73,7 +73,7 @@ impl Service {
     ) -> Result<Indexed<(Vec<BookingWithPlace>, Option<Next>)>, Failure> {
         let indexed = self.read_own(caller, consistency, |view| {
             let (shown, next) = page(view, caller.user, listing);
-            let mut places = Places::default();
+            let mut places = PlaceCache::default();
             let placed: Option<Vec<BookingWithPlace>> =
                 shown.into_iter().map(|shown| places.place(view, shown)).collect();
             placed.map(|placed| (placed, next))
@@ -93,7 +93,7 @@ impl Service {
         booking: BookingId,
     ) -> Result<Indexed<BookingWithPlace>, Failure> {
         let indexed = self.booking(caller, consistency, booking).await?;
-        let placed = self.read_local(|view| Places::default().place(view, indexed.value))?;
+        let placed = self.read_local(|view| PlaceCache::default().place(view, indexed.value))?;
         Ok(Indexed { value: placed.value.ok_or(MISSING)?, index: indexed.index })
     }
 
@@ -114,7 +114,7 @@ impl Service {
         shown: Vec<ShownBooking>,
     ) -> Result<Vec<BookingWithPlace>, Failure> {
         let placed = self.read_local(|view| {
-            let mut places = Places::default();
+            let mut places = PlaceCache::default();
             let each = shown.into_iter().map(|shown| places.place(view, shown));
             each.collect::<Option<Vec<BookingWithPlace>>>()
         });
@@ -139,7 +139,7 @@ impl Service {
                     _ => None,
                 }
             });
-            let mut places = Places::default();
+            let mut places = PlaceCache::default();
             let kept = given.filter(Booking::is_active);
             kept.filter_map(|it| places.place(view, view.show(&it, caller.actor()))).collect()
         });
@@ -154,7 +154,7 @@ impl Service {
         consistency: Consistency,
     ) -> Result<Indexed<Vec<WaitWithPlace>>, Failure> {
         let indexed = self.read_own(caller, consistency, |view| {
-            let mut places = Places::default();
+            let mut places = PlaceCache::default();
             let waits = query::waits_of_user(view.store, caller.user).into_iter();
             let placed = waits.map(|waiting| places.place_wait(view, waiting));
             placed.collect::<Option<Vec<WaitWithPlace>>>()
@@ -200,12 +200,12 @@ const MISSING: Failure = Failure::Internal("a booking's place is not there");
 
 /// Places that were looked up; bookings share few of them.
 #[derive(Default)]
-struct Places {
+struct PlaceCache {
     spaces: BTreeMap<SpaceId, Space>,
     halls: BTreeMap<HallId, Hall>,
 }
 
-impl Places {
+impl PlaceCache {
     fn place(&mut self, view: &ReadView<'_>, shown: ShownBooking) -> Option<BookingWithPlace> {
         let booking = &shown.details.booking;
         let desk = query::desk(view.store, booking.desk)?;
@@ -225,7 +225,11 @@ impl Places {
         })
     }
 
-    fn place_wait(&mut self, view: &ReadView<'_>, waiting: Waiting) -> Option<WaitWithPlace> {
+    fn place_wait(
+        &mut self,
+        view: &ReadView<'_>,
+        waiting: WaitlistPosition,
+    ) -> Option<WaitWithPlace> {
         let wait = &waiting.wait;
         let space = known(&mut self.spaces, wait.space, |id| query::space(view.store, id))?;
         let hall = known(&mut self.halls, wait.wanted.hall, |id| query::hall(view.store, id))?;

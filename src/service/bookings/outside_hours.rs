@@ -2,7 +2,7 @@
 //!
 //! A change of opening hours, closures or the time zone cancels nothing, though it [tells](super::review) the users. The administrator decides what happens to the bookings
 //! that now fall on closed days or outside the hours, and so needs a list of them. The list is recomputed on each request from
-//! the sheets of the coming days, without reading any booking.
+//! the timetables of the coming days, without reading any booking.
 
 use std::collections::BTreeMap;
 
@@ -26,14 +26,14 @@ use crate::{
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct OutsideHours {
     /// How many start on which local date, in order.
-    pub days: BTreeMap<LocalDate, Day>,
+    pub days: BTreeMap<LocalDate, AffectedDay>,
     /// Whether all upcoming bookings were examined. The scan is bounded.
     pub complete: bool,
 }
 
 /// The affected bookings of one date.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub struct Day {
+pub struct AffectedDay {
     pub bookings: usize,
     /// Whether the space is closed all day.
     pub closed: bool,

@@ -9,14 +9,14 @@ use mesto_booking::{
     Command, Instant, Interval, Store,
     bookings::{
         booking::Booking,
-        review::{Finding, MAX_STEP_FINDINGS, Progress, Step, Unavailable},
+        review::{MAX_STEP_FINDINGS, ReviewFinding, ReviewProgress, ReviewStep, Unavailable},
     },
     format::Since,
     ids::SpaceId,
     query::{self, BookingFilter, MAX_PAGE_ITEMS},
 };
 
-use super::{booking_list::Listed, channel::Channel};
+use super::{booking_list::ListedBooking, channel::Channel};
 use crate::{
     Admin, Failure, ReadView, Service, limits::OUTSIDE_HOURS_SCAN_MAX, spaces::schedule::Schedule,
 };
@@ -28,9 +28,9 @@ const REVIEWS_TRIED: usize = 8;
 
 /// The bookings that an edit would affect.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Affected {
+pub struct AffectedBookings {
     /// The first ones, each with why it could not be used; `None` if its desk would be renamed.
-    pub bookings: Vec<(Listed, Option<Unavailable>)>,
+    pub bookings: Vec<(ListedBooking, Option<Unavailable>)>,
     pub has_more: bool,
 }
 
@@ -67,7 +67,7 @@ fn affected(
     admin: &Admin,
     space: SpaceId,
     command: Command,
-) -> Option<Affected> {
+) -> Option<AffectedBookings> {
     let find = |store: &dyn Store| {
         let mut from = query::review(store, space).filter(|it| it.edit > view.index)?;
         let mut found = Vec::new();
@@ -87,24 +87,24 @@ fn affected(
     };
     let (found, has_more) =
         mesto_booking::read_after(view.judged(), view.index, admin.actor(), command, find)??;
-    let listed = |finding: &Finding| {
+    let listed = |finding: &ReviewFinding| {
         let booking = query::booking(view.store, finding.booking)?;
         let user = query::user(view.store, booking.user);
         let shown = view.show(&booking, admin.actor());
-        Some((Listed { shown, user }, finding.unavailable))
+        Some((ListedBooking { shown, user }, finding.unavailable))
     };
     let bookings = Vec::from_iter(found.iter().filter_map(listed));
-    (!bookings.is_empty()).then_some(Affected { bookings, has_more })
+    (!bookings.is_empty()).then_some(AffectedBookings { bookings, has_more })
 }
 
-fn next_step(store: &dyn Store, now: Instant, from: Progress) -> Option<Step> {
+fn next_step(store: &dyn Store, now: Instant, from: ReviewProgress) -> Option<ReviewStep> {
     let space = query::space(store, from.space)?;
     let own = query::zone_rules_of_space(store, space.id).into_iter();
     let zones = Vec::from_iter(own.map(|(zone, it)| (zone, space.clone().for_zone(Some(&it)))));
     let common = Schedule::of(&space).ok()?;
     let zones = zones.iter().map(|(zone, it)| Some((*zone, Schedule::of(it).ok()?)));
     let zones: BTreeMap<_, _> = zones.collect::<Option<_>>()?;
-    let mut step = Step { from, reached: from.done, findings: Vec::new() };
+    let mut step = ReviewStep { from, reached: from.done, findings: Vec::new() };
     for _ in 0..STEP_BOOKINGS / MAX_PAGE_ITEMS {
         let all = BookingFilter::default();
         let page =
@@ -124,7 +124,7 @@ fn next_step(store: &dyn Store, now: Instant, from: Progress) -> Option<Step> {
                 Some(Unavailable::OutOfService)
             };
             if unavailable != booking.unavailable.0 || query::is_renamed_since(store, &booking) {
-                step.findings.push(Finding {
+                step.findings.push(ReviewFinding {
                     booking: booking.id,
                     desk: desk.id,
                     interval: booking.interval,

@@ -7,7 +7,7 @@ use mesto_booking::{
 
 use super::{
     feeds::{FeedToken, OpenFeed, keep_what_is_near, window},
-    ical::{Calendar, Event, Status},
+    ical::{EventStatus, IcalCalendar, IcalEvent},
 };
 use crate::{
     Caller, Consistency, Failure, Indexed, ReadView, Service, Viewer, Write, secrets::WithSecret,
@@ -69,7 +69,7 @@ impl Service {
         consistency: Consistency,
         desk: DeskId,
         token: &FeedToken,
-    ) -> Result<Indexed<Calendar>, Failure> {
+    ) -> Result<Indexed<IcalCalendar>, Failure> {
         let indexed = self.read(Viewer::System, consistency, |view| {
             let feed =
                 query::room_feed_by_token(view.store, token.hash()).filter(|it| it.desk == desk)?;
@@ -82,7 +82,7 @@ impl Service {
     }
 }
 
-fn busy_times(view: &ReadView<'_>, feed: &RoomFeed, room: &Desk) -> Calendar {
+fn busy_times(view: &ReadView<'_>, feed: &RoomFeed, room: &Desk) -> IcalCalendar {
     let window = window(view.now);
     let booked = query::desk_occupied(view.store, room, window).into_iter().map(|it| it.interval);
     let blocked = query::blocks_of_desk(view.store, room).into_iter().map(|it| it.interval);
@@ -94,7 +94,7 @@ fn busy_times(view: &ReadView<'_>, feed: &RoomFeed, room: &Desk) -> Calendar {
         let times =
             [interval.starts(), interval.ends()].map(|it: Instant| it.as_ms().to_be_bytes());
         let id = blake3::keyed_hash(feed.feed.token_hash.expose(), times.as_flattened());
-        Event {
+        IcalEvent {
             uid: format!("{}@mesto", &id.to_hex()[..32]),
             sequence: 0,
             changed_at: feed.feed.created_at,
@@ -103,7 +103,7 @@ fn busy_times(view: &ReadView<'_>, feed: &RoomFeed, room: &Desk) -> Calendar {
             summary: room.label.to_string(),
             location: room.label.to_string(),
             description: String::new(),
-            status: Status::Confirmed,
+            status: EventStatus::Confirmed,
             is_busy: true,
             parties: None,
             recurring: None,
@@ -111,5 +111,5 @@ fn busy_times(view: &ReadView<'_>, feed: &RoomFeed, room: &Desk) -> Calendar {
     };
     let mut events = times.into_iter().map(event).collect();
     keep_what_is_near(&mut events, view.now);
-    Calendar { name: format!("Mesto {}", room.label), method: None, events }
+    IcalCalendar { name: format!("Mesto {}", room.label), method: None, events }
 }

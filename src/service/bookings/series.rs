@@ -17,7 +17,7 @@ use mesto_booking::{
     format::{self, Added},
     ids::{DeskId, SeriesId, UserId, index_of},
     instant::DAY_MS,
-    query::{self, Reader},
+    query::{self, DetailsReader},
     spaces::calendar::LocalDate,
     text::TimeZoneName,
 };
@@ -34,7 +34,7 @@ use super::{
 use crate::{
     Caller, Consistency, Failure, Indexed, Proposed, ReadView, Service, Write,
     failure::unexpected,
-    fairness::Work,
+    fairness::WorkKind,
     meetings::questions::{Asking, GivenAnswers},
     spaces::schedule::Schedule,
     write::outcome,
@@ -92,7 +92,7 @@ impl Service {
         channel: Channel,
         wanted: &NewSeries,
     ) -> Result<Indexed<ShownSeries>, Failure> {
-        let write = &self.write_in_turn(caller, write, Work::Large).await?;
+        let write = &self.write_in_turn(caller, write, WorkKind::Large).await?;
 
         let one = RequestedPart {
             desk: wanted.desk,
@@ -148,7 +148,7 @@ impl Service {
             outcome!(proposed, Series { series, bookings } => (series, bookings))?;
         let (series, bookings) = value;
         let mut bookings =
-            self.show_all(&bookings, Reader::Proposer { actor, index }, index).await?;
+            self.show_all(&bookings, DetailsReader::Proposer { actor, index }, index).await?;
         let first = bookings.first().ok_or_else(unexpected)?;
         let time_zone = first.details.time_zone.clone();
         // A team's manager can make a series, but not read it later.

@@ -26,7 +26,7 @@ use super::{
 };
 use crate::{
     Caller, Consistency, Failure, Indexed, ReadView, Service, Write,
-    fairness::Work,
+    fairness::WorkKind,
     meetings::questions::{Asking, GivenAnswers, new_questions, resolve},
     spaces::{
         local_time::LocalTime,
@@ -109,7 +109,7 @@ impl Service {
         series: SeriesId,
         edit: &SeriesEdit,
     ) -> Result<Indexed<ShownSeries>, Failure> {
-        let write = &self.write_in_turn(caller, write, Work::Large).await?;
+        let write = &self.write_in_turn(caller, write, WorkKind::Large).await?;
 
         let prepare = || async {
             let read = self.read_own(caller, Consistency::Linearizable, |view| {
@@ -138,7 +138,7 @@ impl Service {
         from: Option<Bound>,
         until: Option<Bound>,
     ) -> Result<Indexed<ShownSeries>, Failure> {
-        let write = &self.write_in_turn(caller, write, Work::Exempt).await?;
+        let write = &self.write_in_turn(caller, write, WorkKind::Exempt).await?;
 
         let read = self.read_own(caller, Consistency::Linearizable, |view| {
             let (.., zone) = own_series(view, series)?;

@@ -16,7 +16,7 @@ use mesto_booking::{
 
 use super::{
     feeds::uid,
-    ical::{Event, Recurring, Status},
+    ical::{EventStatus, IcalEvent, Recurring},
     recurrence::Pattern,
 };
 use crate::{ReadView, json::timestamp};
@@ -26,9 +26,9 @@ use crate::{ReadView, json::timestamp};
 pub(crate) fn recurring_event(
     view: &ReadView<'_>,
     series: &Series,
-    dates: Vec<Event>,
-    fallback: Event,
-) -> Vec<Event> {
+    dates: Vec<IcalEvent>,
+    fallback: IcalEvent,
+) -> Vec<IcalEvent> {
     let all = Vec::from_iter(series.bookings().filter_map(|id| query::booking(view.store, id)));
     // Every change of a date raises its version, and no date leaves its series.
     let sequence = all.iter().fold(0, |sum: u32, it| sum.saturating_add(it.version));
@@ -36,7 +36,8 @@ pub(crate) fn recurring_event(
     let zone = query::space(view.store, series.space)
         .and_then(|it| TimeZone::get(it.details.time_zone.as_str()).ok());
     let parts = zone.and_then(|zone| parts(series, &zone, dates, view.now));
-    let mut parts = parts.unwrap_or_else(|| vec![Event { status: Status::Cancelled, ..fallback }]);
+    let mut parts =
+        parts.unwrap_or_else(|| vec![IcalEvent { status: EventStatus::Cancelled, ..fallback }]);
     for part in &mut parts {
         (part.uid, part.created_at) = (uid(series.id, series.created_at), series.created_at);
         (part.sequence, part.changed_at) = (sequence, changed_at);
@@ -53,8 +54,8 @@ fn instant(zone: &TimeZone, at: DateTime) -> Option<Instant> {
 }
 
 /// Whether two events differ in nothing but their date.
-fn are_alike(zone: &TimeZone, a: &Event, b: &Event) -> bool {
-    let time = |it: &Event| {
+fn are_alike(zone: &TimeZone, a: &IcalEvent, b: &IcalEvent) -> bool {
+    let time = |it: &IcalEvent| {
         (zone.to_datetime(timestamp(it.interval.starts())).time(), it.interval.length_ms())
     };
     time(a) == time(b)
@@ -71,18 +72,19 @@ fn is_at_clock_change(zone: &TimeZone, interval: Interval) -> bool {
 fn parts(
     series: &Series,
     zone: &TimeZone,
-    mut dates: Vec<Event>,
+    mut dates: Vec<IcalEvent>,
     now: Instant,
-) -> Option<Vec<Event>> {
+) -> Option<Vec<IcalEvent>> {
     dates.sort_by_key(|it| it.interval);
-    let local = |it: &Event| zone.to_datetime(timestamp(it.interval.starts()));
+    let local = |it: &IcalEvent| zone.to_datetime(timestamp(it.interval.starts()));
     let upcoming = dates.iter().position(|it| it.interval.ends() > now).unwrap_or(0);
     let alike =
-        |one: &&Event| dates[upcoming..].iter().filter(|it| are_alike(zone, one, it)).count();
+        |one: &&IcalEvent| dates[upcoming..].iter().filter(|it| are_alike(zone, one, it)).count();
     let usual = dates[upcoming..].iter().rev().max_by_key(alike)?.clone();
     let time: Time = local(&usual).time();
     let by_rule = Pattern::from(series.rule).dates(series.first.0?).into_iter().filter_map(civil);
-    let mut occurrences: BTreeMap<Date, Option<Event>> = by_rule.map(|date| (date, None)).collect();
+    let mut occurrences: BTreeMap<Date, Option<IcalEvent>> =
+        by_rule.map(|date| (date, None)).collect();
     let (mut moved, mut added) = (Vec::new(), Vec::new());
     for event in dates {
         match occurrences.get_mut(&local(&event).date()) {
@@ -102,7 +104,7 @@ fn parts(
     let (first, last) = (used().next()?, used().next_back()?);
     let skipped = occurrences.range(first..=last).filter(|(_, it)| it.is_none());
     let starts = instant(zone, first.to_datetime(time))?;
-    let rule = Event {
+    let rule = IcalEvent {
         interval: Interval::new(starts, starts.plus_ms(usual.interval.length_ms())).ok()?,
         recurring: Some(Recurring::Rule {
             zone: zone.clone(),
@@ -116,11 +118,13 @@ fn parts(
     };
     let booked =
         occurrences.into_iter().filter_map(|(date, it)| Some((date.to_datetime(time), it?)));
-    let differs = |(at, it): &(DateTime, Event)| {
+    let differs = |(at, it): &(DateTime, IcalEvent)| {
         local(it) != *at || !are_alike(zone, it, &rule) || is_at_clock_change(zone, it.interval)
     };
     let exceptions = booked.filter(differs).chain(added);
-    let exceptions = exceptions
-        .map(|(at, it)| Event { recurring: Some(Recurring::Exception(zone.clone(), at)), ..it });
+    let exceptions = exceptions.map(|(at, it)| IcalEvent {
+        recurring: Some(Recurring::Exception(zone.clone(), at)),
+        ..it
+    });
     Some(std::iter::once(rule.clone()).chain(exceptions).collect())
 }

@@ -4,7 +4,7 @@
 use mesto_booking::{
     Actor, Command,
     bookings::booking::{Booking, BookingStatus},
-    query::{self, BookingDetails, Reader},
+    query::{self, BookingDetails, DetailsReader},
 };
 
 use crate::{
@@ -20,12 +20,16 @@ pub struct ShownBooking {
 
 impl ReadView<'_> {
     /// A booking of this state.
-    pub(crate) fn details(&self, booking: &Booking, reader: impl Into<Reader>) -> BookingDetails {
+    pub(crate) fn details(
+        &self,
+        booking: &Booking,
+        reader: impl Into<DetailsReader>,
+    ) -> BookingDetails {
         let details = query::booking_details(self.store, booking.clone(), reader.into());
         details.expect("a booked desk and its space are never deleted")
     }
 
-    pub(crate) fn show(&self, booking: &Booking, reader: impl Into<Reader>) -> ShownBooking {
+    pub(crate) fn show(&self, booking: &Booking, reader: impl Into<DetailsReader>) -> ShownBooking {
         ShownBooking { status: booking.status(self.now), details: self.details(booking, reader) }
     }
 }
@@ -47,12 +51,12 @@ impl Service {
         proposed: Proposed,
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let index = proposed.index;
-        self.show_to(Reader::Proposer { actor, index }, proposed).await
+        self.show_to(DetailsReader::Proposer { actor, index }, proposed).await
     }
 
     pub(crate) async fn show_to(
         &self,
-        reader: Reader,
+        reader: DetailsReader,
         proposed: Proposed,
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let Indexed { value, index } = outcome!(proposed, Booking)?;
@@ -66,7 +70,7 @@ impl Service {
     pub(super) async fn show_all(
         &self,
         bookings: &[Booking],
-        reader: Reader,
+        reader: DetailsReader,
         index: u64,
     ) -> Result<Vec<ShownBooking>, Failure> {
         let known = |view: &ReadView<'_>| {

@@ -17,7 +17,7 @@ use mesto_booking::{
 use super::placement::{beyond_the_calendar, interval};
 use crate::{
     Caller, Consistency, Context, Failure, Indexed, ReadView, Service,
-    fairness::Work,
+    fairness::WorkKind,
     limits::SUGGESTIONS_MAX,
     spaces::{availability::AvailabilityQuery, schedule::Schedule},
 };
@@ -70,7 +70,7 @@ impl Service {
         consistency: Consistency,
         wanted: &SuggestionQuery,
     ) -> Result<Indexed<Suggested>, Failure> {
-        let _turn = self.turns.take(context, caller.user, Work::Large).await?;
+        let _turn = self.turns.take(context, caller.user, WorkKind::Large).await?;
 
         let indexed = self.read(Some(caller), consistency, |view| free(view, caller.user, wanted));
         let Indexed { value, index } = indexed.await?;

@@ -10,7 +10,7 @@ use mesto_booking::{
 use crate::Service;
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub struct Terms {
+pub struct BookingTerms {
     /// How long before its start a booking must be cancelled.
     pub cancel_notice_ms: u64,
     /// How long after its start it is released, unless somebody has checked in.
@@ -20,7 +20,7 @@ pub struct Terms {
 impl Service {
     /// The strictest terms at these desks, or anywhere in the space if none is given, as this node knows them.
     #[must_use]
-    pub fn terms(&self, space: SpaceId, desks: &[DeskId]) -> Terms {
+    pub fn terms(&self, space: SpaceId, desks: &[DeskId]) -> BookingTerms {
         let found = self.read_local(|view| {
             let whole = self.whole_space(view, space)?;
             let mut zones = Vec::from_iter(
@@ -30,7 +30,7 @@ impl Service {
                 zones.extend(whole.zone_rules.keys().copied().map(Some).chain([None]));
             }
             let usual = whole.space.details.rules;
-            let mut terms = Terms::default();
+            let mut terms = BookingTerms::default();
             let starts = Instant::EPOCH.plus_ms(DAY_MS);
             let day = Interval::new(starts, starts.plus_ms(DAY_MS)).ok()?;
             for zone in zones {

@@ -15,7 +15,7 @@ use mesto_booking::{
     text::Title,
 };
 
-use super::booking_list::Listed;
+use super::booking_list::ListedBooking;
 use crate::spaces::occupancy::{Obstacle, Occupancy};
 use crate::{
     Caller, Consistency, Failure, Indexed, ReadView, Service,
@@ -32,7 +32,7 @@ const LEDGER_PAGES_MAX: usize = 100;
 const LEDGER_PAGE: usize = 200;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Attendance {
+pub enum Arrival {
     Expected,
     Arrived,
     /// An offer from the waitlist that is not confirmed yet.
@@ -43,7 +43,7 @@ pub enum Attendance {
     Ended,
 }
 
-impl Attendance {
+impl Arrival {
     #[must_use]
     pub fn of(booking: &Booking, now: Instant) -> Self {
         if booking.released_at.is_some() {
@@ -74,7 +74,7 @@ pub struct Today {
     /// In order of floor and name, each with its desks in natural order of label.
     pub halls: Vec<(Hall, Vec<TodayDesk>)>,
     /// The bookings that touch the day and are not cancelled, in order of start.
-    pub bookings: Vec<Listed>,
+    pub bookings: Vec<ListedBooking>,
     /// Whether these are all of them.
     pub complete: bool,
     /// The visitors without a desk, in order of time.
@@ -93,7 +93,7 @@ pub struct TodayDesk {
     pub free: Vec<Interval>,
 }
 
-impl Listed {
+impl ListedBooking {
     /// Whether a search finds it, by the user, the guest, the title or the desk.
     #[must_use]
     pub fn is_found_by(&self, search: &Search) -> bool {
@@ -181,11 +181,11 @@ fn today(
     let bookings = bookings.filter(|it| {
         it.approved_as.0.is_none() || it.space == space.id && it.interval.overlaps(day)
     });
-    let listed = |booking: Booking| Listed {
+    let listed = |booking: Booking| ListedBooking {
         user: query::user(view.store, booking.user),
         shown: view.show(&booking, caller.actor()),
     };
-    let mut bookings: Vec<Listed> = bookings.map(listed).collect();
+    let mut bookings: Vec<ListedBooking> = bookings.map(listed).collect();
     bookings.sort_by_key(|listed| listed.shown.details.booking.interval.starts());
     let zones = zones(whole, date)?;
     let slots = zones.values().flat_map(|(_, slots)| slots);

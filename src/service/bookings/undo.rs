@@ -32,13 +32,13 @@ impl Service {
 
     /// Cancels a booking, for staff. Unlike [`Self::cancel`], this works for a booking that has started, if it is only minutes old.
     #[crate::boxed]
-    pub async fn undo_booking(
+    pub async fn undo_booking_as_staff(
         &self,
         caller: &Caller,
         write: &Write,
         booking: BookingId,
     ) -> Result<Indexed<ShownBooking>, Failure> {
-        let command = Command::UndoBooking { since: Since, booking };
+        let command = Command::UndoBookingAsStaff { since: Since, booking };
         self.propose_and_show(caller.actor(), write, command).await
     }
 
@@ -47,13 +47,13 @@ impl Service {
     /// # Errors
     /// Refused as forbidden if [`Self::undo_deadline`] has none.
     #[crate::boxed]
-    pub async fn undo_creation(
+    pub async fn undo_own_booking(
         &self,
         caller: &Caller,
         write: &Write,
         booking: BookingId,
     ) -> Result<Indexed<ShownBooking>, Failure> {
-        let command = Command::UndoCreation { since: Since, booking };
+        let command = Command::UndoOwnBooking { since: Since, booking };
         self.propose_and_show(caller.actor(), write, command).await
     }
 

@@ -5,9 +5,9 @@
 
 use mesto_booking::{
     Actor, Command, Instant, Interval, Placement,
-    bookings::waitlist::{Wait, Wanted, ZonePlacements},
+    bookings::waitlist::{Wait, WantedDesks, ZonePlacements},
     ids::{DeskId, HallId, SpaceId, UserId, WaitId, ZoneId},
-    query::{self, Waiting},
+    query::{self, WaitlistPosition},
     spaces::layout::{Desk, DeskKind, Space},
     text::Amenity,
 };
@@ -66,7 +66,7 @@ impl Service {
         channel: Channel,
         space: Option<&str>,
         wanted: &NewWait,
-    ) -> Result<Indexed<Waiting>, Failure> {
+    ) -> Result<Indexed<WaitlistPosition>, Failure> {
         let prepare = || async {
             let command = self.prepare_wait(caller, channel, space, wanted).await;
             let user = wanted.user.unwrap_or(caller.user);
@@ -126,7 +126,7 @@ impl Service {
     pub(super) async fn show_waiting(
         &self,
         proposed: Proposed,
-    ) -> Result<Indexed<Waiting>, Failure> {
+    ) -> Result<Indexed<WaitlistPosition>, Failure> {
         let Indexed { value: wait, index } = outcome!(proposed, Waiting)?;
         let reached = self.replica.wait_applied(index, self.read_deadline());
         reached.await.map_err(|error| Failure::from(error).after())?;
@@ -174,7 +174,7 @@ impl Service {
         &self,
         caller: &Caller,
         consistency: Consistency,
-    ) -> Result<Indexed<Vec<Waiting>>, Failure> {
+    ) -> Result<Indexed<Vec<WaitlistPosition>>, Failure> {
         self.read_own(caller, consistency, |view| query::waits_of_user(view.store, caller.user))
             .await
     }
@@ -190,7 +190,7 @@ impl Service {
         caller: &Caller,
         consistency: Consistency,
         wait: WaitId,
-    ) -> Result<Indexed<Waiting>, Failure> {
+    ) -> Result<Indexed<WaitlistPosition>, Failure> {
         let indexed = self.read_own(caller, consistency, |view| {
             let waiting = query::wait(view.store, wait)?;
             let Wait { user, space, .. } = waiting.wait;
@@ -308,7 +308,7 @@ fn command(
     let schedule = Schedule::of(&shown)?;
     let ends_at = new.ends_at.unwrap_or_else(|| schedule.slot_end(new.starts_at));
     let interval = interval(new.starts_at, ends_at, "/ends_at")?;
-    let wanted = Wanted {
+    let wanted = WantedDesks {
         hall,
         zone,
         desk,

@@ -36,7 +36,7 @@ impl fmt::Debug for Image {
 /// A node's image cache and its limit on concurrent conversions.
 pub(crate) struct Images {
     /// An id is a hash of the content, so no entry is ever out of date.
-    cache: Mutex<Cache<ImageId, Image, Size>>,
+    cache: Mutex<Cache<ImageId, Image, ImageWeight>>,
     /// One conversion at a time, because one can take some hundred megabytes.
     conversions: Arc<Semaphore>,
 }
@@ -44,16 +44,16 @@ pub(crate) struct Images {
 impl Default for Images {
     fn default() -> Self {
         Self {
-            cache: Mutex::new(Cache::with_weighter(IMAGE_CACHE_BYTES, Size)),
+            cache: Mutex::new(Cache::with_weighter(IMAGE_CACHE_BYTES, ImageWeight)),
             conversions: Arc::new(Semaphore::new(1)),
         }
     }
 }
 
 #[derive(Clone)]
-struct Size;
+struct ImageWeight;
 
-impl Weighter<ImageId, Image> for Size {
+impl Weighter<ImageId, Image> for ImageWeight {
     fn weight(&self, _: &ImageId, image: &Image) -> u64 {
         image.bytes.len() as u64
     }

@@ -26,8 +26,8 @@ use crate::{
     Admin, Consistency, Failure, FieldError, Indexed, Service, Write,
     doctor::{MailRoute, NodeReport},
     entropy::random,
-    mail::{Email, Origin},
-    network::Network,
+    mail::{Email, StatedOrigin},
+    network::IpNetwork,
     replica::ControlError,
 };
 
@@ -35,7 +35,7 @@ use crate::{
 const MAX_SECRET_BYTES: usize = 2_048;
 
 /// New values by key. `null` removes the stored value. A number, a switch or a list may be given as text.
-pub type Changes = BTreeMap<String, Value>;
+pub type SettingChanges = BTreeMap<String, Value>;
 
 /// The node's side of the configuration.
 pub trait Configurator: Send + Sync + 'static {
@@ -43,7 +43,7 @@ pub trait Configurator: Send + Sync + 'static {
     fn settings(&self) -> Vec<Setting>;
 
     /// The values that this node's file and environment set, secrets included.
-    fn local_values(&self) -> Changes;
+    fn local_values(&self) -> SettingChanges;
 
     /// The value as it is stored, or why the key cannot have it.
     fn parse(&self, key: &str, value: &Value) -> Result<Value, FieldError>;
@@ -56,9 +56,9 @@ pub trait Configurator: Send + Sync + 'static {
         changed: &'a BTreeSet<String>,
     ) -> BoxFuture<'a, Result<(), Vec<FieldError>>>;
 
-    fn origin(&self) -> Origin;
+    fn origin(&self) -> StatedOrigin;
 
-    fn callable_networks(&self) -> Vec<Network>;
+    fn callable_networks(&self) -> Vec<IpNetwork>;
 
     /// Sends an email at once. Returns the server's reply, or why it was not sent.
     fn send_now<'a>(&'a self, email: &'a Email) -> BoxFuture<'a, Result<String, String>>;
@@ -70,14 +70,14 @@ pub trait Configurator: Send + Sync + 'static {
 /// The source of a value on a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Source {
+pub enum SettingSource {
     Default,
     Cluster,
     File,
     Environment,
 }
 
-impl Source {
+impl SettingSource {
     /// Whether it overrides a stored value.
     #[must_use]
     pub fn is_local(self) -> bool {
@@ -101,7 +101,7 @@ pub struct Setting {
     pub is_secret: bool,
     /// The value on this node; `null` if there is none, and for every secret. A secret is set unless its source is the default.
     pub value: Value,
-    pub source: Source,
+    pub source: SettingSource,
     /// The value in the cluster, if it has one; `null` for a secret.
     pub stored: Option<Value>,
     /// The members whose file or environment sets this key, as far as they are up.
@@ -144,7 +144,7 @@ impl Service {
     }
 
     /// The networks that webhooks may call beside the public Internet.
-    pub(crate) fn callable_networks(&self) -> Vec<Network> {
+    pub(crate) fn callable_networks(&self) -> Vec<IpNetwork> {
         match self.configurator.get() {
             Some(configurator) => configurator.callable_networks(),
             None => self.callable_networks.clone(),
@@ -152,7 +152,7 @@ impl Service {
     }
 
     /// A `Message-ID` for an email that is not about a ledger event.
-    pub(crate) fn new_message_id(&self, origin: &Origin) -> String {
+    pub(crate) fn new_message_id(&self, origin: &StatedOrigin) -> String {
         let domain = origin.sender.rsplit('@').next().unwrap_or_default();
         format!("{:032x}@{domain}", u128::from_be_bytes(random(self.entropy())))
     }
@@ -207,7 +207,7 @@ impl Service {
         &self,
         admin: &Admin,
         write: &Write,
-        mut changes: Changes,
+        mut changes: SettingChanges,
     ) -> Result<Indexed<ConfigView>, Failure> {
         let view = self.cluster_config(admin, Consistency::Linearizable).await?;
         self.require_format(since::CLUSTER_CONFIG).await?;
@@ -280,8 +280,12 @@ impl Service {
         Ok(Indexed { value, index })
     }
 
-    fn parse_changes(&self, changes: Changes, has_data_key: bool) -> Result<Change, Failure> {
-        let mut change = Change::default();
+    fn parse_changes(
+        &self,
+        changes: SettingChanges,
+        has_data_key: bool,
+    ) -> Result<ParsedChange, Failure> {
+        let mut change = ParsedChange::default();
         let mut errors = Vec::new();
         let configurator = self.configurator()?;
         for (key, value) in changes {
@@ -299,7 +303,11 @@ impl Service {
         if errors.is_empty() { Ok(change) } else { Err(Failure::Fields(errors)) }
     }
 
-    async fn check_change(&self, admin: &Admin, mut change: Change) -> Result<Change, Failure> {
+    async fn check_change(
+        &self,
+        admin: &Admin,
+        mut change: ParsedChange,
+    ) -> Result<ParsedChange, Failure> {
         let old = self.read_local(|view| StoredConfig::read(view.store, &self.data_keys));
         let old = old?.value;
         let by_admin = *admin != Admin::Operator;
@@ -324,7 +332,7 @@ impl Service {
         &self,
         admin: &Admin,
         write: &Write,
-        change: &Change,
+        change: &ParsedChange,
     ) -> Result<u64, Failure> {
         let proposed = self.propose_wrapped(admin.actor(), write, |active| {
             let mut secrets = BTreeMap::new();
@@ -348,7 +356,7 @@ impl Service {
 
 /// A parsed change, with its secrets in clear.
 #[derive(Default)]
-struct Change {
+struct ParsedChange {
     /// The version of the configuration with which it was checked.
     version: u32,
     values: BTreeMap<String, Option<String>>,
@@ -356,7 +364,7 @@ struct Change {
 }
 
 /// A fingerprint is stored, and a fast hash of a password could be guessed, so it has only the names of secrets.
-fn fingerprint(changes: &Changes) -> Fingerprint {
+fn fingerprint(changes: &SettingChanges) -> Fingerprint {
     let shown = changes.iter().map(|(key, value)| match ConfigSecret::of_key(key) {
         Some(_) => format!("{key:?}={};", value.is_null()),
         None => format!("{key:?}={value};"),

@@ -16,7 +16,7 @@ use super::{Finding, REPAIRED, Severity};
 use crate::{
     Failure, Service,
     i18n::Texts,
-    mail::{Email, Origin},
+    mail::{Email, StatedOrigin},
     replica::ClusterView,
 };
 
@@ -48,7 +48,7 @@ pub struct Alerts {
 
 /// The content of one email.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub struct Due {
+pub struct DueAlert {
     pub began: Vec<Finding>,
     /// The keys of the problems that are over.
     pub ended: Vec<String>,
@@ -94,7 +94,7 @@ impl Alerts {
         }
     }
 
-    pub fn note_sent(&mut self, due: &Due) {
+    pub fn note_sent(&mut self, due: &DueAlert) {
         self.merge(&due.counters);
     }
 
@@ -106,7 +106,7 @@ impl Alerts {
         view: &ClusterView,
         delay: Duration,
         turn: Duration,
-    ) -> Option<Due> {
+    ) -> Option<DueAlert> {
         let now = Instant::now();
         let settle = settle_time(delay);
         let counter = |key: &str| self.counters.get(key).copied().unwrap_or(0);
@@ -136,7 +136,7 @@ impl Alerts {
 
         let age = |finding: &Finding| now - self.seen[&key(finding)].0;
         let new = || problems().filter(|finding| !is_open(&key(finding)));
-        let mut due = Due::default();
+        let mut due = DueAlert::default();
         // Problems that began at about the same time go into one email.
         let delay_of = |finding: &Finding| {
             if is_repair(finding) { Duration::ZERO } else { delay }
@@ -159,7 +159,11 @@ impl Alerts {
 
 impl Service {
     /// The email about `due` for each active administrator, by this node's own state.
-    pub fn alert_emails(&self, due: &Due, origin: &Origin) -> Result<Vec<Email>, Failure> {
+    pub fn alert_emails(
+        &self,
+        due: &DueAlert,
+        origin: &StatedOrigin,
+    ) -> Result<Vec<Email>, Failure> {
         let mut emails = Vec::new();
         let mut after = None;
         loop {
@@ -183,7 +187,13 @@ impl Service {
         }
     }
 
-    fn alert(&self, due: &Due, to: &text::Email, language: Language, origin: &Origin) -> Email {
+    fn alert(
+        &self,
+        due: &DueAlert,
+        to: &text::Email,
+        language: Language,
+        origin: &StatedOrigin,
+    ) -> Email {
         let texts = Texts::of(language);
         let name = |kind: &str, node: Option<u64>| match node {
             Some(node) => format!("{kind} (node {node})"),

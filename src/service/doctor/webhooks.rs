@@ -2,7 +2,7 @@
 
 use mesto_booking::{
     Actor, Store, query,
-    webhooks::{State, Trouble, Webhook},
+    webhooks::{DeliveryFailure, Webhook, WebhookState},
 };
 
 use super::Finding;
@@ -14,7 +14,9 @@ const ATTEMPTS: u16 = 7;
 pub(super) fn stopped(store: &dyn Store) -> Vec<Finding> {
     let finding = |hook: Webhook| {
         let why = match hook.failing.map(|it| it.trouble) {
-            Some(Trouble::Answered { status }) => format!("its receiver responded with {status}"),
+            Some(DeliveryFailure::Answered { status }) => {
+                format!("its receiver responded with {status}")
+            }
             _ => "its receiver cannot be reached".to_owned(),
         };
         let has_owner = match hook.owner() {
@@ -22,14 +24,14 @@ pub(super) fn stopped(store: &dyn Store) -> Vec<Finding> {
             Actor::Operator | Actor::System => true,
         };
         let state = match hook.state {
-            State::Disabled => format!("is disabled: {why}"),
-            State::Paused if !has_owner => {
+            WebhookState::Disabled => format!("is disabled: {why}"),
+            WebhookState::Paused if !has_owner => {
                 "is paused: its owner is no longer an administrator".to_owned()
             }
-            State::Active if hook.failing.is_some_and(|it| it.attempts >= ATTEMPTS) => {
+            WebhookState::Active if hook.failing.is_some_and(|it| it.attempts >= ATTEMPTS) => {
                 format!("keeps failing: {why}")
             }
-            State::Active | State::Paused => return None,
+            WebhookState::Active | WebhookState::Paused => return None,
         };
         Some(Finding::new("webhook_stopped", None, format!("the webhook {} {state}", hook.id)))
     };

@@ -9,7 +9,7 @@ use mesto_booking::{
     accounts::account::{Role, User, UserStatus},
     bookings::booking::Booking,
     ids::HallId,
-    query::{self, BookingDetails, BookingFilter, MAX_PAGE_ITEMS, Reader},
+    query::{self, BookingDetails, BookingFilter, DetailsReader, MAX_PAGE_ITEMS},
     spaces::{
         desk_kind::DeskKind,
         layout::{Hall, Space},
@@ -18,9 +18,9 @@ use mesto_booking::{
 
 use super::{
     Selection,
-    sheet::{
-        Cell::{self, Number, Text, Time},
-        Heading, Sheet,
+    spreadsheet::{
+        ExportCell::{self, Number, Text, Time},
+        Heading, SpreadsheetWriter,
     },
 };
 use crate::{
@@ -43,7 +43,7 @@ fn text(value: Option<impl ToString>) -> String {
 /// A file of one space does not name it, so that it can be imported into any. `last` is a column that only some files need; it
 /// comes after all others, so that they keep their positions.
 fn header<'a>(
-    sheet: &mut Sheet,
+    sheet: &mut SpreadsheetWriter,
     headings: &[Heading<'a>],
     spaces: &[Space],
     last: impl IntoIterator<Item = Heading<'a>>,
@@ -52,12 +52,12 @@ fn header<'a>(
     sheet.header(&Vec::from_iter(headings.iter().copied().chain(space).chain(last)))
 }
 
-fn slug<'a>(space: &'a Space, spaces: &[Space]) -> Option<Cell<'a>> {
+fn slug<'a>(space: &'a Space, spaces: &[Space]) -> Option<ExportCell<'a>> {
     (spaces.len() > 1).then(|| Text(space.details.slug.as_str()))
 }
 
 /// The accounts that are not erased, oldest first.
-pub(super) fn members(sheet: &mut Sheet, service: &Service) -> Result<(), Failure> {
+pub(super) fn members(sheet: &mut SpreadsheetWriter, service: &Service) -> Result<(), Failure> {
     let mut rows = Vec::new();
     let mut after = None;
     loop {
@@ -106,7 +106,11 @@ fn member(view: &ReadView<'_>, user: &User) -> Option<[String; 8]> {
 }
 
 /// The desks that are not archived, by hall and label.
-pub(super) fn desks(sheet: &mut Sheet, service: &Service, spaces: &[Space]) -> Result<(), Failure> {
+pub(super) fn desks(
+    sheet: &mut SpreadsheetWriter,
+    service: &Service,
+    spaces: &[Space],
+) -> Result<(), Failure> {
     let headings = [
         HALL,
         ("label", 12),
@@ -154,9 +158,9 @@ pub(super) fn desks(sheet: &mut Sheet, service: &Service, spaces: &[Space]) -> R
 
 /// The bookings that hold or held their desks, by space and start.
 pub(super) fn bookings(
-    sheet: &mut Sheet,
+    sheet: &mut SpreadsheetWriter,
     service: &Service,
-    reader: Reader,
+    reader: DetailsReader,
     spaces: &[Space],
     selection: &Selection,
 ) -> Result<(), Failure> {
@@ -306,7 +310,7 @@ fn zoned(at: Instant, zone: &TimeZone) -> ZonedDateTime {
     Timestamp::from_millisecond(ms).unwrap_or(Timestamp::MAX).to_zoned_datetime(zone.clone())
 }
 
-pub(super) fn usage(sheet: &mut Sheet, usage: &Usage) -> Result<(), Failure> {
+pub(super) fn usage(sheet: &mut SpreadsheetWriter, usage: &Usage) -> Result<(), Failure> {
     let minutes = ["", "guest_"]
         .map(|whose| DeskKind::ALL.map(|kind| format!("{whose}{}_minutes", kind.name())));
     let minutes = minutes.iter().flatten().map(String::as_str).chain(["upcoming_minutes"]);
@@ -319,7 +323,8 @@ pub(super) fn usage(sheet: &mut Sheet, usage: &Usage) -> Result<(), Failure> {
         let own = DeskKind::ALL.map(|kind| member.used.own_minutes(kind));
         let guests = DeskKind::ALL.map(|kind| member.used.guest_minutes(kind));
         let minutes = own.into_iter().chain(guests).chain([member.used.upcoming_minutes()]);
-        let texts = [Cell::Date(&month), Text(member.email()), Text(member.name()), Text(&plan)];
+        let texts =
+            [ExportCell::Date(&month), Text(member.email()), Text(member.name()), Text(&plan)];
         sheet.row(texts.into_iter().chain(minutes.map(|it| Number(Some(it)))))?;
     }
     Ok(())

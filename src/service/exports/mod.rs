@@ -2,7 +2,7 @@
 
 pub mod csv;
 mod lists;
-mod sheet;
+mod spreadsheet;
 mod statement;
 
 use std::sync::Arc;
@@ -10,7 +10,7 @@ use std::sync::Arc;
 use jiff::civil::Date;
 use mesto_booking::{query, statistics::Month};
 
-use self::sheet::Sheet;
+use self::spreadsheet::SpreadsheetWriter;
 use crate::{Admin, Consistency, Failure, Indexed, Service, memberships::all_spaces};
 
 /// A sheet of Excel holds a few more.
@@ -20,7 +20,7 @@ pub(crate) const CONCURRENT_EXPORTS: usize = 2;
 
 /// The kind of records to export.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Subject {
+pub enum ExportKind {
     Members,
     Desks,
     Bookings,
@@ -28,7 +28,7 @@ pub enum Subject {
     Statement,
 }
 
-impl Subject {
+impl ExportKind {
     pub const ALL: [Self; 5] =
         [Self::Members, Self::Desks, Self::Bookings, Self::Usage, Self::Statement];
 
@@ -50,7 +50,7 @@ impl Subject {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Format {
+pub enum ExportFormat {
     /// Excel expects the separator of its locale: a semicolon where the comma is the decimal mark.
     Csv {
         separator: char,
@@ -89,14 +89,14 @@ impl Service {
     pub async fn export_list(
         self: &'async_recursion Arc<Self>,
         admin: &Admin,
-        subject: Subject,
-        format: Format,
+        subject: ExportKind,
+        format: ExportFormat,
         selection: &Selection,
     ) -> Result<Indexed<Export>, Failure> {
         let named = selection
             .space
             .as_deref()
-            .filter(|_| !matches!(subject, Subject::Members | Subject::Statement));
+            .filter(|_| !matches!(subject, ExportKind::Members | ExportKind::Statement));
         let spaces = self.read_as_admin(admin, |view| match named {
             Some(name) => query::space_by_id_or_slug(view.store, name).map(|space| vec![space]),
             None => {
@@ -113,13 +113,13 @@ impl Service {
             name = format!("{name}-{}", space.details.slug);
         }
         let mut usage = None;
-        if subject == Subject::Usage {
+        if subject == ExportKind::Usage {
             let read = self.usage(admin, Consistency::LOCAL, selection.month, named);
             let read = usage.insert(read.await?.value);
             name = format!("{name}-{}", read.statement.month);
         }
         let mut statement = None;
-        if subject == Subject::Statement {
+        if subject == ExportKind::Statement {
             let read = self.statement(admin, Consistency::LOCAL, selection.month);
             name = format!("{name}-{}", statement.insert(read.await?.value).month);
         }
@@ -128,12 +128,12 @@ impl Service {
         let reader = admin.actor().into();
         let written = tokio::task::spawn_blocking(move || {
             let _turn = turn;
-            let mut sheet = Sheet::new(format, subject.name())?;
+            let mut sheet = SpreadsheetWriter::new(format, subject.name())?;
             match (subject, usage, statement) {
                 (_, Some(usage), _) => lists::usage(&mut sheet, &usage),
                 (.., Some(statement)) => statement::write(&mut sheet, &statement),
-                (Subject::Desks, ..) => lists::desks(&mut sheet, &service, &spaces),
-                (Subject::Bookings, ..) => {
+                (ExportKind::Desks, ..) => lists::desks(&mut sheet, &service, &spaces),
+                (ExportKind::Bookings, ..) => {
                     lists::bookings(&mut sheet, &service, reader, &spaces, &selection)
                 }
                 _ => lists::members(&mut sheet, &service),

@@ -2,13 +2,13 @@
 
 use mesto_booking::spaces::desk_kind::DeskKind;
 
-use super::sheet::{
-    Cell::{Date, Hundredths, Text},
-    Heading, Sheet,
+use super::spreadsheet::{
+    ExportCell::{Date, Hundredths, Text},
+    Heading, SpreadsheetWriter,
 };
 use crate::{
     Failure,
-    statements::{read::Statement, row::Row},
+    statements::{read::Statement, row::StatementRow},
 };
 
 const HEADINGS: [Heading<'_>; 16] = [
@@ -30,10 +30,10 @@ const HEADINGS: [Heading<'_>; 16] = [
     ("corrects", 10),
 ];
 
-pub(super) fn write(sheet: &mut Sheet, statement: &Statement) -> Result<(), Failure> {
+pub(super) fn write(sheet: &mut SpreadsheetWriter, statement: &Statement) -> Result<(), Failure> {
     sheet.header(&HEADINGS)?;
     let month = statement.month.to_string();
-    for row in Row::all(statement) {
+    for row in StatementRow::all(statement) {
         let kinds = Vec::from_iter(row.line.kinds.listed().map(DeskKind::name)).join(", ");
         let [from, until] = [row.line.from, row.line.until]
             .map(|it| it.map(|it| it.to_string()).unwrap_or_default());

@@ -13,7 +13,7 @@ type Ticks = u128;
 const TICKS_PER_UNIT: Ticks = HOUR_MS as Ticks;
 
 #[derive(Debug)]
-pub(crate) struct Budget {
+pub(crate) struct WriteBudget {
     /// 0 means no limit.
     units_per_hour: u32,
     accounts_max: usize,
@@ -27,7 +27,7 @@ struct Buckets {
     fullest_first: BTreeSet<(Ticks, UserId)>,
 }
 
-impl Budget {
+impl WriteBudget {
     pub(crate) fn new(units_per_hour: u32, accounts_max: usize) -> Self {
         Self { units_per_hour, accounts_max, buckets: Mutex::default() }
     }
@@ -94,7 +94,7 @@ mod tests {
 
     #[test]
     fn a_bucket_refills_evenly_and_holds_one_hour() {
-        let budget = Budget::new(60, 8);
+        let budget = WriteBudget::new(60, 8);
         budget.debit(account(1), 59, 0);
         assert_eq!(budget.check(account(1), 0), Ok(()));
 
@@ -109,7 +109,7 @@ mod tests {
 
     #[test]
     fn neither_a_large_write_nor_a_wrong_clock_locks_an_account_out() {
-        let budget = Budget::new(1, 8);
+        let budget = WriteBudget::new(1, 8);
         budget.debit(account(1), 5_000, 24 * HOUR_MS);
 
         assert_eq!(budget.check(account(1), 24 * HOUR_MS), Err(3_600));
@@ -118,7 +118,7 @@ mod tests {
 
     #[test]
     fn a_full_table_forgets_the_account_that_has_spent_least() {
-        let budget = Budget::new(60, 2);
+        let budget = WriteBudget::new(60, 2);
         budget.debit(account(1), 60, 0);
         for number in 2..10 {
             budget.debit(account(number), 1, 0);

@@ -20,7 +20,7 @@ use mesto_booking::{
 };
 use serde::Serialize;
 
-use super::Work;
+use super::WorkKind;
 use crate::{
     Failure, ReadView, Service,
     limits::{ATTENDEES_PER_UNIT, TEXT_PER_UNIT_BYTES},
@@ -32,7 +32,7 @@ impl Service {
     pub(super) fn costly_work(
         &self,
         envelope: &Envelope,
-    ) -> Result<Option<(UserId, Work)>, Failure> {
+    ) -> Result<Option<(UserId, WorkKind)>, Failure> {
         let Actor::Member(account) = envelope.actor else {
             return self.work_by_link(&envelope.command);
         };
@@ -40,20 +40,20 @@ impl Service {
         let work = match &envelope.command {
             Command::CreateSeries { .. }
             | Command::ChangeSeries { .. }
-            | Command::CreateGroup { .. } => Some(Work::Large),
+            | Command::CreateGroup { .. } => Some(WorkKind::Large),
             Command::CancelSeries { .. }
             | Command::CancelGroup { .. }
-            | Command::UndoCreation { .. } => Some(Work::Exempt),
+            | Command::UndoOwnBooking { .. } => Some(WorkKind::Exempt),
             Command::CreateBookingWithInfo { .. }
             | Command::SetTitle { .. }
             | Command::JoinWaitlist { .. }
             | Command::Statement {
                 command: StatementCommand::Book { info: Some(_), .. }, ..
-            } => Some(Work::Small),
+            } => Some(WorkKind::Small),
             Command::MoveBooking { booking, .. } | Command::RestoreBooking { booking, .. } => {
                 let stored = self.read_local(|view| query::booking(view.store, *booking))?;
                 let has_info = stored.value.is_some_and(|booking| booking.info.0.is_some());
-                has_info.then_some(Work::Small)
+                has_info.then_some(WorkKind::Small)
             }
             Command::Meeting { command, .. } => meeting_work(command),
             _ => None,
@@ -62,7 +62,7 @@ impl Service {
     }
 
     /// An organiser can invite their own addresses, so the replies by link take turns under the organiser.
-    fn work_by_link(&self, command: &Command) -> Result<Option<(UserId, Work)>, Failure> {
+    fn work_by_link(&self, command: &Command) -> Result<Option<(UserId, WorkKind)>, Failure> {
         let Command::Meeting { command, .. } = command else {
             return Ok(None);
         };
@@ -72,20 +72,20 @@ impl Service {
         };
 
         let dates = self.read_local(|view| query::dates_of(view.store, token.meeting))?;
-        Ok(dates.value.first().map(|date| (date.user, Work::Exempt)))
+        Ok(dates.value.first().map(|date| (date.user, WorkKind::Exempt)))
     }
 }
 
-fn meeting_work(command: &MeetingCommand) -> Option<Work> {
+fn meeting_work(command: &MeetingCommand) -> Option<WorkKind> {
     match command {
         MeetingCommand::ChangeDetails { .. } | MeetingCommand::ExpectVisitor { .. } => {
-            Some(Work::Small)
+            Some(WorkKind::Small)
         }
         MeetingCommand::Respond { meeting: Meeting::Series(_), response, .. } => match response {
-            Response::Accepted => Some(Work::Large),
-            Response::Declined => Some(Work::Exempt),
+            Response::Accepted => Some(WorkKind::Large),
+            Response::Declined => Some(WorkKind::Exempt),
         },
-        MeetingCommand::DecideSeries { .. } => Some(Work::Exempt),
+        MeetingCommand::DecideSeries { .. } => Some(WorkKind::Exempt),
         _ => None,
     }
 }

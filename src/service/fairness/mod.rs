@@ -14,9 +14,9 @@ use std::sync::Arc;
 use mesto_booking::{DedupKey, Envelope, Reply};
 use tracing::Instrument;
 
-pub(crate) use budget::Budget;
+pub(crate) use budget::WriteBudget;
 pub use turns::AdmissionPermit;
-pub(crate) use turns::{Turn, Turns, Work};
+pub(crate) use turns::{Turn, Turns, WorkKind};
 
 use self::cost::Cost;
 use crate::{Caller, Context, Failure, Service, Write};
@@ -36,7 +36,7 @@ impl Service {
         &self,
         caller: &Caller,
         write: &Write,
-        work: Work,
+        work: WorkKind,
     ) -> Result<Write, Failure> {
         let turn = self.turns.take(&write.context, caller.user, work).await?;
 
@@ -59,7 +59,7 @@ impl Service {
 
         // The budget is checked within the turn, when the writes ahead of this one have been debited.
         let now_ms = self.now_ms();
-        let cost = if work == Work::Exempt {
+        let cost = if work == WorkKind::Exempt {
             Cost::default()
         } else if let Err(retry_after_s) = self.budget.check(account, now_ms) {
             return self.replay_or_refuse(envelope, retry_after_s).await;

@@ -18,7 +18,7 @@ use crate::{
 
 /// The kinds of costly work.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Work {
+pub(crate) enum WorkKind {
     /// Work on one booking. A few run at once.
     Small,
     /// Work on many bookings, which runs alone.
@@ -27,7 +27,7 @@ pub(crate) enum Work {
     Exempt,
 }
 
-impl Work {
+impl WorkKind {
     fn slots(self) -> u32 {
         match self {
             Self::Small => 1,
@@ -73,7 +73,7 @@ pub(crate) struct Turns {
     wait_max: Duration,
 }
 
-type Queues = Arc<Mutex<BTreeMap<QueueId, Queue>>>;
+type Queues = Arc<Mutex<BTreeMap<QueueId, TurnQueue>>>;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct QueueId {
@@ -82,7 +82,7 @@ struct QueueId {
 }
 
 #[derive(Debug)]
-struct Queue {
+struct TurnQueue {
     slots: Arc<Semaphore>,
     /// Both waiting and running.
     requests: usize,
@@ -90,7 +90,7 @@ struct Queue {
 
 /// Counts a request in its queue until it is dropped.
 #[derive(Debug)]
-struct Ticket {
+struct QueueGuard {
     id: QueueId,
     slots: Arc<Semaphore>,
     queues: Queues,
@@ -100,7 +100,7 @@ struct Ticket {
 #[derive(Debug)]
 pub(crate) struct Turn {
     _slots: OwnedSemaphorePermit,
-    _ticket: Ticket,
+    _ticket: QueueGuard,
     /// Bounds the requests that run without their [`AdmissionPermit`].
     _waiting: Option<OwnedSemaphorePermit>,
 }
@@ -120,13 +120,13 @@ impl Turns {
         &self,
         context: &Context,
         account: UserId,
-        work: Work,
+        work: WorkKind,
     ) -> Result<Arc<Turn>, Failure> {
         if let Some(turn) = &context.turn {
             return Ok(Arc::clone(turn));
         }
 
-        let id = QueueId { account, is_exempt: work == Work::Exempt };
+        let id = QueueId { account, is_exempt: work == WorkKind::Exempt };
         let ticket = self.join(id).ok_or_else(|| work.refusal())?;
 
         let mut waiting = None;
@@ -147,9 +147,9 @@ impl Turns {
     }
 
     /// Returns `None` if the queue is full.
-    fn join(&self, id: QueueId) -> Option<Ticket> {
+    fn join(&self, id: QueueId) -> Option<QueueGuard> {
         let mut queues = self.queues.lock();
-        let queue = queues.entry(id).or_insert_with(|| Queue {
+        let queue = queues.entry(id).or_insert_with(|| TurnQueue {
             slots: Arc::new(Semaphore::new(SMALL_WRITES_PER_ACCOUNT as usize)),
             requests: 0,
         });
@@ -158,10 +158,14 @@ impl Turns {
         }
 
         queue.requests += 1;
-        Some(Ticket { id, slots: Arc::clone(&queue.slots), queues: Arc::clone(&self.queues) })
+        Some(QueueGuard { id, slots: Arc::clone(&queue.slots), queues: Arc::clone(&self.queues) })
     }
 
-    async fn wait(&self, ticket: &Ticket, work: Work) -> Result<OwnedSemaphorePermit, Failure> {
+    async fn wait(
+        &self,
+        ticket: &QueueGuard,
+        work: WorkKind,
+    ) -> Result<OwnedSemaphorePermit, Failure> {
         let acquiring = Arc::clone(&ticket.slots).acquire_many_owned(work.slots());
         match tokio::time::timeout(self.wait_max, acquiring).await {
             Ok(slots) => Ok(slots.expect("the semaphore is never closed")),
@@ -170,7 +174,7 @@ impl Turns {
     }
 }
 
-impl Drop for Ticket {
+impl Drop for QueueGuard {
     fn drop(&mut self) {
         let mut queues = self.queues.lock();
         if let Some(queue) = queues.get_mut(&self.id) {
@@ -197,13 +201,13 @@ mod tests {
         let accounts = (0..=QUEUED_PER_NODE as u64).map(UserId::from_number);
         let requests = accounts.flat_map(|account| [account; 2]);
         let results =
-            join_all(requests.map(|account| turns.take(&context, account, Work::Large))).await;
+            join_all(requests.map(|account| turns.take(&context, account, WorkKind::Large))).await;
 
         let failures = results.iter().filter_map(|result| result.as_ref().err());
         let (shed, late): (Vec<_>, Vec<_>) =
             failures.partition(|failure| **failure == Failure::Busy);
         assert_eq!(shed.len(), 1);
-        assert_eq!(late, vec![&Work::Large.refusal(); QUEUED_PER_NODE]);
+        assert_eq!(late, vec![&WorkKind::Large.refusal(); QUEUED_PER_NODE]);
 
         drop(results);
         assert!(turns.queues.lock().is_empty());

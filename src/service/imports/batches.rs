@@ -12,8 +12,8 @@ use mesto_booking::{
 use tokio::time::Instant;
 
 use super::{
-    Job, Report,
-    file::{Record, Row, Rows},
+    ImportReport, Job,
+    file::{FileRow, RowValues, Rows},
     preview,
     report::{RowError, Tally},
     unproven::{self, Warned},
@@ -30,12 +30,12 @@ const RETRY_PAUSE: Duration = Duration::from_millis(100);
 const PAUSE_MAX: Duration = Duration::from_millis(20);
 
 /// Turns the records of a file into the rows of batches. It runs on a blocking thread.
-pub(super) trait Resolver: Send + 'static {
+pub(super) trait RowResolver: Send + 'static {
     type Row;
     const BATCH_ROWS: usize;
 
     /// For how many of [`Self::BATCH_ROWS`] a record counts. The last one of a batch may go past that number.
-    fn size_in_rows(_record: &Record) -> usize {
+    fn size_in_rows(_record: &RowValues) -> usize {
         1
     }
 
@@ -44,9 +44,9 @@ pub(super) trait Resolver: Send + 'static {
         &mut self,
         _service: &Service,
         number: u32,
-        record: Record,
-    ) -> Result<Vec<Part>, Unresolved> {
-        Ok(vec![Part::whole(number, record)])
+        record: RowValues,
+    ) -> Result<Vec<RowPart>, Unresolved> {
+        Ok(vec![RowPart::whole(number, record)])
     }
 
     /// Resolves the names in a record. A record may be resolved again after [`Self::reload`].
@@ -54,7 +54,7 @@ pub(super) trait Resolver: Send + 'static {
         &mut self,
         service: &Service,
         number: u32,
-        record: &Record,
+        record: &RowValues,
     ) -> Result<Self::Row, Unresolved>;
 
     fn batch(&self, rows: Vec<Self::Row>) -> Batch;
@@ -73,15 +73,15 @@ pub(super) trait Resolver: Send + 'static {
 }
 
 /// A row of the file, or one of its days.
-pub(super) struct Part {
+pub(super) struct RowPart {
     pub(super) number: u32,
     /// Set if the row has several parts.
     pub(super) date: Option<LocalDate>,
-    pub(super) record: Record,
+    pub(super) record: RowValues,
 }
 
-impl Part {
-    pub(super) fn whole(number: u32, record: Record) -> Self {
+impl RowPart {
+    pub(super) fn whole(number: u32, record: RowValues) -> Self {
         Self { number, date: None, record }
     }
 }
@@ -105,7 +105,7 @@ impl From<Failure> for Unresolved {
 }
 
 /// The state of an import, which goes to a blocking thread and back for each batch.
-struct Work<R> {
+struct ImportState<R> {
     service: Arc<Service>,
     actor: Actor,
     resolver: R,
@@ -113,9 +113,9 @@ struct Work<R> {
     tally: Tally,
     warned: Warned,
     /// The records of the current batch, which are kept until the batch is decided.
-    records: Vec<Part>,
+    records: Vec<RowPart>,
     /// The parts of the last row that did not fit into the batch.
-    waiting: VecDeque<Part>,
+    waiting: VecDeque<RowPart>,
     dry_run: Option<DryRun>,
     /// Whether the last batch changed something. If it did not, the next one is looked at first, so that a repeated import writes
     /// nothing to the log.
@@ -133,7 +133,7 @@ struct Prepared {
     outcome: Option<Indexed<BatchOutcome>>,
 }
 
-impl<R: Resolver> Work<R> {
+impl<R: RowResolver> ImportState<R> {
     /// The next batch, or the current one again if it was stale; `None` at the end of the file.
     fn prepare(&mut self) -> Result<Option<Prepared>, Failure> {
         if self.records.is_empty() {
@@ -147,7 +147,7 @@ impl<R: Resolver> Work<R> {
         let mut rows = Vec::new();
         let mut numbers = Vec::new();
         let mut refused = Vec::new();
-        for Part { number, date, record } in &self.records {
+        for RowPart { number, date, record } in &self.records {
             match self.resolver.resolve(&self.service, *number, record) {
                 Ok(row) => {
                     rows.push(row);
@@ -176,7 +176,7 @@ impl<R: Resolver> Work<R> {
                 self.records.push(part);
                 continue;
             }
-            let Some(Row { number, record }) = self.rows.next() else {
+            let Some(FileRow { number, record }) = self.rows.next() else {
                 break;
             };
             match record.map(|it| self.resolver.split(&self.service, number, it)) {
@@ -247,14 +247,14 @@ impl<R: Resolver> Work<R> {
 }
 
 impl Job<'_> {
-    pub(super) async fn run_batches<R: Resolver>(
+    pub(super) async fn run_batches<R: RowResolver>(
         &self,
         resolver: R,
         rows: Rows,
         tally: Tally,
-    ) -> Result<Indexed<Report>, Failure> {
+    ) -> Result<Indexed<ImportReport>, Failure> {
         self.service.require_format(since::IMPORTS).await?;
-        let mut work = Box::new(Work {
+        let mut work = Box::new(ImportState {
             service: Arc::clone(self.service),
             actor: self.admin.actor(),
             resolver,

@@ -13,11 +13,11 @@ use mesto_booking::{
 };
 
 use super::{
-    Job, Report,
-    batches::{Part, Resolver, Unresolved},
-    file::{self, Field, MAX_ROWS, Record, Rows},
+    ImportReport, Job,
+    batches::{RowPart, RowResolver, Unresolved},
+    file::{self, Field, MAX_ROWS, RowValues, Rows},
     members::for_each_user,
-    names::Index,
+    names::NameIndex,
     places::Places,
     report::{RowError, Tally, check_space, parse},
 };
@@ -27,7 +27,7 @@ pub(super) async fn import(
     job: &Job<'_>,
     rows: Rows,
     tally: Tally,
-) -> Result<Indexed<Report>, Failure> {
+) -> Result<Indexed<ImportReport>, Failure> {
     let service = job.service.clone();
     let space = job.space().await?.id;
     let places = job.turn.blocking(move || Places::read(&service, space));
@@ -43,20 +43,20 @@ pub(super) async fn import(
 struct Bookings {
     places: Places,
     /// The members by name; read on first use.
-    people: Option<Index<UserId>>,
+    people: Option<NameIndex<UserId>>,
     /// By user, desk, start and end.
     first_rows: HashMap<(UserId, DeskId, u64, u64), u32>,
     /// Bounds the bookings that rows of several days add.
     days_left: usize,
 }
 
-impl Resolver for Bookings {
+impl RowResolver for Bookings {
     type Row = BookingRow;
     const BATCH_ROWS: usize = MAX_BOOKING_ROWS;
 
-    fn size_in_rows(record: &Record) -> usize {
+    fn size_in_rows(record: &RowValues) -> usize {
         match record {
-            Record::Booking(row) if row.guest.is_some() => ROWS_PER_GUEST,
+            RowValues::Booking(row) if row.guest.is_some() => ROWS_PER_GUEST,
             _ => 1,
         }
     }
@@ -66,24 +66,24 @@ impl Resolver for Bookings {
         &mut self,
         service: &Service,
         number: u32,
-        record: Record,
-    ) -> Result<Vec<Part>, Unresolved> {
-        let Record::Booking(row) = &record else {
-            return Ok(vec![Part::whole(number, record)]);
+        record: RowValues,
+    ) -> Result<Vec<RowPart>, Unresolved> {
+        let RowValues::Booking(row) = &record else {
+            return Ok(vec![RowPart::whole(number, record)]);
         };
         let stretches = self.places.stretches(row, &mut self.days_left);
         if stretches.as_ref().is_ok_and(Vec::is_empty) {
-            return Ok(vec![Part::whole(number, record)]);
+            return Ok(vec![RowPart::whole(number, record)]);
         }
         // A fault of the whole row is reported once.
         self.holder(service, row)?;
         guest(service, row)?;
         let stretches = stretches?;
         let is_divided = stretches.len() > 1;
-        let parts = stretches.into_iter().map(|(date, [start, end])| Part {
+        let parts = stretches.into_iter().map(|(date, [start, end])| RowPart {
             number,
             date: is_divided.then_some(date),
-            record: Record::Booking(file::BookingRow { start, end, ..row.clone() }),
+            record: RowValues::Booking(file::BookingValues { start, end, ..row.clone() }),
         });
         Ok(parts.collect())
     }
@@ -92,9 +92,9 @@ impl Resolver for Bookings {
         &mut self,
         service: &Service,
         number: u32,
-        record: &Record,
+        record: &RowValues,
     ) -> Result<BookingRow, Unresolved> {
-        let Record::Booking(row) = record else {
+        let RowValues::Booking(row) = record else {
             return Err(Failure::Internal("a file of bookings has another record").into());
         };
         let (user, title) = self.holder(service, row)?;
@@ -148,7 +148,10 @@ impl Resolver for Bookings {
     }
 }
 
-fn guest(service: &Service, row: &file::BookingRow) -> Result<Added<8, Option<Guest>>, RowError> {
+fn guest(
+    service: &Service,
+    row: &file::BookingValues,
+) -> Result<Added<8, Option<Guest>>, RowError> {
     let Some(cells) = &row.guest else {
         return Ok(Added(None));
     };
@@ -168,7 +171,7 @@ impl Bookings {
     fn holder(
         &mut self,
         service: &Service,
-        row: &file::BookingRow,
+        row: &file::BookingValues,
     ) -> Result<(UserId, Option<Title>), Unresolved> {
         check_space(row.space.as_deref(), self.places.space.details.slug.as_str())?;
         if row.cancelled {
@@ -180,7 +183,7 @@ impl Bookings {
         Ok((user, title.transpose()?))
     }
 
-    fn user(&mut self, service: &Service, row: &file::BookingRow) -> Result<UserId, Unresolved> {
+    fn user(&mut self, service: &Service, row: &file::BookingValues) -> Result<UserId, Unresolved> {
         if row.email.is_none() && row.name.is_none() && row.guest.is_some() {
             return Ok(UserId::NOBODY);
         }
@@ -195,7 +198,7 @@ impl Bookings {
             return user?.value.map(|user| user.id).ok_or_else(unknown);
         }
         if self.people.is_none() {
-            let mut people = Index::default();
+            let mut people = NameIndex::default();
             for_each_user(service, |_, user| {
                 if let Some(name) = user.display_name {
                     people.insert(name.into(), user.id);

@@ -8,19 +8,19 @@ use mesto_booking::{
     ids::{HallId, SpaceId},
     query,
     spaces::layout::{
-        Desk, DeskKind, FloorDesk, FloorDraft, HallDraft, MAX_DESKS_PER_HALL, MAX_FEATURES,
-        MAX_HALLS_PER_SPACE, MAX_PLAN_SIDE, Plan, Point, Space, ZoneDraft, ZoneRules,
+        Desk, DeskKind, FloorDesk, FloorDraft, FloorPlan, HallDraft, MAX_DESKS_PER_HALL,
+        MAX_FEATURES, MAX_HALLS_PER_SPACE, MAX_PLAN_SIDE, Point, Space, ZoneDraft, ZoneRules,
         digest_of_names,
     },
     text::{Amenity, Name},
 };
 
 use super::{
-    Job, Report,
-    file::{DeskRow, Field, Record, Row},
+    ImportReport, Job,
+    file::{DeskRow, Field, FileRow, RowValues},
     layout::{Area, lay_out},
-    names::Index,
-    preview::{self, Value},
+    names::NameIndex,
+    preview::{self, PreviewValue},
     report::{RowError, Tally, check_space, parse},
 };
 use crate::{
@@ -34,9 +34,9 @@ const NEW_PLAN: (u16, u16) = (1_200, 800);
 
 pub(super) async fn import(
     job: &Job<'_>,
-    rows: impl Iterator<Item = Row> + Send + 'static,
+    rows: impl Iterator<Item = FileRow> + Send + 'static,
     mut tally: Tally,
-) -> Result<Indexed<Report>, Failure> {
+) -> Result<Indexed<ImportReport>, Failure> {
     let service = job.service.clone();
     let space = job.space().await?;
     let (id, mut index) = (space.id, *service.replica.applied().borrow());
@@ -72,22 +72,22 @@ pub(super) async fn import(
 /// The halls of a space, stored and new.
 struct Floors {
     space: Space,
-    floors: Vec<Floor>,
-    by_name: Index<usize>,
+    floors: Vec<PlannedHall>,
+    by_name: NameIndex<usize>,
 }
 
-struct Floor {
+struct PlannedHall {
     /// `None` until a new hall is saved.
     id: Option<HallId>,
     version: Option<u32>,
     is_archived: bool,
     hall: HallDraft,
-    desks: Vec<Item>,
-    by_label: Index<usize>,
+    desks: Vec<PlannedDesk>,
+    by_label: NameIndex<usize>,
 }
 
 /// A desk as it is to be.
-struct Item {
+struct PlannedDesk {
     stored: Option<Desk>,
     draft: FloorDesk,
     has_position: bool,
@@ -112,9 +112,10 @@ impl Floors {
                 u8::try_from(at).ok()
             };
             let desks = desks?.value.into_iter();
-            let desks: Vec<Item> = desks.map(|it| Item::stored(zone_of(&it), it)).collect();
+            let desks: Vec<PlannedDesk> =
+                desks.map(|it| PlannedDesk::stored(zone_of(&it), it)).collect();
             let labels = desks.iter().map(|desk| desk.draft.label.to_string());
-            floors.push(Floor {
+            floors.push(PlannedHall {
                 id: Some(hall.id),
                 version: Some(hall.version),
                 is_archived: hall.is_archived(),
@@ -136,13 +137,13 @@ impl Floors {
         Ok(Self { by_name: names.zip(0..).collect(), space, floors })
     }
 
-    fn merge(&mut self, rows: impl Iterator<Item = Row>, tally: &mut Tally) {
+    fn merge(&mut self, rows: impl Iterator<Item = FileRow>, tally: &mut Tally) {
         let mut without_hall = Vec::new();
-        for Row { number, record } in rows {
+        for FileRow { number, record } in rows {
             match record {
-                Ok(Record::Desk(row)) if row.hall.is_none() => without_hall.push((number, row)),
-                Ok(Record::Desk(row)) => self.add(number, &row, tally),
-                Ok(Record::Member(_) | Record::Booking(_)) => {}
+                Ok(RowValues::Desk(row)) if row.hall.is_none() => without_hall.push((number, row)),
+                Ok(RowValues::Desk(row)) => self.add(number, &row, tally),
+                Ok(RowValues::Member(_) | RowValues::Booking(_)) => {}
                 Err(problem) => tally.unreadable(number, problem),
             }
         }
@@ -177,7 +178,7 @@ impl Floors {
             let why = format!("a space has at most {MAX_HALLS_PER_SPACE} halls");
             return Err(RowError::new(Field::Hall, "full", why));
         }
-        let mut floor = Floor::new(parse(Field::Hall, name)?);
+        let mut floor = PlannedHall::new(parse(Field::Hall, name)?);
         floor.add(number, row)?;
         self.by_name.insert(name.clone(), self.floors.len());
         self.floors.push(floor);
@@ -185,10 +186,14 @@ impl Floors {
     }
 }
 
-impl Floor {
+impl PlannedHall {
     fn new(name: Name) -> Self {
-        let plan =
-            Plan { width: NEW_PLAN.0, height: NEW_PLAN.1, walls: Vec::new(), labels: Vec::new() };
+        let plan = FloorPlan {
+            width: NEW_PLAN.0,
+            height: NEW_PLAN.1,
+            walls: Vec::new(),
+            labels: Vec::new(),
+        };
         let zones = Vec::new();
         Self {
             id: None,
@@ -196,7 +201,7 @@ impl Floor {
             is_archived: false,
             hall: HallDraft { name, plan, zones },
             desks: Vec::new(),
-            by_label: Index::default(),
+            by_label: NameIndex::default(),
         }
     }
 
@@ -231,7 +236,7 @@ impl Floor {
             item.draft = draft;
         } else {
             self.by_label.insert(row.label.clone(), self.desks.len());
-            self.desks.push(Item {
+            self.desks.push(PlannedDesk {
                 stored: None,
                 draft,
                 has_position: row.at.is_some(),
@@ -392,7 +397,7 @@ fn amenities(names: &[String], old: &BTreeSet<Amenity>) -> Result<BTreeSet<Ameni
     Ok(all)
 }
 
-impl Item {
+impl PlannedDesk {
     fn stored(zone: Option<u8>, desk: Desk) -> Self {
         Self {
             draft: desk.to_draft().in_zone(zone),
@@ -408,7 +413,7 @@ impl Item {
         self.draft.spec.kind.0.or(stored).unwrap_or_default()
     }
 
-    fn values(&self, hall: &HallDraft) -> Vec<(Field, Value)> {
+    fn values(&self, hall: &HallDraft) -> Vec<(Field, PreviewValue)> {
         let draft = &self.draft;
         let zone = draft.zone.and_then(|at| hall.zones.get(usize::from(at)));
         let stored = self.stored.as_ref().and_then(|desk| desk.capacity.0);

@@ -1,6 +1,6 @@
 //! Automatic layout: places desks that have no position in rows, beside the existing contents of a floor plan.
 
-use mesto_booking::spaces::layout::{DeskKind, MAX_PLAN_SIDE, Plan, Point, Size};
+use mesto_booking::spaces::layout::{DeskKind, FloorPlan, MAX_PLAN_SIDE, Point, Size};
 
 /// The free space around a desk, in plan units.
 const GAP: i32 = 40;
@@ -46,7 +46,7 @@ impl Area {
     }
 
     /// Enlarges a plan, as far as it may be, so that this lies on it with a gap.
-    pub(super) fn fit_on(self, plan: &mut Plan) {
+    pub(super) fn fit_on(self, plan: &mut FloorPlan) {
         plan.width = plan.width.max(side(self.right + GAP));
         plan.height = plan.height.max(side(self.bottom + GAP));
     }
@@ -58,7 +58,7 @@ fn side(units: i32) -> u16 {
 
 /// Positions for desks of these kinds, in order, that overlap no desk, wall or label. The plan grows if it must. There are fewer
 /// positions than desks only if the largest plan is full.
-pub(super) fn lay_out(plan: &mut Plan, desks: &[Area], kinds: &[DeskKind]) -> Vec<Point> {
+pub(super) fn lay_out(plan: &mut FloorPlan, desks: &[Area], kinds: &[DeskKind]) -> Vec<Point> {
     let walls = plan.walls.iter().map(|wall| Area {
         left: wall.from.x.min(wall.to.x).into(),
         top: wall.from.y.min(wall.to.y).into(),
@@ -128,7 +128,7 @@ mod tests {
     fn a_full_hall_is_laid_out_in_steps_without_an_overlap() {
         let point = |x, y| Point { x, y };
         let wall = Wall { from: point(300, 0), to: point(300, 400) };
-        let mut plan = Plan { width: 600, height: 400, walls: vec![wall], labels: Vec::new() };
+        let mut plan = FloorPlan { width: 600, height: 400, walls: vec![wall], labels: Vec::new() };
         let mut areas = vec![Area::of_desk(point(120, 150), DeskKind::Room, None, 45)];
         for count in [1, 2, 60, MAX_DESKS_PER_HALL - 64] {
             let kinds: Vec<_> = DeskKind::ALL.into_iter().cycle().take(count).collect();

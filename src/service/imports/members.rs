@@ -9,15 +9,15 @@ use mesto_booking::{
     ids::{MembershipPlanId, SpaceId, UserId},
     imports::{Batch, MAX_MEMBER_ROWS, MemberRow, needs_invitation},
     query,
-    reply::Kind,
+    reply::RecordKind,
     text::{Email, Name},
 };
 
 use super::{
-    Job, Report,
-    batches::{Resolver, Unresolved},
-    file::{self, Field, Record, Rows},
-    names::Index,
+    ImportReport, Job,
+    batches::{RowResolver, Unresolved},
+    file::{self, Field, RowValues, Rows},
+    names::NameIndex,
     only_space,
     report::{RowError, Tally, parse},
 };
@@ -27,14 +27,14 @@ pub(super) async fn import(
     job: &Job<'_>,
     rows: Rows,
     tally: Tally,
-) -> Result<Indexed<Report>, Failure> {
+) -> Result<Indexed<ImportReport>, Failure> {
     if job.import.invite && !job.service.sends_email() {
         let why = "the cluster sends no email; set up [mail], or import without invitations";
         return Err(Failure::field("/invite", "mail_off", why));
     }
     let members = job.service.read_as_admin(job.admin, |view| {
         let plans = query::membership_plans(view.store).into_iter();
-        Members {
+        MemberResolver {
             invite: job.import.invite,
             is_operator: *job.admin == Admin::Operator,
             plans: plans.map(|plan| (plan.name.into(), plan.id)).collect(),
@@ -57,13 +57,13 @@ pub(super) async fn import(
     job.run_batches(members, rows, tally).await
 }
 
-struct Members {
+struct MemberResolver {
     invite: bool,
     /// An administrator cannot change their own role, so one remains. The operator's import must count them.
     is_operator: bool,
-    plans: Index<MembershipPlanId>,
+    plans: NameIndex<MembershipPlanId>,
     /// The spelling of each team that exists, or that an earlier row has named.
-    teams: Index<Name>,
+    teams: NameIndex<Name>,
     only_space: Option<SpaceId>,
     first_rows: HashMap<Email, u32>,
     /// The administrators who can sign in and whom no row has demoted; read on first use.
@@ -81,7 +81,7 @@ fn marks(name: Option<&impl ToString>, phone: Option<&impl ToString>) -> Vec<Str
     name.map(|it| text::fold(&it.to_string())).into_iter().chain(digits).collect()
 }
 
-impl Resolver for Members {
+impl RowResolver for MemberResolver {
     type Row = MemberRow;
     /// This many of the longest rows with phone numbers and teams fit into a command.
     const BATCH_ROWS: usize = MAX_MEMBER_ROWS / 2;
@@ -90,9 +90,9 @@ impl Resolver for Members {
         &mut self,
         service: &Service,
         number: u32,
-        record: &Record,
+        record: &RowValues,
     ) -> Result<MemberRow, Unresolved> {
-        let Record::Member(row) = record else {
+        let RowValues::Member(row) = record else {
             return Err(Failure::Internal("a file of members has another record").into());
         };
         let email: Email = parse(Field::Email, &row.email)?;
@@ -148,7 +148,7 @@ impl Resolver for Members {
                 "unverified_account",
                 "somebody has registered this address and not verified it; if the account is this person's, change it by hand",
             ),
-            Refusal::NotFound(Kind::MembershipPlan) => {
+            Refusal::NotFound(RecordKind::MembershipPlan) => {
                 RowError::new(Field::Plan, "unknown_plan", refusal.to_string())
             }
             Refusal::Full { .. } => RowError::new(Field::Team, refusal.code(), refusal.to_string()),
@@ -157,7 +157,7 @@ impl Resolver for Members {
     }
 }
 
-impl Members {
+impl MemberResolver {
     fn plan(&self, name: &str) -> Result<MembershipPlanId, RowError> {
         let unknown = || RowError::unknown(Field::Plan, "unknown_plan", "membership plan", name);
         self.plans.one(Field::Plan, name)?.copied().ok_or_else(unknown)
@@ -180,7 +180,7 @@ impl Members {
         service: &Service,
         email: &Email,
         kind: RoleKind,
-        row: &file::MemberRow,
+        row: &file::MemberValues,
     ) -> Result<Role, Unresolved> {
         let read = service.read_local(|view| {
             let named = |slug: &String| query::space_id(view.store, &slug.to_lowercase());

@@ -28,11 +28,11 @@ use mesto_booking::{query, spaces::layout::Space};
 use parking_lot::Mutex;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
-use self::file::{DeskRow, FileError, Kind, Record, Row, Table};
+use self::file::{DeskRow, FileError, FileKind, FileRow, FileTable, RowValues};
 use self::report::Tally;
 pub use self::{
-    preview::{StoredRow, Value},
-    report::{Problem, Report},
+    preview::{PreviewValue, StoredRow},
+    report::{ImportProblem, ImportReport},
 };
 use crate::{
     Admin, Consistency, Context, Failure, Indexed, ReadView, Service, memberships::all_spaces,
@@ -44,7 +44,7 @@ pub const WARNINGS: [&str; 2] = [unproven::UNVERIFIED_ADDRESS, members::POSSIBLE
 /// The parameters of an import, apart from the file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Import {
-    pub kind: Kind,
+    pub kind: FileKind,
     /// The id or slug of the space of desks and bookings. It may be left out if there is only one space.
     pub space: Option<String>,
     /// Reports what would happen, and changes nothing.
@@ -74,8 +74,8 @@ impl From<Failure> for ImportFailure {
 
 /// How far the running import is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Progress {
-    pub kind: Kind,
+pub struct ImportProgress {
+    pub kind: FileKind,
     pub rows: usize,
     pub done: usize,
 }
@@ -84,7 +84,7 @@ pub struct Progress {
 #[derive(Debug)]
 pub(crate) struct Imports {
     turns: Arc<Semaphore>,
-    progress: Arc<Mutex<Option<Progress>>>,
+    progress: Arc<Mutex<Option<ImportProgress>>>,
 }
 
 impl Default for Imports {
@@ -95,10 +95,10 @@ impl Default for Imports {
 
 /// The right to run an import. Blocking work holds a clone, because it continues when its request is dropped.
 #[derive(Clone)]
-struct Turn(Arc<Running>);
+struct ImportPermit(Arc<Running>);
 
 struct Running {
-    progress: Arc<Mutex<Option<Progress>>>,
+    progress: Arc<Mutex<Option<ImportProgress>>>,
     _permit: OwnedSemaphorePermit,
 }
 
@@ -109,16 +109,16 @@ impl Drop for Running {
 }
 
 impl Imports {
-    async fn turn(&self) -> Turn {
+    async fn turn(&self) -> ImportPermit {
         let permit = Arc::clone(&self.turns).acquire_owned().await;
-        Turn(Arc::new(Running {
+        ImportPermit(Arc::new(Running {
             progress: Arc::clone(&self.progress),
             _permit: permit.expect("the semaphore is never closed"),
         }))
     }
 }
 
-impl Turn {
+impl ImportPermit {
     /// Runs `work` off the async threads.
     async fn blocking<T: Send + 'static>(
         &self,
@@ -135,12 +135,12 @@ impl Turn {
 
     async fn read(
         &self,
-        kind: Kind,
+        kind: FileKind,
         bytes: Bytes,
         options: &file::Options,
-    ) -> Result<Arc<Table>, ImportFailure> {
+    ) -> Result<Arc<FileTable>, ImportFailure> {
         let options = options.clone();
-        let table = self.blocking(move || Table::read(&bytes, kind, &options));
+        let table = self.blocking(move || FileTable::read(&bytes, kind, &options));
         Ok(Arc::new(table.await??))
     }
 
@@ -158,7 +158,7 @@ struct Job<'a> {
     admin: &'a Admin,
     context: &'a Context,
     import: &'a Import,
-    turn: Turn,
+    turn: ImportPermit,
 }
 
 impl Service {
@@ -173,7 +173,7 @@ impl Service {
         context: &Context,
         import: &Import,
         (bytes, options): (Bytes, &file::Options),
-    ) -> Result<Indexed<Report>, ImportFailure> {
+    ) -> Result<Indexed<ImportReport>, ImportFailure> {
         let job = self.import_job(admin, context, import).await;
         let table = job.turn.read(import.kind, bytes, options).await?;
         job.run_table(table).await
@@ -183,10 +183,10 @@ impl Service {
     #[crate::boxed]
     pub async fn read_import_file(
         &self,
-        kind: Kind,
+        kind: FileKind,
         bytes: Bytes,
         options: &file::Options,
-    ) -> Result<Arc<Table>, ImportFailure> {
+    ) -> Result<Arc<FileTable>, ImportFailure> {
         self.imports.turn().await.read(kind, bytes, options).await
     }
 
@@ -197,8 +197,8 @@ impl Service {
         admin: &Admin,
         context: &Context,
         import: &Import,
-        table: &Arc<Table>,
-    ) -> Result<Indexed<Report>, ImportFailure> {
+        table: &Arc<FileTable>,
+    ) -> Result<Indexed<ImportReport>, ImportFailure> {
         let job = self.import_job(admin, context, import).await;
         job.run_table(Arc::clone(table)).await
     }
@@ -212,9 +212,9 @@ impl Service {
         context: &Context,
         space: &str,
         desks: Vec<DeskRow>,
-    ) -> Result<Indexed<Report>, Failure> {
+    ) -> Result<Indexed<ImportReport>, Failure> {
         let import = Import {
-            kind: Kind::Desks,
+            kind: FileKind::Desks,
             space: Some(space.to_owned()),
             dry_run: false,
             invite: false,
@@ -222,7 +222,7 @@ impl Service {
         let rows = desks
             .into_iter()
             .zip(1..)
-            .map(|(desk, number)| Row { number, record: Ok(Record::Desk(desk)) });
+            .map(|(desk, number)| FileRow { number, record: Ok(RowValues::Desk(desk)) });
         let job = self.import_job(admin, context, &import).await;
         desks::import(&job, rows, Tally::default()).await
     }
@@ -233,7 +233,7 @@ impl Service {
         &self,
         admin: &Admin,
         consistency: Consistency,
-    ) -> Result<Indexed<Option<Progress>>, Failure> {
+    ) -> Result<Indexed<Option<ImportProgress>>, Failure> {
         let progress = |_: &ReadView<'_>| *self.imports.progress.lock();
         self.read_as_admin_at(admin, consistency, progress).await
     }
@@ -250,15 +250,19 @@ impl Service {
 }
 
 impl Job<'_> {
-    async fn run_table(&self, table: Arc<Table>) -> Result<Indexed<Report>, ImportFailure> {
+    async fn run_table(
+        &self,
+        table: Arc<FileTable>,
+    ) -> Result<Indexed<ImportReport>, ImportFailure> {
         let kind = self.import.kind;
-        *self.turn.0.progress.lock() = Some(Progress { kind, rows: table.row_count(), done: 0 });
+        *self.turn.0.progress.lock() =
+            Some(ImportProgress { kind, rows: table.row_count(), done: 0 });
         let tally = Tally::of(&table, kind);
         let rows = self.turn.blocking(move || table.rows()).await??;
         let report = match kind {
-            Kind::Members => Box::pin(members::import(self, rows, tally)).await,
-            Kind::Desks => Box::pin(desks::import(self, rows, tally)).await,
-            Kind::Bookings => Box::pin(bookings::import(self, rows, tally)).await,
+            FileKind::Members => Box::pin(members::import(self, rows, tally)).await,
+            FileKind::Desks => Box::pin(desks::import(self, rows, tally)).await,
+            FileKind::Bookings => Box::pin(bookings::import(self, rows, tally)).await,
         };
         Ok(report?)
     }

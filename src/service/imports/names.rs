@@ -7,15 +7,15 @@ use crate::text::{ambiguous, fold};
 
 /// Values by name. Letter case, Unicode form, and the kind of spaces and dashes do not count.
 #[derive(Debug)]
-pub(super) struct Index<T>(HashMap<String, Vec<(String, T)>>);
+pub(super) struct NameIndex<T>(HashMap<String, Vec<(String, T)>>);
 
-impl<T> Default for Index<T> {
+impl<T> Default for NameIndex<T> {
     fn default() -> Self {
         Self(HashMap::new())
     }
 }
 
-impl<T> FromIterator<(String, T)> for Index<T> {
+impl<T> FromIterator<(String, T)> for NameIndex<T> {
     fn from_iter<I: IntoIterator<Item = (String, T)>>(values: I) -> Self {
         let mut index = Self::default();
         for (name, value) in values {
@@ -25,7 +25,7 @@ impl<T> FromIterator<(String, T)> for Index<T> {
     }
 }
 
-impl<T> Index<T> {
+impl<T> NameIndex<T> {
     pub(super) fn insert(&mut self, name: String, value: T) {
         let equal = self.0.entry(fold(&name));
         // Most names are there once.

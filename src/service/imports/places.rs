@@ -14,7 +14,7 @@ use mesto_booking::{
 use super::{
     batches::Unresolved,
     file::{self, Field, Moment},
-    names::Index,
+    names::NameIndex,
     report::RowError,
 };
 use crate::{
@@ -38,12 +38,12 @@ pub(super) struct Places {
     format: u32,
     /// The space's settings as seen by each zone that has its own rules.
     zones: BTreeMap<ZoneId, Space>,
-    halls: Index<HallId>,
-    desks: Index<Place>,
+    halls: NameIndex<HallId>,
+    desks: NameIndex<DeskLocation>,
 }
 
 #[derive(Debug, Clone, Copy)]
-struct Place {
+struct DeskLocation {
     desk: DeskId,
     hall: HallId,
     zone: Option<ZoneId>,
@@ -58,11 +58,11 @@ impl Places {
             Some((query::space(view.store, space)?, rules, halls))
         });
         let (space, rules, halls) = read?.value.ok_or(Failure::NotFound("space"))?;
-        let mut desks = Index::default();
+        let mut desks = NameIndex::default();
         for hall in &halls {
             let of_hall = service.read_local(|view| query::desks_of_hall(view.store, hall));
             for desk in of_hall?.value {
-                let place = Place {
+                let place = DeskLocation {
                     desk: desk.id,
                     hall: hall.id,
                     zone: desk.zone,
@@ -83,7 +83,7 @@ impl Places {
         })
     }
 
-    fn schedule(&self, place: Place) -> Result<Schedule<'_>, Failure> {
+    fn schedule(&self, place: DeskLocation) -> Result<Schedule<'_>, Failure> {
         let space = place.zone.and_then(|zone| self.zones.get(&zone));
         Schedule::of(space.unwrap_or(&self.space))
     }
@@ -92,7 +92,7 @@ impl Places {
     /// row has none. Each day after the first is taken from `days_left`.
     pub(super) fn stretches(
         &self,
-        row: &file::BookingRow,
+        row: &file::BookingValues,
         days_left: &mut usize,
     ) -> Result<Vec<(LocalDate, [Moment; 2])>, Unresolved> {
         let date = |moment| {
@@ -136,7 +136,7 @@ impl Places {
     pub(super) fn place(
         &self,
         user: UserId,
-        row: &file::BookingRow,
+        row: &file::BookingValues,
     ) -> Result<ImportRow, Unresolved> {
         let place = self.desk(row)?;
         let schedule = self.schedule(place)?;
@@ -163,7 +163,7 @@ impl Places {
         })
     }
 
-    fn desk(&self, row: &file::BookingRow) -> Result<Place, RowError> {
+    fn desk(&self, row: &file::BookingValues) -> Result<DeskLocation, RowError> {
         let hall = row.hall.as_deref().map(|name| {
             let unknown = || RowError::unknown(Field::Hall, "unknown_hall", "hall", name);
             self.halls.one(Field::Hall, name)?.ok_or_else(unknown)
@@ -196,7 +196,7 @@ impl Places {
     }
 
     /// The desks with this label. Archived ones count only if there is no other.
-    fn labelled(&self, label: &str, hall: Option<HallId>) -> Vec<Place> {
+    fn labelled(&self, label: &str, hall: Option<HallId>) -> Vec<DeskLocation> {
         let mut found: Vec<_> = self.desks.equal(label).iter().collect();
         found.retain(|(_, place)| hall.is_none_or(|hall| place.hall == hall));
         if found.iter().any(|(_, place)| !place.is_archived) {
@@ -209,7 +209,7 @@ impl Places {
     }
 
     /// The desks that a location can mean which has a label and up to `depth` names: those of its hall and of the space.
-    fn located(&self, location: &str, hall: Option<HallId>, depth: u8) -> Vec<Place> {
+    fn located(&self, location: &str, hall: Option<HallId>, depth: u8) -> Vec<DeskLocation> {
         let mut found = Vec::new();
         let joints = JOINERS.iter().flat_map(|it| location.match_indices(it));
         for (at, joiner) in joints.take(if depth == 0 { 0 } else { MAX_JOINTS }) {

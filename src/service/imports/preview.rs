@@ -15,11 +15,11 @@ pub(super) const PREVIEW_ROWS: usize = 10;
 pub struct StoredRow {
     pub row: u32,
     /// The fields that the import sets.
-    pub values: Vec<(Field, Value)>,
+    pub values: Vec<(Field, PreviewValue)>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Value {
+pub enum PreviewValue {
     /// A role and a kind are given by their stable names.
     Text(String),
     /// With the time zone of the space.
@@ -27,7 +27,7 @@ pub enum Value {
 }
 
 /// Writes a time as in RFC 3339, by the space's clock.
-impl fmt::Display for Value {
+impl fmt::Display for PreviewValue {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Text(text) => f.write_str(text),
@@ -41,12 +41,16 @@ impl fmt::Display for Value {
     }
 }
 
-pub(super) fn text(field: Field, value: Option<impl ToString>) -> Option<(Field, Value)> {
-    Some((field, Value::Text(value?.to_string())))
+pub(super) fn text(field: Field, value: Option<impl ToString>) -> Option<(Field, PreviewValue)> {
+    Some((field, PreviewValue::Text(value?.to_string())))
 }
 
 /// The values of one row of a batch, with names in place of ids.
-pub(super) fn of_batch(view: &ReadView<'_>, batch: &Batch, index: usize) -> Vec<(Field, Value)> {
+pub(super) fn of_batch(
+    view: &ReadView<'_>,
+    batch: &Batch,
+    index: usize,
+) -> Vec<(Field, PreviewValue)> {
     let values = match batch {
         Batch::Members { rows, .. } => {
             let row = &rows[index];
@@ -77,7 +81,7 @@ pub(super) fn of_batch(view: &ReadView<'_>, batch: &Batch, index: usize) -> Vec<
             let desk = query::desk(view.store, booking.desk);
             let hall = desk.as_ref().and_then(|it| query::hall(view.store, it.hall));
             let zone = query::space(view.store, *space).map(|it| it.details.time_zone);
-            let time = |field, at| Some((field, Value::Time(at, zone.clone()?)));
+            let time = |field, at| Some((field, PreviewValue::Time(at, zone.clone()?)));
             let guest = rows[index].guest.0.as_ref().map(Option::as_ref);
             let guest_name = guest.map(|it| it.map_or(UNNAMED_GUEST, |it| it.name.as_str()));
             vec![

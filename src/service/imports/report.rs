@@ -3,8 +3,8 @@
 use mesto_booking::spaces::calendar::LocalDate;
 
 use super::{
-    file::{self, Field, Kind, Table},
-    preview::{PREVIEW_ROWS, StoredRow, Value},
+    file::{self, Field, FileKind, FileTable},
+    preview::{PREVIEW_ROWS, PreviewValue, StoredRow},
 };
 use crate::{
     FieldError,
@@ -15,7 +15,7 @@ use crate::{
 const QUOTED_CHARS: usize = 80;
 
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Report {
+pub struct ImportReport {
     /// The sum of the next four.
     pub rows: usize,
     pub created: usize,
@@ -27,15 +27,15 @@ pub struct Report {
     /// The sheet that was read, if the file is a workbook.
     pub sheet: Option<String>,
     /// The ignored sheets and columns, and then one for each refused row, in the order of the file.
-    pub problems: Vec<Problem>,
+    pub problems: Vec<ImportProblem>,
     /// Doubts about rows that are not refused, in the order of the file.
-    pub warnings: Vec<Problem>,
+    pub warnings: Vec<ImportProblem>,
     /// The first rows that are not refused, as they are stored.
     pub preview: Vec<StoredRow>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Problem {
+pub struct ImportProblem {
     /// As a spreadsheet shows it, from 1; `None` for an ignored sheet or column.
     pub row: Option<u32>,
     /// The column's header, unless the whole row is at fault.
@@ -107,21 +107,21 @@ fn cut(text: &str) -> String {
 /// A report in the making.
 #[derive(Debug, Default)]
 pub(super) struct Tally {
-    pub(super) report: Report,
+    pub(super) report: ImportReport,
     headers: Vec<(Field, String)>,
 }
 
 impl Tally {
-    pub(super) fn of(table: &Table, kind: Kind) -> Self {
+    pub(super) fn of(table: &FileTable, kind: FileKind) -> Self {
         let header = |field: &Field| Some((*field, cut(table.header_of(*field)?)));
-        let ignored = |header: String| Problem {
+        let ignored = |header: String| ImportProblem {
             row: None,
             column: Some(cut(&header)),
             code: "ignored_column",
             detail: format!("the column “{}” is ignored", cut(&header)),
         };
         let others = table.sheets().iter().filter(|it| Some(it.as_str()) != table.sheet());
-        let others = others.map(|sheet| Problem {
+        let others = others.map(|sheet| ImportProblem {
             row: None,
             column: None,
             code: "ignored_sheet",
@@ -129,17 +129,17 @@ impl Tally {
         });
         Self {
             headers: kind.fields().iter().filter_map(header).collect(),
-            report: Report {
+            report: ImportReport {
                 sheet: table.sheet().map(str::to_owned),
                 problems: others.chain(table.ignored().into_iter().map(ignored)).collect(),
-                ..Report::default()
+                ..ImportReport::default()
             },
         }
     }
 
     pub(super) fn refuse(&mut self, row: u32, error: RowError) {
         let header = self.headers.iter().find(|it| Some(it.0) == error.field);
-        let problem = file::Problem {
+        let problem = file::RowProblem {
             column: header.map(|(_, header)| header.clone()),
             code: error.code,
             detail: error.detail,
@@ -149,7 +149,7 @@ impl Tally {
 
     pub(super) fn warn(&mut self, row: u32, warning: RowError) {
         let header = self.headers.iter().find(|it| Some(it.0) == warning.field);
-        self.report.warnings.push(Problem {
+        self.report.warnings.push(ImportProblem {
             row: Some(row),
             column: header.map(|(_, header)| header.clone()),
             code: warning.code,
@@ -157,9 +157,9 @@ impl Tally {
         });
     }
 
-    pub(super) fn unreadable(&mut self, row: u32, problem: file::Problem) {
+    pub(super) fn unreadable(&mut self, row: u32, problem: file::RowProblem) {
         self.report.refused += 1;
-        self.report.problems.push(Problem {
+        self.report.problems.push(ImportProblem {
             row: Some(row),
             column: problem.column.as_deref().map(cut),
             code: problem.code,
@@ -168,7 +168,11 @@ impl Tally {
     }
 
     /// Adds a row to the preview if it is among the first. Rows may come in any order.
-    pub(super) fn preview(&mut self, row: u32, values: impl FnOnce() -> Vec<(Field, Value)>) {
+    pub(super) fn preview(
+        &mut self,
+        row: u32,
+        values: impl FnOnce() -> Vec<(Field, PreviewValue)>,
+    ) {
         let preview = &mut self.report.preview;
         let at = preview.partition_point(|it| it.row <= row);
         if at < PREVIEW_ROWS {
@@ -182,9 +186,9 @@ impl Tally {
         report.created + report.updated + report.unchanged + report.refused
     }
 
-    pub(super) fn finish(self) -> Report {
+    pub(super) fn finish(self) -> ImportReport {
         let rows = self.counted();
-        let mut report = Report { rows, ..self.report };
+        let mut report = ImportReport { rows, ..self.report };
         report.problems.sort_by_key(|problem| problem.row);
         report
     }

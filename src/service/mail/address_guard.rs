@@ -6,7 +6,7 @@ use std::net::{IpAddr, SocketAddr};
 
 use super::SmtpProblem;
 use crate::{
-    network::Network,
+    network::IpNetwork,
     webhooks::ssrf::{is_public, may_call},
 };
 
@@ -14,7 +14,7 @@ use crate::{
 pub(super) async fn resolve(
     host: &str,
     port: u16,
-    allowed: Option<&[Network]>,
+    allowed: Option<&[IpNetwork]>,
     sends_secret_in_clear: bool,
 ) -> Result<Vec<SocketAddr>, SmtpProblem> {
     let found = tokio::net::lookup_host((host, port)).await;
@@ -33,7 +33,7 @@ pub(super) async fn resolve(
 }
 
 fn judge(
-    allowed: &[Network],
+    allowed: &[IpNetwork],
     address: IpAddr,
     sends_secret_in_clear: bool,
 ) -> Result<(), SmtpProblem> {

@@ -95,13 +95,13 @@ pub(super) fn cause_of(event: &Event) -> Option<UserId> {
 
 /// Whether an event that belongs to no thread may cause an email.
 fn may_cause_email(kind: &EventKind) -> bool {
-    use mesto_booking::accounts::identity::Identity;
+    use mesto_booking::accounts::identity::AccountEvent;
     matches!(
         kind,
         EventKind::Identity(
-            Identity::Invited { .. }
-                | Identity::TeamInvitationMade { .. }
-                | Identity::PassGiven { .. }
+            AccountEvent::Invited { .. }
+                | AccountEvent::TeamInvitationMade { .. }
+                | AccountEvent::PassGiven { .. }
         ) | EventKind::StaffEmailDue { .. }
             | EventKind::AttendeeArrived { .. }
             | EventKind::VisitorArrived { .. }

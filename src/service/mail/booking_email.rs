@@ -19,9 +19,9 @@ use mesto_booking::{
 };
 
 use super::{
-    booking_event::{Date, Viewer, is_removal},
+    booking_event::{Date, EventRecipient, is_removal},
     i18n::Texts,
-    plan::{Origin, Recipient, language_of},
+    plan::{Recipient, StatedOrigin, language_of},
     quoting::{Quoted, UserText, host_name, name_of},
 };
 use crate::{
@@ -57,16 +57,16 @@ pub(super) struct BookingEmail {
 pub(super) struct About {
     pub(super) wording: Wording,
     pub(super) approval: Option<Approval>,
-    pub(super) cause: Option<Cause>,
-    pub(super) place: Place,
-    pub(super) rows: Vec<Row>,
+    pub(super) cause: Option<ChangeReason>,
+    pub(super) place: EmailLocation,
+    pub(super) rows: Vec<EmailDetail>,
     /// The parts of its calendar event.
-    pub(super) events: Vec<ical::Event>,
+    pub(super) events: Vec<ical::IcalEvent>,
 }
 
 /// A cause of a change that has its own text.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Cause {
+pub(super) enum ChangeReason {
     /// An edit of the desk or of the opening hours.
     Place,
     /// A change that waited was declined or has expired.
@@ -86,7 +86,7 @@ pub(super) enum Wording {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Place {
+pub(super) struct EmailLocation {
     /// The label of the desk, or the zone or hall of a waitlist entry.
     pub(super) desk: String,
     pub(super) kind: DeskKind,
@@ -97,7 +97,7 @@ pub(super) struct Place {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) enum Row {
+pub(super) enum EmailDetail {
     Title(Quoted),
     Description(Quoted),
     Address(String),
@@ -131,7 +131,7 @@ impl BookingEmail {
     pub(super) fn of(
         view: &ReadView<'_>,
         event: &Event,
-        origin: &Origin,
+        origin: &StatedOrigin,
         cluster: &str,
     ) -> Option<Self> {
         let notification = notification_of_any_age(view.store, event, view.now)?;
@@ -163,7 +163,7 @@ impl BookingEmail {
                     reply_to.as_ref(),
                     attendee.as_ref().and(link.as_ref()),
                 );
-                let viewer = Viewer {
+                let viewer = EventRecipient {
                     view,
                     addressee: notification.addressee,
                     user: notification.user,
@@ -214,7 +214,7 @@ fn footnotes(
 }
 
 fn about_booking(
-    viewer: &Viewer<'_>,
+    viewer: &EventRecipient<'_>,
     event: &Event,
     notification: &Notification,
     date: &Date,
@@ -235,11 +235,11 @@ fn about_booking(
         .take_while(|_| is_of_series || topic == Topic::Changed);
     let entry = Vec::from_iter(entry.map(|it| it.kind));
     let cause = if entry.contains(&EventKind::Declined { booking: booking.id }) {
-        Some(Cause::NotApproved).filter(|_| booking.is_active() && !booking.is_pending())
+        Some(ChangeReason::NotApproved).filter(|_| booking.is_active() && !booking.is_pending())
     } else {
         let is_own = wording != Wording::ToAttendee && wording != Wording::ToGuest;
         (is_own && entry.contains(&EventKind::PlaceChanged { booking: booking.id }))
-            .then_some(Cause::Place)
+            .then_some(ChangeReason::Place)
     };
     let dates =
         if booking.recurring_event().is_some() { viewer.dates_beside(date) } else { Vec::new() };
@@ -263,11 +263,11 @@ fn about_booking(
 }
 
 fn rows(
-    viewer: &Viewer<'_>,
+    viewer: &EventRecipient<'_>,
     event: &Event,
-    (topic, wording, cause): (Topic, Wording, Option<Cause>),
+    (topic, wording, cause): (Topic, Wording, Option<ChangeReason>),
     date: &Date,
-) -> Vec<Row> {
+) -> Vec<EmailDetail> {
     let view = viewer.view;
     let details = &date.details;
     let booking = &date.details.booking;
@@ -301,7 +301,7 @@ fn rows(
         && !booking.is_pending();
     // The reason belongs to the cancellation or the decision that is in force, and to no earlier event.
     let is_of_reason = topic == Topic::Cancelled && booking.cancelled_at == Some(event.at)
-        || cause == Some(Cause::NotApproved);
+        || cause == Some(ChangeReason::NotApproved);
     let reason = details.notice.clone().filter(|_| is_of_reason && !to_attendee).and_then(|it| {
         if event.actor == Actor::Member(booking.user) {
             viewer.quote(booking, it)
@@ -313,31 +313,36 @@ fn rows(
         details.approved_label.as_ref().zip(booking.approved_as.0.as_ref()).filter(|_| to_user);
     let address = query::space(view.store, booking.space).and_then(|it| it.details.address.0);
     let rows = [
-        date.title.clone().map(Row::Title),
-        date.guest_name.clone().map(Row::Guest),
-        (is_news && is_uninformed).then_some(Row::GuestNotEmailed),
-        (is_news && not_emailed > 0).then_some(Row::AttendeesNotEmailed(not_emailed)),
-        (to_attendee && booking.is_pending()).then_some(Row::Pending),
-        booking.unavailable.0.map(Row::Unavailable),
-        organiser.map(Row::Organiser),
-        Some(Row::Desk),
-        Some(Row::Hall),
-        address.map(|it| Row::Address(it.into())),
-        Some(Row::Time),
-        approved.map(|(label, it)| Row::ApprovedAs(label.to_string(), it.interval)),
-        (booking.hold.filter(|_| topic == Topic::Held)).map(|it| Row::HeldUntil(it.until)),
+        date.title.clone().map(EmailDetail::Title),
+        date.guest_name.clone().map(EmailDetail::Guest),
+        (is_news && is_uninformed).then_some(EmailDetail::GuestNotEmailed),
+        (is_news && not_emailed > 0).then_some(EmailDetail::AttendeesNotEmailed(not_emailed)),
+        (to_attendee && booking.is_pending()).then_some(EmailDetail::Pending),
+        booking.unavailable.0.map(EmailDetail::Unavailable),
+        organiser.map(EmailDetail::Organiser),
+        Some(EmailDetail::Desk),
+        Some(EmailDetail::Hall),
+        address.map(|it| EmailDetail::Address(it.into())),
+        Some(EmailDetail::Time),
+        approved.map(|(label, it)| EmailDetail::ApprovedAs(label.to_string(), it.interval)),
+        (booking.hold.filter(|_| topic == Topic::Held)).map(|it| EmailDetail::HeldUntil(it.until)),
         (booking.check_in.filter(|_| is_awaited && !is_removal && !to_attendee))
-            .map(|it| Row::CheckInBy(it.ends())),
+            .map(|it| EmailDetail::CheckInBy(it.ends())),
         (to_user && !is_removal && balance::has_overage(view.store, booking))
-            .then_some(Row::Overage),
-        reason.map(Row::Reason),
-        date.description.clone().filter(|_| !is_removal).map(Row::Description),
+            .then_some(EmailDetail::Overage),
+        reason.map(EmailDetail::Reason),
+        date.description.clone().filter(|_| !is_removal).map(EmailDetail::Description),
     ];
     rows.into_iter().flatten().collect()
 }
 
 /// The dates that an entry has reached, and all that are unusual now, because this email may have taken the place of earlier ones.
-fn series_rows(now: Instant, entry: &[EventKind], dates: &[Date], rule: &[LocalDate]) -> Vec<Row> {
+fn series_rows(
+    now: Instant,
+    entry: &[EventKind],
+    dates: &[Date],
+    rule: &[LocalDate],
+) -> Vec<EmailDetail> {
     let affected = dates
         .iter()
         .filter(|it| entry.iter().any(|kind| kind.booking() == Some(it.details.booking.id)));
@@ -352,17 +357,19 @@ fn series_rows(now: Instant, entry: &[EventKind], dates: &[Date], rule: &[LocalD
         .max_by_key(|one| on.iter().filter(|it| shape(it) == *one).count());
     let is_off_rule = |it: &Date| !rule.contains(&it.details.booking.local.date);
     let other = on.iter().filter(|it| Some(shape(it)) != usual || is_off_rule(it));
-    let other =
-        other.map(|it| Row::OtherDate(it.details.desk_label.to_string(), it.event.interval));
+    let other = other
+        .map(|it| EmailDetail::OtherDate(it.details.desk_label.to_string(), it.event.interval));
     let last = on.last().map(|it| it.event.interval.starts());
     let is_booked = |date| on.iter().any(|it| it.details.booking.local.date == date);
     let gone = upcoming().filter(|it| {
         !is_booked(it.details.booking.local.date) && Some(it.event.interval.starts()) < last
     });
-    let mut rows = vec![Row::Affected(affected.count())];
-    rows.extend(last.map(|it| Row::Dates(on.len(), it)));
+    let mut rows = vec![EmailDetail::Affected(affected.count())];
+    rows.extend(last.map(|it| EmailDetail::Dates(on.len(), it)));
     rows.extend(other.take(LISTED_DATES_MAX));
-    rows.extend(gone.take(LISTED_DATES_MAX).map(|it| Row::CancelledDate(it.event.interval)));
+    rows.extend(
+        gone.take(LISTED_DATES_MAX).map(|it| EmailDetail::CancelledDate(it.event.interval)),
+    );
     rows
 }
 
@@ -372,9 +379,9 @@ fn place(
     desk: String,
     kind: DeskKind,
     interval: Interval,
-) -> Option<Place> {
+) -> Option<EmailLocation> {
     let space = query::space(view.store, hall.space)?.details;
-    Some(Place {
+    Some(EmailLocation {
         desk,
         kind,
         hall: hall.name.to_string(),
@@ -403,7 +410,7 @@ fn about_wait(view: &ReadView<'_>, event: &Event, wait: WaitId) -> Option<About>
         approval: None,
         cause: None,
         place: place(view, &hall, name, wanted.kind(), interval)?,
-        rows: vec![Row::Desk, Row::Hall, Row::Time],
+        rows: vec![EmailDetail::Desk, EmailDetail::Hall, EmailDetail::Time],
         events: Vec::new(),
     })
 }

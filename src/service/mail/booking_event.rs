@@ -11,7 +11,7 @@ use mesto_booking::{
         attendee::{Attendance, Attendee},
         invitation::Meeting,
     },
-    query::{self, BookingDetails, Reader},
+    query::{self, BookingDetails, DetailsReader},
 };
 
 use super::{
@@ -24,7 +24,7 @@ use crate::{
 };
 
 /// The recipient of an email about a booking.
-pub(super) struct Viewer<'a> {
+pub(super) struct EventRecipient<'a> {
     pub(super) view: &'a ReadView<'a>,
     pub(super) addressee: Addressee,
     /// Their account, or else the host's.
@@ -43,7 +43,7 @@ pub(super) struct Date {
     pub(super) title: Option<Quoted>,
     pub(super) description: Option<Quoted>,
     pub(super) guest_name: Option<Quoted>,
-    pub(super) event: ical::Event,
+    pub(super) event: ical::IcalEvent,
 }
 
 impl Date {
@@ -53,7 +53,7 @@ impl Date {
     }
 }
 
-impl Viewer<'_> {
+impl EventRecipient<'_> {
     /// Quotes a text of a booking's user.
     pub(super) fn quote(&self, booking: &Booking, text: impl Into<String>) -> Option<Quoted> {
         let is_attendee = matches!(self.addressee, Addressee::Attendee(_));
@@ -64,9 +64,9 @@ impl Viewer<'_> {
 
     pub(super) fn date(&self, booking: &Booking, attendee: Option<Attendee>) -> Date {
         let reader = match &attendee {
-            Some(it) if it.state == Attendance::Removed => Reader::Outsider,
-            Some(_) => Reader::Invitee { is_verified: self.is_verified },
-            None if self.addressee == Addressee::Guest => Reader::Guest,
+            Some(it) if it.state == Attendance::Removed => DetailsReader::Outsider,
+            Some(_) => DetailsReader::Invitee { is_verified: self.is_verified },
+            None if self.addressee == Addressee::Guest => DetailsReader::Guest,
             None => Actor::Member(self.user).into(),
         };
         let details = self.view.details(booking, reader);
@@ -82,7 +82,7 @@ impl Viewer<'_> {
         let has_accepted = attendee.as_ref().is_none_or(|it| it.accepted.0.is_some());
         event.parties = Some(ical::Parties { has_accepted, ..self.parties.clone() });
         if attendee.as_ref().is_some_and(|it| !it.is_invited()) {
-            event.status = ical::Status::Cancelled;
+            event.status = ical::EventStatus::Cancelled;
         }
         Date { details, attendee, title, description, guest_name, event }
     }
@@ -111,11 +111,13 @@ impl Viewer<'_> {
         topic: Topic,
         date: &Date,
         dates: &[Date],
-    ) -> Vec<ical::Event> {
+    ) -> Vec<ical::IcalEvent> {
         let booking = &date.details.booking;
         // A calendar program ignores a message whose stamp is not later than that of the last one.
-        let current =
-            ical::Event { changed_at: date.event.changed_at.max(cause.at), ..date.event.clone() };
+        let current = ical::IcalEvent {
+            changed_at: date.event.changed_at.max(cause.at),
+            ..date.event.clone()
+        };
         if let Some((series, _)) =
             booking.recurring_event().and_then(|id| query::series(self.view.store, id))
         {
@@ -148,8 +150,8 @@ fn before_removal(
     view: &ReadView<'_>,
     event: &Event,
     booking: &Booking,
-    current: ical::Event,
-) -> Option<ical::Event> {
+    current: ical::IcalEvent,
+) -> Option<ical::IcalEvent> {
     let removal = query::events_of_entry(view.store, booking.index)
         .filter(|it| it.kind.booking() == Some(booking.id))
         .filter_map(|it| notification_of_any_age(view.store, &it, view.now))
@@ -157,8 +159,12 @@ fn before_removal(
     let is_unsent = removal.email.number() >= query::mail_outbox(view.store).cursor
         || query::failed_email(view.store, removal.email).is_some_and(|it| it.retry_at.is_some());
     let is_request = booking.approval.0.is_some_and(|it| it != Approval::Approved);
-    is_unsent.then(|| ical::Event {
-        status: if is_request { ical::Status::Tentative } else { ical::Status::Confirmed },
+    is_unsent.then(|| ical::IcalEvent {
+        status: if is_request {
+            ical::EventStatus::Tentative
+        } else {
+            ical::EventStatus::Confirmed
+        },
         sequence: current.sequence - 1,
         changed_at: event.at,
         ..current

@@ -23,7 +23,7 @@ const BATCH_PAGES: usize = 128;
 
 /// The next emails after the cursor.
 #[derive(Debug)]
-pub(super) struct Batch {
+pub(super) struct DueEmails {
     /// The current cursor.
     pub(super) from: u64,
     /// The cursor after the emails are sent.
@@ -54,9 +54,9 @@ impl Service {
         backlog: &mut Backlog,
         looked: u64,
         of_any_age: bool,
-    ) -> Result<Batch, Failure> {
+    ) -> Result<DueEmails, Failure> {
         let from = self.mail_outbox()?.cursor;
-        let mut batch = Batch {
+        let mut batch = DueEmails {
             from,
             to: from.max(looked),
             more: false,
@@ -139,7 +139,7 @@ impl Service {
     }
 }
 
-impl Batch {
+impl DueEmails {
     /// Returns whether it has read a whole page. `successors` remembers which later emails will be sent.
     fn read_page(
         &mut self,

@@ -144,7 +144,7 @@ fn sanitize(name: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use mesto_booking::mail::Trouble;
+    use mesto_booking::mail::MailFailure;
 
     use super::*;
     use crate::mail::fixtures::password_reset;
@@ -264,6 +264,6 @@ mod tests {
         let mut bad = email("ltr_1@mesto");
         bad.to = "nobody".to_owned();
         let refused = open(home.path(), FolderKind::Bookings).send(&bad).await;
-        assert_eq!(refused, Err(SendError::Rejected(Trouble::Malformed)));
+        assert_eq!(refused, Err(SendError::Rejected(MailFailure::Malformed)));
     }
 }

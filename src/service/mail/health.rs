@@ -27,7 +27,7 @@ const PROBE_WAIT_MIN: Duration = Duration::from_secs(1);
 const PROBE_WAIT_MAX: Duration = Duration::from_secs(30);
 
 #[derive(Debug, Default)]
-pub(super) struct Health {
+pub(super) struct MailHealth {
     /// Counts the attempts, to order them.
     attempts: u64,
     last_success: Option<(u64, Instant)>,
@@ -58,7 +58,7 @@ struct Streak {
     probe: Option<(Instant, Duration)>,
 }
 
-impl Health {
+impl MailHealth {
     pub(super) fn rarely_used() -> Self {
         Self { is_rarely_used: true, ..Self::default() }
     }

@@ -5,7 +5,7 @@ use mesto_booking::{
     Actor, Interval,
     accounts::{
         account::{Role, User},
-        identity::Identity,
+        identity::AccountEvent,
     },
     bookings::booking::Booking,
     ids::UserId,
@@ -59,7 +59,7 @@ impl LinkEmail {
     /// The email that an event calls for, while its invitation or pass is there.
     pub(super) fn of(view: &ReadView<'_>, event: &Event) -> Option<(Recipient, Self)> {
         let (user, to, topic) = match event.kind {
-            EventKind::Identity(Identity::TeamInvitationMade { team, invitation }) => {
+            EventKind::Identity(AccountEvent::TeamInvitationMade { team, invitation }) => {
                 let invitation = query::team_invitation(view.store, invitation)
                     .filter(|it| it.is_open(view.store, view.now))?;
                 (
@@ -68,7 +68,7 @@ impl LinkEmail {
                     LinkEmail::TeamInvitation(query::team(view.store, team)?.name),
                 )
             }
-            EventKind::Identity(Identity::PassGiven { user, pass })
+            EventKind::Identity(AccountEvent::PassGiven { user, pass })
                 if view.now <= event.at.plus_ms(MAX_AGE_MS) =>
             {
                 (

@@ -27,7 +27,7 @@ use std::{
 use mesto_booking::{
     ids::{EmailId, UserId, index_of},
     mail::{
-        FailedEmail, MAX_AGE_MS, MAX_ATTEMPTS, NO_REPLY, SendAttempt, Thread, Trouble,
+        FailedEmail, MAX_AGE_MS, MAX_ATTEMPTS, MailFailure, NO_REPLY, SendAttempt, Thread,
         max_failed_emails,
     },
 };
@@ -41,9 +41,9 @@ use super::{
     SendError, Transport,
     backlog::{Backlog, cause_of},
     due::Retry,
-    health::Health,
+    health::MailHealth,
     outbox::retry_in_ms,
-    plan::{Content, Delivery, Origin, Recipient},
+    plan::{Content, Delivery, Recipient, StatedOrigin},
     throttle::Throttled,
 };
 use crate::{Context, Failure, Service, entropy::random};
@@ -70,14 +70,14 @@ const FULL_WAIT: Duration = Duration::from_secs(30);
 const WARNING_INTERVAL: Duration = Duration::from_secs(300);
 
 /// The trouble of an email that has not had its turn, or no reply yet.
-const UNSENT: Trouble = Trouble::Postponed { code: NO_REPLY };
+const UNSENT: MailFailure = MailFailure::Postponed { code: NO_REPLY };
 
 pub struct Mailer {
     pub service: Arc<Service>,
     pub transport: Arc<dyn Transport>,
     /// For invitations. The file transport keeps emails with a token in a folder of their own.
     pub token_transport: Arc<dyn Transport>,
-    pub origin: Origin,
+    pub origin: StatedOrigin,
     /// The rate limit.
     pub emails_per_second: u32,
 }
@@ -96,7 +96,7 @@ struct Term {
     waiting: BTreeMap<Thread, EmailId>,
     /// How many of them each account has caused over a rate limit, since the list was last short.
     throttled: BTreeMap<Option<UserId>, usize>,
-    health: Health,
+    health: MailHealth,
     retries: VecDeque<Retry>,
     next_retry_scan: Instant,
     /// Whether a full list may have stopped the cursor since it was last at the end of the ledger. Then no email is too old.
@@ -136,7 +136,7 @@ impl Term {
             is_making_way: false,
             waiting: BTreeMap::new(),
             throttled: BTreeMap::new(),
-            health: Health::default(),
+            health: MailHealth::default(),
             retries: VecDeque::new(),
             next_retry_scan: now,
             is_catching_up: false,
@@ -303,7 +303,7 @@ impl Mailer {
                 let trouble = if term.may_wait(&email, room, limit) {
                     UNSENT
                 } else {
-                    Trouble::Refused { code: NO_REPLY }
+                    MailFailure::Refused { code: NO_REPLY }
                 };
                 (failed_attempt(id, trouble, wait_ms), true)
             } else if is_backlog
@@ -329,7 +329,7 @@ impl Mailer {
                 term.blocked_until = Instant::now() + FULL_WAIT;
                 break;
             }
-            if room == 0 || attempt.trouble.is_some_and(Trouble::is_final) {
+            if room == 0 || attempt.trouble.is_some_and(MailFailure::is_final) {
                 given_up += 1;
             } else {
                 room -= 1;
@@ -510,7 +510,7 @@ impl Mailer {
     fn settlement(&self, failed: &FailedEmail, tried: &Tried) -> Option<SendAttempt> {
         let attempt = self.attempt(failed.email, tried.result, failed.attempts);
         let is_last = failed.attempts + 1 >= MAX_ATTEMPTS;
-        let code = attempt.trouble.and_then(Trouble::code);
+        let code = attempt.trouble.and_then(MailFailure::code);
         let is_first_reply = failed.trouble.code().is_none() && code.is_some();
         // Probing with an email that may have arrived would send copy after copy.
         if tried.is_conclusive || tried.result == Err(SendError::Unconfirmed) {
@@ -627,7 +627,7 @@ fn context() -> Context {
     Context::new("mailer")
 }
 
-fn failed_attempt(email: EmailId, trouble: Trouble, retry_in_ms: u64) -> SendAttempt {
+fn failed_attempt(email: EmailId, trouble: MailFailure, retry_in_ms: u64) -> SendAttempt {
     SendAttempt { email, trouble: Some(trouble), retry_in_ms }
 }
 

@@ -10,11 +10,11 @@ use lettre::{
         header::{ContentTransferEncoding, ContentType, HeaderName, HeaderValue},
     },
 };
-use mesto_booking::mail::Trouble;
+use mesto_booking::mail::MailFailure;
 
 use super::{Email, SendError, brand::LOGO_ID};
 
-const MALFORMED: SendError = SendError::Rejected(Trouble::Malformed);
+const MALFORMED: SendError = SendError::Rejected(MailFailure::Malformed);
 
 /// The most bytes of text in one encoded word, so that a line with it has at most 76 characters (RFC 2047).
 const ENCODED_WORD_BYTES: usize = 39;

@@ -43,7 +43,7 @@ use std::fmt;
 use futures_util::future::BoxFuture;
 use mesto_booking::{
     Instant,
-    mail::{NO_REPLY, OutageCause, OutageReason, Trouble},
+    mail::{MailFailure, NO_REPLY, OutageCause, OutageReason},
 };
 use thiserror::Error;
 
@@ -54,7 +54,7 @@ pub use file::{FileTransport, FolderKind};
 pub use i18n::languages;
 pub use lettre::message::Mailbox as Sender;
 pub use oauth::parse_token_url;
-pub use plan::Origin;
+pub use plan::StatedOrigin;
 pub(crate) use plan::language_of;
 pub use queue::{MailQueue, QueueFull, QueueStatus};
 pub(crate) use quoting::host_name;
@@ -97,7 +97,7 @@ impl fmt::Debug for Email {
 pub enum SendError {
     /// The problem is with this email; others may be sent.
     #[error("the email was rejected: {0:?}")]
-    Rejected(Trouble),
+    Rejected(MailFailure),
     /// The server did not take this email, and it is not known whether it would take another.
     #[error("the mail server did not take the email (code {code})")]
     Inconclusive {
@@ -123,13 +123,13 @@ impl SendError {
     }
 
     /// The error as the outbox records it.
-    fn trouble(self) -> Trouble {
+    fn trouble(self) -> MailFailure {
         match self {
             Self::Rejected(trouble) => trouble,
-            Self::Unconfirmed => Trouble::Postponed { code: NO_REPLY },
-            Self::Inconclusive { code, .. } => Trouble::Postponed { code },
+            Self::Unconfirmed => MailFailure::Postponed { code: NO_REPLY },
+            Self::Inconclusive { code, .. } => MailFailure::Postponed { code },
             Self::Unavailable(reason) => {
-                Trouble::Postponed { code: outage_reply_code(reason).unwrap_or(NO_REPLY) }
+                MailFailure::Postponed { code: outage_reply_code(reason).unwrap_or(NO_REPLY) }
             }
         }
     }

@@ -8,7 +8,7 @@ use tokio::{sync::Mutex, time::Instant};
 use url::{Host, Url, form_urlencoded};
 
 use super::{SmtpProblem, SmtpReport, address_guard};
-use crate::{http_client, network::Network};
+use crate::{http_client, network::IpNetwork};
 
 /// For the whole request. Shorter than a test of the transport, so that the test can blame the token endpoint.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(8);
@@ -33,7 +33,7 @@ pub fn parse_token_url(text: &str) -> Option<Url> {
     (is_secure && !has_user).then_some(url)
 }
 
-pub(super) struct Token {
+pub(super) struct OauthToken {
     pub(super) text: String,
     /// Whether it came from the cache, so that a new one may do better.
     pub(super) is_cached: bool,
@@ -69,12 +69,15 @@ impl TokenSource {
     }
 
     /// A token that is not about to expire.
-    pub(super) async fn token(&self, allowed: Option<&[Network]>) -> Result<Token, SmtpReport> {
+    pub(super) async fn token(
+        &self,
+        allowed: Option<&[IpNetwork]>,
+    ) -> Result<OauthToken, SmtpReport> {
         let mut cached = self.cached.lock().await;
         if let Some((text, _)) = cached.as_ref().filter(|(_, until)| Instant::now() < *until) {
             let text = text.clone();
             let is_cached = true;
-            return Ok(Token { text, is_cached });
+            return Ok(OauthToken { text, is_cached });
         }
         let asked_at = Instant::now();
         let response = tokio::time::timeout(REQUEST_TIMEOUT, Box::pin(self.request(allowed))).await;
@@ -84,11 +87,11 @@ impl TokenSource {
         let until = asked_at + lifetime.saturating_sub(EXPIRY_MARGIN).max(lifetime / 2);
         *cached = Some((text.clone(), until));
         let is_cached = false;
-        Ok(Token { text, is_cached })
+        Ok(OauthToken { text, is_cached })
     }
 
     /// Drops a token that the mail server has refused, unless another session has replaced it already.
-    pub(super) async fn forget(&self, token: &Token) {
+    pub(super) async fn forget(&self, token: &OauthToken) {
         let mut cached = self.cached.lock().await;
         cached.take_if(|(text, _)| *text == token.text);
     }
@@ -107,7 +110,7 @@ impl TokenSource {
 
     async fn request(
         &self,
-        allowed: Option<&[Network]>,
+        allowed: Option<&[IpNetwork]>,
     ) -> Result<(StatusCode, Vec<u8>), SmtpReport> {
         let host = self.host().trim_matches(['[', ']']);
         let in_clear = self.url.scheme() == "http";

@@ -232,11 +232,11 @@ pub(super) fn retry_in_ms(error: SendError, attempts: u16, chance: u8) -> u64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use mesto_booking::mail::{MAX_RETRY_MS, Trouble};
+    use mesto_booking::mail::{MAX_RETRY_MS, MailFailure};
 
     #[test]
     fn retry_delays_grow_and_are_bounded() {
-        let later = SendError::Rejected(Trouble::Postponed { code: 452 });
+        let later = SendError::Rejected(MailFailure::Postponed { code: 452 });
         let waits: Vec<u64> = (0..20).map(|attempts| retry_in_ms(later, attempts, 0)).collect();
         assert!(waits.is_sorted(), "{waits:?}");
         assert_eq!((waits[0], waits[1], waits[19]), (60_000, 120_000, MAX_RETRY_MS));

@@ -16,7 +16,7 @@ use crate::{Context, Failure, ReadView, Service, accounts::sessions::Secret};
 
 /// The origin that emails state.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Origin {
+pub struct StatedOrigin {
     /// The sender's address.
     pub sender: String,
     /// The base of links.
@@ -30,12 +30,12 @@ pub(super) struct Delivery {
     pub(super) event: Event,
     pub(super) to: Recipient,
     /// The account that caused it, unless that is the recipient's own.
-    pub(super) from: Option<Cause>,
+    pub(super) from: Option<Initiator>,
     pub(super) content: Content,
 }
 
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Cause {
+pub(super) struct Initiator {
     pub(super) user: UserId,
     pub(super) is_verified: bool,
 }
@@ -78,7 +78,7 @@ pub(super) fn plan(view: &ReadView<'_>, event: &Event) -> Option<Delivery> {
     let from = cause_of(event)
         .and_then(|user| query::user(view.store, user))
         .filter(|it| it.email.as_ref() != Some(&to.address))
-        .map(|it| Cause {
+        .map(|it| Initiator {
             user: it.id,
             is_verified: it.email_verified_at.is_some() || it.role != Role::Member,
         });
@@ -118,7 +118,7 @@ impl Delivery {
     pub(super) async fn render(
         self,
         service: &Service,
-        origin: &Origin,
+        origin: &StatedOrigin,
     ) -> Result<Option<Email>, Failure> {
         let cluster = service.cluster_name();
         if let Content::Booking = self.content {

@@ -20,7 +20,7 @@ use parking_lot::Mutex;
 use thiserror::Error;
 use tokio::{sync::Notify, time::Instant};
 
-use super::{Email, SendError, TokenEmail, Transport, health::Health};
+use super::{Email, SendError, TokenEmail, Transport, health::MailHealth};
 
 /// The wait after the first attempt; each next wait is twice as long.
 const FIRST_WAIT: Duration = Duration::from_secs(2);
@@ -144,7 +144,7 @@ impl MailQueue {
         transport: Arc<dyn Transport>,
         public_url: impl Fn() -> Option<String>,
     ) {
-        let mut health = Health::rarely_used();
+        let mut health = MailHealth::rarely_used();
         let mut retries = VecDeque::<Pending>::new();
         let mut sending = FuturesUnordered::new();
         // When each attempt in progress began, and when its email was requested.
@@ -209,7 +209,7 @@ impl MailQueue {
         }
     }
 
-    fn publish(&self, waiting: usize, health: &Health, since: Option<mesto_booking::Instant>) {
+    fn publish(&self, waiting: usize, health: &MailHealth, since: Option<mesto_booking::Instant>) {
         let mut status = self.status.lock();
         if let (None, Some(reason)) = (status.outage, health.outage()) {
             let cause = reason.cause.name();

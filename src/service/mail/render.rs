@@ -10,12 +10,12 @@ use mesto_booking::{
 
 use super::{
     Brand, Email,
-    booking_email::{About, BookingEmail, Cause, Row, Wording},
+    booking_email::{About, BookingEmail, ChangeReason, EmailDetail, Wording},
     i18n::Texts,
     quoting::Quoted,
 };
 use crate::{
-    bookings::ical::{Calendar, Event, Method, Status},
+    bookings::ical::{EventStatus, IcalCalendar, IcalEvent, Method},
     spaces::local_time::{IntervalFormat, LocalTime},
 };
 
@@ -45,23 +45,29 @@ impl BookingEmail {
         let mut dates = String::new();
         for row in &self.about.rows {
             match row {
-                Row::Title(text) if *wording == Wording::ToAttendee => {
+                EmailDetail::Title(text) if *wording == Wording::ToAttendee => {
                     meeting = format!("{} · ", text.as_str());
                 }
-                Row::Affected(all @ 2..) => dates = format!(" · {}", count("series-dates", *all)),
+                EmailDetail::Affected(all @ 2..) => {
+                    dates = format!(" · {}", count("series-dates", *all))
+                }
                 _ => {}
             }
         }
         let subject = format!("{title}: {meeting}{desk}, {when}{dates}");
         let rows = self.about.rows.iter().map(|row| match row {
-            Row::Title(text) => ("row-title", text.as_str().to_owned()),
-            Row::Description(text) => ("row-description", text.as_str().to_owned()),
-            Row::Address(text) => ("row-address", text.clone()),
-            Row::AttendeesNotEmailed(all) => ("row-note", count("attendees-not-emailed", *all)),
-            Row::ApprovedAs(desk, at) => ("row-approved-as", format!("{desk}, {}", in_zone(*at))),
-            Row::Affected(1) => ("row-affected", texts.get("series-this-date")),
-            Row::Affected(all) => ("row-affected", count("series-from-this-date", *all)),
-            Row::Dates(all, last) => {
+            EmailDetail::Title(text) => ("row-title", text.as_str().to_owned()),
+            EmailDetail::Description(text) => ("row-description", text.as_str().to_owned()),
+            EmailDetail::Address(text) => ("row-address", text.clone()),
+            EmailDetail::AttendeesNotEmailed(all) => {
+                ("row-note", count("attendees-not-emailed", *all))
+            }
+            EmailDetail::ApprovedAs(desk, at) => {
+                ("row-approved-as", format!("{desk}, {}", in_zone(*at)))
+            }
+            EmailDetail::Affected(1) => ("row-affected", texts.get("series-this-date")),
+            EmailDetail::Affected(all) => ("row-affected", count("series-from-this-date", *all)),
+            EmailDetail::Dates(all, last) => {
                 let last = texts.date(LocalTime::of(*last, &place.time_zone).date);
                 (
                     "row-series",
@@ -71,28 +77,30 @@ impl BookingEmail {
                     ),
                 )
             }
-            Row::OtherDate(desk, at) => ("row-other-date", format!("{desk}, {}", in_zone(*at))),
-            Row::CancelledDate(at) => ("row-cancelled-date", in_zone(*at)),
-            Row::Guest(text) => ("row-guest", text.as_str().to_owned()),
-            Row::GuestNotEmailed => ("row-note", texts.get("guest-not-emailed")),
-            Row::Pending => ("row-note", texts.get("meeting-pending")),
-            Row::Unavailable(Unavailable::OutOfService) => {
+            EmailDetail::OtherDate(desk, at) => {
+                ("row-other-date", format!("{desk}, {}", in_zone(*at)))
+            }
+            EmailDetail::CancelledDate(at) => ("row-cancelled-date", in_zone(*at)),
+            EmailDetail::Guest(text) => ("row-guest", text.as_str().to_owned()),
+            EmailDetail::GuestNotEmailed => ("row-note", texts.get("guest-not-emailed")),
+            EmailDetail::Pending => ("row-note", texts.get("meeting-pending")),
+            EmailDetail::Unavailable(Unavailable::OutOfService) => {
                 ("row-note", texts.get("note-out-of-service"))
             }
-            Row::Unavailable(Unavailable::Closed | Unavailable::PartlyClosed) => {
+            EmailDetail::Unavailable(Unavailable::Closed | Unavailable::PartlyClosed) => {
                 ("row-note", texts.get("note-closed"))
             }
-            Row::Organiser(text) => ("row-organiser", text.as_str().to_owned()),
-            Row::Desk => ("row-desk", desk.clone()),
-            Row::Hall => ("row-hall", place.hall.clone()),
-            Row::Time => ("row-time", when.clone()),
-            Row::HeldUntil(at) => ("row-held-until", moment(self, *at)),
-            Row::CheckInBy(at) => (
+            EmailDetail::Organiser(text) => ("row-organiser", text.as_str().to_owned()),
+            EmailDetail::Desk => ("row-desk", desk.clone()),
+            EmailDetail::Hall => ("row-hall", place.hall.clone()),
+            EmailDetail::Time => ("row-time", when.clone()),
+            EmailDetail::HeldUntil(at) => ("row-held-until", moment(self, *at)),
+            EmailDetail::CheckInBy(at) => (
                 "row-check-in",
                 texts.format("check-in-deadline", [("time", moment(self, *at).into())]),
             ),
-            Row::Overage => ("row-overage", texts.get("booking-overage")),
-            Row::Reason(text) => ("row-reason", text.as_str().to_owned()),
+            EmailDetail::Overage => ("row-overage", texts.get("booking-overage")),
+            EmailDetail::Reason(text) => ("row-reason", text.as_str().to_owned()),
         });
         let rows = Vec::from_iter(rows.map(|(id, value)| (of_kind(id), value)));
         let listed: String =
@@ -141,14 +149,17 @@ impl BookingEmail {
             Wording::Own | Wording::ToAttendee | Wording::Displaced => "",
         };
         let is_request = approval.is_some_and(|it| it != Approval::Approved);
-        let is_unavailable = self.about.rows.iter().any(|it| matches!(it, Row::Unavailable(_)));
+        let is_unavailable =
+            self.about.rows.iter().any(|it| matches!(it, EmailDetail::Unavailable(_)));
         match self.topic {
-            Topic::Changed if cause == Some(Cause::Place) && is_unavailable => ("unavailable", ""),
-            Topic::Changed if cause == Some(Cause::Place) => ("changed", "-place"),
+            Topic::Changed if cause == Some(ChangeReason::Place) && is_unavailable => {
+                ("unavailable", "")
+            }
+            Topic::Changed if cause == Some(ChangeReason::Place) => ("changed", "-place"),
             Topic::Booked if wording == Wording::ToAttendee => ("meeting-invited", ""),
             Topic::Changed if wording == Wording::ToAttendee => ("meeting-changed", ""),
             _ if wording == Wording::ToAttendee => ("meeting-cancelled", ""),
-            Topic::Changed if cause == Some(Cause::NotApproved) => ("change-declined", ""),
+            Topic::Changed if cause == Some(ChangeReason::NotApproved) => ("change-declined", ""),
             Topic::Booked | Topic::Changed | Topic::Promoted if is_request => ("requested", ""),
             Topic::Booked if approval == Some(Approval::Approved) => ("approved", ""),
             Topic::Cancelled if approval == Some(Approval::Declined) => ("declined", ""),
@@ -187,13 +198,13 @@ impl Texts {
 }
 
 /// The iCalendar attachment and its method.
-fn attachment(events: &[Event]) -> Option<(String, &'static str)> {
+fn attachment(events: &[IcalEvent]) -> Option<(String, &'static str)> {
     let method = match events.first()?.status {
-        Status::Tentative | Status::Confirmed => Method::Request,
-        Status::Cancelled => Method::Cancel,
+        EventStatus::Tentative | EventStatus::Confirmed => Method::Request,
+        EventStatus::Cancelled => Method::Cancel,
     };
     let calendar =
-        Calendar { name: "Mesto".to_owned(), method: Some(method), events: events.to_vec() };
+        IcalCalendar { name: "Mesto".to_owned(), method: Some(method), events: events.to_vec() };
     Some((calendar.render(), method.name()))
 }
 
@@ -219,12 +230,12 @@ fn time(minute: u16) -> String {
 mod tests {
     use mesto_booking::spaces::layout::DeskKind;
 
-    use super::{super::booking_email::Place, *};
+    use super::{super::booking_email::EmailLocation, *};
 
-    fn booking_email(topic: Topic, language: Language, status: Status) -> BookingEmail {
+    fn booking_email(topic: Topic, language: Language, status: EventStatus) -> BookingEmail {
         let from = Instant::from_ms(1_772_521_200_000);
         let interval = Interval::new(from, from.plus_ms(7_200_000)).expect("in order");
-        let event = Event {
+        let event = IcalEvent {
             uid: "bkg_1@mesto".to_owned(),
             sequence: 3,
             changed_at: from,
@@ -257,7 +268,7 @@ mod tests {
                 wording: Wording::ByAnother,
                 approval: None,
                 cause: None,
-                place: Place {
+                place: EmailLocation {
                     desk: "A-1".to_owned(),
                     kind: DeskKind::Desk,
                     hall: "Main".to_owned(),
@@ -265,7 +276,7 @@ mod tests {
                     time_zone: "Europe/Moscow".parse().expect("a zone"),
                     interval,
                 },
-                rows: vec![Row::Desk, Row::Hall, Row::Time],
+                rows: vec![EmailDetail::Desk, EmailDetail::Hall, EmailDetail::Time],
                 events: vec![event],
             },
         }
@@ -278,7 +289,7 @@ mod tests {
             [(Language::English, "desk", "room"), (Language::Russian, "стол", "переговорн")]
         {
             for topic in topics {
-                let mut email = booking_email(topic, language, Status::Confirmed);
+                let mut email = booking_email(topic, language, EventStatus::Confirmed);
                 email.about.place.kind = DeskKind::Room;
                 let Email { subject, text, .. } = email.render(&Brand::default());
                 let all = format!("{subject} {text}").to_lowercase();
@@ -289,7 +300,7 @@ mod tests {
 
     #[test]
     fn an_email_names_the_desk_and_the_local_time() {
-        let email = booking_email(Topic::Booked, Language::Russian, Status::Confirmed)
+        let email = booking_email(Topic::Booked, Language::Russian, EventStatus::Confirmed)
             .render(&Brand::default());
         assert_eq!(
             email.subject,
@@ -313,7 +324,7 @@ mod tests {
     #[test]
     fn a_booking_that_ends_at_midnight_ends_at_24_00() {
         let until = |hours: u64| {
-            let one = booking_email(Topic::Booked, Language::English, Status::Confirmed);
+            let one = booking_email(Topic::Booked, Language::English, EventStatus::Confirmed);
             let from = one.at;
             let interval = Interval::new(from, from.plus_ms(hours * 3_600_000)).expect("in order");
             when_in(one.language, interval, &one.about.place.time_zone)
@@ -325,7 +336,7 @@ mod tests {
 
     #[test]
     fn a_cancelled_booking_is_taken_out_of_the_calendar() {
-        let email = booking_email(Topic::Cancelled, Language::English, Status::Cancelled)
+        let email = booking_email(Topic::Cancelled, Language::English, EventStatus::Cancelled)
             .render(&Brand::default());
         assert!(email.subject.starts_with("Booking cancelled: A-1"), "{}", email.subject);
         let (calendar, method) = email.calendar.expect("an attachment");
@@ -339,7 +350,7 @@ mod tests {
         for language in [Language::English, Language::Russian] {
             for topic in Topic::ALL {
                 for wording in [Wording::Own, Wording::ByAnother, Wording::Displaced] {
-                    let mut email = booking_email(topic, language, Status::Confirmed);
+                    let mut email = booking_email(topic, language, EventStatus::Confirmed);
                     email.about.wording = wording;
                     said.insert(email.render(&Brand::default()).text);
                 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use mesto_booking::{
     accounts::{
-        identity::Identity,
+        identity::AccountEvent,
         security::{SecurityEvent, Told},
     },
     ids::UserId,
@@ -42,11 +42,15 @@ impl SecurityEmail {
             ended.extend(match other.kind {
                 _ if other.ordinal <= record.ordinal => None,
                 EventKind::FeedClosed { .. } => Some("security-ended-feed"),
-                EventKind::Identity(Identity::TokenRevoked { .. }) => Some("security-ended-tokens"),
-                EventKind::Identity(Identity::SecondFactorOff { .. }) => {
+                EventKind::Identity(AccountEvent::TokenRevoked { .. }) => {
+                    Some("security-ended-tokens")
+                }
+                EventKind::Identity(AccountEvent::SecondFactorOff { .. }) => {
                     Some("security-ended-factor")
                 }
-                EventKind::Identity(Identity::Unlinked { .. }) => Some("security-ended-providers"),
+                EventKind::Identity(AccountEvent::Unlinked { .. }) => {
+                    Some("security-ended-providers")
+                }
                 _ => None,
             });
         }

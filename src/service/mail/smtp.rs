@@ -11,7 +11,7 @@ use lettre::{
     message::Mailbox,
     transport::smtp::client::{AsyncSmtpConnection, TlsParameters},
 };
-use mesto_booking::mail::Trouble;
+use mesto_booking::mail::MailFailure;
 use parking_lot::Mutex;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::time::{Instant, timeout};
@@ -20,7 +20,7 @@ use super::{
     Email, SendError, SmtpLogin, SmtpOptions, SmtpProblem, SmtpReport, SmtpTls, Transport, mime,
     oauth::{TokenSource, parse_token_url},
     outage_advice,
-    smtp_session::{Server, Session},
+    smtp_session::{SmtpServer, SmtpSession},
 };
 
 /// The most connections at a time. Exchange Online allows one mailbox no more.
@@ -32,7 +32,7 @@ const TEST_TIMEOUT: Duration = Duration::from_secs(10);
 const ADVICE_INTERVAL: Duration = Duration::from_secs(5 * 60);
 
 pub struct SmtpTransport {
-    server: Server,
+    server: SmtpServer,
     /// Each email in progress holds a permit. The idle connection needs none, because the next email takes it.
     permits: Arc<Semaphore>,
     /// A connection between two emails, and since when.
@@ -64,7 +64,7 @@ impl SmtpTransport {
         let tls = tls.transpose();
         let tls = tls.map_err(|error| report(SmtpProblem::Tls).quoting(&error.to_string(), &[]))?;
         Ok(Self {
-            server: Server { options, from, tls, tokens },
+            server: SmtpServer { options, from, tls, tokens },
             permits: Arc::new(Semaphore::new(CONNECTIONS_MAX)),
             idle: Arc::default(),
             advised_at: Mutex::default(),
@@ -74,7 +74,7 @@ impl SmtpTransport {
     /// Connects, sets up TLS, logs in, names the sender and quits, within ten seconds. It sends no email.
     #[crate::boxed]
     pub async fn check(&self) -> Result<(), SmtpReport> {
-        let mut session = Session::new(&self.server, Some(Instant::now() + TEST_TIMEOUT));
+        let mut session = SmtpSession::new(&self.server, Some(Instant::now() + TEST_TIMEOUT));
         quit(Box::pin(session.open()).await?, None);
         Ok(())
     }
@@ -82,7 +82,7 @@ impl SmtpTransport {
     /// Sends one email over a new connection, within ten seconds. Returns the server's final reply, such as `250 2.0.0 queued`.
     #[crate::boxed]
     pub async fn send_reporting(&self, email: &Email) -> Result<String, SmtpReport> {
-        let mut session = Session::new(&self.server, Some(Instant::now() + TEST_TIMEOUT));
+        let mut session = SmtpSession::new(&self.server, Some(Instant::now() + TEST_TIMEOUT));
         let (to, message) =
             self.prepare(email).map_err(|_| session.report(SmtpProblem::Recipient))?;
         let mut connection = Box::pin(session.open()).await?;
@@ -97,12 +97,15 @@ impl SmtpTransport {
     fn prepare(&self, email: &Email) -> Result<(Address, Vec<u8>), SendError> {
         let message = mime::message(email, &self.server.from)?.formatted();
         let to = email.to.parse();
-        let to = to.map_err(|_| SendError::Rejected(Trouble::Malformed))?;
+        let to = to.map_err(|_| SendError::Rejected(MailFailure::Malformed))?;
         Ok((to, message))
     }
 
     /// A connection on which the server has accepted the sender.
-    async fn begin(&self, session: &mut Session<'_>) -> Result<AsyncSmtpConnection, SmtpReport> {
+    async fn begin(
+        &self,
+        session: &mut SmtpSession<'_>,
+    ) -> Result<AsyncSmtpConnection, SmtpReport> {
         let idle = self.idle.lock().take();
         // The server may have closed it, or may limit the emails of one connection.
         if let Some((mut connection, _)) = idle
@@ -116,7 +119,7 @@ impl SmtpTransport {
     async fn deliver(&self, email: &Email) -> Result<(), SendError> {
         let (to, message) = self.prepare(email)?;
         let permit = Arc::clone(&self.permits).acquire_owned().await.ok();
-        let mut session = Session::new(&self.server, None);
+        let mut session = SmtpSession::new(&self.server, None);
         let begun = Box::pin(self.begin(&mut session)).await;
         let mut connection = begun.map_err(|report| report.error)?;
         match session.transfer(&mut connection, to, &message).await {

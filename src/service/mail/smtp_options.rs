@@ -5,7 +5,7 @@ use std::fmt;
 use lettre::message::Mailbox;
 use url::Url;
 
-use crate::network::Network;
+use crate::network::IpNetwork;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SmtpOptions {
@@ -17,7 +17,7 @@ pub struct SmtpOptions {
     pub helo_name: String,
     /// `Some` if an administrator chose the server, and not the operator. The host and the token URL must then lead to public
     /// addresses or into these networks, and a login goes to a public address only over TLS.
-    pub allowed_networks: Option<Vec<Network>>,
+    pub allowed_networks: Option<Vec<IpNetwork>>,
 }
 
 /// How the SMTP connection is encrypted.

@@ -1,10 +1,10 @@
 //! Classifies a mail server's refusal of a recipient or a message: is it about this email, or may it be about all of them?
 //!
 //! Only a reply that clearly names the mailbox is taken as final. Servers give the same `554 5.7.1` to one recipient and to a
-//! client that may not relay at all, so every other reply is inconclusive, and [`Health`](super::health::Health) decides by what
+//! client that may not relay at all, so every other reply is inconclusive, and [`MailHealth`](super::health::MailHealth) decides by what
 //! happens to other emails.
 
-use mesto_booking::mail::{NO_REPLY, OutageCause, OutageReason, Trouble};
+use mesto_booking::mail::{MailFailure, NO_REPLY, OutageCause, OutageReason};
 
 use super::SendError;
 
@@ -71,13 +71,13 @@ pub fn outage_advice(reason: OutageReason) -> Option<&'static str> {
 
 /// The item that the server refused.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Refused {
+pub(super) enum RefusedItem {
     Recipient,
     Message,
 }
 
 /// `text` is the reply after its code.
-pub(super) fn classify(refused: Refused, code: u16, text: &str) -> SendError {
+pub(super) fn classify(refused: RefusedItem, code: u16, text: &str) -> SendError {
     let enhanced = enhanced_code(code, text);
     let text = text.to_lowercase();
     // A reply often repeats the address, which may hold any word or number.
@@ -87,7 +87,7 @@ pub(super) fn classify(refused: Refused, code: u16, text: &str) -> SendError {
     let blames_account = matches!(code, 530 | 534 | 535 | 538)
         || enhanced.is_some_and(|enhanced| ACCOUNT_CODES.contains(&enhanced))
         || says(&ACCOUNT_WORDS);
-    let is_recipient = refused == Refused::Recipient;
+    let is_recipient = refused == RefusedItem::Recipient;
     let is_permanent = code >= 500;
     let blames_mailbox = match enhanced {
         // A temporary failure to find a domain may be that of the server's resolver.
@@ -100,9 +100,9 @@ pub(super) fn classify(refused: Refused, code: u16, text: &str) -> SendError {
     if blames_account || !blames_mailbox {
         SendError::Inconclusive { code, blames_account }
     } else if is_permanent {
-        SendError::Rejected(Trouble::Refused { code })
+        SendError::Rejected(MailFailure::Refused { code })
     } else {
-        SendError::Rejected(Trouble::Postponed { code })
+        SendError::Rejected(MailFailure::Postponed { code })
     }
 }
 

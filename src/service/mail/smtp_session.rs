@@ -24,7 +24,7 @@ use tokio::time::{Instant, timeout_at};
 use super::{
     SendError, SmtpLogin, SmtpOptions, SmtpProblem, SmtpReport, SmtpTls, address_guard,
     oauth::TokenSource,
-    smtp_reply::{Refused, classify, password_retired},
+    smtp_reply::{RefusedItem, classify, password_retired},
     smtp_report::quote,
 };
 
@@ -37,7 +37,7 @@ const COMMAND_TIMEOUT: Duration = Duration::from_secs(5 * 60);
 const MESSAGE_TIMEOUT: Duration = Duration::from_secs(10 * 60);
 
 /// The state that all sessions with one server share.
-pub(super) struct Server {
+pub(super) struct SmtpServer {
     pub(super) options: SmtpOptions,
     pub(super) from: Mailbox,
     pub(super) tls: Option<TlsParameters>,
@@ -45,16 +45,16 @@ pub(super) struct Server {
     pub(super) tokens: Option<TokenSource>,
 }
 
-pub(super) struct Session<'a> {
-    server: &'a Server,
+pub(super) struct SmtpSession<'a> {
+    server: &'a SmtpServer,
     /// The end of a test.
     deadline: Option<Instant>,
     /// Every form in which a secret was sent, to be hidden in replies.
     secrets: Vec<String>,
 }
 
-impl<'a> Session<'a> {
-    pub(super) fn new(server: &'a Server, deadline: Option<Instant>) -> Self {
+impl<'a> SmtpSession<'a> {
+    pub(super) fn new(server: &'a SmtpServer, deadline: Option<Instant>) -> Self {
         Self { server, deadline, secrets: Vec::new() }
     }
 
@@ -101,11 +101,11 @@ impl<'a> Session<'a> {
         message: &[u8],
     ) -> Result<String, SmtpReport> {
         let recipient = connection.command(Rcpt::new(to, Vec::new()));
-        self.email_step(Refused::Recipient, 2, COMMAND_TIMEOUT, recipient).await?;
+        self.email_step(RefusedItem::Recipient, 2, COMMAND_TIMEOUT, recipient).await?;
         let data = connection.command(Data);
-        self.email_step(Refused::Message, 3, COMMAND_TIMEOUT, data).await?;
+        self.email_step(RefusedItem::Message, 3, COMMAND_TIMEOUT, data).await?;
         let content = connection.message(message);
-        let result = self.email_step(Refused::Message, 2, MESSAGE_TIMEOUT, content);
+        let result = self.email_step(RefusedItem::Message, 2, MESSAGE_TIMEOUT, content);
         match result.await {
             Ok(reply) => {
                 let text: Vec<&str> = reply.message().collect();
@@ -240,7 +240,7 @@ impl<'a> Session<'a> {
     /// A step that depends on the email. It succeeds only if the reply's first digit is `class`.
     async fn email_step(
         &self,
-        refused: Refused,
+        refused: RefusedItem,
         class: u16,
         limit: Duration,
         step: impl Future<Output = Result<Response, Error>>,
@@ -249,8 +249,8 @@ impl<'a> Session<'a> {
             Some(Ok(reply)) if u16::from(reply.code()) / 100 == class => return Ok(reply),
             Some(Err(error)) if error.status().is_some() => {
                 let problem = match refused {
-                    Refused::Recipient => SmtpProblem::Recipient,
-                    Refused::Message => SmtpProblem::Message,
+                    RefusedItem::Recipient => SmtpProblem::Recipient,
+                    RefusedItem::Message => SmtpProblem::Message,
                 };
                 let classify = |code, text: &str| classify(refused, code, text);
                 return Err(self.failure(problem, &error, classify));

@@ -11,7 +11,7 @@ use mesto_booking::{
 use crate::{
     Caller, Consistency, Failure, Indexed, ReadView, Service, Staff, Write,
     bookings::{
-        booking_list::{Next, Order},
+        booking_list::{ListOrder, Next},
         history::Listing,
         shown::ShownBooking,
     },
@@ -102,12 +102,12 @@ fn attended(
     let page = |before, limit| query::attended_by(view.store, caller.user, before, limit);
     let is_wanted = |it: &Booking| listing.filter().takes(it, view.now);
     let past = match listing.order {
-        Order::Newest(before) => {
+        ListOrder::Newest(before) => {
             let mut page = page(before, listing.limit);
             page.items.retain(is_wanted);
             return (page.items, page.next.map(Next::Newest));
         }
-        Order::Start(past) | Order::LatestStart(past) => past,
+        ListOrder::Start(past) | ListOrder::LatestStart(past) => past,
     };
     let first = page(None, query::MAX_ATTENDED);
     let pages =
@@ -115,7 +115,7 @@ fn attended(
     let mut all = Vec::from_iter(pages.flat_map(|it| it.items).filter(is_wanted));
     let place = |it: &Booking| (it.interval.starts(), it.id);
     all.sort_by_key(place);
-    if let Order::LatestStart(_) = listing.order {
+    if let ListOrder::LatestStart(_) = listing.order {
         all.reverse();
         all.retain(|it| past.is_none_or(|past| place(it) < past));
     } else {

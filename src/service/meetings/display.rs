@@ -10,7 +10,7 @@ use mesto_booking::{
         MeetingCommand,
         device::{Device, DeviceAction, DeviceKind, EARLY_ENTRY_MS, max_booked_at_display_ms},
     },
-    query::{self, Reader},
+    query::{self, DetailsReader},
     spaces::layout::{Desk, DeskKind},
     text::{Name, TimeZoneName, Title},
 };
@@ -46,9 +46,9 @@ pub struct RoomNow {
     /// From the first to the last slot of today.
     pub open: Option<Interval>,
     /// The running meeting and the later ones of today.
-    pub meetings: Vec<Meeting>,
+    pub meetings: Vec<DisplayedMeeting>,
     /// The buttons; a lobby's display has none.
-    pub actions: Vec<Action>,
+    pub actions: Vec<DisplayAction>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -65,7 +65,7 @@ pub enum RoomState {
 }
 
 #[derive(Debug, Clone)]
-pub struct Meeting {
+pub struct DisplayedMeeting {
     pub id: BookingId,
     pub interval: Interval,
     /// `None` also where the display hides titles, or the booking is pending.
@@ -75,7 +75,7 @@ pub struct Meeting {
 
 /// A button of a display. An instant is the end that the meeting would have.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Action {
+pub enum DisplayAction {
     CheckIn(BookingId),
     Book(DeskId, Instant),
     Extend(BookingId, Instant),
@@ -121,7 +121,7 @@ impl Service {
         &self,
         display: &Device,
         write: &Write,
-        action: Action,
+        action: DisplayAction,
     ) -> Result<u64, Failure> {
         let prepare = || async {
             let action = self.read_local(|view| command(view, display, action))?.value?;
@@ -145,7 +145,7 @@ fn room(view: &ReadView<'_>, display: &Device, desk: &Desk) -> Result<RoomNow, F
     let occupancy = occupancy.at(desk);
     let taken = occupancy.bookings.iter().filter(|it| it.interval.overlaps(rest));
     let bookings =
-        Vec::from_iter(taken.filter_map(|it| query::booking_on_sheet(view.store, desk.id, it)));
+        Vec::from_iter(taken.filter_map(|it| query::booking_on_timetable(view.store, desk.id, it)));
     let slot = schedule.slot_at(view.now);
     let is_open = space.details.open && desk.active && slot.is_some();
     let state = match (occupancy.taken_until(), occupancy.obstacle_at(view.now)) {
@@ -164,26 +164,28 @@ fn room(view: &ReadView<'_>, display: &Device, desk: &Desk) -> Result<RoomNow, F
             it.check_in.map_or(it.interval.starts().minus_ms(EARLY_ENTRY_MS), Interval::starts);
         it.checked_in_at.is_none() && !it.is_pending() && it.hold.is_none() && opens <= view.now
     };
-    actions.extend(bookings.iter().find(is_due).map(|it| Action::CheckIn(it.id)));
+    actions.extend(bookings.iter().find(is_due).map(|it| DisplayAction::CheckIn(it.id)));
     if let Some(booking) = bookings.first().filter(|it| it.is_running(view.now)) {
         let later = schedule
             .slot_at(booking.interval.ends())
             .filter(|it| may_add(it, 0))
             .filter(|_| booking.approval.0.is_none());
-        let is_allowed = |it: &Action| match command(view, display, *it) {
+        let is_allowed = |it: &DisplayAction| match command(view, display, *it) {
             Ok(DeviceAction::Extend { placement, .. }) => {
                 query::check_extension(view.judged(), booking, &placement).is_ok()
             }
             _ => false,
         };
-        actions.extend(later.map(|it| Action::Extend(booking.id, it.ends())).filter(is_allowed));
+        actions.extend(
+            later.map(|it| DisplayAction::Extend(booking.id, it.ends())).filter(is_allowed),
+        );
         actions.extend(
             Running::of(view, booking)
                 .and_then(|it| it.early_end)
-                .map(|at| Action::End(booking.id, at)),
+                .map(|at| DisplayAction::End(booking.id, at)),
         );
         if undo::is_open_at_display(view.judged(), display.id, booking) {
-            actions.push(Action::Undo(booking.id));
+            actions.push(DisplayAction::Undo(booking.id));
         }
     } else if is_open && !query::is_kept_for_teams(view.store, desk) {
         let slots = std::iter::successors(slot, |it| schedule.slot_at(it.ends()));
@@ -193,14 +195,14 @@ fn room(view: &ReadView<'_>, display: &Device, desk: &Desk) -> Result<RoomNow, F
                 && rules.longest_slots.is_none_or(|max| *count <= max)
         };
         let ends = slots.take_while(fits).filter(|(_, count)| Some(*count) >= rules.shortest_slots);
-        actions.extend(ends.map(|(it, _)| Action::Book(desk.id, it.ends())));
+        actions.extend(ends.map(|(it, _)| DisplayAction::Book(desk.id, it.ends())));
     }
     actions.retain(|_| display.settings.desks.contains(&desk.id));
     let shows_titles = display.settings.shows_titles;
-    let meeting = |it: &Booking| Meeting {
+    let meeting = |it: &Booking| DisplayedMeeting {
         id: it.id,
         interval: it.interval,
-        title: view.details(it, Reader::Display { shows_titles }).title,
+        title: view.details(it, DetailsReader::Display { shows_titles }).title,
         is_checked_in: it.checked_in_at.is_some(),
     };
     Ok(RoomNow {
@@ -214,25 +216,29 @@ fn room(view: &ReadView<'_>, display: &Device, desk: &Desk) -> Result<RoomNow, F
     })
 }
 
-fn command(view: &ReadView<'_>, display: &Device, action: Action) -> Result<DeviceAction, Failure> {
+fn command(
+    view: &ReadView<'_>,
+    display: &Device,
+    action: DisplayAction,
+) -> Result<DeviceAction, Failure> {
     let own = |id| {
         query::booking(view.store, id)
             .filter(|it| display.settings.desks.contains(&it.desk))
             .ok_or(Failure::NotFound("booking"))
     };
     Ok(match action {
-        Action::CheckIn(booking) => DeviceAction::CheckIn { booking },
-        Action::Undo(booking) => DeviceAction::Undo { since: Since, booking },
-        Action::Book(desk, _) if !display.settings.desks.contains(&desk) => {
+        DisplayAction::CheckIn(booking) => DeviceAction::CheckIn { booking },
+        DisplayAction::Undo(booking) => DeviceAction::Undo { since: Since, booking },
+        DisplayAction::Book(desk, _) if !display.settings.desks.contains(&desk) => {
             return Err(Failure::NotFound("desk"));
         }
-        Action::Book(desk, ends_at) => {
+        DisplayAction::Book(desk, ends_at) => {
             let placement = place_on(view, desk, |it| {
                 (it.slot_at(view.now).map_or(view.now, Interval::starts), ends_at)
             })?;
             DeviceAction::BookNow { desk, placement }
         }
-        Action::Extend(booking, ends_at) => {
+        DisplayAction::Extend(booking, ends_at) => {
             let old = own(booking)?;
             let placement = place_on(view, old.desk, |_| (old.interval.starts(), ends_at))?;
             DeviceAction::Extend {
@@ -241,7 +247,7 @@ fn command(view: &ReadView<'_>, display: &Device, action: Action) -> Result<Devi
                 placed_from: old.version,
             }
         }
-        Action::End(booking, _) => {
+        DisplayAction::End(booking, _) => {
             let old = own(booking)?;
             let ends_at =
                 Running::of(view, &old).and_then(|it| it.early_end).unwrap_or(old.interval.ends());

@@ -10,7 +10,7 @@ use mesto_booking::{
         attendee::Attendance,
         invitation::{InvitationToken, LinkAction},
     },
-    query::{self, BookingDetails, InvitedDate, Reader},
+    query::{self, BookingDetails, DetailsReader, InvitedDate},
     spaces::layout::SpaceDetails,
 };
 
@@ -123,7 +123,7 @@ fn show(view: &ReadView<'_>, token: InvitationToken) -> Option<ShownInvitation> 
     let next = dates.first().map(|it| it.booking.clone());
     let outside = attendee.person.email.filter(|_| attendee.user.is_none());
     let with_details = |it: InvitedDate| {
-        let details = view.details(&it.booking, Reader::Invitee { is_verified });
+        let details = view.details(&it.booking, DetailsReader::Invitee { is_verified });
         (it, details)
     };
     Some(ShownInvitation {

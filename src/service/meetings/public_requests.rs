@@ -13,7 +13,7 @@ use mesto_booking::{
     ids::DeskId,
     instant::{HOUR_MS, MINUTE_MS},
     meetings::{MeetingCommand, question::Question},
-    query::{self, Reader},
+    query::{self, DetailsReader},
     secret::TokenHash,
     settings::Language,
     spaces::{
@@ -253,7 +253,7 @@ impl Service {
             .propose_by_schedule(Actor::System, &Write::unkeyed(context), prepare)
             .await
             .decided;
-        self.show_to(Reader::Guest, decided.map_err(discreet)?).await
+        self.show_to(DetailsReader::Guest, decided.map_err(discreet)?).await
     }
 
     /// Cancels the booking of a link.
@@ -270,7 +270,7 @@ impl Service {
         let command = MeetingCommand::WithdrawRequest { token: request_token::hash(token) };
         let proposed =
             self.propose(Actor::System, &Write::unkeyed(context), command.into()).await?;
-        self.show_to(Reader::Guest, proposed).await
+        self.show_to(DetailsReader::Guest, proposed).await
     }
 
     /// Checks in to the booking of a link.
@@ -289,7 +289,7 @@ impl Service {
             MeetingCommand::CheckInRequest { since: Since, token: request_token::hash(token) };
         let proposed =
             self.propose(Actor::System, &Write::unkeyed(context), command.into()).await?;
-        self.show_to(Reader::Guest, proposed).await
+        self.show_to(DetailsReader::Guest, proposed).await
     }
 
     /// The state of the request of a link. It changes nothing, because mail scanners follow links.
@@ -314,7 +314,7 @@ impl Service {
     ) -> Result<Option<Indexed<ShownBooking>>, Failure> {
         let read = self.read(Viewer::System, Consistency::Linearizable, |view| {
             query::booking_of_request(view.store, request_token::hash(token))
-                .map(|it| view.show(&it, Reader::Guest))
+                .map(|it| view.show(&it, DetailsReader::Guest))
         });
         let Indexed { value, index } = read.await?;
         Ok(value.map(|value| Indexed { value, index }))

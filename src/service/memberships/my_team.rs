@@ -9,7 +9,7 @@ use mesto_booking::{
         MembershipCommand,
         balance::{self, Balance},
         charged_time::parts,
-        month::{self, Booked},
+        month::{self, CountedBooking},
         settlement,
         team::{Team, TeamInvitation},
         terms::team_grant,
@@ -214,15 +214,15 @@ impl Service {
 }
 
 /// A present or former member.
-struct Member {
+struct Teammate {
     user: User,
     /// When they were in the team, if that is known.
     during: Option<Interval>,
 }
 
-impl Member {
+impl Teammate {
     /// A manager sees no booking from before or after the membership.
-    fn bookings(&self, view: &ReadView<'_>, month: Month) -> Vec<Booked> {
+    fn bookings(&self, view: &ReadView<'_>, month: Month) -> Vec<CountedBooking> {
         let mut all = month::bookings(view.store, self.user.id, month);
         all.retain(|it| self.during.is_some_and(|during| during.overlaps(it.interval)));
         all
@@ -230,8 +230,8 @@ impl Member {
 }
 
 /// The present members, and the former ones who belong to a month.
-fn members_in(view: &ReadView<'_>, team: TeamId, month: Month) -> Vec<Member> {
-    let present = query::members_of_team(view.store, team).into_iter().map(|user| Member {
+fn members_in(view: &ReadView<'_>, team: TeamId, month: Month) -> Vec<Teammate> {
+    let present = query::members_of_team(view.store, team).into_iter().map(|user| Teammate {
         during: user.team.0.and_then(|it| Interval::new(it.joined_at, Instant::MAX).ok()),
         user,
     });
@@ -243,7 +243,7 @@ fn members_in(view: &ReadView<'_>, team: TeamId, month: Month) -> Vec<Member> {
             && settlement::terms(view.store, user.id, month).team == Some(team);
         let during =
             former.ended.and_then(|(it, left_at)| Interval::new(it.joined_at, left_at).ok());
-        (is_charged || was_in_team).then_some(Member { user, during })
+        (is_charged || was_in_team).then_some(Teammate { user, during })
     });
     present.chain(former).collect()
 }

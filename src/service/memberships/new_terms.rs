@@ -12,7 +12,7 @@ use mesto_booking::{
         allowance::Allowance,
         balance::charged_days,
         charges::{AllowanceKey, Cover, quantities},
-        terms::{Grant, Timing, default_plan, plan_as_of, plan_grant, team_grant},
+        terms::{Grant, ProposerCalendar, default_plan, plan_as_of, plan_grant, team_grant},
     },
     query,
     spaces::calendar::LocalDate,
@@ -114,7 +114,7 @@ impl Service {
         actor: Actor,
         command: &Command,
         start: TermsStart,
-    ) -> Result<(Added<8, Month>, Added<9, Timing>), Failure> {
+    ) -> Result<(Added<8, Month>, Added<9, ProposerCalendar>), Failure> {
         let format = self.replica.format();
         if !command.needs_date() || !format::has_allowances(format) {
             return Ok(Default::default());
@@ -178,8 +178,8 @@ fn month_at(view: &ReadView<'_>, at: Instant) -> Option<Month> {
 }
 
 /// `None` without a space.
-fn timing(view: &ReadView<'_>) -> Option<Timing> {
-    local_dates(view).max().map(|today| Timing { today, postponed_until: None })
+fn timing(view: &ReadView<'_>) -> Option<ProposerCalendar> {
+    local_dates(view).max().map(|today| ProposerCalendar { today, postponed_until: None })
 }
 
 /// The one member whose terms a command changes.
@@ -201,7 +201,7 @@ fn member_of(actor: Actor, command: &Command) -> Option<UserId> {
 fn check_effects(
     view: &ReadView<'_>,
     actor: Actor,
-    timing: Timing,
+    timing: ProposerCalendar,
     commands: Vec<Command>,
 ) -> Result<(), Failure> {
     let named: Option<Vec<_>> = commands.iter().map(|it| member_of(actor, it)).collect();

@@ -31,7 +31,7 @@ pub struct PlanRequest {
 }
 
 /// A space with its halls, which hold its zones.
-pub type Place = (Space, Vec<Hall>);
+pub type SpaceWithHalls = (Space, Vec<Hall>);
 
 impl Service {
     /// All plans, oldest first.
@@ -63,7 +63,7 @@ impl Service {
         &self,
         caller: &Caller,
         consistency: Consistency,
-    ) -> Result<Indexed<Vec<Place>>, Failure> {
+    ) -> Result<Indexed<Vec<SpaceWithHalls>>, Failure> {
         self.read(Some(caller), consistency, places).await
     }
 
@@ -136,7 +136,7 @@ pub(crate) fn plan_named(view: &ReadView<'_>, name: &str) -> Option<MembershipPl
     })
 }
 
-pub(super) fn places(view: &ReadView<'_>) -> Vec<Place> {
+pub(super) fn places(view: &ReadView<'_>) -> Vec<SpaceWithHalls> {
     let with_halls = |space: Space| {
         let mut halls = query::halls(view.store, space.id);
         halls.retain(|hall| !hall.is_archived());

@@ -43,7 +43,7 @@ pub struct AnalyticsQuery {
 
 /// The booked time and the time that was available.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub struct Usage {
+pub struct Utilisation {
     pub counts: Counts,
     /// The time that was available for booking.
     pub open: Minutes,
@@ -53,7 +53,7 @@ pub struct Usage {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DeskUsage {
     pub desk: Desk,
-    pub usage: Usage,
+    pub usage: Utilisation,
 }
 
 /// The usage of a zone, or of a hall's desks without a zone.
@@ -64,7 +64,7 @@ pub struct ZoneUsage {
     /// The zone's id and name; `None` for desks without one.
     pub zone: Option<(ZoneId, Name)>,
     pub desks: usize,
-    pub usage: Usage,
+    pub usage: Utilisation,
 }
 
 /// The use of a space, or of a part of it.
@@ -76,8 +76,8 @@ pub struct Analytics {
     /// The kind that was asked for, and all that the space has.
     pub kind: Option<DeskKind>,
     pub kinds: BTreeSet<DeskKind>,
-    pub total: Usage,
-    pub months: Vec<(Month, Usage)>,
+    pub total: Utilisation,
+    pub months: Vec<(Month, Utilisation)>,
     /// Usage by zone. Halls and their zones are ordered by age, and desks without a zone come last.
     pub zones: Vec<ZoneUsage>,
     /// By desk, the most used first.
@@ -197,12 +197,12 @@ fn add_up(inputs: Inputs, wanted: &AnalyticsQuery) -> Result<Analytics, Failure>
             && in_zones.as_ref().is_none_or(in_zone)
             && wanted.kind.is_none_or(|kind| kind == desk.kind())
     };
-    let mut total = Usage::default();
+    let mut total = Utilisation::default();
     let mut of_months = Vec::new();
     let mut of_desks = BTreeMap::new();
     let mut of_zones = ByZone::new();
     for (month, desks) in layout.usage(&Schedule::of(&space)?, since, &months) {
-        let mut of_month = Usage::default();
+        let mut of_month = Utilisation::default();
         for DeskUsage { desk, usage } in desks {
             kinds.insert(desk.kind());
             if !is_wanted(&desk) {
@@ -238,7 +238,7 @@ fn add_up(inputs: Inputs, wanted: &AnalyticsQuery) -> Result<Analytics, Failure>
 }
 
 /// The desks that were in each zone, or in no zone of a hall, and their usage.
-type ByZone = BTreeMap<(HallId, Option<ZoneId>), (BTreeSet<DeskId>, Usage)>;
+type ByZone = BTreeMap<(HallId, Option<ZoneId>), (BTreeSet<DeskId>, Utilisation)>;
 
 fn by_zone(halls: &[Hall], used: &ByZone) -> Vec<ZoneUsage> {
     let mut rows = Vec::new();
@@ -258,8 +258,8 @@ fn by_zone(halls: &[Hall], used: &ByZone) -> Vec<ZoneUsage> {
     rows
 }
 
-impl Usage {
-    fn add(&mut self, more: &Usage) {
+impl Utilisation {
+    fn add(&mut self, more: &Utilisation) {
         self.counts.add(&more.counts);
         self.open.add(&more.open);
     }

@@ -2,18 +2,18 @@
 
 use mesto_booking::{
     Actor,
-    accounts::{account::User, identity::Identity},
+    accounts::{account::User, identity::AccountEvent},
     ids::BookingId,
-    ledger::{Break, EventKind, Head, Record, Walked},
-    query::{self, AuditFilter, MAX_WALKED, Page, Place},
-    spaces::{layout::Desk, removal::Target},
+    ledger::{Break, EventKind, LedgerHead, LedgerRecord, Walked},
+    query::{self, AuditFilter, LedgerPosition, MAX_WALKED, Page},
+    spaces::{layout::Desk, removal::RemovalTarget},
     text::{Name, Slug, TimeZoneName},
 };
 use mesto_booking::{memberships::terms::team_grant, statistics::Month};
 
 use crate::{
     Admin, Consistency, Failure, Indexed, ReadView, Service, accounts::user_list::user_named,
-    bookings::booking_list::Listed,
+    bookings::booking_list::ListedBooking,
 };
 
 /// The filter and cursor of a list of audit records.
@@ -34,7 +34,7 @@ pub struct AuditQuery {
     /// Up to this log index.
     pub to: Option<u64>,
     /// The last one that was looked at for the page before.
-    pub before: Option<Place>,
+    pub before: Option<LedgerPosition>,
     pub limit: usize,
 }
 
@@ -51,7 +51,7 @@ pub enum ActorFilter {
 /// A record with the current data needed to show it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ShownRecord {
-    pub record: Record,
+    pub record: LedgerRecord,
     /// The actor's current account.
     pub user: Option<User>,
     /// The account that it was about, as it is now.
@@ -65,7 +65,7 @@ pub struct ShownRecord {
     /// The desk that it was about, as it is now.
     pub desk: Option<Desk>,
     /// The booking that it was about, as it is now.
-    pub booking: Option<Listed>,
+    pub booking: Option<ListedBooking>,
     /// The name of the plan or the team that it is about.
     pub plan_or_team: Option<Name>,
 }
@@ -78,7 +78,7 @@ pub struct Proof {
     /// Whether that is the end of the ledger.
     pub complete: bool,
     /// The end of the ledger according to its stored head.
-    pub head: Head,
+    pub head: LedgerHead,
 }
 
 impl Service {
@@ -92,7 +92,7 @@ impl Service {
         admin: &Admin,
         consistency: Consistency,
         wanted: &AuditQuery,
-    ) -> Result<Indexed<Page<ShownRecord, Place>>, Failure> {
+    ) -> Result<Indexed<Page<ShownRecord, LedgerPosition>>, Failure> {
         let indexed = self.read_as_admin_at(admin, consistency, |view| list(view, admin, wanted));
         indexed.await?.transpose()
     }
@@ -123,7 +123,7 @@ fn list(
     view: &ReadView<'_>,
     admin: &Admin,
     wanted: &AuditQuery,
-) -> Result<Page<ShownRecord, Place>, Failure> {
+) -> Result<Page<ShownRecord, LedgerPosition>, Failure> {
     let space = match &wanted.space {
         None => None,
         Some(name) => {
@@ -165,42 +165,46 @@ fn list(
         let account = record.event.kind.account();
         let (hall, desk) = match record.event.kind {
             EventKind::HallChanged { hall }
-            | EventKind::Archived(Target::Hall(hall))
-            | EventKind::Restored(Target::Hall(hall)) => (query::hall(view.store, hall), None),
+            | EventKind::Archived(RemovalTarget::Hall(hall))
+            | EventKind::Restored(RemovalTarget::Hall(hall)) => {
+                (query::hall(view.store, hall), None)
+            }
             EventKind::DeskChanged { desk }
             | EventKind::Booked { desk, .. }
             | EventKind::Moved { to_desk: desk, .. }
             | EventKind::Cancelled { desk, .. }
             | EventKind::CheckedIn { desk, .. }
             | EventKind::Identity(
-                Identity::DeskAssigned { desk, .. }
-                | Identity::DeskUnassigned { desk, .. }
-                | Identity::DeskReleased { desk, .. }
-                | Identity::DeskTakenBack { desk, .. },
+                AccountEvent::DeskAssigned { desk, .. }
+                | AccountEvent::DeskUnassigned { desk, .. }
+                | AccountEvent::DeskReleased { desk, .. }
+                | AccountEvent::DeskTakenBack { desk, .. },
             )
-            | EventKind::Archived(Target::Desk(desk))
-            | EventKind::Restored(Target::Desk(desk)) => (None, query::desk(view.store, desk)),
+            | EventKind::Archived(RemovalTarget::Desk(desk))
+            | EventKind::Restored(RemovalTarget::Desk(desk)) => {
+                (None, query::desk(view.store, desk))
+            }
             _ => (None, None),
         };
         let booking = record.event.kind.booking().and_then(|id| query::booking(view.store, id));
         let plan_or_team = match record.event.kind {
             EventKind::Identity(
-                Identity::PlanSaved { plan }
-                | Identity::PlanSet { plan: Some(plan), .. }
-                | Identity::NextPlanSet { plan: Some(plan), .. },
+                AccountEvent::PlanSaved { plan }
+                | AccountEvent::PlanSet { plan: Some(plan), .. }
+                | AccountEvent::NextPlanSet { plan: Some(plan), .. },
             ) => query::membership_plan(view.store, plan).map(|it| it.name),
             EventKind::Identity(
-                Identity::TeamSaved { team }
-                | Identity::TeamDeleted { team }
-                | Identity::TeamSet { team: Some(team), .. }
-                | Identity::NextTeamSet { team: Some(team), .. }
-                | Identity::TeamInvitationMade { team, .. }
-                | Identity::TeamInvitationRemoved { team, .. },
+                AccountEvent::TeamSaved { team }
+                | AccountEvent::TeamDeleted { team }
+                | AccountEvent::TeamSet { team: Some(team), .. }
+                | AccountEvent::NextTeamSet { team: Some(team), .. }
+                | AccountEvent::TeamInvitationMade { team, .. }
+                | AccountEvent::TeamInvitationRemoved { team, .. },
             ) => team_grant(view.store, team, Month::LAST).map(|it| it.name),
             _ => None,
         };
         ShownRecord {
-            booking: booking.map(|booking| Listed {
+            booking: booking.map(|booking| ListedBooking {
                 user: query::user(view.store, booking.user),
                 shown: view.show(&booking, admin.actor()),
             }),

@@ -17,7 +17,7 @@ use mesto_booking::{
 };
 
 use super::{
-    analytics::{DeskUsage, Usage},
+    analytics::{DeskUsage, Utilisation},
     minutes::Minutes,
 };
 use crate::spaces::schedule::Schedule;
@@ -113,9 +113,9 @@ impl Layout {
                     if is_in_service || counts.contains_key(&desk.id) {
                         let row = rows.entry(desk.id).or_insert_with(|| DeskUsage {
                             desk: desk.clone(),
-                            usage: Usage {
+                            usage: Utilisation {
                                 counts: counts.get(&desk.id).copied().unwrap_or_default(),
-                                ..Usage::default()
+                                ..Utilisation::default()
                             },
                         });
                         if is_in_service {

@@ -2,7 +2,7 @@
 //!
 //! The state machine has no time-zone data, so it counts a booking whole in the month of its start, and sees no clock change.
 //! That is wrong only for the bookings that are running when a month begins or the clocks change. A desk has at most one at each
-//! of these moments, so they are found on the sheets and counted again as a month is read. Nothing that is stored changes.
+//! of these moments, so they are found on the timetables and counted again as a month is read. Nothing that is stored changes.
 
 use std::collections::{BTreeMap, BTreeSet};
 

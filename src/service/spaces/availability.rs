@@ -177,16 +177,16 @@ impl Service {
             if let Some(cached) = self.availability_cache.0.get(&key)
                 && cached.validity.is_valid(view)
             {
-                return Some(Ok(Found::Cached(cached.text)));
+                return Some(Ok(CacheLookup::Cached(cached.text)));
             }
             let whole = self.whole_space(view, query::space_id(view.store, space)?)?;
-            Some(free(view, whole, wanted).map(|(free, validity)| Found::New(free, validity)))
+            Some(free(view, whole, wanted).map(|(free, validity)| CacheLookup::New(free, validity)))
         });
         let indexed = indexed.await?;
         let value = match indexed.value.ok_or(Failure::NotFound("space"))?? {
-            Found::Cached(text) => text,
+            CacheLookup::Cached(text) => text,
             // Only here is it certain that all of the state could be read.
-            Found::New(free, validity) => {
+            CacheLookup::New(free, validity) => {
                 let text = CachedBody::from(show(&free));
                 let cached = Cached { text: text.clone(), validity };
                 self.availability_cache.0.insert(key, cached);
@@ -197,7 +197,7 @@ impl Service {
     }
 }
 
-enum Found {
+enum CacheLookup {
     Cached(CachedBody),
     New(Availability, Validity),
 }
@@ -206,20 +206,20 @@ enum Found {
 type CacheKey = (String, AvailabilityQuery);
 
 /// Recent availability responses.
-pub(crate) struct AvailabilityCache(Cache<CacheKey, Cached, Cost>);
+pub(crate) struct AvailabilityCache(Cache<CacheKey, Cached, AvailabilityWeight>);
 
 impl AvailabilityCache {
     /// Creates a cache that holds about `max_bytes` of responses.
     pub(crate) fn new(max_bytes: u64) -> Self {
-        Self(Cache::with_weighter(1_000, max_bytes, Cost))
+        Self(Cache::with_weighter(1_000, max_bytes, AvailabilityWeight))
     }
 }
 
 /// The approximate size of a cache entry, in bytes.
 #[derive(Clone)]
-struct Cost;
+struct AvailabilityWeight;
 
-impl Weighter<CacheKey, Cached> for Cost {
+impl Weighter<CacheKey, Cached> for AvailabilityWeight {
     fn weight(&self, (space, wanted): &CacheKey, cached: &Cached) -> u64 {
         const BASE_BYTES: usize = 512;
         let names = [&wanted.hall, &wanted.zone].into_iter().flatten();

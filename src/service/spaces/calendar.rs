@@ -31,7 +31,7 @@ use crate::{
 pub const DESKS_MAX: usize = 80;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Period {
+pub enum CalendarPeriod {
     Day,
     /// From Monday to Sunday.
     Week,
@@ -43,14 +43,14 @@ pub enum Period {
 
 /// Whose bookings a calendar shows.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Subject {
-    Desks(DeskFilter),
+pub enum CalendarSubject {
+    Desks(CalendarFilter),
     /// The viewer's own in every space, their guests' in this one, and the meetings that they are invited to.
     Viewer,
 }
 
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct DeskFilter {
+pub struct CalendarFilter {
     /// By default rooms, if the space has any.
     pub kind: Option<DeskKind>,
     pub hall: Option<HallId>,
@@ -79,11 +79,11 @@ pub struct Calendar {
     /// For each zone of the desks, the slots of each date. The viewer's calendar has the space's.
     pub slots: BTreeMap<Option<ZoneId>, Vec<Vec<Slot>>>,
     /// In order of start.
-    pub entries: Vec<Entry>,
+    pub entries: Vec<CalendarItem>,
 }
 
 #[derive(Debug, Clone)]
-pub struct Entry {
+pub struct CalendarItem {
     pub desk: DeskId,
     pub label: Label,
     pub interval: Interval,
@@ -92,13 +92,13 @@ pub struct Entry {
 
 #[derive(Debug, Clone)]
 pub enum What {
-    Booking(Booked),
+    Booking(CalendarBooking),
     /// The reason is for signed-in viewers.
     Block(Option<Reason>),
 }
 
 #[derive(Debug, Clone, Default)]
-pub struct Booked {
+pub struct CalendarBooking {
     /// Its id and version, if the viewer can open it.
     pub open: Option<(BookingId, u32)>,
     pub title: Option<Title>,
@@ -122,8 +122,8 @@ impl Service {
         caller: Option<&Caller>,
         consistency: Consistency,
         space: &str,
-        (period, date): (Period, Option<LocalDate>),
-        subject: &Subject,
+        (period, date): (CalendarPeriod, Option<LocalDate>),
+        subject: &CalendarSubject,
     ) -> Result<Indexed<Calendar>, Failure> {
         let read = self.read(caller, consistency, |view| {
             let whole =
@@ -138,13 +138,13 @@ impl Service {
                 DeskKind::ALL.into_iter().filter(|kind| all.iter().any(|it| it.kind() == *kind)),
             );
             let (kind, mut desks) = match subject {
-                Subject::Desks(filter) => filter.apply(&all)?,
-                Subject::Viewer => (DeskKind::Desk, Vec::new()),
+                CalendarSubject::Desks(filter) => filter.apply(&all)?,
+                CalendarSubject::Viewer => (DeskKind::Desk, Vec::new()),
             };
             let mut choices = Vec::new();
-            if let Subject::Desks(filter) = subject {
-                let (_, others) =
-                    DeskFilter { kind: Some(kind), desk: None, ..filter.clone() }.apply(&all)?;
+            if let CalendarSubject::Desks(filter) = subject {
+                let (_, others) = CalendarFilter { kind: Some(kind), desk: None, ..filter.clone() }
+                    .apply(&all)?;
                 choices.extend(others.into_iter().map(|it| (it.id, it.label)));
             }
             let more = desks.len().saturating_sub(DESKS_MAX);
@@ -171,15 +171,19 @@ impl Service {
                     .any(|it| it.interval.ends() > view.now)
             };
             let next_open = || {
-                schedule.days_from(today).take(14).find(is_open).filter(|_| period == Period::Day)
+                schedule
+                    .days_from(today)
+                    .take(14)
+                    .find(is_open)
+                    .filter(|_| period == CalendarPeriod::Day)
             };
             let date = date.or_else(next_open).unwrap_or(today);
             let dates = period.dates(date).ok_or_else(beyond)?;
             let span = schedule.days(dates[0], dates[dates.len() - 1]).ok_or_else(beyond)?;
 
             let mut entries = match subject {
-                Subject::Desks(_) => of_desks(view, &whole.space, &desks, span),
-                Subject::Viewer => of_viewer(view, &whole.space, span),
+                CalendarSubject::Desks(_) => of_desks(view, &whole.space, &desks, span),
+                CalendarSubject::Viewer => of_viewer(view, &whole.space, span),
             };
             entries.sort_by_key(|it| it.interval);
             let slots_of = |it: &Schedule<'_>| dates.iter().map(|date| it.slots(*date)).collect();
@@ -203,7 +207,7 @@ impl Service {
     }
 }
 
-impl Period {
+impl CalendarPeriod {
     fn dates(self, date: LocalDate) -> Option<Vec<LocalDate>> {
         let number = date.days_since_epoch();
         let (first, last) = match self {
@@ -223,7 +227,7 @@ impl Period {
     }
 }
 
-impl DeskFilter {
+impl CalendarFilter {
     fn apply(&self, all: &[&Desk]) -> Result<(DeskKind, Vec<Desk>), Failure> {
         if let Some(id) = self.desk {
             let desk = all.iter().find(|it| it.id == id).ok_or(Failure::NotFound("desk"))?;
@@ -246,7 +250,12 @@ impl DeskFilter {
     }
 }
 
-fn of_desks(view: &ReadView<'_>, space: &Space, desks: &[Desk], span: Interval) -> Vec<Entry> {
+fn of_desks(
+    view: &ReadView<'_>,
+    space: &Space,
+    desks: &[Desk],
+    span: Interval,
+) -> Vec<CalendarItem> {
     let ids = desks.iter().map(|it| it.id);
     let range = ids.clone().min().zip(ids.max());
     let taken = range
@@ -254,11 +263,15 @@ fn of_desks(view: &ReadView<'_>, space: &Space, desks: &[Desk], span: Interval) 
     let occupancy = Occupancy::with(view, space.id, taken.unwrap_or_default());
     let mut entries = Vec::new();
     for desk in desks {
-        let entry =
-            |interval, what| Entry { desk: desk.id, label: desk.label.clone(), interval, what };
+        let entry = |interval, what| CalendarItem {
+            desk: desk.id,
+            label: desk.label.clone(),
+            interval,
+            what,
+        };
         let bookings = occupancy.at(desk).bookings.iter();
         entries.extend(bookings.filter_map(|it| {
-            Some(entry(it.interval, What::Booking(on_sheet(view, desk.id, it)?)))
+            Some(entry(it.interval, What::Booking(on_timetable(view, desk.id, it)?)))
         }));
         let blocks = occupancy.blocked.get(&desk.id).into_iter().flatten();
         for block in blocks.filter(|it| it.interval.overlaps(span)) {
@@ -270,13 +283,13 @@ fn of_desks(view: &ReadView<'_>, space: &Space, desks: &[Desk], span: Interval) 
     entries
 }
 
-fn on_sheet(view: &ReadView<'_>, desk: DeskId, taken: &Taken) -> Option<Booked> {
+fn on_timetable(view: &ReadView<'_>, desk: DeskId, taken: &Taken) -> Option<CalendarBooking> {
     let booking = query::booking(view.store, taken.booking)?;
     let shown = booked(view, &booking);
     Some(if (booking.desk, booking.interval) == (desk, taken.interval) {
         shown
     } else {
-        Booked {
+        CalendarBooking {
             is_reserved: shown.open.is_some(),
             is_pending: false,
             is_resizable: false,
@@ -286,7 +299,7 @@ fn on_sheet(view: &ReadView<'_>, desk: DeskId, taken: &Taken) -> Option<Booked> 
     })
 }
 
-fn of_viewer(view: &ReadView<'_>, space: &Space, span: Interval) -> Vec<Entry> {
+fn of_viewer(view: &ReadView<'_>, space: &Space, span: Interval) -> Vec<CalendarItem> {
     let Some(caller) = view.caller else {
         return Vec::new();
     };
@@ -323,7 +336,7 @@ fn of_viewer(view: &ReadView<'_>, space: &Space, span: Interval) -> Vec<Entry> {
             shown.is_movable && booking.space == space.id,
             shown.is_resizable && booking.space == space.id,
         );
-        Some(Entry {
+        Some(CalendarItem {
             desk: booking.desk,
             label,
             interval: booking.interval,
@@ -333,9 +346,9 @@ fn of_viewer(view: &ReadView<'_>, space: &Space, span: Interval) -> Vec<Entry> {
     bookings.values().filter_map(entry).collect()
 }
 
-fn booked(view: &ReadView<'_>, booking: &Booking) -> Booked {
+fn booked(view: &ReadView<'_>, booking: &Booking) -> CalendarBooking {
     let Some(caller) = view.caller else {
-        return Booked::default();
+        return CalendarBooking::default();
     };
     let is_own = booking.user == caller.user;
     let is_staff = caller.manages(booking.space);
@@ -359,7 +372,7 @@ fn booked(view: &ReadView<'_>, booking: &Booking) -> Booked {
         }
     });
     let can_change = can_open && booking.hold.is_none();
-    Booked {
+    CalendarBooking {
         open: can_open.then_some((booking.id, booking.version)),
         title,
         name: guest.map(|it| it.person.name.to_string()).or(name),

@@ -214,7 +214,7 @@ fn day(
     let closures = &space.details.closures;
     let closure =
         closures.iter().find(|closure| closure.date == date).map(|closure| closure.reason.clone());
-    let Cells { slots, grids, desks, opens, blocks, halls_outside_plan } =
+    let DayContents { slots, grids, desks, opens, blocks, halls_outside_plan } =
         cells(view, whole, (date, nights), moving)?;
     let is_of_date = |slot: &Slot| schedule.date_of(slot.interval.starts()) <= Some(date);
     let moving = moving.and_then(|id| query::booking(view.store, id));
@@ -280,7 +280,7 @@ fn may_always_book_running(view: &ReadView<'_>, space: SpaceId, moving: Option<B
 }
 
 /// The contents of a day, as in [`Day`], except that `opens` may be in the past.
-struct Cells {
+struct DayContents {
     slots: Vec<Slot>,
     grids: Grids,
     desks: Vec<(Desk, Vec<Cell>)>,
@@ -321,7 +321,7 @@ fn cells(
     whole: &WholeSpace,
     days: (LocalDate, u8),
     moving: Option<BookingId>,
-) -> Result<Cells, Failure> {
+) -> Result<DayContents, Failure> {
     let space = &whole.space;
     let as_space = with_nights(space, days)?;
     let mut variants = BTreeMap::new();
@@ -350,7 +350,7 @@ fn cells(
     let opens = opens.min();
     let Some(span) = span(&slots) else {
         let none = desks.into_iter().map(|desk| (desk, Vec::new()));
-        return Ok(Cells {
+        return Ok(DayContents {
             slots,
             grids,
             desks: none.collect(),
@@ -414,7 +414,7 @@ fn cells(
         Some(_) => reasons(view, space.id, span, &occupancy.blocked),
         None => Vec::new(),
     };
-    Ok(Cells { slots, grids, desks: rows, opens, blocks, halls_outside_plan })
+    Ok(DayContents { slots, grids, desks: rows, opens, blocks, halls_outside_plan })
 }
 
 /// Why desks are blocked within a time. A block is of many desks, and is read once.

@@ -38,7 +38,7 @@ const FEEDER_IDLE_CHECK: Duration = Duration::from_secs(5);
 
 /// An item of an event stream.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Item {
+pub enum StreamItem {
     /// The stream has begun; the client has seen everything up to this index.
     Ready { index: u64 },
     /// The client has missed more events than are replayed, and must reload everything.
@@ -47,12 +47,12 @@ pub enum Item {
         index: u64,
     },
     /// The changes of one log entry.
-    Change(Arc<Change>),
+    Change(Arc<SpaceUpdate>),
 }
 
 /// The changes that one log entry made in a space.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Change {
+pub struct SpaceUpdate {
     /// The log index.
     pub index: u64,
     pub at: Instant,
@@ -64,7 +64,7 @@ pub struct Change {
 #[derive(Debug)]
 pub struct Events {
     places: Arc<Semaphore>,
-    feeders: Mutex<BTreeMap<SpaceId, broadcast::Sender<Arc<Change>>>>,
+    feeders: Mutex<BTreeMap<SpaceId, broadcast::Sender<Arc<SpaceUpdate>>>>,
     stopping: watch::Sender<bool>,
 }
 
@@ -77,10 +77,10 @@ pub struct Subscription {
     is_private: bool,
     /// In whose local time the space lives.
     pub time_zone: TimeZoneName,
-    live: broadcast::Receiver<Arc<Change>>,
+    live: broadcast::Receiver<Arc<SpaceUpdate>>,
     stopping: watch::Receiver<bool>,
-    first: Option<Item>,
-    backlog: VecDeque<Arc<Change>>,
+    first: Option<StreamItem>,
+    backlog: VecDeque<Arc<SpaceUpdate>>,
     behind: bool,
     seen: u64,
     _place: OwnedSemaphorePermit,
@@ -140,11 +140,11 @@ impl Service {
         let seen = seen.await?;
         let (space, is_private, time_zone) = seen.value.ok_or(Failure::NotFound("space"))?;
         let (first, from) = match after {
-            None => (Item::Ready { index: seen.index }, seen.index),
+            None => (StreamItem::Ready { index: seen.index }, seen.index),
             Some(after) if after > seen.index || seen.index - after > EVENT_RESUME_ENTRIES => {
-                (Item::Reset { index: seen.index }, seen.index)
+                (StreamItem::Reset { index: seen.index }, seen.index)
             }
-            Some(after) => (Item::Ready { index: after }, after),
+            Some(after) => (StreamItem::Ready { index: after }, after),
         };
         Ok(Subscription {
             live: self.feeder(space, seen.index),
@@ -162,7 +162,11 @@ impl Service {
         })
     }
 
-    fn feeder(self: &Arc<Self>, space: SpaceId, from: u64) -> broadcast::Receiver<Arc<Change>> {
+    fn feeder(
+        self: &Arc<Self>,
+        space: SpaceId,
+        from: u64,
+    ) -> broadcast::Receiver<Arc<SpaceUpdate>> {
         let mut feeders = self.events.feeders.lock();
         if let Some(sender) = feeders.get(&space) {
             return sender.subscribe();
@@ -179,10 +183,10 @@ impl Service {
         &self,
         space: SpaceId,
         index: u64,
-    ) -> Result<(Vec<Arc<Change>>, u64, bool), Failure> {
+    ) -> Result<(Vec<Arc<SpaceUpdate>>, u64, bool), Failure> {
         let seen =
             self.read_local(|view| query::changes_of(view.store, space, index, EVENT_PAGE_ITEMS))?;
-        let query::Changes { events, upto, more } = seen.value;
+        let query::SpaceEvents { events, upto, more } = seen.value;
         let upto = if more { upto } else { seen.index.max(index) };
         Ok((group(events), upto, more))
     }
@@ -190,7 +194,7 @@ impl Service {
 
 impl Subscription {
     /// The items in order, until the node stops or fails.
-    pub fn items(self) -> impl Stream<Item = Item> + Send {
+    pub fn items(self) -> impl Stream<Item = StreamItem> + Send {
         stream::unfold(self, |mut subscription| async move {
             let item = subscription.next().await?;
             Some((item, subscription))
@@ -199,10 +203,10 @@ impl Subscription {
 
     /// The next item; `None` where the stream ends.
     #[crate::boxed]
-    pub async fn next(&mut self) -> Option<Item> {
+    pub async fn next(&mut self) -> Option<StreamItem> {
         let item = self.receive().await?;
         // The change that hides a space comes before all that must stay hidden. In a private space, the session may end at any time.
-        if let Item::Change(change) = &item
+        if let StreamItem::Change(change) = &item
             && (self.is_private || change.kinds.contains(&EventKind::SpaceChanged))
         {
             let id = self.space;
@@ -216,7 +220,7 @@ impl Subscription {
         Some(item)
     }
 
-    async fn receive(&mut self) -> Option<Item> {
+    async fn receive(&mut self) -> Option<StreamItem> {
         if let Some(first) = self.first.take() {
             return Some(first);
         }
@@ -225,7 +229,7 @@ impl Subscription {
                 return None;
             }
             if let Some(change) = self.backlog.pop_front() {
-                return Some(Item::Change(change));
+                return Some(StreamItem::Change(change));
             }
             if self.behind {
                 let (changes, upto, more) =
@@ -246,7 +250,7 @@ impl Subscription {
             match received {
                 Ok(change) if change.index > self.seen => {
                     self.seen = change.index;
-                    return Some(Item::Change(change));
+                    return Some(StreamItem::Change(change));
                 }
                 Ok(_) => {}
                 Err(broadcast::error::RecvError::Lagged(_)) => self.behind = true,
@@ -261,7 +265,7 @@ async fn feed(
     service: Arc<Service>,
     space: SpaceId,
     from: u64,
-    sender: broadcast::Sender<Arc<Change>>,
+    sender: broadcast::Sender<Arc<SpaceUpdate>>,
 ) {
     let mut applied = service.replica.applied();
     let mut stopping = service.events.stopping.subscribe();
@@ -290,12 +294,16 @@ async fn feed(
     service.events.feeders.lock().remove(&space);
 }
 
-fn group(events: Vec<Event>) -> Vec<Arc<Change>> {
-    let mut changes: Vec<Change> = Vec::new();
+fn group(events: Vec<Event>) -> Vec<Arc<SpaceUpdate>> {
+    let mut changes: Vec<SpaceUpdate> = Vec::new();
     for event in events {
         match changes.last_mut() {
             Some(change) if change.index == event.index => change.kinds.push(event.kind),
-            _ => changes.push(Change { index: event.index, at: event.at, kinds: vec![event.kind] }),
+            _ => changes.push(SpaceUpdate {
+                index: event.index,
+                at: event.at,
+                kinds: vec![event.kind],
+            }),
         }
     }
     changes.into_iter().map(Arc::new).collect()

@@ -26,13 +26,13 @@ pub struct Grids {
     zone_minutes: BTreeMap<ZoneId, u16>,
     /// The longest booking in slots, outside all zones and in each zone that has rules.
     longest_slots: BTreeMap<Option<ZoneId>, Option<u16>>,
-    by_minutes: BTreeMap<u16, Grid>,
+    by_minutes: BTreeMap<u16, SharedGrid>,
     /// The slots that forms offer, in order.
     offered: Vec<Slot>,
 }
 
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-struct Grid {
+struct SharedGrid {
     slots: BTreeSet<Slot>,
     /// The positions of these slots in [`Day::slots`].
     columns: Vec<usize>,

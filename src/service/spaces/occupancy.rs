@@ -66,8 +66,8 @@ impl Occupancy {
         taken: BTreeMap<DeskId, Vec<Taken>>,
         mut blocked: BTreeMap<DeskId, Vec<Blocked>>,
     ) -> Self {
-        for sheet in blocked.values_mut() {
-            sheet.retain(|it| it.is_in_force(view.now, view.format));
+        for timetable in blocked.values_mut() {
+            timetable.retain(|it| it.is_in_force(view.now, view.format));
         }
         Self { taken, blocked, now: view.now }
     }

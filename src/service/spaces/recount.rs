@@ -6,7 +6,7 @@ use mesto_booking::{
     Command,
     format::Since,
     query,
-    spaces::recount::{MAX_STEP_BOOKINGS, Progress, Step, keeps_date},
+    spaces::recount::{MAX_STEP_BOOKINGS, RecountProgress, RecountStep, keeps_date},
 };
 
 use super::schedule::Schedule;
@@ -30,7 +30,7 @@ impl Service {
     }
 }
 
-fn next_step(view: &ReadView<'_>, from: Progress) -> Option<Step> {
+fn next_step(view: &ReadView<'_>, from: RecountProgress) -> Option<RecountStep> {
     let space = query::space(view.store, from.space)?;
     let schedule = Schedule::of(&space).ok()?;
     let bookings = query::bookings_oldest(view.store, from.done, STEP_RECORDS);
@@ -58,5 +58,5 @@ fn next_step(view: &ReadView<'_>, from: Progress) -> Option<Step> {
             break;
         }
     }
-    Some(Step { from, reached, starts })
+    Some(RecountStep { from, reached, starts })
 }

@@ -9,7 +9,7 @@ use mesto_booking::{
     query,
     spaces::{
         layout::{Desk, Hall, Space},
-        removal::{Progress, Removal, RemovalState, Target},
+        removal::{Removal, RemovalProgress, RemovalState, RemovalTarget},
     },
     text::Notice,
 };
@@ -65,11 +65,11 @@ pub struct ArchivedParts {
 }
 
 impl Located {
-    fn target(&self) -> Target {
+    fn target(&self) -> RemovalTarget {
         match (&self.desk, &self.hall) {
-            (Some(desk), _) => Target::Desk(desk.id),
-            (None, Some(hall)) => Target::Hall(hall.id),
-            (None, None) => Target::Space(self.space.id),
+            (Some(desk), _) => RemovalTarget::Desk(desk.id),
+            (None, Some(hall)) => RemovalTarget::Hall(hall.id),
+            (None, None) => RemovalTarget::Space(self.space.id),
         }
     }
 }
@@ -93,7 +93,7 @@ impl Service {
             .locate(admin, Consistency::Linearizable, name)
             .await
             .map(|found| found.value.target());
-        let mut progress = Progress::default();
+        let mut progress = RemovalProgress::default();
         let mut cancelled = 0;
         for step in 0..STEPS_MAX {
             let key = if step == 0 { key } else { key.for_step(&[b"remove", &step.to_be_bytes()]) };

@@ -2,7 +2,7 @@
 
 use mesto_booking::{
     accounts::account::User,
-    memberships::{balance::charged_days, charges::Day, month},
+    memberships::{balance::charged_days, charges::DayCharges, month},
     query,
     statements::line::Payer,
     statistics::Month,
@@ -22,7 +22,7 @@ pub struct MemberBookings {
     pub statement: Statement,
     /// By start, with the no-shows that are charged. These and the charges are the present ones, also in a closed month.
     pub bookings: Vec<ShownBooking>,
-    pub days: Vec<Day>,
+    pub days: Vec<DayCharges>,
 }
 
 impl Service {

@@ -40,17 +40,17 @@ pub struct Statement {
     /// Whether it has ended in every space, so that it can be closed.
     pub has_ended: bool,
     /// Teams, every account of that month, and outside customers; each oldest first, so that erasing a name moves no line.
-    pub entries: Vec<Entry>,
+    pub entries: Vec<PayerStatement>,
 }
 
 /// One payer's part of a statement.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Entry {
+pub struct PayerStatement {
     pub figures: PayerMonth,
     pub contact: Contact,
 }
 
-impl Entry {
+impl PayerStatement {
     /// The team's name, or the person's name or address; empty once it is erased.
     #[must_use]
     pub fn name(&self) -> &str {
@@ -88,25 +88,25 @@ impl Statement {
         }
     }
 
-    pub fn teams(&self) -> impl Iterator<Item = &Entry> {
+    pub fn teams(&self) -> impl Iterator<Item = &PayerStatement> {
         self.entries.iter().filter(|it| matches!(it.figures.payer, Payer::Team(_)))
     }
 
-    pub fn members(&self) -> impl Iterator<Item = &Entry> {
+    pub fn members(&self) -> impl Iterator<Item = &PayerStatement> {
         self.entries.iter().filter(|it| matches!(it.figures.payer, Payer::Member(_)))
     }
 
     /// The outside customers who have something to invoice.
-    pub fn customers(&self) -> impl Iterator<Item = &Entry> {
+    pub fn customers(&self) -> impl Iterator<Item = &PayerStatement> {
         self.all_customers().filter(|it| !it.figures.lines.is_empty())
     }
 
-    pub(super) fn all_customers(&self) -> impl Iterator<Item = &Entry> {
+    pub(super) fn all_customers(&self) -> impl Iterator<Item = &PayerStatement> {
         self.entries.iter().filter(|it| matches!(it.figures.payer, Payer::Customer(_)))
     }
 
     /// The lines to invoice, with their payers.
-    pub fn lines(&self) -> impl Iterator<Item = (&Entry, &Line)> {
+    pub fn lines(&self) -> impl Iterator<Item = (&PayerStatement, &Line)> {
         self.entries
             .iter()
             .flat_map(|entry| entry.figures.invoiced().map(move |line| (entry, line)))
@@ -202,7 +202,9 @@ impl Service {
         });
         self.read_local(|view| {
             let teams = teams.iter().filter_map(|it| team::allowances(view.store, *it, month));
-            entries.extend(teams.map(|figures| Entry { figures, contact: Contact::default() }));
+            entries.extend(
+                teams.map(|figures| PayerStatement { figures, contact: Contact::default() }),
+            );
             for (contact, bookings) in guests.into_values() {
                 let first = bookings
                     .iter()
@@ -211,7 +213,7 @@ impl Service {
                     .filter(|_| contact.name.is_some());
                 let id = first.map_or(UNNAMED, CustomerId::from_number);
                 let figures = customer::lines_of(view.judged(), id, month, &bookings);
-                entries.extend(figures.map(|figures| Entry { figures, contact }));
+                entries.extend(figures.map(|figures| PayerStatement { figures, contact }));
             }
         })?;
         entries.sort_by_key(|it| it.figures.payer);
@@ -219,7 +221,7 @@ impl Service {
     }
 }
 
-pub(crate) fn entry(view: &ReadView<'_>, payer: Payer, month: Month) -> Option<Entry> {
+pub(crate) fn entry(view: &ReadView<'_>, payer: Payer, month: Month) -> Option<PayerStatement> {
     let figures = match payer {
         Payer::Member(id) if !sales::is_complete(view.store) => {
             let user = query::user(view.store, id)?;
@@ -228,7 +230,7 @@ pub(crate) fn entry(view: &ReadView<'_>, payer: Payer, month: Month) -> Option<E
         _ => payer_month(view.judged(), payer, month),
     }?;
     let contact = names::contact(view.judged(), month, &figures);
-    Some(Entry { figures, contact })
+    Some(PayerStatement { figures, contact })
 }
 
 /// A user's passes from before format 9, which are dated by the space where the user books.

@@ -6,11 +6,11 @@ use mesto_booking::{
     text::{DisplayName, Email, Name},
 };
 
-use super::read::{Entry, Statement};
+use super::read::{PayerStatement, Statement};
 
 /// Quantities are in hundredths of the unit.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Row<'a> {
+pub struct StatementRow<'a> {
     pub line: &'a Line,
     pub payer: Payer,
     pub team: Option<&'a str>,
@@ -25,12 +25,12 @@ pub struct Row<'a> {
     pub note: Option<String>,
 }
 
-impl<'a> Row<'a> {
+impl<'a> StatementRow<'a> {
     pub fn all(statement: &'a Statement) -> impl Iterator<Item = Self> {
         statement.lines().map(|(entry, line)| Self::of(entry, line))
     }
 
-    fn of(Entry { figures, contact }: &'a Entry, line: &'a Line) -> Self {
+    fn of(PayerStatement { figures, contact }: &'a PayerStatement, line: &'a Line) -> Self {
         let is_correction = line.corrects.is_some();
         let item = line.item.name();
         let has_overage =

@@ -11,7 +11,7 @@ use mesto_booking::{
     instant::DAY_MS,
     memberships::{
         charged_time::parts,
-        month::{Booked, in_utc},
+        month::{CountedBooking, in_utc},
     },
     query,
     spaces::layout::Space,
@@ -141,7 +141,7 @@ impl Service {
     ) -> Result<BTreeMap<UserId, Used>, Failure> {
         let mut booked = BTreeMap::<_, Vec<_>>::new();
         let visit = |_: &ReadView<'_>, it: Booking| {
-            booked.entry(it.user).or_default().push(Booked::from(&it));
+            booked.entry(it.user).or_default().push(CountedBooking::from(&it));
         };
         self.visit_bookings(spaces, month, visit).await?;
         let (now, format) = self.read_local(|view| (view.now, view.format))?.value;
@@ -157,7 +157,7 @@ impl Service {
         mut visit: impl FnMut(&ReadView<'_>, Booking),
     ) -> Result<(), Failure> {
         let around = in_utc(month).ok_or(Failure::NotFound("month"))?.widened(DAY_MS);
-        // A booking is on the sheet of every day that it touches.
+        // A booking is on the timetable of every day that it touches.
         let mut seen = HashSet::new();
         for space in spaces {
             for day in
@@ -169,7 +169,8 @@ impl Service {
                     let new = new.filter_map(|it| query::booking(view.store, it.booking));
                     for booking in new.flat_map(Booking::as_charged) {
                         let is_here = spaces.iter().any(|it| it.id == booking.space);
-                        if is_here && Booked::from(&booking).days_in(month).next().is_some() {
+                        if is_here && CountedBooking::from(&booking).days_in(month).next().is_some()
+                        {
                             visit(view, booking);
                         }
                     }

@@ -9,7 +9,7 @@ use mesto_booking::{
     ledger::{Event, EventKind},
     query::{self, Page},
     secret::KeySecret,
-    webhooks::{Kinds, Progress, SigningSecret, Webhook, WebhookCommand, WebhookUrl},
+    webhooks::{DeliveryProgress, EventKinds, SigningSecret, Webhook, WebhookCommand, WebhookUrl},
 };
 use url::Url;
 
@@ -25,14 +25,14 @@ pub struct NewWebhook {
     pub space: Option<String>,
     pub url: WebhookUrl,
     /// The event kinds; `None` for all.
-    pub kinds: Option<Kinds>,
+    pub kinds: Option<EventKinds>,
 }
 
 /// A change of a webhook. `None` fields keep their values.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct WebhookChange {
     pub url: Option<WebhookUrl>,
-    pub kinds: Option<Option<Kinds>>,
+    pub kinds: Option<Option<EventKinds>>,
     /// Whether it delivers.
     pub enabled: Option<bool>,
     /// Only if it still has this version.
@@ -41,7 +41,7 @@ pub struct WebhookChange {
 
 /// The pending deliveries of one webhook.
 #[derive(Debug, Clone)]
-pub struct Due {
+pub struct PendingDeliveries {
     pub webhook: WebhookId,
     pub url: WebhookUrl,
     pub secrets: Vec<SigningSecret>,
@@ -304,7 +304,7 @@ impl Service {
         &self,
         looked: &Looked,
         (records, messages): (usize, usize),
-    ) -> Result<Vec<Due>, Failure> {
+    ) -> Result<Vec<PendingDeliveries>, Failure> {
         let seen = self.read_local(|view| {
             // After a restore without the data key, deliveries wait until there is a new key.
             let Some(key) = self.webhook_key(view)? else {
@@ -328,7 +328,7 @@ impl Service {
         &self,
         context: &Context,
         webhook: WebhookId,
-        progress: Progress,
+        progress: DeliveryProgress,
     ) -> Result<Indexed<u64>, Failure> {
         let command = WebhookCommand::Advance { webhook, progress };
         let proposed =
@@ -343,7 +343,7 @@ fn due(
     key: &KeySecret,
     looked: &Looked,
     (records, messages): (usize, usize),
-) -> Option<Due> {
+) -> Option<PendingDeliveries> {
     let is_as_it_was =
         |reach: &&Reach| (reach.version, reach.cursor) == (hook.version, hook.cursor);
     let looked = looked.get(&hook.id).filter(is_as_it_was);
@@ -367,7 +367,7 @@ fn due(
         (*id, event.map(|event| message(view, *id, event)))
     });
     let is_new = to > begin || !hook.again.is_empty();
-    is_new.then(|| Due {
+    is_new.then(|| PendingDeliveries {
         webhook: hook.id,
         url: hook.url.clone(),
         secrets: hook.secrets(key, view.now),

@@ -16,7 +16,7 @@ use std::{
 };
 
 use futures_util::{FutureExt, future::BoxFuture};
-use mesto_booking::webhooks::Trouble;
+use mesto_booking::webhooks::DeliveryFailure;
 use parking_lot::Mutex;
 use reqwest::{Client, Response, dns, header::CONTENT_TYPE};
 use tokio::time::timeout;
@@ -29,7 +29,7 @@ use crate::{
         WEBHOOK_ANSWER_BYTES, WEBHOOK_ATTEMPT_MS, WEBHOOK_CONNECT_MS, WEBHOOK_IDLE_MS,
         WEBHOOK_REST_MS,
     },
-    network::Network,
+    network::IpNetwork,
 };
 
 const IDLE: Duration = Duration::from_millis(WEBHOOK_IDLE_MS);
@@ -56,7 +56,7 @@ impl Resolve for SystemResolver {
 #[derive(Clone)]
 struct CheckedResolver {
     inner: Arc<dyn Resolve>,
-    allowed: Arc<[Network]>,
+    allowed: Arc<[IpNetwork]>,
     scheme: &'static str,
 }
 
@@ -84,7 +84,7 @@ impl dns::Resolve for CheckedResolver {
 }
 
 pub struct HttpWebhookClient {
-    allowed: Arc<[Network]>,
+    allowed: Arc<[IpNetwork]>,
     http: Client,
     https: Client,
     /// The receivers to which the pool may hold an idle connection, and since when.
@@ -95,9 +95,9 @@ impl HttpWebhookClient {
     /// `allowed` are the networks that may be called beside the public Internet, and by plain `http`. The client trusts the
     /// system's certificates.
     #[must_use]
-    pub fn new(allowed: &[Network], resolver: Arc<dyn Resolve>) -> Self {
+    pub fn new(allowed: &[IpNetwork], resolver: Arc<dyn Resolve>) -> Self {
         let tls = http_client::tls();
-        let allowed: Arc<[Network]> = allowed.into();
+        let allowed: Arc<[IpNetwork]> = allowed.into();
         let [http, https] =
             [("http", Arc::clone(&resolver)), ("https", resolver)].map(|(scheme, inner)| {
                 let allowed = Arc::clone(&allowed);
@@ -114,7 +114,7 @@ impl HttpWebhookClient {
     }
 
     async fn attempt(&self, post: &Post) -> Result<(), DeliveryError> {
-        let url = Url::parse(post.url.as_str()).map_err(|_| Trouble::Forbidden)?;
+        let url = Url::parse(post.url.as_str()).map_err(|_| DeliveryFailure::Forbidden)?;
         let passes = match url.host() {
             Some(Host::Ipv4(address)) => may_call(&self.allowed, url.scheme(), address.into()),
             Some(Host::Ipv6(address)) => may_call(&self.allowed, url.scheme(), address.into()),
@@ -123,7 +123,7 @@ impl HttpWebhookClient {
             None => false,
         };
         if !passes {
-            return Err(Trouble::Forbidden.into());
+            return Err(DeliveryFailure::Forbidden.into());
         }
         let was_pooled = {
             let mut pooled = self.pooled.lock();
@@ -150,7 +150,7 @@ impl HttpWebhookClient {
             return Ok(());
         }
         let status = status.as_u16();
-        Err(DeliveryError { trouble: Trouble::Answered { status }, retry_after_ms })
+        Err(DeliveryError { trouble: DeliveryFailure::Answered { status }, retry_after_ms })
     }
 
     async fn send(&self, url: &Url, post: &Post) -> reqwest::Result<Response> {
@@ -172,7 +172,7 @@ impl WebhookClient for HttpWebhookClient {
         let limit = Duration::from_millis(WEBHOOK_ATTEMPT_MS);
         async move {
             let attempt = timeout(limit, self.attempt(post));
-            attempt.await.map_err(|_| Trouble::TimedOut)?
+            attempt.await.map_err(|_| DeliveryFailure::TimedOut)?
         }
         .boxed()
     }
@@ -197,7 +197,7 @@ async fn drain(mut response: Response) -> bool {
     false
 }
 
-fn trouble(error: &reqwest::Error) -> Trouble {
+fn trouble(error: &reqwest::Error) -> DeliveryFailure {
     let causes = || iter::successors(error.source(), |cause| (*cause).source());
     // The TLS connector wraps whatever fails after the TCP connection is made. Errors of a socket wrap nothing.
     let is_from_tls = |cause: &(dyn Error + 'static)| {
@@ -205,14 +205,14 @@ fn trouble(error: &reqwest::Error) -> Trouble {
         cause.is_some_and(|cause| cause.get_ref().is_some())
     };
     if causes().any(<dyn Error>::is::<Forbidden>) || error.is_builder() {
-        Trouble::Forbidden
+        DeliveryFailure::Forbidden
     } else if error.is_dns() {
-        Trouble::Unresolved
+        DeliveryFailure::Unresolved
     } else if error.is_timeout() {
-        Trouble::TimedOut
+        DeliveryFailure::TimedOut
     } else if error.is_connect() && causes().any(is_from_tls) {
-        Trouble::Tls
+        DeliveryFailure::Tls
     } else {
-        Trouble::Unreachable
+        DeliveryFailure::Unreachable
     }
 }

@@ -23,13 +23,13 @@ use std::{
 
 use mesto_booking::{
     ids::{WebhookId, index_of},
-    webhooks::{MAX_ATTEMPTS, MAX_RETRY_MS, Progress, Trouble},
+    webhooks::{DeliveryFailure, DeliveryProgress, MAX_ATTEMPTS, MAX_RETRY_MS},
 };
 use tokio::{sync::watch, task::JoinSet, time::Instant};
 
 use super::{
     DeliveryError, Post, WebhookClient,
-    admin::{Due, Looked, Message, Reach, retry_in_ms},
+    admin::{Looked, Message, PendingDeliveries, Reach, retry_in_ms},
     sign, write,
 };
 use crate::{Context, Failure, Service, entropy::random};
@@ -171,13 +171,13 @@ impl Memory {
 async fn round(
     service: &Service,
     client: &dyn WebhookClient,
-    due: Due,
+    due: PendingDeliveries,
     stop: &watch::Receiver<bool>,
 ) -> Result<Reach, Failure> {
     let began = Instant::now();
     let is_over = || *stop.borrow() || began.elapsed() > ROUND_TIME;
     let reach = |cursor, upto| Reach { version: due.version, cursor, upto };
-    let mut progress = Progress {
+    let mut progress = DeliveryProgress {
         version: due.version,
         from: due.from,
         to: due.from,
@@ -236,7 +236,7 @@ async fn round(
 async fn deliver(
     service: &Service,
     client: &dyn WebhookClient,
-    due: &Due,
+    due: &PendingDeliveries,
     message: &Message,
 ) -> Result<(), DeliveryError> {
     let body = write(&message.event, message.user, message.is_move);
@@ -259,7 +259,12 @@ async fn deliver(
 }
 
 /// Why a message was not delivered, and after how long to try it again.
-fn failed(service: &Service, due: &Due, delivered: u16, error: DeliveryError) -> (Trouble, u64) {
+fn failed(
+    service: &Service,
+    due: &PendingDeliveries,
+    delivered: u16,
+    error: DeliveryError,
+) -> (DeliveryFailure, u64) {
     let [chance] = random::<1>(service.entropy());
     let attempts = if delivered > 0 { 0 } else { due.attempts };
     let trouble = error.trouble;

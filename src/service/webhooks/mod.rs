@@ -23,7 +23,7 @@ pub use message::{Signed, secret_text, sign, write};
 
 use mesto_booking::{
     ids::MessageId,
-    webhooks::{Trouble, WebhookUrl},
+    webhooks::{DeliveryFailure, WebhookUrl},
 };
 
 /// A delivery, ready to send.
@@ -46,13 +46,13 @@ impl fmt::Debug for Post {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct DeliveryError {
-    pub trouble: Trouble,
+    pub trouble: DeliveryFailure,
     /// How long the receiver asks to be left alone, from its `Retry-After`.
     pub retry_after_ms: Option<u64>,
 }
 
-impl From<Trouble> for DeliveryError {
-    fn from(trouble: Trouble) -> Self {
+impl From<DeliveryFailure> for DeliveryError {
+    fn from(trouble: DeliveryFailure) -> Self {
         Self { trouble, retry_after_ms: None }
     }
 }

@@ -10,7 +10,7 @@ use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 use ipnet::{Ipv4Net, Ipv6Net};
 use url::{Host, Url};
 
-use crate::network::Network;
+use crate::network::IpNetwork;
 
 /// IPv4 networks that are not the public Internet (the IANA registry of special-purpose addresses, multicast, and reserved
 /// ranges).
@@ -47,7 +47,7 @@ const GLOBAL_6: Ipv6Net = Ipv6Net::new_assert(Ipv6Addr::new(0x2000, 0, 0, 0, 0, 
 
 /// Whether a webhook may call an address: any public address over TLS, or any address in a network that the operator allows.
 #[must_use]
-pub fn may_call(allowed: &[Network], scheme: &str, address: IpAddr) -> bool {
+pub fn may_call(allowed: &[IpNetwork], scheme: &str, address: IpAddr) -> bool {
     let is_named = allowed.iter().any(|network| network.contains(address));
     is_named || (scheme == "https" && is_public(address))
 }
@@ -55,7 +55,7 @@ pub fn may_call(allowed: &[Network], scheme: &str, address: IpAddr) -> bool {
 /// Whether a webhook's URL could ever be called. A host name is resolved at each delivery, so it is accepted if some address
 /// would be.
 #[must_use]
-pub fn could_ever_call(allowed: &[Network], url: &Url) -> bool {
+pub fn could_ever_call(allowed: &[IpNetwork], url: &Url) -> bool {
     let may = |address: IpAddr| may_call(allowed, url.scheme(), address);
     match url.host() {
         None => false,
@@ -165,7 +165,7 @@ mod tests {
     fn uncallable_url_is_detected_in_advance() {
         let could = |allowed: &[&str], url: &str| {
             let networks = allowed.iter().map(|text| text.parse().expect("a network"));
-            let networks: Vec<Network> = networks.collect();
+            let networks: Vec<IpNetwork> = networks.collect();
             could_ever_call(&networks, &Url::parse(url).expect("a URL"))
         };
         for never in [

@@ -1,6 +1,6 @@
 //! Fuzz target for journal segments, read as recovery reads them.
 
-use super::segment::{self, HEADER_BYTES, Header, Record, RecordBuilder};
+use super::segment::{self, HEADER_BYTES, Header, JournalRecord, RecordBuilder};
 use crate::Tree;
 
 const SEQUENCE: u64 = 3;
@@ -16,7 +16,7 @@ pub(crate) fn segment(bytes: &[u8]) -> Result<(), String> {
 fn walk(bytes: &[u8]) -> Result<(), String> {
     let sequence = Header::decode(bytes).map_or(SEQUENCE, |header| header.sequence);
     let mut at = HEADER_BYTES;
-    while let Some(record) = Record::read(bytes, sequence, at) {
+    while let Some(record) = JournalRecord::read(bytes, sequence, at) {
         if record.end <= at {
             return Err(format!("the record at {at} ends at {}", record.end));
         }

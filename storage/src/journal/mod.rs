@@ -49,7 +49,7 @@ use parking_lot::Mutex;
 use self::segment::{HEADER_BYTES, Header, RecordBuilder};
 use crate::presence::{is_gone, lost_error};
 use crate::util::sync_directory;
-use crate::{Entry, Order, StorageError, Tree, Value, sync_repair};
+use crate::{KeyValue, Order, StorageError, Tree, Value, sync_repair};
 
 /// The size of a segment, in bytes.
 pub(crate) const SEGMENT_BYTES: u32 = 16 << 20;
@@ -172,7 +172,7 @@ impl Journal {
         (from, to): (&[u8], &[u8]),
         order: Order,
         limit: usize,
-    ) -> Result<Vec<Entry>, StorageError> {
+    ) -> Result<Vec<KeyValue>, StorageError> {
         if !to.is_empty() && from >= to {
             return Ok(Vec::new());
         }
@@ -261,16 +261,16 @@ impl Journal {
 }
 
 /// The location of a value's bytes.
-enum Source {
+enum ValueSource {
     Bytes(Vec<u8>),
     File(Arc<File>, PathBuf, Location),
 }
 
-impl Source {
+impl ValueSource {
     fn read(self) -> Result<Vec<u8>, StorageError> {
         match self {
-            Source::Bytes(bytes) => Ok(bytes),
-            Source::File(file, path, place) => {
+            ValueSource::Bytes(bytes) => Ok(bytes),
+            ValueSource::File(file, path, place) => {
                 let mut bytes = vec![0; usize::try_from(place.length).unwrap_or(usize::MAX)];
                 file.read_exact_at(&mut bytes, place.at.into())
                     .map_err(|error| StorageError::file("read", &path, error))?;
@@ -304,14 +304,14 @@ impl Inner {
         self.lost_file.get().is_some()
     }
 
-    fn source(&self, place: Location) -> Source {
+    fn source(&self, place: Location) -> ValueSource {
         if place.sequence == self.active && place.at >= self.buffer_at {
             let start = usize::try_from(place.at - self.buffer_at).unwrap_or(usize::MAX);
             let end = start + usize::try_from(place.length).unwrap_or(usize::MAX);
-            return Source::Bytes(self.buffer[start..end].to_vec());
+            return ValueSource::Bytes(self.buffer[start..end].to_vec());
         }
         let segment = &self.segments[&place.sequence];
-        Source::File(Arc::clone(&segment.file), segment.path.clone(), place)
+        ValueSource::File(Arc::clone(&segment.file), segment.path.clone(), place)
     }
 
     fn active_file(&self) -> (Arc<File>, PathBuf) {

@@ -5,7 +5,7 @@ use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use super::segment::{HEADER_BYTES, Header, Record, Step, proof_of_damage};
+use super::segment::{HEADER_BYTES, Header, JournalRecord, RecordOperation, proof_of_damage};
 use super::{Location, MetaValue, RETIRED, Segment, sync};
 use crate::{StorageError, Tree};
 
@@ -139,7 +139,7 @@ impl Recovered {
         let sequence = header.sequence;
         let mut at = HEADER_BYTES;
         while limit.is_none_or(|limit| at < limit) {
-            let Some(record) = Record::read(&bytes, sequence, at) else {
+            let Some(record) = JournalRecord::read(&bytes, sequence, at) else {
                 break;
             };
             for step in record.steps().flatten() {
@@ -155,22 +155,22 @@ impl Recovered {
         if whole { Ok(at) } else { Err(damaged(at)) }
     }
 
-    fn take(&mut self, sequence: u64, step: &Step<'_>, oldest: &mut u64) {
+    fn take(&mut self, sequence: u64, step: &RecordOperation<'_>, oldest: &mut u64) {
         match *step {
-            Step::Trim(needed) => *oldest = (*oldest).max(needed),
-            Step::Put { tree: Tree::Meta, key, value, .. } => {
+            RecordOperation::Trim(needed) => *oldest = (*oldest).max(needed),
+            RecordOperation::Put { tree: Tree::Meta, key, value, .. } => {
                 let value = value.to_vec();
                 self.metadata.insert(key.into(), MetaValue { sequence, value });
             }
-            Step::Put { key, value, value_at: at, .. } => {
+            RecordOperation::Put { key, value, value_at: at, .. } => {
                 let length = u32::try_from(value.len()).expect("values are short");
                 let place = Location { sequence, at, length };
                 self.log.insert(key.into(), place);
             }
-            Step::Remove { tree: Tree::Meta, key } => {
+            RecordOperation::Remove { tree: Tree::Meta, key } => {
                 self.metadata.remove(key);
             }
-            Step::Remove { key, .. } => {
+            RecordOperation::Remove { key, .. } => {
                 self.log.remove(key);
             }
         }

@@ -66,7 +66,7 @@ impl Header {
 
 /// One operation of a record, with its offsets in the segment.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) enum Step<'a> {
+pub(super) enum RecordOperation<'a> {
     /// Sets `key` to the value at `value_at`.
     Put {
         tree: Tree,
@@ -139,16 +139,16 @@ impl RecordBuilder {
 }
 
 #[derive(Debug)]
-pub(super) struct Record<'a> {
+pub(super) struct JournalRecord<'a> {
     /// Where the next record begins.
     pub(super) end: u32,
     body_at: u32,
     body: &'a [u8],
 }
 
-impl<'a> Record<'a> {
+impl<'a> JournalRecord<'a> {
     /// The record at `at` of a segment's bytes; `None` where there is none that is valid.
-    pub(super) fn read(segment: &'a [u8], sequence: u64, at: u32) -> Option<Record<'a>> {
+    pub(super) fn read(segment: &'a [u8], sequence: u64, at: u32) -> Option<JournalRecord<'a>> {
         let start = usize::try_from(at).ok()?;
         let bytes = segment.get(start..)?;
         let sum = u32::from_le_bytes(*bytes.first_chunk()?);
@@ -157,7 +157,7 @@ impl<'a> Record<'a> {
         let total = RECORD_HEADER_BYTES.checked_add(length)?;
         let checked = bytes.get(4..total).filter(|_| length > 0)?;
         let end = start.checked_add(total)?.next_multiple_of(ALIGNMENT);
-        let record = Record {
+        let record = JournalRecord {
             end: u32::try_from(end).ok()?,
             body_at: u32::try_from(start + RECORD_HEADER_BYTES).ok()?,
             body: &bytes[RECORD_HEADER_BYTES..total],
@@ -168,7 +168,7 @@ impl<'a> Record<'a> {
     }
 
     /// Returns the record's operations in order. Yields `None` at the point where the record is malformed.
-    pub(super) fn steps(&self) -> impl Iterator<Item = Option<Step<'a>>> + use<'a> {
+    pub(super) fn steps(&self) -> impl Iterator<Item = Option<RecordOperation<'a>>> + use<'a> {
         let body = self.body;
         let body_at = self.body_at;
         let mut at = 0;
@@ -186,7 +186,7 @@ impl<'a> Record<'a> {
     }
 }
 
-fn step(body: &[u8], at: usize, body_at: u32) -> Option<(Step<'_>, usize)> {
+fn step(body: &[u8], at: usize, body_at: u32) -> Option<(RecordOperation<'_>, usize)> {
     let header: &[u8; WRITE_HEADER_BYTES] = body.get(at..)?.first_chunk()?;
     let key_length = usize::from(u16::from_le_bytes([header[2], header[3]]));
     let value_length = u32::from_le_bytes([header[4], header[5], header[6], header[7]]);
@@ -201,12 +201,17 @@ fn step(body: &[u8], at: usize, body_at: u32) -> Option<(Step<'_>, usize)> {
     let value = body.get(value_at..end)?;
     if header[0] == TRIM {
         let oldest = u64::from_le_bytes(value.try_into().ok()?);
-        return Some((Step::Trim(oldest), end));
+        return Some((RecordOperation::Trim(oldest), end));
     }
     let tree = *Tree::ALL.get(usize::from(header[0]))?;
     let step = match header[1] {
-        1 => Step::Put { tree, key, value, value_at: body_at + u32::try_from(value_at).ok()? },
-        0 => Step::Remove { tree, key },
+        1 => RecordOperation::Put {
+            tree,
+            key,
+            value,
+            value_at: body_at + u32::try_from(value_at).ok()?,
+        },
+        0 => RecordOperation::Remove { tree, key },
         _ => return None,
     };
     Some((step, end))
@@ -225,7 +230,9 @@ pub(super) fn proof_of_damage(segment: &[u8], sequence: u64, from: u32) -> Optio
     let mut places = (first..u32::MAX).step_by(ALIGNMENT).zip(second_words);
     let found = places.find(|(at, [a, b, c, d, ..])| {
         let synced_to = u32::from_le_bytes([*a, *b, *c, *d]);
-        from < synced_to && synced_to <= *at && Record::read(segment, sequence, *at).is_some()
+        from < synced_to
+            && synced_to <= *at
+            && JournalRecord::read(segment, sequence, *at).is_some()
     });
     found.map(|(at, _)| at)
 }
@@ -300,33 +307,38 @@ mod tests {
     fn records_come_back_as_they_were_written() {
         let bytes = sample();
         assert_eq!(Header::decode(&bytes), Some(Header { sequence: 7, previous_end: 96 }));
-        let first = Record::read(&bytes, 7, HEADER_BYTES).expect("a record");
+        let first = JournalRecord::read(&bytes, 7, HEADER_BYTES).expect("a record");
         let steps: Option<Vec<_>> = first.steps().collect();
         assert_eq!(
             steps.expect("it makes sense"),
             [
-                Step::Put { tree: Tree::Log, key: b"key", value: b"a value", value_at: 55 },
-                Step::Remove { tree: Tree::Meta, key: b"gone" },
+                RecordOperation::Put {
+                    tree: Tree::Log,
+                    key: b"key",
+                    value: b"a value",
+                    value_at: 55
+                },
+                RecordOperation::Remove { tree: Tree::Meta, key: b"gone" },
             ]
         );
         assert_eq!(&bytes[55..62], b"a value");
-        let second = Record::read(&bytes, 7, first.end).expect("a second record");
-        assert_eq!(second.steps().collect::<Vec<_>>(), [Some(Step::Trim(5))]);
-        assert!(Record::read(&bytes, 7, second.end).is_none(), "nothing follows");
+        let second = JournalRecord::read(&bytes, 7, first.end).expect("a second record");
+        assert_eq!(second.steps().collect::<Vec<_>>(), [Some(RecordOperation::Trim(5))]);
+        assert!(JournalRecord::read(&bytes, 7, second.end).is_none(), "nothing follows");
     }
 
     #[test]
     fn a_record_is_valid_only_in_its_segment_and_place_and_whole() {
         let bytes = sample();
-        assert!(Record::read(&bytes, 8, HEADER_BYTES).is_none(), "another segment");
+        assert!(JournalRecord::read(&bytes, 8, HEADER_BYTES).is_none(), "another segment");
         let moved = [&[0; 8], bytes.as_slice()].concat();
-        assert!(Record::read(&moved, 7, HEADER_BYTES + 8).is_none(), "another place");
-        let first = Record::read(&bytes, 7, HEADER_BYTES).expect("a record");
+        assert!(JournalRecord::read(&moved, 7, HEADER_BYTES + 8).is_none(), "another place");
+        let first = JournalRecord::read(&bytes, 7, HEADER_BYTES).expect("a record");
         // The record ends with six bytes of padding, which say nothing.
         for bit in HEADER_BYTES * 8..(first.end - 6) * 8 {
             let mut flipped = bytes.clone();
             flipped[usize::try_from(bit / 8).expect("it is short")] ^= 1 << (bit % 8);
-            assert!(Record::read(&flipped, 7, HEADER_BYTES).is_none(), "bit {bit}");
+            assert!(JournalRecord::read(&flipped, 7, HEADER_BYTES).is_none(), "bit {bit}");
         }
         for bit in 0..HEADER_BYTES * 8 {
             let mut flipped = bytes.clone();

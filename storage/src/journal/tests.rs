@@ -26,7 +26,7 @@ fn remove(journal: &Journal, tree: Tree, key: &[u8]) {
     journal.write(tree, &[(key.to_vec(), None)]).expect("a removal succeeds");
 }
 
-fn all(journal: &Journal, tree: Tree) -> Vec<Entry> {
+fn all(journal: &Journal, tree: Tree) -> Vec<KeyValue> {
     journal.scan(tree, (&[], &[]), Order::Ascending, usize::MAX).expect("a scan succeeds")
 }
 
@@ -112,7 +112,7 @@ proptest! {
                 }
             }
             for log in [false, true] {
-                let expected: Vec<Entry> = models[usize::from(log)].clone().into_iter().collect();
+                let expected: Vec<KeyValue> = models[usize::from(log)].clone().into_iter().collect();
                 prop_assert_eq!(all(&journal, tree(log)), expected);
             }
         }
@@ -120,7 +120,7 @@ proptest! {
             prop_assert_eq!(journal.get(Tree::Log, key).expect("a read"), Some(bytes.clone()));
         }
         let descending = journal.scan(Tree::Log, (&[3], &[30]), Order::Descending, 4);
-        let expected: Vec<Entry> = models[1]
+        let expected: Vec<KeyValue> = models[1]
             .range(vec![3]..vec![30])
             .rev()
             .take(4)

@@ -21,7 +21,7 @@
 use bytes::Bytes;
 
 use super::{MAX_RECORD_BYTES, Record};
-use crate::{Entry, MAX_VALUE_BYTES, StorageError, Value};
+use crate::{KeyValue, MAX_VALUE_BYTES, StorageError, Value};
 
 const VERSION: u8 = 1;
 const PACKED: u8 = 1;
@@ -165,7 +165,7 @@ impl Chunk {
 ///
 /// # Errors
 /// `Corruption` that names the chunk.
-pub(super) fn decode((key, value): Entry) -> Result<Chunk, StorageError> {
+pub(super) fn decode((key, value): KeyValue) -> Result<Chunk, StorageError> {
     let first = index_of(&key)?;
     let damaged = |what: &str| {
         StorageError::corruption(format!("log chunk that begins with record {first}: {what}"))
@@ -221,10 +221,10 @@ fn take_length(bytes: &[u8]) -> Option<(usize, &[u8])> {
 /// Turns entries in key order back into records and insists that none is missing.
 pub(super) struct Assembler {
     next: Option<u64>,
-    partial: Option<Partial>,
+    partial: Option<PartialRecord>,
 }
 
-struct Partial {
+struct PartialRecord {
     index: u64,
     next_number: u16,
     total_bytes: usize,
@@ -243,7 +243,7 @@ impl Assembler {
     /// `Corruption` for a gap, a damaged chunk, or an incomplete record in the middle.
     pub(super) fn push(
         &mut self,
-        entry: Entry,
+        entry: KeyValue,
         records: &mut Vec<Record>,
     ) -> Result<(), StorageError> {
         match decode(entry)? {
@@ -303,7 +303,7 @@ impl Assembler {
                         "fragment {number} of log record {index} does not follow"
                     )));
                 }
-                Partial { index, next_number: 0, total_bytes, bytes: Vec::new() }
+                PartialRecord { index, next_number: 0, total_bytes, bytes: Vec::new() }
             }
         };
         partial.bytes.extend_from_slice(part);

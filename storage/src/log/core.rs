@@ -12,7 +12,7 @@ use crate::{Engine, StorageError, Value};
 /// The memory overhead of one record, in addition to its bytes.
 const RECORD_OVERHEAD_BYTES: usize = 64;
 
-pub(super) enum Change {
+pub(super) enum LogChange {
     Append(Vec<Record>),
     Truncate(u64),
     Purge(u64, Value),
@@ -21,13 +21,13 @@ pub(super) enum Change {
 
 pub(super) struct Queued {
     pub(super) sequence: u64,
-    pub(super) change: Change,
+    pub(super) change: LogChange,
     pub(super) bytes: usize,
     pub(super) done: Done,
 }
 
 /// Why a change was not queued.
-pub(super) enum Refusal {
+pub(super) enum QueueError {
     /// The call was wrong, the log is unharmed.
     Call(StorageError),
     /// The log cannot go on.
@@ -35,9 +35,9 @@ pub(super) enum Refusal {
     Nothing,
 }
 
-impl From<StorageError> for Refusal {
-    fn from(error: StorageError) -> Refusal {
-        Refusal::Call(error)
+impl From<StorageError> for QueueError {
+    fn from(error: StorageError) -> QueueError {
+        QueueError::Call(error)
     }
 }
 
@@ -111,20 +111,20 @@ impl Core {
         records: &[Record],
         bytes: usize,
         options: &LogOptions,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), QueueError> {
         let (Some(front), Some(back)) = (records.first(), records.last()) else {
-            return Err(Refusal::Nothing);
+            return Err(QueueError::Nothing);
         };
         let expected = self.next_index().unwrap_or(front.index);
         for (record, expected) in records.iter().zip(expected..) {
             if record.index != expected {
-                return Err(Refusal::Log(StorageError::misuse(format!(
+                return Err(QueueError::Log(StorageError::misuse(format!(
                     "record {} was appended where {expected} must follow",
                     record.index
                 ))));
             }
             if record.bytes.len() > MAX_RECORD_BYTES {
-                return Err(Refusal::Log(StorageError::TooLarge {
+                return Err(QueueError::Log(StorageError::TooLarge {
                     what: "log record",
                     bytes: record.bytes.len(),
                     limit_bytes: MAX_RECORD_BYTES,
@@ -132,7 +132,7 @@ impl Core {
             }
         }
         if self.queued_bytes + bytes > options.max_queued_bytes {
-            return Err(Refusal::Log(StorageError::TooLarge {
+            return Err(QueueError::Log(StorageError::TooLarge {
                 what: "queue of the log writer",
                 bytes: self.queued_bytes + bytes,
                 limit_bytes: options.max_queued_bytes,
@@ -222,7 +222,7 @@ impl Core {
         }
     }
 
-    pub(super) fn queue(&mut self, change: Change, bytes: usize, done: Done) {
+    pub(super) fn queue(&mut self, change: LogChange, bytes: usize, done: Done) {
         let sequence = self.next_sequence;
         self.next_sequence += 1;
         self.queued_bytes += bytes;

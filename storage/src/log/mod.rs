@@ -46,7 +46,7 @@ use std::sync::Arc;
 use bytes::Bytes;
 use parking_lot::{Condvar, Mutex};
 
-use self::core::{Change, Core, Refusal};
+use self::core::{Core, LogChange, QueueError};
 pub(crate) use self::metadata::copy_meta;
 pub(crate) use self::recovery::inspect;
 use self::sync_timer::SyncTimer;
@@ -199,7 +199,7 @@ impl Log {
         let bytes = records.iter().map(|record| record.bytes.len()).sum();
         self.submit(done, |core| {
             core.append(&records, bytes, &self.shared.options)?;
-            Ok((Change::Append(records), bytes))
+            Ok((LogChange::Append(records), bytes))
         });
     }
 
@@ -212,7 +212,7 @@ impl Log {
         let queued = self.queue(done, |core| {
             core.append(&records, bytes, &self.shared.options)?;
             is_alone = core.nothing_waits();
-            Ok((Change::Append(records), bytes))
+            Ok((LogChange::Append(records), bytes))
         });
         if !queued {
             return;
@@ -235,7 +235,7 @@ impl Log {
     pub fn truncate_from(&self, index: u64, done: Done) {
         self.submit(done, |core| {
             core.truncate_from(index, self.shared.engine.as_ref())?;
-            Ok((Change::Truncate(index), 0))
+            Ok((LogChange::Truncate(index), 0))
         });
     }
 
@@ -248,11 +248,11 @@ impl Log {
     pub fn purge_to(&self, index: u64, mark: Vec<u8>, done: Done) {
         self.submit(done, |core| {
             if core.floor.is_some_and(|floor| index <= floor) {
-                return Err(Refusal::Nothing);
+                return Err(QueueError::Nothing);
             }
             let meta_value = metadata::encode_floor(index, &mark)?;
             core.purge_to(index, mark);
-            Ok((Change::Purge(index, meta_value), 0))
+            Ok((LogChange::Purge(index, meta_value), 0))
         });
     }
 
@@ -265,7 +265,7 @@ impl Log {
             let meta_value = metadata::encode_meta(key, &value)?;
             let bytes = value.len();
             core.meta.insert(key, value);
-            Ok((Change::Meta { key, meta_value, durable }, bytes))
+            Ok((LogChange::Meta { key, meta_value, durable }, bytes))
         });
     }
 
@@ -353,7 +353,7 @@ impl Log {
     fn submit(
         &self,
         done: Done,
-        change: impl FnOnce(&mut Core) -> Result<(Change, usize), Refusal>,
+        change: impl FnOnce(&mut Core) -> Result<(LogChange, usize), QueueError>,
     ) {
         if self.queue(done, change) {
             self.shared.notify();
@@ -364,11 +364,11 @@ impl Log {
     fn queue(
         &self,
         done: Done,
-        change: impl FnOnce(&mut Core) -> Result<(Change, usize), Refusal>,
+        change: impl FnOnce(&mut Core) -> Result<(LogChange, usize), QueueError>,
     ) -> bool {
         let mut core = self.shared.core.lock();
         let refusal = match &core.failed {
-            Some(failed) => Some(Refusal::Call(failed.clone())),
+            Some(failed) => Some(QueueError::Call(failed.clone())),
             None => match change(&mut core) {
                 Ok((change, bytes)) => {
                     core.queue(change, bytes, done);
@@ -379,12 +379,12 @@ impl Log {
         };
         drop(core);
         match refusal {
-            Some(Refusal::Call(error)) => done(Err(error)),
-            Some(Refusal::Log(error)) => {
+            Some(QueueError::Call(error)) => done(Err(error)),
+            Some(QueueError::Log(error)) => {
                 self.shared.fail(&error);
                 done(Err(error));
             }
-            Some(Refusal::Nothing) | None => done(Ok(())),
+            Some(QueueError::Nothing) | None => done(Ok(())),
         }
         false
     }

@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use super::chunk::{self, decode, index_of, key};
-use super::core::{Change, Queued};
+use super::core::{LogChange, Queued};
 use super::reader::chunk_with;
 use super::{Done, Record, Shared, metadata};
-use crate::{Engine, Entry, Order, StorageError, Tree};
+use crate::{Engine, KeyValue, Order, StorageError, Tree};
 
 /// Chunks removed in one go, so that a purge or truncation never holds up a group for long.
 const REMOVE_CHUNKS: usize = 128;
@@ -24,11 +24,11 @@ pub struct LogWriter {
     /// The tree may hold no chunk, so the next record may be the first ever.
     maybe_empty: bool,
     /// The group that is written and not answered yet.
-    written: Option<Group>,
+    written: Option<SyncBatch>,
 }
 
 /// A group that is in the engine, on its way to the disk.
-struct Group {
+struct SyncBatch {
     dones: Vec<Done>,
     /// The number of its last change.
     last: u64,
@@ -39,9 +39,9 @@ struct Group {
 }
 
 /// Takes the writer back from those who append.
-struct Ends<'a>(&'a Shared);
+struct WriterGuard<'a>(&'a Shared);
 
-impl Drop for Ends<'_> {
+impl Drop for WriterGuard<'_> {
     fn drop(&mut self) {
         let writer = self.0.writer.lock().take();
         drop(writer);
@@ -66,7 +66,7 @@ impl LogWriter {
         let shared = Arc::clone(&self.shared);
         *shared.writer.lock() = Some(self);
         // However this ends, everyone who waits is answered by the writer's end.
-        let _ends = Ends(&shared);
+        let _ends = WriterGuard(&shared);
         loop {
             if shared.writer.lock().as_mut().is_some_and(LogWriter::step) {
                 continue;
@@ -161,7 +161,7 @@ impl LogWriter {
         match shared.sync_timer.busy(|| self.write_all(changes)) {
             Ok((records, durable)) => {
                 self.unflushed = true;
-                self.written = Some(Group { dones, last, bytes, records, durable });
+                self.written = Some(SyncBatch { dones, last, bytes, records, durable });
             }
             Err(error) => self.fail(dones, &error),
         }
@@ -183,7 +183,7 @@ impl LogWriter {
         self.answer(group);
     }
 
-    fn answer(&self, group: Group) {
+    fn answer(&self, group: SyncBatch) {
         let written = self.shared.core.lock().written(group.last);
         answer(written, &Ok(()));
         self.shared.core.lock().committed(group.bytes, group.records, &self.shared.options);
@@ -193,7 +193,7 @@ impl LogWriter {
     /// The planted bug: everyone is told that it is durable, and then it is made so.
     fn answer_early(&mut self) {
         if let Some(group) = self.written.take() {
-            let still_to_flush = Group {
+            let still_to_flush = SyncBatch {
                 dones: Vec::new(),
                 last: group.last,
                 bytes: 0,
@@ -213,12 +213,12 @@ impl LogWriter {
     }
 
     /// Writes the changes in order. Returns the number of records, and whether a flush is due.
-    fn write_all(&mut self, changes: Vec<Change>) -> Result<(usize, bool), StorageError> {
+    fn write_all(&mut self, changes: Vec<LogChange>) -> Result<(usize, bool), StorageError> {
         let mut run: Vec<Record> = Vec::new();
         let mut count = 0;
         let mut durable = false;
         for change in changes {
-            if let Change::Append(records) = change {
+            if let LogChange::Append(records) = change {
                 count += records.len();
                 durable = true;
                 // Appends that follow each other share chunks.
@@ -232,20 +232,20 @@ impl LogWriter {
         Ok((count, durable))
     }
 
-    fn write_change(&mut self, change: Change) -> Result<bool, StorageError> {
+    fn write_change(&mut self, change: LogChange) -> Result<bool, StorageError> {
         let engine = self.shared.engine.as_ref();
         match change {
-            Change::Append(records) => {
+            LogChange::Append(records) => {
                 let mut run = records;
                 self.write_run(&mut run)?;
                 Ok(true)
             }
-            Change::Truncate(from) => {
+            LogChange::Truncate(from) => {
                 truncate(engine, from)?;
                 self.maybe_empty = true;
                 Ok(true)
             }
-            Change::Purge(index, meta_value) => {
+            LogChange::Purge(index, meta_value) => {
                 // The state that makes the purged records dispensable must be safe first.
                 engine.flush()?;
                 metadata::write_floor(engine, meta_value)?;
@@ -253,7 +253,7 @@ impl LogWriter {
                 self.backlog = true;
                 Ok(true)
             }
-            Change::Meta { key, meta_value, durable } => {
+            LogChange::Meta { key, meta_value, durable } => {
                 metadata::write_meta(engine, key, meta_value)?;
                 Ok(durable)
             }
@@ -309,7 +309,7 @@ fn answer(dones: Vec<Done>, result: &Result<(), StorageError>) {
 }
 
 /// Whether a chunk holds nothing above `floor`; the next chunk's key tells, if there is one.
-fn is_purged(entry: &Entry, next: Option<&Entry>, floor: u64) -> Result<bool, StorageError> {
+fn is_purged(entry: &KeyValue, next: Option<&KeyValue>, floor: u64) -> Result<bool, StorageError> {
     let first = index_of(&entry.0)?;
     if first > floor {
         return Ok(false);

@@ -1,6 +1,6 @@
 //! Writes a read snapshot into a snapshot file, one page a step, so that the caller sets the pace.
 
-use super::format::{Footer, Kind, MAGIC, SnapshotHeader, block, encode_header, encode_page};
+use super::format::{BlockKind, Footer, MAGIC, SnapshotHeader, block, encode_header, encode_page};
 use crate::{Digest, ReadSnapshot, SnapshotWriter, StorageError};
 
 /// The size that a page aims at, in bytes.
@@ -43,7 +43,7 @@ impl SnapshotBuild {
         };
         build.write(MAGIC)?;
         let payload = encode_header(&build.header);
-        build.write_block(Kind::Header, &payload)?;
+        build.write_block(BlockKind::Header, &payload)?;
         Ok(build)
     }
 
@@ -66,7 +66,7 @@ impl SnapshotBuild {
         }
         self.footer.pages += 1;
         self.footer.entries += u64::try_from(entries.len()).expect("a length fits 64 bits");
-        self.write_block(Kind::Page, &encode_page(&entries))?;
+        self.write_block(BlockKind::Page, &encode_page(&entries))?;
         Ok(false)
     }
 
@@ -89,12 +89,12 @@ impl SnapshotBuild {
             )));
         }
         let footer = self.footer.encode();
-        self.write_block(Kind::Footer, &footer)?;
+        self.write_block(BlockKind::Footer, &footer)?;
         let writer = self.writer.take().expect("a build completes once");
         writer.commit()
     }
 
-    fn write_block(&mut self, kind: Kind, payload: &[u8]) -> Result<(), StorageError> {
+    fn write_block(&mut self, kind: BlockKind, payload: &[u8]) -> Result<(), StorageError> {
         let bytes = block(self.next_block, kind, payload)?;
         self.next_block += 1;
         self.write(&bytes)

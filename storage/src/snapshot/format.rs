@@ -1,6 +1,6 @@
 //! Encoding and decoding of a snapshot file's blocks; the parent module has the layout.
 
-use crate::{Applied, Digest, Entry, SnapshotReader, StorageError};
+use crate::{Applied, Digest, KeyValue, SnapshotReader, StorageError};
 
 pub(super) const MAGIC: &[u8; 8] = b"MESTOSN2";
 /// The magic number of files whose digest uses another hash.
@@ -37,23 +37,25 @@ pub fn read_header(reader: &dyn SnapshotReader) -> Result<SnapshotHeader, Storag
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Kind {
+pub(super) enum BlockKind {
     Header,
     Page,
     Footer,
 }
 
-impl Kind {
+impl BlockKind {
     fn code(self) -> u8 {
         match self {
-            Kind::Header => 1,
-            Kind::Page => 2,
-            Kind::Footer => 3,
+            BlockKind::Header => 1,
+            BlockKind::Page => 2,
+            BlockKind::Footer => 3,
         }
     }
 
-    fn from_code(code: u8) -> Option<Kind> {
-        [Kind::Header, Kind::Page, Kind::Footer].into_iter().find(|kind| kind.code() == code)
+    fn from_code(code: u8) -> Option<BlockKind> {
+        [BlockKind::Header, BlockKind::Page, BlockKind::Footer]
+            .into_iter()
+            .find(|kind| kind.code() == code)
     }
 }
 
@@ -61,7 +63,7 @@ impl Kind {
 ///
 /// # Errors
 /// `TooLarge`.
-pub(super) fn block(number: u64, kind: Kind, payload: &[u8]) -> Result<Vec<u8>, StorageError> {
+pub(super) fn block(number: u64, kind: BlockKind, payload: &[u8]) -> Result<Vec<u8>, StorageError> {
     let length = match u32::try_from(payload.len()) {
         Ok(length) if payload.len() <= MAX_BLOCK_BYTES => length,
         _ => {
@@ -80,7 +82,7 @@ pub(super) fn block(number: u64, kind: Kind, payload: &[u8]) -> Result<Vec<u8>, 
     Ok(bytes)
 }
 
-fn checksum(number: u64, kind: Kind, payload: &[u8]) -> u32 {
+fn checksum(number: u64, kind: BlockKind, payload: &[u8]) -> u32 {
     let sum = crc32c::crc32c(&number.to_le_bytes());
     crc32c::crc32c_append(crc32c::crc32c_append(sum, &[kind.code()]), payload)
 }
@@ -116,7 +118,7 @@ fn decode_header(payload: &[u8]) -> Option<SnapshotHeader> {
     })
 }
 
-pub(super) fn encode_page(entries: &[Entry]) -> Vec<u8> {
+pub(super) fn encode_page(entries: &[KeyValue]) -> Vec<u8> {
     let bytes = entries.iter().map(|(key, value)| 4 + key.len() + value.len()).sum();
     let mut payload = Vec::with_capacity(bytes);
     for (key, value) in entries {
@@ -130,7 +132,7 @@ pub(super) fn encode_page(entries: &[Entry]) -> Vec<u8> {
     payload
 }
 
-pub(super) fn decode_page(payload: &[u8]) -> Option<Vec<Entry>> {
+pub(super) fn decode_page(payload: &[u8]) -> Option<Vec<KeyValue>> {
     let mut entries = Vec::new();
     let mut rest = payload;
     while !rest.is_empty() {
@@ -190,7 +192,7 @@ impl BlockReader {
         reader: &dyn SnapshotReader,
     ) -> Result<SnapshotHeader, StorageError> {
         match self.next(reader)? {
-            (Kind::Header, payload) => {
+            (BlockKind::Header, payload) => {
                 decode_header(&payload).ok_or_else(|| self.damaged("a malformed header"))
             }
             _ => Err(self.damaged("no header")),
@@ -201,7 +203,7 @@ impl BlockReader {
     pub(super) fn next(
         &mut self,
         reader: &dyn SnapshotReader,
-    ) -> Result<(Kind, Vec<u8>), StorageError> {
+    ) -> Result<(BlockKind, Vec<u8>), StorageError> {
         let rest = reader.len().saturating_sub(self.offset);
         if rest < 9 {
             return Err(self.damaged("the file is cut off"));
@@ -209,7 +211,7 @@ impl BlockReader {
         let mut header = [0; BLOCK_HEADER_BYTES];
         reader.read_at(self.offset, &mut header)?;
         let [code, a, b, c, d, stored @ ..] = header;
-        let kind = Kind::from_code(code).ok_or_else(|| self.damaged("an unknown kind"))?;
+        let kind = BlockKind::from_code(code).ok_or_else(|| self.damaged("an unknown kind"))?;
         let length = u32::from_le_bytes([a, b, c, d]);
         let bytes = usize::try_from(length).ok().filter(|bytes| *bytes <= MAX_BLOCK_BYTES);
         let bytes = bytes.ok_or_else(|| self.damaged("an impossible length"))?;

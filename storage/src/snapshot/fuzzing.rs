@@ -1,17 +1,17 @@
 //! Fuzz inputs for snapshot files.
 
-use super::format::{Footer, Kind, MAGIC, SnapshotHeader, block, encode_header, encode_page};
-use crate::{Applied, Digest, Entry};
+use super::format::{BlockKind, Footer, MAGIC, SnapshotHeader, block, encode_header, encode_page};
+use crate::{Applied, Digest, KeyValue};
 
 /// The bytes as the payloads of three sealed blocks, one of each kind.
 pub(crate) fn sealed(bytes: &[u8]) -> Vec<u8> {
     let third = bytes.len() / 3;
     let (header, rest) = bytes.split_at(third);
     let (page, footer) = rest.split_at(third);
-    file([(Kind::Header, header), (Kind::Page, page), (Kind::Footer, footer)])
+    file([(BlockKind::Header, header), (BlockKind::Page, page), (BlockKind::Footer, footer)])
 }
 
-fn file<'a>(blocks: impl IntoIterator<Item = (Kind, &'a [u8])>) -> Vec<u8> {
+fn file<'a>(blocks: impl IntoIterator<Item = (BlockKind, &'a [u8])>) -> Vec<u8> {
     let mut file = MAGIC.to_vec();
     for (number, (kind, payload)) in (0..).zip(blocks) {
         file.extend(block(number, kind, payload).unwrap_or_default());
@@ -20,7 +20,7 @@ fn file<'a>(blocks: impl IntoIterator<Item = (Kind, &'a [u8])>) -> Vec<u8> {
 }
 
 pub(crate) fn examples() -> Vec<Vec<u8>> {
-    let entries: Vec<Entry> =
+    let entries: Vec<KeyValue> =
         vec![(b"a".to_vec(), b"value".to_vec()), (b"b".to_vec(), vec![7; 300])];
     let mut digest = Digest::EMPTY;
     for (key, value) in &entries {
@@ -33,6 +33,7 @@ pub(crate) fn examples() -> Vec<Vec<u8>> {
     });
     let page = encode_page(&entries);
     let footer = Footer { pages: 1, entries: 2 }.encode();
-    let blocks = [(Kind::Header, &header[..]), (Kind::Page, &page), (Kind::Footer, &footer)];
+    let blocks =
+        [(BlockKind::Header, &header[..]), (BlockKind::Page, &page), (BlockKind::Footer, &footer)];
     vec![file(blocks), [header.clone(), page.clone(), footer.clone()].concat()]
 }

@@ -2,14 +2,14 @@
 
 use std::sync::Arc;
 
-use super::format::{BlockReader, Footer, Kind, SnapshotHeader, decode_page};
-use crate::{Digest, Entry, Import, SnapshotReader, State, StorageError};
+use super::format::{BlockKind, BlockReader, Footer, SnapshotHeader, decode_page};
+use crate::{Digest, Import, KeyValue, SnapshotReader, State, StorageError};
 
 /// A snapshot being read into a state, one page a step. The live state
 /// is untouched until the last step, and for good when this is dropped before.
 pub struct SnapshotRestore {
     reader: Arc<dyn SnapshotReader>,
-    pages: Pages,
+    pages: PageReader,
     header: SnapshotHeader,
     import: Option<Import>,
 }
@@ -23,7 +23,7 @@ impl SnapshotRestore {
         reader: Arc<dyn SnapshotReader>,
         state: &State,
     ) -> Result<SnapshotRestore, StorageError> {
-        let (pages, header) = Pages::begin(reader.as_ref())?;
+        let (pages, header) = PageReader::begin(reader.as_ref())?;
         let import = Some(state.import()?);
         Ok(SnapshotRestore { reader, pages, header, import })
     }
@@ -88,7 +88,7 @@ pub fn check(reader: &dyn SnapshotReader) -> Result<SnapshotSummary, StorageErro
 
 /// A check under way, one page a step.
 pub(super) struct Check {
-    pages: Pages,
+    pages: PageReader,
     header: SnapshotHeader,
     digest: Digest,
     last_key: Option<Vec<u8>>,
@@ -96,7 +96,7 @@ pub(super) struct Check {
 
 impl Check {
     pub(super) fn begin(reader: &dyn SnapshotReader) -> Result<Check, StorageError> {
-        let (pages, header) = Pages::begin(reader)?;
+        let (pages, header) = PageReader::begin(reader)?;
         Ok(Check { pages, header, digest: Digest::EMPTY, last_key: None })
     }
 
@@ -143,25 +143,25 @@ impl Check {
 }
 
 /// Walks the pages and checks the footer.
-struct Pages {
+struct PageReader {
     blocks: BlockReader,
     counted: Footer,
     ended: bool,
 }
 
-impl Pages {
-    fn begin(reader: &dyn SnapshotReader) -> Result<(Pages, SnapshotHeader), StorageError> {
+impl PageReader {
+    fn begin(reader: &dyn SnapshotReader) -> Result<(PageReader, SnapshotHeader), StorageError> {
         let mut blocks = BlockReader::begin(reader)?;
         let header = blocks.header(reader)?;
-        Ok((Pages { blocks, counted: Footer::default(), ended: false }, header))
+        Ok((PageReader { blocks, counted: Footer::default(), ended: false }, header))
     }
 
-    fn next(&mut self, reader: &dyn SnapshotReader) -> Result<Option<Vec<Entry>>, StorageError> {
+    fn next(&mut self, reader: &dyn SnapshotReader) -> Result<Option<Vec<KeyValue>>, StorageError> {
         if self.ended {
             return Ok(None);
         }
         match self.blocks.next(reader)? {
-            (Kind::Page, payload) => {
+            (BlockKind::Page, payload) => {
                 let entries = decode_page(&payload)
                     .ok_or_else(|| self.blocks.damaged("a malformed page before this block"))?;
                 self.counted.pages += 1;
@@ -169,7 +169,7 @@ impl Pages {
                     u64::try_from(entries.len()).expect("a length fits 64 bits");
                 Ok(Some(entries))
             }
-            (Kind::Footer, payload) => {
+            (BlockKind::Footer, payload) => {
                 if Footer::decode(&payload) != Some(self.counted) {
                     return Err(self.blocks.damaged("the footer counts otherwise"));
                 }
@@ -179,7 +179,7 @@ impl Pages {
                 self.ended = true;
                 Ok(None)
             }
-            (Kind::Header, _) => Err(self.blocks.damaged("a second header before this block")),
+            (BlockKind::Header, _) => Err(self.blocks.damaged("a second header before this block")),
         }
     }
 }

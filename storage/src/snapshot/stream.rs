@@ -91,17 +91,17 @@ impl SnapshotReader for Window {
 
 #[cfg(test)]
 mod tests {
-    use super::super::format::{Footer, Kind, block, encode_header, encode_page};
+    use super::super::format::{BlockKind, Footer, block, encode_header, encode_page};
     use super::super::{SnapshotHeader, read_header};
     use super::*;
-    use crate::{Applied, Digest, Entry};
+    use crate::{Applied, Digest, KeyValue};
 
     const ENTRIES_PER_PAGE: u64 = 100;
 
     /// A snapshot with pages of 600 kB.
     fn snapshot(pages: u64) -> Vec<u8> {
         let entry = |number: u64| (number.to_be_bytes().to_vec(), vec![7; 6_000]);
-        let entries: Vec<Entry> = (0..pages * ENTRIES_PER_PAGE).map(entry).collect();
+        let entries: Vec<KeyValue> = (0..pages * ENTRIES_PER_PAGE).map(entry).collect();
         let mut digest = Digest::EMPTY;
         for (key, value) in &entries {
             digest.add(key, value);
@@ -112,10 +112,10 @@ mod tests {
             caller: b"caller".to_vec(),
         };
         let footer = Footer { pages, entries: pages * ENTRIES_PER_PAGE };
-        let mut blocks = vec![(Kind::Header, encode_header(&header))];
+        let mut blocks = vec![(BlockKind::Header, encode_header(&header))];
         let page_len = usize::try_from(ENTRIES_PER_PAGE).expect("it is small");
-        blocks.extend(entries.chunks(page_len).map(|page| (Kind::Page, encode_page(page))));
-        blocks.push((Kind::Footer, footer.encode()));
+        blocks.extend(entries.chunks(page_len).map(|page| (BlockKind::Page, encode_page(page))));
+        blocks.push((BlockKind::Footer, footer.encode()));
         let mut bytes = MAGIC.to_vec();
         for (number, (kind, payload)) in (0..).zip(blocks) {
             bytes.extend(block(number, kind, &payload).expect("it fits"));

@@ -10,7 +10,7 @@ use super::live::Live;
 use super::tables::{PartitionWriter, Tables};
 use super::writer::answer;
 use super::{Applied, Digest, Inner, WakeOnDrop, check_change};
-use crate::{Entry, StorageError};
+use crate::{KeyValue, StorageError};
 
 /// Another state being written. One at a time; dropped before [`Import::finish`] it is discarded.
 pub struct Import {
@@ -45,7 +45,7 @@ impl Import {
     ///
     /// # Errors
     /// `Corruption` when keys do not rise; `TooLarge`; `Io` or `Poisoned` of the engine.
-    pub fn put_page(&mut self, page: Vec<Entry>) -> Result<(), StorageError> {
+    pub fn put_page(&mut self, page: Vec<KeyValue>) -> Result<(), StorageError> {
         for (key, value) in page {
             if self.last_key.as_ref().is_some_and(|last| *last >= key) {
                 return Err(StorageError::corruption(format!(

@@ -26,7 +26,7 @@ use super::key::{Hashed, Key};
 use super::memtable::Memtable;
 use super::merge::{Changes, Range};
 use super::tables::{BlobStore, Tables};
-use crate::{Entry, StorageError};
+use crate::{KeyValue, StorageError};
 
 /// The size of an entry that the cache is laid out for.
 const TYPICAL_ENTRY_BYTES: usize = 192;
@@ -116,7 +116,7 @@ impl Live {
         above: Option<Changes<'a>>,
         range: Range<'_>,
         limit: usize,
-    ) -> Result<Vec<Entry>, StorageError> {
+    ) -> Result<Vec<KeyValue>, StorageError> {
         let memtables = self.memtables().map(|memtable| memtable.changes(range));
         let above = above.into_iter().chain(memtables).collect();
         self.tables.scan(blobs, above, range, limit)

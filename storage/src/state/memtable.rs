@@ -20,7 +20,7 @@ const MAX_ARENA_VALUE_BYTES: usize = 256;
 #[derive(Default)]
 pub(super) struct Memtable {
     arena: Vec<u8>,
-    slots: Vec<Slot>,
+    slots: Vec<HashSlot>,
     /// Positions in `slots`, like the values of `sorted`.
     by_hash: HashTable<u32>,
     sorted: BTreeMap<Key, u32>,
@@ -28,10 +28,10 @@ pub(super) struct Memtable {
     owned_bytes: usize,
 }
 
-struct Slot {
+struct HashSlot {
     hash: u64,
     key: Span,
-    value: Value,
+    value: MemtableValue,
 }
 
 /// Some bytes of the arena.
@@ -41,7 +41,7 @@ struct Span {
     len: u16,
 }
 
-enum Value {
+enum MemtableValue {
     Tombstone,
     InArena(Span),
     Owned(Vec<u8>),
@@ -53,18 +53,18 @@ impl Memtable {
             return self.add(key, value);
         };
         let old = &mut self.slots[position as usize].value;
-        if let Value::Owned(old) = old {
+        if let MemtableValue::Owned(old) = old {
             self.owned_bytes -= old.capacity();
         }
         *old = match (&*old, value) {
-            (_, None) => Value::Tombstone,
-            (Value::InArena(span), Some(value)) if value.len() == usize::from(span.len) => {
+            (_, None) => MemtableValue::Tombstone,
+            (MemtableValue::InArena(span), Some(value)) if value.len() == usize::from(span.len) => {
                 self.arena[span.range()].copy_from_slice(&value);
                 return;
             }
             (_, Some(value)) => {
                 self.owned_bytes += value.capacity();
-                Value::Owned(value)
+                MemtableValue::Owned(value)
             }
         };
     }
@@ -97,17 +97,17 @@ impl Memtable {
 
     /// Adds a key that is not there yet.
     fn add(&mut self, key: Hashed<'_>, value: Option<Vec<u8>>) {
-        let slot = Slot {
+        let slot = HashSlot {
             hash: key.hash,
             key: self.append(key.bytes),
             value: match value {
-                None => Value::Tombstone,
+                None => MemtableValue::Tombstone,
                 Some(value) if value.len() <= MAX_ARENA_VALUE_BYTES => {
-                    Value::InArena(self.append(&value))
+                    MemtableValue::InArena(self.append(&value))
                 }
                 Some(value) => {
                     self.owned_bytes += value.capacity();
-                    Value::Owned(value)
+                    MemtableValue::Owned(value)
                 }
             },
         };
@@ -125,15 +125,15 @@ impl Memtable {
         Span { at, len }
     }
 
-    fn key(&self, slot: &Slot) -> Hashed<'_> {
+    fn key(&self, slot: &HashSlot) -> Hashed<'_> {
         Hashed { hash: slot.hash, bytes: &self.arena[slot.key.range()] }
     }
 
-    fn value<'a>(&'a self, slot: &'a Slot) -> Option<&'a [u8]> {
+    fn value<'a>(&'a self, slot: &'a HashSlot) -> Option<&'a [u8]> {
         match &slot.value {
-            Value::Tombstone => None,
-            Value::InArena(span) => Some(&self.arena[span.range()]),
-            Value::Owned(value) => Some(value),
+            MemtableValue::Tombstone => None,
+            MemtableValue::InArena(span) => Some(&self.arena[span.range()]),
+            MemtableValue::Owned(value) => Some(value),
         }
     }
 }

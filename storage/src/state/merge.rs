@@ -9,9 +9,9 @@ use super::tables::{BlobStore, Cursor, Table};
 use crate::{Order, StorageError};
 
 /// A key with its value; `None` where the key was removed.
-pub(super) type Change<'a> = (&'a [u8], Option<&'a [u8]>);
+pub(super) type KeyChange<'a> = (&'a [u8], Option<&'a [u8]>);
 
-pub(super) type Changes<'a> = Box<dyn Iterator<Item = Change<'a>> + 'a>;
+pub(super) type Changes<'a> = Box<dyn Iterator<Item = KeyChange<'a>> + 'a>;
 
 /// A range of keys, `[from, to)`, in one direction; an empty `to` means no bound.
 #[derive(Clone, Copy)]
@@ -58,7 +58,7 @@ impl Range<'_> {
     }
 
     /// Returns the change whose key comes first, or `newer` if the keys are equal.
-    fn first<'a>(&self, newer: Change<'a>, older: Change<'a>) -> Change<'a> {
+    fn first<'a>(&self, newer: KeyChange<'a>, older: KeyChange<'a>) -> KeyChange<'a> {
         match self.order {
             Order::Ascending if older.0 < newer.0 => older,
             Order::Descending if older.0 > newer.0 => older,
@@ -76,7 +76,7 @@ pub(super) fn walk<'a>(
     above: Vec<Changes<'_>>,
     mut below: impl Iterator<Item = &'a [Arc<Table>]>,
     range: Range<'a>,
-    mut visit: impl FnMut(Change<'_>) -> Result<bool, StorageError>,
+    mut visit: impl FnMut(KeyChange<'_>) -> Result<bool, StorageError>,
 ) -> Result<Option<Vec<u8>>, StorageError> {
     let mut above: Vec<_> = above.into_iter().map(Iterator::peekable).collect();
     let mut cursors = Vec::new();

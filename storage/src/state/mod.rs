@@ -69,14 +69,14 @@ pub use self::digest::Digest;
 pub use self::import::Import;
 use self::key::Hashed;
 use self::live::Live;
-use self::merge::{Change, Range};
+use self::merge::{KeyChange, Range};
 pub use self::read_snapshot::ReadSnapshot;
 pub(crate) use self::stored::{gap, recompute};
 use self::tables::BlobStore;
 pub use self::transaction::Transaction;
 pub use self::writer::StateWriter;
 use self::writer::{Counts, Waiting};
-use crate::{Done, Engine, Entry, Log, MAX_KEY_BYTES, MAX_VALUE_BYTES, Order, StorageError};
+use crate::{Done, Engine, KeyValue, Log, MAX_KEY_BYTES, MAX_VALUE_BYTES, Order, StorageError};
 
 pub const MAX_APPLIED_RECORD_BYTES: usize = 4 * 1024;
 
@@ -115,7 +115,7 @@ pub struct StateOptions {
     pub step_entries: usize,
     /// How long [`StateWriter::run`] waits after it has read all tables for damage, until it does so again.
     pub scrub_interval: Duration,
-    /// Which keys belong together, for [`View::changed_at`], if anybody is to ask that.
+    /// Which keys belong together, for [`StateView::changed_at`], if anybody is to ask that.
     pub mark: Option<Mark>,
     /// Read snapshots leave out the keys that begin with this byte. It exists so that a simulation can show that it would notice;
     /// production never sets it.
@@ -244,9 +244,9 @@ impl State {
     /// Runs `f` on a view that no commit changes meanwhile. Keep `f` short, since commits wait
     /// for it, and never read inside a read. A read that fails ends the state, as a failed write
     /// does: a replica that cannot read all that it has decides wrongly some day.
-    pub fn read<T>(&self, f: impl FnOnce(&View<'_>) -> T) -> T {
+    pub fn read<T>(&self, f: impl FnOnce(&StateView<'_>) -> T) -> T {
         let live = self.inner.live.read();
-        let view = View { blobs: &self.inner.blobs, live: &live, failed: OnceCell::new() };
+        let view = StateView { blobs: &self.inner.blobs, live: &live, failed: OnceCell::new() };
         let outcome = f(&view);
         let failed = view.failed.into_inner();
         drop(live);
@@ -412,20 +412,20 @@ impl State {
     }
 }
 
-pub struct View<'a> {
+pub struct StateView<'a> {
     blobs: &'a BlobStore,
     live: &'a Live,
     /// The first failure of a read.
     failed: OnceCell<StorageError>,
 }
 
-impl View<'_> {
+impl StateView<'_> {
     /// The value of `key`, if any.
     pub fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, StorageError> {
         self.get_with(key, <[u8]>::to_vec)
     }
 
-    /// As [`View::get`], without a copy.
+    /// As [`StateView::get`], without a copy.
     pub fn get_with<T>(
         &self,
         key: &[u8],
@@ -442,7 +442,7 @@ impl View<'_> {
         to: &[u8],
         order: Order,
         limit: usize,
-    ) -> Result<Vec<Entry>, StorageError> {
+    ) -> Result<Vec<KeyValue>, StorageError> {
         let range = Range { from, to, order };
         self.noted(self.live.scan(self.blobs, None, range, limit))
     }
@@ -472,7 +472,7 @@ impl View<'_> {
     }
 }
 
-fn check_change((key, value): Change<'_>) -> Result<(), StorageError> {
+fn check_change((key, value): KeyChange<'_>) -> Result<(), StorageError> {
     StorageError::check_length("key", key, MAX_KEY_BYTES)?;
     StorageError::check_length("value", value.unwrap_or_default(), MAX_VALUE_BYTES)
 }

@@ -12,7 +12,7 @@ use super::live::FrozenMemtable;
 use super::merge::Range;
 use super::tables::Tables;
 use super::{Applied, Digest, Inner, WakeOnDrop};
-use crate::{Entry, StorageError};
+use crate::{KeyValue, StorageError};
 
 /// All entries as of the commit at which it was begun, in key order, page by page.
 pub struct ReadSnapshot {
@@ -52,7 +52,7 @@ impl ReadSnapshot {
     }
 
     /// The next entries, up to the one with which keys and values come to `bytes`; `None` after the last.
-    pub fn next_page(&mut self, bytes: usize) -> Result<Option<Vec<Entry>>, StorageError> {
+    pub fn next_page(&mut self, bytes: usize) -> Result<Option<Vec<KeyValue>>, StorageError> {
         let Inner { blobs, options, .. } = &*self.of.0;
         let range = Range::upwards(&self.cursor);
         let above = self.memtables.iter().map(|it| it.memtable.changes(range));

@@ -11,10 +11,10 @@ use super::key::{Hashed, Key, hash};
 use super::live::Live;
 use super::merge::Range;
 use super::{Digest, Inner, check_change};
-use crate::{Entry, Order, StorageError};
+use crate::{KeyValue, Order, StorageError};
 
 /// A transaction's pending write to one key.
-pub(super) struct Write {
+pub(super) struct PendingWrite {
     pub(super) hash: u64,
     pub(super) value: Option<Vec<u8>>,
     /// The key has no value at the last commit, for certain.
@@ -24,7 +24,7 @@ pub(super) struct Write {
 /// The parts of a transaction that a commit needs.
 pub(super) struct Prepared {
     /// The writes that change something, in key order.
-    pub(super) writes: Vec<(Key, Write)>,
+    pub(super) writes: Vec<(Key, PendingWrite)>,
     /// The digest after them.
     pub(super) digest: Digest,
     pub(super) commits: u64,
@@ -35,7 +35,7 @@ pub struct Transaction {
     inner: Arc<Inner>,
     digest: Digest,
     commits: u64,
-    overlay: BTreeMap<Key, Write>,
+    overlay: BTreeMap<Key, PendingWrite>,
     error: OnceCell<StorageError>,
 }
 
@@ -92,7 +92,7 @@ impl Transaction {
     /// At most `limit` entries with keys in `[from, to)`, in `order`; an empty `to` means no
     /// bound. Nothing after a storage error.
     #[must_use]
-    pub fn scan(&self, from: &[u8], to: &[u8], order: Order, limit: usize) -> Vec<Entry> {
+    pub fn scan(&self, from: &[u8], to: &[u8], order: Order, limit: usize) -> Vec<KeyValue> {
         let range = Range { from, to, order };
         let found = self.below(|live| {
             let own = range.of(&self.overlay, |write| write.value.as_deref());
@@ -127,7 +127,7 @@ impl Transaction {
         if let Err(error) = check_change((key, value.as_deref())) {
             return self.latch(error);
         }
-        let first = || Write { hash: hash(key), value: None, is_new };
+        let first = || PendingWrite { hash: hash(key), value: None, is_new };
         self.overlay.entry(Key::from(key)).or_insert_with(first).value = value;
     }
 

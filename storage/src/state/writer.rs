@@ -128,12 +128,12 @@ impl Inner {
 }
 
 /// Where the log's answer to the writer arrives.
-type Answer = Arc<Mutex<Option<Result<(), StorageError>>>>;
+type SyncReceiver = Arc<Mutex<Option<Result<(), StorageError>>>>;
 
 enum Task {
     Idle,
     /// The log has been asked to say when the memtable's log records are durable.
-    Wait(Arc<FrozenMemtable>, Answer),
+    Wait(Arc<FrozenMemtable>, SyncReceiver),
     Compaction(Arc<FrozenMemtable>, Box<Compaction>),
 }
 
@@ -271,7 +271,7 @@ impl StateWriter {
         let Some(frozen) = oldest else {
             return false;
         };
-        let answer = Answer::default();
+        let answer = SyncReceiver::default();
         let place = Arc::clone(&answer);
         let inner = Arc::downgrade(&self.inner);
         self.log.when_durable(

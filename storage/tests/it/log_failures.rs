@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
 use mesto_storage::{
-    Engine, EngineLayer, Entry, Log, LogOptions, MemoryDisk, Order, StorageError, Tree, Value,
+    Engine, EngineLayer, KeyValue, Log, LogOptions, MemoryDisk, Order, StorageError, Tree, Value,
 };
 
 use crate::fixtures::{answer, ignore, record, settle, wait};
@@ -157,7 +157,7 @@ impl EngineLayer for Interrupted {
         to: &[u8],
         order: Order,
         limit: usize,
-    ) -> Result<Vec<Entry>, StorageError> {
+    ) -> Result<Vec<KeyValue>, StorageError> {
         let page = self.engine.scan(tree, from, to, order, limit);
         if order == Order::Ascending {
             let interruption = self.after_page.lock().take();

@@ -86,7 +86,7 @@ impl Counted {
         10 * self.engine.written_bytes.load(Ordering::Relaxed) / held
     }
 
-    fn reads_of(&self, read: impl FnOnce(&mesto_storage::View<'_>)) -> usize {
+    fn reads_of(&self, read: impl FnOnce(&mesto_storage::StateView<'_>)) -> usize {
         self.engine.reads.store(0, Ordering::Relaxed);
         self.state.read(read);
         self.engine.reads.load(Ordering::Relaxed)
@@ -203,7 +203,7 @@ fn the_writer_and_a_read_snapshot_go_in_portions() {
 /// The test measures the contents of the caches by how much must be read a second time.
 #[test]
 fn blocks_and_filters_are_kept_while_they_fit_and_no_longer() {
-    let again = |cache_kib: usize, value: &[u8], read: &dyn Fn(&mesto_storage::View<'_>)| {
+    let again = |cache_kib: usize, value: &[u8], read: &dyn Fn(&mesto_storage::StateView<'_>)| {
         let mut counted = Counted::new(cache_kib << 10);
         let count = 1_000_000 / (value.len() as u64 + 15);
         let mut transaction = counted.state.transaction();
@@ -213,7 +213,7 @@ fn blocks_and_filters_are_kept_while_they_fit_and_no_longer() {
         let first = counted.reads_of(read);
         100 * counted.reads_of(read) / first
     };
-    let scan = |view: &mesto_storage::View<'_>| {
+    let scan = |view: &mesto_storage::StateView<'_>| {
         let all = view.scan(&[], &[], Order::Ascending, usize::MAX);
         all.expect("a scan succeeds");
     };
@@ -222,7 +222,7 @@ fn blocks_and_filters_are_kept_while_they_fit_and_no_longer() {
     assert!(again(1_800, &[7; 100], &scan) > 40);
     // 133 KB of filters. Other keys are missed each time, of which nothing is known yet.
     let turn = std::cell::Cell::new(0);
-    let miss = |view: &mesto_storage::View<'_>| {
+    let miss = |view: &mesto_storage::StateView<'_>| {
         let first = 2 * turn.replace(turn.get() + 1) + 1;
         for number in (first..133_000).step_by(8_000) {
             assert_eq!(view.get(&key(1, number)).ok(), Some(None));

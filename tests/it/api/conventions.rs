@@ -8,7 +8,7 @@ use mesto_service::{
     Consistency,
     limits::{EVENT_PAGE_ITEMS, INDEX_WAITS_MAX, Limits},
     replica::Fault,
-    spaces::events::Item,
+    spaces::events::StreamItem,
 };
 use serde_json::{Value, json};
 
@@ -118,7 +118,7 @@ async fn events_are_followed_live_and_resumed_without_a_gap() {
         .expect("the space is there")
         .items();
     pin_mut!(stream);
-    let Some(Item::Ready { index: start }) = stream.next().await else {
+    let Some(StreamItem::Ready { index: start }) = stream.next().await else {
         panic!("a stream begins with ready")
     };
     let mut booked = Vec::new();
@@ -129,7 +129,7 @@ async fn events_are_followed_live_and_resumed_without_a_gap() {
         booked.push(response.index());
     }
     for index in &booked {
-        let Some(Item::Change(change)) = stream.next().await else { panic!("a change") };
+        let Some(StreamItem::Change(change)) = stream.next().await else { panic!("a change") };
         assert_eq!(change.index, *index);
     }
     // Someone who was cut off after the first goes on with the second.
@@ -144,10 +144,10 @@ async fn events_are_followed_live_and_resumed_without_a_gap() {
         .await
         .expect("the space is there")
         .items();
-    let items: Vec<Item> = resumed.take(3).collect().await;
-    assert_eq!(items[0], Item::Ready { index: booked[0] });
+    let items: Vec<StreamItem> = resumed.take(3).collect().await;
+    assert_eq!(items[0], StreamItem::Ready { index: booked[0] });
     let indexes = items[1..].iter().map(|item| match item {
-        Item::Change(change) => change.index,
+        StreamItem::Change(change) => change.index,
         _ => 0,
     });
     assert_eq!(indexes.collect::<Vec<_>>(), booked[1..]);
@@ -165,7 +165,7 @@ async fn events_are_followed_live_and_resumed_without_a_gap() {
         .expect("the space is there")
         .items();
     pin_mut!(future);
-    assert!(matches!(future.next().await, Some(Item::Reset { .. })));
+    assert!(matches!(future.next().await, Some(StreamItem::Reset { .. })));
     assert_eq!(app.service.events().feeders(), 1, "one feeder, however many look");
 }
 
@@ -190,10 +190,10 @@ async fn a_stream_that_reads_the_past_gives_way_to_others() {
         Consistency::Linearizable,
     );
     let mut stream = follow.await.expect("the space is there");
-    assert_eq!(stream.next().await, Some(Item::Ready { index: before }));
+    assert_eq!(stream.next().await, Some(StreamItem::Ready { index: before }));
     let first_page = stream.next().now_or_never();
     assert_eq!(first_page, None, "it went on without a pause");
-    let Some(Item::Change(change)) = stream.next().await else { panic!("a change") };
+    let Some(StreamItem::Change(change)) = stream.next().await else { panic!("a change") };
     assert_eq!(change.index, booked.index());
 }
 

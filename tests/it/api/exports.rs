@@ -2,7 +2,7 @@
 
 use mesto_service::{
     Admin,
-    exports::{Format, Selection, Subject},
+    exports::{ExportFormat, ExportKind, Selection},
 };
 use serde_json::{Value, json};
 
@@ -79,8 +79,10 @@ async fn exports_have_names_local_times_and_no_formulas() {
 async fn an_export_imports_again_unchanged() {
     let app = with_berlin().await;
     let berlin = Selection { space: Some("berlin".into()), ..Selection::default() };
-    for (subject, rows) in [(Subject::Members, 1), (Subject::Desks, 2), (Subject::Bookings, 3)] {
-        for format in [Format::Csv { separator: ',' }, Format::Xlsx] {
+    for (subject, rows) in
+        [(ExportKind::Members, 1), (ExportKind::Desks, 2), (ExportKind::Bookings, 3)]
+    {
+        for format in [ExportFormat::Csv { separator: ',' }, ExportFormat::Xlsx] {
             let export = app.service.export_list(&Admin::Operator, subject, format, &berlin);
             let file = export.await.expect("an export").value;
             let call = post(&format!("/api/v1/admin/imports/{}?space=berlin", subject.name()));

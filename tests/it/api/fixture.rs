@@ -9,7 +9,7 @@ use axum::{
 };
 use mesto_booking::{Instant, Store, query};
 use mesto_service::{
-    Parts, Service,
+    Service, ServiceParts,
     accounts::passwords::PasswordCost,
     clock::ManualClock,
     entropy::SeededEntropy,
@@ -109,7 +109,7 @@ impl Fixture {
         password_cost: PasswordCost,
     ) -> Self {
         let mail_queue = Arc::new(MailQueue::new(MAIL_QUEUE_CAPACITY));
-        let service = Service::new(Parts {
+        let service = Service::new(ServiceParts {
             replica: wrapped,
             clock: Arc::new(clock.clone()),
             entropy: Arc::new(SeededEntropy::new(seed)),
@@ -124,7 +124,7 @@ impl Fixture {
             Arc::clone(&service),
             None,
             prometheus_client::registry::Registry::default(),
-            mesto_api::Settings::default(),
+            mesto_api::ServerSettings::default(),
             mesto_pages::Site::default(),
         );
         Self { router, service, replica, clock, mail_queue }

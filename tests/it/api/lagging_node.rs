@@ -17,10 +17,10 @@ use mesto_booking::{
     accounts::account::{Role, User},
     decode_reply, query,
     secret::PasswordHash,
-    spaces::layout::{DeskDraft, HallDraft, Plan, Point, SpaceDetails},
+    spaces::layout::{DeskDraft, FloorPlan, HallDraft, Point, SpaceDetails},
 };
 use mesto_service::{
-    Parts, Service,
+    Service, ServiceParts,
     accounts::passwords::PasswordCost,
     clock::ManualClock,
     entropy::SeededEntropy,
@@ -215,7 +215,7 @@ fn seen_from(
     seed: u64,
 ) -> Fixture {
     let mail_queue = Arc::new(MailQueue::new(MAIL_QUEUE_CAPACITY));
-    let service = Service::new(Parts {
+    let service = Service::new(ServiceParts {
         replica: node,
         clock: Arc::new(clock.clone()),
         entropy: Arc::new(SeededEntropy::new(seed)),
@@ -231,7 +231,7 @@ fn seen_from(
         Arc::clone(&service),
         None,
         registry,
-        mesto_api::Settings::default(),
+        mesto_api::ServerSettings::default(),
         mesto_pages::Site::default(),
     );
     Fixture { mail_queue, router, service, replica: leader, clock }
@@ -466,7 +466,7 @@ async fn made_in_between(hall: &str, label: &str) {
         .expect("the space is there");
     let draft = HallDraft {
         name: hall.parse().expect("a name"),
-        plan: Plan { width: 400, height: 200, walls: Vec::new(), labels: Vec::new() },
+        plan: FloorPlan { width: 400, height: 200, walls: Vec::new(), labels: Vec::new() },
         zones: Vec::new(),
     };
     *behind.overtaking.lock() = vec![Command::PutHall {

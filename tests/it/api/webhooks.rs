@@ -24,7 +24,7 @@ use futures_util::{FutureExt, future::BoxFuture};
 use hmac::{Hmac, KeyInit, Mac};
 use mesto_booking::{
     ids::MessageId,
-    webhooks::{MAX_ATTEMPTS, MAX_RETRY_MS, Trouble},
+    webhooks::{DeliveryFailure, MAX_ATTEMPTS, MAX_RETRY_MS},
 };
 use mesto_service::webhooks::{
     HttpWebhookClient, Post, Resolve, Signed, SystemResolver, WebhookClient,

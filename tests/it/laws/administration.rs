@@ -1,6 +1,6 @@
 //! Administrators' changes to the spaces while members book.
 
-use mesto_booking::{Interval, instant::MINUTE_MS, spaces::layout::Desk, webhooks::Kinds};
+use mesto_booking::{Interval, instant::MINUTE_MS, spaces::layout::Desk, webhooks::EventKinds};
 use serde_json::{Value, json};
 
 use super::{
@@ -36,7 +36,7 @@ pub(super) async fn set_up(world: &mut World) -> Checked {
     }
     let plan = json!({"name": "Flex", "zones": ["Flex", "Rooms"], "hours_per_month": 8});
     arrange(world, "operator", "POST /admin/plans", &plan).await?;
-    let webhook = json!({"url": "http://127.0.0.1/in", "events": Kinds::NAMES});
+    let webhook = json!({"url": "http://127.0.0.1/in", "events": EventKinds::NAMES});
     arrange(world, "operator", "POST /admin/webhooks", &webhook).await?;
     set_up_allowances(world).await?;
     arrange(world, "anna", "PATCH /me", &json!({"display_name": "Anna Lee", "show_on_plan": true}))

@@ -11,7 +11,7 @@ use mesto_booking::{
     memberships::{
         allowance::{Allowance, Unit},
         balance,
-        charges::{AllowanceKey, Cover, Day, Source},
+        charges::{AllowanceKey, AllowanceSource, Cover, DayCharges},
         terms::Terms,
     },
     query,
@@ -38,7 +38,7 @@ fn months(world: &World) -> impl Iterator<Item = Month> + use<> {
     std::iter::successors(first, |it: &Month| Some(it.next())).take_while(move |it| *it <= last)
 }
 
-fn days(world: &World, user: UserId, month: Month) -> Vec<Day> {
+fn days(world: &World, user: UserId, month: Month) -> Vec<DayCharges> {
     world.app.look(|store| balance::charged_days(store, user, month))
 }
 
@@ -91,7 +91,7 @@ pub(super) fn recount(world: &mut World) -> Checked {
         // A booking's pass may have paid for its date's earlier overage too. That returns when the pass does.
         let on_passes = |all: &Taken| {
             sum(all, |who, when, it, _| {
-                (who, when) == (*user, *month) && matches!(it.source, Source::Pass(_))
+                (who, when) == (*user, *month) && matches!(it.source, AllowanceSource::Pass(_))
             })
         };
         let highest = world.history.highest.entry(*key).or_default();
@@ -239,7 +239,7 @@ fn is_charged(terms: &Terms, kind: DeskKind, is_guest: bool) -> bool {
 }
 
 /// Each minute of a limited kind is charged once, and guests count as many people as are there at one time.
-fn check_minutes(terms: &Terms, month: Month, parts: &Parts, days: &[Day]) -> Checked {
+fn check_minutes(terms: &Terms, month: Month, parts: &Parts, days: &[DayCharges]) -> Checked {
     let mut charged: BTreeMap<_, (u64, BTreeSet<u16>)> = BTreeMap::new();
     for key in parts.keys().filter(|it| key_month(&it.0) == month) {
         charged.entry(key.clone()).or_default();
@@ -273,7 +273,7 @@ fn check_sources(
     world: &World,
     (user, month): (UserId, Month),
     terms: &Terms,
-    days: &[Day],
+    days: &[DayCharges],
     before: &Taken,
 ) -> Checked {
     let passes = world.app.look(|store| query::passes(store, user));
@@ -284,13 +284,15 @@ fn check_sources(
             let holds = key.kinds.includes(charge.kind);
             Law::Totals.require(holds, "an allowance pays for another kind", detail)?;
             let own = match key.source {
-                Source::Plan => terms.plan_allowances.clone(),
-                Source::Team(team) if terms.team == Some(team) => terms.team_allowances.clone(),
-                Source::Team(_) => {
+                AllowanceSource::Plan => terms.plan_allowances.clone(),
+                AllowanceSource::Team(team) if terms.team == Some(team) => {
+                    terms.team_allowances.clone()
+                }
+                AllowanceSource::Team(_) => {
                     world.coverage.note("charge", "to a former team");
                     continue;
                 }
-                Source::Pass(id) => {
+                AllowanceSource::Pass(id) => {
                     let Some(pass) = passes.iter().find(|it| it.id == id) else {
                         world.coverage.note("charge", "to a removed pass");
                         continue;
@@ -305,7 +307,7 @@ fn check_sources(
                     && (it.overage || charge.cover != Cover::Overage)
             };
             // A pass stays spent when its member loses their last limit.
-            let stays_spent = matches!(key.source, Source::Pass(_))
+            let stays_spent = matches!(key.source, AllowanceSource::Pass(_))
                 && before.contains_key(&(user, month, key, charge.cover));
             let holds = own.iter().any(pays)
                 && (stays_spent || is_charged(terms, charge.kind, day.person > 0));
@@ -323,7 +325,7 @@ fn check_balances(
     taken: &Taken,
 ) -> Checked {
     let balances = world.app.look(|store| balance::of_member(store, user, month));
-    let monthly = balances.iter().filter(|it| !matches!(it.source, Source::Pass(_)));
+    let monthly = balances.iter().filter(|it| !matches!(it.source, AllowanceSource::Pass(_)));
     let wanted = terms.plan_allowances.iter().chain(&terms.team_allowances);
     let holds = monthly.map(|it| &it.allowance).eq(wanted);
     Law::Totals.require(holds, "a month has other terms", (month, &balances, terms))?;
@@ -331,9 +333,9 @@ fn check_balances(
         let count = |is_included: bool, whose: &dyn Fn(UserId) -> bool| {
             sum(taken, |payer, of, key, cover| {
                 let counts = match shown.source {
-                    Source::Plan => payer == user && of == month,
-                    Source::Team(_) => of == month,
-                    Source::Pass(_) => is_included || of == month,
+                    AllowanceSource::Plan => payer == user && of == month,
+                    AllowanceSource::Team(_) => of == month,
+                    AllowanceSource::Pass(_) => is_included || of == month,
                 };
                 counts
                     && key == shown.key()

@@ -51,7 +51,7 @@ pub(super) async fn seat_and_undo(world: &mut World) -> Checked {
             undone.as_ref().is_ok_and(|it| it.value.details.booking.checked_in_at.is_none());
         Law::GivingBack.require(holds, "a check-in is not undone", undone)?;
     }
-    let undone = service.undo_booking(&caller, &write(), booking.id).await;
+    let undone = service.undo_booking_as_staff(&caller, &write(), booking.id).await;
     let holds = undone.as_ref().is_ok_and(|it| it.value.details.booking.cancelled_at.is_some());
     Law::GivingBack.require(holds, "a walk-in is not undone", undone)
 }

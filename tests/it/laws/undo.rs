@@ -15,7 +15,7 @@ async fn undo_as(world: &mut World, who: Name, booking: &Booking) -> Option<(boo
     let caller = service.authenticate(world.token(who)).await.ok()?;
     let is_offered = service.undo_deadline(&caller, booking).is_some();
     let write = Write::unkeyed(&Context::new("undo"));
-    let is_done = service.undo_creation(&caller, &write, booking.id).await.is_ok();
+    let is_done = service.undo_own_booking(&caller, &write, booking.id).await.is_ok();
     world.log.push(format!("{who} undoes {} -> {is_done}", booking.id));
     Some((is_offered, is_done))
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use mesto_booking::{
-    memberships::charges::{Cover, Source},
+    memberships::charges::{AllowanceSource, Cover},
     spaces::desk_kind::DeskKind,
 };
 use serde_json::json;
@@ -39,8 +39,8 @@ pub(super) fn check(world: &World, dry: &Response, real: &Response) -> Checked {
     for (key @ (_, month, of, cover), quantity) in charges::taken(world) {
         let more = quantity.saturating_sub(world.taken.get(&key).copied().unwrap_or(0));
         let pass = match of.source {
-            Source::Pass(id) => Some(id.to_string()),
-            Source::Plan | Source::Team(_) => None,
+            AllowanceSource::Pass(id) => Some(id.to_string()),
+            AllowanceSource::Plan | AllowanceSource::Team(_) => None,
         };
         let kinds = Vec::from_iter(of.kinds.listed().map(DeskKind::name));
         let key = json!([

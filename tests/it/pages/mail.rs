@@ -8,11 +8,11 @@ use mesto::{config::Config, node::LiveSettings};
 use mesto_booking::cluster_config::ConfigSecret;
 use mesto_service::{
     FieldError,
-    cluster_config::{Changes, Configurator, Setting, StoredConfig},
+    cluster_config::{Configurator, Setting, SettingChanges, StoredConfig},
     data_keys::DataKeys,
     doctor::{BackupReport, NodeReport},
-    mail::{Email, Origin, SmtpProblem},
-    network::Network,
+    mail::{Email, SmtpProblem, StatedOrigin},
+    network::IpNetwork,
 };
 use serde_json::Value;
 use tempfile::TempDir;
@@ -42,7 +42,7 @@ impl Configurator for Settings {
         self.live.settings()
     }
 
-    fn local_values(&self) -> Changes {
+    fn local_values(&self) -> SettingChanges {
         self.live.local_values()
     }
 
@@ -63,11 +63,11 @@ impl Configurator for Settings {
         checked.map(move |result| result.or_else(pass)).boxed()
     }
 
-    fn origin(&self) -> Origin {
+    fn origin(&self) -> StatedOrigin {
         self.live.origin()
     }
 
-    fn callable_networks(&self) -> Vec<Network> {
+    fn callable_networks(&self) -> Vec<IpNetwork> {
         self.live.callable_networks()
     }
 

@@ -243,7 +243,7 @@ async fn a_cookie_is_for_tls_only_where_the_operator_says_so() {
         std::sync::Arc::clone(&app.service),
         None,
         prometheus_client::registry::Registry::default(),
-        mesto_api::Settings::default(),
+        mesto_api::ServerSettings::default(),
         mesto_pages::Site { secure_cookies: mesto_pages::SecureCookies::Forwarded },
     ));
     let app = Fixture { router: secure, ..app };

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use mesto_booking::{
     Actor, Command, DedupKey, Envelope, Fingerprint, query,
-    spaces::layout::{FloorDesk, FloorDraft, HallDraft, Plan, Point},
+    spaces::layout::{FloorDesk, FloorDraft, FloorPlan, HallDraft, Point},
 };
 use mesto_service::replica::Replica;
 use serde_json::{Value, json};
@@ -35,7 +35,7 @@ async fn store_hall(app: &Fixture, name: &str, labels: &[&str]) {
     let desk = |label: &&str| FloorDesk::new(label.parse().expect("a label"), Point { x: 5, y: 5 });
     let hall = HallDraft {
         name: name.parse().expect("a name"),
-        plan: Plan { width: 100, height: 100, walls: Vec::new(), labels: Vec::new() },
+        plan: FloorPlan { width: 100, height: 100, walls: Vec::new(), labels: Vec::new() },
         zones: Vec::new(),
     };
     let desks = labels.iter().map(desk).collect();

@@ -8,7 +8,7 @@ use mesto_booking::{
     ids::{TeamId, UserId},
     memberships::{
         allowance::Unit,
-        charges::{AllowanceKey, Cover, Day, Quantities, Source},
+        charges::{AllowanceKey, AllowanceSource, Cover, DayCharges, Quantities},
         pass::Pass,
         team::{Team, TeamInvitation},
     },
@@ -37,7 +37,7 @@ pub(crate) struct Charges {
     members: BTreeSet<(TeamId, UserId)>,
     invitations: Vec<TeamInvitation>,
     passes: Vec<Pass>,
-    days: Vec<Day>,
+    days: Vec<DayCharges>,
     team_sums: BTreeMap<(Month, AllowanceKey, Cover), u32>,
 }
 
@@ -79,20 +79,24 @@ impl Charges {
         }
         let mut sums = self.recount();
         for pass in &self.passes {
-            let key = (AllowanceKey::of(Source::Pass(pass.id), &pass.allowance), Cover::Included);
+            let key = (
+                AllowanceKey::of(AllowanceSource::Pass(pass.id), &pass.allowance),
+                Cover::Included,
+            );
             let used: u32 = sums.iter().filter(|(it, _)| (it.1, it.2) == key).map(|it| it.1).sum();
             if pass.used != used || pass.allowance.quantity().is_some_and(|amount| used > amount) {
                 return Err(format!("{used} is charged to {pass:?}"));
             }
         }
-        sums.retain(|(_, key, _), _| matches!(key.source, Source::Team(_)));
+        sums.retain(|(_, key, _), _| matches!(key.source, AllowanceSource::Team(_)));
         if sums != self.team_sums {
             return Err("the sums of teams differ from the charges".to_owned());
         }
         // No simulated team changes its allowances after a member has left, or after the month of its bookings.
         for team in &self.teams {
             for allowance in &team.allowances {
-                let key = (AllowanceKey::of(Source::Team(team.id), allowance), Cover::Included);
+                let key =
+                    (AllowanceKey::of(AllowanceSource::Team(team.id), allowance), Cover::Included);
                 let most = sums.iter().filter(|(it, _)| (it.1, it.2) == key).map(|it| *it.1).max();
                 if allowance.quantity().is_some_and(|amount| most > Some(amount)) {
                     return Err(format!("{} includes more than its amount", team.id));

@@ -9,14 +9,14 @@ use mesto_booking::{
     Actor, Interval,
     bookings::booking::Booking,
     ids::{BookingId, DeskId},
-    ledger::{ChainHash, Event, EventKind, Head, Record},
+    ledger::{ChainHash, Event, EventKind, LedgerHead, LedgerRecord},
 };
 
 /// The ledger's records in key order, and its stored head, which says where it ends.
 #[derive(Default)]
 pub(crate) struct Ledger {
-    pub(crate) records: Vec<Record>,
-    pub(crate) head: Head,
+    pub(crate) records: Vec<LedgerRecord>,
+    pub(crate) head: LedgerHead,
 }
 
 #[derive(Default)]
@@ -60,7 +60,7 @@ impl Ledger {
     fn check_chain(&self) -> Result<(), String> {
         let mut chain = ChainHash::START;
         let mut at = (0, 0);
-        for Record { event, chain: said } in &self.records {
+        for LedgerRecord { event, chain: said } in &self.records {
             let place = (event.index, event.ordinal);
             chain = event.chained(chain);
             if chain != *said {
@@ -80,7 +80,7 @@ impl Ledger {
 
     /// A change of a running booking leaves no gap: the time before its new start is booked at the old desk by the next record.
     fn check_used_time_stays(&self) -> Result<(), String> {
-        for (at, Record { event, .. }) in self.records.iter().enumerate() {
+        for (at, LedgerRecord { event, .. }) in self.records.iter().enumerate() {
             let EventKind::Moved { booking, from_desk, from, to, .. } = event.kind else {
                 continue;
             };

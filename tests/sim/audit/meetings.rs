@@ -9,7 +9,7 @@ use mesto_booking::{
     codec,
     ids::{BookingId, UserId},
     instant::DAY_MS,
-    ledger::{EventKind, Record},
+    ledger::{EventKind, LedgerRecord},
     meetings::{approval::Approval, attendee::Attendee, device::Device, visitor::Visitor},
 };
 
@@ -158,7 +158,7 @@ impl Meetings {
 /// Replays the approvals in the ledger. No simulated booking moves from a desk that needs approval to one that does not.
 fn check_approvals(stored: &Stored, now: Instant) -> Result<(), String> {
     let mut replayed = BTreeMap::<BookingId, Approval>::new();
-    for Record { event, .. } in &stored.ledger.records {
+    for LedgerRecord { event, .. } in &stored.ledger.records {
         let Some(id) = event.kind.booking() else {
             continue;
         };

@@ -8,11 +8,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::{
     Interval,
-    accounts::{account::User, identity::Identity},
+    accounts::{account::User, identity::AccountEvent},
     bookings::booking::Booking,
     ids::{BookingId, DeskId, UserId},
     instant::HOUR_MS,
-    ledger::{EventKind, Record},
+    ledger::{EventKind, LedgerRecord},
     memberships::plan::MembershipPlan,
 };
 
@@ -31,7 +31,7 @@ fn hours(interval: Interval) -> std::ops::Range<u64> {
 }
 
 pub(crate) fn check(
-    records: &[Record],
+    records: &[LedgerRecord],
     bookings: &BTreeMap<BookingId, Booking>,
     users: &BTreeMap<UserId, User>,
     plans: &[MembershipPlan],
@@ -68,26 +68,26 @@ pub(crate) fn check(
 }
 
 impl Replay {
-    fn take(&mut self, what: Identity) -> Result<(), String> {
+    fn take(&mut self, what: AccountEvent) -> Result<(), String> {
         match what {
-            Identity::PlanSet { user, plan: None } => {
+            AccountEvent::PlanSet { user, plan: None } => {
                 self.with_plan.remove(&user);
             }
-            Identity::PlanSet { user, .. } => {
+            AccountEvent::PlanSet { user, .. } => {
                 self.with_plan.insert(user);
             }
-            Identity::DeskAssigned { user, desk } => {
+            AccountEvent::DeskAssigned { user, desk } => {
                 self.assigned.insert(desk, (user, BTreeSet::new()));
             }
-            Identity::DeskUnassigned { desk, .. } => {
+            AccountEvent::DeskUnassigned { desk, .. } => {
                 self.assigned.remove(&desk);
             }
-            Identity::DeskReleased { desk, interval, .. } => {
+            AccountEvent::DeskReleased { desk, interval, .. } => {
                 let (_, released) =
                     self.assigned.get_mut(&desk).ok_or("nobody's desk is released")?;
                 released.extend(hours(interval));
             }
-            Identity::DeskTakenBack { user, desk, interval } => {
+            AccountEvent::DeskTakenBack { user, desk, interval } => {
                 let (_, released) =
                     self.assigned.get_mut(&desk).ok_or("nobody's desk is taken back")?;
                 for hour in hours(interval).filter(|hour| released.remove(hour)) {

@@ -13,7 +13,7 @@ use mesto_booking::{
     Instant, Interval,
     bookings::booking::Booking,
     ids::{BookingId, UserId},
-    ledger::{Event, EventKind, Record},
+    ledger::{Event, EventKind, LedgerRecord},
 };
 
 use crate::clients::check_in::OPENS_MINUTES;
@@ -49,7 +49,7 @@ impl Reminders {
     /// Replays the ledger, and returns the number of reminders in it.
     pub(crate) fn check(
         &self,
-        records: &[Record],
+        records: &[LedgerRecord],
         bookings: &BTreeMap<BookingId, Booking>,
         check_ins_stay_from: Option<u64>,
         now_ms: u64,
@@ -57,7 +57,7 @@ impl Reminders {
         let user = |id: &BookingId| bookings.get(id).map(|booking| booking.user);
         let mut stays: BTreeMap<BookingId, Stay> = BTreeMap::new();
         let mut reminders = 0;
-        for Record { event, .. } in records {
+        for LedgerRecord { event, .. } in records {
             let Some(id) = event.kind.booking() else {
                 continue;
             };

@@ -7,7 +7,7 @@ use mesto_booking::{
     bookings::booking::Booking,
     ids::{BookingId, UserId},
     instant::DAY_MS,
-    ledger::{EventKind, Record},
+    ledger::{EventKind, LedgerRecord},
 };
 
 use super::groups::GroupsAndSeries;
@@ -23,12 +23,12 @@ const STEP_PAUSE_MS: u64 = 1_000;
 pub(super) fn check(
     bookings: &BTreeMap<BookingId, Booking>,
     stored: &GroupsAndSeries,
-    records: &[Record],
+    records: &[LedgerRecord],
     now_ms: u64,
 ) -> Result<(), String> {
     for booking in bookings.values().filter(|booking| booking.is_anonymous()) {
         // The system books for the guests of displays and public requests, who never had a host.
-        let is_by_system = |Record { event, .. }: &Record| {
+        let is_by_system = |LedgerRecord { event, .. }: &LedgerRecord| {
             event.actor == Actor::System
                 && matches!(event.kind, EventKind::Booked { booking: id, .. } if id == booking.id)
         };

@@ -15,11 +15,11 @@ use crate::clients::rules::{BUFFER_MINUTES, HOURS_PER_WEEK, OPEN_BOOKINGS};
 
 const MINUTE_MS: u64 = 60_000;
 
-/// The stored blocks, and their entries in the desks' sheets.
+/// The stored blocks, and their entries in the desks' timetables.
 #[derive(Default)]
 pub(crate) struct Blocks {
     pub(crate) blocks: Vec<Block>,
-    pub(crate) sheets: BTreeSet<(DeskId, BlockId, u64, u64)>,
+    pub(crate) timetables: BTreeSet<(DeskId, BlockId, u64, u64)>,
 }
 
 /// Between the bookings of two people, each desk of the zone is empty for as long as its buffer says; nobody has more
@@ -54,14 +54,14 @@ fn is_too_close(one: &Booking, other: &Booking) -> bool {
 }
 
 impl Blocks {
-    /// No booking stands inside a block, and the desks' sheets hold what the blocks say. No block ends while it is simulated.
+    /// No booking stands inside a block, and the desks' timetables hold what the blocks say. No block ends while it is simulated.
     pub(crate) fn check(&self, active: &[&Booking]) -> Result<(), String> {
-        let mut sheets = BTreeSet::new();
+        let mut timetables = BTreeSet::new();
         for block in &self.blocks {
             let from = block.interval.starts();
             let to = block.interval.ends();
             for desk in &block.desks {
-                sheets.insert((*desk, block.id, from.as_ms(), to.as_ms()));
+                timetables.insert((*desk, block.id, from.as_ms(), to.as_ms()));
                 let inside = |booking: &&&Booking| {
                     let starts = booking.interval.starts();
                     let ends = booking.interval.ends();
@@ -72,8 +72,8 @@ impl Blocks {
                 }
             }
         }
-        if sheets != self.sheets {
-            return Err("the sheets of blocked desks are not what the blocks say".to_owned());
+        if timetables != self.timetables {
+            return Err("the timetables of blocked desks are not what the blocks say".to_owned());
         }
         Ok(())
     }

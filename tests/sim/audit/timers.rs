@@ -9,7 +9,7 @@ use mesto_booking::{
     Instant,
     bookings::{booking::Booking, waitlist::Wait},
     ids::{BookingId, WaitId},
-    ledger::{EventKind, Head, Record},
+    ledger::{EventKind, LedgerHead, LedgerRecord},
     meetings::device::EARLY_ENTRY_MS,
 };
 
@@ -49,14 +49,14 @@ impl Timers {
         waits: &BTreeMap<WaitId, Wait>,
         reminders: &Reminders,
         pending_work: &[u64],
-        (head, records): (&Head, &[Record]),
+        (head, records): (&LedgerHead, &[LedgerRecord]),
         now_ms: u64,
     ) -> Result<(), String> {
         let mut wanted =
             BTreeSet::from_iter(pending_work.iter().map(|id| (now_ms, PENDING_WORK, *id)));
         let mut device_used_at = None;
         let mut came_at_device = BTreeSet::new();
-        for Record { event, .. } in records {
+        for LedgerRecord { event, .. } in records {
             match event.kind {
                 EventKind::DeviceUsed { .. } => device_used_at = Some(event.index),
                 EventKind::CheckedIn { booking, .. } if device_used_at == Some(event.index) => {

@@ -14,7 +14,7 @@ use mesto_booking::{
     Interval,
     bookings::{booking::Booking, waitlist::Wait},
     ids::{BookingId, DeskId, UserId, WaitId},
-    ledger::{EventKind, Record},
+    ledger::{EventKind, LedgerRecord},
     spaces::layout::{Desk, Space},
 };
 
@@ -52,7 +52,7 @@ impl Waits {
     /// Compares the stored waitlist with the ledger.
     pub(crate) fn check(
         &self,
-        records: &[Record],
+        records: &[LedgerRecord],
         bookings: &BTreeMap<BookingId, Booking>,
         now_ms: u64,
     ) -> Result<Promoted, String> {
@@ -134,7 +134,7 @@ fn check_held(
 impl Promoted {
     fn take(
         &mut self,
-        record: &Record,
+        record: &LedgerRecord,
         bookings: &BTreeMap<BookingId, Booking>,
     ) -> Result<(), String> {
         match &record.event.kind {

@@ -110,12 +110,13 @@ impl Client {
         let since = Since;
         let booking = visit.parse().ok()?;
         self.propose(Command::UndoCheckIn { since, booking }).await?;
-        self.propose(Command::UndoBooking { since, booking }).await?;
+        self.propose(Command::UndoBookingAsStaff { since, booking }).await?;
         let body = json!({"desk": desks[1], "starts_at": instant(next + 1)});
         let made = self.body_of(post("bookings", body).token(&token)).await?;
         let booking = text(&made, "id").parse().ok()?;
         let maker = text(&made, "user").parse().ok()?;
-        self.propose_as(Actor::Member(maker), Command::UndoCreation { since: Since, booking }).await
+        self.propose_as(Actor::Member(maker), Command::UndoOwnBooking { since: Since, booking })
+            .await
     }
 
     /// Waits for a desk, gives up, waits again across a change of the schedule, and confirms the hold.

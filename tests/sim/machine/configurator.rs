@@ -10,10 +10,10 @@ use mesto_booking::query;
 use mesto_raft::Node;
 use mesto_service::{
     FieldError, Service,
-    cluster_config::{Changes, Configurator, Setting, Source, StoredConfig},
+    cluster_config::{Configurator, Setting, SettingChanges, SettingSource, StoredConfig},
     doctor::NodeReport,
-    mail::{Email, Origin},
-    network::Network,
+    mail::{Email, StatedOrigin},
+    network::IpNetwork,
     replica::Replica,
 };
 use serde_json::Value;
@@ -23,7 +23,7 @@ const CHECK_TIME: Duration = Duration::from_millis(30);
 
 pub(super) struct SimConfigurator {
     pub(super) replica: Arc<dyn Replica>,
-    pub(super) origin: Origin,
+    pub(super) origin: StatedOrigin,
 }
 
 impl Configurator for SimConfigurator {
@@ -38,15 +38,15 @@ impl Configurator for SimConfigurator {
                 is_secret: false,
                 stored: Some(value.clone()),
                 value,
-                source: Source::Cluster,
+                source: SettingSource::Cluster,
                 overridden_on: Vec::new(),
             }
         });
         settings.collect()
     }
 
-    fn local_values(&self) -> Changes {
-        Changes::new()
+    fn local_values(&self) -> SettingChanges {
+        SettingChanges::new()
     }
 
     fn parse(&self, _: &str, value: &Value) -> Result<Value, FieldError> {
@@ -61,11 +61,11 @@ impl Configurator for SimConfigurator {
         tokio::time::sleep(CHECK_TIME).map(Ok).boxed()
     }
 
-    fn origin(&self) -> Origin {
+    fn origin(&self) -> StatedOrigin {
         self.origin.clone()
     }
 
-    fn callable_networks(&self) -> Vec<Network> {
+    fn callable_networks(&self) -> Vec<IpNetwork> {
         Vec::new()
     }
 

@@ -18,7 +18,7 @@ use mesto_booking::{
 use mesto_raft::{Node, Receive};
 use mesto_service::{
     Consistency, Context, Failure, Service, Viewer, Write,
-    accounts::sso::sign_in::{Attempt, Started},
+    accounts::sso::sign_in::{SignInAttempt, Started},
     accounts::tokens::SecretToken,
 };
 use serde_json::{Value, json};
@@ -84,8 +84,11 @@ async fn put_acme_record(State(service): State<Arc<Service>>, record: Bytes) -> 
 }
 
 async fn sign_in(State(service): State<Arc<Service>>, Json(started): Json<Started>) -> Answer {
-    let attempt =
-        Attempt { label: None, code: None, refresh_token: SecretToken::random(service.entropy()) };
+    let attempt = SignInAttempt {
+        label: None,
+        code: None,
+        refresh_token: SecretToken::random(service.entropy()),
+    };
     let context = Context::new("simulation");
     match service.finish_provider_sign_in(&context, &started, &attempt).await {
         Ok(Ok(signed_in)) => done(json!({"access_token": signed_in.access_token.reveal()})),

@@ -6,7 +6,7 @@
 use std::time::Duration;
 
 use super::{APPLY_TIMEOUT, Inner, Node, refuse};
-use crate::admissions::{Change, Role, TokenHash};
+use crate::admissions::{AdmissionChange, LearnerRole, TokenHash};
 use crate::format::REPLACEMENT_LIMIT_FORMAT;
 use crate::health::Severity;
 use crate::peer::join::{Rejoin, hash_secret, secret_for};
@@ -69,7 +69,7 @@ impl Node {
                     "node {id} joined at this address less than {AUTO_JOIN_INTERVAL:?} ago, and has lost its data again: check its volume"
                 ));
             }
-            Some((id, _)) => read_only = record.admissions.role(*id) == Some(Role::ReadOnly),
+            Some((id, _)) => read_only = record.admissions.role(*id) == Some(LearnerRole::ReadOnly),
             None if rejoin.member_of.is_some() && token.is_none() => {
                 return refuse(
                     "this node was removed from the cluster, and only `mesto rejoin` brings it back",
@@ -110,7 +110,7 @@ impl Node {
     ) -> ControlAnswer {
         self.control(ControlRequest::AddToken {
             hash,
-            role: if read_only { Role::ReadOnly } else { Role::Joining },
+            role: if read_only { LearnerRole::ReadOnly } else { LearnerRole::Joining },
             ttl_ms: u64::try_from(ttl.as_millis()).unwrap_or(u64::MAX),
         })
         .await
@@ -133,7 +133,7 @@ impl Inner {
 
         // A member that is still catching up counts as the voter that it will be.
         let admissions = &record.admissions;
-        let votes = |id: NodeId| admissions.role(id) != Some(Role::ReadOnly);
+        let votes = |id: NodeId| admissions.role(id) != Some(LearnerRole::ReadOnly);
         let voters = record.members().nodes.keys().filter(|id| votes(**id)).count();
         let is_voter = votes(old);
         if is_voter && !admissions.replacements.allows(&member.peer, voters, at_ms) {
@@ -144,7 +144,7 @@ impl Inner {
         }
 
         let replaced = Replaced { at_ms, is_voter };
-        let change = Change::RecordReplacement { peer, replaced };
+        let change = AdmissionChange::RecordReplacement { peer, replaced };
         record.change_admissions(&change);
         if !record.has_room_for(&member) {
             return refuse(

@@ -20,7 +20,7 @@ pub(super) enum Claim {
 }
 
 /// An address to ask.
-pub(super) struct Target {
+pub(super) struct AddressToAsk {
     pub(super) node: NodeId,
     pub(super) peer: String,
     pub(super) http: String,
@@ -32,7 +32,7 @@ pub(super) struct Target {
 
 pub(super) struct Addresses {
     /// Those at which no member answers.
-    pub(super) unanswered: Vec<Target>,
+    pub(super) unanswered: Vec<AddressToAsk>,
     /// The peer addresses of which a cluster must hold most. Relatives count the same ones: those of their predecessors.
     contested: BTreeSet<String>,
 }
@@ -68,9 +68,9 @@ impl Inner {
             }
         };
 
-        let mut targets = BTreeMap::<String, Target>::new();
+        let mut targets = BTreeMap::<String, AddressToAsk>::new();
         let mut add = |node: NodeId, at: &Member, claim, is_ancestors, member_disk| {
-            let target = targets.entry(at.peer.clone()).or_insert_with(|| Target {
+            let target = targets.entry(at.peer.clone()).or_insert_with(|| AddressToAsk {
                 node,
                 peer: at.peer.clone(),
                 http: at.http.clone(),

@@ -6,9 +6,9 @@ use bytes::Bytes;
 use futures_util::future::join_all;
 use tokio::time::{Instant, timeout_at};
 
-use super::addresses::{Claim, Target};
+use super::addresses::{AddressToAsk, Claim};
 use crate::node::{Inner, SMALL_TIMEOUT};
-use crate::peer::announcement::{self, Announcement, Caller, Standing, fingerprint};
+use crate::peer::announcement::{self, Announcement, AskingNode, Standing, fingerprint};
 use crate::peer::dns;
 use crate::peer::transport::NoAnnouncement;
 use crate::restore::INDEX_LEAP;
@@ -51,10 +51,10 @@ pub(super) fn without_claim(cluster: ClusterId) -> Announcement {
 }
 
 impl Inner {
-    pub(super) async fn ask(&self, target: &Target, own: Option<&Announcement>) -> Heard {
+    pub(super) async fn ask(&self, target: &AddressToAsk, own: Option<&Announcement>) -> Heard {
         let deadline = Instant::now() + ADDRESS_TIMEOUT;
         let caller = match own {
-            Some(own) if target.claim != Claim::None => Some(Caller {
+            Some(own) if target.claim != Claim::None => Some(AskingNode {
                 node: self.id(),
                 announcement: own.clone(),
                 to: target.peer.clone(),
@@ -90,7 +90,7 @@ impl Inner {
         heard
     }
 
-    async fn hear(&self, target: &Target, question: Bytes) -> Heard {
+    async fn hear(&self, target: &AddressToAsk, question: Bytes) -> Heard {
         let heard = match self.peers.transport.ask(&target.peer, question).await {
             Ok(answer) => announcement::decode(&answer)
                 .map(|theirs| Heard::Cluster { theirs, is_proven: false }),
@@ -102,7 +102,7 @@ impl Inner {
     }
 
     /// Claims a relative's address, once with each key that the node there may share with this one.
-    async fn call_relative(&self, mut caller: Caller, theirs: &Announcement) {
+    async fn call_relative(&self, mut caller: AskingNode, theirs: &Announcement) {
         caller.is_reserved = true;
         let keys = self.keys_shared_with(theirs);
         let call = |key| self.peers.transport.ask(&caller.to, caller.seal(key));
@@ -110,7 +110,7 @@ impl Inner {
     }
 
     /// Versions 0.1 and 0.2 tell their cluster to a node with their secret, and tell anybody whether they are ready.
-    async fn ask_older_build(&self, target: &Target) -> Option<Heard> {
+    async fn ask_older_build(&self, target: &AddressToAsk) -> Option<Heard> {
         let identified = self.peers.identify(target.node, &target.peer, SMALL_TIMEOUT);
         let cluster = match identified.await {
             Ok((introduction, _)) => Some(introduction.cluster?),

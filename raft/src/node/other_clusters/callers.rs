@@ -10,7 +10,7 @@ use super::Sighting;
 use super::rivals::Rival;
 use crate::history::Predecessor;
 use crate::node::Inner;
-use crate::peer::announcement::{Announcement, Caller, fingerprint};
+use crate::peer::announcement::{Announcement, AskingNode, fingerprint};
 use crate::peer::wire::ClusterKey;
 use crate::types::StorageId;
 
@@ -47,7 +47,7 @@ impl Inner {
 
     /// Records the caller of a question, if it counts.
     pub(super) fn note_caller(&self, question: &[u8]) {
-        let Some(caller) = Caller::read(question) else {
+        let Some(caller) = AskingNode::read(question) else {
             return;
         };
         let us = &self.peers.identity;
@@ -69,7 +69,8 @@ impl Inner {
         let is_ancestor = self.others.lock().serving_ancestor() == Some(cluster);
         let is_for_us = is_ancestor || self.own_peer_address().as_ref() == Some(&caller.to);
         let keys = self.keys_shared_with(&caller.announcement);
-        let is_proven = is_for_us && keys.iter().any(|key| Caller::is_sealed_with(question, key));
+        let is_proven =
+            is_for_us && keys.iter().any(|key| AskingNode::is_sealed_with(question, key));
 
         let is_heard = is_proven || (is_ancestor && self.is_alone()) || self.trusts_callers();
         if !is_heard {

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use super::turn::Turn;
-use crate::health::{Problem, ProblemKind, Severity, describe_ms};
+use super::turn::ServingState;
+use crate::health::{HealthProblem, ProblemKind, Severity, describe_ms};
 use crate::history::Ancestor;
 use crate::node::Inner;
 use crate::node::checks::name_nodes;
@@ -14,8 +14,8 @@ use crate::types::NodeId;
 /// How long the members may take to agree that a node was removed.
 const REMOVAL_TIME: Duration = Duration::from_millis(100);
 
-fn problem(severity: Severity, message: String) -> Problem {
-    Problem { kind: ProblemKind::OtherCluster, severity, message }
+fn problem(severity: Severity, message: String) -> HealthProblem {
+    HealthProblem { kind: ProblemKind::OtherCluster, severity, message }
 }
 
 /// The warning that the one of two relatives that gives way holds writes that the other lacks.
@@ -49,7 +49,7 @@ impl Inner {
         self.others.lock().is_outdated()
     }
 
-    pub(in crate::node) fn other_cluster(&self) -> Option<Problem> {
+    pub(in crate::node) fn other_cluster(&self) -> Option<HealthProblem> {
         let fenced = self.removed_majority().or_else(|| self.absent_winner());
         fenced.or_else(|| self.rival()).or_else(|| {
             let message =
@@ -59,7 +59,7 @@ impl Inner {
     }
 
     /// A rival that supersedes this cluster, while it does not serve.
-    fn absent_winner(&self) -> Option<Problem> {
+    fn absent_winner(&self) -> Option<HealthProblem> {
         let cluster = self.superseded()?.by;
         let rivals = self.others.lock().rivals();
         let mut rivals = rivals.iter().map(|it| &it.announcement);
@@ -72,7 +72,7 @@ impl Inner {
             .then(|| problem(Severity::Refusing, message))
     }
 
-    fn rival(&self) -> Option<Problem> {
+    fn rival(&self) -> Option<HealthProblem> {
         let theirs = &self.others.lock().rival.clone()?;
         let own = self.announcement(&self.addresses())?;
         let is_out_of_step = self.is_out_of_step();
@@ -91,11 +91,11 @@ impl Inner {
 
         let stop_other = "Stop the other cluster's nodes, and run `mesto rejoin` on their machines";
         let (severity, verdict) = match others.turn {
-            Turn::Asking { .. } => (
+            ServingState::Asking { .. } => (
                 Severity::Refusing,
                 format!("this node serves as soon as that one has given way. {stop_other}"),
             ),
-            Turn::GivingWay { .. } => {
+            ServingState::GivingWay { .. } => {
                 let flag = if theirs.serves_data() {
                     " --accept-double-bookings"
                 } else {
@@ -113,31 +113,31 @@ impl Inner {
                 );
                 (Severity::Refusing, verdict)
             }
-            Turn::Taken { .. } if others.is_outdated() => return None,
-            Turn::Taken { .. } if theirs.has_data && !own.is_related_to(theirs) => (
+            ServingState::Taken { .. } if others.is_outdated() => return None,
+            ServingState::Taken { .. } if theirs.has_data && !own.is_related_to(theirs) => (
                 Severity::Warning,
                 "the two are unrelated, so it does not stop this one, but clients that reach it see other data. Check that every node \
                  has its volume: nodes without theirs may have begun a new cluster. Otherwise correct the name or address that leads \
                  there. Run `mesto rejoin` only on a machine whose data you can give up"
                     .to_owned(),
             ),
-            Turn::Taken { .. } if is_out_of_step && own.replaces(theirs) => (
+            ServingState::Taken { .. } if is_out_of_step && own.replaces(theirs) => (
                 Severity::Warning,
                 "this cluster has taken that one's place, but has no majority now. Start its other members. If their old volumes have \
                  come back instead, run `mesto recover` on this node, and then `mesto rejoin` on them"
                     .to_owned(),
             ),
-            Turn::Taken { .. } if is_out_of_step => (
+            ServingState::Taken { .. } if is_out_of_step => (
                 Severity::Warning,
                 "this node's own cluster has no majority, so the other may be the one in use. Decide which cluster to keep, stop \
                  the other's nodes, and run `mesto rejoin` on their machines"
                     .to_owned(),
             ),
-            Turn::Taken { .. } if theirs.serves_data() && !theirs.gives_way => (
+            ServingState::Taken { .. } if theirs.serves_data() && !theirs.gives_way => (
                 Severity::Warning,
                 format!("both serve, and can book the same desks. {stop_other}"),
             ),
-            Turn::Taken { .. } => (
+            ServingState::Taken { .. } => (
                 Severity::Warning,
                 format!("this cluster serves on. {stop_other}"),
             ),
@@ -160,7 +160,7 @@ impl Inner {
     }
 
     /// Old copies of removed members' disks can form a majority of their own, under the same cluster id.
-    fn removed_majority(&self) -> Option<Problem> {
+    fn removed_majority(&self) -> Option<HealthProblem> {
         let (removed_at, fresh_at) = (self.peers.removed_at()?, (*self.fresh_at.lock())?);
         let message = "this node was removed from its cluster, but has a majority with other removed nodes: both would book the same \
                        desks, so it does not serve. Stop it, and run `mesto rejoin`. If that cluster is gone for good, run `mesto recover`";

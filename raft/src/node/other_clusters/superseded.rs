@@ -7,7 +7,7 @@ use mesto_storage::Log;
 
 use super::OtherClusters;
 use super::rivals::Rival;
-use super::turn::Turn;
+use super::turn::ServingState;
 use crate::log_store::{MetaError, get_meta, put_meta};
 use crate::node::Inner;
 use crate::peer::announcement::{Announcement, SUCCESSOR_PRECEDENCE, Superseded};
@@ -20,7 +20,11 @@ pub(in crate::node) fn load_superseded(log: &Log) -> Result<Option<Superseded>, 
 
 /// The record for a rival that fences this node, if that is the successor of `own`, or has writes that `own` lacks and has kept this
 /// node fenced for some time. The record also stops the members that do not see the rival.
-pub(super) fn superseding(own: &Announcement, turn: Turn, winner: &Rival) -> Option<Superseded> {
+pub(super) fn superseding(
+    own: &Announcement,
+    turn: ServingState,
+    winner: &Rival,
+) -> Option<Superseded> {
     let theirs = &winner.announcement;
     let is_real_relative = theirs.has_data && !theirs.is_drill && own.is_related_to(theirs);
     if !is_real_relative || !winner.is_believed(own) {

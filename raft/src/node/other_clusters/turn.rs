@@ -21,7 +21,7 @@ pub(super) const GIVE_WAY_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// Whether a node may serve, as far as other clusters are concerned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Turn {
+pub(super) enum ServingState {
     /// It wants to serve, and has announced so since then.
     Asking {
         since: Instant,
@@ -35,7 +35,7 @@ pub(super) enum Turn {
     },
 }
 
-impl Turn {
+impl ServingState {
     pub(super) fn gives_way(self) -> bool {
         matches!(self, Self::GivingWay { .. })
     }
@@ -105,9 +105,9 @@ mod tests {
 
     #[test]
     fn a_node_counts_as_serving_as_soon_as_it_has_its_majority() {
-        let taken = Turn::Taken { rounds_left: 0 };
+        let taken = ServingState::Taken { rounds_left: 0 };
         assert_eq!(taken.standing(false, false), Standing::Starting);
         assert_eq!(taken.standing(false, true), Standing::Serving);
-        assert_eq!(Turn::GivingWay { rounds: 0 }.standing(false, true), Standing::Starting);
+        assert_eq!(ServingState::GivingWay { rounds: 0 }.standing(false, true), Standing::Starting);
     }
 }

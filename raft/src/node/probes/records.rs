@@ -12,13 +12,13 @@ use tokio::time::Instant;
 use super::LargeResult;
 use crate::health::damping::Damping;
 use crate::health::disk_speed::DiskTimer;
-use crate::health::links::{Link, LinkFault, LinkState, Timing};
+use crate::health::links::{Link, LinkFault, LinkState, ProbeTiming};
 use crate::health::restarts::{LOOP_RESTARTS, Restarts};
 use crate::health::survey::{Condition, Exit, Survey};
-use crate::health::{MemberFault, Problem};
+use crate::health::{HealthProblem, MemberFault};
 use crate::peer::client::CallError;
 use crate::peer::messages::Probe;
-use crate::peer::wire::Refusal;
+use crate::peer::wire::PeerRefusal;
 use crate::types::NodeId;
 
 /// A large probe is as long as the delayed call, within these bounds. The lower one is more than a jumbo frame.
@@ -30,14 +30,14 @@ pub(crate) struct Records {
     id: NodeId,
     incarnation: u64,
     sequence: u64,
-    pub(super) timing: Timing,
+    pub(super) timing: ProbeTiming,
     pub(super) own: Condition,
     disk: Arc<Mutex<DiskTimer>>,
     voters: BTreeMap<NodeId, Voter>,
     faulty: BTreeSet<NodeId>,
     damping: Damping,
     /// The problem of each voter that has one, and since when it has had one of that kind.
-    problems: BTreeMap<NodeId, (Problem, Instant)>,
+    problems: BTreeMap<NodeId, (HealthProblem, Instant)>,
 }
 
 struct Voter {
@@ -67,7 +67,7 @@ struct LargeProbes {
 }
 
 impl Voter {
-    fn new(timing: Timing) -> Self {
+    fn new(timing: ProbeTiming) -> Self {
         Self {
             link: Link::new(timing),
             large: LargeProbes {
@@ -119,7 +119,7 @@ impl Records {
     pub(crate) fn new(
         id: NodeId,
         incarnation: u64,
-        timing: Timing,
+        timing: ProbeTiming,
         disk: Arc<Mutex<DiskTimer>>,
     ) -> Self {
         Self {
@@ -223,7 +223,9 @@ impl Records {
         match result {
             Ok(()) => voter.link.note_answer(time),
             Err(CallError::Unreachable(_) | CallError::Lost(_)) => voter.link.note_failure(time),
-            Err(CallError::Refused(Refusal::Node | Refusal::Storage | Refusal::Cluster)) => {
+            Err(CallError::Refused(
+                PeerRefusal::Node | PeerRefusal::Storage | PeerRefusal::Cluster,
+            )) => {
                 // Another store answers there, so the way in which the member's last process ended explains nothing.
                 voter.newest.take_if(|(probe, _)| probe.condition.exit.is_some());
                 voter.link.note_failure(time);
@@ -328,7 +330,7 @@ impl Records {
     }
 
     /// A voter's problem, once it has lasted. A node that stops or starts looks like a network fault for a moment.
-    pub(crate) fn problem(&self, id: NodeId) -> Option<Problem> {
+    pub(crate) fn problem(&self, id: NodeId) -> Option<HealthProblem> {
         let (problem, since) = self.problems.get(&id)?;
         (since.elapsed() >= self.timing.silence()).then(|| problem.clone())
     }

@@ -11,7 +11,7 @@ use tokio::time::sleep;
 
 use super::{A_WHILE, Site};
 use crate::NodeId;
-use crate::peer::announcement::{Announcement, Caller};
+use crate::peer::announcement::{Announcement, AskingNode};
 use crate::peer::transport::Receive;
 use crate::peer::wire::ClusterKey;
 use crate::tests::harness::{PROBES, address, place};
@@ -97,7 +97,7 @@ async fn one_serves_if_every_disk_was_replaced_since_the_backup() {
 /// Listens at a member's address, and answers each caller that it is the successor of that caller's cluster.
 #[derive(Default)]
 struct Impostor {
-    last_caller: Mutex<Option<Caller>>,
+    last_caller: Mutex<Option<AskingNode>>,
 }
 
 fn successor_of(theirs: &Announcement) -> Announcement {
@@ -116,7 +116,7 @@ impl Receive for Impostor {
     }
 
     fn announce(&self, question: &[u8]) -> Option<Bytes> {
-        let caller = Caller::read(question)?;
+        let caller = AskingNode::read(question)?;
         let answer = serde_json::to_vec(&successor_of(&caller.announcement)).ok()?;
         *self.last_caller.lock() = Some(caller);
         Some(answer.into())
@@ -137,7 +137,7 @@ async fn a_stranger_at_a_members_address_learns_no_proof_from_the_calls() {
     let real_disk = site.cluster.disks[&1].1;
     for (disk, serving) in [(told_disk, &[2, 3][..]), (real_disk, &[])] {
         for id in [2, 3] {
-            let caller = Caller {
+            let caller = AskingNode {
                 announcement: successor_of(&heard.announcement),
                 to: address(id),
                 member_disk: None,

@@ -8,7 +8,7 @@ use openraft::raft::{
 use openraft::{EntryPayload, Membership};
 
 use super::{Golden, LOG_ID, disk, member};
-use crate::admissions::{Change, Role, Token};
+use crate::admissions::{AdmissionChange, JoinTokenRecord, LearnerRole};
 use crate::codec;
 use crate::peer::consensus::{
     Append, AppendAnswer, AppendRange, RequestVote, SnapshotAnswer, SnapshotChunk, TransferAnswer,
@@ -110,19 +110,19 @@ fn entries() -> impl Iterator<Item = (&'static str, Entry)> {
     log_ids.zip(payloads).map(|(log_id, (name, payload))| (name, Entry { log_id, payload }))
 }
 
-fn admissions() -> Vec<Change> {
-    let token = Token {
+fn admissions() -> Vec<AdmissionChange> {
+    let token = JoinTokenRecord {
         hash: [7; 16],
-        role: Role::Joining,
+        role: LearnerRole::Joining,
         expires_ms: NOW_MS + 3_600_000,
         spent_on: Some((4, disk(4))),
     };
 
     vec![
-        Change::SetRole { node: 4, role: Some(Role::ReadOnly) },
-        Change::AddToken { token, now_ms: NOW_MS },
-        Change::SpendToken { hash: [7; 16], node: 4, storage: disk(4) },
-        Change::RecordReplacement {
+        AdmissionChange::SetRole { node: 4, role: Some(LearnerRole::ReadOnly) },
+        AdmissionChange::AddToken { token, now_ms: NOW_MS },
+        AdmissionChange::SpendToken { hash: [7; 16], node: 4, storage: disk(4) },
+        AdmissionChange::RecordReplacement {
             peer: member(2).peer,
             replaced: Replaced { at_ms: NOW_MS, is_voter: true },
         },

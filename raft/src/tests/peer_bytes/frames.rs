@@ -9,7 +9,7 @@ use super::{CLUSTER, Golden, disk, key, member};
 use crate::peer::join::{JoinToken, hash_secret};
 use crate::peer::tls;
 use crate::peer::transport::{self, Frames};
-use crate::peer::wire::{self, Challenge, Kind, Refusal};
+use crate::peer::wire::{self, Challenge, MessageKind, PeerRefusal};
 use crate::types::{ClusterId, Party, StorageId};
 
 const MAC_BYTES: usize = 32;
@@ -33,7 +33,7 @@ async fn frames_and_handshakes_keep_their_bytes() {
 }
 
 /// A sealed request with a fixed nonce.
-fn request(kind: Kind, cluster: Option<ClusterId>, to_storage: Option<StorageId>) -> Bytes {
+fn request(kind: MessageKind, cluster: Option<ClusterId>, to_storage: Option<StorageId>) -> Bytes {
     let from = Party { node: 3, storage: disk(3), format: 9 };
     let sealed = wire::seal_request(&key(), kind, cluster, from, 2, to_storage, b"body".to_vec());
 
@@ -43,26 +43,26 @@ fn request(kind: Kind, cluster: Option<ClusterId>, to_storage: Option<StorageId>
 }
 
 fn frames(golden: &mut Golden) {
-    let frame = request(Kind::Propose, Some(CLUSTER), Some(disk(2)));
+    let frame = request(MessageKind::Propose, Some(CLUSTER), Some(disk(2)));
     golden.pin_bytes("request", &frame);
-    golden.pin_bytes("request_to_stranger", &request(Kind::Identify, None, None));
+    golden.pin_bytes("request_to_stranger", &request(MessageKind::Identify, None, None));
 
     let opened = wire::open_request(&key(), &frame).expect("an authentic request");
     golden.pin_bytes("answer", &opened.seal_answer(&key(), Ok(b"body".to_vec())));
-    golden.pin_bytes("answer_refused", &opened.seal_answer(&key(), Err(Refusal::Storage)));
+    golden.pin_bytes("answer_refused", &opened.seal_answer(&key(), Err(PeerRefusal::Storage)));
 
     let refusals = [
-        Refusal::Protocol,
-        Refusal::Cluster,
-        Refusal::Node,
-        Refusal::Storage,
-        Refusal::Removed,
-        Refusal::Sender,
-        Refusal::NotRunning,
-        Refusal::Malformed,
-        Refusal::Format { theirs: 9 },
-        Refusal::Diverged,
-        Refusal::Faulty,
+        PeerRefusal::Protocol,
+        PeerRefusal::Cluster,
+        PeerRefusal::Node,
+        PeerRefusal::Storage,
+        PeerRefusal::Removed,
+        PeerRefusal::Sender,
+        PeerRefusal::NotRunning,
+        PeerRefusal::Malformed,
+        PeerRefusal::Format { theirs: 9 },
+        PeerRefusal::Diverged,
+        PeerRefusal::Faulty,
     ];
     golden.pin_variants("refusal", &refusals);
 }

@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use super::key;
 use crate::codec;
-use crate::peer::announcement::{self, Caller, Standing};
+use crate::peer::announcement::{self, AskingNode, Standing};
 use crate::peer::join::{JoinAnswer, JoinRequest};
 use crate::peer::report;
 
@@ -61,8 +61,8 @@ fn rewrite_report(text: &str) -> Vec<u8> {
 fn rewrite_caller(mac: &str, text: &str) -> Vec<u8> {
     let mac = blake3::Hash::from_hex(mac).expect("a MAC");
     let question = [mac.as_bytes(), text.as_bytes()].concat();
-    let caller = Caller::read(&question).expect("the released question decodes");
-    let has_secret = Caller::is_sealed_with(&question, &key());
+    let caller = AskingNode::read(&question).expect("the released question decodes");
+    let has_secret = AskingNode::is_sealed_with(&question, &key());
     assert!(has_secret, "the MAC has changed");
 
     caller.seal(&key())[blake3::OUT_LEN..].to_vec()

@@ -8,7 +8,7 @@ use mesto_booking::{
 use mesto_service::{
     Failure,
     accounts::{
-        account::{Export, NewAccount},
+        account::{AccountExport, NewAccount},
         invites::RequestedRole,
         passwords::{Password, PasswordShape},
         sessions::SignedIn,
@@ -438,7 +438,7 @@ impl SessionBody {
 
 impl ExportBody {
     #[must_use]
-    pub fn show(export: &Export) -> Self {
+    pub fn show(export: &AccountExport) -> Self {
         Self {
             user: UserBody::show(&export.user),
             requested_email: export.requested_email.as_ref().map(ToString::to_string),

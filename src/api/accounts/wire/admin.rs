@@ -1,6 +1,6 @@
 //! Request bodies and filters of the administrators' user list.
 
-use mesto_booking::accounts::account::{DetailsChange, RoleKind, UserStatus};
+use mesto_booking::accounts::account::{AccountDetailsChange, RoleKind, UserStatus};
 use mesto_booking::statistics::Month;
 use mesto_service::{
     Failure, accounts::user_list::UserChange, memberships::teams::MembershipRequest, text::Typed,
@@ -142,14 +142,14 @@ impl UserChangeRequest {
         if self.is_empty() {
             fields.refuse("", "empty", "name a role, a status, a plan, a team or a detail");
         }
-        let details = DetailsChange {
+        let details = AccountDetailsChange {
             display_name: nullable(&mut fields, "/display_name", &self.display_name),
             email: self.email.as_ref().and_then(|it| fields.text("/email", it)),
             phone: nullable(&mut fields, "/phone", &self.phone),
             note: nullable(&mut fields, "/note", &self.note),
             cancel_bookings: self.cancel_bookings == Some(true),
             revoke_access: self.revoke_access == Some(true),
-            ..DetailsChange::default()
+            ..AccountDetailsChange::default()
         };
         let membership = MembershipRequest {
             team: self.team.clone(),

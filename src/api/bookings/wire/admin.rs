@@ -8,7 +8,7 @@ use mesto_booking::{
 use mesto_service::{
     Failure,
     bookings::{
-        booking_list::{BulkCancelled, Listed, NewBulkCancel},
+        booking_list::{BulkCancelled, ListedBooking, NewBulkCancel},
         import::{ImportLine, Imported},
     },
 };
@@ -32,7 +32,7 @@ pub struct ListedBookingBody {
 
 impl ListedBookingBody {
     #[must_use]
-    pub fn show(listed: &Listed) -> Self {
+    pub fn show(listed: &ListedBooking) -> Self {
         let user = listed.user.as_ref();
         Self {
             booking: BookingBody::show(&listed.shown),

@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use mesto_booking::{bookings::desk_code::DeskCode, spaces::layout::Desk};
-use mesto_service::{Failure, bookings::check_ins::Scan, meetings::questions::GivenAnswers};
+use mesto_service::{Failure, bookings::check_ins::ScannedCode, meetings::questions::GivenAnswers};
 use qrcodegen::{QrCode, QrCodeEcc};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -44,12 +44,12 @@ pub struct DeskCodeBody {
 }
 
 impl DeskCheckInRequest {
-    pub fn parse(&self) -> Result<Scan, Failure> {
+    pub fn parse(&self) -> Result<ScannedCode, Failure> {
         let mut fields = Fields::new();
         let code = fields.parse("/code", &mesto_service::text::code(&self.code));
         let ends_at = self.ends_at.as_deref();
         let ends_at = ends_at.and_then(|text| fields.instant("/ends_at", text));
-        fields.finish(code.map(|code| Scan { code, ends_at, answers: self.answers.clone() }))
+        fields.finish(code.map(|code| ScannedCode { code, ends_at, answers: self.answers.clone() }))
     }
 }
 

@@ -2,7 +2,7 @@
 
 use mesto_booking::{
     Interval, Refusal,
-    bookings::{dry_run::Finding, judge::Verdict},
+    bookings::{dry_run::RuleResult, judge::Verdict},
     ids::{BookingId, DeskId, UserId},
     text::TimeZoneName,
 };
@@ -176,7 +176,7 @@ impl CheckBody {
 }
 
 impl CheckedBody {
-    fn show(interval: Interval, findings: &[Finding], zone: &TimeZoneName) -> Self {
+    fn show(interval: Interval, findings: &[RuleResult], zone: &TimeZoneName) -> Self {
         let rules: Vec<RuleBody> = findings.iter().map(RuleBody::show).collect();
         let first = rules.iter().find_map(|rule| rule.code.clone());
         Self {
@@ -190,7 +190,7 @@ impl CheckedBody {
 }
 
 impl RuleBody {
-    fn show(finding: &Finding) -> Self {
+    fn show(finding: &RuleResult) -> Self {
         let said = |verdict: &str, refusal: Option<&Refusal>| Self {
             rule: finding.rule.name().to_owned(),
             verdict: verdict.to_owned(),

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::{query::Waiting, spaces::layout::MAX_FEATURES};
+use mesto_booking::{query::WaitlistPosition, spaces::layout::MAX_FEATURES};
 use mesto_service::{
     Failure,
     bookings::waitlist::{NewWait, WaitTarget},
@@ -159,8 +159,8 @@ impl WaitRequest {
 
 impl WaitBody {
     #[must_use]
-    pub fn show(waiting: &Waiting) -> Self {
-        let Waiting { wait, position, time_zone } = waiting;
+    pub fn show(waiting: &WaitlistPosition) -> Self {
+        let WaitlistPosition { wait, position, time_zone } = waiting;
         let interval = wait.placements.interval();
         let status = if wait.held.is_some() { "held" } else { "waiting" };
         Self {

@@ -3,9 +3,9 @@
 use mesto_booking::statements::line::Overage;
 use mesto_booking::{
     memberships::{
-        allowance::{Allowance, Kinds, MAX_AMOUNT, Unit},
-        balance::{Balance, Use},
-        charges::{Cover, Source},
+        allowance::{Allowance, DeskKinds, MAX_AMOUNT, Unit},
+        balance::{AllowanceUse, Balance},
+        charges::{AllowanceSource, Cover},
     },
     spaces::desk_kind::DeskKind,
 };
@@ -114,7 +114,7 @@ pub(crate) fn decimal(hundredths: i64) -> Number {
     fraction.unwrap_or_else(|| (hundredths / 100).into())
 }
 
-pub(crate) fn kind_names(kinds: Kinds) -> Vec<String> {
+pub(crate) fn kind_names(kinds: DeskKinds) -> Vec<String> {
     kinds.listed().map(|it| it.name().to_owned()).collect()
 }
 
@@ -174,8 +174,8 @@ impl BalanceBody {
         Self {
             source: balance.source.name().to_owned(),
             pass: match balance.source {
-                Source::Pass(id) => Some(id.to_string()),
-                Source::Plan | Source::Team(_) => None,
+                AllowanceSource::Pass(id) => Some(id.to_string()),
+                AllowanceSource::Plan | AllowanceSource::Team(_) => None,
             },
             unit: unit.into(),
             kinds: kind_names(kinds),
@@ -191,7 +191,7 @@ impl BalanceBody {
 
 impl UseBody {
     #[must_use]
-    pub fn show(used: &Use) -> Self {
+    pub fn show(used: &AllowanceUse) -> Self {
         Self {
             month: used.month.to_string(),
             quantity: quantity(used.after.allowance.unit, used.quantity),

@@ -3,7 +3,7 @@
 use mesto_booking::statistics::LEAD_HOURS;
 use mesto_service::{
     limits::ANALYTICS_DESKS_MAX,
-    reports::analytics::{Analytics, DeskUsage, Usage, ZoneUsage, permille},
+    reports::analytics::{Analytics, DeskUsage, Utilisation, ZoneUsage, permille},
 };
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -174,7 +174,7 @@ impl AnalyticsBody {
 }
 
 impl UseBody {
-    pub(super) fn show(usage: &Usage) -> Self {
+    pub(super) fn show(usage: &Utilisation) -> Self {
         let counts = &usage.counts;
         Self {
             bookings: counts.bookings,
@@ -216,7 +216,7 @@ impl DeskUseBody {
     }
 }
 
-pub(super) fn weekdays(total: &Usage) -> Vec<WeekdayUseBody> {
+pub(super) fn weekdays(total: &Utilisation) -> Vec<WeekdayUseBody> {
     let rows = total.counts.by_weekday.iter().zip(total.open.by_weekday);
     let rows = WEEKDAYS.iter().zip(rows);
     rows.map(|(weekday, (minutes, open_minutes))| WeekdayUseBody {
@@ -228,7 +228,7 @@ pub(super) fn weekdays(total: &Usage) -> Vec<WeekdayUseBody> {
     .collect()
 }
 
-pub(super) fn hours(total: &Usage) -> Vec<HourUseBody> {
+pub(super) fn hours(total: &Utilisation) -> Vec<HourUseBody> {
     let rows = total.counts.by_hour.iter().zip(total.open.by_hour);
     rows.enumerate()
         .map(|(hour, (minutes, open_minutes))| HourUseBody {
@@ -240,7 +240,7 @@ pub(super) fn hours(total: &Usage) -> Vec<HourUseBody> {
         .collect()
 }
 
-pub(super) fn lead_times(total: &Usage) -> Vec<LeadTimeBody> {
+pub(super) fn lead_times(total: &Utilisation) -> Vec<LeadTimeBody> {
     let bounds = |bucket: usize| match bucket {
         0 => (None, Some(0)),
         1 => (Some(0), LEAD_HOURS.first().copied()),
@@ -260,7 +260,7 @@ mod tests {
 
     #[test]
     fn lead_times_leave_no_gap() {
-        let rows = lead_times(&Usage::default());
+        let rows = lead_times(&Utilisation::default());
         assert_eq!(rows.first().map(|row| row.under_hours), Some(Some(0)));
         assert_eq!(rows.last().map(|row| row.under_hours), Some(None));
         for pair in rows.windows(2) {

@@ -5,7 +5,7 @@ use std::{fmt, str::FromStr};
 use mesto_booking::{
     Actor, codec,
     ledger::{Break, ChainHash, Walked},
-    query::Place,
+    query::LedgerPosition,
     text::TimeZoneName,
 };
 use mesto_service::{
@@ -92,13 +92,13 @@ pub struct BreakBody {
 }
 
 /// `<index>.<ordinal>`.
-impl fmt::Display for Cursor<Place> {
+impl fmt::Display for Cursor<LedgerPosition> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}.{}", self.0.0, self.0.1)
     }
 }
 
-impl FromStr for Cursor<Place> {
+impl FromStr for Cursor<LedgerPosition> {
     type Err = CursorError;
 
     fn from_str(text: &str) -> Result<Self, CursorError> {
@@ -227,7 +227,7 @@ mod tests {
             Cursor(Walked { records: 9, place: (7, 2), chain: ChainHash::from_bytes([0xa5; 32]) });
         assert_eq!(walked.to_string().parse(), Ok(walked));
         for bad in ["", ".", "7", "7.", "+7.2", "7.70000", "7.2.9.aa", "7.2.9.zz"] {
-            assert!(bad.parse::<Cursor<Place>>().is_err(), "{bad}");
+            assert!(bad.parse::<Cursor<LedgerPosition>>().is_err(), "{bad}");
             assert!(bad.parse::<Cursor<Walked>>().is_err(), "{bad}");
         }
     }

@@ -9,7 +9,7 @@ use mesto_booking::{
     text::{Name, Slug, TimeZoneName},
 };
 use mesto_service::Failure;
-use mesto_service::spaces::layout::Setting;
+use mesto_service::spaces::layout::OptionalSetting;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
@@ -72,7 +72,7 @@ pub struct Change {
     closures: Option<Vec<Closure>>,
     rules: Option<(Rules, Added<8, Vec<Question>>)>,
     /// The rules that stay although `rules` replaces the others.
-    kept_rules: Vec<Setting>,
+    kept_rules: Vec<OptionalSetting>,
     open: Option<bool>,
     visibility: Option<VisibilityBody>,
     address: Option<Added<9, mesto_booking::text::StreetAddress>>,

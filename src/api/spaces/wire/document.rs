@@ -8,7 +8,7 @@ use mesto_booking::{
 };
 use mesto_service::{
     Failure,
-    spaces::layout::{DeskPlan, HallPlan, Setting, SpacePlan, ZonePlan},
+    spaces::layout::{DeskPlan, HallPlan, OptionalSetting, SpacePlan, ZonePlan},
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -131,14 +131,14 @@ impl SpaceDocument {
         }))
     }
 
-    fn left_out(&self) -> BTreeSet<Setting> {
+    fn left_out(&self) -> BTreeSet<OptionalSetting> {
         let given = [
-            (Setting::SlotMinutes, self.slot_minutes.is_some()),
-            (Setting::Closures, self.closures.is_some()),
-            (Setting::Rules, self.rules.is_some()),
-            (Setting::Open, self.open.is_some()),
-            (Setting::Visibility, self.visibility.is_some()),
-            (Setting::Address, self.address.is_some()),
+            (OptionalSetting::SlotMinutes, self.slot_minutes.is_some()),
+            (OptionalSetting::Closures, self.closures.is_some()),
+            (OptionalSetting::Rules, self.rules.is_some()),
+            (OptionalSetting::Open, self.open.is_some()),
+            (OptionalSetting::Visibility, self.visibility.is_some()),
+            (OptionalSetting::Address, self.address.is_some()),
         ];
         let left_out = given.into_iter().filter(|(_, is_given)| !is_given);
         left_out
@@ -274,11 +274,11 @@ mod tests {
         assert_eq!(plan.details.slot_minutes, 60);
         assert!(plan.details.open);
         let left_out = [
-            Setting::SlotMinutes,
-            Setting::Rules,
-            Setting::Open,
-            Setting::Visibility,
-            Setting::Address,
+            OptionalSetting::SlotMinutes,
+            OptionalSetting::Rules,
+            OptionalSetting::Open,
+            OptionalSetting::Visibility,
+            OptionalSetting::Address,
         ];
         assert_eq!(plan.left_out, BTreeSet::from(left_out));
         assert_eq!(plan.details.rules, Rules::default());

@@ -1,6 +1,6 @@
 //! Floor plans in requests and responses.
 
-use mesto_booking::spaces::layout::{Plan, PlanLabel, Point, Wall};
+use mesto_booking::spaces::layout::{FloorPlan, PlanLabel, Point, Wall};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -52,7 +52,7 @@ pub struct LabelBody {
 }
 
 impl PlanBody {
-    pub(super) fn parse(&self, fields: &mut Fields, at: &str) -> Option<Plan> {
+    pub(super) fn parse(&self, fields: &mut Fields, at: &str) -> Option<FloorPlan> {
         let walls = self.walls.iter().map(|wall| Wall {
             from: Point { x: wall.x1, y: wall.y1 },
             to: Point { x: wall.x2, y: wall.y2 },
@@ -66,7 +66,7 @@ impl PlanBody {
                 Some(PlanLabel { at: Point { x: label.x, y: label.y }, text })
             })
             .collect();
-        Some(Plan {
+        Some(FloorPlan {
             width: self.width,
             height: self.height,
             walls: walls.collect(),
@@ -74,7 +74,7 @@ impl PlanBody {
         })
     }
 
-    pub(super) fn show(plan: &Plan) -> Self {
+    pub(super) fn show(plan: &FloorPlan) -> Self {
         let wall = |wall: &Wall| WallBody {
             x1: wall.from.x,
             y1: wall.from.y,

@@ -10,7 +10,7 @@ use mesto_booking::{
     },
     text::TimeZoneName,
 };
-use mesto_service::spaces::layout::Setting;
+use mesto_service::spaces::layout::OptionalSetting;
 use mesto_service::spaces::schedule::known_zone;
 use serde::{Deserialize, Deserializer, Serialize};
 use utoipa::ToSchema;
@@ -129,13 +129,13 @@ impl Default for RulesBody {
 
 impl RulesBody {
     /// The rules that it leaves out, and that stay because older clients do not know them.
-    pub(super) fn left_out(&self) -> impl Iterator<Item = Setting> + use<> {
+    pub(super) fn left_out(&self) -> impl Iterator<Item = OptionalSetting> + use<> {
         let rules = [
-            (Setting::RunningSlot, self.book_running_slot.is_none()),
-            (Setting::ChargeNoShows, self.charge_no_shows.is_none()),
-            (Setting::Approval, self.approval.is_none()),
-            (Setting::PublicRequests, self.public_requests.is_none()),
-            (Setting::Questions, self.questions.is_none()),
+            (OptionalSetting::RunningSlot, self.book_running_slot.is_none()),
+            (OptionalSetting::ChargeNoShows, self.charge_no_shows.is_none()),
+            (OptionalSetting::Approval, self.approval.is_none()),
+            (OptionalSetting::PublicRequests, self.public_requests.is_none()),
+            (OptionalSetting::Questions, self.questions.is_none()),
         ];
         rules.into_iter().filter_map(|(setting, is_left_out)| is_left_out.then_some(setting))
     }

@@ -3,7 +3,7 @@
 use mesto_booking::text::Notice;
 use mesto_service::{
     Failure,
-    statements::{read::Statement, row::Row},
+    statements::{read::Statement, row::StatementRow},
 };
 use serde::{Deserialize, Serialize};
 use serde_json::Number;
@@ -92,13 +92,13 @@ impl StatementBody {
         Self {
             month: statement.month.to_string(),
             closed_at: statement.closed_at.map(show_utc),
-            lines: Row::all(statement).map(StatementLineBody::show).collect(),
+            lines: StatementRow::all(statement).map(StatementLineBody::show).collect(),
         }
     }
 }
 
 impl StatementLineBody {
-    fn show(row: Row<'_>) -> Self {
+    fn show(row: StatementRow<'_>) -> Self {
         Self {
             payer: row.payer.to_string(),
             team: row.team.map(str::to_owned),

@@ -3,11 +3,11 @@
 use super::api_tokens::NewToken;
 use crate::{
     accounts::access::AccessCommand,
-    apply::Entry,
+    apply::Applier,
     reply::{Outcome, Refusal},
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(in crate::apply) fn decide_access(
         &mut self,
         command: AccessCommand,

@@ -5,7 +5,7 @@
 
 use crate::{
     accounts::account::{AddressSearch, User},
-    apply::Entry,
+    apply::Applier,
     bookings::info::Guest,
     format,
     ids::{BookingId, UserId, index_of},
@@ -23,7 +23,7 @@ const STEP_PAUSE_MS: u64 = 200;
 /// Stands for a guest whose booking stays.
 const ERASED_NAME: &str = "–";
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(super) fn begin_address_erasure(&mut self, user: &User) {
         if let Some(address) = &user.email
             && user.email_verified_at.is_some()

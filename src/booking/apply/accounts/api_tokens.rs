@@ -2,13 +2,13 @@
 
 use crate::{
     accounts::{
-        identity::Identity,
+        identity::AccountEvent,
         token::{ApiToken, LastFour, MAX_API_TOKEN_TTL_MS, MAX_API_TOKENS, Scopes},
     },
-    apply::{Entry, full},
+    apply::{Applier, full},
     ids::{ApiTokenId, UserId},
     keys,
-    reply::{Invalid, Kind, Outcome, Refusal},
+    reply::{Invalid, Outcome, RecordKind, Refusal},
     secret::TokenHash,
     text::Name,
 };
@@ -21,7 +21,7 @@ pub(in crate::apply) struct NewToken {
     pub(in crate::apply) ttl_ms: u64,
 }
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(in crate::apply) fn create_api_token(
         &mut self,
         user: UserId,
@@ -56,7 +56,7 @@ impl Entry<'_> {
         };
         keys::API_TOKEN_OF_USER.insert(self.store, (user, token.id));
         keys::API_TOKEN.save(self.store, &token);
-        self.note(Identity::TokenMade { user, token: token.id });
+        self.note(AccountEvent::TokenMade { user, token: token.id });
         Ok(Outcome::ApiToken(token))
     }
 
@@ -67,7 +67,7 @@ impl Entry<'_> {
     ) -> Result<Outcome, Refusal> {
         self.account(user)?;
         let token = keys::API_TOKEN.get(self.store, id).filter(|token| token.user == user);
-        self.drop_api_token(&token.ok_or(Refusal::NotFound(Kind::ApiToken))?);
+        self.drop_api_token(&token.ok_or(Refusal::NotFound(RecordKind::ApiToken))?);
         Ok(Outcome::Done)
     }
 
@@ -86,6 +86,6 @@ impl Entry<'_> {
     pub(in crate::apply) fn drop_api_token(&mut self, token: &ApiToken) {
         keys::API_TOKEN_OF_USER.remove(self.store, (token.user, token.id));
         keys::API_TOKEN.delete(self.store, token.id);
-        self.note(Identity::TokenRevoked { user: token.user, token: token.id });
+        self.note(AccountEvent::TokenRevoked { user: token.user, token: token.id });
     }
 }

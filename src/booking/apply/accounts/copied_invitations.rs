@@ -3,10 +3,10 @@
 
 use crate::{
     accounts::{
-        identity::Identity,
+        identity::AccountEvent,
         token::{Copier, MAX_COPIED_INVITATIONS, OneTimeToken, Purpose},
     },
-    apply::{Entry, check_unknown},
+    apply::{Applier, check_unknown},
     command::Actor,
     format::Added,
     ids::UserId,
@@ -16,7 +16,7 @@ use crate::{
     secret::TokenHash,
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     /// Stores a link, or only records that a stored one was copied again. The caller has checked the actor's role.
     pub(super) fn copy_invitation(
         &mut self,
@@ -32,7 +32,7 @@ impl Entry<'_> {
             check_unknown(keys::ONE_TIME_TOKEN.get(self.store, hash).is_some())?;
             self.add_copied_invitation(user, hash, expires_at);
         }
-        self.note(Identity::InvitationCopied { user });
+        self.note(AccountEvent::InvitationCopied { user });
         Ok(Outcome::OneTimeToken { user, expires_at })
     }
 

@@ -2,10 +2,10 @@
 
 use crate::{
     accounts::{
-        account::{DetailsChange, Role, User, UserStatus},
-        identity::Identity,
+        account::{AccountDetailsChange, Role, User, UserStatus},
+        identity::AccountEvent,
     },
-    apply::{Entry, check_version},
+    apply::{Applier, check_version},
     command::Actor,
     format::Added,
     ids::UserId,
@@ -13,12 +13,12 @@ use crate::{
     reply::Refusal,
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(in crate::apply) fn check_details(
         &self,
         id: UserId,
         role: Option<Role>,
-        details: &DetailsChange,
+        details: &AccountDetailsChange,
         expected_version: Option<u32>,
     ) -> Result<(), Refusal> {
         self.require_admin()?;
@@ -38,12 +38,16 @@ impl Entry<'_> {
     }
 
     /// Stores a change that [`Self::check_details`] has accepted.
-    pub(in crate::apply) fn change_details(&mut self, id: UserId, details: DetailsChange) -> User {
+    pub(in crate::apply) fn change_details(
+        &mut self,
+        id: UserId,
+        details: AccountDetailsChange,
+    ) -> User {
         let mut user = keys::USER.get(self.store, id).expect("accounts are never removed");
         let before = user.clone();
         if let Some(name) = details.display_name.filter(|it| *it != user.display_name) {
             user.display_name = name;
-            self.note(Identity::Renamed { user: id });
+            self.note(AccountEvent::Renamed { user: id });
         }
         if let Some(email) = details.email.filter(|it| user.email.as_ref() != Some(it)) {
             self.replace_email(&mut user, email);
@@ -58,11 +62,11 @@ impl Entry<'_> {
         }
         if let Some(phone) = details.phone.filter(|it| *it != user.phone.0) {
             user.phone = Added(phone);
-            self.note(Identity::PhoneChanged { user: id });
+            self.note(AccountEvent::PhoneChanged { user: id });
         }
         if let Some(note) = details.note.filter(|it| *it != user.note.0) {
             user.note = Added(note);
-            self.note(Identity::NoteChanged { user: id });
+            self.note(AccountEvent::NoteChanged { user: id });
         }
         self.change_membership(&mut user, &details.membership);
         if user != before {
@@ -79,7 +83,7 @@ impl Entry<'_> {
         let factor = keys::SECOND_FACTOR.get(self.store, user);
         keys::SECOND_FACTOR.delete(self.store, user);
         if factor.is_some_and(|it| it.confirmed_at.is_some()) {
-            self.note(Identity::SecondFactorOff { user });
+            self.note(AccountEvent::SecondFactorOff { user });
         }
         self.remove_credentials(user);
         self.drop_api_tokens_of(user);

@@ -1,8 +1,8 @@
 //! Changing an account's address. A member's request takes effect when a token that was sent to the new address comes back.
 
 use crate::{
-    accounts::{account::User, identity::Identity, token::Purpose},
-    apply::Entry,
+    accounts::{account::User, identity::AccountEvent, token::Purpose},
+    apply::Applier,
     ids::UserId,
     keys,
     reply::{Outcome, Refusal},
@@ -11,7 +11,7 @@ use crate::{
     text::Email,
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(super) fn request_email_change(
         &mut self,
         user: UserId,
@@ -39,7 +39,7 @@ impl Entry<'_> {
         self.replace_email(&mut user, email);
         // A password reset from the new address revokes what was created before this time.
         if user.email_verified_at.replace(self.now()).is_none() {
-            self.note(Identity::EmailVerified { user: id });
+            self.note(AccountEvent::EmailVerified { user: id });
         }
         self.save_user(&mut user);
         Ok(Outcome::Done)
@@ -76,6 +76,6 @@ impl Entry<'_> {
         {
             keys::INVITED.remove(self.store, user.id);
         }
-        self.secure(Identity::EmailChanged { user: user.id }, None);
+        self.secure(AccountEvent::EmailChanged { user: user.id }, None);
     }
 }

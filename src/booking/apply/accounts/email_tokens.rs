@@ -2,10 +2,10 @@
 
 use crate::{
     accounts::{
-        identity::Identity,
+        identity::AccountEvent,
         token::{OneTimeToken, Purpose},
     },
-    apply::{Entry, check_unknown},
+    apply::{Applier, check_unknown},
     authorization::Authority,
     command::Actor,
     format::{self, Added},
@@ -18,7 +18,7 @@ use crate::{
     text::Email,
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     /// Does nothing if no active account has the address. Only the reply shows that, and it goes no further than the node that would
     /// send the email.
     pub(in crate::apply) fn request_password_reset(
@@ -79,7 +79,7 @@ impl Entry<'_> {
         let user = user.or_else(|_| self.owner(token, Purpose::Invitation))?;
         self.forget_email(user, Purpose::PasswordReset);
         self.set_password(user, password_hash);
-        self.secure(Identity::PasswordReset { user }, None);
+        self.secure(AccountEvent::PasswordReset { user }, None);
         if format::changes_addresses(self.stamp.format) {
             self.unlink_former_addresses(user);
         }
@@ -93,7 +93,7 @@ impl Entry<'_> {
         for identity in keys::identity_of_user::all(self.store, user) {
             if Some(&identity.email) != email.as_ref() {
                 self.forget_identity(user, &identity);
-                self.note(Identity::Unlinked { user });
+                self.note(AccountEvent::Unlinked { user });
             }
         }
     }
@@ -169,7 +169,7 @@ impl Entry<'_> {
         if user.email_verified_at.is_none() {
             user.email_verified_at = Some(self.now());
             self.save_user(&mut user);
-            self.note(Identity::EmailVerified { user: user.id });
+            self.note(AccountEvent::EmailVerified { user: user.id });
         }
     }
 

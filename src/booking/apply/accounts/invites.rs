@@ -3,17 +3,17 @@
 use crate::{
     accounts::{
         account::Role,
-        identity::Identity,
-        invite::{Invite, MAX_INVITE_TTL_MS, MAX_INVITES, Use},
+        identity::AccountEvent,
+        invite::{Invite, InviteUse, MAX_INVITE_TTL_MS, MAX_INVITES},
     },
-    apply::{Entry, check_unknown, full},
+    apply::{Applier, check_unknown, full},
     authorization::admission,
     command::Actor,
     format::{self, Added},
     ids::{InviteId, UserId},
     instant::DAY_MS,
     keys,
-    reply::{Invalid, Kind, Outcome, Refusal},
+    reply::{Invalid, Outcome, RecordKind, Refusal},
     secret::TokenHash,
     text::Email,
 };
@@ -21,7 +21,7 @@ use crate::{
 /// How long an invitation is kept that was used or has expired, in milliseconds. It stays longer where no new ones come.
 const INVITE_RETENTION_MS: u64 = 30 * DAY_MS;
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(in crate::apply) fn create_invite(
         &mut self,
         email: Option<Email>,
@@ -65,13 +65,14 @@ impl Entry<'_> {
         };
         keys::INVITE_BY_HASH.put(self.store, hash, &invite.id);
         keys::INVITE.save(self.store, &invite);
-        self.note(Identity::InviteMade { invite: invite.id, role });
+        self.note(AccountEvent::InviteMade { invite: invite.id, role });
         Ok(Outcome::Invite(invite))
     }
 
     pub(in crate::apply) fn delete_invite(&mut self, id: InviteId) -> Result<Outcome, Refusal> {
         self.require_admin()?;
-        let invite = keys::INVITE.get(self.store, id).ok_or(Refusal::NotFound(Kind::Invite))?;
+        let invite =
+            keys::INVITE.get(self.store, id).ok_or(Refusal::NotFound(RecordKind::Invite))?;
         self.forget_invite(&invite);
         Ok(Outcome::Done)
     }
@@ -79,7 +80,7 @@ impl Entry<'_> {
     fn forget_invite(&mut self, invite: &Invite) {
         keys::INVITE_BY_HASH.delete(self.store, invite.token_hash);
         keys::INVITE.delete(self.store, invite.id);
-        self.note(Identity::InviteRemoved { invite: invite.id });
+        self.note(AccountEvent::InviteRemoved { invite: invite.id });
     }
 
     /// Self-registration needs either the settings' permission or an invitation token. A caller who may create accounts for others
@@ -96,7 +97,7 @@ impl Entry<'_> {
     }
 
     pub(in crate::apply) fn use_up(&mut self, mut invite: Invite, by: UserId) {
-        invite.used = Some(Use { by, at: self.now() });
+        invite.used = Some(InviteUse { by, at: self.now() });
         keys::INVITE.save(self.store, &invite);
     }
 

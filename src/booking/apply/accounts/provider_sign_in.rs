@@ -4,14 +4,14 @@ use super::sessions::check_new_session;
 use crate::{
     accounts::{
         account::{Role, User},
-        identity::Identity,
+        identity::AccountEvent,
         security::SecurityEvent,
         sso::{
             Assertion, LinkedIdentity, MAX_IDENTITIES, MAX_SUBJECT_BYTES, Provider, ProviderSignIn,
         },
         token::Purpose,
     },
-    apply::Entry,
+    apply::Applier,
     format::{self, Added},
     ids::UserId,
     keys,
@@ -20,7 +20,7 @@ use crate::{
     text::Email,
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(super) fn sign_in_through_provider(
         &mut self,
         sign_in: ProviderSignIn,
@@ -89,7 +89,7 @@ impl Entry<'_> {
     pub(super) fn remove_credentials(&mut self, user: UserId) {
         if keys::CREDENTIAL.get(self.store, user).is_some() {
             keys::CREDENTIAL.delete(self.store, user);
-            self.note(Identity::PasswordRemoved { user });
+            self.note(AccountEvent::PasswordRemoved { user });
         }
         self.end_credentials(user, SecurityEvent::PasswordRemoved, None);
         // A second factor that was set up and not confirmed is known to the same person.
@@ -118,7 +118,7 @@ impl Entry<'_> {
         };
         keys::user_by_identity::put(self.store, &identity.issuer, &identity.subject, user);
         keys::identity_of_user::put(self.store, user, &identity);
-        self.note(Identity::Linked { user, provider: provider.id });
+        self.note(AccountEvent::Linked { user, provider: provider.id });
         self.forget_email(user, Purpose::Invitation);
         self.mark_verified(user);
         user
@@ -158,7 +158,7 @@ impl Entry<'_> {
         let before = user.clone();
         if user.display_name.is_none() && assertion.name.is_some() {
             user.display_name.clone_from(&assertion.name);
-            self.note(Identity::Renamed { user: id });
+            self.note(AccountEvent::Renamed { user: id });
         }
         let other_admin = other_admin.and_then(|other| keys::USER.get(self.store, other));
         let is_last_admin =
@@ -171,7 +171,7 @@ impl Entry<'_> {
                 self.withdraw_access_made_by(id);
             }
             user.role = role;
-            self.secure(Identity::RoleSet { user: id, role }, None);
+            self.secure(AccountEvent::RoleSet { user: id, role }, None);
         }
         if let Some(plan) = assertion.plan
             && plan.is_none_or(|plan| self.membership_plan(plan).is_ok())

@@ -3,22 +3,22 @@
 use super::rotation::check_wrapping;
 use crate::{
     accounts::{
-        identity::Identity,
+        identity::AccountEvent,
         sso::{
             MAX_CLIENT_SECRET_BYTES, MAX_ISSUER_BYTES, MAX_PROVIDERS, MAX_SETTINGS_BYTES, Provider,
             ProviderSettings, SESSION_HOURS, SsoCommand, free_number,
         },
     },
     acme::PrivateKey,
-    apply::{Entry, check_version, full},
+    apply::{Applier, check_version, full},
     codec,
     data_key::Wrappable,
     ids::{ProviderId, UserId},
     keys, query,
-    reply::{Invalid, Kind, Outcome, Refusal},
+    reply::{Invalid, Outcome, RecordKind, Refusal},
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(in crate::apply) fn decide_sso(&mut self, command: SsoCommand) -> Result<Outcome, Refusal> {
         match command {
             SsoCommand::SaveProvider { provider, settings, client_secret } => {
@@ -32,7 +32,7 @@ impl Entry<'_> {
     }
 
     pub(super) fn provider(&self, id: ProviderId) -> Result<Provider, Refusal> {
-        keys::PROVIDER.get(self.store, id).ok_or(Refusal::NotFound(Kind::Provider))
+        keys::PROVIDER.get(self.store, id).ok_or(Refusal::NotFound(RecordKind::Provider))
     }
 
     fn save_provider(
@@ -79,7 +79,7 @@ impl Entry<'_> {
             }
         }
         keys::PROVIDER.save(self.store, &provider);
-        self.note(Identity::ProviderSaved { provider: provider.id });
+        self.note(AccountEvent::ProviderSaved { provider: provider.id });
         Ok(Outcome::Provider(Box::new(provider)))
     }
 
@@ -91,7 +91,7 @@ impl Entry<'_> {
         }
         keys::PROVIDER.delete(self.store, provider);
         keys::CLIENT_SECRET.delete(self.store, provider);
-        self.note(Identity::ProviderDeleted { provider });
+        self.note(AccountEvent::ProviderDeleted { provider });
         Ok(Outcome::Done)
     }
 
@@ -102,7 +102,7 @@ impl Entry<'_> {
         }
         if keys::passwords_off::get(self.store) == allowed {
             keys::passwords_off::set(self.store, !allowed);
-            self.note(if allowed { Identity::PasswordsOn } else { Identity::PasswordsOff });
+            self.note(if allowed { AccountEvent::PasswordsOn } else { AccountEvent::PasswordsOff });
         }
         Ok(Outcome::Done)
     }
@@ -125,7 +125,7 @@ impl Entry<'_> {
                 self.drop_room_feeds(user, |_| true);
             }
             self.forget_identities_of(user);
-            self.note(Identity::Unlinked { user });
+            self.note(AccountEvent::Unlinked { user });
             self.drop_sessions_of(user, None);
         }
         Ok(Outcome::Done)

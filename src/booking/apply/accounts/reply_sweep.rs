@@ -4,7 +4,7 @@
 //! for ever. An erasure therefore sets a timer for the moment when all replies until then have expired.
 
 use crate::{
-    apply::Entry,
+    apply::Applier,
     format,
     instant::Instant,
     keys::{
@@ -17,16 +17,16 @@ use crate::{
 const STEP_REPLIES: usize = 256;
 const STEP_PAUSE_MS: u64 = 100;
 
-impl Entry<'_> {
+impl Applier<'_> {
     /// All erasures of a day share one timer.
     pub(super) fn schedule_reply_sweep(&mut self) {
         if format::sweeps_replies_after_erasure(self.stamp.format) {
-            self.arm(timer(keys::answer::expiry(self.now())));
+            self.arm(timer(keys::stored_reply::expiry(self.now())));
         }
     }
 
     pub(in crate::apply) fn sweep_replies(&mut self) {
-        if keys::answer::sweep(self.store, self.stamp.now, STEP_REPLIES) {
+        if keys::stored_reply::sweep(self.store, self.stamp.now, STEP_REPLIES) {
             self.arm(timer(self.now().plus_ms(STEP_PAUSE_MS)));
         }
     }

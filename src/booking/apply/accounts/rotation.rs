@@ -1,9 +1,9 @@
 //! Installing and rotating the keys in the state: signing keys, the secret of desk codes, the webhook key and the data key.
 
 use crate::{
-    accounts::{account::SigningKey, identity::Identity},
+    accounts::{account::SigningKey, identity::AccountEvent},
     acme::{self, AcmeRecord},
-    apply::Entry,
+    apply::Applier,
     bookings::desk_code,
     command::Actor,
     data_key::{ActiveDataKey, KeyPlace, MAX_WRAPPED_BYTES, Wrappable, Wrapped},
@@ -39,7 +39,7 @@ pub(in crate::apply) fn check_wrapped(store: &dyn Store, wrapped: &Wrapped) -> R
     is_active.then_some(()).ok_or(Refusal::DataKeyChanged)
 }
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(in crate::apply) fn install_signing_key(
         &mut self,
         secret: KeySecret,
@@ -70,12 +70,12 @@ impl Entry<'_> {
             }
             RotationCommand::DeskCodes { secret } => {
                 keys::CHECK_IN_SECRET.put(self.store, &secret);
-                self.note(Identity::DeskCodesRotated);
+                self.note(AccountEvent::DeskCodesRotated);
             }
             RotationCommand::WebhookKey { key } => {
                 check_wrapping(self.store, &key)?;
                 keys::WEBHOOK_KEY.put(self.store, &key);
-                self.note(Identity::WebhookKeyRotated);
+                self.note(AccountEvent::WebhookKeyRotated);
             }
             RotationCommand::DataKey { signing_key, webhook_key, desk_secret, only_if_new } => {
                 return match keys::SIGNING_KEY.newest(self.store, None, 1).pop() {
@@ -126,7 +126,7 @@ impl Entry<'_> {
             revoked_at: Added(None),
         };
         keys::SIGNING_KEY.save(self.store, &key);
-        self.note(Identity::SigningKeyInstalled { key: id });
+        self.note(AccountEvent::SigningKeyInstalled { key: id });
         Outcome::SigningKey(id)
     }
 
@@ -137,7 +137,7 @@ impl Entry<'_> {
                 keys::SIGNING_KEY.save(self.store, &key);
             }
         }
-        self.note(Identity::AccessTokensRevoked);
+        self.note(AccountEvent::AccessTokensRevoked);
     }
 
     fn activate_data_key(
@@ -160,7 +160,7 @@ impl Entry<'_> {
         if keys::CHECK_IN_SECRET.get(self.store).is_none() {
             keys::CHECK_IN_SECRET.put(self.store, desk_secret);
         }
-        self.note(Identity::DataKeyInstalled);
+        self.note(AccountEvent::DataKeyInstalled);
         Ok(self.add_signing_key(Wrappable::Wrapped(signing_key), MAX_SIGNING_KEYS))
     }
 

@@ -4,20 +4,20 @@ use super::rotation::check_wrapping;
 use crate::{
     accounts::{
         account::Session,
-        identity::Identity,
+        identity::AccountEvent,
         second_factor::{FRESH_SIGN_IN_MS, FactorProof, MAX_RECOVERY_CODES, SecondFactor},
     },
-    apply::Entry,
+    apply::Applier,
     command::Actor,
     data_key::Wrappable,
     format::Added,
     ids::{SessionId, UserId},
     keys,
-    reply::{Invalid, Kind, Outcome, Refusal},
+    reply::{Invalid, Outcome, RecordKind, Refusal},
     secret::{TokenHash, TotpSecret},
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(in crate::apply) fn set_up_second_factor(
         &mut self,
         user: UserId,
@@ -52,7 +52,7 @@ impl Entry<'_> {
             return Err(Refusal::Invalid(Invalid::RecoveryCodes));
         }
         let factor = keys::SECOND_FACTOR.get(self.store, user);
-        let factor = factor.ok_or(Refusal::NotFound(Kind::SecondFactor))?;
+        let factor = factor.ok_or(Refusal::NotFound(RecordKind::SecondFactor))?;
         if factor.confirmed_at.is_some() {
             return Err(Refusal::SecondFactorOn);
         }
@@ -64,7 +64,7 @@ impl Entry<'_> {
             ..used.ok_or(Refusal::CodeRejected)?
         };
         keys::SECOND_FACTOR.put(self.store, user, &factor);
-        self.secure(Identity::SecondFactorOn { user }, None);
+        self.secure(AccountEvent::SecondFactorOn { user }, None);
         Ok(Outcome::SecondFactor { made })
     }
 
@@ -84,10 +84,10 @@ impl Entry<'_> {
             return Err(Refusal::SignInTooOld);
         }
         let factor = keys::SECOND_FACTOR.get(self.store, user);
-        let factor = factor.ok_or(Refusal::NotFound(Kind::SecondFactor))?;
+        let factor = factor.ok_or(Refusal::NotFound(RecordKind::SecondFactor))?;
         keys::SECOND_FACTOR.delete(self.store, user);
         if factor.confirmed_at.is_some() {
-            self.secure(Identity::SecondFactorOff { user }, session_id);
+            self.secure(AccountEvent::SecondFactorOff { user }, session_id);
         }
         Ok(Outcome::Done)
     }

@@ -3,10 +3,10 @@
 use crate::{
     accounts::{
         account::Role,
-        identity::Identity,
-        security::{Ends, SecurityEvent},
+        identity::AccountEvent,
+        security::{Revocation, SecurityEvent},
     },
-    apply::Entry,
+    apply::Applier,
     format,
     ids::{SessionId, UserId, index_of},
     instant::Instant,
@@ -15,9 +15,9 @@ use crate::{
     query,
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     /// Records a change of an account's security, and ends what the table says. The session `keep` stays open.
-    pub(in crate::apply) fn secure(&mut self, what: Identity, keep: Option<SessionId>) {
+    pub(in crate::apply) fn secure(&mut self, what: AccountEvent, keep: Option<SessionId>) {
         self.note(what);
         let event = SecurityEvent::of_change(&what, self.actor);
         let (event, user) = event.expect("the table has a row for it");
@@ -45,10 +45,10 @@ impl Entry<'_> {
         }
         let account = keys::USER.get(self.store, user);
         let proven = account.and_then(|it| it.email_verified_at);
-        let ends = |rule: Ends, made: Instant| match rule {
-            Ends::Never => false,
-            Ends::IfUnproven => proven.is_none_or(|proven| made < proven),
-            Ends::Always => true,
+        let ends = |rule: Revocation, made: Instant| match rule {
+            Revocation::Never => false,
+            Revocation::IfUnproven => proven.is_none_or(|proven| made < proven),
+            Revocation::Always => true,
         };
         for token in self.api_tokens(user) {
             if ends(effects.api_tokens, token.created_at) {
@@ -65,7 +65,7 @@ impl Entry<'_> {
             && !is_invited_staff()
         {
             keys::SECOND_FACTOR.delete(self.store, user);
-            self.note(Identity::SecondFactorOff { user });
+            self.note(AccountEvent::SecondFactorOff { user });
         }
         let feed = keys::FEED.get(self.store, user);
         if feed.is_some_and(|it| ends(effects.feed, it.created_at)) {
@@ -85,12 +85,12 @@ impl Entry<'_> {
             })
         };
         let used = changes(user.number()).find_map(|what| match what {
-            Identity::Registered { user: id, invite } if id == user => invite,
+            AccountEvent::Registered { user: id, invite } if id == user => invite,
             _ => None,
         });
         used.is_some_and(|used| {
             changes(used.number()).any(|what| {
-                matches!(what, Identity::InviteMade { invite, role } if invite == used && role != Role::Member)
+                matches!(what, AccountEvent::InviteMade { invite, role } if invite == used && role != Role::Member)
             })
         })
     }

@@ -2,13 +2,13 @@
 
 use crate::{
     MAX_SESSION_TTL_MS,
-    accounts::{account::Session, identity::Identity, second_factor::FactorProof},
-    apply::{Entry, check_unknown, check_version},
+    accounts::{account::Session, identity::AccountEvent, second_factor::FactorProof},
+    apply::{Applier, check_unknown, check_version},
     format::{self, Added},
     ids::{ProviderId, SessionId, UserId},
     instant::Instant,
     keys, query,
-    reply::{Invalid, Kind, Outcome, Refusal},
+    reply::{Invalid, Outcome, RecordKind, Refusal},
     secret::TokenHash,
     store::Store,
     text::ClientLabel,
@@ -27,7 +27,7 @@ pub(in crate::apply) struct Opening {
     pub(in crate::apply) factor: Option<FactorProof>,
 }
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(in crate::apply) fn open_session(
         &mut self,
         user: UserId,
@@ -73,7 +73,7 @@ impl Entry<'_> {
         session.expires_at = self.session_expiry(&session, ttl_ms);
         keys::SESSION_OF_USER.insert(self.store, (user, session.id));
         keys::session_by_token::put(self.store, refresh_token_hash, session.id);
-        self.note(Identity::SessionOpened { user, session: session.id });
+        self.note(AccountEvent::SessionOpened { user, session: session.id });
         self.totals().sessions += 1;
         self.save_session(&session)
     }
@@ -121,7 +121,7 @@ impl Entry<'_> {
         let authority = self.authority()?;
         if let Some(session) = keys::SESSION.get(self.store, id) {
             if !authority.covers(session.user) {
-                return Err(Refusal::NotFound(Kind::Session));
+                return Err(Refusal::NotFound(RecordKind::Session));
             }
             self.drop_session(&session);
         }
@@ -168,7 +168,7 @@ impl Entry<'_> {
         keys::session_by_token::delete(self.store, session.refresh_token_hash);
         keys::SESSION_OF_USER.remove(self.store, (session.user, session.id));
         keys::SESSION.delete(self.store, session.id);
-        self.note(Identity::SessionClosed { user: session.user, session: session.id });
+        self.note(AccountEvent::SessionClosed { user: session.user, session: session.id });
         self.totals().sessions -= 1;
     }
 

@@ -3,16 +3,16 @@
 use crate::{
     accounts::{
         account::{Credential, Privacy, ProfileChange, Role, User, UserStatus},
-        identity::Identity,
+        identity::AccountEvent,
         invite::Invite,
         token::Purpose,
     },
-    apply::{Entry, check_version},
+    apply::{Applier, check_version},
     format::{self, Added},
     ids::{MembershipPlanId, SessionId, UserId},
     keys,
     mail::Preferences,
-    reply::{Kind, Outcome, Refusal},
+    reply::{Outcome, RecordKind, Refusal},
     secret::{PasswordHash, TokenHash},
     statements::line::Contact,
     text::{DisplayName, Email},
@@ -21,7 +21,7 @@ use crate::{
 /// The most upcoming bookings that erasing or suspending an account cancels in one entry.
 const MAX_CANCELLED: usize = 500;
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(in crate::apply) fn register_user(
         &mut self,
         email: Email,
@@ -79,7 +79,7 @@ impl Entry<'_> {
         keys::USER.save(self.store, &user);
         self.index_staff(&user);
         self.totals().users += 1;
-        self.note(Identity::Registered { user: id, invite: invite.map(|invite| invite.id) });
+        self.note(AccountEvent::Registered { user: id, invite: invite.map(|invite| invite.id) });
         user
     }
 
@@ -106,11 +106,11 @@ impl Entry<'_> {
         }
         if let Some(name) = name {
             user.display_name = name;
-            self.note(Identity::Renamed { user: id });
+            self.note(AccountEvent::Renamed { user: id });
         }
         if privacy != old {
             user.privacy = Added((privacy != Privacy::default()).then_some(privacy));
-            self.note(Identity::PrivacyChanged { user: id });
+            self.note(AccountEvent::PrivacyChanged { user: id });
         }
         self.save_user(&mut user);
         Ok(Outcome::User(user))
@@ -127,7 +127,7 @@ impl Entry<'_> {
         let old = keys::CREDENTIAL.get(self.store, id);
         check_version(expected_credential, old.map_or(0, |old| old.version))?;
         self.set_password(id, password_hash);
-        self.secure(Identity::PasswordChanged { user: id }, keep_session);
+        self.secure(AccountEvent::PasswordChanged { user: id }, keep_session);
         Ok(Outcome::Done)
     }
 
@@ -148,7 +148,7 @@ impl Entry<'_> {
     ) -> Result<Outcome, Refusal> {
         self.require_admin()?;
         let id = keys::USER_BY_EMAIL.get(self.store, email);
-        self.set_role(id.ok_or(Refusal::NotFound(Kind::User))?, role)
+        self.set_role(id.ok_or(Refusal::NotFound(RecordKind::User))?, role)
     }
 
     pub(in crate::apply) fn set_role(
@@ -204,11 +204,11 @@ impl Entry<'_> {
             self.save_user(&mut user);
         }
         if gets_role {
-            self.secure(Identity::RoleSet { user: id, role }, None);
+            self.secure(AccountEvent::RoleSet { user: id, role }, None);
         }
         match status {
             UserStatus::Disabled if gets_status => {
-                self.secure(Identity::Suspended { user: id }, None);
+                self.secure(AccountEvent::Suspended { user: id }, None);
                 self.leave_all_lists(id);
                 self.cancel_guests_of(id);
                 if let Some(team) = user.team()
@@ -217,7 +217,7 @@ impl Entry<'_> {
                     self.withdraw_team_invitations_by(id, team);
                 }
             }
-            _ if gets_status => self.secure(Identity::Admitted { user: id }, None),
+            _ if gets_status => self.secure(AccountEvent::Admitted { user: id }, None),
             _ => {}
         }
         if could_invite && !user.is_admin() {
@@ -230,7 +230,7 @@ impl Entry<'_> {
         if !self.authority()?.covers(id) {
             return Err(Refusal::Forbidden);
         }
-        let user = keys::USER.get(self.store, id).ok_or(Refusal::NotFound(Kind::User))?;
+        let user = keys::USER.get(self.store, id).ok_or(Refusal::NotFound(RecordKind::User))?;
         let contact = (user.status != UserStatus::Erased).then(|| Contact::from(&user));
         self.erase(user);
         self.leave_all_lists(id);
@@ -301,7 +301,7 @@ impl Entry<'_> {
         user.role = Role::Member;
         user.email_verified_at = None;
         self.save_user(&mut user);
-        self.note(Identity::Erased { user: user.id });
+        self.note(AccountEvent::Erased { user: user.id });
         self.totals().users -= 1;
         self.schedule_reply_sweep();
     }

@@ -1,7 +1,7 @@
 //! Cancelling a booking.
 
 use crate::{
-    apply::{Entry, check_version},
+    apply::{Applier, check_version},
     authorization::Authority,
     bookings::{
         booking::Booking,
@@ -16,7 +16,7 @@ use crate::{
     text::Notice,
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(in crate::apply) fn cancel_booking(
         &mut self,
         id: BookingId,
@@ -92,8 +92,8 @@ impl Entry<'_> {
     /// The bookings of a user that haven't started, in order of start, and then those of their guests; at most `limit`.
     pub(in crate::apply) fn upcoming(&self, user: UserId, limit: usize) -> Vec<BookingId> {
         let today = self.now().day();
-        let sheets = (limit + 1) * MAX_DAYS_TOUCHED;
-        let mut stays = keys::user_sheet::from_day(self.store, user, today, sheets);
+        let timetables = (limit + 1) * MAX_DAYS_TOUCHED;
+        let mut stays = keys::user_timetable::from_day(self.store, user, today, timetables);
         stays.retain(|stay| stay.interval.starts() > self.now());
         let own = stays.into_iter().map(|stay| stay.booking);
         own.chain(self.upcoming_guests(user)).take(limit).collect()

@@ -1,7 +1,7 @@
 //! Changing a booking: its place, its texts, its answers and its attendees.
 
 use crate::{
-    apply::{Entry, check_version},
+    apply::{Applier, check_version},
     authorization::own_booking,
     bookings::{
         admission::Admission,
@@ -60,7 +60,7 @@ impl From<MoveTo> for Destination {
     }
 }
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(in crate::apply) fn change_booking(
         &mut self,
         id: BookingId,

@@ -1,15 +1,15 @@
 //! Stores bookings. No other file does, so a booking's indexes, timers, statistics, charges, events and emails follow every change.
 
 use crate::{
-    apply::Entry,
+    apply::Applier,
     bookings::booking::Booking,
     format,
     ids::{BookingId, SpaceId, UserId},
     instant::Instant,
-    keys::{self, desk_sheet::Taken, user_sheet::Stay},
+    keys::{self, desk_timetable::Taken, user_timetable::Stay},
     ledger::EventKind,
     mail::Topic,
-    memberships::settlement::Cause,
+    memberships::settlement::SettlementCause,
     spaces::calendar::LocalStart,
 };
 
@@ -35,7 +35,7 @@ impl Transition {
     }
 }
 
-impl Entry<'_> {
+impl Applier<'_> {
     /// Stores a new booking. An imported one has no event of its own.
     pub(in crate::apply) fn commit_new(&mut self, booking: &Booking, has_event: bool) {
         keys::BOOKING.save_new(self.store, booking);
@@ -155,7 +155,7 @@ impl Entry<'_> {
             approved.local = local;
             keys::BOOKING.save(self.store, &booking);
             self.mark_new_dates(&old, &Booking { local, ..old.clone() });
-            self.mark_unsettled(&booking, Cause::Other);
+            self.mark_unsettled(&booking, SettlementCause::Other);
         }
     }
 
@@ -226,7 +226,7 @@ impl Entry<'_> {
     }
 
     fn occupy(&mut self, booking: &Booking) {
-        keys::desk_sheet::insert(self.store, booking.space, booking.desk, taken(booking));
+        keys::desk_timetable::insert(self.store, booking.space, booking.desk, taken(booking));
         self.add_to_user(booking);
         self.reserve_approved_time(booking);
         self.await_check_in(booking);
@@ -235,7 +235,7 @@ impl Entry<'_> {
     }
 
     fn vacate(&mut self, booking: &Booking) {
-        keys::desk_sheet::remove(self.store, booking.space, booking.desk, taken(booking));
+        keys::desk_timetable::remove(self.store, booking.space, booking.desk, taken(booking));
         self.remove_from_user(booking);
         self.release_approved_time(booking);
         self.stop_awaiting_check_in(booking);
@@ -247,7 +247,7 @@ impl Entry<'_> {
         self.promotion.given_up.insert(given_up);
     }
 
-    /// An anonymous booking is on nobody's sheets. It can still change after the cluster's time was set back.
+    /// An anonymous booking is on nobody's timetables. It can still change after the cluster's time was set back.
     fn add_to_user(&mut self, booking: &Booking) {
         if booking.is_anonymous() {
             return;
@@ -255,7 +255,7 @@ impl Entry<'_> {
         if booking.is_guest() {
             keys::guest_of_host::put(self.store, booking);
         } else {
-            keys::user_sheet::insert(self.store, booking.user, booking.kind(), stay(booking));
+            keys::user_timetable::insert(self.store, booking.user, booking.kind(), stay(booking));
         }
     }
 
@@ -266,7 +266,7 @@ impl Entry<'_> {
         if booking.is_guest() {
             keys::guest_of_host::delete(self.store, booking);
         } else {
-            keys::user_sheet::remove(self.store, booking.user, booking.kind(), stay(booking));
+            keys::user_timetable::remove(self.store, booking.user, booking.kind(), stay(booking));
         }
     }
 }

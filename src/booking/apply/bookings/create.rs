@@ -1,7 +1,7 @@
 //! Creating a booking.
 
 use crate::{
-    apply::Entry,
+    apply::Applier,
     bookings::{
         admission::{Admission, Seated},
         booking::{Booking, Hold},
@@ -19,7 +19,7 @@ use crate::{
         attendee::check_people,
         question::{Answer, Question, check_answers},
     },
-    memberships::settlement::Cause,
+    memberships::settlement::SettlementCause,
     query,
     reply::{Outcome, Refusal},
     secret::TokenHash,
@@ -50,7 +50,7 @@ impl Draft {
     }
 }
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(in crate::apply) fn create_booking(
         &mut self,
         for_user: Option<UserId>,
@@ -138,9 +138,9 @@ impl Entry<'_> {
         self.commit_new(&booking, !policy.is_history);
         self.note_request(&booking);
         if policy.is_history {
-            self.mark_unsettled(&booking, Cause::Other);
+            self.mark_unsettled(&booking, SettlementCause::Other);
         } else if admitted.is_charged || policy.exceeds_allowances {
-            self.mark_unsettled(&booking, Cause::Booked(self.stamp.index));
+            self.mark_unsettled(&booking, SettlementCause::Booked(self.stamp.index));
             self.charge_marked();
         }
         let Some(NewInfo { title, guest, answers, attendees, description }) = draft.info else {

@@ -1,7 +1,7 @@
 //! Keeps the indexes of a user's [history](crate::query::history) and groups, and fills them after an upgrade.
 
 use crate::{
-    apply::Entry,
+    apply::Applier,
     bookings::{booking::Booking, group_and_series::Group},
     format,
     ids::UserId,
@@ -13,7 +13,7 @@ use crate::{
 /// How many bookings one step indexes.
 const STEP_BOOKINGS: usize = 200;
 
-impl Entry<'_> {
+impl Applier<'_> {
     /// `None` stands for a booking that did not exist, or has no user any more.
     pub(super) fn update_history(&mut self, old: Option<&Booking>, new: Option<&Booking>) {
         let old = old.and_then(history_key);
@@ -78,7 +78,7 @@ impl Entry<'_> {
 }
 
 fn history_key(booking: &Booking) -> Option<(UserId, StartCursor)> {
-    let is_on_sheets = booking.is_active() && !booking.is_guest();
-    (!is_on_sheets && !booking.is_anonymous())
+    let is_on_timetables = booking.is_active() && !booking.is_guest();
+    (!is_on_timetables && !booking.is_anonymous())
         .then(|| (booking.user, (booking.interval.starts(), booking.id)))
 }

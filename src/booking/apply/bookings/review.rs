@@ -1,10 +1,10 @@
 //! Begins a [review](crate::bookings::review), and takes its steps.
 
 use crate::{
-    apply::Entry,
+    apply::Applier,
     bookings::{
         booking::Booking,
-        review::{MAX_STEP_FINDINGS, Progress, Step, Unavailable},
+        review::{MAX_STEP_FINDINGS, ReviewProgress, ReviewStep, Unavailable},
     },
     format::{self, Added},
     ids::SpaceId,
@@ -13,18 +13,20 @@ use crate::{
     mail::Topic,
     query,
     reply::{Outcome, Refusal},
-    spaces::{layout::Desk, removal::Target},
+    spaces::{layout::Desk, removal::RemovalTarget},
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     /// Returns whether one is needed, which it is not in a space without upcoming bookings.
     pub(in crate::apply) fn begin_review(&mut self, space: SpaceId) -> bool {
         let is_needed = format::reviews_bookings(self.stamp.format)
-            && keys::desk_scan::sheets(self.store, space, None, self.now().day()).next().is_some();
+            && keys::desk_scan::timetables(self.store, space, None, self.now().day())
+                .next()
+                .is_some();
         if is_needed {
             let edit = self.stamp.index;
             let done = None;
-            keys::REVIEW.put(self.store, space, &Progress { space, edit, done });
+            keys::REVIEW.put(self.store, space, &ReviewProgress { space, edit, done });
         }
         is_needed
     }
@@ -38,11 +40,14 @@ impl Entry<'_> {
             keys::RENAMED_DESK.put(self.store, new.id, &self.stamp.index);
         }
         if old.kind() != new.kind() && format::reviews_bookings(self.stamp.format) {
-            self.end_waits(new.space, Target::Desk(new.id));
+            self.end_waits(new.space, RemovalTarget::Desk(new.id));
         }
     }
 
-    pub(in crate::apply) fn take_review_step(&mut self, step: &Step) -> Result<Outcome, Refusal> {
+    pub(in crate::apply) fn take_review_step(
+        &mut self,
+        step: &ReviewStep,
+    ) -> Result<Outcome, Refusal> {
         self.require_system()?;
         if step.findings.len() > MAX_STEP_FINDINGS {
             return Err(Refusal::BadCommand);
@@ -61,7 +66,7 @@ impl Entry<'_> {
         }
         match step.reached {
             None => keys::REVIEW.delete(self.store, space),
-            done => keys::REVIEW.put(self.store, space, &Progress { done, ..step.from }),
+            done => keys::REVIEW.put(self.store, space, &ReviewProgress { done, ..step.from }),
         }
         Ok(Outcome::Done)
     }

@@ -1,7 +1,7 @@
 //! Uploading, replacing and deleting stored images.
 
 use crate::{
-    apply::Entry,
+    apply::Applier,
     branding::image::{ImageId, ImageOwner, ImagePart, ImageRecord, PENDING_MS},
     format::Added,
     ids::HallId,
@@ -12,10 +12,10 @@ use crate::{
     },
     ledger::EventKind,
     query,
-    reply::{Kind, Outcome, Refusal},
+    reply::{Outcome, RecordKind, Refusal},
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     /// Stores the part that the image lacks next, and ignores any other. So two uploads of the same image may run side by side, and
     /// no chunk is ever overwritten.
     pub(in crate::apply) fn append_image(&mut self, part: &ImagePart) -> Result<Outcome, Refusal> {
@@ -46,9 +46,9 @@ impl Entry<'_> {
         image: Option<ImageId>,
     ) -> Result<Outcome, Refusal> {
         self.require_admin()?;
-        let mut hall = query::hall(self.store, id).ok_or(Refusal::NotFound(Kind::Hall))?;
+        let mut hall = query::hall(self.store, id).ok_or(Refusal::NotFound(RecordKind::Hall))?;
         if hall.is_archived() && image.is_some() {
-            return Err(Refusal::Archived(Kind::Hall));
+            return Err(Refusal::Archived(RecordKind::Hall));
         }
         if hall.image.0 != image {
             self.replace_image(ImageOwner::Hall(id), hall.image.0, image)?;

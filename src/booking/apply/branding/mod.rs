@@ -2,9 +2,9 @@
 
 mod images;
 
-use super::{Entry, check_version};
+use super::{Applier, check_version};
 use crate::{
-    accounts::identity::Identity,
+    accounts::identity::AccountEvent,
     branding::{
         Branding, BrandingChange,
         image::{ImageId, ImageOwner},
@@ -13,7 +13,7 @@ use crate::{
     reply::{Outcome, Refusal},
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(super) fn change_branding(
         &mut self,
         change: BrandingChange<ImageId>,
@@ -31,7 +31,7 @@ impl Entry<'_> {
             self.replace_image(ImageOwner::Logo, old.logo, new.logo)?;
             new.version += 1;
             keys::BRANDING.put(self.store, &new);
-            self.note(Identity::BrandingChanged);
+            self.note(AccountEvent::BrandingChanged);
         }
         Ok(Outcome::Done)
     }

@@ -1,10 +1,10 @@
 //! Changing the upcoming bookings of a series, all or none.
 //! Each is changed, cancelled or added as a single one is, and every conflict is reported.
 
-use super::{Part, limit_reasons};
+use super::{PlannedBooking, limit_reasons};
 use crate::{
     apply::{
-        Entry,
+        Applier,
         bookings::{Details, Draft, Patch},
         full,
     },
@@ -23,7 +23,7 @@ use crate::{
     reply::{Outcome, Refusal},
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(in crate::apply) fn change_series(
         &mut self,
         change: &SeriesChange,
@@ -191,7 +191,7 @@ impl Entry<'_> {
                 is_recurring: template.recurring_event().is_some(),
                 ..Draft::with(Some(info).filter(|it| *it != NewInfo::default()))
             };
-            let part = |placement| Part {
+            let part = |placement| PlannedBooking {
                 user: Ok(series.user),
                 desk: template.desk,
                 placement,

@@ -1,30 +1,30 @@
 //! Importing a batch of members or bookings. The rules are in [`crate::imports`].
 
 use super::{
-    Entry,
+    Applier,
     bookings::{Draft, Patch},
 };
 use crate::{
     accounts::{
-        account::{DetailsChange, ProfileChange},
-        identity::Identity,
+        account::{AccountDetailsChange, ProfileChange},
+        identity::AccountEvent,
     },
     bookings::{info::NewInfo, origin::Origin},
     command::{ImportRow, MAX_IMPORT_ROWS},
     ids::SpaceId,
     imports::{
         Batch, BatchOutcome, BookingRow, MemberRow, RowOutcome,
-        judge::{self, Change, Importer},
+        judge::{self, Importer, RowChange},
     },
     keys,
     ledger::EventKind,
     memberships::terms::MembershipChange,
-    reply::{Invalid, Kind, MAX_IMPORT_REFUSALS, Outcome, Refusal},
+    reply::{Invalid, MAX_IMPORT_REFUSALS, Outcome, RecordKind, Refusal},
 };
 
 const JUDGED: &str = "the row has passed the same checks";
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(super) fn import_batch(&mut self, batch: Batch) -> Result<Outcome, Refusal> {
         judge::batch(self.store, self.actor, &batch)?;
         let mut outcome = BatchOutcome::default();
@@ -61,33 +61,33 @@ impl Entry<'_> {
         let outcome = verdict.change.outcome();
         let team = row.team.0.map(|name| self.team_named(name)).transpose()?;
         let user = match verdict.change {
-            Change::Create(()) => self.create_user(row.email, row.name, None).id,
-            Change::Update(user) => {
+            RowChange::Create(()) => self.create_user(row.email, row.name, None).id,
+            RowChange::Update(user) => {
                 let change =
                     ProfileChange { display_name: row.name.map(Some), ..ProfileChange::default() };
                 self.change_profile(user.id, change, None).expect(JUDGED);
                 user.id
             }
-            Change::Nothing => keys::USER_BY_EMAIL.get(self.store, &row.email).expect(JUDGED),
+            RowChange::Nothing => keys::USER_BY_EMAIL.get(self.store, &row.email).expect(JUDGED),
         };
         if outcome != RowOutcome::Unchanged && (row.role.is_some() || row.plan.is_some()) {
             let plan = row.plan.map(Some);
             self.change_user(user, row.role, None, plan, None).expect(JUDGED);
         }
         if row.phone.0.is_some() || team.is_some() {
-            let details = DetailsChange {
+            let details = AccountDetailsChange {
                 phone: row.phone.0.map(Some),
                 membership: MembershipChange {
                     team: team.map(Some),
                     ..MembershipChange::default()
                 },
-                ..DetailsChange::default()
+                ..AccountDetailsChange::default()
             };
             self.change_details(user, details);
         }
         if invite && verdict.is_uninvited {
             keys::INVITED.insert(self.store, user);
-            self.note(Identity::Invited { user });
+            self.note(AccountEvent::Invited { user });
             *invited += 1;
         }
         Ok(outcome)
@@ -105,7 +105,7 @@ impl Entry<'_> {
         let change = importer.judge(self.view(), &row)?;
         let outcome = change.outcome();
         match change {
-            Change::Create(admitted) => {
+            RowChange::Create(admitted) => {
                 let info = NewInfo {
                     title: row.title,
                     guest: row.guest.0.flatten(),
@@ -114,11 +114,11 @@ impl Entry<'_> {
                 let info = Some(info).filter(|it| *it != NewInfo::default());
                 self.create(&admitted, Draft::with(info));
             }
-            Change::Update(booking) => {
+            RowChange::Update(booking) => {
                 let patch = Patch { title: Some(row.title), ..Patch::default() };
                 self.change_booking(booking.id, patch)?;
             }
-            Change::Nothing => {}
+            RowChange::Nothing => {}
         }
         Ok(outcome)
     }
@@ -131,7 +131,7 @@ impl Entry<'_> {
     ) -> Result<Outcome, Refusal> {
         self.require_admin()?;
         let present = keys::SPACE.get(self.store, space);
-        let current = present.ok_or(Refusal::NotFound(Kind::Space))?.schedule_revision;
+        let current = present.ok_or(Refusal::NotFound(RecordKind::Space))?.schedule_revision;
         if rows.len() > MAX_IMPORT_ROWS {
             return Err(Refusal::Invalid(Invalid::ImportRows));
         }

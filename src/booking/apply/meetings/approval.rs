@@ -1,7 +1,7 @@
 //! Pending bookings: approving, declining and expiring them. See [`crate::meetings::approval`].
 
 use crate::{
-    apply::{Entry, check_version},
+    apply::{Applier, check_version},
     authorization::own_booking,
     bookings::booking::Booking,
     format::{self, Added},
@@ -14,11 +14,11 @@ use crate::{
     mail::Topic,
     meetings::{Dates, Decision, approval::Approval},
     query,
-    reply::{Kind, Outcome, Refusal},
+    reply::{Outcome, RecordKind, Refusal},
     text::Notice,
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(super) fn approve(
         &mut self,
         id: BookingId,
@@ -81,13 +81,13 @@ impl Entry<'_> {
     ) -> Result<Outcome, Refusal> {
         let authority = self.authority()?;
         let (series, mut chosen) =
-            query::series(self.store, id).ok_or(Refusal::NotFound(Kind::Series))?;
+            query::series(self.store, id).ok_or(Refusal::NotFound(RecordKind::Series))?;
         chosen.retain(|it| authority.manages(it.space));
         if chosen.is_empty() {
             return Err(if authority.covers(series.user) {
                 Refusal::Forbidden
             } else {
-                Refusal::NotFound(Kind::Series)
+                Refusal::NotFound(RecordKind::Series)
             });
         }
         chosen.retain(|it| match dates {

@@ -1,7 +1,7 @@
 //! The actions of attendees: replying to an invitation, arriving, and opting out of emails.
 
 use crate::{
-    apply::Entry,
+    apply::Applier,
     authorization::own_booking,
     bookings::{
         booking::Booking,
@@ -19,10 +19,10 @@ use crate::{
         invitation::{InvitationToken, LinkAction, Meeting, digest},
     },
     query::{self, InvitedDate},
-    reply::{Kind, Outcome, Refusal},
+    reply::{Outcome, RecordKind, Refusal},
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     /// The caller's invitations to a meeting. After a change of address, an account can be listed twice.
     fn own_invitations(&self, meeting: Meeting) -> Result<Vec<InvitedDate>, Refusal> {
         self.authority()?;
@@ -34,7 +34,7 @@ impl Entry<'_> {
             let listed = keys::ATTENDEE.all_of(self.store, booking.id).into_iter().filter(is_own);
             own.extend(listed.map(|attendee| InvitedDate { booking: booking.clone(), attendee }));
         }
-        own.first().ok_or(Refusal::NotFound(Kind::Booking))?;
+        own.first().ok_or(Refusal::NotFound(RecordKind::Booking))?;
         Ok(own)
     }
 
@@ -188,7 +188,7 @@ impl Entry<'_> {
         let booking = own_booking(self.store, self.actor, id)?;
         self.require_staff_of(booking.space)?;
         let attendee = keys::ATTENDEE.get(self.store, (id, number)).filter(Attendee::is_invited);
-        let attendee = attendee.ok_or(Refusal::NotFound(Kind::Attendee))?;
+        let attendee = attendee.ok_or(Refusal::NotFound(RecordKind::Attendee))?;
         if booking.cancelled_at.is_some() {
             return Err(Refusal::BookingCancelled);
         }

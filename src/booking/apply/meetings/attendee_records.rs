@@ -6,7 +6,7 @@ use crate::{
         account::{Role, User},
         unproven::{is_stranger, is_unproven},
     },
-    apply::{Entry, guests::over_at},
+    apply::{Applier, guests::over_at},
     bookings::booking::Booking,
     command::Actor,
     format,
@@ -26,7 +26,7 @@ const MAX_ERASED: usize = 50;
 /// The most invitations of one address that an account can take over. Older ones stay an outsider's until they expire.
 const MAX_OF_ADDRESS: usize = 400;
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(super) fn index_attendee(&mut self, booking: BookingId, attendee: &Attendee) {
         if let Some(user) = attendee.user {
             keys::BOOKING_OF_ATTENDEE.insert(self.store, (user, booking));

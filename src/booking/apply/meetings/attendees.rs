@@ -2,7 +2,7 @@
 
 use crate::{
     accounts::unproven::is_stranger,
-    apply::{Entry, full},
+    apply::{Applier, full},
     bookings::{booking::Booking, judge::guests::check_room_for},
     command::Actor,
     format::{self, Added},
@@ -14,7 +14,7 @@ use crate::{
     reply::Refusal,
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(in crate::apply) fn remove_attendees_but(&mut self, booking: &Booking, people: &[Person]) {
         for mut attendee in query::attendees(self.store, booking) {
             if attendee.state != Attendance::Removed

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use crate::{
     apply::{
-        Entry,
+        Applier,
         bookings::{Draft, Patch},
         check_unknown, full,
     },
@@ -28,12 +28,12 @@ use crate::{
         MAX_DEVICES, PAIRING_TTL_MS, Pairing, max_booked_at_display_ms,
     },
     query,
-    reply::{Invalid, Kind, Outcome, Refusal},
+    reply::{Invalid, Outcome, RecordKind, Refusal},
     secret::TokenHash,
     text::Email,
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(super) fn create_device(
         &mut self,
         settings: DeviceSettings,
@@ -89,7 +89,7 @@ impl Entry<'_> {
     ) -> Result<Outcome, Refusal> {
         let mut device = self.device(id)?;
         if device.settings.kind != DeviceKind::Display {
-            return Err(Refusal::NotFound(Kind::Device));
+            return Err(Refusal::NotFound(RecordKind::Device));
         }
         check_unknown(keys::DEVICE_BY_SECRET.get(self.store, code).is_some())?;
         self.end_pairing(&mut device);
@@ -127,7 +127,7 @@ impl Entry<'_> {
 
     fn device(&self, id: DeviceId) -> Result<Device, Refusal> {
         self.require_admin()?;
-        keys::DEVICE.get(self.store, id).ok_or(Refusal::NotFound(Kind::Device))
+        keys::DEVICE.get(self.store, id).ok_or(Refusal::NotFound(RecordKind::Device))
     }
 
     fn check_device(
@@ -135,7 +135,7 @@ impl Entry<'_> {
         settings: &DeviceSettings,
         added: &BTreeSet<DeskId>,
     ) -> Result<(), Refusal> {
-        keys::SPACE.get(self.store, settings.space).ok_or(Refusal::NotFound(Kind::Space))?;
+        keys::SPACE.get(self.store, settings.space).ok_or(Refusal::NotFound(RecordKind::Space))?;
         let is_there = |id: &DeskId| {
             keys::DESK.get(self.store, id).is_some_and(|it| it.space == settings.space)
         };
@@ -253,7 +253,7 @@ impl Entry<'_> {
         let booking = keys::BOOKING
             .get(self.store, id)
             .filter(is_here)
-            .ok_or(Refusal::NotFound(Kind::Booking))?;
+            .ok_or(Refusal::NotFound(RecordKind::Booking))?;
         if booking.is_pending() {
             return Err(Refusal::ApprovalPending);
         }
@@ -270,7 +270,7 @@ impl Entry<'_> {
     ) -> Result<(), Refusal> {
         let desk =
             keys::DESK.get(self.store, desk).filter(|it| device.settings.desks.contains(&it.id));
-        let desk = desk.ok_or(Refusal::NotFound(Kind::Desk))?;
+        let desk = desk.ok_or(Refusal::NotFound(RecordKind::Desk))?;
         if ZoneContext::of_desk(self.store, &desk).limits().approval.0.is_some()
             || old.is_some_and(|it| it.approval.0.is_some())
         {

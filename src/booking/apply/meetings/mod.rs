@@ -14,7 +14,7 @@ mod waiting_changes;
 pub(super) use series::SeriesNotes;
 
 use super::{
-    Entry,
+    Applier,
     bookings::{Destination, Details, Patch},
 };
 use crate::{
@@ -24,7 +24,7 @@ use crate::{
     reply::{Outcome, Refusal},
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(super) fn decide_meeting(&mut self, command: MeetingCommand) -> Result<Outcome, Refusal> {
         match command {
             MeetingCommand::Approve { booking, expected_version } => {

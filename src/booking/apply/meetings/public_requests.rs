@@ -1,7 +1,7 @@
 //! Requests from the public. A requester is a guest without a host, whose booking always needs approval.
 
 use crate::{
-    apply::{Entry, bookings::Draft},
+    apply::{Applier, bookings::Draft},
     bookings::{
         info::{Guest, NewInfo},
         judge::{may_change, may_give_up},
@@ -15,7 +15,7 @@ use crate::{
     secret::TokenHash,
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(super) fn confirm_request(
         &mut self,
         token: TokenHash,

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::{
-    apply::Entry,
+    apply::Applier,
     bookings::booking::Booking,
     format::Since,
     ids::{BookingId, SeriesId, SpaceId},
@@ -42,7 +42,7 @@ pub(super) struct Listed {
     pub(super) emailed: bool,
 }
 
-impl Entry<'_> {
+impl Applier<'_> {
     /// The records of a recurring event's dates cause no email to its user, so call this with each that would.
     #[inline]
     pub(in crate::apply) fn email_user_of_series(&mut self, booking: &Booking, topic: Topic) {

@@ -2,7 +2,7 @@
 
 use crate::{
     accounts::account::{Role, User},
-    apply::Entry,
+    apply::Applier,
     bookings::booking::Booking,
     format,
     ids::{GroupId, SeriesId, SpaceId, UserId},
@@ -20,7 +20,7 @@ const USERS_PER_STEP: usize = 128;
 /// How many of the index are read for one request, newest first.
 const MAX_STAFF_READ: usize = 1_000;
 
-impl Entry<'_> {
+impl Applier<'_> {
     /// Notes a booking that has just been made, changed or restored, if it is pending.
     pub(in crate::apply) fn note_request(&mut self, booking: &Booking) {
         if booking.is_pending() {

@@ -2,7 +2,7 @@
 
 use crate::{
     accounts::{account::User, unproven::is_stranger},
-    apply::{Entry, full},
+    apply::{Applier, full},
     bookings::info::Guest,
     command::Actor,
     ids::{SpaceId, UserId, VisitorId},
@@ -13,11 +13,11 @@ use crate::{
     },
     ledger::EventKind,
     meetings::visitor::{MAX_VISITORS_PER_DAY, MAX_VISITORS_PER_HOST, Visitor},
-    reply::{Invalid, Kind, Outcome, Refusal},
+    reply::{Invalid, Outcome, RecordKind, Refusal},
     spaces::rules::MAX_DAYS_AHEAD,
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(super) fn expect_visitor(
         &mut self,
         space: SpaceId,
@@ -31,7 +31,7 @@ impl Entry<'_> {
         }
         if let Some(host) = host {
             let account = keys::USER.get(self.store, host).filter(User::is_active);
-            if is_stranger(self.store, &account.ok_or(Refusal::NotFound(Kind::User))?) {
+            if is_stranger(self.store, &account.ok_or(Refusal::NotFound(RecordKind::User))?) {
                 return Err(Refusal::EmailUnverified);
             }
             if keys::VISITOR_OF_HOST.all_of(self.store, host).len() >= MAX_VISITORS_PER_HOST {
@@ -39,7 +39,7 @@ impl Entry<'_> {
             }
         }
         if keys::SPACE.get(self.store, space).is_none_or(|it| it.is_archived()) {
-            return Err(Refusal::NotFound(Kind::Space));
+            return Err(Refusal::NotFound(RecordKind::Space));
         }
         let possible =
             self.now().minus_ms(DAY_MS)..=self.now().plus_ms(u64::from(MAX_DAYS_AHEAD) * DAY_MS);
@@ -69,7 +69,7 @@ impl Entry<'_> {
         let may = |it: &Visitor| {
             authority.manages(it.space) || it.host.is_some_and(|host| authority.covers(host))
         };
-        keys::VISITOR.get(self.store, id).filter(may).ok_or(Refusal::NotFound(Kind::Visitor))
+        keys::VISITOR.get(self.store, id).filter(may).ok_or(Refusal::NotFound(RecordKind::Visitor))
     }
 
     pub(super) fn check_in_visitor(&mut self, id: VisitorId) -> Result<Outcome, Refusal> {

@@ -1,23 +1,24 @@
 //! Changes that wait for approval: reserving the approved place, and returning to it. See [`crate::meetings::approval`].
 
 use crate::{
-    apply::Entry,
+    apply::Applier,
     bookings::booking::Booking,
     format::Added,
     ids::{BookingId, UserId},
     instant::{Instant, Interval, MINUTE_MS},
-    keys::{self, desk_sheet::Taken, user_sheet::Stay},
+    keys::{self, desk_timetable::Taken, user_timetable::Stay},
     text::Notice,
 };
 
 /// Nobody can check in while a change waits, so the return leaves at least this long for it.
 const CHECK_IN_AFTER_RETURN_MS: u64 = 15 * MINUTE_MS;
 
-/// The lines that reserve a booking's approved place, on the sheets of its desk and of its user.
+/// The lines that reserve a booking's approved place, on the timetables of its desk and of its user.
 fn reserved_lines(booking: &Booking, approved: &Booking) -> (Vec<Taken>, Vec<Stay>) {
-    let rest = |shares_sheet: bool| {
+    let rest = |shares_timetable: bool| {
         let whole = [Some(approved.interval), None];
-        let parts = if shares_sheet { approved.interval.without(booking.interval) } else { whole };
+        let parts =
+            if shares_timetable { approved.interval.without(booking.interval) } else { whole };
         parts.into_iter().flatten()
     };
     let taken =
@@ -32,23 +33,23 @@ fn reserved_lines(booking: &Booking, approved: &Booking) -> (Vec<Taken>, Vec<Sta
     (taken.collect(), stays.filter(|_| booking.occupant() != UserId::NOBODY).collect())
 }
 
-/// A guest is on none of the host's sheets, so the approved time that the host is charged for has a record of its own.
+/// A guest is on none of the host's timetables, so the approved time that the host is charged for has a record of its own.
 fn key_for_host(approved: &Booking) -> Option<(UserId, (Instant, BookingId))> {
     (approved.is_guest() && approved.user != UserId::NOBODY)
         .then(|| (approved.user, (approved.interval.ends(), approved.id)))
 }
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(in crate::apply) fn reserve_approved_time(&mut self, booking: &Booking) {
         let Some(approved) = booking.as_approved() else {
             return;
         };
         let (taken, stays) = reserved_lines(booking, &approved);
         for line in taken {
-            keys::desk_sheet::insert(self.store, approved.space, approved.desk, line);
+            keys::desk_timetable::insert(self.store, approved.space, approved.desk, line);
         }
         for line in stays {
-            keys::user_sheet::insert(self.store, booking.user, approved.kind(), line);
+            keys::user_timetable::insert(self.store, booking.user, approved.kind(), line);
         }
         if let Some(key) = key_for_host(&approved) {
             keys::APPROVED_GUEST_TIME.put(self.store, key, &(approved.id, approved.interval));
@@ -61,10 +62,10 @@ impl Entry<'_> {
         };
         let (taken, stays) = reserved_lines(booking, &approved);
         for line in taken {
-            keys::desk_sheet::remove(self.store, approved.space, approved.desk, line);
+            keys::desk_timetable::remove(self.store, approved.space, approved.desk, line);
         }
         for line in stays {
-            keys::user_sheet::remove(self.store, booking.user, approved.kind(), line);
+            keys::user_timetable::remove(self.store, booking.user, approved.kind(), line);
         }
         if let Some(key) = key_for_host(&approved) {
             keys::APPROVED_GUEST_TIME.delete(self.store, key);

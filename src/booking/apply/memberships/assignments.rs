@@ -3,22 +3,22 @@
 //! The space's event stream says only that the desk has changed. The owner is named in an audit record that belongs to no space.
 
 use crate::{
-    accounts::identity::Identity,
-    apply::{Entry, full},
+    accounts::identity::AccountEvent,
+    apply::{Applier, full},
     format::Added,
     ids::{DeskId, UserId},
     instant::{Instant, Interval},
     keys,
     ledger::EventKind,
     memberships::assignment::{Assignment, MAX_ASSIGNED_DESKS, MAX_RELEASES},
-    reply::{Kind, Outcome, Refusal},
+    reply::{Outcome, RecordKind, Refusal},
     spaces::layout::{Desk, MAX_DAYS_AHEAD},
 };
 
 /// How many days from now a booking can reach: it starts within the booking window and lasts at most a week.
 const BOOKED_DAYS_MAX: usize = MAX_DAYS_AHEAD as usize + 10;
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(super) fn assign_desk(
         &mut self,
         id: DeskId,
@@ -26,13 +26,14 @@ impl Entry<'_> {
         active: Option<bool>,
     ) -> Result<Outcome, Refusal> {
         self.require_admin()?;
-        let read =
-            |entry: &Self| keys::DESK.get(entry.store, id).ok_or(Refusal::NotFound(Kind::Desk));
+        let read = |entry: &Self| {
+            keys::DESK.get(entry.store, id).ok_or(Refusal::NotFound(RecordKind::Desk))
+        };
         let old_owner = read(self)?.owner();
         if let Some(new) = owner.filter(|_| owner != old_owner) {
             self.account(new)?;
             if read(self)?.is_archived() {
-                return Err(Refusal::Archived(Kind::Desk));
+                return Err(Refusal::Archived(RecordKind::Desk));
             }
             if keys::DESK_OF_OWNER.all_of(self.store, new).len() >= MAX_ASSIGNED_DESKS {
                 return Err(full(MAX_ASSIGNED_DESKS));
@@ -54,12 +55,12 @@ impl Entry<'_> {
         if let Some(user) = desk.owner() {
             keys::DESK_OF_OWNER.remove(self.store, (user, id));
             self.end_assignment(user, &desk, true);
-            self.note(Identity::DeskUnassigned { user, desk: id });
+            self.note(AccountEvent::DeskUnassigned { user, desk: id });
         }
         if let Some(user) = owner {
             keys::DESK_OF_OWNER.insert(self.store, (user, id));
             self.begin_assignment(user, &desk);
-            self.note(Identity::DeskAssigned { user, desk: id });
+            self.note(AccountEvent::DeskAssigned { user, desk: id });
         }
         let from_now_on = Interval::new(self.now(), Instant::MAX).into_iter();
         let freed = from_now_on.map(|interval| (desk.space, id, interval));
@@ -67,7 +68,7 @@ impl Entry<'_> {
         let releases = self.swap_releases(&desk, owner);
         if let Some(user) = owner {
             for &interval in &releases {
-                self.note(Identity::DeskReleased { user, desk: id, interval });
+                self.note(AccountEvent::DeskReleased { user, desk: id, interval });
             }
         }
         self.save_assignment(desk, owner.map(|owner| Assignment { owner, releases }));
@@ -104,7 +105,7 @@ impl Entry<'_> {
         if new != old {
             check_releases(&new)?;
             self.promotion.freed.push((desk.space, id, interval));
-            self.note(Identity::DeskReleased { user: new.owner, desk: id, interval });
+            self.note(AccountEvent::DeskReleased { user: new.owner, desk: id, interval });
             self.save_assignment(desk, Some(new));
         }
         Ok(Outcome::Desks(vec![id]))
@@ -126,7 +127,7 @@ impl Entry<'_> {
         new.drop_ended(self.now());
         if new != old {
             check_releases(&new)?;
-            self.note(Identity::DeskTakenBack { user: new.owner, desk: id, interval });
+            self.note(AccountEvent::DeskTakenBack { user: new.owner, desk: id, interval });
             self.save_assignment(desk, Some(new));
         }
         Ok(Outcome::Desks(vec![id]))
@@ -139,7 +140,7 @@ impl Entry<'_> {
         interval: Interval,
     ) -> Result<(Desk, Assignment), Refusal> {
         let authority = self.authority()?;
-        let desk = keys::DESK.get(self.store, id).ok_or(Refusal::NotFound(Kind::Desk))?;
+        let desk = keys::DESK.get(self.store, id).ok_or(Refusal::NotFound(RecordKind::Desk))?;
         let is_owner = desk.owner().is_some_and(|owner| authority.covers(owner));
         if !is_owner && !authority.manages(desk.space) {
             return Err(Refusal::Forbidden);
@@ -160,8 +161,8 @@ impl Entry<'_> {
         let today = self.now().day().number();
         let days = rest.days();
         for day in days.take_while(|day| (day.number() - today) as usize <= BOOKED_DAYS_MAX) {
-            let sheet = keys::desk_sheet::get(self.store, desk.space, day, desk.id);
-            for taken in sheet.overlapping(rest) {
+            let timetable = keys::desk_timetable::get(self.store, desk.space, day, desk.id);
+            for taken in timetable.overlapping(rest) {
                 let booking = keys::BOOKING.get(self.store, taken.booking);
                 if booking.map(|booking| booking.user) != desk.owner() {
                     let taken = taken.interval;

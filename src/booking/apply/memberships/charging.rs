@@ -4,20 +4,20 @@
 
 use crate::{
     accounts::account::{User, UserStatus},
-    apply::Entry,
+    apply::Applier,
     bookings::booking::Booking,
     format,
     ids::UserId,
     keys::{
         self,
-        pending_work::{Affected, PendingWork},
+        pending_work::{AffectedUsers, PendingWork},
     },
     memberships::{
         anonymous,
-        charges::Source,
-        month::{self, Booked},
+        charges::AllowanceSource,
+        month::{self, CountedBooking},
         saved::SavedDay,
-        settlement::{Cause, Occasion, SettledMonth, Settlement, settle},
+        settlement::{Occasion, SettledMonth, Settlement, SettlementCause, settle},
     },
     statements::line::Payer,
     statistics::Month,
@@ -29,16 +29,16 @@ const USERS_PER_STEP: usize = 64;
 /// The work of settling one member's month, in the checks by which the work of a log entry is bounded.
 pub(super) const CHECKS_PER_MONTH: usize = 2;
 
-impl Entry<'_> {
+impl Applier<'_> {
     /// Notes that the months of a booking must be settled.
-    pub(in crate::apply) fn mark_unsettled(&mut self, booking: &Booking, cause: Cause) {
+    pub(in crate::apply) fn mark_unsettled(&mut self, booking: &Booking, cause: SettlementCause) {
         if booking.is_anonymous() || !format::has_allowances(self.stamp.format) {
             return;
         }
-        for month in Booked::from(booking).months() {
+        for month in CountedBooking::from(booking).months() {
             let key = (booking.user, month);
             match self.unsettled.iter_mut().find(|(own, _)| *own == key) {
-                Some((_, old)) if cause != Cause::Other => *old = cause,
+                Some((_, old)) if cause != SettlementCause::Other => *old = cause,
                 Some(_) => {}
                 None => self.unsettled.push((key, cause)),
             }
@@ -48,8 +48,8 @@ impl Entry<'_> {
     /// As [`Self::mark_unsettled`], for a booking that was changed under the rules.
     pub(in crate::apply) fn mark_change_unsettled(&mut self, old: &Booking, new: &Booking) {
         if let Some(approved) = old.as_approved() {
-            self.mark_unsettled(&approved, Cause::Other);
-            self.mark_unsettled(old, Cause::Other);
+            self.mark_unsettled(&approved, SettlementCause::Other);
+            self.mark_unsettled(old, SettlementCause::Other);
         }
         // A waiver is settled where it is made.
         let place = |it: &Booking| (it.kind(), it.interval, it.local, it.is_active());
@@ -57,10 +57,10 @@ impl Entry<'_> {
             return;
         }
         if old.is_active() && !self.has_nothing_to_refund(old, new) {
-            self.mark_unsettled(old, Cause::Other);
+            self.mark_unsettled(old, SettlementCause::Other);
         }
         if new.is_active() {
-            self.mark_unsettled(new, Cause::Booked(self.stamp.index));
+            self.mark_unsettled(new, SettlementCause::Booked(self.stamp.index));
         }
     }
 
@@ -69,17 +69,21 @@ impl Entry<'_> {
         let is_charged = |month| keys::SETTLED_MONTH.get(self.store, (month, old.user)).is_some();
         new.cancelled_at.is_some()
             && format::charges_by_date(self.stamp.format)
-            && !Booked::from(old).months().any(is_charged)
+            && !CountedBooking::from(old).months().any(is_charged)
     }
 
     /// As [`Self::mark_unsettled`], for a booking whose space has a new time zone. If it has spent a pass, it does so on its new date.
     pub(in crate::apply) fn mark_new_dates(&mut self, old: &Booking, new: &Booking) {
         let days = keys::CHARGED_DAY.all_of(self.store, (Month::of(old.local.date), old.user));
         let has_pass = days.iter().any(|it| it.date == old.local.date && it.spends_a_pass());
-        self.mark_unsettled(old, Cause::Other);
+        self.mark_unsettled(old, SettlementCause::Other);
         self.mark_unsettled(
             new,
-            if has_pass { Cause::Booked(self.stamp.index) } else { Cause::Other },
+            if has_pass {
+                SettlementCause::Booked(self.stamp.index)
+            } else {
+                SettlementCause::Other
+            },
         );
     }
 
@@ -87,7 +91,7 @@ impl Entry<'_> {
     pub(in crate::apply) fn charge_marked(&mut self) {
         for (key, cause) in std::mem::take(&mut self.unsettled) {
             match cause {
-                Cause::NewTerms if format::charges_by_date(self.stamp.format) => {
+                SettlementCause::NewTerms if format::charges_by_date(self.stamp.format) => {
                     self.settle_new_terms(key);
                 }
                 _ => self.settle_and_refund(key, cause, &[]),
@@ -99,14 +103,14 @@ impl Entry<'_> {
     pub(super) fn settle_month(
         &mut self,
         key: (UserId, Month),
-        cause: Cause,
+        cause: SettlementCause,
         saved: &[SavedDay],
     ) -> Settlement {
         let occasion = Occasion { stamp: self.stamp, cause, saved };
         let settlement = settle(self.store, key, occasion, &|_| {});
         for (allowance, ..) in settlement.changes() {
             self.mark_changed(Payer::Member(key.0), key.1);
-            if let Source::Team(team) = allowance.source {
+            if let AllowanceSource::Team(team) = allowance.source {
                 self.mark_changed(Payer::Team(team), key.1);
             }
         }
@@ -120,7 +124,7 @@ impl Entry<'_> {
         }
         let months = month::booked_from(self.store, user, from);
         for month in &months {
-            let marked = ((user, *month), Cause::NewTerms);
+            let marked = ((user, *month), SettlementCause::NewTerms);
             if !format::charges_by_date(self.stamp.format) || !self.unsettled.contains(&marked) {
                 self.unsettled.push(marked);
             }
@@ -131,7 +135,7 @@ impl Entry<'_> {
     /// Charges the users of a plan or a team anew, as many as one entry may. No command is decided until the rest are done.
     pub(in crate::apply) fn resettle(
         &mut self,
-        whose: Affected,
+        whose: AffectedUsers,
         from: Month,
         mut after: Option<UserId>,
     ) {
@@ -140,11 +144,11 @@ impl Entry<'_> {
             [from, Month::LAST].map(|month| it.default_plan_in(month))
         });
         let is_affected = |store: &dyn Store, user: &User| match whose {
-            Affected::Team(team) => {
+            AffectedUsers::Team(team) => {
                 [user.team(), user.team_in(Month::LAST)].contains(&Some(team))
                     || is_by_date && keys::FORMER_MEMBER.get(store, (team, user.id)).is_some()
             }
-            Affected::Plan(plan) => {
+            AffectedUsers::Plan(plan) => {
                 let has = |own: Option<_>| own == plan || own.is_none() && defaults.contains(&plan);
                 user.status != UserStatus::Erased
                     && (has(user.plan.0) || has(user.plan_in(Month::LAST)))
@@ -162,7 +166,7 @@ impl Entry<'_> {
                     self.promotion.spend_checks(months * CHECKS_PER_MONTH, 0);
                     // The waitlist is tried when all are settled.
                     for (month, cause) in std::mem::take(&mut self.unsettled) {
-                        if is_by_date && matches!(whose, Affected::Plan(_)) {
+                        if is_by_date && matches!(whose, AffectedUsers::Plan(_)) {
                             self.settle_and_refund(month, cause, &[]);
                         } else {
                             self.settle_month(month, cause, &[]);
@@ -185,13 +189,13 @@ impl Entry<'_> {
         }
     }
 
-    /// Call this for a booking that becomes anonymous, once it is off its user's sheets. Nothing is given back.
+    /// Call this for a booking that becomes anonymous, once it is off its user's timetables. Nothing is given back.
     pub(in crate::apply) fn keep_anonymous(&mut self, booking: &Booking) {
         if !format::has_allowances(self.stamp.format) {
             return;
         }
         let user = booking.user;
-        let booked = Booked::from(booking);
+        let booked = CountedBooking::from(booking);
         let mut is_charged = booking.is_active();
         if booking.released_at.is_some() {
             let key = (user, (booking.interval.ends(), booking.id));
@@ -209,7 +213,7 @@ impl Entry<'_> {
     /// Format 8 deletes a month's charges with its last booking.
     fn freeze_charges(&mut self, booking: &Booking) {
         let user = booking.user;
-        for month in Booked::from(booking).months() {
+        for month in CountedBooking::from(booking).months() {
             let Some(settled) = keys::SETTLED_MONTH.get(self.store, (month, user)) else {
                 continue;
             };

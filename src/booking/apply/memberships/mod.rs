@@ -11,7 +11,7 @@ mod team_managers;
 mod teams;
 mod terms;
 
-use super::Entry;
+use super::Applier;
 use crate::format::{self, Added};
 use crate::{
     accounts::account::User,
@@ -20,7 +20,7 @@ use crate::{
     reply::{Outcome, Refusal},
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(super) fn decide_membership(
         &mut self,
         command: MembershipCommand,

@@ -3,9 +3,9 @@
 use crate::{
     accounts::{
         account::{User, UserStatus},
-        identity::Identity,
+        identity::AccountEvent,
     },
-    apply::Entry,
+    apply::Applier,
     format::Added,
     ids::{MembershipPlanId, TeamId, UserId},
     instant::{DAY_MS, Instant},
@@ -22,7 +22,7 @@ use crate::{
     statistics::Month,
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     /// The next month and its start, if the command's new terms are to begin then.
     pub(in crate::apply) fn postponed(&self) -> Option<(Month, Instant)> {
         let starts_at = self.timing?.postponed_until?;
@@ -99,7 +99,7 @@ impl Entry<'_> {
             self.store_next_plan(user, next);
             let plan = next.and_then(|it| it.plan);
             let from = next.map(|it| it.from);
-            self.note(Identity::NextPlanSet { user: user.id, plan, from });
+            self.note(AccountEvent::NextPlanSet { user: user.id, plan, from });
         }
         if let Some(next) = change.next_team.0.filter(|it| *it != user.next_team.0) {
             self.mark_next_terms(
@@ -109,7 +109,7 @@ impl Entry<'_> {
             self.store_next_team(user, next);
             let team = next.and_then(|it| it.team);
             let from = next.map(|it| it.from);
-            self.note(Identity::NextTeamSet { user: user.id, team, from });
+            self.note(AccountEvent::NextTeamSet { user: user.id, team, from });
         }
     }
 

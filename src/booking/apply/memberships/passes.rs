@@ -1,8 +1,8 @@
 //! Giving and removing passes.
 
 use crate::{
-    accounts::{account::UserStatus, identity::Identity},
-    apply::{Entry, full},
+    accounts::{account::UserStatus, identity::AccountEvent},
+    apply::{Applier, full},
     authorization::Authority,
     format::Added,
     ids::{PassId, UserId},
@@ -13,11 +13,11 @@ use crate::{
         pass::{MAX_PASSES, Pass, PassDetails},
         saved::UNDO_TERMS_WITHIN_MS,
     },
-    reply::{Invalid, Kind, Outcome, Refusal},
+    reply::{Invalid, Outcome, RecordKind, Refusal},
     spaces::calendar::LocalDate,
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     fn require_pass_giver(&self) -> Result<(), Refusal> {
         let sees_members = keys::SETTINGS.get_or_default(self.store).front_desk_sees_members;
         match self.authority()? {
@@ -37,7 +37,7 @@ impl Entry<'_> {
         let account = keys::USER.get(self.store, user);
         account
             .filter(|it| it.status != UserStatus::Erased)
-            .ok_or(Refusal::NotFound(Kind::User))?;
+            .ok_or(Refusal::NotFound(RecordKind::User))?;
         if allowance.amount == Some(0) || allowance::validate(&[allowance]).is_err() {
             return Err(Refusal::Invalid(Invalid::PassAmount));
         }
@@ -60,14 +60,15 @@ impl Entry<'_> {
         };
         keys::PASS.save(self.store, &pass);
         self.record_pass(&pass, details.map(|it| it.given_on));
-        self.note(Identity::PassGiven { user, pass: pass.id });
+        self.note(AccountEvent::PassGiven { user, pass: pass.id });
         self.retry_waits_of(user);
         Ok(Outcome::Pass(pass))
     }
 
     pub(super) fn remove_pass(&mut self, user: UserId, pass: PassId) -> Result<Outcome, Refusal> {
         self.require_pass_giver()?;
-        let old = keys::PASS.get(self.store, (user, pass)).ok_or(Refusal::NotFound(Kind::Pass))?;
+        let old =
+            keys::PASS.get(self.store, (user, pass)).ok_or(Refusal::NotFound(RecordKind::Pass))?;
         self.record_pass(&old, None);
         // The date may not have ended everywhere, and an Undo must work on a pass for today.
         let is_new = self.now().ms_since(old.created_at) <= UNDO_TERMS_WITHIN_MS;
@@ -75,7 +76,7 @@ impl Entry<'_> {
             self.take_sale_back(&old);
         }
         keys::PASS.delete(self.store, (user, pass));
-        self.note(Identity::PassRemoved { user, pass });
+        self.note(AccountEvent::PassRemoved { user, pass });
         Ok(Outcome::Done)
     }
 }

@@ -1,29 +1,31 @@
 //! Creating, changing and deleting membership plans.
 
 use crate::{
-    accounts::identity::Identity,
-    apply::{Entry, check_version, full},
+    accounts::identity::AccountEvent,
+    apply::{Applier, check_version, full},
     format::{self, Added},
     ids::MembershipPlanId,
     keys::{
         self,
-        pending_work::{Affected, PendingWork},
+        pending_work::{AffectedUsers, PendingWork},
     },
     memberships::{
         plan::{MAX_PLANS, MembershipPlan, PlanChange},
         terms::Grant,
     },
-    reply::{Kind, Outcome, Refusal},
+    reply::{Outcome, RecordKind, Refusal},
     statistics::Month,
 };
 use std::collections::BTreeSet;
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(in crate::apply) fn membership_plan(
         &self,
         id: MembershipPlanId,
     ) -> Result<MembershipPlan, Refusal> {
-        keys::MEMBERSHIP_PLAN.get(self.store, id).ok_or(Refusal::NotFound(Kind::MembershipPlan))
+        keys::MEMBERSHIP_PLAN
+            .get(self.store, id)
+            .ok_or(Refusal::NotFound(RecordKind::MembershipPlan))
     }
 
     pub(super) fn save_plan(
@@ -59,7 +61,7 @@ impl Entry<'_> {
         if id.is_none() || plan != old {
             plan.version += 1;
             keys::MEMBERSHIP_PLAN.save(self.store, &plan);
-            self.note(Identity::PlanSaved { plan: plan.id });
+            self.note(AccountEvent::PlanSaved { plan: plan.id });
             let is_in_use = plan.members > 0
                 || plan.future_members.0.is_some()
                 || self.is_default_plan(plan.id);
@@ -68,7 +70,11 @@ impl Entry<'_> {
                 && format::has_allowances(self.stamp.format)
                 && self.keep_grant(&keys::FORMER_PLAN, plan.id, &before, &after);
             if is_in_use && has_new_charges {
-                self.resettle(Affected::Plan(Some(plan.id)), self.first_month_of_terms(), None);
+                self.resettle(
+                    AffectedUsers::Plan(Some(plan.id)),
+                    self.first_month_of_terms(),
+                    None,
+                );
             }
             if is_in_use && keys::WAIT.list(self.store, None, 1).pop().is_some() {
                 let plan = plan.id;
@@ -106,7 +112,7 @@ impl Entry<'_> {
             );
         }
         keys::MEMBERSHIP_PLAN.delete(self.store, id);
-        self.note(Identity::PlanDeleted { plan: id });
+        self.note(AccountEvent::PlanDeleted { plan: id });
         Ok(Outcome::Done)
     }
 }

@@ -2,37 +2,37 @@
 
 use super::charging::CHECKS_PER_MONTH;
 use crate::{
-    apply::Entry,
+    apply::Applier,
     format,
     ids::{TeamId, UserId},
     keys::{
         self,
-        pending_work::{Affected, PendingWork, Refund},
+        pending_work::{AffectedUsers, PendingWork, Refund},
     },
     memberships::{
         balance,
-        charges::{AllowanceKey, Cover, Source},
+        charges::{AllowanceKey, AllowanceSource, Cover},
         saved::SavedDay,
-        settlement::{self, Cause},
+        settlement::{self, SettlementCause},
         terms::team_grant,
     },
     statistics::Month,
 };
 use std::collections::BTreeSet;
 
-impl Entry<'_> {
+impl Applier<'_> {
     /// Settles a member's month, and notes what teams get back.
     pub(super) fn settle_and_refund(
         &mut self,
         (user, month): (UserId, Month),
-        cause: Cause,
+        cause: SettlementCause,
         saved: &[SavedDay],
     ) {
         let is_by_date = format::charges_by_date(self.stamp.format);
         for (allowance, cover, difference) in
             self.settle_month((user, month), cause, saved).changes()
         {
-            if let (Source::Team(team), Cover::Included, ..0) =
+            if let (AllowanceSource::Team(team), Cover::Included, ..0) =
                 (allowance.source, cover, difference)
             {
                 let is_saved = is_by_date && self.saved_by_this_entry(user, month).is_some();
@@ -65,7 +65,7 @@ impl Entry<'_> {
             let sum = keys::TEAM_MONTH.get(self.store, (month, team)).unwrap_or_default();
             let has_overage = sum.keys().any(|(_, cover)| *cover != Cover::Included);
             if has_overage && !format::charges_by_date(self.stamp.format) {
-                self.resettle(Affected::Team(team), month, None);
+                self.resettle(AffectedUsers::Team(team), month, None);
             } else if has_overage || refund.was_spent {
                 self.pass_on(refund, None);
             }
@@ -94,8 +94,11 @@ impl Entry<'_> {
             let change = refund.change.filter(|(changed, _)| *changed != user);
             let before = change
                 .map(|it| (it, settlement::days_to_save(self.store, user, month, self.stamp)));
-            let has_changed =
-                self.settle_month((user, month), Cause::Refund, &[]).changes().next().is_some();
+            let has_changed = self
+                .settle_month((user, month), SettlementCause::Refund, &[])
+                .changes()
+                .next()
+                .is_some();
             if let Some(((changed, index), days)) = before.filter(|_| has_changed) {
                 self.save_days(changed, month, index, &days);
             }

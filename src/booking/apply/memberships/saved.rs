@@ -1,7 +1,7 @@
 //! Saving charges before a change, and restoring them for its Undo: see [`crate::memberships::saved`].
 
 use crate::{
-    apply::Entry,
+    apply::Applier,
     bookings::booking::Booking,
     format,
     ids::UserId,
@@ -11,20 +11,20 @@ use crate::{
     },
     memberships::{
         balance,
-        charges::{Cover, Source},
-        month::{self, Booked},
-        saved::{Action, Change, MAX_CHANGES, SavedDay, UNDO_TERMS_WITHIN_MS},
-        settlement::{self, Cause},
+        charges::{AllowanceSource, Cover},
+        month::{self, CountedBooking},
+        saved::{MAX_CHANGES, SavedAction, SavedChange, SavedDay, UNDO_TERMS_WITHIN_MS},
+        settlement::{self, SettlementCause},
     },
     statistics::Month,
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     /// As [`Self::mark_new_terms`], for a change of this one user, before it is stored. It can be undone.
     pub(super) fn mark_own_new_terms(&mut self, user: UserId, from: Month) {
         if format::charges_by_date(self.stamp.format) {
             for month in month::booked_from(self.store, user, from) {
-                self.save_charges(user, month, Action::NewTerms);
+                self.save_charges(user, month, SavedAction::NewTerms);
             }
         }
         self.mark_new_terms(user, from);
@@ -35,14 +35,16 @@ impl Entry<'_> {
         if !format::charges_by_date(self.stamp.format) {
             return;
         }
-        for month in Booked::from(booking).months() {
+        for month in CountedBooking::from(booking).months() {
             let is_settled = keys::SETTLED_MONTH.get(self.store, (month, booking.user)).is_some();
             let is_plain = || {
                 let mut charges = balance::charges(self.store, booking.user, month).into_keys();
-                charges.all(|(key, cover)| (key.source, cover) == (Source::Plan, Cover::Included))
+                charges.all(|(key, cover)| {
+                    (key.source, cover) == (AllowanceSource::Plan, Cover::Included)
+                })
             };
             if is_settled && !is_plain() {
-                self.save_charges(booking.user, month, Action::Cancellation(booking.id));
+                self.save_charges(booking.user, month, SavedAction::Cancellation(booking.id));
             }
         }
     }
@@ -52,23 +54,30 @@ impl Entry<'_> {
         if !format::charges_by_date(self.stamp.format) {
             return;
         }
-        for month in Booked::from(booking).months() {
-            self.settle_undoing((booking.user, month), Cause::Booked(self.stamp.index), |it| {
-                it.action == Action::Cancellation(booking.id)
-            });
+        for month in CountedBooking::from(booking).months() {
+            self.settle_undoing(
+                (booking.user, month),
+                SettlementCause::Booked(self.stamp.index),
+                |it| it.action == SavedAction::Cancellation(booking.id),
+            );
         }
     }
 
-    fn changes(&self, user: UserId, month: Month) -> Vec<Change> {
+    fn changes(&self, user: UserId, month: Month) -> Vec<SavedChange> {
         keys::RECENT_CHANGES.get(self.store, (user, month)).unwrap_or_default()
     }
 
-    pub(super) fn saved_by_this_entry(&self, user: UserId, month: Month) -> Option<Change> {
+    pub(super) fn saved_by_this_entry(&self, user: UserId, month: Month) -> Option<SavedChange> {
         self.changes(user, month).pop().filter(|it| it.index == self.stamp.index)
     }
 
     /// Saves a member's month before this entry changes it.
-    pub(in crate::apply) fn save_charges(&mut self, user: UserId, month: Month, action: Action) {
+    pub(in crate::apply) fn save_charges(
+        &mut self,
+        user: UserId,
+        month: Month,
+        action: SavedAction,
+    ) {
         if self.saved_by_this_entry(user, month).is_some() {
             return;
         }
@@ -82,7 +91,7 @@ impl Entry<'_> {
         if changes.len() == MAX_CHANGES {
             keys::SAVED_DAY.delete_all_of(self.store, ((user, month), changes.remove(0).index));
         }
-        changes.push(Change { month, index, at, terms, action });
+        changes.push(SavedChange { month, index, at, terms, action });
         keys::RECENT_CHANGES.put(self.store, (user, month), &changes);
         self.save_days(user, month, index, &days);
         self.arm(Timer {
@@ -111,8 +120,8 @@ impl Entry<'_> {
     pub(super) fn settle_new_terms(&mut self, (user, month): (UserId, Month)) {
         let terms = settlement::terms_by_history(self.store, user, month);
         if self.saved_by_this_entry(user, month).is_none_or(|it| it.terms != terms) {
-            self.settle_undoing((user, month), Cause::NewTerms, |it| {
-                it.action == Action::NewTerms && it.terms == terms
+            self.settle_undoing((user, month), SettlementCause::NewTerms, |it| {
+                it.action == SavedAction::NewTerms && it.terms == terms
             });
         }
     }
@@ -121,8 +130,8 @@ impl Entry<'_> {
     pub(in crate::apply) fn settle_undoing(
         &mut self,
         (user, month): (UserId, Month),
-        cause: Cause,
-        is_undone: impl Fn(&Change) -> bool,
+        cause: SettlementCause,
+        is_undone: impl Fn(&SavedChange) -> bool,
     ) {
         let undone = self.changes(user, month).into_iter().rfind(is_undone);
         let saved = undone.map_or_else(Vec::new, |it| {
@@ -136,7 +145,7 @@ impl Entry<'_> {
             if self.saved_by_this_entry(user, month).is_some() {
                 self.save_days(user, month, self.stamp.index, &before);
             }
-            self.settle_and_refund((days[0].user, month), Cause::Other, days);
+            self.settle_and_refund((days[0].user, month), SettlementCause::Other, days);
         }
         self.settle_and_refund((user, month), cause, own.first().copied().unwrap_or_default());
     }

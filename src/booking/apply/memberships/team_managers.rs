@@ -1,8 +1,8 @@
 //! The commands of a team's manager, and the answers of the people whom they invite.
 
 use crate::{
-    accounts::{account::User, identity::Identity, unproven::is_stranger},
-    apply::{Entry, full},
+    accounts::{account::User, identity::AccountEvent, unproven::is_stranger},
+    apply::{Applier, full},
     authorization::managed_team,
     command::Actor,
     format,
@@ -12,11 +12,11 @@ use crate::{
         timer::{Timer, TimerKind},
     },
     memberships::team::{MAX_TEAM_INVITATIONS, TEAM_INVITATION_TTL_MS, TeamInvitation},
-    reply::{Kind, Outcome, Refusal},
+    reply::{Outcome, RecordKind, Refusal},
     text::Email,
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     /// The outcome does not depend on whether the address has an account, unless that account is in the team.
     pub(super) fn invite_to_team(&mut self, email: Email) -> Result<Outcome, Refusal> {
         let team = managed_team(self.store, self.actor).ok_or(Refusal::Forbidden)?;
@@ -50,7 +50,7 @@ impl Entry<'_> {
         keys::TEAM_INVITATION.save(self.store, &invitation);
         keys::INVITATION_OF_TEAM.insert(self.store, (team, invitation.id));
         self.arm(expiry(&invitation));
-        self.note(Identity::TeamInvitationMade { team, invitation: invitation.id });
+        self.note(AccountEvent::TeamInvitationMade { team, invitation: invitation.id });
         Ok(Outcome::TeamInvitation(invitation))
     }
 
@@ -66,7 +66,7 @@ impl Entry<'_> {
             user.email.as_ref() == Some(&it.email) && it.is_open(self.store, self.now())
         };
         let invitation = keys::TEAM_INVITATION.get(self.store, id).filter(is_own);
-        let invitation = invitation.ok_or(Refusal::NotFound(Kind::Invite))?;
+        let invitation = invitation.ok_or(Refusal::NotFound(RecordKind::Invite))?;
         // A member who could change teams at will could leave their allowances behind.
         let has_next_team = self.postponed().is_some() && user.next_team.0.is_some();
         if has_next_team || user.team().is_some_and(|own| own != invitation.team) {
@@ -90,7 +90,7 @@ impl Entry<'_> {
         keys::TEAM_INVITATION
             .get(self.store, id)
             .filter(may)
-            .ok_or(Refusal::NotFound(Kind::Invite))?;
+            .ok_or(Refusal::NotFound(RecordKind::Invite))?;
         self.remove_team_invitation(id);
         Ok(Outcome::Done)
     }
@@ -98,7 +98,7 @@ impl Entry<'_> {
     pub(super) fn remove_from_team(&mut self, id: UserId) -> Result<Outcome, Refusal> {
         let team = managed_team(self.store, self.actor).ok_or(Refusal::Forbidden)?;
         let user = keys::USER.get(self.store, id).filter(|it| it.team() == Some(team));
-        let mut user = user.ok_or(Refusal::NotFound(Kind::User))?;
+        let mut user = user.ok_or(Refusal::NotFound(RecordKind::User))?;
         if user.team.0.is_some_and(|it| it.is_manager) {
             return Err(Refusal::Forbidden);
         }
@@ -149,7 +149,10 @@ impl Entry<'_> {
     pub(in crate::apply) fn remove_team_invitation(&mut self, id: TeamInvitationId) {
         if let Some(invitation) = keys::TEAM_INVITATION.get(self.store, id) {
             self.forget_team_invitation(&invitation);
-            self.note(Identity::TeamInvitationRemoved { team: invitation.team, invitation: id });
+            self.note(AccountEvent::TeamInvitationRemoved {
+                team: invitation.team,
+                invitation: id,
+            });
         }
     }
 

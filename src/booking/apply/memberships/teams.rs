@@ -1,24 +1,24 @@
 //! Creating, changing and deleting teams, and putting a user into one.
 
 use crate::{
-    accounts::{account::User, identity::Identity},
-    apply::{Entry, check_version, full},
+    accounts::{account::User, identity::AccountEvent},
+    apply::{Applier, check_version, full},
     format::{self, Added},
     ids::{TeamId, UserId, ZoneId},
-    keys::{self, pending_work::Affected},
+    keys::{self, pending_work::AffectedUsers},
     memberships::{
         saved::UNDO_TERMS_WITHIN_MS,
         team::{FormerMember, MAX_TEAMS, Team, TeamChange, TeamMembership},
     },
-    reply::{Kind, Outcome, Refusal},
+    reply::{Outcome, RecordKind, Refusal},
     statistics::Month,
     text::Name,
 };
 use std::collections::BTreeSet;
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(in crate::apply) fn team(&self, id: TeamId) -> Result<Team, Refusal> {
-        keys::TEAM.get(self.store, id).ok_or(Refusal::NotFound(Kind::Team))
+        keys::TEAM.get(self.store, id).ok_or(Refusal::NotFound(RecordKind::Team))
     }
 
     /// The team with this name, which is created if there is none.
@@ -63,7 +63,7 @@ impl Entry<'_> {
         keys::TEAM_BY_NAME.delete(self.store, &old.name);
         keys::TEAM_BY_NAME.put(self.store, &team.name, &team.id);
         self.keep_zones(&old.zones, &team.zones);
-        self.note(Identity::TeamSaved { team: team.id });
+        self.note(AccountEvent::TeamSaved { team: team.id });
         if id.is_none() {
             keys::TEAM_COUNT.put(self.store, &(count + 1));
             self.begin_team_period(team.id);
@@ -72,7 +72,7 @@ impl Entry<'_> {
         let has_new_charges =
             self.keep_grant(&keys::FORMER_TEAM, team.id, &old.clone().into(), &team.clone().into());
         if has_new_charges {
-            self.resettle(Affected::Team(team.id), self.first_month_of_terms(), None);
+            self.resettle(AffectedUsers::Team(team.id), self.first_month_of_terms(), None);
         }
         self.retry_waits_later((team.zones == old.zones).then_some(team.id));
         Ok(team)
@@ -99,7 +99,7 @@ impl Entry<'_> {
             self.retry_waits_later(None);
         }
         keys::FORMER_TEAM.put(self.store, (id, Month::LAST), &team.into());
-        self.note(Identity::TeamDeleted { team: id });
+        self.note(AccountEvent::TeamDeleted { team: id });
         Ok(Outcome::Done)
     }
 
@@ -163,7 +163,7 @@ impl Entry<'_> {
         }
         user.team = Added(new);
         let is_manager = new.is_some_and(|it| it.is_manager);
-        self.note(Identity::TeamSet { user: user.id, team, is_manager });
+        self.note(AccountEvent::TeamSet { user: user.id, team, is_manager });
     }
 
     /// Keeps the list of the teams that a user has left in a month. Going back at once takes the entry off it.

@@ -3,13 +3,13 @@
 use crate::{
     accounts::{
         account::{User, UserStatus},
-        identity::Identity,
+        identity::AccountEvent,
     },
-    apply::Entry,
+    apply::Applier,
     format::{self, Added},
     ids::{MembershipPlanId, UserId},
     instant::DAY_MS,
-    keys::{self, Part, Table, pending_work::Affected},
+    keys::{self, KeyPart, Table, pending_work::AffectedUsers},
     memberships::{
         plan::MembershipPlan,
         terms::{Grant, MembershipChange},
@@ -20,7 +20,7 @@ use crate::{
     statistics::Month,
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     /// The earliest month whose terms can still change.
     pub(in crate::apply) fn month(&self) -> Month {
         let now = self.now();
@@ -45,7 +45,7 @@ impl Entry<'_> {
 
     /// Keeps the former terms of a plan or a team for the months to which its new ones do not apply. Returns whether a month has other
     /// allowances than it had.
-    pub(super) fn keep_grant<A: Part + Copy>(
+    pub(super) fn keep_grant<A: KeyPart + Copy>(
         &mut self,
         history: &Table<(A, Month), Grant>,
         id: A,
@@ -108,7 +108,7 @@ impl Entry<'_> {
         user.plan = Added(plan);
         self.change_plan(old, |it| it.members -= 1);
         self.change_plan(plan, |it| it.members += 1);
-        self.note(Identity::PlanSet { user: user.id, plan });
+        self.note(AccountEvent::PlanSet { user: user.id, plan });
         true
     }
 
@@ -164,7 +164,7 @@ impl Entry<'_> {
         } else {
             history.keep_before(self.store, UserId::NOBODY, month, &(old, None));
         }
-        self.resettle(Affected::Plan(None), self.first_month_of_terms(), None);
+        self.resettle(AffectedUsers::Plan(None), self.first_month_of_terms(), None);
         self.retry_waits_later(None);
     }
 }

@@ -1,13 +1,13 @@
 //! Closing months in bounded steps, and marking those that change afterwards.
 
 use crate::{
-    accounts::{account::UserStatus, identity::Identity},
-    apply::Entry,
+    accounts::{account::UserStatus, identity::AccountEvent},
+    apply::Applier,
     bookings::booking::Booking,
     format,
     instant::DAY_MS,
     keys,
-    memberships::month::{Booked, in_utc},
+    memberships::month::{CountedBooking, in_utc},
     reply::Refusal,
     statements::{
         closed::{
@@ -22,7 +22,7 @@ use crate::{
 /// How many payers one step stores. Other writes wait for no more than that.
 const PAYERS_PER_STEP: usize = 64;
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(super) fn close_month(&mut self, month: Month) -> Result<(), Refusal> {
         self.require_admin()?;
         // The proposer knows the time zones. This month has not ended in any of them.
@@ -63,7 +63,7 @@ impl Entry<'_> {
         keys::CLOSED_MONTHS.put(self.store, &months);
         if months.closing.is_none() {
             let own = std::mem::replace(&mut self.actor, closing.actor);
-            self.note(Identity::MonthClosed { month });
+            self.note(AccountEvent::MonthClosed { month });
             self.actor = own;
         }
     }
@@ -126,7 +126,7 @@ impl Entry<'_> {
         } else if !booking.is_anonymous()
             && booking.interval.starts() <= self.now().plus_ms(2 * DAY_MS)
         {
-            for month in Booked::from(booking).months() {
+            for month in CountedBooking::from(booking).months() {
                 self.mark_changed(Payer::Member(booking.user), month);
             }
         }

@@ -1,12 +1,12 @@
 //! Recording outside customers with their bookings.
 
 use crate::{
-    apply::Entry,
+    apply::Applier,
     bookings::booking::Booking,
     format,
     ids::CustomerId,
     keys,
-    memberships::month::Booked,
+    memberships::month::CountedBooking,
     statements::{
         customer::{Customer, UNNAMED, key_of},
         line::Payer,
@@ -15,7 +15,7 @@ use crate::{
     statistics::Month,
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     /// Call this for a new booking, once its guest is stored.
     pub(in crate::apply) fn record_customer(&mut self, booking: &Booking) {
         if !booking.has_no_host() || !format::stores_sales(self.stamp.format) {
@@ -61,7 +61,7 @@ impl Entry<'_> {
         let Some(id) = self.customer_of(booking) else {
             return;
         };
-        for month in Booked::from(booking).months() {
+        for month in CountedBooking::from(booking).months() {
             keys::BOOKING_OF_CUSTOMER.put(self.store, (month, (id, booking.id)), &id);
             self.mark_changed(Payer::Customer(id), month);
             if let Some(old) = keys::CUSTOMER

@@ -1,7 +1,7 @@
 //! The exceptions that staff make: waivers, recorded visits, and bookings beyond an allowance.
 
 use crate::{
-    apply::Entry,
+    apply::Applier,
     authorization::own_booking,
     bookings::{booking::Booking, info::NewInfo, origin::Origin},
     command::{Actor, Placement},
@@ -13,8 +13,11 @@ use crate::{
         timer::{Timer, TimerKind},
     },
     ledger::EventKind,
-    memberships::{balance, month::Booked, saved::Action, settlement::Cause, terms::Terms},
-    reply::{Invalid, Kind, Refusal},
+    memberships::{
+        balance, month::CountedBooking, saved::SavedAction, settlement::SettlementCause,
+        terms::Terms,
+    },
+    reply::{Invalid, RecordKind, Refusal},
     statements::Exception,
     text::Notice,
 };
@@ -27,7 +30,7 @@ fn minutes_of(interval: crate::Interval) -> u16 {
         .expect("a booking lasts about a week at most")
 }
 
-impl Entry<'_> {
+impl Applier<'_> {
     /// A booking whose waiver the caller may change. An anonymous one is charged only as part of a sum.
     fn booking_to_waive(&self, id: BookingId) -> Result<Booking, Refusal> {
         let booking = own_booking(self.store, self.actor, id)?;
@@ -55,12 +58,12 @@ impl Entry<'_> {
             return Ok(booking);
         }
         if !booking.is_anonymous() {
-            for month in Booked::from(&booking).months() {
-                self.save_charges(booking.user, month, Action::Waiver(id));
+            for month in CountedBooking::from(&booking).months() {
+                self.save_charges(booking.user, month, SavedAction::Waiver(id));
             }
         }
         self.set_waiver(&mut booking, Some((minutes, reason)));
-        self.mark_unsettled(&booking, Cause::Other);
+        self.mark_unsettled(&booking, SettlementCause::Other);
         self.retry_waits_of(booking.user);
         Ok(booking)
     }
@@ -72,12 +75,12 @@ impl Entry<'_> {
         }
         self.set_waiver(&mut booking, None);
         if !booking.is_anonymous() {
-            for month in Booked::from(&booking).months() {
+            for month in CountedBooking::from(&booking).months() {
                 // A pass that was given after the booking does not pay for it.
                 self.settle_undoing(
                     (booking.user, month),
-                    Cause::Booked(index_of(id.number())),
-                    |it| it.action == Action::Waiver(id),
+                    SettlementCause::Booked(index_of(id.number())),
+                    |it| it.action == SavedAction::Waiver(id),
                 );
             }
         }
@@ -102,7 +105,7 @@ impl Entry<'_> {
         }
         self.commit_waiver(booking);
         if let Some(approved) = booking.as_approved() {
-            self.mark_unsettled(&approved, Cause::Other);
+            self.mark_unsettled(&approved, SettlementCause::Other);
         }
         self.record(booking.space, EventKind::Exception { booking: booking.id, what });
     }
@@ -152,7 +155,8 @@ impl Entry<'_> {
         placement: &Placement,
         info: Option<NewInfo>,
     ) -> Result<Booking, Refusal> {
-        let space = keys::DESK.get(self.store, desk).ok_or(Refusal::NotFound(Kind::Desk))?.space;
+        let space =
+            keys::DESK.get(self.store, desk).ok_or(Refusal::NotFound(RecordKind::Desk))?.space;
         self.require_staff_of(space)?;
         if is_visit {
             self.check_visit(for_user, placement).map_err(Refusal::Invalid)?;

@@ -7,13 +7,13 @@ mod names;
 mod sales;
 mod upgrade;
 
-use super::Entry;
+use super::Applier;
 use crate::{
     reply::{Outcome, Refusal},
     statements::StatementCommand,
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     pub(super) fn decide_statement(
         &mut self,
         command: StatementCommand,

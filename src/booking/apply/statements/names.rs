@@ -4,7 +4,7 @@
 
 use crate::{
     accounts::account::UserStatus,
-    apply::Entry,
+    apply::Applier,
     bookings::booking::Booking,
     format,
     ids::{CustomerId, UserId},
@@ -22,7 +22,7 @@ use crate::{
     statistics::Month,
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     /// The months up to `last` that still keep names, and in which a payer has a line to invoice.
     fn months_to_invoice(&self, payer: Payer, last: Month) -> Vec<Month> {
         let months = std::iter::successors(Some(last), |it| it.previous());

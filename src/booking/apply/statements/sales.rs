@@ -3,7 +3,7 @@
 use crate::{
     Actor,
     accounts::account::{User, UserStatus},
-    apply::Entry,
+    apply::Applier,
     command::UNDO_WITHIN_MS,
     format,
     ids::{MembershipPlanId, TeamId, UserId},
@@ -13,12 +13,12 @@ use crate::{
     spaces::{calendar::LocalDate, layout::Desk},
     statements::{
         line::Payer,
-        sales::{self, AssignedDesk, Period, PlanChanged, SoldPass},
+        sales::{self, AssignmentPeriod, PlanChanged, SalesPeriod, SoldPass},
     },
     statistics::Month,
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     fn stores_sales(&self) -> bool {
         format::stores_sales(self.stamp.format)
     }
@@ -92,7 +92,7 @@ impl Entry<'_> {
         }
     }
 
-    pub(super) fn last_assignment(&self, user: UserId, desk: &Desk) -> Option<AssignedDesk> {
+    pub(super) fn last_assignment(&self, user: UserId, desk: &Desk) -> Option<AssignmentPeriod> {
         keys::ASSIGNED_DESK.all_of(self.store, user).into_iter().rfind(|it| it.desk == desk.id)
     }
 
@@ -101,12 +101,13 @@ impl Entry<'_> {
         user: UserId,
         desk: &Desk,
         recorded_on: LocalDate,
-        period: Period,
+        period: SalesPeriod,
     ) {
         let label = desk.label.clone();
         let kind = desk.kind();
         let changed_at = self.now();
-        let record = AssignedDesk { desk: desk.id, recorded_on, label, kind, period, changed_at };
+        let record =
+            AssignmentPeriod { desk: desk.id, recorded_on, label, kind, period, changed_at };
         keys::ASSIGNED_DESK.put(self.store, (user, (desk.id, recorded_on)), &record);
     }
 
@@ -117,9 +118,9 @@ impl Entry<'_> {
         let (recorded_on, period) = match self.last_assignment(user, desk) {
             Some(it) if it.period.until.is_none() => return,
             Some(it) if self.can_take_back(it.period.until, it.changed_at) => {
-                (it.recorded_on, Period { until: None, ..it.period })
+                (it.recorded_on, SalesPeriod { until: None, ..it.period })
             }
-            _ => (self.today(), Period::starting(self.today())),
+            _ => (self.today(), SalesPeriod::starting(self.today())),
         };
         self.save_assigned_desk(user, desk, recorded_on, period);
     }
@@ -141,7 +142,7 @@ impl Entry<'_> {
             return keys::ASSIGNED_DESK.delete(self.store, (user, (desk.id, it.recorded_on)));
         }
         let until = Some(self.today());
-        self.save_assigned_desk(user, desk, it.recorded_on, Period { until, ..it.period });
+        self.save_assigned_desk(user, desk, it.recorded_on, SalesPeriod { until, ..it.period });
     }
 
     /// Call this once a desk or its space is archived or restored.
@@ -157,7 +158,7 @@ impl Entry<'_> {
 
     pub(in crate::apply) fn begin_team_period(&mut self, team: TeamId) {
         if self.stores_sales() {
-            let period = Period::starting(self.today());
+            let period = SalesPeriod::starting(self.today());
             keys::TEAM_PERIOD.put(self.store, team, &Some(period));
         }
     }
@@ -168,9 +169,9 @@ impl Entry<'_> {
             let today = self.today();
             let first = self.month();
             let old = keys::TEAM_PERIOD.get(self.store, team).flatten();
-            let period = Period {
+            let period = SalesPeriod {
                 until: Some(today),
-                ..old.unwrap_or(Period { first, from: None, until: None })
+                ..old.unwrap_or(SalesPeriod { first, from: None, until: None })
             };
             keys::TEAM_PERIOD.put(
                 self.store,

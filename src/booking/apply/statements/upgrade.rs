@@ -2,7 +2,7 @@
 
 use crate::{
     accounts::account::User,
-    apply::Entry,
+    apply::Applier,
     bookings::booking::Booking,
     ids::{PassId, TeamId, UserId},
     instant::Instant,
@@ -10,19 +10,19 @@ use crate::{
     memberships::{
         balance,
         charged_time::parts,
-        charges::Source,
-        month::{self, Booked},
+        charges::AllowanceSource,
+        month::{self, CountedBooking},
         team::FormerMember,
     },
     spaces::calendar::LocalDate,
     statements::{
-        sales::{self, Period, USERS_PER_STEP},
+        sales::{self, SalesPeriod, USERS_PER_STEP},
         used::Used,
     },
     statistics::Month,
 };
 
-impl Entry<'_> {
+impl Applier<'_> {
     /// Call this once for every booking that may be from before format 9.
     pub(in crate::apply) fn record_former_booking(&mut self, booking: &Booking) {
         if booking.has_no_host() {
@@ -30,7 +30,7 @@ impl Entry<'_> {
                 self.record_customer(booking);
             }
         } else if booking.is_anonymous() && booking.is_active() {
-            let booked = Booked::from(booking);
+            let booked = CountedBooking::from(booking);
             for month in booked.months() {
                 let key = (month, UserId::NOBODY);
                 let mut sums = keys::ANONYMOUS_SUMS.get(self.store, key).unwrap_or_default();
@@ -61,7 +61,7 @@ impl Entry<'_> {
                 if self.last_assignment(user.id, &desk).is_none()
                     && !sales::is_archived(self.store, &desk)
                 {
-                    let period = Period { first: self.month(), from: None, until: None };
+                    let period = SalesPeriod { first: self.month(), from: None, until: None };
                     self.save_assigned_desk(user.id, &desk, self.today(), period);
                 }
             }
@@ -87,7 +87,7 @@ impl Entry<'_> {
             // A team that was left within the month is named only by its charges.
             if keys::SETTLED_MONTH.get(self.store, (month, user.id)).is_some() {
                 for (key, _) in balance::charges(self.store, user.id, month).into_keys() {
-                    if let Source::Team(team) = key.source {
+                    if let AllowanceSource::Team(team) = key.source {
                         spans.push((team, month));
                     }
                 }
@@ -123,9 +123,9 @@ impl Entry<'_> {
         let until =
             keys::TEAM.get(self.store, team).is_none().then(|| last.dates().last()).flatten();
         let period = match keys::TEAM_PERIOD.get(self.store, team) {
-            None => Period { first, from: None, until },
+            None => SalesPeriod { first, from: None, until },
             Some(Some(old)) if old.from.is_none() => {
-                Period { first: first.min(old.first), until: until.max(old.until), ..old }
+                SalesPeriod { first: first.min(old.first), until: until.max(old.until), ..old }
             }
             Some(_) => return,
         };

@@ -8,7 +8,7 @@ use crate::{
     keys,
     meetings::attendee::Person,
     memberships::team::is_kept_from,
-    reply::{Invalid, Kind, Quota, Refusal},
+    reply::{Invalid, Quota, RecordKind, Refusal},
     spaces::{desk_kind::DeskKind, layout::Desk},
     statistics::Month,
 };
@@ -62,7 +62,7 @@ pub(crate) fn check_capacity<'a>(
     if people.is_empty() {
         return Ok(());
     }
-    let desk = keys::DESK.get(store, desk).ok_or(Refusal::NotFound(Kind::Desk))?;
+    let desk = keys::DESK.get(store, desk).ok_or(Refusal::NotFound(RecordKind::Desk))?;
     let organiser = keys::USER.get(store, organiser).filter(|_| format::counts_recipients(format));
     let own = organiser.and_then(|it| it.email);
     let others = people.iter().filter(|it| own.is_none() || it.email != own);

@@ -3,7 +3,7 @@
 use super::{Case, Verdict, kept, only_shrinks};
 use crate::{
     accounts::account::User,
-    bookings::origin::When,
+    bookings::origin::Applies,
     format,
     ids::UserId,
     instant::{HOUR_MS, Interval},
@@ -13,7 +13,7 @@ use crate::{
     memberships::{
         balance::{self, PROPOSED, Proposal},
         charges::Cover,
-        month::{Booked, booked_ms, part_in},
+        month::{CountedBooking, booked_ms, part_in},
         plan::MembershipPlan,
         settlement,
         team::is_kept_from,
@@ -125,9 +125,9 @@ impl Case<'_> {
     }
 
     /// The bookings that the candidate becomes: itself, and the part of a running booking that stays at its old desk.
-    pub(crate) fn as_booked(&self) -> impl Iterator<Item = Booked> + use<> {
-        let old = self.candidate.moving.map(|moving| Booked::from(moving.booking));
-        let new = Booked {
+    pub(crate) fn as_booked(&self) -> impl Iterator<Item = CountedBooking> + use<> {
+        let old = self.candidate.moving.map(|moving| CountedBooking::from(moving.booking));
+        let new = CountedBooking {
             id: old.map_or(PROPOSED, |old| old.id),
             kind: old.filter(|_| self.only_shrinks()).map_or(self.desk.kind(), |old| old.kind),
             interval: self.interval(),
@@ -139,22 +139,26 @@ impl Case<'_> {
                 .unwrap_or(0),
             released_index: None,
         };
-        let used =
-            old.zip(self.used()).map(|(old, interval)| Booked { id: PROPOSED, interval, ..old });
+        let used = old.zip(self.used()).map(|(old, interval)| CountedBooking {
+            id: PROPOSED,
+            interval,
+            ..old
+        });
         std::iter::once(new).chain(used)
     }
 
     /// The bookings that are charged until staff decide, if the candidate is a change that waits.
-    pub(crate) fn while_waiting(&self) -> Option<Vec<Booked>> {
+    pub(crate) fn while_waiting(&self) -> Option<Vec<CountedBooking>> {
         let old = self.candidate.moving?.booking;
         let approved = if let Some(approved) = old.as_approved() {
-            let is_by_member = self.candidate.policy.needs_approval != When::Never;
+            let is_by_member = self.candidate.policy.needs_approval != Applies::Never;
             let leaves = is_by_member && !self.needs_approval() && !self.only_shrinks();
             let returns = only_shrinks(&approved, self.desk.id, self.interval());
-            (!leaves && !returns).then(|| Booked::from(&approved))?
+            (!leaves && !returns).then(|| CountedBooking::from(&approved))?
         } else {
             let waits = self.needs_approval() && !old.is_pending() && old.hold.is_none();
-            (waits && format::remembers_approvals(self.format)).then(|| Booked::from(old))?
+            (waits && format::remembers_approvals(self.format))
+                .then(|| CountedBooking::from(old))?
         };
         let new = self.as_booked().next()?;
         let (own, is_held) = charged_while_waiting(new, approved);
@@ -174,8 +178,8 @@ impl Case<'_> {
         }
     }
 
-    fn fits_allowances(&self, user: UserId, added: &[Booked]) -> Verdict {
-        let replaced = self.candidate.moving.map(|it| Booked::from(it.booking));
+    fn fits_allowances(&self, user: UserId, added: &[CountedBooking]) -> Verdict {
+        let replaced = self.candidate.moving.map(|it| CountedBooking::from(it.booking));
         let proposal = Proposal { user, replaced, added, now: self.now, format: self.format };
         for (month, settled) in proposal.settle(&mut ScratchStore::over(self.store)) {
             self.is_charged.set(self.is_charged.get() || !settled.after.is_empty());

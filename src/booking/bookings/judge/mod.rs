@@ -19,8 +19,8 @@
 //!
 //! Limits are those of the desk's zone where it has rules of its own ([`ZoneRules`]), else the space's.
 //!
-//! Each rule reads a bounded number of keys, whatever the history: the desk's and the user's sheets of the days that the
-//! interval touches, with the buffer around it, the desk's sheet of blocks, and for quotas the user's sheets of the days that can be booked, and the
+//! Each rule reads a bounded number of keys, whatever the history: the desk's and the user's timetables of the days that the
+//! interval touches, with the buffer around it, the desk's timetable of blocks, and for quotas the user's timetables of the days that can be booked, and the
 //! rules of each zone on them.
 
 mod changes;
@@ -40,7 +40,7 @@ use crate::{
     format,
     ids::{BookingId, SpaceId, UserId},
     instant::{DAY_MS, HOUR_MS, Instant, Interval, MINUTE_MS},
-    keys::{self, desk_sheet::Taken},
+    keys::{self, desk_timetable::Taken},
     meetings::approval::Approval,
     reply::Refusal,
     spaces::layout::{Desk, Rules, Space, ZoneRules},
@@ -51,11 +51,11 @@ use std::{
     sync::Arc,
 };
 
-/// The shortest booking, in milliseconds. It bounds the length of a sheet. No slot is this short.
+/// The shortest booking, in milliseconds. It bounds the length of a timetable. No slot is this short.
 pub(crate) const MIN_BOOKING_MS: u64 = 10 * MINUTE_MS;
 /// The longest booking in a week without a clock change, in milliseconds.
 const WEEK_MS: u64 = 7 * DAY_MS;
-/// The longest booking, in milliseconds: a week in which the clocks go back. It bounds the number of sheets that a booking touches.
+/// The longest booking, in milliseconds: a week in which the clocks go back. It bounds the number of timetables that a booking touches.
 pub(crate) const MAX_BOOKING_MS: u64 = WEEK_MS + HOUR_MS;
 /// The most UTC days that a booking touches: seven whole ones, and a part of one on each side.
 pub(crate) const MAX_DAYS_TOUCHED: usize = 9;
@@ -615,8 +615,8 @@ impl<'a> Case<'a> {
     fn not_blocked(&self) -> Verdict {
         let space = self.desk.space;
         let interval = self.interval();
-        let sheet = keys::block_sheet::get(self.store, space, self.desk.id);
-        let in_the_way = sheet.iter().find(|blocked| {
+        let timetable = keys::block_timetable::get(self.store, space, self.desk.id);
+        let in_the_way = timetable.iter().find(|blocked| {
             blocked.interval.overlaps(interval) && blocked.is_in_force(self.now, self.format)
         });
         in_the_way.map_or(Verdict::Satisfied, |blocked| {
@@ -631,8 +631,10 @@ impl<'a> Case<'a> {
     fn desk_free(&self) -> Verdict {
         let interval = self.interval();
         for day in self.days_touched() {
-            let sheet = keys::desk_sheet::get(self.store, self.desk.space, day, self.desk.id);
-            let in_the_way = sheet.overlapping(interval).find(|taken| self.is_other(taken.booking));
+            let timetable =
+                keys::desk_timetable::get(self.store, self.desk.space, day, self.desk.id);
+            let in_the_way =
+                timetable.overlapping(interval).find(|taken| self.is_other(taken.booking));
             if let Some(taken) = in_the_way {
                 return Verdict::Broken(Refusal::SlotTaken { taken: taken.interval });
             }
@@ -649,8 +651,10 @@ impl<'a> Case<'a> {
         }
         let around = interval.widened(u64::from(minutes) * MINUTE_MS);
         for day in around.days().take(MAX_DAYS_TOUCHED + 2) {
-            let sheet = keys::desk_sheet::get(self.store, self.desk.space, day, self.desk.id);
-            let near = sheet.overlapping(around).filter(|taken| !taken.interval.overlaps(interval));
+            let timetable =
+                keys::desk_timetable::get(self.store, self.desk.space, day, self.desk.id);
+            let near =
+                timetable.overlapping(around).filter(|taken| !taken.interval.overlaps(interval));
             for taken in near.filter(|taken| self.is_other(taken.booking)) {
                 if !self.is_the_users(&taken) && self.comes_closer_to(taken.interval) {
                     let taken = taken.interval;
@@ -663,16 +667,18 @@ impl<'a> Case<'a> {
 
     fn is_the_users(&self, taken: &Taken) -> bool {
         let day = taken.interval.starts().day();
-        let stays = keys::user_sheet::get(self.store, self.candidate.user, self.desk.kind(), day);
+        let stays =
+            keys::user_timetable::get(self.store, self.candidate.user, self.desk.kind(), day);
         stays.lines().any(|stay| stay.booking == taken.booking)
     }
 
     fn user_free(&self) -> Verdict {
         let interval = self.interval();
         for day in self.days_touched() {
-            let sheet =
-                keys::user_sheet::get(self.store, self.candidate.user, self.desk.kind(), day);
-            let in_the_way = sheet.overlapping(interval).find(|stay| self.is_other(stay.booking));
+            let timetable =
+                keys::user_timetable::get(self.store, self.candidate.user, self.desk.kind(), day);
+            let in_the_way =
+                timetable.overlapping(interval).find(|stay| self.is_other(stay.booking));
             if let Some(stay) = in_the_way {
                 return Verdict::Broken(Refusal::UserAlreadyBooked { booking: stay.booking });
             }

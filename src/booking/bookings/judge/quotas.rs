@@ -6,19 +6,19 @@ use crate::{
     format,
     ids::{BookingId, ZoneId},
     instant::{HOUR_MS, Interval, UtcDay},
-    keys::{self, user_sheet::Stay},
+    keys::{self, user_timetable::Stay},
     reply::{Quota, Refusal},
     spaces::layout::{MAX_DAYS_AHEAD, ZoneRules},
 };
 
-/// The most sheets read to count a user's open bookings.
-const MAX_OPEN_SHEETS: usize = MAX_DAYS_AHEAD as usize + 31;
+/// The most timetables read to count a user's open bookings.
+const MAX_OPEN_TIMETABLES: usize = MAX_DAYS_AHEAD as usize + 31;
 
 impl Case<'_> {
-    fn stays(&self, first: UtcDay, sheets: usize) -> Vec<Stay> {
+    fn stays(&self, first: UtcDay, timetables: usize) -> Vec<Stay> {
         let user = self.candidate.user;
         let kind = self.desk.kind();
-        keys::user_sheet::of_kind_from_day(self.store, user, kind, first, sheets)
+        keys::user_timetable::of_kind_from_day(self.store, user, kind, first, timetables)
     }
 
     /// Returns the stays that count towards the user's quota here. The booking that is being moved does not count.
@@ -71,7 +71,7 @@ impl Case<'_> {
             return Verdict::Satisfied;
         };
         let today = self.now.day();
-        let stays = self.stays(today, MAX_OPEN_SHEETS);
+        let stays = self.stays(today, MAX_OPEN_TIMETABLES);
         let sets = |zone: &ZoneRules| zone.open_bookings_per_user.is_some();
         let counted = self.counted(&stays, sets);
         let open = counted.filter(|stay| stay.interval.ends() > self.now);
@@ -119,8 +119,8 @@ impl Case<'_> {
             }
         };
         let first = week.starts().day();
-        let sheets = week.days().count();
-        let mut stays = self.stays(first, sheets);
+        let timetables = week.days().count();
+        let mut stays = self.stays(first, timetables);
         if let Some(used) = self.used() {
             // The used part at the old desk becomes a separate booking.
             for stay in stays.iter_mut().filter(|stay| !self.is_other(stay.booking)) {

@@ -3,7 +3,7 @@
 use super::{Case, MIN_BOOKING_MS, may_change};
 use crate::{
     View,
-    bookings::{booking::Booking, origin::When},
+    bookings::{booking::Booking, origin::Applies},
     format,
     instant::{Interval, MINUTE_MS},
     reply::Refusal,
@@ -29,7 +29,7 @@ pub(crate) fn may_move(
 /// The part of a running booking that stays at its old desk when the rest starts at another.
 pub(crate) fn used_before(booking: &Booking, rest: Interval) -> Option<Interval> {
     let used = Interval::new(booking.interval.starts(), rest.starts()).ok();
-    // A shorter part arises only between two slot grids, and sheets have no room for many of them.
+    // A shorter part arises only between two slot grids, and timetables have no room for many of them.
     used.filter(|used| used.length_ms() >= MIN_BOOKING_MS)
 }
 
@@ -124,6 +124,6 @@ impl<'a> Case<'a> {
     }
 
     fn always_has_running_slot(&self) -> bool {
-        self.candidate.policy.running_slot == When::Always
+        self.candidate.policy.running_slot == Applies::Always
     }
 }

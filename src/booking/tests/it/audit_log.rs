@@ -5,7 +5,7 @@ use mesto_booking::{
     bookings::waitlist::HOLD_MS,
     codec,
     command::Command,
-    ledger::{Break, ChainHash, Record, StateWalk, Walked},
+    ledger::{Break, ChainHash, LedgerRecord, StateWalk, Walked},
     query::{self, AuditFilter, MAX_WALKED},
 };
 
@@ -86,7 +86,7 @@ fn rewritten_tail_fails_the_head_and_full_rewrite_fails_a_saved_hash() {
     let kept = query::last_record_upto(&world.store, u64::MAX).unwrap();
     let mut chain = ChainHash::START;
     for (number, (key, value)) in records(&world.store).into_iter().enumerate() {
-        let mut record: Record = codec::decode(&value).unwrap();
+        let mut record: LedgerRecord = codec::decode(&value).unwrap();
         if number == 1 {
             record.event.at = Instant::MAX;
         }
@@ -138,14 +138,14 @@ fn the_trail_is_filtered_and_paged() {
         AuditFilter { actor: Some(every[0].event.actor), ..AuditFilter::default() },
         AuditFilter { from: Some(places[4].0), to: Some(places[2].0), ..AuditFilter::default() },
     ];
-    let tests: [&dyn Fn(&Record) -> bool; 4] = [
+    let tests: [&dyn Fn(&LedgerRecord) -> bool; 4] = [
         &|r| r.event.kind.name() == "cancelled",
         &|r| r.event.kind.booking() == every[0].event.kind.booking(),
         &|r| r.event.actor == every[0].event.actor,
         &|r| (places[4].0..=places[2].0).contains(&r.event.index),
     ];
     for (filter, test) in filters.iter().zip(tests) {
-        let expected: Vec<Record> = every.iter().filter(|r| test(r)).cloned().collect();
+        let expected: Vec<LedgerRecord> = every.iter().filter(|r| test(r)).cloned().collect();
         assert!(!expected.is_empty() && expected.len() < every.len());
         assert_eq!(all(filter, 2), expected, "{filter:?}");
     }

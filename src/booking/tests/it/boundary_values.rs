@@ -4,7 +4,7 @@ use mesto_booking::{
     Actor, Interval, Outcome, Refusal,
     bookings::{
         bulk_cancel::{BulkCancel, MAX_BULK_CANCEL_DAYS, MAX_BULK_CANCEL_DESKS},
-        waitlist::{Wanted, ZonePlacements, is_within_bounds},
+        waitlist::{WantedDesks, ZonePlacements, is_within_bounds},
     },
     command::Command,
     ids::{DeskId, ZoneId},
@@ -161,7 +161,7 @@ fn floor_limits_desks_and_refuses_duplicate_zones() {
 fn wait_is_limited_to_few_features_one_interval_and_one_space() {
     let mut world = World::new();
     let (_, hall, desk) = world.make_one_desk();
-    let wanted = |features: usize| Wanted {
+    let wanted = |features: usize| WantedDesks {
         hall,
         zone: None,
         desk: None,

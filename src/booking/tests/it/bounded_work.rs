@@ -8,13 +8,13 @@ use mesto_booking::{
         invite::MAX_INVITES,
     },
     bookings::{
-        bulk_cancel::{BulkCancel, MAX_SHEETS_READ},
+        bulk_cancel::{BulkCancel, MAX_TIMETABLES_READ},
         waitlist::MAX_WAITS_PER_USER,
     },
     command::Command,
     ids::{DeskId, EmailId, HallId, SpaceId, UserId},
     instant::DAY_MS,
-    mail::{MAX_ATTEMPTS, MAX_REPORTED, MailCommand, SendAttempt, Trouble, max_failed_emails},
+    mail::{MAX_ATTEMPTS, MAX_REPORTED, MailCommand, MailFailure, SendAttempt, max_failed_emails},
     query::{self, AuditFilter, BookingFilter, UserFilter},
     secret::TokenHash,
     spaces::layout::CheckIn,
@@ -62,8 +62,13 @@ fn fill(world: &mut World, space: SpaceId, desk: DeskId, name: &str, days: Range
     world.import(space, rows);
 }
 
-/// Bulk-cancels forty days of an empty hall, reading `sheets_a_day` sheets for each day, and checks where one entry stops.
-fn bulk_cancel_empty_hall(world: &mut World, space: SpaceId, hall: HallId, sheets_a_day: usize) {
+/// Bulk-cancels forty days of an empty hall, reading `timetables_a_day` timetables for each day, and checks where one entry stops.
+fn bulk_cancel_empty_hall(
+    world: &mut World,
+    space: SpaceId,
+    hall: HallId,
+    timetables_a_day: usize,
+) {
     let bulk_cancel = BulkCancel {
         interval: Interval::new(moment(2, 0), moment(42, 0)).unwrap(),
         hall: Some(hall),
@@ -72,13 +77,13 @@ fn bulk_cancel_empty_hall(world: &mut World, space: SpaceId, hall: HallId, sheet
         notice: None,
     };
     let cleared = world.must(Actor::Operator, Command::BulkCancel { space, bulk_cancel });
-    let days = MAX_SHEETS_READ.div_ceil(sheets_a_day) as u64;
+    let days = MAX_TIMETABLES_READ.div_ceil(timetables_a_day) as u64;
     let expected = Outcome::BulkCancelled { cancelled: 0, resume_at: Some(moment(2 + days, 0)) };
     assert_eq!(cleared, expected);
 }
 
 #[test]
-fn bulk_cancel_limits_sheets_and_returns_a_resume_point() {
+fn bulk_cancel_limits_timetables_and_returns_a_resume_point() {
     let mut world = World::new();
     let space = world.make_space("nevsky", |_| {});
     let [main, attic] = ["main", "attic"].map(|name| world.make_hall(space, name));
@@ -90,7 +95,7 @@ fn bulk_cancel_limits_sheets_and_returns_a_resume_point() {
 }
 
 #[test]
-fn bulk_cancel_of_an_empty_hall_counts_other_halls_sheets() {
+fn bulk_cancel_of_an_empty_hall_counts_other_halls_timetables() {
     let mut world = World::new();
     let space = world.make_space("nevsky", |_| {});
     let [full, empty] = ["full", "empty"].map(|name| world.make_hall(space, name));
@@ -118,7 +123,7 @@ fn newest_abandoned_emails_are_kept() {
         let emails = (0..number).map(|n| EmailId::assigned(index, u16::try_from(n).unwrap()));
         let failed = emails.map(|email| SendAttempt {
             email,
-            trouble: Some(Trouble::Malformed),
+            trouble: Some(MailFailure::Malformed),
             retry_in_ms: 0,
         });
         let to = EmailId::assigned(index + 1, 0).number();
@@ -146,7 +151,7 @@ fn email_attempts_and_retry_queue_are_bounded() {
     let mut world = World::new();
     let attempt = |index, n: usize| SendAttempt {
         email: EmailId::assigned(index, u16::try_from(n).unwrap()),
-        trouble: Some(Trouble::Postponed { code: 451 }),
+        trouble: Some(MailFailure::Postponed { code: 451 }),
         retry_in_ms: 0,
     };
     let numbers = |world: &World| {

@@ -2,7 +2,7 @@
 
 use mesto_booking::{
     Actor, Command, DedupKey, Envelope, Fingerprint, Placement,
-    bookings::waitlist::{Wanted, ZonePlacements},
+    bookings::waitlist::{WantedDesks, ZonePlacements},
     command::ImportRow,
     ids::{BookingId, DeskId, HallId, SpaceId, UserId},
     instant::DAY_MS,
@@ -59,7 +59,7 @@ pub(crate) fn join_waitlist(
     Command::JoinWaitlist {
         answers: Default::default(),
         for_user: None,
-        wanted: Wanted {
+        wanted: WantedDesks {
             hall,
             zone: None,
             desk,

@@ -12,7 +12,7 @@ use mesto_booking::{
     format::Since,
     ids::HallId,
     query,
-    spaces::removal::{Progress, Removal, Target},
+    spaces::removal::{Removal, RemovalProgress, RemovalTarget},
 };
 
 use crate::world::{World, hall_draft};
@@ -101,10 +101,10 @@ fn a_picture_stays_when_its_hall_is_saved_and_goes_with_it() {
     world.must(Actor::Operator, save);
     assert!(shown(&world, hall) == image.bytes);
     let removal = Removal {
-        target: Target::Space(space),
+        target: RemovalTarget::Space(space),
         cancel_bookings: false,
         notice: None,
-        progress: Progress::default(),
+        progress: RemovalProgress::default(),
     };
     world.must(Actor::Operator, Command::Remove { since: Since, removal });
     assert_eq!(stored(&world), (0, 0));

@@ -7,7 +7,7 @@ use mesto_booking::{
     decode_reply,
     instant::{DAY_MS, MINUTE_MS},
     query,
-    reply::{Invalid, Kind, MAX_IMPORT_REFUSALS, Quota},
+    reply::{Invalid, MAX_IMPORT_REFUSALS, Quota, RecordKind},
     secret::{PasswordHash, TokenHash},
     spaces::{
         calendar::{Closure, Opening, OpeningHours},
@@ -294,7 +294,7 @@ fn the_fullest_day_of_a_desk_and_of_a_user_fits_the_store() {
     let outcome = world.must(Actor::Operator, commands::import(space, rows));
     assert!(matches!(outcome, Outcome::Imported { accepted: 145, refused: 0, .. }));
     world.assert_values_fit();
-    assert!(world.largest_value() > 4_000, "the sheets hold all of them");
+    assert!(world.largest_value() > 4_000, "the timetables hold all of them");
 }
 
 #[test]
@@ -435,7 +435,7 @@ fn a_desk_changes_under_its_id_and_stays_in_its_hall() {
     let twice = put(main, vec![draft(desks[0], "B-1"), draft(desks[0], "B-2")]);
     assert_eq!(twice, Err(Refusal::Invalid(Invalid::DeskCount)));
     let elsewhere = put(attic, vec![draft(desks[0], "B-1")]);
-    assert_eq!(elsewhere, Err(Refusal::NotFound(Kind::Desk)));
+    assert_eq!(elsewhere, Err(Refusal::NotFound(RecordKind::Desk)));
     let desk = query::desk(&world.store, desks[0]).unwrap();
     assert_eq!((desk.label.as_str(), desk.at), ("A-2", Point { x: 7, y: 8 }));
     assert_eq!((desk.rotation_degrees, desk.version), (90, 2));

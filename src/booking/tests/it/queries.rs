@@ -6,7 +6,7 @@ use mesto_booking::{
     command::Command,
     ids::SpaceId,
     instant::{DAY_MS, HOUR_MS, MINUTE_MS},
-    ledger::{ChainHash, Head},
+    ledger::{ChainHash, LedgerHead},
     mail::{MailCommand, Preferences},
     query::{self, MAX_PAGE_ITEMS},
     secret::{KeySecret, PasswordHash, TokenHash},
@@ -178,7 +178,7 @@ fn sessions_and_keys_are_found_by_their_ids() {
 #[test]
 fn the_ledger_is_one_chain_over_all_spaces() {
     let mut world = World::new();
-    assert_eq!(query::head(&world.store), Head::default());
+    assert_eq!(query::head(&world.store), LedgerHead::default());
     let spaces = ["nevsky", "moika"].map(|slug| world.make_space(slug, |_| {}));
     world.now = world.now.plus_ms(73 * HOUR_MS);
     world.make_hall(spaces[1], "main");

@@ -10,7 +10,7 @@ use mesto_booking::{
     query,
     spaces::{
         block::BlockDraft,
-        removal::{Progress, Removal, RemovalState, Target},
+        removal::{Removal, RemovalProgress, RemovalState, RemovalTarget},
     },
 };
 
@@ -19,14 +19,14 @@ use crate::{
     world::{World, import_row, moment},
 };
 
-fn removal(target: Target, cancel_bookings: bool, progress: Progress) -> Command {
+fn removal(target: RemovalTarget, cancel_bookings: bool, progress: RemovalProgress) -> Command {
     let removal = Removal { target, cancel_bookings, notice: None, progress };
     Command::Remove { since: Since, removal }
 }
 
 /// Removes a target. Returns the final state, and how many bookings each entry cancelled.
-fn remove(world: &mut World, target: Target) -> (RemovalState, Vec<u32>) {
-    let mut progress = Progress::default();
+fn remove(world: &mut World, target: RemovalTarget) -> (RemovalState, Vec<u32>) {
+    let mut progress = RemovalProgress::default();
     let mut steps = Vec::new();
     loop {
         let outcome = world.must(Actor::Operator, removal(target, true, progress));
@@ -83,7 +83,7 @@ fn a_large_space_is_deleted_in_steps_and_leaves_no_record() {
     let role = Role::FrontDesk(space);
     world.must(Actor::Operator, Command::SetRoleOf { user, role });
 
-    let (state, steps) = remove(&mut world, Target::Space(space));
+    let (state, steps) = remove(&mut world, RemovalTarget::Space(space));
     assert_eq!(state, RemovalState::Deleted);
     assert!(steps.len() >= 4, "{steps:?}");
     assert_eq!((keys(&world), query::totals(&world.store)), before);
@@ -105,14 +105,15 @@ fn removing_a_hall_cancels_its_bookings_ahead_and_no_others() {
         world.import(space, rows);
     }
     world.now = moment(1, 620);
-    let target = Target::Hall(halls[0]);
-    let refused = world.submit(Actor::Operator, removal(target, false, Progress::default())).result;
+    let target = RemovalTarget::Hall(halls[0]);
+    let refused =
+        world.submit(Actor::Operator, removal(target, false, RemovalProgress::default())).result;
     assert!(
         matches!(&refused, Err(Refusal::BookingsAhead { bookings, more: true }) if bookings.len() == 100),
         "{refused:?}"
     );
     let by_member =
-        world.submit(Actor::Member(users[0]), removal(target, true, Progress::default()));
+        world.submit(Actor::Member(users[0]), removal(target, true, RemovalProgress::default()));
     assert_eq!(by_member.result, Err(Refusal::Forbidden));
 
     // The bookings of the first morning have started, and stay.
@@ -141,7 +142,7 @@ fn an_ended_block_of_a_deleted_desk_can_be_removed_while_somebody_waits() {
     let join = commands::join_waitlist(hall, Some(desks[1]), placement, false);
     world.must(Actor::Member(user), join);
 
-    assert_eq!(remove(&mut world, Target::Desk(desks[0])).0, RemovalState::Deleted);
+    assert_eq!(remove(&mut world, RemovalTarget::Desk(desks[0])).0, RemovalState::Deleted);
     world.must(Actor::Operator, Command::DeleteBlock { space, block: ended.id });
     assert_eq!(query::blocks(&world.store, space, None, 9).items[0].desks, [desks[1]]);
 }

@@ -11,7 +11,9 @@ use mesto_booking::{
     secret::PasswordHash,
     spaces::{
         calendar::{Closure, LocalDate, LocalStart, Opening, OpeningHours},
-        layout::{DeskDraft, HallDraft, MAX_CLOSURES, Plan, Point, Rules, Space, SpaceDetails},
+        layout::{
+            DeskDraft, FloorPlan, HallDraft, MAX_CLOSURES, Point, Rules, Space, SpaceDetails,
+        },
     },
 };
 
@@ -291,7 +293,7 @@ pub(crate) fn space_details(slug: &str) -> SpaceDetails {
 }
 
 pub(crate) fn hall_draft(name: &str) -> HallDraft {
-    let plan = Plan { width: 1_000, height: 500, walls: Vec::new(), labels: Vec::new() };
+    let plan = FloorPlan { width: 1_000, height: 500, walls: Vec::new(), labels: Vec::new() };
     HallDraft { name: name.parse().unwrap(), plan, zones: Vec::new() }
 }
 

@@ -2,7 +2,7 @@
 
 use maud::{Markup, html};
 use mesto_booking::{
-    Actor, Interval, accounts::identity::Identity, ledger::EventKind, spaces::layout::Space,
+    Actor, Interval, accounts::identity::AccountEvent, ledger::EventKind, spaces::layout::Space,
     text::TimeZoneName,
 };
 use mesto_service::reports::audit::ShownRecord;
@@ -66,12 +66,12 @@ fn actor(ctx: &PageContext, shown: &ShownRecord) -> Markup {
     let is_by_its_owner = matches!(
         shown.record.event.kind,
         EventKind::Identity(
-            Identity::Registered { .. }
-                | Identity::SessionOpened { .. }
-                | Identity::PasswordReset { .. }
-                | Identity::EmailVerified { .. }
-                | Identity::EmailChanged { .. }
-                | Identity::Linked { .. }
+            AccountEvent::Registered { .. }
+                | AccountEvent::SessionOpened { .. }
+                | AccountEvent::PasswordReset { .. }
+                | AccountEvent::EmailVerified { .. }
+                | AccountEvent::EmailChanged { .. }
+                | AccountEvent::Linked { .. }
         )
     );
     let (user, otherwise) = match shown.record.event.actor {
@@ -92,7 +92,8 @@ fn interval(shown: &ShownRecord) -> Option<Interval> {
         | EventKind::Unblocked { interval, .. }
         | EventKind::WaitJoined { interval, .. }
         | EventKind::Identity(
-            Identity::DeskReleased { interval, .. } | Identity::DeskTakenBack { interval, .. },
+            AccountEvent::DeskReleased { interval, .. }
+            | AccountEvent::DeskTakenBack { interval, .. },
         ) => Some(interval),
         _ => Some(shown.booking.as_ref()?.shown.details.booking.interval),
     }
@@ -117,14 +118,16 @@ fn sentence(
         .or(booking.map(|it| &it.shown.details.desk_label));
     let when = interval(shown).map(|interval| locale.short_interval(interval, zone));
     let value = match event {
-        EventKind::Identity(Identity::RoleSet { role, .. } | Identity::InviteMade { role, .. }) => {
-            Some(people::role(ctx, *role, spaces))
-        }
-        EventKind::Identity(Identity::PlanSet { plan: None, .. }) => {
+        EventKind::Identity(
+            AccountEvent::RoleSet { role, .. } | AccountEvent::InviteMade { role, .. },
+        ) => Some(people::role(ctx, *role, spaces)),
+        EventKind::Identity(AccountEvent::PlanSet { plan: None, .. }) => {
             Some(locale.t("membership-no-plan"))
         }
-        EventKind::Identity(Identity::TeamSet { team: None, .. }) => Some(locale.t("team-no-team")),
-        EventKind::Identity(Identity::MonthClosed { month }) => {
+        EventKind::Identity(AccountEvent::TeamSet { team: None, .. }) => {
+            Some(locale.t("team-no-team"))
+        }
+        EventKind::Identity(AccountEvent::MonthClosed { month }) => {
             Some(crate::memberships::month_name(locale, *month))
         }
         EventKind::Imported { bookings } => Some(bookings.to_string()),
@@ -142,13 +145,15 @@ fn sentence(
         EventKind::Approved { .. } => "notice-approved",
         EventKind::Declined { .. } => "notice-declined",
         EventKind::Imported { .. } => "audit-imported",
-        EventKind::Identity(Identity::RoleSet { .. }) => "person-role",
-        EventKind::Identity(Identity::PlanSet { .. }) => "person-plan",
-        EventKind::Identity(Identity::TeamSet { is_manager: true, .. }) => "person-team-manager",
-        EventKind::Identity(Identity::TeamSet { .. }) => "person-team",
-        EventKind::Identity(Identity::DeskAssigned { .. }) => "notice-assigned",
-        EventKind::Identity(Identity::DeskUnassigned { .. }) => "notice-unassigned",
-        EventKind::Identity(Identity::Admitted { .. }) => "person-admitted",
+        EventKind::Identity(AccountEvent::RoleSet { .. }) => "person-role",
+        EventKind::Identity(AccountEvent::PlanSet { .. }) => "person-plan",
+        EventKind::Identity(AccountEvent::TeamSet { is_manager: true, .. }) => {
+            "person-team-manager"
+        }
+        EventKind::Identity(AccountEvent::TeamSet { .. }) => "person-team",
+        EventKind::Identity(AccountEvent::DeskAssigned { .. }) => "notice-assigned",
+        EventKind::Identity(AccountEvent::DeskUnassigned { .. }) => "notice-unassigned",
+        EventKind::Identity(AccountEvent::Admitted { .. }) => "person-admitted",
         _ => {
             let space = shown
                 .space
@@ -174,11 +179,15 @@ fn link(shown: &ShownRecord) -> Option<String> {
         return Some(format!("/bookings/{booking}"));
     }
     match event {
-        EventKind::Identity(Identity::SettingsChanged { .. }) => Some("/admin/settings".to_owned()),
-        EventKind::Identity(Identity::ProviderSaved { provider }) => {
+        EventKind::Identity(AccountEvent::SettingsChanged { .. }) => {
+            Some("/admin/settings".to_owned())
+        }
+        EventKind::Identity(AccountEvent::ProviderSaved { provider }) => {
             Some(format!("/admin/identity-providers/{provider}"))
         }
-        EventKind::Identity(Identity::TeamSaved { team }) => Some(format!("/admin/teams/{team}")),
+        EventKind::Identity(AccountEvent::TeamSaved { team }) => {
+            Some(format!("/admin/teams/{team}"))
+        }
         EventKind::Webhook(event) => Some(format!("/admin/webhooks/{}", event.webhook)),
         _ => shown.account.as_ref().map(people::path).or_else(|| {
             let space = format!("/admin/spaces/{}", shown.space.as_ref()?.0);

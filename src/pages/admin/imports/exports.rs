@@ -8,7 +8,7 @@ use axum::{
 use maud::{Markup, html};
 use mesto_service::{
     Failure,
-    exports::{Format, Selection, Subject},
+    exports::{ExportFormat, ExportKind, Selection},
 };
 
 use crate::{
@@ -18,20 +18,20 @@ use crate::{
 };
 
 /// The message that names a subject.
-pub(super) const fn name_of(subject: Subject) -> &'static str {
+pub(super) const fn name_of(subject: ExportKind) -> &'static str {
     match subject {
-        Subject::Members => "files-members",
-        Subject::Desks => "files-desks",
-        Subject::Bookings => "files-bookings",
-        Subject::Usage => "usage",
-        Subject::Statement => "statement",
+        ExportKind::Members => "files-members",
+        ExportKind::Desks => "files-desks",
+        ExportKind::Bookings => "files-bookings",
+        ExportKind::Usage => "usage",
+        ExportKind::Statement => "statement",
     }
 }
 
 /// The links that import and export a subject. `filters` narrow the export; blank ones are left out.
 pub(in crate::admin) fn file_links(
     ctx: &PageContext,
-    subject: Subject,
+    subject: ExportKind,
     filters: &[(&str, String)],
 ) -> Markup {
     let locale = &ctx.locale;
@@ -45,7 +45,7 @@ pub(in crate::admin) fn file_links(
     };
     html! {
         p.links.files {
-            @if !matches!(subject, Subject::Usage | Subject::Statement) { a href=(links::with_query(&import, space.cloned())) { (locale.t(&format!("import-{}", subject.name()))) } }
+            @if !matches!(subject, ExportKind::Usage | ExportKind::Statement) { a href=(links::with_query(&import, space.cloned())) { (locale.t(&format!("import-{}", subject.name()))) } }
             @for (format, id) in [("xlsx", "export-xlsx"), ("csv", "export-csv")] {
                 a href=(export(format)) aria-label={ (locale.t(id)) ": " (locale.t(name_of(subject))) } { (locale.t(id)) }
             }
@@ -65,11 +65,11 @@ pub(crate) async fn download(
     RawQuery(query): RawQuery,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let subject = Subject::from_name(&subject).ok_or(Failure::NotFound("page"))?;
+    let subject = ExportKind::from_name(&subject).ok_or(Failure::NotFound("page"))?;
     let query = query.unwrap_or_default();
     let format = match links::parameter(&query, "format").as_deref() {
-        None | Some("csv") => Format::Csv { separator: ctx.locale.csv_separator() },
-        Some("xlsx") => Format::Xlsx,
+        None | Some("csv") => ExportFormat::Csv { separator: ctx.locale.csv_separator() },
+        Some("xlsx") => ExportFormat::Xlsx,
         Some(_) => return Err(Failure::field("/format", "unknown_value", "is csv or xlsx").into()),
     };
     let selection = Selection {

@@ -66,18 +66,19 @@ pub(super) fn of_file(locale: &Locale, error: &FileError) -> String {
 
 #[cfg(test)]
 mod tests {
-    use mesto_service::imports::file::{Field, Kind, Options, Table};
+    use mesto_service::imports::file::{Field, FileKind, FileTable, Options};
 
     use crate::shared::i18n::{Language, translate};
 
     #[test]
     fn the_name_of_every_field_is_a_known_header_in_every_language() {
-        for (language, kind) in Language::all().flat_map(|it| Kind::ALL.map(|kind| (it, kind))) {
+        for (language, kind) in Language::all().flat_map(|it| FileKind::ALL.map(|kind| (it, kind)))
+        {
             for field in kind.fields() {
                 let id = format!("import-field-{}", field.name().replace('_', "-"));
                 let header = translate(language, &id, &[]);
                 let file = format!("{header};status\n1;1");
-                let table = Table::read(file.as_bytes(), kind, &Options::default());
+                let table = FileTable::read(file.as_bytes(), kind, &Options::default());
                 let found = table.expect("a table").columns()[0].field;
                 // "Имя" and "Nombre" are the whole name too; beside a last name they are read as the first.
                 let is_name = *field == Field::FirstName && found == Some(Field::Name);

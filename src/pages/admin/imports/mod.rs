@@ -19,20 +19,22 @@ use maud::{Markup, html};
 use mesto_api::problem::Problem;
 use mesto_service::{
     Failure,
-    exports::Subject,
+    exports::ExportKind,
     imports::{
         Import, ImportFailure,
-        file::{DateOrder, Field, Kind, MAX_COLUMNS, MAX_FILE_BYTES, MAX_ROWS, Options, Table},
+        file::{
+            DateOrder, Field, FileKind, FileTable, MAX_COLUMNS, MAX_FILE_BYTES, MAX_ROWS, Options,
+        },
     },
 };
 
 pub(super) use self::exports::file_links;
-use self::{preview::Preview, report::Outcome};
+use self::{preview::PreviewPage, report::ImportOutcome};
 use super::{
     context::AdminContext,
     inputs::{choice, error_summary},
     layout::{Section, page},
-    setup::{self, Step},
+    setup::{self, SetupStep},
 };
 use crate::{
     PageResult,
@@ -45,17 +47,17 @@ const FORM_BYTES_MAX: usize = MAX_FILE_BYTES / 3 * 4 + (1 << 20);
 const REFUSED_BYTES_MAX: usize = 8 * MAX_FILE_BYTES;
 
 /// The target of an import, and the page that started it.
-pub(super) struct Target {
-    pub kind: Kind,
+pub(super) struct ImportTarget {
+    pub kind: FileKind,
     /// The slug of the space; blank if none is chosen yet.
     pub space: String,
     pub in_setup: bool,
 }
 
-impl Target {
+impl ImportTarget {
     fn new(kind: &str, value: impl Fn(&str) -> Option<String>) -> Result<Self, Failure> {
         Ok(Self {
-            kind: Kind::from_name(kind).ok_or(Failure::NotFound("page"))?,
+            kind: FileKind::from_name(kind).ok_or(Failure::NotFound("page"))?,
             space: value("space").unwrap_or_default(),
             in_setup: value("setup").is_some(),
         })
@@ -72,11 +74,11 @@ impl Target {
         links::with_query(&self.path(), space.into_iter().chain(setup))
     }
 
-    const fn step(&self) -> Step {
+    const fn step(&self) -> SetupStep {
         match self.kind {
-            Kind::Members => Step::Members,
-            Kind::Desks => Step::Halls,
-            Kind::Bookings => Step::Bookings,
+            FileKind::Members => SetupStep::Members,
+            FileKind::Desks => SetupStep::Halls,
+            FileKind::Bookings => SetupStep::Bookings,
         }
     }
 
@@ -89,9 +91,9 @@ impl Target {
     ) -> PageResult {
         let ctx = &admin_ctx.ctx;
         let title = ctx.locale.t(match self.kind {
-            Kind::Members => "import-members",
-            Kind::Desks => "import-desks",
-            Kind::Bookings => "import-bookings",
+            FileKind::Members => "import-members",
+            FileKind::Desks => "import-desks",
+            FileKind::Bookings => "import-bookings",
         });
         let page = if self.in_setup {
             setup::page(admin_ctx, self.step(), &self.space, title, main).await?
@@ -111,10 +113,10 @@ pub(crate) async fn overview(admin_ctx: AdminContext) -> PageResult {
         div.page-head { h1 { (locale.t("imports")) } a.button.small href="/admin/setup" { (locale.t("setup-guide")) } }
         p.lead { (locale.t("imports-why")) }
         div.cards.subjects {
-            @for subject in Subject::ALL {
+            @for subject in ExportKind::ALL {
                 section.card {
                     h2 { (locale.t(exports::name_of(subject))) }
-                    p.fine { (locale.t(Kind::from_name(subject.name()).map_or("export-usage-why", columns_message))) }
+                    p.fine { (locale.t(FileKind::from_name(subject.name()).map_or("export-usage-why", columns_message))) }
                     (file_links(ctx, subject, &[]))
                 }
             }
@@ -123,11 +125,11 @@ pub(crate) async fn overview(admin_ctx: AdminContext) -> PageResult {
     Ok(page(ctx, Section::Imports, locale.t("imports"), &main).show(ctx))
 }
 
-const fn columns_message(kind: Kind) -> &'static str {
+const fn columns_message(kind: FileKind) -> &'static str {
     match kind {
-        Kind::Members => "import-members-columns",
-        Kind::Desks => "import-desks-columns",
-        Kind::Bookings => "import-bookings-columns",
+        FileKind::Members => "import-members-columns",
+        FileKind::Desks => "import-desks-columns",
+        FileKind::Bookings => "import-bookings-columns",
     }
 }
 
@@ -137,21 +139,21 @@ pub(crate) async fn show(
     RawQuery(query): RawQuery,
 ) -> PageResult {
     let query = query.unwrap_or_default();
-    let target = Target::new(&kind, |name| links::parameter(&query, name))?;
+    let target = ImportTarget::new(&kind, |name| links::parameter(&query, name))?;
     choose_file(&admin_ctx, &target, None).await
 }
 
 /// The page on which a file is chosen. `refusal` says why the last one could not be read.
 pub(super) async fn choose_file(
     admin_ctx: &AdminContext,
-    target: &Target,
+    target: &ImportTarget,
     refusal: Option<Markup>,
 ) -> PageResult {
     let ctx = &admin_ctx.ctx;
     let locale = &ctx.locale;
     let mut spaces = all_spaces(ctx).await?.indexed.value;
     spaces.retain(|space| !space.is_archived());
-    let needs_space = target.kind != Kind::Members;
+    let needs_space = target.kind != FileKind::Members;
     let names = spaces.iter().map(|it| (it.details.slug.to_string(), it.details.name.to_string()));
     let limits = [("size", (MAX_FILE_BYTES >> 20).into()), ("rows", MAX_ROWS.into())];
     let status = match refusal {
@@ -161,7 +163,7 @@ pub(super) async fn choose_file(
     let main = html! {
         @if needs_space && spaces.is_empty() { (empty::no_spaces(ctx)) } @else {
             p.lead { (locale.t(columns_message(target.kind))) }
-            @if target.kind == Kind::Members { (super::mail::not_set_up(ctx)) }
+            @if target.kind == FileKind::Members { (super::mail::not_set_up(ctx)) }
             form.card.stack method="post" action=(target.path()) enctype="multipart/form-data" {
                 (ctx.hidden_fields())
                 @if target.in_setup { input type="hidden" name="setup" value="yes"; }
@@ -171,13 +173,13 @@ pub(super) async fn choose_file(
                     [only] => input type="hidden" name="space" value=(only.details.slug);,
                     _ => (choice("space", &locale.t("space"), names, &target.space)),
                 }
-                label.field { span { (locale.t(if target.kind == Kind::Bookings { "import-file-or-calendar" } else { "import-file" })) }
+                label.field { span { (locale.t(if target.kind == FileKind::Bookings { "import-file-or-calendar" } else { "import-file" })) }
                     input type="file" name="file" required aria-describedby="about-file";
                 }
                 p.hint #about-file { (locale.t_with("import-file-hint", &limits)) }
                 button.main { (locale.t("import-preview")) }
             }
-            @if target.kind == Kind::Members { p.links { a href="/admin/invites" { (locale.t("setup-invite")) } } }
+            @if target.kind == FileKind::Members { p.links { a href="/admin/invites" { (locale.t("setup-invite")) } } }
         }
         @if target.in_setup { (target.step().skip_link(ctx, &target.space)) }
     };
@@ -212,10 +214,10 @@ async fn blocking<T: Send + 'static>(
 /// The table of the chosen or the carried file, and the file's bytes.
 async fn read_table(
     ctx: &PageContext,
-    kind: Kind,
+    kind: FileKind,
     upload: &Upload<FORM_BYTES_MAX>,
     options: &Options,
-) -> Result<(Arc<Table>, Bytes), ImportFailure> {
+) -> Result<(Arc<FileTable>, Bytes), ImportFailure> {
     let bytes = match (upload.file("file"), upload.form.text(carried::FIELD)) {
         (Some(file), _) => file.bytes.clone(),
         (None, text) if text.is_empty() => Bytes::new(),
@@ -233,7 +235,7 @@ pub(crate) async fn submit(
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let form = &upload.form;
-    let target = Target::new(&kind, |name| form.optional(name))?;
+    let target = ImportTarget::new(&kind, |name| form.optional(name))?;
     let options = options_of(form);
     let (table, bytes) = match read_table(ctx, target.kind, &upload, &options).await {
         Ok(read) => read,
@@ -261,7 +263,7 @@ pub(crate) async fn submit(
         Ok(report) => {
             let locale = ctx.locale.clone();
             let table = Arc::clone(&table);
-            Ok(blocking(move || Outcome::new(&locale, &table, report.value)).await?)
+            Ok(blocking(move || ImportOutcome::new(&locale, &table, report.value)).await?)
         }
         Err(failure) => Err(failure),
     };
@@ -274,7 +276,7 @@ pub(crate) async fn submit(
         Err(ImportFailure::File(_)) => StatusCode::UNPROCESSABLE_ENTITY,
         Err(ImportFailure::Other(failure)) => Problem::from(failure.clone()).code().status(),
     };
-    let preview = Preview {
+    let preview = PreviewPage {
         target: &target,
         table: &table,
         options: &options,
@@ -303,7 +305,7 @@ pub(crate) async fn refused_rows(
     Path(kind): Path<String>,
     upload: Upload<FORM_BYTES_MAX>,
 ) -> PageResult {
-    let kind = Kind::from_name(&kind).ok_or(Failure::NotFound("page"))?;
+    let kind = FileKind::from_name(&kind).ok_or(Failure::NotFound("page"))?;
     let text = upload.form.text(carried::FIELD);
     let bytes = blocking(move || carried::unpack(&text, REFUSED_BYTES_MAX)).await??;
     let name = format!("refused-{}.csv", kind.name());

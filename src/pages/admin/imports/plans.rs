@@ -6,7 +6,7 @@ use maud::{Markup, html};
 use mesto_booking::{memberships::plan::PlanChange, text::Name};
 use mesto_service::{
     Failure, Write,
-    imports::file::{Field, Record, Table},
+    imports::file::{Field, FileTable, RowValues},
     memberships::plans::PlanRequest,
     text,
 };
@@ -25,7 +25,7 @@ const OFFERED_MAX: usize = 12;
 
 pub(super) async fn missing(
     admin_ctx: &AdminContext,
-    table: &Arc<Table>,
+    table: &Arc<FileTable>,
 ) -> Result<Vec<Name>, Failure> {
     if table.header_of(Field::Plan).is_none() {
         return Ok(Vec::new());
@@ -37,7 +37,7 @@ pub(super) async fn missing(
     let table = Arc::clone(table);
     blocking(move || {
         for row in table.rows().into_iter().flatten() {
-            let Ok(Record::Member(member)) = row.record else {
+            let Ok(RowValues::Member(member)) = row.record else {
                 continue;
             };
             let Some(name) = member.plan.and_then(|it| text::parse::<Name>(&it).ok()) else {

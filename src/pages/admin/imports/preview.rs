@@ -3,10 +3,10 @@
 use maud::{Markup, html};
 use mesto_service::imports::{
     Import, ImportFailure,
-    file::{Column, DateOrder, FileError, Kind, Options, Table},
+    file::{Column, DateOrder, FileError, FileKind, FileTable, Options},
 };
 
-use super::{Target, carried, messages::field_name, refusal, report::Outcome, stored};
+use super::{ImportTarget, carried, messages::field_name, refusal, report::ImportOutcome, stored};
 use crate::{admin::inputs::choice, shared::context::PageContext};
 
 /// How many cells of each column are shown.
@@ -17,13 +17,13 @@ const SAMPLE_CHARS: usize = 40;
 /// The choice for a column that is neither recognised nor assigned. Unlike an ignored one, it can make a row be refused.
 pub(super) const UNASSIGNED: &str = "unassigned";
 
-pub(super) struct Preview<'a> {
-    pub target: &'a Target,
-    pub table: &'a Table,
+pub(super) struct PreviewPage<'a> {
+    pub target: &'a ImportTarget,
+    pub table: &'a FileTable,
     pub options: &'a Options,
     pub import: &'a Import,
     pub carried: String,
-    pub result: Result<Outcome, ImportFailure>,
+    pub result: Result<ImportOutcome, ImportFailure>,
     /// The import was confirmed with other choices than were previewed.
     pub is_changed: bool,
     pub missing_plans: Vec<mesto_booking::text::Name>,
@@ -42,7 +42,7 @@ fn chosen(column: &Column) -> &'static str {
 }
 
 /// A text that differs whenever the administrator's choices do.
-pub(super) fn choices(table: &Table, options: &Options) -> String {
+pub(super) fn choices(table: &FileTable, options: &Options) -> String {
     let columns = table.columns().iter();
     let mut parts: Vec<&str> = columns.map(chosen).collect();
     parts.push(table.sheet().unwrap_or(""));
@@ -58,7 +58,7 @@ fn shortened(text: &str) -> String {
     }
 }
 
-impl Preview<'_> {
+impl PreviewPage<'_> {
     pub(super) fn show(&self, ctx: &PageContext) -> Markup {
         let locale = &ctx.locale;
         let target = self.target;
@@ -95,10 +95,10 @@ impl Preview<'_> {
         }
     }
 
-    fn confirmation(&self, ctx: &PageContext, outcome: &Outcome) -> Markup {
+    fn confirmation(&self, ctx: &PageContext, outcome: &ImportOutcome) -> Markup {
         let locale = &ctx.locale;
         let report = &outcome.report;
-        let is_members = self.target.kind == Kind::Members;
+        let is_members = self.target.kind == FileKind::Members;
         // Members who are stored already can still be invited.
         let can_invite = is_members && ctx.service().sends_email();
         let has_work = report.created + report.updated > 0 || can_invite && report.unchanged > 0;
@@ -114,7 +114,7 @@ impl Preview<'_> {
                     p.hint #about-invite { (locale.t("import-invite-hint")) }
                 } @else if is_members { p.fine { (locale.t("import-no-mail")) } }
                 @if is_members { (crate::admin::mail::not_set_up(ctx)) }
-                @if self.target.kind == Kind::Bookings { p.fine { (locale.t("import-bookings-silent")) } }
+                @if self.target.kind == FileKind::Bookings { p.fine { (locale.t("import-bookings-silent")) } }
                 button.main name="confirm" value="yes" { (locale.t("import-confirm")) }
             }
         }
@@ -184,7 +184,7 @@ impl Preview<'_> {
                     }
                 }
                 @if self.options.date_order.is_some() && !self.asks_for_date_order() { (self.date_order(ctx)) }
-                @if self.target.kind == Kind::Bookings {
+                @if self.target.kind == FileKind::Bookings {
                     details open[self.options.email.is_some()] {
                         summary { (locale.t("import-one-member")) }
                         label.field { span { (locale.t("import-one-member-email")) }

@@ -4,11 +4,11 @@ use std::collections::HashMap;
 
 use maud::{Markup, html};
 use mesto_service::imports::{
-    Report, WARNINGS,
-    file::{Kind, Table},
+    ImportReport, WARNINGS,
+    file::{FileKind, FileTable},
 };
 
-use super::{Target, carried, messages};
+use super::{ImportTarget, carried, messages};
 use crate::{
     admin::mail,
     shared::{context::PageContext, links, locale::Locale},
@@ -17,16 +17,16 @@ use crate::{
 /// How many refused rows the page lists. The download has all.
 const PROBLEMS_SHOWN: usize = 50;
 
-pub(super) struct Outcome {
+pub(super) struct ImportOutcome {
     /// With the first refused rows as its only problems.
-    pub report: Report,
+    pub report: ImportReport,
     /// The CSV file of all refused rows, packed for a form.
     refused: Option<String>,
 }
 
-impl Outcome {
+impl ImportOutcome {
     /// Takes time in proportion to the refused rows, so it must run off the async threads.
-    pub(super) fn new(locale: &Locale, table: &Table, mut report: Report) -> Self {
+    pub(super) fn new(locale: &Locale, table: &FileTable, mut report: ImportReport) -> Self {
         report.problems.retain(|problem| problem.row.is_some());
         let mut translated = HashMap::new();
         let reasons = report.problems.iter().filter_map(|problem| {
@@ -64,7 +64,7 @@ impl Outcome {
         }
     }
 
-    pub(super) fn problems(&self, ctx: &PageContext, target: &Target) -> Markup {
+    pub(super) fn problems(&self, ctx: &PageContext, target: &ImportTarget) -> Markup {
         let locale = &ctx.locale;
         let report = &self.report;
         let Some(refused) = &self.refused else {
@@ -95,16 +95,16 @@ impl Outcome {
 }
 
 /// The page after an import.
-pub(super) fn result(ctx: &PageContext, target: &Target, outcome: &Outcome) -> Markup {
+pub(super) fn result(ctx: &PageContext, target: &ImportTarget, outcome: &ImportOutcome) -> Markup {
     let locale = &ctx.locale;
     let space = links::encoded(&target.space);
     let (onward, id) = match (target.kind, target.in_setup) {
         // The new halls may still want their pictures.
-        (Kind::Desks, true) => (target.step().link(&target.space), "setup-continue"),
+        (FileKind::Desks, true) => (target.step().link(&target.space), "setup-continue"),
         (_, true) => (target.step().next_link(&target.space), "setup-continue"),
-        (Kind::Members, _) => ("/admin/users".to_owned(), "import-see-members"),
-        (Kind::Desks, _) => (format!("/admin/spaces/{space}"), "import-see-desks"),
-        (Kind::Bookings, _) => {
+        (FileKind::Members, _) => ("/admin/users".to_owned(), "import-see-members"),
+        (FileKind::Desks, _) => (format!("/admin/spaces/{space}"), "import-see-desks"),
+        (FileKind::Bookings, _) => {
             (format!("/admin/bookings?space={space}&status="), "import-see-bookings")
         }
     };

@@ -2,29 +2,31 @@
 
 use maud::{Markup, html};
 use mesto_service::imports::{
-    StoredRow, Value,
-    file::{Field, Kind},
+    PreviewValue, StoredRow,
+    file::{Field, FileKind},
 };
 
 use super::messages::field_name;
 use crate::shared::{dates::local_date, locale::Locale};
 
 /// A date has its month in words, so that a swapped day and month can be seen.
-fn shown(locale: &Locale, field: Field, value: &Value) -> String {
+fn shown(locale: &Locale, field: Field, value: &PreviewValue) -> String {
     match (field, value) {
-        (_, Value::Time(at, zone)) => {
+        (_, PreviewValue::Time(at, zone)) => {
             format!("{}, {}", locale.short_date(local_date(*at, zone)), locale.time(*at, zone))
         }
-        (Field::Role, Value::Text(role)) => locale.t(&format!("role-{}", role.replace('_', "-"))),
-        (Field::Kind, Value::Text(kind)) => {
+        (Field::Role, PreviewValue::Text(role)) => {
+            locale.t(&format!("role-{}", role.replace('_', "-")))
+        }
+        (Field::Kind, PreviewValue::Text(kind)) => {
             locale.t_with("desk-kind-name", &[("kind", kind.as_str().into())])
         }
         (Field::Status, _) => locale.t("problem-desk-inactive"),
-        (_, Value::Text(text)) => text.clone(),
+        (_, PreviewValue::Text(text)) => text.clone(),
     }
 }
 
-pub(super) fn table(locale: &Locale, kind: Kind, rows: &[StoredRow]) -> Markup {
+pub(super) fn table(locale: &Locale, kind: FileKind, rows: &[StoredRow]) -> Markup {
     let is_set = |field: &Field| rows.iter().flat_map(|row| &row.values).any(|it| it.0 == *field);
     let fields: Vec<Field> = kind.fields().iter().copied().filter(is_set).collect();
     html! {

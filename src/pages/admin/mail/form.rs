@@ -4,14 +4,14 @@ use maud::{Markup, html};
 use mesto_api::problem::Problem;
 use mesto_service::{
     Failure, FieldError,
-    cluster_config::{Changes, ConfigView},
+    cluster_config::{ConfigView, SettingChanges},
     text,
 };
 use serde_json::Value;
 
 use super::{
     PATH, alert, is_blocked,
-    provider::{Provider, is_locked, is_set, setting, tenant, token_url, value},
+    provider::{MailProvider, is_locked, is_set, setting, tenant, token_url, value},
 };
 use crate::{
     admin::inputs::{Draft, FormField},
@@ -47,7 +47,7 @@ pub(super) fn version(view: &ConfigView) -> String {
 pub(super) fn show(
     ctx: &PageContext,
     view: &ConfigView,
-    provider: Provider,
+    provider: MailProvider,
     sent: Option<(&Form, &Problem)>,
 ) -> Markup {
     let locale = &ctx.locale;
@@ -84,13 +84,13 @@ pub(super) fn show(
     let secret = |key, label, hint| {
         // A refused form comes back without it, and must not be saved with the old one by oversight.
         let was_typed = sent.is_some_and(|(form, _)| form.optional(key).is_some());
-        let is_kept = is_set(view, key) && provider == Provider::in_use(view);
+        let is_kept = is_set(view, key) && provider == MailProvider::in_use(view);
         let hint = match (was_typed, is_kept) {
             (true, _) => "mail-secret-again",
             (_, true) => "mail-secret-kept",
             _ => hint,
         };
-        let is_needed = provider != Provider::Smtp && (was_typed || !is_kept);
+        let is_needed = provider != MailProvider::Smtp && (was_typed || !is_kept);
         line(key, "password", label, Some(hint), is_needed)
     };
     let modes = [
@@ -102,7 +102,7 @@ pub(super) fn show(
     let tls_is_locked = is_locked(view, "smtp_tls");
     let tls_draft = Draft::new(ctx, sent.filter(|_| !tls_is_locked));
     let server = html! {
-        (line("smtp_host", "text", "mail-host", (provider == Provider::Smtp).then_some("mail-host-hint"), true))
+        (line("smtp_host", "text", "mail-host", (provider == MailProvider::Smtp).then_some("mail-host-hint"), true))
         div.columns {
             (line("smtp_port", "number", "mail-port", None, true))
             fieldset disabled[tls_is_locked] {
@@ -111,7 +111,7 @@ pub(super) fn show(
         }
     };
     let from_hint = match provider {
-        Provider::Smtp => "mail-from-hint",
+        MailProvider::Smtp => "mail-from-hint",
         _ => "mail-from-hint-mailbox",
     };
     html! {
@@ -121,7 +121,7 @@ pub(super) fn show(
             (draft.version("version", version(view)))
             @if let Some(problem) = problem { (alert(ctx, "mail-not-saved", problem)) }
             @match provider {
-                Provider::Smtp => {
+                MailProvider::Smtp => {
                     p { (locale.t("mail-smtp-how")) }
                     (server)
                     div.columns {
@@ -129,14 +129,14 @@ pub(super) fn show(
                         (secret(PASSWORD, "password", "mail-secret-hint"))
                     }
                 }
-                Provider::Gmail => {
+                MailProvider::Gmail => {
                     p { (locale.t("mail-gmail-how")) " " a href="https://myaccount.google.com/apppasswords" rel="noreferrer" { "myaccount.google.com/apppasswords" } }
                     div.columns {
                         (line("smtp_user", "email", "mail-mailbox", None, true))
                         (secret(PASSWORD, "mail-app-password", "mail-secret-hint"))
                     }
                 }
-                Provider::Microsoft => {
+                MailProvider::Microsoft => {
                     p { (locale.t("mail-microsoft-how")) }
                     (microsoft_steps(ctx))
                     (line("smtp_user", "email", "mail-mailbox", None, true))
@@ -147,9 +147,9 @@ pub(super) fn show(
                     (secret(CLIENT_SECRET, "sso-client-secret", "mail-client-secret-hint"))
                 }
             }
-            (line("from", "text", "mail-from", Some(from_hint), provider == Provider::Smtp))
+            (line("from", "text", "mail-from", Some(from_hint), provider == MailProvider::Smtp))
             (line("public_url", "text", "mail-public-url", Some("mail-public-url-hint"), false))
-            @if provider != Provider::Smtp {
+            @if provider != MailProvider::Smtp {
                 details open[problem.is_some() || is_locked(view, "smtp_host")] {
                     summary { (locale.t("mail-advanced")) }
                     div.stack { (server) }
@@ -180,16 +180,16 @@ fn microsoft_steps(ctx: &PageContext) -> Markup {
 }
 
 /// The keys that a sent form changes. A value that it only repeats is left out, and so stays the operator's.
-pub(super) fn changes(view: &ConfigView, form: &Form) -> Result<Changes, Vec<FieldError>> {
-    let provider = Provider::named(&form.text("provider")).unwrap_or(Provider::Smtp);
-    let is_oauth = provider == Provider::Microsoft;
-    let is_preset = provider != Provider::Smtp;
+pub(super) fn changes(view: &ConfigView, form: &Form) -> Result<SettingChanges, Vec<FieldError>> {
+    let provider = MailProvider::named(&form.text("provider")).unwrap_or(MailProvider::Smtp);
+    let is_oauth = provider == MailProvider::Microsoft;
+    let is_preset = provider != MailProvider::Smtp;
     let typed = |name: &str| match is_locked(view, name) {
         true => value(view, name),
         false => text::clean(&form.text(name)),
     };
     let user = typed("smtp_user");
-    let mut changes = Changes::new();
+    let mut changes = SettingChanges::new();
     let mut errors = Vec::new();
     for name in NAMES.into_iter().filter(|name| !is_locked(view, name)) {
         let is_used = match name {

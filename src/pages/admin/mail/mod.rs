@@ -12,7 +12,7 @@ use mesto_service::{
     replica::ControlError, text,
 };
 
-use self::provider::{Provider, overriding_nodes, value};
+use self::provider::{MailProvider, overriding_nodes, value};
 use super::{
     context::AdminContext,
     form_problem,
@@ -121,8 +121,8 @@ async fn render(admin_ctx: &AdminContext, after: After<'_>) -> PageResult {
     };
     let asked = sent.map(|(form, _)| form.text("provider"));
     let asked = asked.or_else(|| links::parameter(query, "provider"));
-    let provider = asked.and_then(|name| Provider::named(&name));
-    let provider = provider.unwrap_or_else(|| Provider::in_use(view));
+    let provider = asked.and_then(|name| MailProvider::named(&name));
+    let provider = provider.unwrap_or_else(|| MailProvider::in_use(view));
     let has_server = value(view, "transport") == "smtp";
     let me = service.me(caller, Consistency::LOCAL).await?.value;
     let own_address = me.email.map(String::from).unwrap_or_default();
@@ -143,7 +143,7 @@ async fn render(admin_ctx: &AdminContext, after: After<'_>) -> PageResult {
             section.card.stack {
                 h2 { (locale.t("mail-server")) }
                 nav.tabs aria-label=(locale.t("mail-server")) {
-                    @for other in Provider::ALL {
+                    @for other in MailProvider::ALL {
                         a href={ (PATH) "?provider=" (other.name()) } aria-current=[(other == provider).then_some("true")] { (other.title()) }
                     }
                 }

@@ -1,6 +1,6 @@
 //! The presets of the mail page, and the mail settings as its fields show them. A field has its key's name without `mail.`.
 
-use mesto_service::cluster_config::{ConfigView, Setting, Source};
+use mesto_service::cluster_config::{ConfigView, Setting, SettingSource};
 use serde_json::Value;
 
 const GMAIL_HOST: &str = "smtp.gmail.com";
@@ -9,13 +9,13 @@ const MICROSOFT_HOST: &str = "smtp.office365.com";
 const TOKEN_URL: (&str, &str) = ("https://login.microsoftonline.com/", "/oauth2/v2.0/token");
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Provider {
+pub(super) enum MailProvider {
     Smtp,
     Gmail,
     Microsoft,
 }
 
-impl Provider {
+impl MailProvider {
     pub(super) const ALL: [Self; 3] = [Self::Smtp, Self::Gmail, Self::Microsoft];
 
     pub(super) const fn name(self) -> &'static str {
@@ -85,7 +85,7 @@ pub(super) fn value(view: &ConfigView, name: &str) -> String {
 }
 
 pub(super) fn is_set(view: &ConfigView, name: &str) -> bool {
-    setting(view, name).is_some_and(|it| it.source != Source::Default)
+    setting(view, name).is_some_and(|it| it.source != SettingSource::Default)
 }
 
 /// Whether this node's file or environment sets the key, so that the page cannot.

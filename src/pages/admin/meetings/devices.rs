@@ -33,10 +33,10 @@ use crate::{
 const PATH: &str = "/admin/devices";
 
 /// Each space in use, with its rooms.
-type Places = Vec<(Space, Vec<Desk>)>;
+type RoomsBySpace = Vec<(Space, Vec<Desk>)>;
 
-async fn places(ctx: &PageContext) -> Result<Places, Failure> {
-    let mut places = Places::new();
+async fn places(ctx: &PageContext) -> Result<RoomsBySpace, Failure> {
+    let mut places = RoomsBySpace::new();
     for space in all_spaces(ctx).await?.indexed.value.into_iter().filter(|it| !it.is_archived()) {
         let whole = read(|consistency| {
             ctx.service().space(ctx.viewer(), consistency, space.details.slug.as_str())
@@ -108,7 +108,7 @@ async fn shown(
 fn card(
     ctx: &PageContext,
     ShownDevice { device, is_active }: &ShownDevice,
-    places: &Places,
+    places: &RoomsBySpace,
 ) -> Markup {
     let locale = &ctx.locale;
     let settings = &device.settings;

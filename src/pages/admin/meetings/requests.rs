@@ -13,7 +13,7 @@ use mesto_booking::{
 use mesto_service::{
     Failure, Indexed, Staff, Write,
     bookings::{
-        booking_list::{BookingList, Listed, Next, Order},
+        booking_list::{BookingList, ListOrder, ListedBooking, Next},
         shown::ShownBooking,
     },
 };
@@ -46,7 +46,7 @@ const SHOWN_MAX: usize = 100;
 pub(in crate::admin) async fn pending(
     ctx: &PageContext,
     staff: &Staff,
-) -> Result<Vec<Listed>, Failure> {
+) -> Result<Vec<ListedBooking>, Failure> {
     let space = match staff.caller().map(|it| it.role) {
         Some(Role::FrontDesk(space)) => Some(space.to_string()),
         _ => None,
@@ -60,7 +60,7 @@ pub(in crate::admin) async fn pending(
         approval: Some(Approval::Pending),
         from: None,
         to: None,
-        order: Order::Newest(None),
+        order: ListOrder::Newest(None),
         limit: MAX_PAGE_ITEMS,
     };
     let mut all = Vec::new();
@@ -73,7 +73,7 @@ pub(in crate::admin) async fn pending(
         all.extend(items);
         match next {
             Some(Next::Newest(last)) if all.len() < READ_MAX => {
-                wanted.order = Order::Newest(Some(last));
+                wanted.order = ListOrder::Newest(Some(last));
             }
             _ => break,
         }
@@ -94,7 +94,7 @@ pub(crate) async fn list(staff_ctx: StaffContext) -> PageResult {
             ctx.service().public_rooms(mesto_service::Consistency::LOCAL, slug, None).await.is_ok();
         public.extend(has_rooms.then(|| format!("{}/spaces/{slug}/request", ctx.origin())));
     }
-    let space_of = |it: &Listed| {
+    let space_of = |it: &ListedBooking| {
         spaces
             .iter()
             .find(|space| spaces.len() > 1 && space.id == it.shown.details.booking.space)
@@ -111,7 +111,7 @@ pub(crate) async fn list(staff_ctx: StaffContext) -> PageResult {
 }
 
 /// A request of a series offers to decide the whole of it, as it is shown: each of its bookings with its version.
-fn series_form(ctx: &PageContext, booking: &Booking, all: &[Listed]) -> Markup {
+fn series_form(ctx: &PageContext, booking: &Booking, all: &[ListedBooking]) -> Markup {
     let dates = all
         .iter()
         .map(|it| &it.shown.details.booking)
@@ -179,7 +179,11 @@ pub(crate) async fn approve_several(
     Ok(Notice::new(ctx.locale.t_with(id, &[("count", count.into())])).at(&ctx, PATH, ""))
 }
 
-fn card(ctx: &PageContext, (listed, all): (&Listed, &[Listed]), space: Option<&str>) -> Markup {
+fn card(
+    ctx: &PageContext,
+    (listed, all): (&ListedBooking, &[ListedBooking]),
+    space: Option<&str>,
+) -> Markup {
     let locale = &ctx.locale;
     let details = &listed.shown.details;
     let booking = &listed.shown.details.booking;

@@ -6,7 +6,7 @@ use mesto_api::{
     problem::Problem,
 };
 use mesto_booking::{
-    memberships::allowance::{Allowance, Kinds, MAX_AMOUNT, Unit},
+    memberships::allowance::{Allowance, DeskKinds, MAX_AMOUNT, Unit},
     spaces::desk_kind::DeskKind::{self, Desk, Parking, Room},
 };
 use mesto_service::FieldError;
@@ -24,7 +24,7 @@ const CHOICES: [&[DeskKind]; 7] =
 /// The value of the choice for all kinds.
 const ALL: &str = "all";
 
-fn kinds_value(kinds: Kinds) -> String {
+fn kinds_value(kinds: DeskKinds) -> String {
     match Vec::from_iter(kinds.listed().map(DeskKind::name)) {
         names if names.is_empty() || names.len() == DeskKind::ALL.len() => ALL.to_owned(),
         names => names.join(" "),

@@ -12,7 +12,7 @@ use mesto_booking::{
 use mesto_service::{
     Failure,
     collation::sorted_by_name,
-    memberships::{new_terms::Owner, plans::Place},
+    memberships::{new_terms::Owner, plans::SpaceWithHalls},
 };
 
 use super::allowances;
@@ -34,13 +34,17 @@ use crate::{
 };
 
 /// A form that was refused, and why.
-type Sent<'a> = Option<(&'a Form, &'a Problem)>;
+type RefusedForm<'a> = Option<(&'a Form, &'a Problem)>;
 
 pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
     list_page(&admin_ctx, query.as_deref(), None).await
 }
 
-async fn list_page(admin_ctx: &AdminContext, query: Option<&str>, sent: Sent<'_>) -> PageResult {
+async fn list_page(
+    admin_ctx: &AdminContext,
+    query: Option<&str>,
+    sent: RefusedForm<'_>,
+) -> PageResult {
     let AdminContext { ctx, admin, caller } = admin_ctx;
     let service = ctx.service();
     let locale = &ctx.locale;
@@ -80,7 +84,7 @@ pub(crate) async fn show(admin_ctx: AdminContext, Path(plan): Path<String>) -> P
 async fn plan_page(
     admin_ctx: &AdminContext,
     name: &str,
-    sent: Sent<'_>,
+    sent: RefusedForm<'_>,
     not_deleted: Option<&Problem>,
 ) -> PageResult {
     let AdminContext { ctx, admin, caller } = admin_ctx;
@@ -116,8 +120,8 @@ async fn plan_page(
 fn fields(
     ctx: &PageContext,
     plan: Option<&MembershipPlan>,
-    places: &[Place],
-    sent: Sent<'_>,
+    places: &[SpaceWithHalls],
+    sent: RefusedForm<'_>,
 ) -> Markup {
     let locale = &ctx.locale;
     let draft = Draft::new(ctx, sent);

@@ -7,11 +7,11 @@ use mesto_booking::{accounts::account::User, memberships::team::Team};
 use mesto_service::{
     Failure, Staff,
     accounts::{
-        directory::{UserSearch, Window},
+        directory::{DirectoryRange, UserSearch},
         user_list::UserChange,
     },
     collation::sorted_by_name,
-    memberships::{new_terms::Owner, plans::Place, teams::MembershipRequest},
+    memberships::{new_terms::Owner, plans::SpaceWithHalls, teams::MembershipRequest},
 };
 
 use super::{
@@ -25,7 +25,7 @@ use crate::{
         form_problem,
         inputs::{Draft, FormField, error_summary, require_valid},
         layout::{Section, page, success_banner},
-        people::{self, terms::Subject},
+        people::{self, terms::TermsField},
     },
     memberships::{allowances::describe, month_name, new_terms, zones},
     shared::{
@@ -43,13 +43,13 @@ const PATH: &str = "/admin/teams";
 /// The most teams on one page of the list, and the most members on a team's page.
 const PAGE: usize = 100;
 
-type Sent<'a> = Option<(&'a Form, &'a Problem)>;
+type RefusedForm<'a> = Option<(&'a Form, &'a Problem)>;
 
 pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
     list_page(&admin_ctx, &query.unwrap_or_default(), None).await
 }
 
-async fn list_page(admin_ctx: &AdminContext, query: &str, sent: Sent<'_>) -> PageResult {
+async fn list_page(admin_ctx: &AdminContext, query: &str, sent: RefusedForm<'_>) -> PageResult {
     let AdminContext { ctx, admin, caller } = admin_ctx;
     let service = ctx.service();
     let locale = &ctx.locale;
@@ -97,7 +97,7 @@ async fn team_page(
     admin_ctx: &AdminContext,
     name: &str,
     query: Option<&str>,
-    sent: Sent<'_>,
+    sent: RefusedForm<'_>,
 ) -> PageResult {
     let AdminContext { ctx, admin, caller } = admin_ctx;
     let service = ctx.service();
@@ -108,7 +108,7 @@ async fn team_page(
     let team = &found.indexed.value;
     let pending = service.allowances_until_next_month(Owner::Team(team.id))?;
     let search = UserSearch { team: Some(team.id.to_string()), ..UserSearch::default() };
-    let window = Window { limit: PAGE, ..Window::default() };
+    let window = DirectoryRange { limit: PAGE, ..DirectoryRange::default() };
     let members =
         read(|consistency| service.directory(&staff, consistency, &search, window)).await?;
     let path = format!("{PATH}/{}", team.id);
@@ -178,7 +178,12 @@ fn member_row(ctx: &PageContext, user: &User) -> Markup {
     }
 }
 
-fn fields(ctx: &PageContext, team: Option<&Team>, places: &[Place], sent: Sent<'_>) -> Markup {
+fn fields(
+    ctx: &PageContext,
+    team: Option<&Team>,
+    places: &[SpaceWithHalls],
+    sent: RefusedForm<'_>,
+) -> Markup {
     let locale = &ctx.locale;
     let draft = Draft::new(ctx, sent);
     let problem = sent.map(|(_, problem)| problem);
@@ -297,7 +302,7 @@ pub(crate) async fn add_member(
         let old = old?.indexed.value;
         let new =
             write(|| ctx.service().change_user(admin, &keyed, &address, change.clone())).await.0?;
-        let notice = people::terms::notice(&admin_ctx, &old, &new.value, Subject::Team).await?;
+        let notice = people::terms::notice(&admin_ctx, &old, &new.value, TermsField::Team).await?;
         Ok(notice.at(ctx, &format!("{PATH}/{}", found.id), "members"))
     };
     finish(&admin_ctx, &team, &form, added.await).await

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use maud::{Markup, html};
 use mesto_booking::{
-    accounts::account::{DetailsChange, User},
+    accounts::account::{AccountDetailsChange, User},
     memberships::plan::MembershipPlan,
 };
 use mesto_service::{
@@ -71,9 +71,9 @@ fn changes(form: &Form) -> BTreeMap<&str, UserChange> {
         (Some(plan), _) => Some(to_plan(plan)),
         (None, status @ ("active" | "disabled")) => Some(UserChange {
             disabled: Some(status == "disabled"),
-            details: DetailsChange {
+            details: AccountDetailsChange {
                 cancel_bookings: status == "disabled" && form.optional("cancel_bookings").is_some(),
-                ..DetailsChange::default()
+                ..AccountDetailsChange::default()
             },
             ..UserChange::default()
         }),

@@ -14,7 +14,7 @@ use mesto_service::{Failure, imports::invitations::INVITATION_DAYS};
 
 use super::{
     PATH, has_account, member, name, path, role_value,
-    terms::{self, Subject},
+    terms::{self, TermsField},
 };
 use crate::{
     PageError, PageResult,
@@ -127,9 +127,9 @@ async fn notice(
         let id = if is_risky { "person-role-unverified" } else { "person-role" };
         (id, super::role(ctx, new.role, &spaces), Some(("role", role_value(old.role))))
     } else if has("plan") || has("next_plan/from") {
-        return terms::notice(admin_ctx, old, new, Subject::Plan).await;
+        return terms::notice(admin_ctx, old, new, TermsField::Plan).await;
     } else if has("team") || has("manages_team") || has("next_team/from") {
-        return terms::notice(admin_ctx, old, new, Subject::Team).await;
+        return terms::notice(admin_ctx, old, new, TermsField::Team).await;
     } else if has("status") && new.is_active() {
         ("person-admitted", String::new(), Some(("status", "disabled".to_owned())))
     } else if has("status") {

@@ -14,8 +14,8 @@ use mesto_booking::{
 };
 use mesto_service::{
     Failure,
-    accounts::directory::{Directory, SortKey, UserSearch, Window},
-    exports::Subject,
+    accounts::directory::{DirectoryRange, MemberDirectory, SortKey, UserSearch},
+    exports::ExportKind,
     text::PersonSearch,
 };
 
@@ -125,7 +125,7 @@ pub(crate) async fn show(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
     let mut params = Params::parse(&query.unwrap_or_default());
     let (name, sort) = column(&params.sort).unwrap_or(COLUMNS[0]);
     let descending = params.sort.starts_with('-');
-    let window = Window { sort, descending, offset: params.offset, limit: PAGE };
+    let window = DirectoryRange { sort, descending, offset: params.offset, limit: PAGE };
     let found = loop {
         let search = params.search();
         match read(|consistency| service.directory(staff, consistency, &search, window)).await {
@@ -167,14 +167,14 @@ pub(crate) async fn show(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
         @if is_admin && directory.totals.all == 1 {
             (empty_state(ctx, "empty-members", &[("/admin/imports/members", "import-members"), ("/admin/invites", "setup-invite")]))
         }
-        @if is_admin { (imports::file_links(ctx, Subject::Members, &[])) }
+        @if is_admin { (imports::file_links(ctx, ExportKind::Members, &[])) }
     };
     Ok(page(ctx, Section::Users, locale.t("admin-users"), &main)
         .at_index(found.indexed.index, found.stale)
         .show(ctx))
 }
 
-fn totals(ctx: &PageContext, directory: &Directory) -> Markup {
+fn totals(ctx: &PageContext, directory: &MemberDirectory) -> Markup {
     let totals = directory.totals;
     let without_plan = if directory.plans.is_empty() { 0 } else { totals.without_plan };
     let parts = [
@@ -191,7 +191,7 @@ fn totals(ctx: &PageContext, directory: &Directory) -> Markup {
     }
 }
 
-fn filters(ctx: &PageContext, params: &Params, directory: &Directory) -> Markup {
+fn filters(ctx: &PageContext, params: &Params, directory: &MemberDirectory) -> Markup {
     let locale = &ctx.locale;
     let any = || std::iter::once((String::new(), locale.t("any")));
     let options = |family: &str, names: [&str; 3]| {
@@ -218,7 +218,7 @@ fn filters(ctx: &PageContext, params: &Params, directory: &Directory) -> Markup 
 
 fn table(
     ctx: &PageContext,
-    directory: &Directory,
+    directory: &MemberDirectory,
     sorting: Sorting<'_>,
     spaces: &[Space],
     can_select: bool,

@@ -13,7 +13,7 @@ use mesto_booking::{
 use mesto_service::{
     Admin, Failure,
     accounts::directory::MemberDetails,
-    bookings::booking_list::{BookingList, Listed, Order},
+    bookings::booking_list::{BookingList, ListOrder, ListedBooking},
     reports::audit::AuditQuery,
 };
 
@@ -33,14 +33,18 @@ use crate::{
 const UPCOMING_MAX: usize = 200;
 const SHOWN: usize = 8;
 
-type Sent<'a> = Option<(&'a Form, &'a Problem)>;
+type RefusedForm<'a> = Option<(&'a Form, &'a Problem)>;
 
 pub(crate) async fn show(staff_ctx: StaffContext, Path(user): Path<String>) -> PageResult {
     page_of(&staff_ctx, &user, None).await
 }
 
 /// `sent` is a form that was refused.
-pub(super) async fn page_of(staff_ctx: &StaffContext, user: &str, sent: Sent<'_>) -> PageResult {
+pub(super) async fn page_of(
+    staff_ctx: &StaffContext,
+    user: &str,
+    sent: RefusedForm<'_>,
+) -> PageResult {
     let StaffContext { ctx, caller, staff } = staff_ctx;
     let service = ctx.service();
     let locale = &ctx.locale;
@@ -100,7 +104,7 @@ async fn bookings(
     user: &User,
     status: BookingStatus,
     limit: usize,
-) -> Result<Vec<Listed>, Failure> {
+) -> Result<Vec<ListedBooking>, Failure> {
     let wanted = BookingList {
         space: match staff_ctx.caller.role {
             Role::FrontDesk(space) => Some(space.to_string()),
@@ -112,7 +116,7 @@ async fn bookings(
         status: Some(status),
         from: None,
         to: None,
-        order: Order::LatestStart(None),
+        order: ListOrder::LatestStart(None),
         limit,
         approval: None,
     };
@@ -121,7 +125,7 @@ async fn bookings(
     Ok(found.await?.indexed.value.0)
 }
 
-fn booking_table(ctx: &PageContext, bookings: &[Listed]) -> Markup {
+fn booking_table(ctx: &PageContext, bookings: &[ListedBooking]) -> Markup {
     let locale = &ctx.locale;
     let now_ms = ctx.service().now_ms();
     html! {
@@ -187,7 +191,7 @@ fn details(ctx: &PageContext, user: &User) -> Markup {
     }
 }
 
-fn details_form(ctx: &PageContext, member: &MemberDetails, sent: Sent<'_>) -> Markup {
+fn details_form(ctx: &PageContext, member: &MemberDetails, sent: RefusedForm<'_>) -> Markup {
     let locale = &ctx.locale;
     let user = &member.user;
     let needs_invitation = member.needs_invitation;
@@ -232,7 +236,7 @@ fn access(
     ctx: &PageContext,
     member: &MemberDetails,
     spaces: &[Space],
-    upcoming: &[Listed],
+    upcoming: &[ListedBooking],
 ) -> Markup {
     let locale = &ctx.locale;
     let user = &member.user;
@@ -241,8 +245,9 @@ fn access(
     // A space may be newer than the list of spaces, and saving the form unchanged must not remove its front desk.
     roles.extend(Some(user.role).filter(|own| !roles.contains(own)));
     let roles = roles.into_iter().map(|role| (role_value(role), super::role(ctx, role, spaces)));
-    let has_started =
-        |it: &&Listed| it.shown.details.booking.interval.starts().as_ms() <= ctx.service().now_ms();
+    let has_started = |it: &&ListedBooking| {
+        it.shown.details.booking.interval.starts().as_ms() <= ctx.service().now_ms()
+    };
     let cancellable = upcoming.len() - upcoming.iter().filter(has_started).count();
     let post = |action: &str, fields: Markup| {
         html! {

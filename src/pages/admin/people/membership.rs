@@ -6,7 +6,7 @@ use mesto_api::{memberships::wire::pass::NewPass, problem::Problem};
 use mesto_booking::{
     memberships::{
         allowance::{Allowance, Unit},
-        charges::Source,
+        charges::AllowanceSource,
         pass::Pass,
     },
     spaces::desk_kind::DeskKind,
@@ -52,7 +52,7 @@ pub(super) fn card(ctx: &PageContext, member: &MemberDetails, can_change: bool) 
     let length = |ms| locale.length(ms).into();
     let is_manager = user.team.0.is_some_and(|it| it.is_manager);
     let mut balances = month.balances.clone();
-    balances.retain(|it| !matches!(it.source, Source::Pass(_)));
+    balances.retain(|it| !matches!(it.source, AllowanceSource::Pass(_)));
     html! {
         section.card #membership {
             h2 { (locale.t("membership")) }
@@ -111,8 +111,11 @@ pub(super) fn card(ctx: &PageContext, member: &MemberDetails, can_change: bool) 
 /// Whether no allowance of the member's plan or team limits a kind of this pass, so that nothing spends it.
 fn is_idle(member: &MemberDetails, pass: &Pass) -> bool {
     let limits = |kind| {
-        let monthly =
-            member.allowance.balances.iter().filter(|it| !matches!(it.source, Source::Pass(_)));
+        let monthly = member
+            .allowance
+            .balances
+            .iter()
+            .filter(|it| !matches!(it.source, AllowanceSource::Pass(_)));
         let of_kind =
             Vec::from_iter(monthly.map(|it| it.allowance).filter(|it| it.kinds.includes(kind)));
         !of_kind.is_empty() && of_kind.iter().all(|it| it.amount.is_some())

@@ -11,7 +11,7 @@ use crate::{
 };
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Subject {
+pub(crate) enum TermsField {
     Plan,
     Team,
 }
@@ -52,10 +52,10 @@ pub(crate) async fn notice(
     admin_ctx: &AdminContext,
     old: &User,
     new: &User,
-    subject: Subject,
+    subject: TermsField,
 ) -> Result<Notice, Failure> {
     let AdminContext { ctx, admin, .. } = admin_ctx;
-    let (id, value, from) = if subject == Subject::Plan {
+    let (id, value, from) = if subject == TermsField::Plan {
         let plans =
             read(|consistency| ctx.service().plans(admin, consistency)).await?.indexed.value;
         match new.next_plan.0.filter(|_| new.next_plan != old.next_plan) {

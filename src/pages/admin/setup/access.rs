@@ -6,14 +6,14 @@ use mesto_api::{accounts::wire::settings::SettingsBody, problem::Problem};
 use mesto_booking::{
     format::Added,
     memberships::{
-        allowance::{Allowance, Kinds, Unit},
+        allowance::{Allowance, DeskKinds, Unit},
         plan::PlanChange,
     },
     settings::Registration,
 };
 use mesto_service::{Failure, Write, memberships::plans::PlanRequest, text};
 
-use super::{Step, page, space_in};
+use super::{SetupStep, page, space_in};
 use crate::{
     PageResult,
     admin::{
@@ -88,7 +88,7 @@ async fn shown(
         }
     };
     let status = problem.map(|it| it.code().status()).unwrap_or_default();
-    Ok(page(admin_ctx, Step::Access, space, locale.t("setup-access"), &main)
+    Ok(page(admin_ctx, SetupStep::Access, space, locale.t("setup-access"), &main)
         .await?
         .status(status)
         .show(ctx))
@@ -109,7 +109,7 @@ pub(crate) async fn save(admin_ctx: AdminContext, form: Form) -> PageResult {
         write(|| ctx.service().change_settings(admin, &keyed, change.clone())).await.0
     };
     match saved.await {
-        Ok(_) => Ok(redirect(&Step::Access.next_link(&form.text("space")), Vec::new())),
+        Ok(_) => Ok(redirect(&SetupStep::Access.next_link(&form.text("space")), Vec::new())),
         Err(failure) => {
             let problem = form_problem(failure, ctx, &form)?;
             shown(&admin_ctx, &form.text("space"), Some((&form, &problem))).await
@@ -126,8 +126,12 @@ async fn plan_without_allowance(admin_ctx: &AdminContext) -> Result<String, Fail
         Err(Failure::NotFound(_)) => {}
         found => return Ok(found?.indexed.value.id.to_string()),
     }
-    let nothing =
-        Allowance { unit: Unit::Days, amount: Some(0), kinds: Kinds::default(), overage: false };
+    let nothing = Allowance {
+        unit: Unit::Days,
+        amount: Some(0),
+        kinds: DeskKinds::default(),
+        overage: false,
+    };
     let change = PlanChange {
         name: text::parse(&name).ok(),
         allowances: Added(Some(vec![nothing])),

@@ -6,7 +6,7 @@ use mesto_api::problem::Problem;
 use mesto_booking::branding::BrandingChange;
 use mesto_service::{Failure, limits::IMAGE_FILE_BYTES, text};
 
-use super::{Step, page};
+use super::{SetupStep, page};
 use crate::{
     PageResult,
     admin::{context::AdminContext, form_problem, inputs::error_summary},
@@ -41,7 +41,7 @@ async fn shown(admin_ctx: &AdminContext, sent: Option<(&Form, &Problem)>) -> Pag
     };
     let main = html! {
         p.lead { (locale.t("setup-brand-why")) }
-        form.card.stack method="post" action=(Step::Brand.link("")) enctype="multipart/form-data" {
+        form.card.stack method="post" action=(SetupStep::Brand.link("")) enctype="multipart/form-data" {
             (ctx.hidden_fields())
             (error_summary(ctx, problem))
             label.field { span { (locale.t("setup-brand-name")) }
@@ -51,9 +51,9 @@ async fn shown(admin_ctx: &AdminContext, sent: Option<(&Form, &Problem)>) -> Pag
             p.hint #about-logo { (locale.t("setup-image-hint")) " " a href="/admin/branding" target="_blank" { (locale.t("setup-brand-colour")) } }
             button.main { (locale.t("setup-save")) }
         }
-        (Step::Brand.skip_link(ctx, ""))
+        (SetupStep::Brand.skip_link(ctx, ""))
     };
-    let page = page(admin_ctx, Step::Brand, "", locale.t("setup-brand"), &main).await?;
+    let page = page(admin_ctx, SetupStep::Brand, "", locale.t("setup-brand"), &main).await?;
     let status = problem.map_or(StatusCode::OK, |problem| problem.code().status());
     Ok(page.status(status).show(ctx))
 }
@@ -74,7 +74,7 @@ pub(crate) async fn save(admin_ctx: AdminContext, upload: Upload<IMAGE_FILE_BYTE
         write(call).await.0
     };
     match Box::pin(saved).await {
-        Ok(_) => Ok(redirect(&Step::Brand.next_link(""), Vec::new())),
+        Ok(_) => Ok(redirect(&SetupStep::Brand.next_link(""), Vec::new())),
         Err(failure) => {
             let problem = form_problem(failure, ctx, form)?;
             shown(&admin_ctx, Some((form, &problem))).await

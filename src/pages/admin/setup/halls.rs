@@ -10,20 +10,20 @@ use mesto_booking::{
 };
 use mesto_service::{
     Failure, FieldError, Write,
-    imports::file::{DeskRow, Kind},
+    imports::file::{DeskRow, FileKind},
     limits::IMAGE_FILE_BYTES,
     spaces::layout::WholeSpace,
     text,
 };
 
-use super::{Step, active_spaces, brand::IMAGE_TYPES, page, space_in};
+use super::{SetupStep, active_spaces, brand::IMAGE_TYPES, page, space_in};
 use crate::{
     PageResult,
     admin::{
         context::AdminContext,
         editor::forms::draft_of,
         form_problem,
-        imports::Target,
+        imports::ImportTarget,
         inputs::{FormField, error_summary, number, require_valid},
     },
     shared::{
@@ -38,7 +38,7 @@ use crate::{
     spaces::{DeskState, Drawing, DrawnDesk, draw},
 };
 
-type Sent<'a> = Option<(&'a Form, &'a Problem)>;
+type RefusedForm<'a> = Option<(&'a Form, &'a Problem)>;
 
 pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
     let hall = links::parameter(query.as_deref().unwrap_or(""), "hall");
@@ -56,7 +56,7 @@ async fn shown(
     admin_ctx: &AdminContext,
     space: &str,
     drawn: Option<String>,
-    sent: Sent<'_>,
+    sent: RefusedForm<'_>,
 ) -> PageResult {
     let ctx = &admin_ctx.ctx;
     let locale = &ctx.locale;
@@ -64,21 +64,21 @@ async fn shown(
     let spaces = active_spaces(ctx).await?;
     let named = spaces.iter().find(|it| it.details.slug.as_str() == space);
     let Some(space) = named.or(spaces.iter().max_by_key(|it| it.id)) else {
-        let main = html! { (empty::no_spaces(ctx)) (Step::Halls.skip_link(ctx, "")) };
-        let page = page(admin_ctx, Step::Halls, "", title, &main).await?;
+        let main = html! { (empty::no_spaces(ctx)) (SetupStep::Halls.skip_link(ctx, "")) };
+        let page = page(admin_ctx, SetupStep::Halls, "", title, &main).await?;
         return Ok(page.show(ctx));
     };
     let slug = space.details.slug.as_str();
     let whole = whole_space(admin_ctx, slug).await?;
     let ids = whole.halls.iter().map(|(hall, _)| hall.id);
     let drawn = drawn.and_then(|id| id.parse().ok()).or(ids.max());
-    let from_file = Target { kind: Kind::Desks, space: slug.to_owned(), in_setup: true };
+    let from_file = ImportTarget { kind: FileKind::Desks, space: slug.to_owned(), in_setup: true };
     let problem = sent.map(|(_, problem)| problem);
     let main = html! {
         p.lead { (locale.t("setup-halls-why")) }
         @if spaces.len() > 1 {
             nav.tabs.sections aria-label=(locale.t("admin-spaces")) { @for other in &spaces {
-                a href=(Step::Halls.link(other.details.slug.as_str())) aria-current=[(other.id == space.id).then_some("true")] { (other.details.name) }
+                a href=(SetupStep::Halls.link(other.details.slug.as_str())) aria-current=[(other.id == space.id).then_some("true")] { (other.details.name) }
             } }
         }
         (error_summary(ctx, problem))
@@ -88,11 +88,11 @@ async fn shown(
         (new_form(ctx, &whole, sent.filter(|(form, _)| form.optional("hall").is_none())))
         p.links.onward {
             a href=(from_file.link()) { (locale.t("setup-halls-file")) }
-            @if whole.halls.is_empty() { a href=(Step::Halls.next_link(slug)) { (locale.t("setup-skip")) } }
+            @if whole.halls.is_empty() { a href=(SetupStep::Halls.next_link(slug)) { (locale.t("setup-skip")) } }
             @else { button.main form="new-hall" name="then" value="continue" formnovalidate { (locale.t("setup-continue")) } }
         }
     };
-    let page = page(admin_ctx, Step::Halls, slug, title, &main).await?;
+    let page = page(admin_ctx, SetupStep::Halls, slug, title, &main).await?;
     let status = problem.map_or(StatusCode::OK, |problem| problem.code().status());
     Ok(page.status(status).show(ctx))
 }
@@ -121,7 +121,7 @@ fn made(ctx: &PageContext, slug: &str, hall: &Hall, desks: &[Desk], is_drawn: bo
             p.links { a href={ "/admin/spaces/" (slug) "/halls/" (hall.id) } aria-label={ (locale.t("hall-edit")) ": " (hall.name) } { (locale.t("hall-edit")) } }
             @if is_drawn { div.picture { (draw(&drawing())) } }
             @if hall.image.0.is_none() {
-                form.add-image method="post" action=(Step::Halls.link("")) enctype="multipart/form-data" {
+                form.add-image method="post" action=(SetupStep::Halls.link("")) enctype="multipart/form-data" {
                     (ctx.hidden_fields())
                     input type="hidden" name="space" value=(slug);
                     input type="hidden" name="hall" value=(hall.id);
@@ -158,7 +158,7 @@ fn free_prefix(whole: &WholeSpace) -> String {
     prefixes.find(is_free).unwrap_or_default()
 }
 
-fn new_form(ctx: &PageContext, whole: &WholeSpace, sent: Sent<'_>) -> Markup {
+fn new_form(ctx: &PageContext, whole: &WholeSpace, sent: RefusedForm<'_>) -> Markup {
     let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
     let is_first = whole.halls.is_empty();
@@ -175,7 +175,7 @@ fn new_form(ctx: &PageContext, whole: &WholeSpace, sent: Sent<'_>) -> Markup {
     };
     let number = [("number", (whole.halls.len() + 1).into())];
     html! {
-        form.card.stack #new-hall method="post" action=(Step::Halls.link("")) enctype="multipart/form-data" {
+        form.card.stack #new-hall method="post" action=(SetupStep::Halls.link("")) enctype="multipart/form-data" {
             (ctx.hidden_fields())
             input type="hidden" name="space" value=(whole.space.details.slug);
             h2 { (locale.t(if is_first { "setup-hall-first" } else { "setup-hall-another" })) }
@@ -319,7 +319,7 @@ pub(crate) async fn save(admin_ctx: AdminContext, upload: Upload<IMAGE_FILE_BYTE
     // Continue saves a hall that was filled in and not added yet.
     let goes_on = form.optional("then").is_some();
     let is_blank = |name| form.text(name).trim().is_empty();
-    let next_step = || Ok(redirect(&Step::Halls.next_link(&space), Vec::new()));
+    let next_step = || Ok(redirect(&SetupStep::Halls.next_link(&space), Vec::new()));
     if goes_on && is_blank("desk_count") && is_blank("room_count") && upload.file("image").is_none()
     {
         return next_step();
@@ -342,7 +342,7 @@ pub(crate) async fn save(admin_ctx: AdminContext, upload: Upload<IMAGE_FILE_BYTE
     match Box::pin(saved).await {
         Ok(_) if goes_on => next_step(),
         Ok(hall) => {
-            let to = format!("{}&hall={hall}", Step::Halls.link(&space));
+            let to = format!("{}&hall={hall}", SetupStep::Halls.link(&space));
             Ok(redirect(&to, Vec::new()))
         }
         Err(failure) => {

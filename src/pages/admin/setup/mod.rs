@@ -10,11 +10,11 @@ pub(crate) mod space;
 use axum::extract::RawQuery;
 use maud::{Markup, html};
 use mesto_booking::{branding::Branding, ledger::Totals, spaces::layout::Space};
-use mesto_service::{Failure, imports::file::Kind};
+use mesto_service::{Failure, imports::file::FileKind};
 
 use super::{
     context::AdminContext,
-    imports::{Target, choose_file},
+    imports::{ImportTarget, choose_file},
     mail,
 };
 use crate::{
@@ -37,7 +37,7 @@ const FURTHER: [(&str, &str, &str); 3] = [
 ];
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Step {
+pub(super) enum SetupStep {
     Brand,
     Space,
     Halls,
@@ -46,7 +46,7 @@ pub(super) enum Step {
     Access,
 }
 
-impl Step {
+impl SetupStep {
     const ALL: [Self; 6] =
         [Self::Brand, Self::Space, Self::Halls, Self::Members, Self::Bookings, Self::Access];
 
@@ -87,13 +87,13 @@ fn space_in(query: Option<&str>) -> String {
     links::parameter(query.unwrap_or(""), "space").unwrap_or_default()
 }
 
-struct Progress {
+struct SetupProgress {
     branding: Branding,
     totals: Totals,
     has_settings: bool,
 }
 
-impl Progress {
+impl SetupProgress {
     async fn read(admin_ctx: &AdminContext) -> Result<Self, Failure> {
         let service = admin_ctx.ctx.service();
         let admin = &admin_ctx.admin;
@@ -106,26 +106,26 @@ impl Progress {
         })
     }
 
-    fn is_done(&self, step: Step) -> bool {
+    fn is_done(&self, step: SetupStep) -> bool {
         match step {
-            Step::Brand => self.branding.name.is_some() || self.branding.logo.is_some(),
-            Step::Space => self.totals.spaces > 0,
-            Step::Halls => self.totals.desks > 0,
+            SetupStep::Brand => self.branding.name.is_some() || self.branding.logo.is_some(),
+            SetupStep::Space => self.totals.spaces > 0,
+            SetupStep::Halls => self.totals.desks > 0,
             // One account is the administrator's own.
-            Step::Members => self.totals.users > 1,
-            Step::Bookings => self.totals.bookings > 0,
-            Step::Access => self.has_settings,
+            SetupStep::Members => self.totals.users > 1,
+            SetupStep::Bookings => self.totals.bookings > 0,
+            SetupStep::Access => self.has_settings,
         }
     }
 
     /// The step after the last one that is done: those before it were skipped.
-    fn next(&self) -> Option<Step> {
-        let open = Step::ALL.into_iter().rev();
+    fn next(&self) -> Option<SetupStep> {
+        let open = SetupStep::ALL.into_iter().rev();
         let open = open.take_while(|step| !self.is_done(*step)).last();
         // Nothing can be booked without these two.
-        let mut needed = [Step::Space, Step::Halls].into_iter();
+        let mut needed = [SetupStep::Space, SetupStep::Halls].into_iter();
         let needed = needed.find(|step| !self.is_done(*step));
-        open.filter(|step| *step == Step::Brand).or(needed).or(open)
+        open.filter(|step| *step == SetupStep::Brand).or(needed).or(open)
     }
 }
 
@@ -141,19 +141,19 @@ fn badge(ctx: &PageContext, number: impl maud::Render, is_done: bool) -> Markup 
 /// The page of a step, with all steps above it.
 pub(super) async fn page(
     admin_ctx: &AdminContext,
-    step: Step,
+    step: SetupStep,
     space: &str,
     title: String,
     main: &Markup,
 ) -> Result<Page, Failure> {
     let ctx = &admin_ctx.ctx;
-    let progress = Progress::read(admin_ctx).await?;
+    let progress = SetupProgress::read(admin_ctx).await?;
     let locale = &ctx.locale;
     let main = html! {
         div.guide {
             nav.stepper aria-label=(locale.t("setup-guide")) {
                 p.eyebrow { a href=(with_space(PATH, space)) { (locale.t("setup-guide")) } }
-                ol { @for (other, number) in Step::ALL.into_iter().zip(1..) { li {
+                ol { @for (other, number) in SetupStep::ALL.into_iter().zip(1..) { li {
                     a href=(other.link(space)) aria-current=[(other == step).then_some("step")] {
                         (badge(ctx, number, progress.is_done(other))) span.name { (locale.t(other.names().1)) }
                     }
@@ -175,10 +175,10 @@ async fn active_spaces(ctx: &PageContext) -> Result<Vec<Space>, Failure> {
 /// Shows all steps, marking the completed ones and the next one.
 pub(crate) async fn overview(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
     let ctx = &admin_ctx.ctx;
-    let progress = Progress::read(&admin_ctx).await?;
+    let progress = SetupProgress::read(&admin_ctx).await?;
     let locale = &ctx.locale;
     let space = space_in(query.as_deref());
-    let is_ready = progress.is_done(Step::Halls);
+    let is_ready = progress.is_done(SetupStep::Halls);
     let (title, lead) = if is_ready {
         ("setup-ready", "setup-ready-why")
     } else {
@@ -186,7 +186,7 @@ pub(crate) async fn overview(admin_ctx: AdminContext, RawQuery(query): RawQuery)
     };
     let next = progress.next();
     let start = match next {
-        Some(Step::Brand) => "setup-start",
+        Some(SetupStep::Brand) => "setup-start",
         _ => "setup-continue",
     };
     let plan = match space.as_str() {
@@ -207,9 +207,9 @@ pub(crate) async fn overview(admin_ctx: AdminContext, RawQuery(query): RawQuery)
                 @if let Some(next) = next { a.button.main[!is_ready] href=(next.link(&space)) { (locale.t(start)) } }
                 a.button href="/admin/spaces" { (locale.t("setup-leave")) }
             }
-            ol.checklist { @for (step, number) in Step::ALL.into_iter().zip(1..) {
+            ol.checklist { @for (step, number) in SetupStep::ALL.into_iter().zip(1..) {
                 // Not a step: an operator may have done it, and its page is also the one for later changes. Invitations need it.
-                @if step == Step::Members { (mail_item) }
+                @if step == SetupStep::Members { (mail_item) }
                 li {
                     @let (_, title, summary) = step.names();
                     a href=(step.link(&space)) {
@@ -230,15 +230,15 @@ pub(crate) async fn overview(admin_ctx: AdminContext, RawQuery(query): RawQuery)
     Ok(Page::new(locale.t("setup-guide"), NavItem::Admin, main).show(ctx))
 }
 
-async fn import_step(admin_ctx: &AdminContext, kind: Kind, query: Option<&str>) -> PageResult {
-    let target = Target { kind, space: space_in(query), in_setup: true };
+async fn import_step(admin_ctx: &AdminContext, kind: FileKind, query: Option<&str>) -> PageResult {
+    let target = ImportTarget { kind, space: space_in(query), in_setup: true };
     choose_file(admin_ctx, &target, None).await
 }
 
 pub(crate) async fn members(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
-    import_step(&admin_ctx, Kind::Members, query.as_deref()).await
+    import_step(&admin_ctx, FileKind::Members, query.as_deref()).await
 }
 
 pub(crate) async fn bookings(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
-    import_step(&admin_ctx, Kind::Bookings, query.as_deref()).await
+    import_step(&admin_ctx, FileKind::Bookings, query.as_deref()).await
 }

@@ -4,7 +4,7 @@ use axum::http::StatusCode;
 use maud::html;
 use mesto_api::problem::Problem;
 
-use super::{Step, active_spaces, brand, page};
+use super::{SetupStep, active_spaces, brand, page};
 use crate::{
     PageResult,
     admin::{context::AdminContext, form_problem, inputs::error_summary, spaces::new},
@@ -33,30 +33,30 @@ async fn shown(admin_ctx: &AdminContext, sent: Option<(&Form, &Problem)>) -> Pag
     let main = html! {
         p.lead { (locale.t("setup-space-why")) }
         @if spaces.is_empty() {
-            form.card.stack method="post" action=(Step::Space.link("")) data-send { (form) }
-            (Step::Space.skip_link(ctx, ""))
+            form.card.stack method="post" action=(SetupStep::Space.link("")) data-send { (form) }
+            (SetupStep::Space.skip_link(ctx, ""))
         } @else {
             ul.made { @for space in &spaces { li.card {
                 div { h2 { (space.details.name) } p.fine { (space.details.time_zone) } }
                 p.links {
                     a href={ "/admin/spaces/" (space.details.slug) } { (locale.t("space-settings")) }
-                    a.button.main href=(Step::Halls.link(space.details.slug.as_str())) { (locale.t("setup-continue")) }
+                    a.button.main href=(SetupStep::Halls.link(space.details.slug.as_str())) { (locale.t("setup-continue")) }
                 }
             } } }
             details.card.new open[sent.is_some()] {
                 summary { (locale.t("space-new")) }
-                form.stack method="post" action=(Step::Space.link("")) data-send { (form) }
+                form.stack method="post" action=(SetupStep::Space.link("")) data-send { (form) }
             }
         }
     };
-    let page = page(admin_ctx, Step::Space, "", locale.t("setup-space"), &main).await?;
+    let page = page(admin_ctx, SetupStep::Space, "", locale.t("setup-space"), &main).await?;
     let status = problem.map_or(StatusCode::OK, |problem| problem.code().status());
     Ok(page.scripts(&["new-space.js"]).status(status).show(ctx))
 }
 
 pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
     match new::create(&admin_ctx, &form).await {
-        Ok(slug) => Ok(redirect(&Step::Halls.link(slug.as_str()), Vec::new())),
+        Ok(slug) => Ok(redirect(&SetupStep::Halls.link(slug.as_str()), Vec::new())),
         Err(failure) => {
             let problem = form_problem(failure, &admin_ctx.ctx, &form)?;
             shown(&admin_ctx, Some((&form, &problem))).await

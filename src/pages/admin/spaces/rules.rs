@@ -33,7 +33,7 @@ pub(super) const OPENS_MINUTES: u16 = 15;
 
 /// The kind of a rule's number, with the values that are offered.
 #[derive(Clone, Copy)]
-pub(super) enum Unit {
+pub(super) enum RuleUnit {
     Count(&'static [u32]),
     Minutes(&'static [u32]),
     Slots,
@@ -42,7 +42,7 @@ pub(super) enum Unit {
 pub(super) struct Rule {
     /// The end of its field's name.
     pub(super) name: &'static str,
-    pub(super) unit: Unit,
+    pub(super) unit: RuleUnit,
     /// The message for the rule without a value, if it can be left out.
     pub(super) off: Option<&'static str>,
     pub(super) value: fn(&Rules) -> Option<u32>,
@@ -50,8 +50,9 @@ pub(super) struct Rule {
     meaning: &'static str,
 }
 
-const NOTICE: Unit = Unit::Minutes(&[0, 15, 30, 60, 120, 240, 480, 720, 1_440, 2_880]);
-const SOME: Unit = Unit::Count(&[0, 1, 2, 3, 4, 5, 6, 8, 10, 12, 15, 20, 25, 30, 35, 40, 50, 60]);
+const NOTICE: RuleUnit = RuleUnit::Minutes(&[0, 15, 30, 60, 120, 240, 480, 720, 1_440, 2_880]);
+const SOME: RuleUnit =
+    RuleUnit::Count(&[0, 1, 2, 3, 4, 5, 6, 8, 10, 12, 15, 20, 25, 30, 35, 40, 50, 60]);
 /// The lengths of a booking that are offered, in minutes, as far as they are whole slots.
 const LENGTHS: [u32; 19] = [
     15, 30, 45, 60, 90, 120, 180, 240, 300, 360, 420, 480, 540, 600, 720, 1_440, 2_880, 4_320,
@@ -60,7 +61,7 @@ const LENGTHS: [u32; 19] = [
 
 const fn rule(
     name: &'static str,
-    unit: Unit,
+    unit: RuleUnit,
     off: Option<&'static str>,
     meaning: &'static str,
     value: fn(&Rules) -> Option<u32>,
@@ -71,15 +72,15 @@ const fn rule(
 pub(super) const RULES: [Rule; 11] = [
     rule(
         "days_ahead",
-        Unit::Count(&[0, 1, 3, 7, 14, 21, 30, 60, 90, 180, 366]),
+        RuleUnit::Count(&[0, 1, 3, 7, 14, 21, 30, 60, 90, 180, 366]),
         None,
         "means-days-ahead",
         |it| Some(it.days_ahead.into()),
     ),
-    rule("shortest_slots", Unit::Slots, Some("rule-no-limit"), "means-shortest", |it| {
+    rule("shortest_slots", RuleUnit::Slots, Some("rule-no-limit"), "means-shortest", |it| {
         it.shortest_slots.map(u32::from)
     }),
-    rule("longest_slots", Unit::Slots, Some("rule-no-limit"), "means-longest", |it| {
+    rule("longest_slots", RuleUnit::Slots, Some("rule-no-limit"), "means-longest", |it| {
         it.longest_slots.map(u32::from)
     }),
     rule("minimum_notice_minutes", NOTICE, None, "means-notice", |it| {
@@ -88,28 +89,36 @@ pub(super) const RULES: [Rule; 11] = [
     rule("cancel_notice_minutes", NOTICE, None, "means-cancel-notice", |it| {
         Some(it.cancel_notice_minutes)
     }),
-    rule("buffer_minutes", Unit::Minutes(&[0, 5, 10, 15, 30, 60]), None, "means-buffer", |it| {
-        Some(it.buffer_minutes.into())
-    }),
+    rule(
+        "buffer_minutes",
+        RuleUnit::Minutes(&[0, 5, 10, 15, 30, 60]),
+        None,
+        "means-buffer",
+        |it| Some(it.buffer_minutes.into()),
+    ),
     rule("open_bookings_per_user", SOME, Some("rule-no-limit"), "means-open-bookings", |it| {
         it.open_bookings_per_user.map(u32::from)
     }),
     rule("hours_per_week", SOME, Some("rule-no-limit"), "means-weekly-hours", |it| {
         it.hours_per_week.map(u32::from)
     }),
-    rule("guests_per_member", Unit::Count(&[0, 1, 2, 3, 4, 5, 10]), None, "means-guests", |it| {
-        Some(it.guests_per_member.0.unwrap_or(0).into())
-    }),
+    rule(
+        "guests_per_member",
+        RuleUnit::Count(&[0, 1, 2, 3, 4, 5, 10]),
+        None,
+        "means-guests",
+        |it| Some(it.guests_per_member.0.unwrap_or(0).into()),
+    ),
     rule(
         "check_in/release_minutes_after",
-        Unit::Minutes(&[5, 10, 15, 20, 30, 45, 60, 120]),
+        RuleUnit::Minutes(&[5, 10, 15, 20, 30, 45, 60, 120]),
         Some("rule-no-check-in"),
         "means-check-in",
         |it| it.check_in.map(|it| it.release_minutes_after.into()),
     ),
     rule(
         "check_in/opens_minutes_before",
-        Unit::Minutes(&[0, 5, 10, 15, 30, 60, 120]),
+        RuleUnit::Minutes(&[0, 5, 10, 15, 30, 60, 120]),
         Some("rule-usual"),
         "means-check-in-opens",
         |it| it.check_in.map(|it| it.opens_minutes_before.into()),
@@ -129,10 +138,10 @@ impl Rule {
         let length = |minutes: u64| locale.length(minutes * MINUTE_MS);
         match (self.unit, value) {
             (_, None) => locale.t(self.off.unwrap_or("rule-no-limit")),
-            (Unit::Count(_), Some(count)) => count.to_string(),
-            (Unit::Minutes(_), Some(0)) => locale.t("rule-none"),
-            (Unit::Minutes(_), Some(minutes)) => length(minutes.into()),
-            (Unit::Slots, Some(slots)) => length(u64::from(slots) * u64::from(slot_minutes)),
+            (RuleUnit::Count(_), Some(count)) => count.to_string(),
+            (RuleUnit::Minutes(_), Some(0)) => locale.t("rule-none"),
+            (RuleUnit::Minutes(_), Some(minutes)) => length(minutes.into()),
+            (RuleUnit::Slots, Some(slots)) => length(u64::from(slots) * u64::from(slot_minutes)),
         }
     }
 
@@ -145,8 +154,8 @@ impl Rule {
     ) -> Vec<(String, String)> {
         let slot = u32::from(slot_minutes);
         let mut values: BTreeSet<u32> = match self.unit {
-            Unit::Count(values) | Unit::Minutes(values) => values.iter().copied().collect(),
-            Unit::Slots => LENGTHS
+            RuleUnit::Count(values) | RuleUnit::Minutes(values) => values.iter().copied().collect(),
+            RuleUnit::Slots => LENGTHS
                 .iter()
                 .filter(|it| it.is_multiple_of(slot))
                 .map(|it| it / slot)
@@ -163,7 +172,7 @@ impl Rule {
 pub(super) fn meaning(locale: &Locale, rules: &Rules, slot_minutes: u16) -> Markup {
     let sentence = |rule: &Rule| {
         let value = (rule.value)(rules)
-            .filter(|value| *value > 0 || matches!(rule.unit, Unit::Count(_)))?;
+            .filter(|value| *value > 0 || matches!(rule.unit, RuleUnit::Count(_)))?;
         let with = [
             ("count", value.into()),
             ("time", rule.word(locale, slot_minutes, Some(value)).into()),
@@ -187,7 +196,7 @@ pub(super) fn space_fields(
         let name = rule.field();
         let value = (rule.value)(rules);
         let now = value.map(|it| it.to_string()).unwrap_or_default();
-        if let Unit::Count(_) = rule.unit {
+        if let RuleUnit::Count(_) = rule.unit {
             let hint = draft.clash(&name, &now, &now);
             let field = FormField {
                 name: &name,

@@ -4,7 +4,7 @@ use maud::{Markup, html};
 use mesto_booking::Instant;
 use mesto_service::{
     Failure, Staff,
-    bookings::booking_list::{BookingList, Order},
+    bookings::booking_list::{BookingList, ListOrder},
     spaces::schedule::known_zone,
 };
 
@@ -47,7 +47,7 @@ pub(super) async fn warning(
             status: None,
             from,
             to: None,
-            order: Order::Start(None),
+            order: ListOrder::Start(None),
             limit: EXAMPLES_MAX,
             approval: None,
         };

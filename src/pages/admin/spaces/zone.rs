@@ -40,7 +40,7 @@ const OWN_QUESTIONS: &str = "own_questions";
 /// The choice between the space's opening hours, which is blank, and the zone's own.
 const OWN_HOURS: &str = "own_hours";
 
-type Names = (String, String, String);
+type ZonePath = (String, String, String);
 
 /// A zone's own value of the rule with this name: `None` if it has none, and `Some(None)` if it lifts the limit.
 fn own_value(own: &ZoneRules, name: &str) -> Option<Option<u32>> {
@@ -64,7 +64,7 @@ fn own_value(own: &ZoneRules, name: &str) -> Option<Option<u32>> {
 
 pub(crate) async fn show(
     admin_ctx: AdminContext,
-    Path(names): Path<Names>,
+    Path(names): Path<ZonePath>,
     RawQuery(query): RawQuery,
 ) -> PageResult {
     shown(&admin_ctx, &names, query.as_deref(), None).await
@@ -72,7 +72,7 @@ pub(crate) async fn show(
 
 async fn shown(
     admin_ctx: &AdminContext,
-    (space, hall, zone): &Names,
+    (space, hall, zone): &ZonePath,
     query: Option<&str>,
     sent: Option<(&Form, &Problem)>,
 ) -> PageResult {
@@ -223,7 +223,7 @@ fn apply(form: &Form, rules: &mut ZoneRules, space: Option<CheckIn>) -> Result<(
 
 pub(crate) async fn save(
     admin_ctx: AdminContext,
-    Path(names): Path<Names>,
+    Path(names): Path<ZonePath>,
     form: Form,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;

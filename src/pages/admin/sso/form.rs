@@ -18,7 +18,7 @@ use mesto_service::{
     },
 };
 
-use super::Sent;
+use super::RefusedForm;
 use crate::{
     admin::{
         context::AdminContext,
@@ -41,7 +41,7 @@ pub(super) async fn fields(
     admin_ctx: &AdminContext,
     number: u8,
     provider: Option<&Provider>,
-    sent: Sent<'_>,
+    sent: RefusedForm<'_>,
 ) -> Result<Markup, Failure> {
     let ctx = &admin_ctx.ctx;
     let locale = &admin_ctx.ctx.locale;

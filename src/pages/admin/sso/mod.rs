@@ -28,13 +28,17 @@ use crate::{
 const SAVED: &str = "/admin/identity-providers?done=saved";
 
 /// A form that was refused, and why.
-type Sent<'a> = Option<(&'a Form, &'a Problem)>;
+type RefusedForm<'a> = Option<(&'a Form, &'a Problem)>;
 
 pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
     list_page(&admin_ctx, query.as_deref(), None).await
 }
 
-async fn list_page(admin_ctx: &AdminContext, query: Option<&str>, sent: Sent<'_>) -> PageResult {
+async fn list_page(
+    admin_ctx: &AdminContext,
+    query: Option<&str>,
+    sent: RefusedForm<'_>,
+) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let service = ctx.service();
     let locale = &ctx.locale;
@@ -95,7 +99,7 @@ pub(crate) async fn show(admin_ctx: AdminContext, Path(id): Path<String>) -> Pag
 async fn provider_page(
     admin_ctx: &AdminContext,
     id: ProviderId,
-    sent: Sent<'_>,
+    sent: RefusedForm<'_>,
     not_deleted: Option<&Problem>,
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;

@@ -5,12 +5,12 @@ use maud::{Markup, html};
 use mesto_booking::{
     memberships::{
         allowance::Unit,
-        charges::{Charge, Cover, Day},
-        month::Booked,
+        charges::{Charge, Cover, DayCharges},
+        month::CountedBooking,
     },
     spaces::calendar::LocalDate,
 };
-use mesto_service::statements::{member::MemberBookings, read::Entry};
+use mesto_service::statements::{member::MemberBookings, read::PayerStatement};
 
 use super::{PATH, waive};
 use crate::{
@@ -39,14 +39,16 @@ pub(crate) async fn show(
     let member @ MemberBookings { user, statement, bookings, days } = &found.indexed.value;
     let month = statement.month;
     let path = format!("{PATH}/{}", user.id);
-    let parts = bookings.iter().flat_map(|it| Booked::from(&it.details.booking).days_in(month));
+    let parts =
+        bookings.iter().flat_map(|it| CountedBooking::from(&it.details.booking).days_in(month));
     let mut dates =
         Vec::from_iter(parts.map(|(date, _)| date).chain(days.iter().map(|day| day.date)));
     dates.sort_unstable();
     dates.dedup();
     let here = links::with_query(&path, [("month", month.to_string())]);
     let entry = statement.entries.first();
-    let kept_name = entry.map(Entry::name).filter(|it| user.email.is_none() && !it.is_empty());
+    let kept_name =
+        entry.map(PayerStatement::name).filter(|it| user.email.is_none() && !it.is_empty());
     let main = html! {
         div.page-head { h1.user-text { @if let Some(name) = kept_name { (name) } @else { (people::link(ctx, user)) } } (month_links(locale, &path, month)) }
         (lines::card(locale, statement, entry))
@@ -75,7 +77,7 @@ fn bookings_on(ctx: &PageContext, member: &MemberBookings, date: LocalDate, back
     html! {
         @for details in member.bookings.iter().map(|it| &it.details) {
             @let booking = &details.booking;
-            @for (_, part) in Booked::from(booking).days_in(member.statement.month).filter(|(own, _)| *own == date) { div {
+            @for (_, part) in CountedBooking::from(booking).days_in(member.statement.month).filter(|(own, _)| *own == date) { div {
                 a href={ "/bookings/" (booking.id) } { (details.desk_label) } " " (locale.span(part, &details.time_zone))
                 @if booking.is_guest() { " " span.tag { (locale.t("guest")) } }
                 @if booking.released_at.is_some() { " " span.tag.bad { (locale.t("kind-no-show")) } }
@@ -86,7 +88,7 @@ fn bookings_on(ctx: &PageContext, member: &MemberBookings, date: LocalDate, back
 }
 
 /// One day of an allowance pays for all its kinds, so they share a row.
-fn charges(locale: &Locale, day: &Day) -> Markup {
+fn charges(locale: &Locale, day: &DayCharges) -> Markup {
     let is_same_day = |a: &Charge, b: &Charge| {
         a.allowance.unit == Unit::Days && (a.allowance, a.cover) == (b.allowance, b.cover)
     };

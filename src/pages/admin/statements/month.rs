@@ -16,9 +16,9 @@ use mesto_booking::{
 use mesto_service::{
     Consistency, Failure,
     collation::sort_by_name,
-    exports::Subject,
+    exports::ExportKind,
     settings::SettingsChange,
-    statements::read::{Entry, Statement},
+    statements::read::{PayerStatement, Statement},
     text::PersonSearch,
 };
 
@@ -65,7 +65,7 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
     let offers_names = settings.invoice_names_days.0.is_none() && service.has_statements();
     let waiting = service.month_to_close(admin).await?.filter(|it| *it < month);
 
-    let is_found = |it: &&Entry| {
+    let is_found = |it: &&PayerStatement| {
         let is_of_team = |team| it.is_of_team(team) || it.figures.payer == Payer::Team(team);
         search.matches(&[it.name(), it.email()]) && team.is_none_or(is_of_team)
     };
@@ -103,7 +103,7 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
             (ignored.show(locale))
             @if offers_names { (names_offer(ctx)) }
             (status(ctx, statement, waiting))
-            (imports::file_links(ctx, Subject::Statement, &[("month", month.to_string())]))
+            (imports::file_links(ctx, ExportKind::Statement, &[("month", month.to_string())]))
             @if let Some(team) = named { div.banner { div { (lines::own(locale, &team.figures.lines)) } (lines::overage(locale, Overage::of(&team.figures.lines))) } }
             @if offset == 0 { (lines::corrections(locale, statement.entries.iter().filter(is_found), |it| payer(locale, month, it))) }
             @if rows.is_empty() { p.lead { (locale.t("empty-filtered")) } } @else {
@@ -123,7 +123,7 @@ fn path_of(month: Month) -> String {
 }
 
 /// Those with overage first, and the rest by name.
-fn sorted<'a>(entries: impl Iterator<Item = &'a Entry>) -> Vec<&'a Entry> {
+fn sorted<'a>(entries: impl Iterator<Item = &'a PayerStatement>) -> Vec<&'a PayerStatement> {
     let mut all = Vec::from_iter(entries);
     sort_by_name(&mut all, |it| it.name());
     all.sort_by_key(|it| Overage::of(&it.figures.lines).is_none());
@@ -165,7 +165,7 @@ fn names_offer(ctx: &PageContext) -> Markup {
     }
 }
 
-fn payer(locale: &Locale, month: Month, entry: &Entry) -> Markup {
+fn payer(locale: &Locale, month: Month, entry: &PayerStatement) -> Markup {
     let name = lines::name_or_erased(locale, entry.name());
     html! {
         @match entry.figures.payer {
@@ -182,16 +182,18 @@ fn table(
     locale: &Locale,
     title: &str,
     (statement, team): (&Statement, Option<TeamId>),
-    rows: &[&Entry],
+    rows: &[&PayerStatement],
     offset: usize,
 ) -> Markup {
     let teams = statement.members_by_team();
     let nobody = (0, Used::default());
-    let of_team = |entry: &Entry| match entry.figures.payer {
+    let of_team = |entry: &PayerStatement| match entry.figures.payer {
         Payer::Team(id) => Some(teams.get(&id).unwrap_or(&nobody)),
         _ => None,
     };
-    let used = |entry: &Entry| of_team(entry).map_or(&entry.figures.used, |(_, used)| used).clone();
+    let used = |entry: &PayerStatement| {
+        of_team(entry).map_or(&entry.figures.used, |(_, used)| used).clone()
+    };
     let mut total = Used::default();
     rows.iter().for_each(|it| total.absorb(&used(it)));
     let is_shown =
@@ -224,7 +226,7 @@ fn table(
     }
 }
 
-fn customer_table(locale: &Locale, month: Month, customers: &[&Entry]) -> Markup {
+fn customer_table(locale: &Locale, month: Month, customers: &[&PayerStatement]) -> Markup {
     let title = locale.t("statement-customers");
     html! {
         section #customers {

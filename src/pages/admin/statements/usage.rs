@@ -7,7 +7,7 @@ use mesto_booking::{
     ids::UserId, instant::MINUTE_MS, spaces::desk_kind::DeskKind, statistics::Month,
 };
 use mesto_service::{
-    Consistency, exports::Subject, statements::usage::MemberUsage, text::PersonSearch,
+    Consistency, exports::ExportKind, statements::usage::MemberUsage, text::PersonSearch,
 };
 
 use crate::{
@@ -81,7 +81,7 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
             h1 { (title) }
             a.button.small href={ (super::PATH) "?month=" (usage.statement.month) } { (locale.t("statement")) }
         }
-        (imports::file_links(ctx, Subject::Usage, &pairs))
+        (imports::file_links(ctx, ExportKind::Usage, &pairs))
         form.filter method="get" action="/admin/usage" {
             label.field { span { (locale.t("usage-month")) } input type="month" name="month" value=(usage.statement.month) required pattern="[0-9]{4}-[0-9]{2}"; }
             (choice("space", &locale.t("space"), spaces, space))

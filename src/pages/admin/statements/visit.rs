@@ -19,7 +19,7 @@ use crate::{
         inputs::{FormField, choice, error_summary},
         layout::{Section, page},
         today,
-        undo::{self, Action},
+        undo::{self, StaffAction},
     },
     bookings::sheet::info_of,
     shared::{
@@ -162,7 +162,7 @@ pub(crate) async fn record(
             .0?;
         let day =
             links::with_query(today::PATH, [("space", space.clone()), ("date", date.to_string())]);
-        Ok(undo::notice(&staff_ctx, Action::Book, booked.value)?.at(ctx, &day, ""))
+        Ok(undo::notice(&staff_ctx, StaffAction::Book, booked.value)?.at(ctx, &day, ""))
     };
     match recorded.await {
         Ok(response) => Ok(response),

@@ -4,7 +4,7 @@ use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_api::{problem::Problem, statements::wire::statement::WaiveRequest};
 use mesto_booking::query::BookingDetails;
-use mesto_service::bookings::booking_list::Listed;
+use mesto_service::bookings::booking_list::ListedBooking;
 
 use crate::{
     PageError, PageResult,
@@ -80,7 +80,7 @@ async fn question(
     let id = booking_id(id)?;
     let read = read(|consistency| service.booking(caller, consistency, id)).await?;
     let user = service.whose(caller, &read.indexed.value.details.booking)?;
-    let listed = Listed { shown: read.indexed.value, user };
+    let listed = ListedBooking { shown: read.indexed.value, user };
     let details = &listed.shown.details;
     let problem = sent.map(|(_, problem)| problem);
     let reason = FormField {

@@ -2,11 +2,11 @@
 
 use maud::{Markup, html};
 use mesto_service::bookings::{
-    booking_list::Listed,
-    today::{Attendance, Today},
+    booking_list::ListedBooking,
+    today::{Arrival, Today},
 };
 
-use super::Screen;
+use super::TodayView;
 use crate::admin::{
     bookings::{occupant_name, who},
     cancel,
@@ -20,23 +20,23 @@ const ON_THE_WAY_MS: u64 = 15 * mesto_booking::instant::MINUTE_MS;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(in crate::admin) enum Group {
     Late,
-    Of(Attendance),
+    Of(Arrival),
 }
 
 /// The lists, in order, each with its id in the page, which is also its message.
 const LISTS: [(Group, &str); 7] = [
     (Group::Late, "today-late"),
-    (Group::Of(Attendance::Expected), "today-expected"),
-    (Group::Of(Attendance::Pending), "status-pending"),
-    (Group::Of(Attendance::Held), "today-held"),
-    (Group::Of(Attendance::Arrived), "today-arrived"),
-    (Group::Of(Attendance::NoShow), "today-no-show"),
-    (Group::Of(Attendance::Ended), "today-ended"),
+    (Group::Of(Arrival::Expected), "today-expected"),
+    (Group::Of(Arrival::Pending), "status-pending"),
+    (Group::Of(Arrival::Held), "today-held"),
+    (Group::Of(Arrival::Arrived), "today-arrived"),
+    (Group::Of(Arrival::NoShow), "today-no-show"),
+    (Group::Of(Arrival::Ended), "today-ended"),
 ];
 
 impl Group {
     /// The group of each booking. Nobody is late on a day on which nobody checks in.
-    pub(in crate::admin) fn of_all(today: &Today) -> impl Iterator<Item = (Self, &Listed)> {
+    pub(in crate::admin) fn of_all(today: &Today) -> impl Iterator<Item = (Self, &ListedBooking)> {
         let uses_check_in =
             today.bookings.iter().any(|it| it.shown.details.booking.checked_in_at.is_some());
         today.bookings.iter().map(move |listed| {
@@ -52,19 +52,19 @@ impl Group {
                 expected
             };
             let is_overdue = expected < today.now && (uses_check_in || booking.check_in.is_some());
-            match Attendance::of(booking, today.now) {
-                Attendance::Expected if is_overdue => (Self::Late, listed),
+            match Arrival::of(booking, today.now) {
+                Arrival::Expected if is_overdue => (Self::Late, listed),
                 attendance => (Self::Of(attendance), listed),
             }
         })
     }
 
     fn is_due(self) -> bool {
-        matches!(self, Self::Late | Self::Of(Attendance::Expected | Attendance::Held))
+        matches!(self, Self::Late | Self::Of(Arrival::Expected | Arrival::Held))
     }
 }
 
-pub(super) fn show(screen: &Screen<'_>) -> Markup {
+pub(super) fn show(screen: &TodayView<'_>) -> Markup {
     let locale = &screen.ctx.locale;
     let found = Group::of_all(&screen.today).filter(|(_, it)| it.is_found_by(&screen.search));
     let found: Vec<_> = found.collect();
@@ -100,7 +100,7 @@ pub(super) fn show(screen: &Screen<'_>) -> Markup {
     }
 }
 
-fn row(screen: &Screen<'_>, listed: &Listed, is_due: bool) -> Markup {
+fn row(screen: &TodayView<'_>, listed: &ListedBooking, is_due: bool) -> Markup {
     let ctx = screen.ctx;
     let locale = &screen.ctx.locale;
     let today = &screen.today;
@@ -134,7 +134,7 @@ fn row(screen: &Screen<'_>, listed: &Listed, is_due: bool) -> Markup {
 }
 
 /// The members and assigned desks that a search finds. Without a search, the plan shows them.
-fn assigned<'a>(screen: &'a Screen<'_>) -> Vec<(&'a str, &'a str)> {
+fn assigned<'a>(screen: &'a TodayView<'_>) -> Vec<(&'a str, &'a str)> {
     let desks = screen.today.halls.iter().flat_map(|(_, desks)| desks);
     let kept = desks.filter_map(|it| Some((it.kept_for.as_deref()?, it.desk.label.as_str())));
     let found = kept.filter(|&(name, desk)| {
@@ -143,7 +143,7 @@ fn assigned<'a>(screen: &'a Screen<'_>) -> Vec<(&'a str, &'a str)> {
     found.take(DUE_ROWS).collect()
 }
 
-fn others(screen: &Screen<'_>, assigned: &[(&str, &str)]) -> Markup {
+fn others(screen: &TodayView<'_>, assigned: &[(&str, &str)]) -> Markup {
     let locale = &screen.ctx.locale;
     let others = screen.others.iter();
     let others: Vec<_> =

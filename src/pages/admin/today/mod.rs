@@ -19,10 +19,10 @@ use mesto_api::problem::Problem;
 use mesto_booking::spaces::{calendar::LocalDate, layout::Space};
 use mesto_service::{
     Failure,
-    accounts::directory::Suggestion,
+    accounts::directory::SuggestedPerson,
     bookings::{
-        booking_list::Listed,
-        today::{Attendance, Today},
+        booking_list::ListedBooking,
+        today::{Arrival, Today},
     },
     text::{PersonSearch, Search},
 };
@@ -32,7 +32,7 @@ pub(super) use self::{lists::Group, walk_in::seat_walk_in};
 use super::{
     context::StaffContext,
     layout::{Section, page, sees_members, space_tabs},
-    undo::{self, Action},
+    undo::{self, StaffAction},
 };
 use crate::{
     PageError, PageResult,
@@ -91,19 +91,19 @@ impl Params {
 }
 
 /// A day in a space, as one search shows it.
-struct Screen<'a> {
+struct TodayView<'a> {
     ctx: &'a PageContext,
     today: Today,
     params: Params,
     search: Search,
     /// The members whom the search finds, and who have no booking on that day.
-    others: Vec<Suggestion>,
+    others: Vec<SuggestedPerson>,
 }
 
 async fn read_screen(
     staff_ctx: &StaffContext,
     mut params: Params,
-) -> Result<Read<Screen<'_>>, Failure> {
+) -> Result<Read<TodayView<'_>>, Failure> {
     let StaffContext { ctx, caller, .. } = staff_ctx;
     let service = ctx.service();
     let Read { indexed, stale } =
@@ -123,7 +123,7 @@ async fn read_screen(
             today.bookings.iter().all(|it| it.shown.details.booking.occupant() != person.id)
         });
     }
-    let value = Screen { ctx, search: Search::new(&params.q), today, params, others };
+    let value = TodayView { ctx, search: Search::new(&params.q), today, params, others };
     // The rows' forms lead back to this search, also when a script has asked for them.
     ctx.set_return_page(&value.params.url());
     let indexed = mesto_service::Indexed { value, index: indexed.index };
@@ -216,12 +216,12 @@ pub(super) async fn record_arrival(
     let (id, keyed) = (booking_id(&id)?, form.write());
     let arrived = write(|| ctx.service().record_arrival(caller, &keyed, id)).await.0;
     let arrived = arrived.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
-    Ok(undo::notice(&staff_ctx, Action::CheckIn, arrived.value)?.back(ctx, PATH, ""))
+    Ok(undo::notice(&staff_ctx, StaffAction::CheckIn, arrived.value)?.back(ctx, PATH, ""))
 }
 
-impl Screen<'_> {
-    fn attendance(&self, listed: &Listed) -> Attendance {
-        Attendance::of(&listed.shown.details.booking, self.today.now)
+impl TodayView<'_> {
+    fn attendance(&self, listed: &ListedBooking) -> Arrival {
+        Arrival::of(&listed.shown.details.booking, self.today.now)
     }
 
     /// This screen with some parameters changed.

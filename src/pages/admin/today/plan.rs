@@ -5,11 +5,11 @@ use std::collections::BTreeMap;
 use maud::{Markup, html};
 use mesto_booking::{ids::DeskId, spaces::layout::DeskKind};
 use mesto_service::bookings::{
-    booking_list::Listed,
-    today::{Attendance, TodayDesk},
+    booking_list::ListedBooking,
+    today::{Arrival, TodayDesk},
 };
 
-use super::Screen;
+use super::TodayView;
 use crate::{
     admin::bookings::occupant_name,
     spaces::{DeskState, Drawing, DrawnDesk, draw_names},
@@ -18,13 +18,13 @@ use crate::{
 /// The most characters of a name that fit on a desk.
 const NAME_CHARS_MAX: usize = 9;
 
-pub(super) fn show(screen: &Screen<'_>) -> Markup {
+pub(super) fn show(screen: &TodayView<'_>) -> Markup {
     let locale = &screen.ctx.locale;
     let halls = &screen.today.halls;
     // Each desk shows its present or next booking among those that the search finds.
-    let mut next: BTreeMap<DeskId, &Listed> = BTreeMap::new();
+    let mut next: BTreeMap<DeskId, &ListedBooking> = BTreeMap::new();
     let is_over =
-        |it: &&Listed| matches!(screen.attendance(it), Attendance::NoShow | Attendance::Ended);
+        |it: &&ListedBooking| matches!(screen.attendance(it), Arrival::NoShow | Arrival::Ended);
     for listed in
         screen.today.bookings.iter().filter(|it| !is_over(it) && it.is_found_by(&screen.search))
     {
@@ -57,9 +57,13 @@ pub(super) fn show(screen: &Screen<'_>) -> Markup {
     }
 }
 
-fn spot<'a>(screen: &Screen<'_>, desk: &'a TodayDesk, next: Option<&Listed>) -> DrawnDesk<'a> {
+fn spot<'a>(
+    screen: &TodayView<'_>,
+    desk: &'a TodayDesk,
+    next: Option<&ListedBooking>,
+) -> DrawnDesk<'a> {
     let state = match next.map(|listed| screen.attendance(listed)) {
-        Some(Attendance::Arrived) => DeskState::Taken,
+        Some(Arrival::Arrived) => DeskState::Taken,
         Some(_) => DeskState::Partly,
         None if desk.is_blocked => DeskState::Blocked,
         None if desk.kept_for.is_some() => DeskState::Mine,

@@ -2,15 +2,15 @@
 
 use maud::{Markup, html};
 use mesto_booking::spaces::layout::DeskKind;
-use mesto_service::bookings::today::Attendance;
+use mesto_service::bookings::today::Arrival;
 
-use super::Screen;
+use super::TodayView;
 use crate::{admin::bookings::occupant_name, shared::links};
 
 /// The most rooms that have a line.
 const ROOMS_MAX: usize = 30;
 
-pub(super) fn show(screen: &Screen<'_>) -> Markup {
+pub(super) fn show(screen: &TodayView<'_>) -> Markup {
     let locale = &screen.ctx.locale;
     let today = &screen.today;
     let desks = today.halls.iter().flat_map(|(_, desks)| desks).map(|it| &it.desk);
@@ -26,9 +26,9 @@ pub(super) fn show(screen: &Screen<'_>) -> Markup {
                 @let own = today.bookings.iter().filter(|it| it.shown.details.booking.desk == room.id && it.is_found_by(&screen.search));
                 div.room-line {
                     strong.user-text { (room.label) }
-                    div { @for listed in own.filter(|it| !matches!(screen.attendance(it), Attendance::NoShow | Attendance::Ended)) {
+                    div { @for listed in own.filter(|it| !matches!(screen.attendance(it), Arrival::NoShow | Arrival::Ended)) {
                         @let details = &listed.shown.details;
-                        a.tag.meeting.partly[screen.attendance(listed) != Attendance::Arrived] href={ "/bookings/" (details.booking.id) } {
+                        a.tag.meeting.partly[screen.attendance(listed) != Arrival::Arrived] href={ "/bookings/" (details.booking.id) } {
                             (locale.span(details.booking.interval, &details.time_zone)) " " span.user-text { (occupant_name(screen.ctx, listed)) }
                         }
                     } }

@@ -5,7 +5,7 @@ use maud::{Markup, html};
 use mesto_booking::{Instant, accounts::account::User};
 use mesto_service::Failure;
 
-use super::{PATH, Screen};
+use super::{PATH, TodayView};
 use crate::{
     PageError, PageResult,
     admin::{context::StaffContext, people},
@@ -16,7 +16,7 @@ use crate::{
 /// The most rows; those who are still expected come first.
 const ROWS_MAX: usize = 50;
 
-struct Row<'a> {
+struct VisitorRow<'a> {
     name: &'a str,
     email: &'a str,
     host: Option<&'a User>,
@@ -27,8 +27,8 @@ struct Row<'a> {
     action: String,
 }
 
-fn rows<'a>(screen: &'a Screen<'_>) -> Vec<Row<'a>> {
-    let mut rows = Vec::from_iter(screen.today.visitors.iter().map(|it| Row {
+fn rows<'a>(screen: &'a TodayView<'_>) -> Vec<VisitorRow<'a>> {
+    let mut rows = Vec::from_iter(screen.today.visitors.iter().map(|it| VisitorRow {
         name: it.visitor.person.name.as_str(),
         email: it.visitor.person.email.as_ref().map_or("", |it| it.as_str()),
         host: it.host.as_ref(),
@@ -45,7 +45,7 @@ fn rows<'a>(screen: &'a Screen<'_>) -> Vec<Row<'a>> {
         let details = &listed.shown.details;
         rows.extend(
             details.attendees.iter().filter(|it| it.is_invited() && it.user.is_none()).map(|it| {
-                Row {
+                VisitorRow {
                     name: it.person.label(),
                     email: it.person.email.as_ref().map_or("", |it| it.as_str()),
                     host: listed.user.as_ref(),
@@ -67,7 +67,7 @@ fn rows<'a>(screen: &'a Screen<'_>) -> Vec<Row<'a>> {
     rows
 }
 
-pub(super) fn show(screen: &Screen<'_>) -> Markup {
+pub(super) fn show(screen: &TodayView<'_>) -> Markup {
     let ctx = screen.ctx;
     let locale = &screen.ctx.locale;
     let today = &screen.today;

@@ -7,14 +7,14 @@ use mesto_api::{bookings::wire::booking::BookingRequest, problem::Problem};
 use mesto_booking::{Instant, Interval, spaces::layout::DeskKind};
 use mesto_service::{bookings::booking::NewDetails, bookings::today::TodayDesk};
 
-use super::{PATH, Params, Screen, whole_page};
+use super::{PATH, Params, TodayView, whole_page};
 use crate::{
     PageResult,
     admin::{
         context::StaffContext,
         form_problem,
         inputs::{choice, error_summary},
-        undo::{self, Action},
+        undo::{self, StaffAction},
     },
     bookings::sheet::{guest_inputs, info_of},
     shared::{calls::write, form::Form, links, picker::Picker},
@@ -24,7 +24,7 @@ use crate::{
 const DESKS_MAX: usize = 200;
 
 /// The browser submits this form without a script, so a refusal is a separate page, whose script keeps it live.
-pub(super) fn form(screen: &Screen<'_>, sent: Option<(&Form, &Problem)>) -> Markup {
+pub(super) fn form(screen: &TodayView<'_>, sent: Option<(&Form, &Problem)>) -> Markup {
     let ctx = screen.ctx;
     let locale = &screen.ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
@@ -45,7 +45,7 @@ pub(super) fn form(screen: &Screen<'_>, sent: Option<(&Form, &Problem)>) -> Mark
 }
 
 /// The choice of a desk and an end, and the button. A desk's value is its id, and the start and end of its free time.
-pub(super) fn places(screen: &Screen<'_>, value: &dyn Fn(&str) -> String) -> Markup {
+pub(super) fn places(screen: &TodayView<'_>, value: &dyn Fn(&str) -> String) -> Markup {
     let locale = &screen.ctx.locale;
     let zone = &screen.today.space.details.time_zone;
     let span = |desk: &TodayDesk| {
@@ -112,9 +112,11 @@ pub(crate) async fn seat_walk_in(staff_ctx: StaffContext, form: Form) -> PageRes
     let seated = seated.await;
     let params = Params { space, ..Params::default() };
     match seated {
-        Ok(seated) => {
-            Ok(undo::notice(&staff_ctx, Action::Seat, seated.value)?.back(ctx, &params.url(), ""))
-        }
+        Ok(seated) => Ok(undo::notice(&staff_ctx, StaffAction::Seat, seated.value)?.back(
+            ctx,
+            &params.url(),
+            "",
+        )),
         Err(failure) => {
             let problem = form_problem(failure, ctx, &form)?;
             whole_page(&staff_ctx, params, Some((&form, &problem))).await

@@ -6,7 +6,7 @@ use mesto_api::problem::{Code, Problem};
 use mesto_booking::{
     Interval,
     bookings::judge::Verdict,
-    memberships::balance::Use,
+    memberships::balance::AllowanceUse,
     spaces::layout::{Desk, DeskKind, Space},
     statistics::Month,
     text::{Description, Title},
@@ -63,7 +63,7 @@ struct Shown<'a> {
     rights: Rights,
     asked: Asked,
     /// The allowances that it would use, or why it would be refused.
-    preview: Result<Vec<Use>, Problem>,
+    preview: Result<Vec<AllowanceUse>, Problem>,
     refused: Option<&'a Refused>,
 }
 
@@ -156,7 +156,7 @@ impl Sheet<'_> {
         day: &Day,
         desk: &Desk,
         time: TimeRange,
-    ) -> Result<Vec<Use>, Problem> {
+    ) -> Result<Vec<AllowanceUse>, Problem> {
         let old = self.old.as_ref().map(|it| &it.shown.details.booking);
         // The dry run cannot judge the change of a series.
         let stays = self.changed_series().is_some()

@@ -3,7 +3,7 @@
 use mesto_booking::text::Email;
 use serde_json::Value;
 
-use super::claims::{Claims, is_true};
+use super::claims::{IdentityClaims, is_true};
 use crate::text;
 
 const GOOGLE: &str = "https://accounts.google.com";
@@ -31,7 +31,7 @@ impl NoAddress {
     }
 }
 
-impl Claims {
+impl IdentityClaims {
     /// Returns the claim that the ID token lacks for a decision about the address.
     pub(super) fn lacks_for_address(&self, is_trusted: bool) -> Option<&'static str> {
         if !self.id_token[EMAIL].is_string() {
@@ -84,8 +84,8 @@ mod tests {
 
     use super::*;
 
-    fn claims(id_token: Value, userinfo: Value) -> Claims {
-        Claims { subject: "1".to_owned(), id_token, userinfo }
+    fn claims(id_token: Value, userinfo: Value) -> IdentityClaims {
+        IdentityClaims { subject: "1".to_owned(), id_token, userinfo }
     }
 
     #[test]

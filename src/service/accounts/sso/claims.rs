@@ -19,13 +19,13 @@ const ANY: &str = "*";
 const TEAM_VALUES_MAX: usize = 200;
 
 /// The claims of a verified ID token, and those of the userinfo endpoint if it was asked.
-pub(super) struct Claims {
+pub(super) struct IdentityClaims {
     pub(super) subject: String,
     pub(super) id_token: Value,
     pub(super) userinfo: Value,
 }
 
-impl Claims {
+impl IdentityClaims {
     /// Returns a claim that affects a decision and must be fetched from the userinfo endpoint.
     pub(super) fn lacking<'a>(&self, settings: &'a ProviderSettings) -> Option<&'a str> {
         let mut mapped =
@@ -157,8 +157,8 @@ mod tests {
 
     use super::*;
 
-    fn claims(id_token: Value, userinfo: Value) -> Claims {
-        Claims { subject: "1".to_owned(), id_token, userinfo }
+    fn claims(id_token: Value, userinfo: Value) -> IdentityClaims {
+        IdentityClaims { subject: "1".to_owned(), id_token, userinfo }
     }
 
     #[test]

@@ -20,7 +20,7 @@ use serde_json::{Map, Value};
 use tokio::sync::{Semaphore, SemaphorePermit};
 
 use super::{
-    claims::Claims,
+    claims::IdentityClaims,
     cookie::Started,
     http::{Http, HttpError},
 };
@@ -33,7 +33,7 @@ const MAX_EXCHANGES: usize = 64;
 /// The most characters of a provider's own text in an error.
 const MAX_QUOTED_CHARS: usize = 600;
 
-type Client = CoreClient<
+type OidcClient = CoreClient<
     EndpointSet,
     EndpointNotSet,
     EndpointNotSet,
@@ -217,7 +217,7 @@ impl ProviderClient {
         started: &Started,
         code: &str,
         now_ms: u64,
-    ) -> Result<Claims, ProviderError> {
+    ) -> Result<IdentityClaims, ProviderError> {
         let http = self.http(&settings.issuer);
         let _permit = self.permit()?;
         let metadata = self.metadata(&settings.issuer, now_ms).await?;
@@ -233,7 +233,7 @@ impl ProviderClient {
         }
         let subject = subject
             .map_err(|error| ProviderError::new(&format!("its ID token is refused: {error}")))?;
-        let mut claims = Claims {
+        let mut claims = IdentityClaims {
             subject: subject.to_string(),
             id_token: payload(token)
                 .ok_or_else(|| ProviderError::new("its ID token cannot be read"))?,
@@ -261,7 +261,7 @@ fn client(
     settings: &ProviderSettings,
     secret: Option<&str>,
     started: &Started,
-) -> Result<Client, ProviderError> {
+) -> Result<OidcClient, ProviderError> {
     let methods = metadata.token_endpoint_auth_methods_supported();
     let is_post_only = methods.is_some_and(|methods| {
         methods.contains(&CoreClientAuthMethod::ClientSecretPost)
@@ -278,7 +278,7 @@ fn client(
 }
 
 async fn request_tokens(
-    client: &Client,
+    client: &OidcClient,
     http: &Http,
     started: &Started,
     code: &str,
@@ -298,7 +298,7 @@ async fn request_tokens(
 
 /// Checks signature, issuer, audience, authorized party, expiry and nonce.
 fn verify(
-    client: &Client,
+    client: &OidcClient,
     settings: &ProviderSettings,
     token: &CoreIdToken,
     started: &Started,

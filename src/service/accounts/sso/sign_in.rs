@@ -86,7 +86,7 @@ impl From<ProviderError> for Stopped {
 }
 
 /// One request's attempt to finish a sign-in. Its retries open the same session.
-pub struct Attempt {
+pub struct SignInAttempt {
     pub label: Option<ClientLabel>,
     /// A code of the second factor.
     pub code: Option<String>,
@@ -243,7 +243,7 @@ impl Service {
         &self,
         context: &Context,
         started: &Started,
-        attempt: &Attempt,
+        attempt: &SignInAttempt,
     ) -> Result<Result<SignedIn, Stopped>, Failure> {
         match self.open_provider_session(context, started, attempt).await {
             Err(Stopped::Failed(failure)) => Err(failure),
@@ -255,7 +255,7 @@ impl Service {
         &self,
         context: &Context,
         started: &Started,
-        attempt: &Attempt,
+        attempt: &SignInAttempt,
     ) -> Result<SignedIn, Stopped> {
         let assertion = started.assertion.as_ref().ok_or(Stopped::Expired)?;
         let signing_key = self.newest_key(context).await?;
@@ -288,7 +288,7 @@ impl Service {
     async fn prepare_sign_in(
         &self,
         assertion: &Assertion,
-        attempt: &Attempt,
+        attempt: &SignInAttempt,
     ) -> Result<ProviderSignIn, Stopped> {
         let account = self.read_local(|view| query::sso_account(view.store, view.now, assertion));
         let account = account?.value.map_err(Stopped::Denied)?;
@@ -311,7 +311,7 @@ impl Service {
     fn prove_second_factor(
         &self,
         account: &SsoAccount,
-        attempt: &Attempt,
+        attempt: &SignInAttempt,
     ) -> Result<Option<FactorProof>, Stopped> {
         let Some(user) = account.guarded_by_second_factor() else {
             return Ok(None);

@@ -2,7 +2,7 @@
 
 use jiff::{civil::Date, tz::Offset};
 
-use self::Token::{Mark, Meridiem, Month, Number, Utc};
+use self::DateToken::{Mark, Meridiem, Month, Number, Utc};
 use super::{DateOrder, vocabulary::has};
 use crate::text;
 
@@ -39,14 +39,14 @@ const FILLERS: &str = "t at of st nd rd th г года в um uhr de à den dem d
 /// The date, time and offset parsed from a cell.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Written {
-    pub(super) day: Option<Day>,
+    pub(super) day: Option<ParsedDate>,
     /// After midnight, up to [`DAY_SECONDS`].
     pub(super) seconds: Option<i64>,
     pub(super) offset: Option<Offset>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Day {
+pub(super) enum ParsedDate {
     Ordered {
         year: i64,
         month: i64,
@@ -60,7 +60,7 @@ pub(super) enum Day {
     },
 }
 
-impl Day {
+impl ParsedDate {
     pub(super) fn date(self, order: DateOrder) -> Option<Date> {
         let (year, month, day) = match (self, order) {
             (Self::Ordered { year, month, day }, _) => (year, month, day),
@@ -75,7 +75,7 @@ impl Day {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Token {
+enum DateToken {
     /// The value and the number of digits.
     Number(i64, usize),
     Month(i64),
@@ -149,7 +149,7 @@ pub(super) fn has_clock_time(cell: &str) -> bool {
     cell.len() <= MAX_CELL_BYTES && cell.as_bytes().windows(4).any(is_time)
 }
 
-fn date_first(tokens: &[Token]) -> Option<Written> {
+fn date_first(tokens: &[DateToken]) -> Option<Written> {
     let (day, rest) = day(tokens)?;
     let (seconds, offset) = match rest {
         [] | [Mark('.')] => (None, None),
@@ -161,7 +161,7 @@ fn date_first(tokens: &[Token]) -> Option<Written> {
     Some(Written { day: Some(day), seconds, offset })
 }
 
-fn time_first(tokens: &[Token]) -> Option<Written> {
+fn time_first(tokens: &[DateToken]) -> Option<Written> {
     // Alone, four digits are rather a year, and `09:00-12:00` is no offset.
     let (seconds, rest) = time(tokens).filter(|_| !matches!(tokens, [Number(_, 3..), ..]))?;
     let (day, offset) = match (day(rest), rest) {
@@ -172,8 +172,8 @@ fn time_first(tokens: &[Token]) -> Option<Written> {
     Some(Written { day, seconds: Some(seconds), offset })
 }
 
-fn day(tokens: &[Token]) -> Option<(Day, &[Token])> {
-    let ordered = |year, month, day| Day::Ordered { year, month, day };
+fn day(tokens: &[DateToken]) -> Option<(ParsedDate, &[DateToken])> {
+    let ordered = |year, month, day| ParsedDate::Ordered { year, month, day };
     let full = |year: i64, digits: usize| if digits == 2 { 2000 + year } else { year };
     let is_mark = |one: char, other: char| one == other && matches!(one, '.' | '/' | '-');
     Some(match *tokens {
@@ -194,7 +194,7 @@ fn day(tokens: &[Token]) -> Option<(Day, &[Token])> {
             ref rest @ ..,
         ] if is_mark(a, b) => {
             let year = full(year, digits);
-            (Day::Unordered { first, second, year }, rest)
+            (ParsedDate::Unordered { first, second, year }, rest)
         }
         [Number(year, 4), Month(month), Number(day, 1..=2), ref rest @ ..] => {
             (ordered(year, month, day), rest)
@@ -210,7 +210,7 @@ fn day(tokens: &[Token]) -> Option<(Day, &[Token])> {
     })
 }
 
-fn time(tokens: &[Token]) -> Option<(i64, &[Token])> {
+fn time(tokens: &[DateToken]) -> Option<(i64, &[DateToken])> {
     let (hour, minute, second, rest) = match *tokens {
         [
             Number(hour, 1..=2),
@@ -242,7 +242,7 @@ fn time(tokens: &[Token]) -> Option<(i64, &[Token])> {
 }
 
 /// `None` if the tokens are something else than an offset or nothing.
-fn offset(tokens: &[Token]) -> Option<Option<Offset>> {
+fn offset(tokens: &[DateToken]) -> Option<Option<Offset>> {
     let (sign, amount) = match tokens {
         [] => return Some(None),
         [Utc] => return Some(Some(Offset::UTC)),
@@ -262,7 +262,7 @@ fn offset(tokens: &[Token]) -> Option<Option<Offset>> {
     offset.filter(|_| hours <= 14 && minutes < 60).map(Some)
 }
 
-fn tokens(cell: &str) -> Option<Vec<Token>> {
+fn tokens(cell: &str) -> Option<Vec<DateToken>> {
     if cell.len() > MAX_CELL_BYTES {
         return None;
     }

@@ -3,7 +3,7 @@
 use std::{cmp::Reverse, collections::BTreeMap};
 
 use super::{
-    FileError, Kind, MAX_ROWS,
+    FileError, FileKind, MAX_ROWS,
     cells::{Cells, HEAD_ROWS},
     headers,
 };
@@ -19,7 +19,7 @@ const HEAD_BYTES: usize = 64 << 10;
 const MAX_CELLS_IN_ROW: usize = 16_384;
 
 /// The cells and the separator.
-pub(super) fn read(text: &str, kind: Kind) -> Result<(Cells, u8), FileError> {
+pub(super) fn read(text: &str, kind: FileKind) -> Result<(Cells, u8), FileError> {
     if text.bytes().all(|byte| byte.is_ascii_whitespace() || USUAL_SEPARATORS.contains(&byte)) {
         return Err(FileError::Empty);
     }
@@ -54,7 +54,7 @@ fn stated_separator(text: &str) -> Option<(&str, u8)> {
 }
 
 /// The separator that gives the most known headers or, failing that, the most rows of one width.
-fn find_separator(text: &str, kind: Kind) -> u8 {
+fn find_separator(text: &str, kind: FileKind) -> u8 {
     let text = text.trim_start_matches(['\r', '\n']);
     let head = &text.as_bytes()[..text.floor_char_boundary(HEAD_BYTES)];
     let rate = |separator: u8| {
@@ -78,7 +78,7 @@ fn find_separator(text: &str, kind: Kind) -> u8 {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum State {
+enum ParserState {
     CellStart,
     Plain,
     Quoted,
@@ -90,7 +90,7 @@ enum State {
 /// The `csv` library skips empty lines without counting them, lets an unclosed quote swallow the following rows, and takes a
 /// quote after a space for text. This pass settles those three, and refuses a file past the limits before any cell is made.
 fn tidy(text: &[u8], separator: u8) -> Result<(Vec<u8>, Vec<u32>), FileError> {
-    use State::{AfterQuote, CellStart, Plain, Quoted};
+    use ParserState::{AfterQuote, CellStart, Plain, Quoted};
     let mut out = Vec::with_capacity(text.len() + 1);
     let mut numbers = Vec::new();
     let mut state = CellStart;

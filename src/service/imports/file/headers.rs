@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 
 use super::{
-    Column, Field, FileError, Kind, MAX_COLUMNS, Options,
+    Column, Field, FileError, FileKind, MAX_COLUMNS, Options,
     cells::{Cells, HEAD_ROWS},
     excerpt,
     remarks::{Remark, recognise},
@@ -17,7 +17,7 @@ const SECRET: &str = "password passwd passwort kennwort pwd парол contrasen
 const UNCLEAR_RANK: usize = 1_000;
 
 /// How many fields a row would name if it were the header.
-pub(super) fn known<'a>(kind: Kind, row: impl Iterator<Item = &'a str>) -> usize {
+pub(super) fn known<'a>(kind: FileKind, row: impl Iterator<Item = &'a str>) -> usize {
     let meanings = row.take(MAX_COLUMNS).filter(|cell| !cell.is_empty());
     let meanings = meanings.filter_map(|cell| recognise(kind, cell, true).0);
     let mut fields: Vec<_> = meanings.map(|(field, _)| field.name()).collect();
@@ -27,7 +27,7 @@ pub(super) fn known<'a>(kind: Kind, row: impl Iterator<Item = &'a str>) -> usize
 }
 
 /// The row that is the header, if there is one, and the first row of data. `cells` is not empty.
-pub(super) fn find(kind: Kind, cells: &Cells) -> (Option<usize>, usize) {
+pub(super) fn find(kind: FileKind, cells: &Cells) -> (Option<usize>, usize) {
     let head = 0..cells.len().min(HEAD_ROWS);
     let filled = |row: usize| cells.row(row).filter(|cell| !cell.is_empty()).count();
     let known = |row: usize| known(kind, cells.row(row));
@@ -36,7 +36,7 @@ pub(super) fn find(kind: Kind, cells: &Cells) -> (Option<usize>, usize) {
     let best = best.unwrap_or(0);
     let fullest = fullest.unwrap_or(0);
     // One known word can be a value, such as the kind "desk" under a header in another language.
-    let is_value = kind != Kind::Members && best > fullest && filled(fullest) > 1;
+    let is_value = kind != FileKind::Members && best > fullest && filled(fullest) > 1;
     if known(best) > usize::from(is_value) {
         return (Some(best), best + 1);
     }
@@ -49,16 +49,16 @@ pub(super) fn find(kind: Kind, cells: &Cells) -> (Option<usize>, usize) {
 }
 
 /// The fields that a list of this kind needs and these columns lack.
-pub(super) fn missing(kind: Kind, columns: &[Column], options: &Options) -> Vec<Field> {
+pub(super) fn missing(kind: FileKind, columns: &[Column], options: &Options) -> Vec<Field> {
     use Field::{
         Date, Desk, Email, End, EndDate, EndTime, Label, LastName, Name, Start, StartTime, Time,
     };
     let has =
         |fields: &[Field]| columns.iter().any(|it| it.field.is_some_and(|it| fields.contains(&it)));
     let needed: &[(Field, bool)] = match kind {
-        Kind::Members => &[(Email, has(&[Email]))],
-        Kind::Desks => &[(Label, has(&[Label]))],
-        Kind::Bookings => &[
+        FileKind::Members => &[(Email, has(&[Email]))],
+        FileKind::Desks => &[(Label, has(&[Label]))],
+        FileKind::Bookings => &[
             (Email, has(&[Email, Name, LastName]) || options.email.is_some()),
             (Desk, has(&[Desk])),
             (Start, has(&[Start, Date, StartTime, Time])),
@@ -90,7 +90,7 @@ fn assignments(
 /// The columns under a header, and their remarks. Two may come out with one field; reading the rows then fails. So it does if a
 /// remark is unclear, which only that of a column without a field is.
 pub(super) fn columns(
-    kind: Kind,
+    kind: FileKind,
     cells: &Cells,
     (header, first): (Option<usize>, usize),
     options: &Options,

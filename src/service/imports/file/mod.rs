@@ -1,7 +1,7 @@
 //! Reading import files: CSV, TSV, XLSX and iCalendar, as people save them.
 //!
 //! Everything here is pure and synchronous, and knows nothing of the stored data. A large file takes seconds, so call it off
-//! the async threads. [`Table::read`] finds the header, which is enough for a preview; [`Table::rows`] gives the typed rows.
+//! the async threads. [`FileTable::read`] finds the header, which is enough for a preview; [`FileTable::rows`] gives the typed rows.
 
 mod calendar;
 mod cells;
@@ -25,7 +25,7 @@ mod zones;
 use jiff::{Timestamp, civil::DateTime};
 use mesto_booking::{accounts::account::RoleKind, spaces::desk_kind::DeskKind};
 
-pub use self::{error::FileError, rows::Rows, table::Table};
+pub use self::{error::FileError, rows::Rows, table::FileTable};
 pub(crate) use rows::guest_cell;
 
 pub const MAX_FILE_BYTES: usize = 20 << 20;
@@ -37,13 +37,13 @@ pub const MAX_UNPACKED_BYTES: usize = 160 << 20;
 
 /// The kind of records in a file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Kind {
+pub enum FileKind {
     Members,
     Desks,
     Bookings,
 }
 
-impl Kind {
+impl FileKind {
     pub const ALL: [Self; 3] = [Self::Members, Self::Desks, Self::Bookings];
 
     #[must_use]
@@ -170,7 +170,7 @@ impl Field {
 
     #[must_use]
     pub fn from_name(name: &str) -> Option<Self> {
-        let mut all = Kind::ALL.into_iter().flat_map(Kind::fields).copied();
+        let mut all = FileKind::ALL.into_iter().flat_map(FileKind::fields).copied();
         all.find(|field| field.name() == name)
     }
 
@@ -238,23 +238,23 @@ pub struct PreviewRow {
 
 /// A row below the header that is not empty.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Row {
+pub struct FileRow {
     /// As a spreadsheet shows it, from 1. In a calendar, events and their repetitions are counted from 1.
     pub number: u32,
-    pub record: Result<Record, Problem>,
+    pub record: Result<RowValues, RowProblem>,
 }
 
 /// The values of a row. Texts are cleaned ([`crate::text::clean`]) and never empty, but not checked against the domain's
-/// types. `None` is an empty cell or a missing column; [`Table::header_of`] tells which.
+/// types. `None` is an empty cell or a missing column; [`FileTable::header_of`] tells which.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Record {
-    Member(MemberRow),
+pub enum RowValues {
+    Member(MemberValues),
     Desk(DeskRow),
-    Booking(BookingRow),
+    Booking(BookingValues),
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct MemberRow {
+pub struct MemberValues {
     pub email: String,
     /// From one column, or the first and the last name joined.
     pub name: Option<String>,
@@ -285,7 +285,7 @@ pub struct DeskRow {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct BookingRow {
+pub struct BookingValues {
     /// This, `name` or both are there, unless the row is for a guest without a host.
     pub email: Option<String>,
     pub name: Option<String>,
@@ -325,7 +325,7 @@ pub enum Moment {
 
 /// Why a row cannot be read.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Problem {
+pub struct RowProblem {
     /// The header of the column as the file spells it, unless the whole row is at fault.
     pub column: Option<String>,
     /// Stable, in snake case; docs/api/imports.md lists them.

@@ -3,7 +3,7 @@
 use jiff::tz::TimeZone;
 
 use super::{
-    DateOrder, Field, Kind, rows, times,
+    DateOrder, Field, FileKind, rows, times,
     vocabulary::{has, key, meaning},
     zones,
 };
@@ -66,7 +66,7 @@ fn split(header: &str) -> (String, &str) {
 
 /// The field and the rank of a header, and the part of it that is left as a remark. `Name (last)` is one name.
 pub(super) fn recognise(
-    kind: Kind,
+    kind: FileKind,
     header: &str,
     holds_addresses: bool,
 ) -> (Option<(Field, usize)>, &str) {
@@ -83,7 +83,7 @@ pub(super) fn recognise(
 }
 
 impl Remark {
-    pub(super) fn read(kind: Kind, field: Field, text: &str) -> Self {
+    pub(super) fn read(kind: FileKind, field: Field, text: &str) -> Self {
         let mut remark = Self::default();
         let is_time = times::FIELDS.contains(&field);
         // A header may be repeated in another language.

@@ -5,8 +5,8 @@ use std::sync::Arc;
 use mesto_booking::{accounts::account::RoleKind, spaces::desk_kind::DeskKind};
 
 use super::{
-    BookingRow, Column, DeskRow, Field, FileError, GuestCells, Kind, MemberRow, Problem, Record,
-    Row, excerpt, headers, places, statuses,
+    BookingValues, Column, DeskRow, Field, FileError, FileKind, FileRow, GuestCells, MemberValues,
+    RowProblem, RowValues, excerpt, headers, places, statuses,
     table::Contents,
     times::{self, Spelling},
     unread,
@@ -45,7 +45,7 @@ const IS_NO_GUEST: &str = "no false 0 - – — none null n/a нет nein non";
 const FORMULA_ERRORS: &str =
     "#N/A #REF! #VALUE! #NAME? #DIV/0! #NUM! #NULL! #Н/Д #ССЫЛКА! #ЗНАЧ! #ИМЯ?";
 
-/// The rows of a [`Table`](super::Table); `Send` and `'static`.
+/// The rows of a [`FileTable`](super::FileTable); `Send` and `'static`.
 #[derive(Debug)]
 pub struct Rows {
     contents: Arc<Contents>,
@@ -62,9 +62,9 @@ impl Rows {
 }
 
 impl Iterator for Rows {
-    type Item = Row;
+    type Item = FileRow;
 
-    fn next(&mut self) -> Option<Row> {
+    fn next(&mut self) -> Option<FileRow> {
         let contents = &*self.contents;
         let row = *contents.data.get(self.next)?;
         self.next += 1;
@@ -76,7 +76,7 @@ impl Iterator for Rows {
                 Values { contents, row, cells }.record(self.spelling)
             }
         };
-        Some(Row { number, record })
+        Some(FileRow { number, record })
     }
 
     fn size_hint(&self) -> (usize, Option<usize>) {
@@ -108,7 +108,7 @@ fn check_columns(contents: &Contents) -> Result<(), FileError> {
 }
 
 /// Whether a word is one of the values that a field takes.
-pub(super) fn is_keyword(kind: Kind, field: Field, key: &str) -> bool {
+pub(super) fn is_keyword(kind: FileKind, field: Field, key: &str) -> bool {
     match field {
         Field::Role => ROLES.iter().any(|it| has(it.1, key)),
         Field::Kind => KINDS.iter().any(|it| has(it.1, key)),
@@ -141,7 +141,7 @@ fn spelled_loosely(name: &str) -> String {
     format!(" {} ", Vec::from_iter(loose.split_whitespace()).join(" "))
 }
 
-impl Problem {
+impl RowProblem {
     /// A problem that quotes the cell before `why`.
     pub(super) fn quoting(column: &Column, cell: &str, code: &'static str, why: &str) -> Self {
         Self {
@@ -171,7 +171,7 @@ impl Values<'_> {
         cells.filter(|(_, cell)| !cell.is_empty())
     }
 
-    fn is_active(&self) -> Result<Option<bool>, Problem> {
+    fn is_active(&self) -> Result<Option<bool>, RowProblem> {
         let is_active = statuses::is_active(self)?;
         if is_active != Some(false) {
             unread::check_status(self)?;
@@ -184,9 +184,9 @@ impl Values<'_> {
     }
 
     /// A problem in the column of the first of these fields that the file has.
-    pub(super) fn problem(&self, fields: &[Field], code: &'static str, detail: &str) -> Problem {
+    pub(super) fn problem(&self, fields: &[Field], code: &'static str, detail: &str) -> RowProblem {
         let index = fields.iter().find_map(|it| self.contents.index_of(*it));
-        Problem {
+        RowProblem {
             column: index.map(|index| self.contents.columns[index].header.clone()),
             code,
             detail: detail.to_owned(),
@@ -194,18 +194,18 @@ impl Values<'_> {
     }
 
     /// A problem that quotes the cell before `why`.
-    pub(super) fn wrong(&self, field: Field, code: &'static str, why: &str) -> Problem {
+    pub(super) fn wrong(&self, field: Field, code: &'static str, why: &str) -> RowProblem {
         let cell = excerpt(self.get(field).unwrap_or_default(), 60);
         self.problem(&[field], code, &format!("\"{cell}\" {why}"))
     }
 
-    fn required(&self, field: Field) -> Result<String, Problem> {
+    fn required(&self, field: Field) -> Result<String, RowProblem> {
         let missing =
             || self.problem(&[field], "missing", &format!("the {} is missing", field.name()));
         self.text(field).ok_or_else(missing)
     }
 
-    fn record(&self, spelling: Spelling) -> Result<Record, Problem> {
+    fn record(&self, spelling: Spelling) -> Result<RowValues, RowProblem> {
         if self.cells.len() > self.contents.width {
             let why = "the row has more cells than the header; put quotes around a text that contains the separator";
             return Err(self.problem(&[], "too_many_cells", why));
@@ -219,13 +219,13 @@ impl Values<'_> {
             }
         }
         Ok(match self.contents.kind {
-            Kind::Members => Record::Member(self.member()?),
-            Kind::Desks => Record::Desk(self.desk()?),
-            Kind::Bookings => Record::Booking(self.booking(spelling)?),
+            FileKind::Members => RowValues::Member(self.member()?),
+            FileKind::Desks => RowValues::Desk(self.desk()?),
+            FileKind::Bookings => RowValues::Booking(self.booking(spelling)?),
         })
     }
 
-    fn member(&self) -> Result<MemberRow, Problem> {
+    fn member(&self) -> Result<MemberValues, RowProblem> {
         if self.get(Field::Email).is_some_and(|it| it.contains("#EXT#")) {
             let why = "is a guest's name at Microsoft, and no email address";
             return Err(self.wrong(Field::Email, "malformed", why));
@@ -238,7 +238,7 @@ impl Values<'_> {
             let why = "is a number that a spreadsheet has rounded; format the column as text";
             return Err(self.wrong(Field::Phone, "malformed", why));
         }
-        Ok(MemberRow {
+        Ok(MemberValues {
             phone,
             team: self.text(Field::Team),
             is_inactive: self.is_active()? == Some(false),
@@ -250,7 +250,7 @@ impl Values<'_> {
         })
     }
 
-    fn desk(&self) -> Result<DeskRow, Problem> {
+    fn desk(&self) -> Result<DeskRow, RowProblem> {
         let label = self.required(Field::Label)?;
         let is_total = |field: &Field| {
             let words = self.get(*field).unwrap_or_default().split_whitespace();
@@ -299,7 +299,7 @@ impl Values<'_> {
         })
     }
 
-    fn booking(&self, spelling: Spelling) -> Result<BookingRow, Problem> {
+    fn booking(&self, spelling: Spelling) -> Result<BookingValues, RowProblem> {
         let (email, name) = match (self.text(Field::Email), self.name()) {
             (None, Some(name)) if name.contains('@') => (Some(name), None),
             (None, None) => (self.contents.options.email.clone(), None),
@@ -313,7 +313,7 @@ impl Values<'_> {
         let desk = places::without_meetings(self.required(Field::Desk)?);
         let (start, end, lone_offset) = times::interval(self, spelling)?;
         unread::check_recurrence(self)?;
-        Ok(BookingRow {
+        Ok(BookingValues {
             email,
             name,
             desk,
@@ -328,7 +328,7 @@ impl Values<'_> {
         })
     }
 
-    fn guest(&self) -> Result<Option<GuestCells>, Problem> {
+    fn guest(&self) -> Result<Option<GuestCells>, RowProblem> {
         let email = self.text(Field::GuestEmail);
         let email = email.filter(|cell| !has(IS_NO_GUEST, &cell.to_lowercase()));
         let (is_guest, name) = match self.get(Field::Guest) {
@@ -373,7 +373,7 @@ impl Values<'_> {
         field: Field,
         words: &[(T, &str)],
         why: &str,
-    ) -> Result<Option<T>, Problem> {
+    ) -> Result<Option<T>, RowProblem> {
         let Some(key) = self.get(field).map(key) else {
             return Ok(None);
         };
@@ -381,7 +381,7 @@ impl Values<'_> {
         found.map(|it| Some(it.0)).ok_or_else(|| self.wrong(field, "malformed", why))
     }
 
-    fn number(&self, field: Field) -> Result<Option<u16>, Problem> {
+    fn number(&self, field: Field) -> Result<Option<u16>, RowProblem> {
         let Some(cell) = self.get(field) else {
             return Ok(None);
         };

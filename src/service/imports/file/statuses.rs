@@ -1,7 +1,7 @@
 //! The status of a row, from columns of words and columns of yes and no.
 
 use super::{
-    Field, Kind, Problem, dates,
+    Field, FileKind, RowProblem, dates,
     rows::Values,
     vocabulary::{has, key},
 };
@@ -14,19 +14,19 @@ const INACTIVE: &str = "inactive deactivated suspended deleted archived неак
     gesperrt inactivo suspendido inactif suspendu";
 
 /// The further words for a row of this kind that counts, and for one that does not.
-fn words(kind: Kind) -> [&'static str; 2] {
+fn words(kind: FileKind) -> [&'static str; 2] {
     match kind {
         // Slack gives the role as the status.
-        Kind::Members => [
+        FileKind::Members => [
             "current trial invited pending member fullmember admin owner primaryowner workspaceadmin workspaceowner",
             "cancelled canceled former left expired",
         ],
-        Kind::Desks => [
+        FileKind::Desks => [
             "available free occupied booked reserved assigned inservice ok свободно занято frei belegt verfugbar libre ocupado \
              disponible occupe",
             "disabled unavailable outofservice outoforder maintenance broken ausserbetrieb fueradeservicio horsservice",
         ],
-        Kind::Bookings => [
+        FileKind::Bookings => [
             "confirmed approved booked reserved accepted completed finished past now upcoming checkedin checkedout tentative ok \
              подтверждено подтверждена забронировано завершено завершена прошло сейчас bestatigt gebucht vergangen jetzt \
              confirmada confirmado pasada ahora confirme confirmee passee encours",
@@ -37,7 +37,7 @@ fn words(kind: Kind) -> [&'static str; 2] {
 }
 
 /// Whether a status means that the row counts; `None` for a word that could mean either.
-pub(super) fn of_word(kind: Kind, key: &str) -> Option<bool> {
+pub(super) fn of_word(kind: FileKind, key: &str) -> Option<bool> {
     let [active, inactive] = words(kind);
     if has(ACTIVE, key) || has(active, key) {
         Some(true)
@@ -55,7 +55,7 @@ pub(super) fn yes_or_no(cell: &str) -> Option<bool> {
 }
 
 /// Whether all status columns say that the row counts; `None` if they are empty.
-pub(super) fn is_active(values: &Values<'_>) -> Result<Option<bool>, Problem> {
+pub(super) fn is_active(values: &Values<'_>) -> Result<Option<bool>, RowProblem> {
     let kind = values.contents.kind;
     let mut all = None;
     for (column, cell) in values.filled() {
@@ -63,9 +63,9 @@ pub(super) fn is_active(values: &Values<'_>) -> Result<Option<bool>, Problem> {
         let is_date = || dates::parse(cell).is_ok_and(|it| it.day.is_some());
         let (said, expected) = match (column.field, kind) {
             // No account is made for a member whose status is unknown, and one that exists keeps its own.
-            (Some(Field::Status), Kind::Members) => (word().or(Some(false)), ""),
-            (Some(Field::Status), Kind::Desks) => (word(), "active or inactive"),
-            (Some(Field::Status), Kind::Bookings) => (word(), "confirmed or cancelled"),
+            (Some(Field::Status), FileKind::Members) => (word().or(Some(false)), ""),
+            (Some(Field::Status), FileKind::Desks) => (word(), "active or inactive"),
+            (Some(Field::Status), FileKind::Bookings) => (word(), "confirmed or cancelled"),
             (Some(Field::Active), _) => (yes_or_no(cell).or_else(word), "yes or no"),
             (Some(Field::Inactive), _) => {
                 let said = yes_or_no(cell).map(|yes| !yes).or_else(word);
@@ -73,7 +73,8 @@ pub(super) fn is_active(values: &Values<'_>) -> Result<Option<bool>, Problem> {
             }
             _ => continue,
         };
-        let unknown = || Problem::quoting(column, cell, "malformed", &format!("is not {expected}"));
+        let unknown =
+            || RowProblem::quoting(column, cell, "malformed", &format!("is not {expected}"));
         all = Some(said.ok_or_else(unknown)? && all.unwrap_or(true));
     }
     Ok(all)

@@ -3,8 +3,8 @@
 use std::{borrow::Cow, collections::BTreeMap, sync::Arc};
 
 use super::{
-    Column, Field, FileError, Kind, MAX_FILE_BYTES, MAX_ROWS, Options, PreviewRow, Problem, Rows,
-    calendar,
+    Column, Field, FileError, FileKind, MAX_FILE_BYTES, MAX_ROWS, Options, PreviewRow, RowProblem,
+    Rows, calendar,
     cells::{Cells, HEAD_ROWS},
     delimited, excerpt, headers,
     remarks::Remark,
@@ -31,11 +31,11 @@ const OTHER_FORMATS: [(&[u8], &str); 7] = [
 
 /// The cells of a file, with its header found. It owns them, in about as much memory as their text takes; clones share them.
 #[derive(Debug, Clone)]
-pub struct Table(pub(super) Arc<Contents>);
+pub struct FileTable(pub(super) Arc<Contents>);
 
 #[derive(Debug)]
 pub(super) struct Contents {
-    pub(super) kind: Kind,
+    pub(super) kind: FileKind,
     pub(super) options: Options,
     pub(super) columns: Vec<Column>,
     /// One for each column.
@@ -46,7 +46,7 @@ pub(super) struct Contents {
     pub(super) data: Vec<usize>,
     pub(super) is_calendar: bool,
     /// The rows that their format does not let be read, by number.
-    pub(super) problems: BTreeMap<u32, Problem>,
+    pub(super) problems: BTreeMap<u32, RowProblem>,
     /// The separator of a CSV file.
     separator: Option<u8>,
     /// A row of a CSV file with cells past this width has a separator inside an unquoted cell.
@@ -54,9 +54,9 @@ pub(super) struct Contents {
     header: Option<usize>,
 }
 
-impl Table {
+impl FileTable {
     /// Tells the format from the bytes. It succeeds even if columns are missing or dates are ambiguous.
-    pub fn read(bytes: &[u8], kind: Kind, options: &Options) -> Result<Self, FileError> {
+    pub fn read(bytes: &[u8], kind: FileKind, options: &Options) -> Result<Self, FileError> {
         if bytes.len() > MAX_FILE_BYTES {
             return Err(FileError::TooLarge);
         }
@@ -76,7 +76,7 @@ impl Table {
                 let (cells, found) = delimited::read(&text, kind)?;
                 separator = Some(found);
                 cells
-            } else if kind == Kind::Bookings {
+            } else if kind == FileKind::Bookings {
                 calendar::read(&text, &mut problems)?
             } else {
                 return Err(FileError::UnsupportedFormat("iCalendar"));
@@ -145,7 +145,7 @@ impl Table {
         Some(&self.columns()[self.0.index_of(field)?].header)
     }
 
-    /// How many rows [`Table::rows`] gives.
+    /// How many rows [`FileTable::rows`] gives.
     #[must_use]
     pub fn row_count(&self) -> usize {
         self.0.data.len()

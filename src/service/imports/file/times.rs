@@ -7,8 +7,8 @@ use jiff::{
 };
 
 use super::{
-    DateOrder, Field, FileError, Moment, Problem,
-    dates::{self, DAY_SECONDS, Day, Written},
+    DateOrder, Field, FileError, Moment, RowProblem,
+    dates::{self, DAY_SECONDS, ParsedDate, Written},
     excerpt,
     rows::Values,
     statuses,
@@ -46,7 +46,8 @@ fn date_order(contents: &Contents) -> Result<DateOrder, FileError> {
             if matches!(cell.as_bytes(), [b'2', b'0', b'0'..=b'9', b'0'..=b'9', b'-', ..]) {
                 continue;
             }
-            let Ok(Some(day @ Day::Unordered { .. })) = dates::parse(cell).map(|it| it.day) else {
+            let Ok(Some(day @ ParsedDate::Unordered { .. })) = dates::parse(cell).map(|it| it.day)
+            else {
                 continue;
             };
             match (day.date(DateOrder::DayFirst), day.date(DateOrder::MonthFirst)) {
@@ -120,7 +121,7 @@ const END: [Field; 4] = [Field::EndTime, Field::End, Field::EndDate, Field::Time
 
 /// The combined values of the columns for a start or an end.
 #[derive(Default)]
-struct Parts {
+struct TimeColumns {
     date: Option<Date>,
     seconds: Option<i64>,
     offset: Option<Offset>,
@@ -130,9 +131,9 @@ struct Parts {
     is_local: bool,
 }
 
-impl Parts {
+impl TimeColumns {
     /// Takes the date and the time each from the first of these fields that has one.
-    fn read(values: &Values<'_>, fields: &[Field], spelling: Spelling) -> Result<Self, Problem> {
+    fn read(values: &Values<'_>, fields: &[Field], spelling: Spelling) -> Result<Self, RowProblem> {
         let mut parts = Self::default();
         for &field in fields {
             let is_complete = parts.date.is_some() && parts.seconds.is_some();
@@ -151,14 +152,14 @@ impl Parts {
         field: Field,
         written: Written,
         spelling: Spelling,
-    ) -> Result<(), Problem> {
+    ) -> Result<(), RowProblem> {
         let contents = values.contents;
         let remark = contents.index_of(field).map(|it| &contents.remarks[it]);
         if let (None, Some(day)) = (self.date, written.day) {
             let stated = contents.options.date_order.or(remark.and_then(|it| it.order));
             let order = stated.unwrap_or(spelling.order);
             let why = match (day, order) {
-                (Day::Ordered { .. }, _) => "is not a day of the calendar from 1970 on",
+                (ParsedDate::Ordered { .. }, _) => "is not a day of the calendar from 1970 on",
                 (_, DateOrder::DayFirst) => "is not a day of the calendar, with the day first",
                 (_, DateOrder::MonthFirst) => "is not a day of the calendar, with the month first",
             };
@@ -189,13 +190,13 @@ impl Parts {
 /// A time cell can hold a date that its format hides, which must not override the column of dates.
 fn check_dates_agree(
     values: &Values<'_>,
-    start: &Parts,
+    start: &TimeColumns,
     spelling: Spelling,
-) -> Result<(), Problem> {
+) -> Result<(), RowProblem> {
     if START[..2].iter().all(|it| values.get(*it).is_none()) {
         return Ok(());
     }
-    let stated = Parts::read(values, &[Field::Date], spelling).ok();
+    let stated = TimeColumns::read(values, &[Field::Date], spelling).ok();
     if stated.and_then(|it| it.date).is_some_and(|it| Some(it) != start.date) {
         let why = "is not the date that the start has in its own cell; correct one of them, or set this column to be ignored";
         return Err(values.wrong(Field::Date, "invalid_date", why));
@@ -204,9 +205,12 @@ fn check_dates_agree(
 }
 
 /// The start and the end as the row's cells give them.
-fn start_and_end(values: &Values<'_>, spelling: Spelling) -> Result<(Parts, Parts), Problem> {
-    let mut start = Parts::read(values, &START[..3], spelling)?;
-    let mut end = Parts::read(values, &END[..3], spelling)?;
+fn start_and_end(
+    values: &Values<'_>,
+    spelling: Spelling,
+) -> Result<(TimeColumns, TimeColumns), RowProblem> {
+    let mut start = TimeColumns::read(values, &START[..3], spelling)?;
+    let mut end = TimeColumns::read(values, &END[..3], spelling)?;
     check_dates_agree(values, &start, spelling)?;
     let cell = |fields: [Field; 4]| fields[..2].iter().find_map(|it| values.get(*it));
     if let (Some(first), Some(last)) = (cell(START).zip(start.seconds), cell(END).zip(end.seconds))
@@ -240,11 +244,15 @@ fn start_and_end(values: &Values<'_>, spelling: Spelling) -> Result<(Parts, Part
 }
 
 /// Drops the times of a row that is marked as lasting all day. An end at midnight is then that of the day before.
-fn apply_all_day(values: &Values<'_>, start: &mut Parts, end: &mut Parts) -> Result<(), Problem> {
+fn apply_all_day(
+    values: &Values<'_>,
+    start: &mut TimeColumns,
+    end: &mut TimeColumns,
+) -> Result<(), RowProblem> {
     match values.get(Field::AllDay).map(statuses::yes_or_no) {
         Some(Some(true)) => {
             let is_midnight =
-                |it: &Parts| it.seconds.is_none_or(|at| at == 0 || at >= 24 * 3_600 - 60);
+                |it: &TimeColumns| it.seconds.is_none_or(|at| at == 0 || at >= 24 * 3_600 - 60);
             if !is_midnight(start) || !is_midnight(end) {
                 let why = "says all day, but the row has times; empty either";
                 return Err(values.wrong(Field::AllDay, "malformed", why));
@@ -268,7 +276,11 @@ fn apply_all_day(values: &Values<'_>, start: &mut Parts, end: &mut Parts) -> Res
 }
 
 /// Gives the start and the end the row's zone, where their own headers name none.
-fn apply_zone(values: &Values<'_>, start: &mut Parts, end: &mut Parts) -> Result<(), Problem> {
+fn apply_zone(
+    values: &Values<'_>,
+    start: &mut TimeColumns,
+    end: &mut TimeColumns,
+) -> Result<(), RowProblem> {
     let unknown = || {
         values.wrong(
             Field::TimeZone,
@@ -303,7 +315,7 @@ fn apply_zone(values: &Values<'_>, start: &mut Parts, end: &mut Parts) -> Result
 pub(super) fn interval(
     values: &Values<'_>,
     spelling: Spelling,
-) -> Result<(Moment, Moment, Option<Offset>), Problem> {
+) -> Result<(Moment, Moment, Option<Offset>), RowProblem> {
     let (mut start, mut end) = start_and_end(values, spelling)?;
     let Some(first) = start.date else {
         let fields = [Field::Date, Field::Start, Field::StartTime];
@@ -361,7 +373,11 @@ pub(super) fn interval(
 }
 
 /// The error is a code and its detail.
-fn moment(date: Date, seconds: i64, parts: &Parts) -> Result<Moment, (&'static str, &'static str)> {
+fn moment(
+    date: Date,
+    seconds: i64,
+    parts: &TimeColumns,
+) -> Result<Moment, (&'static str, &'static str)> {
     let beyond = |_| ("invalid_date", "the date is too late");
     let midnight = date.to_datetime(Time::midnight());
     let local = midnight.checked_add(SignedDuration::from_secs(seconds)).map_err(beyond)?;

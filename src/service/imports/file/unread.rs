@@ -3,7 +3,7 @@
 use jiff::civil::Date;
 
 use super::{
-    Column, DateOrder, Field, Kind, Problem, dates,
+    Column, DateOrder, Field, FileKind, RowProblem, dates,
     rows::Values,
     statuses,
     vocabulary::{has, key},
@@ -37,7 +37,7 @@ fn refuse(
     values: &Values<'_>,
     what: &str,
     matters: impl Fn(&Column, &str) -> bool,
-) -> Result<(), Problem> {
+) -> Result<(), RowProblem> {
     let mut unread =
         values.filled().filter(|(it, _)| it.field.is_none() && !it.is_assigned && !it.is_secret);
     let Some((column, cell)) = unread.find(|(column, cell)| matters(column, cell)) else {
@@ -46,16 +46,16 @@ fn refuse(
     let why = format!(
         "looks like {what}, but its column is not read; rename the column, assign it, or set it to be ignored"
     );
-    Err(Problem::quoting(column, cell, "unread_column", &why))
+    Err(RowProblem::quoting(column, cell, "unread_column", &why))
 }
 
 /// For a row that would count.
-pub(super) fn check_status(values: &Values<'_>) -> Result<(), Problem> {
+pub(super) fn check_status(values: &Values<'_>) -> Result<(), RowProblem> {
     let kind = values.contents.kind;
     refuse(values, "a status", |column, cell| {
         let is_inactive = |text: &str| statuses::of_word(kind, &key(text)) == Some(false);
         let is_word = cell.len() <= MAX_WORD_BYTES && cell.starts_with(char::is_alphabetic);
-        if kind != Kind::Bookings {
+        if kind != FileKind::Bookings {
             return is_word && is_inactive(cell) && mentions(column, STATUS);
         }
         let is_phrase = || {
@@ -68,7 +68,7 @@ pub(super) fn check_status(values: &Values<'_>) -> Result<(), Problem> {
     })
 }
 
-pub(super) fn check_recurrence(values: &Values<'_>) -> Result<(), Problem> {
+pub(super) fn check_recurrence(values: &Values<'_>) -> Result<(), RowProblem> {
     refuse(values, "a recurrence rule", |column, cell| {
         cell.trim_start_matches("RRULE:").starts_with("FREQ=")
             || mentions(column, REPEATS)
@@ -77,7 +77,7 @@ pub(super) fn check_recurrence(values: &Values<'_>) -> Result<(), Problem> {
 }
 
 /// For a booking with a time that has no offset.
-pub(super) fn check_time_zone(values: &Values<'_>) -> Result<(), Problem> {
+pub(super) fn check_time_zone(values: &Values<'_>) -> Result<(), RowProblem> {
     refuse(values, "a time zone", |_, cell| {
         cell.contains('/')
             && Some(cell) != values.get(Field::TimeZone)
@@ -93,7 +93,7 @@ fn days(cell: &str) -> impl Iterator<Item = Date> {
 }
 
 /// For a booking on the day `first` whose start or end has no time.
-pub(super) fn check_times(values: &Values<'_>, first: Date) -> Result<(), Problem> {
+pub(super) fn check_times(values: &Values<'_>, first: Date) -> Result<(), RowProblem> {
     refuse(values, "a time", |column, cell| {
         let has_digits = cell.contains(|it: char| it.is_ascii_digit());
         if has(PARTS_OF_DAY, &key(&column.header)) {
@@ -121,7 +121,7 @@ pub(super) fn check_times(values: &Values<'_>, first: Date) -> Result<(), Proble
 }
 
 /// For a booking on the day `first` that has no end at all.
-pub(super) fn check_last_day(values: &Values<'_>, first: Date) -> Result<(), Problem> {
+pub(super) fn check_last_day(values: &Values<'_>, first: Date) -> Result<(), RowProblem> {
     refuse(values, "the last day", |column, cell| {
         days(cell).any(|day| day > first) && !mentions(column, STAMP)
             || cell.parse::<u32>().is_ok_and(|it| it > 1) && has(DAYS, &key(&column.header))

@@ -1,6 +1,6 @@
 //! The headers that are known, in the languages of the pages and as other programs write them.
 
-use super::{Field, Kind};
+use super::{Field, FileKind};
 use crate::text;
 
 const MAX_KEY_BYTES: usize = 400;
@@ -14,7 +14,7 @@ const LOGIN: &str = "userprincipalname upn username login логин имяпо�
 
 /// The headers of a field, as [`key`] writes them: those that can mean nothing else, and those that count, in this order,
 /// only if the file has none of the first.
-fn names(kind: Kind, field: Field) -> (&'static str, &'static str) {
+fn names(kind: FileKind, field: Field) -> (&'static str, &'static str) {
     match field {
         Field::Email => (
             "email emailaddress mail useremail memberemail почта электроннаяпочта элпочта адресэлектроннойпочты емейл имейл \
@@ -121,9 +121,9 @@ fn names(kind: Kind, field: Field) -> (&'static str, &'static str) {
         Field::Status => (
             "status статус statut estado",
             match kind {
-                Kind::Members => "memberstatus membershipstatus accountstatus userstatus",
-                Kind::Desks => "deskstatus resourcestatus",
-                Kind::Bookings => {
+                FileKind::Members => "memberstatus membershipstatus accountstatus userstatus",
+                FileKind::Desks => "deskstatus resourcestatus",
+                FileKind::Bookings => {
                     "bookingstatus reservationstatus state bookingstate статусбронирования статусброни состояние buchungsstatus \
                      reservierungsstatus estadodelareserva estadodereserva statutdelareservation statutdereservation etat"
                 }
@@ -132,19 +132,19 @@ fn names(kind: Kind, field: Field) -> (&'static str, &'static str) {
         Field::Active => (
             "active isactive enabled активно активен aktiv activo actif",
             match kind {
-                Kind::Members => "accountenabled",
-                Kind::Desks => "bookable inservice",
-                Kind::Bookings => "approved confirmed",
+                FileKind::Members => "accountenabled",
+                FileKind::Desks => "bookable inservice",
+                FileKind::Bookings => "approved confirmed",
             },
         ),
         Field::Inactive => (
             "inactive deleted isdeleted deletedat неактивно удалено inaktiv geloscht inactivo inactif",
             match kind {
-                Kind::Members => {
+                FileKind::Members => {
                     "suspended disabled deactivated blocked blockcredential archived заблокирован gesperrt suspendido suspendu"
                 }
-                Kind::Desks => "disabled outofservice archived",
-                Kind::Bookings => {
+                FileKind::Desks => "disabled outofservice archived",
+                FileKind::Bookings => {
                     "cancelled canceled iscancelled iscanceled cancelledat canceledat cancelledon canceledon cancellationdate noshow \
                      отменено отменена датаотмены storniert storniertam cancelada cancelado annule annulee"
                 }
@@ -152,7 +152,7 @@ fn names(kind: Kind, field: Field) -> (&'static str, &'static str) {
         ),
         Field::Space => (
             "spaceslug urlslugofthespace имяпространствадляurl urlkurzeldesstandorts identificadordelespacio identifiantdelespace",
-            if kind == Kind::Members { "space" } else { "" },
+            if kind == FileKind::Members { "space" } else { "" },
         ),
     }
 }
@@ -188,14 +188,14 @@ pub(super) fn has(list: &str, key: &str) -> bool {
 }
 
 /// The field of a header, and its rank among the headers of that field; the lowest wins.
-pub(super) fn meaning(kind: Kind, key: &str, holds_addresses: bool) -> Option<(Field, usize)> {
+pub(super) fn meaning(kind: FileKind, key: &str, holds_addresses: bool) -> Option<(Field, usize)> {
     const LAST: usize = 100;
     let named = kind.fields().iter().find_map(|field| {
         let (sure, likely) = names(kind, *field);
         let rank = position(sure, key).map(|_| 0);
         Some((*field, rank.or(position(likely, key).map(|at| at + 1))?))
     });
-    if named.is_some() || kind == Kind::Desks {
+    if named.is_some() || kind == FileKind::Desks {
         return named;
     }
     match (position(PERSON, key), position(LOGIN, key)) {

@@ -9,7 +9,7 @@ use std::sync::Arc;
 use parking_lot::Mutex;
 use quick_cache::{Weighter, unsync::Cache};
 
-pub use self::put::{DeskPlan, HallPlan, Setting, SpacePlan, ZonePlan};
+pub use self::put::{DeskPlan, HallPlan, OptionalSetting, SpacePlan, ZonePlan};
 use mesto_booking::{
     ids::{HallId, SpaceId, ZoneId},
     query,
@@ -34,7 +34,7 @@ pub struct WholeSpace {
 /// Recently read layouts, each with the log index at which it was read.
 pub(crate) struct LayoutCache {
     /// Behind one lock: a cache in shards keeps nothing that is larger than a shard.
-    spaces: Mutex<Cache<SpaceId, (Arc<WholeSpace>, u64), Cost>>,
+    spaces: Mutex<Cache<SpaceId, (Arc<WholeSpace>, u64), LayoutWeight>>,
     /// Whether not all spaces keep the same time: for members, and for strangers.
     has_time_zones: [Mutex<Option<(bool, u64)>>; 2],
 }
@@ -42,7 +42,7 @@ pub(crate) struct LayoutCache {
 impl Default for LayoutCache {
     fn default() -> Self {
         Self {
-            spaces: Mutex::new(Cache::with_weighter(LAYOUT_CACHE_BYTES, Cost)),
+            spaces: Mutex::new(Cache::with_weighter(LAYOUT_CACHE_BYTES, LayoutWeight)),
             has_time_zones: Default::default(),
         }
     }
@@ -50,9 +50,9 @@ impl Default for LayoutCache {
 
 /// Estimates the memory that a space uses, in bytes.
 #[derive(Clone)]
-struct Cost;
+struct LayoutWeight;
 
-impl Cost {
+impl LayoutWeight {
     const fn of(halls: usize, desks: usize) -> u64 {
         const HALL_BYTES: usize = 8 * 1024;
         const DESK_BYTES: usize = 320;
@@ -62,14 +62,14 @@ impl Cost {
 
 // The largest space fits, with room for others: one that did not would be read again for each look and each refusal.
 const _: () = assert!(
-    Cost::of(MAX_HALLS_PER_SPACE, MAX_HALLS_PER_SPACE * MAX_DESKS_PER_HALL)
+    LayoutWeight::of(MAX_HALLS_PER_SPACE, MAX_HALLS_PER_SPACE * MAX_DESKS_PER_HALL)
         <= LAYOUT_CACHE_BYTES / 4 * 3
 );
 
-impl Weighter<SpaceId, (Arc<WholeSpace>, u64)> for Cost {
+impl Weighter<SpaceId, (Arc<WholeSpace>, u64)> for LayoutWeight {
     fn weight(&self, _: &SpaceId, (whole, _): &(Arc<WholeSpace>, u64)) -> u64 {
         let desks = whole.halls.iter().map(|(_, desks)| desks.len());
-        Cost::of(whole.halls.len(), desks.sum())
+        LayoutWeight::of(whole.halls.len(), desks.sum())
     }
 }
 

@@ -7,7 +7,7 @@ use mesto_booking::{
     command::{MAX_COMMAND_BYTES, MAX_DESKS_PER_COMMAND},
     format::Added,
     ids::{HallId, SpaceId, ZoneId},
-    reply::{Invalid, Kind},
+    reply::{Invalid, RecordKind},
     spaces::layout::{Desk, Hall, MAX_DESKS_PER_HALL, MAX_HALLS_PER_SPACE, ZoneRules},
 };
 
@@ -66,7 +66,7 @@ fn full(max: usize) -> Refusal {
 /// Checks a hall's plan and desks against the desks that it has.
 fn check_desks(plan: &HallPlan, hall: Option<&Hall>, stored: &[Desk]) -> Result<(), Refusal> {
     if hall.is_some_and(Hall::is_archived) {
-        return Err(Refusal::Archived(Kind::Hall));
+        return Err(Refusal::Archived(RecordKind::Hall));
     }
     if stored.iter().any(|desk| !desk.is_archived() && !plan.plan.holds(desk.at)) {
         return Err(Refusal::Invalid(Invalid::DeskPosition));
@@ -74,7 +74,9 @@ fn check_desks(plan: &HallPlan, hall: Option<&Hall>, stored: &[Desk]) -> Result<
     let mut count = stored.len();
     for desk in &plan.desks {
         match stored.iter().find(|stored| stored.label == desk.label) {
-            Some(stored) if stored.is_archived() => return Err(Refusal::Archived(Kind::Desk)),
+            Some(stored) if stored.is_archived() => {
+                return Err(Refusal::Archived(RecordKind::Desk));
+            }
             Some(_) => {}
             None => count += 1,
         }

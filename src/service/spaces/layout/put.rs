@@ -19,7 +19,7 @@ use mesto_booking::{
     query,
     reply::Invalid,
     spaces::layout::{
-        Desk, DeskDraft, Hall, HallDraft, Plan, SpaceDetails, Zone, ZoneDraft, ZoneRules,
+        Desk, DeskDraft, FloorPlan, Hall, HallDraft, SpaceDetails, Zone, ZoneDraft, ZoneRules,
         digest_of_names,
     },
     text::{Label, Name, Slug},
@@ -40,14 +40,14 @@ const ATTEMPTS: u8 = 8;
 pub struct SpacePlan {
     pub details: SpaceDetails,
     /// The settings that the plan omits. An existing space keeps its values for them.
-    pub left_out: BTreeSet<Setting>,
+    pub left_out: BTreeSet<OptionalSetting>,
     /// Halls to make or change, by name.
     pub halls: Vec<HallPlan>,
 }
 
 /// A setting that a plan of a space may omit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Setting {
+pub enum OptionalSetting {
     SlotMinutes,
     /// Dates without opening.
     Closures,
@@ -66,7 +66,7 @@ pub enum Setting {
     Address,
 }
 
-impl Setting {
+impl OptionalSetting {
     /// Copies this setting from the present details.
     pub fn keep(self, details: &mut SpaceDetails, present: &SpaceDetails) {
         let rules = &mut details.rules;
@@ -92,7 +92,7 @@ impl Setting {
 pub struct HallPlan {
     /// Unique in the space.
     pub name: Name,
-    pub plan: Plan,
+    pub plan: FloorPlan,
     /// Zones to make or change, by name.
     pub zones: Vec<ZonePlan>,
     /// Desks to make or change, by label.
@@ -185,7 +185,7 @@ impl Service {
         write: &Write,
         plan: SpacePlan,
     ) -> Result<(Indexed<WholeSpace>, bool), Failure> {
-        let mut work = Work::new(self, admin, write);
+        let mut work = LayoutUpdate::new(self, admin, write);
         let put = async {
             let stored = self.read_as_admin(admin, |view| {
                 let space = query::space_by_id_or_slug(view.store, plan.details.slug.as_str());
@@ -213,7 +213,7 @@ impl Service {
         write: &Write,
         plan: SpacePlan,
     ) -> Result<Indexed<WholeSpace>, Failure> {
-        let mut work = Work::new(self, admin, write);
+        let mut work = LayoutUpdate::new(self, admin, write);
         let create = async {
             let index = *self.replica.applied().borrow();
             preflight::check(&plan.halls, None, index)?;
@@ -230,7 +230,7 @@ impl Service {
 }
 
 /// The steps of one request.
-struct Work<'a> {
+struct LayoutUpdate<'a> {
     service: &'a Service,
     admin: &'a Admin,
     write: &'a Write,
@@ -240,7 +240,7 @@ struct Work<'a> {
     made_halls: Vec<Name>,
 }
 
-impl<'a> Work<'a> {
+impl<'a> LayoutUpdate<'a> {
     fn new(service: &'a Service, admin: &'a Admin, write: &'a Write) -> Self {
         Self { service, admin, write, done: None, made_halls: Vec::new() }
     }

@@ -11,7 +11,7 @@
 use std::ops::Range;
 
 use crate::MAX_KEY_BYTES;
-use crate::state::merge::Change;
+use crate::state::merge::KeyChange;
 
 #[derive(Default)]
 pub(in crate::state) struct BlockWriter {
@@ -21,7 +21,7 @@ pub(in crate::state) struct BlockWriter {
 
 impl BlockWriter {
     /// Adds a change whose key comes after the last.
-    pub(in crate::state) fn add(&mut self, (key, value): Change<'_>) {
+    pub(in crate::state) fn add(&mut self, (key, value): KeyChange<'_>) {
         assert!(self.bytes.is_empty() || *self.last < *key, "keys rise");
         let shared = self.last.iter().zip(key).take_while(|(a, b)| a == b);
         let shared = shared.count();
@@ -94,13 +94,13 @@ impl Block {
     }
 
     /// The change at a place below [`Block::len`].
-    pub(super) fn at(&self, place: usize) -> Change<'_> {
+    pub(super) fn at(&self, place: usize) -> KeyChange<'_> {
         let (key, value) = &self.changes[place];
         let value = value.as_ref().map(|value| part(&self.stored, value));
         (part(&self.keys, key), value)
     }
 
-    pub(in crate::state) fn changes(&self) -> impl Iterator<Item = Change<'_>> {
+    pub(in crate::state) fn changes(&self) -> impl Iterator<Item = KeyChange<'_>> {
         (0..self.len()).map(|place| self.at(place))
     }
 

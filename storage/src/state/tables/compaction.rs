@@ -10,13 +10,13 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use super::table::Size;
+use super::table::TableSize;
 use super::{BlobStore, Partition, PartitionWriter, Table, Tables, kind, partition_bytes};
 use crate::StorageError;
 use crate::state::StateOptions;
 use crate::state::key::successor;
 use crate::state::memtable::Memtable;
-use crate::state::merge::{self, Change, Range};
+use crate::state::merge::{self, KeyChange, Range};
 
 /// The most tables of a partition, and so the most that a read looks into.
 const MAX_TABLES: usize = 12;
@@ -92,7 +92,7 @@ impl Compaction {
         let (mut partition, to) = self.partition_for(key);
         self.from = (!to.is_empty()).then(|| to.clone());
         let changes = memtable.changes(Range { to: &to, ..Range::upwards(key) });
-        let coming = changes.map(Size::of).fold(Size::default(), Size::plus);
+        let coming = changes.map(TableSize::of).fold(TableSize::default(), TableSize::plus);
         let most = partition_bytes(&self.options);
         if self.spent.0 != kind(key) {
             self.spent = (kind(key), 0);
@@ -101,7 +101,7 @@ impl Compaction {
         let mut from = key.to_vec();
         let mut merged = Vec::new();
         if let Some(partition) = &mut partition {
-            let sizes: Vec<Size> = partition.tables.iter().map(|table| table.size).collect();
+            let sizes: Vec<TableSize> = partition.tables.iter().map(|table| table.size).collect();
             let depth = depth(coming, &sizes, most / SMALL_PART, has_budget);
             merged.extend(partition.tables.drain(..depth));
             from = key.min(&partition.first).to_vec();
@@ -155,7 +155,7 @@ impl Merge {
         entries: &mut usize,
     ) -> Result<bool, StorageError> {
         let range = Range { to: &self.to, ..Range::upwards(&self.from) };
-        let add = |change: Change<'_>| {
+        let add = |change: KeyChange<'_>| {
             if change.1.is_some() || self.below.is_some() {
                 self.output.add(blobs, change)?;
             }
@@ -186,8 +186,8 @@ impl Merge {
 }
 
 /// With how many of a partition's `tables`, from the newest on, the changes that are `coming` are merged.
-fn depth(coming: Size, tables: &[Size], small_bytes: usize, has_budget: bool) -> usize {
-    let all = tables.iter().copied().fold(coming, Size::plus);
+fn depth(coming: TableSize, tables: &[TableSize], small_bytes: usize, has_budget: bool) -> usize {
+    let all = tables.iter().copied().fold(coming, TableSize::plus);
     if all.tombstones > MAX_TOMBSTONES.min(all.changes / 4) {
         return tables.len();
     }
@@ -217,7 +217,7 @@ mod tests {
 
     #[test]
     fn tables_are_merged_where_it_pays_or_must_be() {
-        let size = |bytes, tombstones| Size { bytes, changes: bytes, tombstones };
+        let size = |bytes, tombstones| TableSize { bytes, changes: bytes, tombstones };
         for (coming, tables, has_budget, merged, why) in [
             (size(100, 0), &[100, 100, 9_000][..], true, 0, "too few alike"),
             (size(100, 0), &[100, 100, 600, 9_000], true, 3, "a tier"),
@@ -236,7 +236,7 @@ mod tests {
             (size(300, 257), &[9_000], false, 1, "many tombstones"),
             (size(100, 100), &[250], false, 1, "many for so few keys"),
         ] {
-            let tables: Vec<Size> = tables.iter().map(|bytes| size(*bytes, 0)).collect();
+            let tables: Vec<TableSize> = tables.iter().map(|bytes| size(*bytes, 0)).collect();
             assert_eq!(depth(coming, &tables, 50, has_budget), merged, "{why}");
         }
     }

@@ -7,7 +7,7 @@
 //! Numbers are written as in a block.
 
 use super::block::{Block, BlockWriter, put_number, take_number, take_size};
-use super::table::Size;
+use super::table::TableSize;
 use crate::state::key::Key;
 
 /// A partition as the manifest lists it.
@@ -15,7 +15,7 @@ use crate::state::key::Key;
 pub(in crate::state) struct Listed {
     pub(super) first: Key,
     pub(super) last: Key,
-    pub(super) tables: Vec<(u64, Size)>,
+    pub(super) tables: Vec<(u64, TableSize)>,
 }
 
 pub(in crate::state) fn encode(partitions: &[Listed]) -> Vec<u8> {
@@ -48,7 +48,7 @@ fn listed(first: &[u8], mut value: &[u8]) -> Option<Listed> {
     let mut tables = Vec::new();
     while !value.is_empty() {
         let id = take_number(&mut value)?;
-        let size = Size {
+        let size = TableSize {
             bytes: take_size(&mut value)?,
             changes: take_size(&mut value)?,
             tombstones: take_size(&mut value)?,

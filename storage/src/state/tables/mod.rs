@@ -40,8 +40,8 @@ use self::table::TableWriter;
 pub(super) use self::table::{Cursor, Table};
 use super::StateOptions;
 use super::key::{Hashed, Key};
-use super::merge::{self, Change, Changes, Range};
-use crate::{Entry, Order, StorageError};
+use super::merge::{self, Changes, KeyChange, Range};
+use crate::{KeyValue, Order, StorageError};
 
 type MaybeValue = Option<Arc<[u8]>>;
 
@@ -123,7 +123,7 @@ impl Tables {
             Order::Ascending => within.next(),
             Order::Descending => within.next_back(),
         });
-        let entries = |(key, value): Change<'_>| Ok(value.is_none_or(|value| visit(key, value)));
+        let entries = |(key, value): KeyChange<'_>| Ok(value.is_none_or(|value| visit(key, value)));
         merge::walk(blobs, above, below, range, entries).map(drop)
     }
 
@@ -134,7 +134,7 @@ impl Tables {
         above: Vec<Changes<'_>>,
         range: Range<'_>,
         limit: usize,
-    ) -> Result<Vec<Entry>, StorageError> {
+    ) -> Result<Vec<KeyValue>, StorageError> {
         let mut entries = Vec::new();
         if limit > 0 {
             self.visit(blobs, above, range, |key, value| {
@@ -187,7 +187,7 @@ impl PartitionWriter {
     pub(super) fn add(
         &mut self,
         blobs: &BlobStore,
-        change: Change<'_>,
+        change: KeyChange<'_>,
     ) -> Result<(), StorageError> {
         if let Some((table, first)) = &self.open
             && (table.size().bytes >= self.table_bytes || kind(first) != kind(change.0))

@@ -13,7 +13,7 @@ use super::{BlobStore, Table, Tables};
 use crate::StorageError;
 use crate::state::bloom::BloomFilter;
 use crate::state::key::{Key, hash};
-use crate::state::merge::Change;
+use crate::state::merge::KeyChange;
 
 /// One pass over the tables of one commit, a block at a time.
 pub(in crate::state) struct Scrub {
@@ -75,7 +75,7 @@ impl Open {
         let block = blobs.read_block(&table.lease, block_number(self.next))?;
         let bounds = &**bounds.start()..=&**bounds.end();
         let is_found =
-            |(key, _): Change<'_>| bounds.contains(&key) && self.filter.may_hold(hash(key));
+            |(key, _): KeyChange<'_>| bounds.contains(&key) && self.filter.may_hold(hash(key));
         let last = block.at(block.len() - 1).0;
         if last != self.index.at(self.next).0 || !block.changes().all(is_found) {
             let id = table.lease.id;

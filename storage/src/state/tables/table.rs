@@ -13,7 +13,7 @@ use super::blob_store::{BlobStore, Lease};
 use super::block::{Block, BlockWriter};
 use crate::state::bloom::BloomFilter;
 use crate::state::key::{Hashed, Key, hash};
-use crate::state::merge::{Change, Range};
+use crate::state::merge::{KeyChange, Range};
 use crate::{Order, StorageError};
 
 pub(super) const INDEX: u32 = u32::MAX - 1;
@@ -23,7 +23,7 @@ const CHANGE_OVERHEAD_BYTES: usize = 6;
 
 /// How much some changes are.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct Size {
+pub(super) struct TableSize {
     /// With every key in full.
     pub(super) bytes: usize,
     pub(super) changes: usize,
@@ -31,17 +31,17 @@ pub(super) struct Size {
     pub(super) tombstones: usize,
 }
 
-impl Size {
-    pub(super) fn of((key, value): Change<'_>) -> Size {
-        Size {
+impl TableSize {
+    pub(super) fn of((key, value): KeyChange<'_>) -> TableSize {
+        TableSize {
             bytes: CHANGE_OVERHEAD_BYTES + key.len() + value.map_or(0, <[u8]>::len),
             changes: 1,
             tombstones: usize::from(value.is_none()),
         }
     }
 
-    pub(super) fn plus(self, more: Size) -> Size {
-        Size {
+    pub(super) fn plus(self, more: TableSize) -> TableSize {
+        TableSize {
             bytes: self.bytes + more.bytes,
             changes: self.changes + more.changes,
             tombstones: self.tombstones + more.tombstones,
@@ -52,7 +52,7 @@ impl Size {
 /// A table with at least one change.
 pub(in crate::state) struct Table {
     pub(super) lease: Lease,
-    pub(super) size: Size,
+    pub(super) size: TableSize,
 }
 
 impl Table {
@@ -121,7 +121,7 @@ impl<'a> Cursor<'a> {
         Ok(found.then_some(cursor))
     }
 
-    pub(in crate::state) fn change(&self) -> Change<'_> {
+    pub(in crate::state) fn change(&self) -> KeyChange<'_> {
         self.block.at(self.place)
     }
 
@@ -160,7 +160,7 @@ impl TableWriter {
     /// Its blocks have at most `block_bytes`, or one change.
     pub(super) fn new(blobs: &BlobStore, block_bytes: usize) -> TableWriter {
         TableWriter {
-            table: Table { lease: blobs.lease(), size: Size::default() },
+            table: Table { lease: blobs.lease(), size: TableSize::default() },
             block_bytes,
             block: BlockWriter::default(),
             blocks: 0,
@@ -169,7 +169,7 @@ impl TableWriter {
         }
     }
 
-    pub(super) fn size(&self) -> Size {
+    pub(super) fn size(&self) -> TableSize {
         self.table.size
     }
 
@@ -177,9 +177,9 @@ impl TableWriter {
     pub(super) fn add(
         &mut self,
         blobs: &BlobStore,
-        change: Change<'_>,
+        change: KeyChange<'_>,
     ) -> Result<(), StorageError> {
-        let size = Size::of(change);
+        let size = TableSize::of(change);
         let filled = self.block.bytes().len();
         if filled > 0 && filled + size.bytes > self.block_bytes {
             self.end_block(blobs)?;

@@ -1,6 +1,6 @@
 //! An unproven address gives nothing that is meant for its owner.
 
-use mesto_service::{Consistency, Viewer, spaces::events::Item};
+use mesto_service::{Consistency, Viewer, spaces::events::StreamItem};
 use serde_json::{Value, json};
 
 use super::credentials::code_at;
@@ -60,7 +60,7 @@ async fn an_unverified_member_is_a_stranger_to_private_spaces_until_verified() {
     let follow =
         app.service.follow(Viewer::User(caller), "nevsky", None, Consistency::Linearizable);
     let mut stream = follow.await.expect("a stream");
-    assert!(matches!(stream.next().await, Some(Item::Ready { .. })));
+    assert!(matches!(stream.next().await, Some(StreamItem::Ready { .. })));
 
     require_verification(&app).await;
     make_private(&app).await;

@@ -2,7 +2,7 @@
 
 use mesto_service::{
     Admin,
-    exports::{Format, Selection, Subject},
+    exports::{ExportFormat, ExportKind, Selection},
 };
 use serde_json::{Value, json};
 
@@ -36,7 +36,7 @@ async fn filled() -> Fixture {
     app
 }
 
-async fn export(app: &Fixture, subject: Subject, format: Format) -> Vec<u8> {
+async fn export(app: &Fixture, subject: ExportKind, format: ExportFormat) -> Vec<u8> {
     let all = Selection::default();
     let export = app.service.export_list(&Admin::Operator, subject, format, &all);
     export.await.expect("an export").value.bytes
@@ -85,10 +85,11 @@ async fn an_export_changes_nothing_and_fills_an_empty_space_equally() {
             "{part} in {before:?}"
         );
     }
-    let [commas, tabs] = [',', '\t'].map(|separator| Format::Csv { separator });
-    for format in [commas, Format::Xlsx, tabs] {
+    let [commas, tabs] = [',', '\t'].map(|separator| ExportFormat::Csv { separator });
+    for format in [commas, ExportFormat::Xlsx, tabs] {
         let empty = berlin().await;
-        for (subject, rows) in [(Subject::Members, 1), (Subject::Desks, 5), (Subject::Bookings, 5)]
+        for (subject, rows) in
+            [(ExportKind::Members, 1), (ExportKind::Desks, 5), (ExportKind::Bookings, 5)]
         {
             let mut file = export(&app, subject, format).await;
             if format == tabs {
@@ -101,7 +102,7 @@ async fn an_export_changes_nothing_and_fills_an_empty_space_equally() {
         }
         assert_eq!(contents(&app).await, before, "{format:?}");
         assert_eq!(contents(&empty).await, before, "{format:?}");
-        let [one, other] = [&app, &empty].map(|it| export(it, Subject::Bookings, commas));
+        let [one, other] = [&app, &empty].map(|it| export(it, ExportKind::Bookings, commas));
         assert_eq!(one.await, other.await, "{format:?}");
     }
 }

@@ -22,9 +22,9 @@ use std::{
 
 use axum::http::StatusCode;
 use futures_util::{FutureExt, future::BoxFuture};
-use mesto_booking::mail::Trouble;
+use mesto_booking::mail::MailFailure;
 use mesto_service::{
-    mail::{Email, Origin, SendError, Transport, mailer::Mailer},
+    mail::{Email, SendError, StatedOrigin, Transport, mailer::Mailer},
     replica::Fault,
 };
 use parking_lot::Mutex;
@@ -75,7 +75,7 @@ impl Leader {
             service: Arc::clone(&app.service),
             token_transport: Arc::clone(&transport),
             transport,
-            origin: Origin {
+            origin: StatedOrigin {
                 sender: "mesto@example.com".to_owned(),
                 public_url: "https://mesto.example/".to_owned(),
             },
@@ -337,8 +337,8 @@ async fn a_rejected_email_is_retried_or_given_up_and_holds_up_no_other() {
     app.book(&anna, &desks[0], "11:00", "12:00").await;
     app.book(&anna, &desks[0], "12:00", "13:00").await;
     let transport = Arc::new(MockTransport::default());
-    let refused = SendError::Rejected(Trouble::Refused { code: 550 });
-    let postponed = SendError::Rejected(Trouble::Postponed { code: 451 });
+    let refused = SendError::Rejected(MailFailure::Refused { code: 550 });
+    let postponed = SendError::Rejected(MailFailure::Postponed { code: 451 });
     transport.responses.lock().extend([refused, postponed]);
     let leader = Leader::begin(&app, Arc::clone(&transport) as _);
     until("the third email", || transport.taken.lock().len() == 1).await;
@@ -374,7 +374,7 @@ async fn a_failed_email_is_seen_in_a_browser_tried_again_and_dropped() {
     app.book(&anna, &desks[0], "10:00", "11:00").await;
     app.book(&anna, &desks[0], "11:00", "12:00").await;
     let transport = Arc::new(MockTransport::default());
-    let refused = SendError::Rejected(Trouble::Refused { code: 550 });
+    let refused = SendError::Rejected(MailFailure::Refused { code: 550 });
     transport.responses.lock().extend([refused, refused]);
     let leader = Leader::begin(&app, Arc::clone(&transport) as _);
     let state = settled(&app, 0, 2).await;

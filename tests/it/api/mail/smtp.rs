@@ -5,7 +5,7 @@ use std::{sync::Arc, time::Duration};
 use base64::{Engine, prelude::BASE64_STANDARD};
 use mesto_booking::{
     Instant,
-    mail::{NO_REPLY, OutageCause, OutageReason, Trouble},
+    mail::{MailFailure, NO_REPLY, OutageCause, OutageReason},
 };
 use mesto_service::mail::{Email, SendError, Transport, helo_name};
 
@@ -62,8 +62,8 @@ async fn any_failure_before_the_recipient_is_an_outage() {
 
 #[tokio::test]
 async fn only_a_reply_that_names_the_mailbox_is_final() {
-    let refused = |code| SendError::Rejected(Trouble::Refused { code });
-    let postponed = |code| SendError::Rejected(Trouble::Postponed { code });
+    let refused = |code| SendError::Rejected(MailFailure::Refused { code });
+    let postponed = |code| SendError::Rejected(MailFailure::Postponed { code });
     let open = |code| inconclusive(code, false);
     let account = |code| inconclusive(code, true);
     let server = MockServer::start().await;

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use axum::http::StatusCode;
-use mesto_booking::mail::Trouble;
+use mesto_booking::mail::MailFailure;
 use mesto_service::mail::SendError;
 use serde_json::json;
 
@@ -54,7 +54,7 @@ async fn a_reset_email_outlasts_an_outage() {
 
 #[tokio::test(start_paused = true)]
 async fn a_reset_email_that_cannot_be_sent_holds_up_no_other_and_is_counted() {
-    let refused = SendError::Rejected(Trouble::Refused { code: 550 });
+    let refused = SendError::Rejected(MailFailure::Refused { code: 550 });
     for (error, seconds) in [(refused, 0), (RELAY_DENIED, 0), (RELAY_DENIED, 300)] {
         let relay = Relay::with("bad", seconds, Err(error));
         let app = after_requests(&relay, &["bad", "anna"]).await;

@@ -60,7 +60,7 @@ async fn only_checked_addresses_are_called() {
         for scheme in ["http", "https"] {
             let post = to(&format!("{scheme}://{host}:{port}/"));
             let response = strict.deliver(&post).await;
-            assert_eq!(response, Err(Trouble::Forbidden.into()), "{scheme}://{host}");
+            assert_eq!(response, Err(DeliveryFailure::Forbidden.into()), "{scheme}://{host}");
         }
     }
     // Hosts other than the test's receiver go to the check alone, so that a broken client cannot call them.
@@ -76,11 +76,11 @@ async fn only_checked_addresses_are_called() {
     let rebinding = ScriptedResolver::new(&[&["127.0.0.1", "::ffff:127.0.0.1"], &["127.0.0.1"]]);
     let only_one = client(&["127.0.0.2"], Arc::clone(&rebinding) as _);
     let url = format!("http://rebind.example:{port}/");
-    assert_eq!(only_one.deliver(&to(&url)).await, Err(Trouble::Forbidden.into()));
+    assert_eq!(only_one.deliver(&to(&url)).await, Err(DeliveryFailure::Forbidden.into()));
     assert_eq!(rebinding.asked.load(Ordering::Relaxed), 1);
-    assert_eq!(only_one.deliver(&to(&url)).await, Err(Trouble::Forbidden.into()));
+    assert_eq!(only_one.deliver(&to(&url)).await, Err(DeliveryFailure::Forbidden.into()));
     let unknown = only_one.deliver(&to(&url)).await;
-    assert_eq!(unknown, Err(Trouble::Unresolved.into()));
+    assert_eq!(unknown, Err(DeliveryFailure::Unresolved.into()));
     assert!(receiver.taken.lock().is_empty());
     // Of several addresses, only an allowed one is called. This forbidden one would accept the connection and never
     // respond.
@@ -120,17 +120,17 @@ async fn a_redirect_is_not_followed_and_a_dead_end_is_told_apart() {
         receiver.responses.lock().push_back(status);
         let response = client.deliver(&to(&receiver.url)).await;
         let status = status.as_u16();
-        assert_eq!(response, Err(Trouble::Answered { status }.into()));
+        assert_eq!(response, Err(DeliveryFailure::Answered { status }.into()));
         assert!(receiver.taken.lock().is_empty());
     }
     let free = TcpListener::bind("127.0.0.1:0").await.expect("a port");
     let port = free.local_addr().expect("an address").port();
     drop(free);
     let nobody = client.deliver(&to(&format!("http://127.0.0.1:{port}/"))).await;
-    assert_eq!(nobody, Err(Trouble::Unreachable.into()));
+    assert_eq!(nobody, Err(DeliveryFailure::Unreachable.into()));
     // An `https` URL never falls back to plain HTTP when the receiver has no TLS.
     let bare = receiver.url.replace("http://", "https://");
-    assert_eq!(client.deliver(&to(&bare)).await, Err(Trouble::Tls.into()));
+    assert_eq!(client.deliver(&to(&bare)).await, Err(DeliveryFailure::Tls.into()));
     assert_eq!(client.deliver(&to(&receiver.url)).await, Ok(()));
 }
 
@@ -157,7 +157,9 @@ async fn a_closed_connection_is_a_failure_only_if_it_was_new() {
         assert_eq!(client.deliver(&to(&format!("http://{once}/"))).await, Ok(()));
     }
     let never = raw_receiver(Vec::new()).await;
-    for (scheme, trouble) in [("http", Trouble::Unreachable), ("https", Trouble::Tls)] {
+    for (scheme, trouble) in
+        [("http", DeliveryFailure::Unreachable), ("https", DeliveryFailure::Tls)]
+    {
         let post = to(&format!("{scheme}://{never}/"));
         assert_eq!(client.deliver(&post).await, Err(trouble.into()));
     }

@@ -2,13 +2,13 @@
 
 use mesto_booking::{
     Instant, Refusal,
-    accounts::identity::Identity,
+    accounts::identity::AccountEvent,
     format::{Added, Since},
     ids::{MembershipPlanId, PassId, TeamId, TeamInvitationId, UserId, ZoneId},
     memberships::{
         MembershipCommand,
         allowance::{Allowance, Unit},
-        charges::{AllowanceKey, Charge, Cover, Source},
+        charges::{AllowanceKey, AllowanceSource, Charge, Cover},
         pass::Pass,
         plan::PlanChange,
         settlement::Left,
@@ -22,7 +22,7 @@ use mesto_booking::{
     },
     statistics::Month,
     text::{Email, Name},
-    webhooks::Kinds,
+    webhooks::EventKinds,
 };
 
 use super::Golden;
@@ -147,9 +147,9 @@ fn allowances_keep_their_bytes() {
         },
     );
     let charges = [
-        (Source::Plan, Cover::Excess),
-        (Source::Team(team), Cover::Overage),
-        (Source::Pass(pass), Cover::Included),
+        (AllowanceSource::Plan, Cover::Excess),
+        (AllowanceSource::Team(team), Cover::Overage),
+        (AllowanceSource::Pass(pass), Cover::Included),
     ];
     let kind = DeskKind::Room;
     golden.pin(
@@ -184,15 +184,15 @@ fn allowances_keep_their_bytes() {
     golden.pin(
         "events",
         vec![
-            Identity::TeamSaved { team },
-            Identity::TeamDeleted { team },
-            Identity::TeamSet { user, team: Some(team), is_manager: true },
-            Identity::TeamInvitationMade { team, invitation },
-            Identity::TeamInvitationRemoved { team, invitation },
-            Identity::NextPlanSet { user, plan, from: Some(month) },
-            Identity::PassGiven { user, pass },
-            Identity::PassRemoved { user, pass },
+            AccountEvent::TeamSaved { team },
+            AccountEvent::TeamDeleted { team },
+            AccountEvent::TeamSet { user, team: Some(team), is_manager: true },
+            AccountEvent::TeamInvitationMade { team, invitation },
+            AccountEvent::TeamInvitationRemoved { team, invitation },
+            AccountEvent::NextPlanSet { user, plan, from: Some(month) },
+            AccountEvent::PassGiven { user, pass },
+            AccountEvent::PassRemoved { user, pass },
         ],
     );
-    golden.pin("webhook_kinds", Kinds::named(["pass_given"]).unwrap());
+    golden.pin("webhook_kinds", EventKinds::named(["pass_given"]).unwrap());
 }

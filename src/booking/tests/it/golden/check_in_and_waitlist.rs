@@ -4,11 +4,11 @@ use mesto_booking::{
     Actor, Interval, Placement, Refusal,
     bookings::{
         desk_code::DeskCode,
-        waitlist::{Wanted, ZonePlacements},
+        waitlist::{WantedDesks, ZonePlacements},
     },
     command::{Command, Grid},
     ids::{BlockId, BookingId, DeskId, HallId, SpaceId, UserId, WaitId},
-    reply::{Invalid, Kind},
+    reply::{Invalid, RecordKind},
     secret::KeySecret,
     spaces::{block::BlockDraft, layout::CheckIn},
 };
@@ -70,7 +70,7 @@ fn waitlist_commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
     let join = |hour: u64, hold: bool| Command::JoinWaitlist {
         answers: Default::default(),
         for_user: Some(user),
-        wanted: Wanted {
+        wanted: WantedDesks {
             hall: HallId::from_number(0x4_0000),
             zone: None,
             desk: Some(desk),
@@ -128,7 +128,7 @@ pub(crate) fn refusals() -> Vec<Refusal> {
         Refusal::NoBookingHere,
         Refusal::SlotFree { desk: DeskId::from_number(0x5_0000) },
         Refusal::NothingHeld,
-        Refusal::NotFound(Kind::Wait),
+        Refusal::NotFound(RecordKind::Wait),
         Refusal::Invalid(Invalid::CheckIn),
     ]
 }

@@ -3,7 +3,7 @@
 use mesto_booking::{
     Instant,
     accounts::{
-        identity::Identity,
+        identity::AccountEvent,
         token::{Copier, OneTimeToken, Purpose},
     },
     format::Added,
@@ -29,5 +29,5 @@ fn a_copied_link_needs_format_8_and_an_emailed_one_keeps_its_bytes() {
         };
         golden.pin(name, token);
     }
-    golden.pin("event", Identity::InvitationCopied { user });
+    golden.pin("event", AccountEvent::InvitationCopied { user });
 }

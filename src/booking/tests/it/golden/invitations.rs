@@ -93,7 +93,7 @@ fn the_new_commands_keep_their_bytes() {
         golden.pin(name, Command::from(command));
     }
     let booking = mesto_booking::ids::BookingId::from_number(7);
-    golden.pin("undo_creation", Command::UndoCreation { since, booking });
+    golden.pin("undo_creation", Command::UndoOwnBooking { since, booking });
     let action = mesto_booking::meetings::device::DeviceAction::Undo { since, booking };
     golden.pin("undo_at_display", Command::from(MeetingCommand::AtDevice { token, action }));
     let change = mesto_booking::spaces::room::RoomChange {

@@ -23,7 +23,7 @@ use mesto_booking::{
     secret::TokenHash,
     spaces::rules::ZoneRules,
     text::{Email, Title},
-    webhooks::Kinds,
+    webhooks::EventKinds,
 };
 
 use super::Golden;
@@ -227,5 +227,8 @@ fn meetings_keep_their_bytes() {
         EventKind::DeviceUsed { device },
     ];
     golden.pin("events", events);
-    golden.pin("webhook_kinds", Kinds::named(["approval_requested", "visitor_arrived"]).unwrap());
+    golden.pin(
+        "webhook_kinds",
+        EventKinds::named(["approval_requested", "visitor_arrived"]).unwrap(),
+    );
 }

@@ -42,9 +42,9 @@ use mesto_booking::{
         BlockId, BookingId, DeskId, EmailId, GroupId, HallId, KeyId, SeriesId, SessionId, SpaceId,
         UserId, WaitId, ZoneId,
     },
-    mail::{MailCommand, Preferences, SendAttempt, Topic, Trouble},
+    mail::{MailCommand, MailFailure, Preferences, SendAttempt, Topic},
     query,
-    reply::{Invalid, Kind, Quota},
+    reply::{Invalid, Quota, RecordKind},
     secret::{KeySecret, PasswordHash, Seed, TokenHash},
     spaces::{
         block::{BlockDraft, InTheWay},
@@ -346,7 +346,7 @@ fn group_and_series_commands(first: u64) -> Vec<(&'static str, Actor, Command)> 
 
 fn advance_mail() -> Command {
     let email = EmailId::from_number(0x6_0000);
-    let trouble = Some(Trouble::Postponed { code: 451 });
+    let trouble = Some(MailFailure::Postponed { code: 451 });
     let retry_in_ms = 60_000;
     let failed = vec![SendAttempt { email, trouble, retry_in_ms }];
     let from = 0;
@@ -460,13 +460,13 @@ fn refusals() -> Vec<Refusal> {
         Refusal::BadCommand,
         Refusal::IdempotencyKeyReused,
         Refusal::Forbidden,
-        Refusal::NotFound(Kind::User),
-        Refusal::NotFound(Kind::Session),
-        Refusal::NotFound(Kind::Space),
-        Refusal::NotFound(Kind::Hall),
-        Refusal::NotFound(Kind::Zone),
-        Refusal::NotFound(Kind::Desk),
-        Refusal::NotFound(Kind::Booking),
+        Refusal::NotFound(RecordKind::User),
+        Refusal::NotFound(RecordKind::Session),
+        Refusal::NotFound(RecordKind::Space),
+        Refusal::NotFound(RecordKind::Hall),
+        Refusal::NotFound(RecordKind::Zone),
+        Refusal::NotFound(RecordKind::Desk),
+        Refusal::NotFound(RecordKind::Booking),
         Refusal::VersionMismatch { current: 7 },
         Refusal::Invalid(Invalid::SlotMinutes),
         Refusal::Invalid(Invalid::ImportRows),
@@ -510,15 +510,15 @@ fn refusals() -> Vec<Refusal> {
         },
         Refusal::Invalid(Invalid::BlockDesks),
         Refusal::Invalid(Invalid::BlockLength),
-        Refusal::NotFound(Kind::Block),
+        Refusal::NotFound(RecordKind::Block),
         Refusal::Conflicts(vec![
             Conflict { part: 0, refusal: Refusal::SlotTaken { taken: interval() } },
             Conflict { part: 2, refusal: Refusal::AlreadyInRequest { part: 1 } },
         ]),
         Refusal::AlreadyInRequest { part: 3 },
         Refusal::OtherSpace,
-        Refusal::NotFound(Kind::Group),
-        Refusal::NotFound(Kind::Series),
+        Refusal::NotFound(RecordKind::Group),
+        Refusal::NotFound(RecordKind::Series),
         Refusal::Invalid(Invalid::Seats),
         Refusal::Invalid(Invalid::Occurrences),
     ]

@@ -4,8 +4,8 @@ use mesto_booking::{
     Command, Instant,
     accounts::{
         access::AccessCommand,
-        account::{DetailsChange, Role, User, UserStatus},
-        identity::Identity,
+        account::{AccountDetailsChange, Role, User, UserStatus},
+        identity::AccountEvent,
         second_factor::SecondFactor,
         token::Purpose,
     },
@@ -27,7 +27,7 @@ fn people_keep_their_bytes() {
     let user = UserId::from_number(5);
     let booking = BookingId::from_number(7);
     let email: Email = "a@b.cd".parse().unwrap();
-    let details = DetailsChange {
+    let details = AccountDetailsChange {
         display_name: Some(None),
         email: Some(email.clone()),
         phone: Some("1".parse().ok()),
@@ -93,8 +93,8 @@ fn people_keep_their_bytes() {
         Settings { front_desk_sees_members: Added(Some(())), ..Settings::default() },
     );
     golden.pin("undo_check_in", Command::UndoCheckIn { since, booking });
-    golden.pin("undo_booking", Command::UndoBooking { since, booking });
-    let events =
-        [Identity::PhoneChanged { user }, Identity::NoteChanged { user }].map(EventKind::Identity);
+    golden.pin("undo_booking", Command::UndoBookingAsStaff { since, booking });
+    let events = [AccountEvent::PhoneChanged { user }, AccountEvent::NoteChanged { user }]
+        .map(EventKind::Identity);
     golden.pin("events", (events, EventKind::CheckInUndone { booking }));
 }

@@ -6,7 +6,7 @@ use mesto_booking::{
     ids::{DeskId, UserId},
     spaces::{
         layout::Visibility,
-        removal::{Archived, Progress, Removal, RemovalState, Target},
+        removal::{Archived, Removal, RemovalProgress, RemovalState, RemovalTarget},
     },
 };
 
@@ -26,11 +26,11 @@ fn privacy_and_removal_keep_their_bytes() {
     let archived = Archived { at: Instant::from_ms(9), with_hall: true };
     golden.pin("archived", archived);
     let progress =
-        Progress { day: Some(UtcDay::from_number(4)), user: Some(UserId::from_number(5)) };
+        RemovalProgress { day: Some(UtcDay::from_number(4)), user: Some(UserId::from_number(5)) };
     golden.pin("unfinished", RemovalState::Unfinished(progress));
     golden.pin("deleted", RemovalState::Deleted);
     let removal = Removal {
-        target: Target::Desk(DeskId::from_number(3)),
+        target: RemovalTarget::Desk(DeskId::from_number(3)),
         cancel_bookings: true,
         notice: None,
         progress,

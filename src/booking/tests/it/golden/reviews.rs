@@ -3,7 +3,7 @@
 use mesto_booking::{
     Actor, Command,
     accounts::{access::AccessCommand, account::Role},
-    bookings::review::{Finding, Progress, Step, Unavailable},
+    bookings::review::{ReviewFinding, ReviewProgress, ReviewStep, Unavailable},
     format::{Added, Since},
     ids::{BookingId, DeskId, GroupId, SpaceId},
     ledger::EventKind,
@@ -23,14 +23,14 @@ fn the_commands_and_events_keep_their_bytes() {
     let mut golden = Golden::open("reviews");
     let since = Since;
     let booking = BookingId::from_number(11);
-    let finding = |unavailable| Finding {
+    let finding = |unavailable| ReviewFinding {
         booking,
         desk: DeskId::from_number(7),
         interval: interval(),
         unavailable,
     };
-    let step = Step {
-        from: Progress { space: SpaceId::from_number(3), edit: 5, done: None },
+    let step = ReviewStep {
+        from: ReviewProgress { space: SpaceId::from_number(3), edit: 5, done: None },
         reached: Some((interval().starts(), booking)),
         findings: [None, Some(Unavailable::OutOfService), Some(Unavailable::Closed)]
             .map(finding)

@@ -2,10 +2,10 @@
 
 use mesto_booking::{
     Instant, Refusal,
-    accounts::identity::Identity,
+    accounts::identity::AccountEvent,
     ids::{BookingId, PassId, TeamId, UserId},
     ledger::EventKind,
-    memberships::terms::Timing,
+    memberships::terms::ProposerCalendar,
     spaces::calendar::LocalDate,
     statements::{Exception, StatementCommand},
     statistics::Month,
@@ -41,7 +41,7 @@ fn the_commands_and_events_keep_their_bytes() {
     ] {
         golden.pin(name, mesto_booking::Command::from(command));
     }
-    golden.pin("timing", Timing { today, postponed_until: Some(Instant::from_ms(7)) });
+    golden.pin("timing", ProposerCalendar { today, postponed_until: Some(Instant::from_ms(7)) });
     golden.pin("month_not_ended", Refusal::MonthNotEnded);
     let exceptions = [
         Exception::Waived,
@@ -57,7 +57,7 @@ fn the_commands_and_events_keep_their_bytes() {
     let from = Some(month);
     golden.pin(
         "identities",
-        vec![Identity::NextTeamSet { user, team, from }, Identity::MonthClosed { month }],
+        vec![AccountEvent::NextTeamSet { user, team, from }, AccountEvent::MonthClosed { month }],
     );
 }
 

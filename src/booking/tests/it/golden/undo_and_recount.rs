@@ -7,7 +7,7 @@ use mesto_booking::{
     format::{Added, Since},
     ids::{BookingId, DeskId, SpaceId, UserId},
     imports::{Batch, BookingRow},
-    spaces::recount::{Progress, Step},
+    spaces::recount::{RecountProgress, RecountStep},
 };
 
 use super::{Golden, placement};
@@ -19,8 +19,8 @@ fn the_commands_keep_their_bytes() {
     let space = SpaceId::from_number(3);
     let restore =
         Command::RestoreBooking { since: Since, booking, placement: placement(), placed_from: 2 };
-    let step = Step {
-        from: Progress { space, revision: 4, done: BookingId::from_number(5) },
+    let step = RecountStep {
+        from: RecountProgress { space, revision: 4, done: BookingId::from_number(5) },
         reached: Some(booking),
         starts: vec![(booking, Instant::from_ms(9), placement().local)],
     };

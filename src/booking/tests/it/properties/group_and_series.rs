@@ -9,7 +9,7 @@ use mesto_booking::{
     command::Command,
     ids::{BookingId, DeskId, GroupId, SeriesId, SpaceId, UserId},
     query,
-    reply::{Invalid, Kind},
+    reply::{Invalid, RecordKind},
 };
 
 use crate::{
@@ -40,7 +40,7 @@ impl Model {
         for ((user, desk, placement), part) in parts.iter().zip(0u16..) {
             let found = user.clone().and_then(|user| {
                 let known = self.desks.iter().find(|(id, ..)| id == desk);
-                let (_, number, _) = known.ok_or(Refusal::NotFound(Kind::Desk))?;
+                let (_, number, _) = known.ok_or(Refusal::NotFound(RecordKind::Desk))?;
                 if self.spaces[*number].0 != space {
                     return Err(Refusal::OtherSpace);
                 }
@@ -114,7 +114,7 @@ impl Model {
         actor: Actor,
         group_or_series: Option<usize>,
         from: Instant,
-        kind: Kind,
+        kind: RecordKind,
     ) -> Result<Vec<Booking>, Refusal> {
         self.role(actor).ok_or(Refusal::Forbidden)?;
         let mine = |owner| actor == Actor::Member(owner);
@@ -202,7 +202,7 @@ impl Pair {
                     let user = self.user(*guest);
                     let known = self.model.users.iter().find(|(id, ..)| *id == user);
                     let active = known.filter(|(_, _, suspended)| !suspended);
-                    active.map(|_| user).ok_or(Refusal::NotFound(Kind::User))
+                    active.map(|_| user).ok_or(Refusal::NotFound(RecordKind::User))
                 }
             };
             (user, seat.desk, seat.placement)
@@ -248,7 +248,7 @@ impl Pair {
         let expected = match (self.model.guest(actor, for_user, desk), occurrences.first()) {
             (Err(refusal), _) => Err(refusal),
             (_, None) => Err(Refusal::Invalid(Invalid::Occurrences)),
-            (Ok(_), Some(_)) if !known => Err(Refusal::NotFound(Kind::Desk)),
+            (Ok(_), Some(_)) if !known => Err(Refusal::NotFound(RecordKind::Desk)),
             (Ok(user), Some(first)) => {
                 let parts = occurrences.iter().map(|placement| (Ok(user), desk, *placement));
                 let parts: Vec<Part> = parts.collect();
@@ -305,13 +305,15 @@ impl Pair {
         let from = from_hour.map(|hour| moment(1, hour * 60));
         if let Some(group) = group {
             let all = Instant::EPOCH;
-            let expected = self.model.cancel_parts(index, actor, group_or_series, all, Kind::Group);
+            let expected =
+                self.model.cancel_parts(index, actor, group_or_series, all, RecordKind::Group);
             self.compare_all(actor, Command::CancelGroup { group }, expected);
         } else {
             let series = series.unwrap();
             let since = from.unwrap_or(Instant::EPOCH);
             let model = &mut self.model;
-            let expected = model.cancel_parts(index, actor, group_or_series, since, Kind::Series);
+            let expected =
+                model.cancel_parts(index, actor, group_or_series, since, RecordKind::Series);
             self.compare_all(
                 actor,
                 Command::CancelSeries { series, from, until: Default::default() },

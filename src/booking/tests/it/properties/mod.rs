@@ -1,7 +1,7 @@
 //! The domain against a naive model: a plain list of bookings and the rules of the contract
-//! written down a second time, without sheets, keys or bytes.
+//! written down a second time, without timetables, keys or bytes.
 //!
-//! For any sequence of commands, both must give the same replies, the store's sheets must end up with the same bookings, and a
+//! For any sequence of commands, both must give the same replies, the store's timetables must end up with the same bookings, and a
 //! second replica that applies the same bytes must end up with the same bytes.
 
 mod coverage;
@@ -18,7 +18,7 @@ use mesto_booking::{
     apply,
     bookings::{
         booking::{Booking, BookingStatus},
-        dry_run::{DeskFilter, Finding, Question, check},
+        dry_run::{DeskFilter, DryRun, RuleResult, check},
         judge::{Rule, Verdict},
     },
     command::{Command, Grid},
@@ -180,12 +180,7 @@ impl Pair {
     }
 
     /// A dry run predicts the command's reply, and changes nothing.
-    fn ask(
-        &self,
-        question: &Question,
-        placement: &Placement,
-        expected: Result<&Booking, &Refusal>,
-    ) {
+    fn ask(&self, question: &DryRun, placement: &Placement, expected: Result<&Booking, &Refusal>) {
         let findings = check(self.world.view(), question, placement);
         if let (Ok(findings), None) = (&findings, question.moving) {
             self.compare_with_anybody(question.desk, placement, findings);
@@ -204,7 +199,7 @@ impl Pair {
     }
 
     /// Whether a desk is offered to people who have nothing else follows from the same rules.
-    fn compare_with_anybody(&self, desk: DeskId, placement: &Placement, findings: &[Finding]) {
+    fn compare_with_anybody(&self, desk: DeskId, placement: &Placement, findings: &[RuleResult]) {
         let store = &self.world.store;
         let now = self.world.now;
         let of_people = [Rule::OpenBookings, Rule::HoursPerWeek, Rule::UserFree];
@@ -223,7 +218,7 @@ impl Pair {
     }
 
     /// The desk filter passes exactly the desks that the command would get, whichever desks it saw before.
-    fn compare_with_filter(&self, question: &Question, placement: &Placement, is_had: bool) {
+    fn compare_with_filter(&self, question: &DryRun, placement: &Placement, is_had: bool) {
         let store = &self.world.store;
         let desk_filter = DeskFilter::for_question(self.world.view(), question, placement.interval);
         let passes = desk_filter.is_ok_and(|mut desk_filter| {
@@ -281,7 +276,7 @@ impl Pair {
                 let for_user = for_user.map(|number| self.user(number));
                 let placement = self.placement(desk, time);
                 let expected = self.model.create(index, actor, for_user, desk, &placement);
-                let question = Question { actor, for_user, desk, moving: None, for_guest: false };
+                let question = DryRun { actor, for_user, desk, moving: None, for_guest: false };
                 if quiet {
                     self.ask(&question, &placement, expected.as_ref());
                 }
@@ -295,7 +290,7 @@ impl Pair {
                 let target = desk.or(stays_at).unwrap_or(self.desk(DESKS));
                 let placement = self.placement(target, time);
                 let expected = self.model.move_to(index, actor, booking, desk, &placement, version);
-                let question = Question {
+                let question = DryRun {
                     actor,
                     for_user: None,
                     desk: target,
@@ -448,7 +443,7 @@ impl Pair {
             let inside = |b: &&&Booking| b.desk == *desk && b.interval.overlaps(*blocked);
             assert_eq!(active.iter().find(inside), None, "inside {blocked:?}");
         }
-        self.check_sheets(&active);
+        self.check_timetables(&active);
         self.check_lists();
         statistics::check(&self.world.store, &self.model.bookings);
         self.check_groups_and_series();
@@ -459,16 +454,16 @@ impl Pair {
         assert_eq!(totals.bookings + totals.bookings_cancelled, self.model.bookings.len() as u64);
     }
 
-    /// The sheets hold exactly the active bookings: on every day that they touch, no other.
-    fn check_sheets(&self, active: &[&Booking]) {
-        let sheets =
+    /// The timetables hold exactly the active bookings: on every day that they touch, no other.
+    fn check_timetables(&self, active: &[&Booking]) {
+        let timetables =
             |kind: u8| self.world.store.iter().filter(move |(key, _)| key[0] == kind).count();
         let touched = |key: fn(&Booking) -> u64| {
             let days = active.iter().flat_map(|b| b.interval.days().map(|day| (key(b), day)));
             days.collect::<std::collections::BTreeSet<_>>().len()
         };
-        assert_eq!(sheets(0x22), touched(|b| b.desk.number()));
-        assert_eq!(sheets(0x23), touched(|b| b.user.number()));
+        assert_eq!(timetables(0x22), touched(|b| b.desk.number()));
+        assert_eq!(timetables(0x23), touched(|b| b.user.number()));
         let span = Interval::new(moment(1, 0), moment(30, 0)).unwrap();
         for (id, ..) in &self.model.desks {
             let desk = query::desk(&self.world.store, *id).unwrap();

@@ -1,4 +1,4 @@
-//! A naive model of the booking rules over plain lists: no sheets, no keys, no bytes.
+//! A naive model of the booking rules over plain lists: no timetables, no keys, no bytes.
 //!
 //! It is slow, and plain enough to be compared with the specification by eye.
 
@@ -9,7 +9,7 @@ use mesto_booking::{
     command::GridRefusal,
     ids::{BlockId, BookingId, DeskId, HallId, SpaceId, UserId, ZoneId},
     instant::{DAY_MS, HOUR_MS, MINUTE_MS},
-    reply::{Kind, Quota},
+    reply::{Quota, RecordKind},
     spaces::{
         block::InTheWay,
         layout::{Rules, ZoneRules},
@@ -199,7 +199,7 @@ impl Model {
             return Err(Refusal::Forbidden);
         }
         let known = self.users.iter().find(|(id, ..)| *id == user);
-        if known.ok_or(Refusal::NotFound(Kind::User))?.2 {
+        if known.ok_or(Refusal::NotFound(RecordKind::User))?.2 {
             return Err(Refusal::Forbidden);
         }
         Ok(user)
@@ -257,8 +257,11 @@ impl Model {
     ) -> Result<(), Refusal> {
         let moving = leaving.map(|leaving| leaving.booking.id);
         let interval = placement.interval;
-        let (_, space, active) =
-            self.desks.iter().find(|(id, ..)| *id == desk).ok_or(Refusal::NotFound(Kind::Desk))?;
+        let (_, space, active) = self
+            .desks
+            .iter()
+            .find(|(id, ..)| *id == desk)
+            .ok_or(Refusal::NotFound(RecordKind::Desk))?;
         let running = leaving.map(|leaving| &leaving.booking);
         let running = running.filter(|booking| booking.interval.starts() <= self.now);
         if let Some(booking) = running {
@@ -534,7 +537,7 @@ impl Model {
             .bookings
             .iter()
             .position(|b| b.id == id && self.may_act(actor, b.user, Some(b.space)));
-        found.ok_or(Refusal::NotFound(Kind::Booking))
+        found.ok_or(Refusal::NotFound(RecordKind::Booking))
     }
 
     pub(crate) fn move_to(

@@ -2,7 +2,7 @@
 
 use mesto_booking::{
     Actor, Command, Outcome, Refusal,
-    accounts::{access::AccessCommand, account::DetailsChange},
+    accounts::{access::AccessCommand, account::AccountDetailsChange},
     format::{Added, Since},
     memberships::{
         MembershipCommand,
@@ -76,14 +76,14 @@ pub(super) fn world() -> World {
         role: None,
         disabled: None,
         plan: Added(None),
-        details: Added(Some(DetailsChange {
+        details: Added(Some(AccountDetailsChange {
             membership: MembershipChange {
                 next_team: Default::default(),
                 team: Some(team),
                 manages_team: Some(team.is_some()),
                 next_plan: None,
             },
-            ..DetailsChange::default()
+            ..AccountDetailsChange::default()
         })),
         expected_version: None,
     };

@@ -8,7 +8,7 @@ use mesto_booking::{
         sso::{Assertion, ProviderSignIn, SsoCommand},
     },
     acme::{Account, AcmeRecord, Attempt, Certificate, Challenge, PrivateKey},
-    bookings::review::{self, Finding, Unavailable},
+    bookings::review::{self, ReviewFinding, Unavailable},
     branding::{
         BrandingChange, Color,
         image::{ImageFormat, ImageId, ImageInfo, ImageOwner, ImagePart, PENDING_MS},
@@ -26,8 +26,8 @@ use mesto_booking::{
     spaces::{
         desk_kind::DeskKind,
         layout::Point,
-        recount::Step,
-        removal::{Progress, Removal, Target},
+        recount::RecountStep,
+        removal::{Removal, RemovalProgress, RemovalTarget},
     },
 };
 
@@ -253,11 +253,15 @@ fn removal() -> World {
             target,
             cancel_bookings,
             notice: "Closed".parse().ok(),
-            progress: Progress::default(),
+            progress: RemovalProgress::default(),
         },
     };
-    world.must(Actor::Operator, remove(Target::Desk(desks[2]), false));
-    for target in [Target::Desk(desk.id), Target::Hall(desk.hall), Target::Space(desk.space)] {
+    world.must(Actor::Operator, remove(RemovalTarget::Desk(desks[2]), false));
+    for target in [
+        RemovalTarget::Desk(desk.id),
+        RemovalTarget::Hall(desk.hall),
+        RemovalTarget::Space(desk.space),
+    ] {
         try_booking(&mut world, anna, desk.id, hour(2, 9));
         world.submit(Actor::Operator, remove(target, false));
         world.must(Actor::Operator, remove(target, true));
@@ -268,7 +272,7 @@ fn removal() -> World {
         world.must(Actor::Operator, Command::Restore { since, target });
     }
     let unused = world.make_space("moika", |_| {});
-    world.must(Actor::Operator, remove(Target::Space(unused), false));
+    world.must(Actor::Operator, remove(RemovalTarget::Space(unused), false));
     world
 }
 
@@ -431,7 +435,7 @@ fn undo_and_recount() -> World {
     let mut details = query::space(&world.store, space).unwrap().details;
     details.time_zone = "Asia/Tokyo".parse().unwrap();
     world.must(Actor::Operator, commands::put_space(Some(space), details));
-    let step = Step {
+    let step = RecountStep {
         from: query::recounts(&world.store, 1)[0],
         reached: None,
         starts: vec![(booking, interval.starts(), placement.local)],
@@ -446,7 +450,7 @@ fn front_desk() -> World {
     let admin = Actor::Operator;
     let booking = world.book(anna, desks[0], hour(2, 10));
     world.submit(admin, Command::UndoCheckIn { since, booking });
-    world.must(admin, Command::UndoBooking { since, booking });
+    world.must(admin, Command::UndoBookingAsStaff { since, booking });
     let request = AccessCommand::RequestEmailChange {
         since,
         user: anna,
@@ -469,10 +473,10 @@ fn review() -> World {
     let active = false;
     world.must(Actor::Operator, Command::SetDeskActive { desk, active });
     let space = query::desk(&world.store, desk).unwrap().space;
-    let step = review::Step {
+    let step = review::ReviewStep {
         from: query::review(&world.store, space).unwrap(),
         reached: None,
-        findings: vec![Finding {
+        findings: vec![ReviewFinding {
             booking,
             desk,
             interval,

@@ -228,7 +228,7 @@ fn recurring_event(world: &mut World, room: DeskId, (anna, boris): (UserId, User
         ..Default::default()
     };
     world.must(Actor::Operator, Command::ChangeRoom { since, desk: room, change });
-    world.must(Actor::Member(anna), Command::UndoCreation { since, booking: bookings[0].id });
+    world.must(Actor::Member(anna), Command::UndoOwnBooking { since, booking: bookings[0].id });
 }
 
 fn requester_checks_in(world: &mut World) {

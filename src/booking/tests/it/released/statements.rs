@@ -2,7 +2,7 @@
 
 use mesto_booking::{
     Actor, Command, Outcome,
-    accounts::account::DetailsChange,
+    accounts::account::AccountDetailsChange,
     bookings::info::{Guest, NewInfo},
     format::{Added, Since},
     ids::UserId,
@@ -59,7 +59,8 @@ pub(crate) fn world() -> World {
             next_team: Added(next_team),
             ..MembershipChange::default()
         };
-        let details = Added(Some(DetailsChange { membership, ..DetailsChange::default() }));
+        let details =
+            Added(Some(AccountDetailsChange { membership, ..AccountDetailsChange::default() }));
         Command::ChangeUser {
             user,
             role: None,

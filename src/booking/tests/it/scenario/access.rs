@@ -12,7 +12,7 @@ use mesto_booking::{
     command::Command,
     ids::{ApiTokenId, InviteId},
     instant::{DAY_MS, HOUR_MS},
-    ledger::{EventKind, Record},
+    ledger::{EventKind, LedgerRecord},
     query,
     secret::{TokenHash, TotpSecret},
     settings::{Registration, Settings},
@@ -215,7 +215,7 @@ impl Story {
     /// Formats the ledger's events about accounts, settings and invitations after a log index.
     pub(crate) fn noted(&self, after: u64) -> String {
         let mut text = String::new();
-        for Record { event, .. } in query::ledger(&self.world.store, (after + 1, 0), 1_000) {
+        for LedgerRecord { event, .. } in query::ledger(&self.world.store, (after + 1, 0), 1_000) {
             let EventKind::Identity(what) = event.kind else {
                 continue;
             };

@@ -6,8 +6,8 @@ use mesto_booking::{
     ids::EmailId,
     ledger::EventKind,
     mail::{
-        MailCommand, Notification, OutageCause, OutageReason, Preferences, SendAttempt, Subject,
-        Topic, Trouble, notification,
+        MailCommand, MailFailure, Notification, OutageCause, OutageReason, Preferences,
+        SendAttempt, Subject, Topic, notification,
     },
     query,
 };
@@ -141,15 +141,15 @@ impl Story {
     }
 }
 
-fn trouble(line: &Line<'_>) -> Option<Trouble> {
+fn trouble(line: &Line<'_>) -> Option<MailFailure> {
     let code = line.small::<u16>("trouble")?;
     Some(match code {
-        400..500 => Trouble::Postponed { code },
-        500..600 => Trouble::Refused { code },
-        _ => Trouble::Malformed,
+        400..500 => MailFailure::Postponed { code },
+        500..600 => MailFailure::Refused { code },
+        _ => MailFailure::Malformed,
     })
 }
 
-fn attempt(email: EmailId, trouble: Option<Trouble>) -> SendAttempt {
+fn attempt(email: EmailId, trouble: Option<MailFailure>) -> SendAttempt {
     SendAttempt { email, trouble, retry_in_ms: 60_000 }
 }

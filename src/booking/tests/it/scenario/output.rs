@@ -4,7 +4,7 @@ use mesto_booking::{
     Instant, Interval, Outcome, Placement, Refusal, Reply,
     bookings::{
         booking::{Booking, BookingStatus},
-        dry_run::{Question, check},
+        dry_run::{DryRun, check},
         group_and_series::Conflict,
         judge::Verdict,
     },
@@ -357,7 +357,7 @@ impl Story {
     }
 
     /// Formats the result of a dry run: the rules that are broken or cannot be decided.
-    pub(crate) fn check(&self, question: &Question, placement: &Placement) -> String {
+    pub(crate) fn check(&self, question: &DryRun, placement: &Placement) -> String {
         let world = &self.world;
         let findings = match check(world.view(), question, placement) {
             Ok(findings) => findings,
@@ -390,7 +390,7 @@ impl Story {
         labels.join("+")
     }
 
-    /// The blocks of a space in small pages, and the sheets of its desks.
+    /// The blocks of a space in small pages, and the timetables of its desks.
     pub(crate) fn blocks(&self, space: &str) -> String {
         let store = &self.world.store;
         let space = self.space(space);
@@ -406,9 +406,9 @@ impl Story {
                 break;
             }
         }
-        for (desk, sheet) in query::blocked(store, space) {
+        for (desk, timetable) in query::blocked(store, space) {
             let names: Vec<String> =
-                sheet.iter().map(|blocked| self.name_of_block(blocked.block)).collect();
+                timetable.iter().map(|blocked| self.name_of_block(blocked.block)).collect();
             writeln!(text, "{}: {}", self.label(desk), names.join(" ")).unwrap();
         }
         text

@@ -2,7 +2,7 @@
 
 use mesto_booking::{
     Actor, DedupKey, Instant, Interval, Outcome, Placement, Reply,
-    bookings::dry_run::Question,
+    bookings::dry_run::DryRun,
     command::{Command, Grid, GridRefusal, ImportRow},
     ids::{
         ApiTokenId, BlockId, BookingId, DeskId, GroupId, HallId, InviteId, KeyId, SeriesId,
@@ -102,7 +102,7 @@ impl Story {
             [who, "asks", desk, interval] => {
                 let desk = self.desk(desk);
                 let placement = self.placement(desk, self.interval(interval), &line);
-                let question = Question {
+                let question = DryRun {
                     actor: self.actor(who),
                     for_user: line.options.get("for").map(|name| self.user(name)),
                     desk,

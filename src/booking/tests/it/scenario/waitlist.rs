@@ -2,11 +2,11 @@
 
 use mesto_booking::{
     Actor, Interval, Placement,
-    bookings::waitlist::{Wait, Wanted, ZonePlacements},
+    bookings::waitlist::{Wait, WantedDesks, ZonePlacements},
     command::{Command, GridRefusal},
     ids::{DeskId, HallId, WaitId},
     ledger::EventKind,
-    query::{self, Waiting},
+    query::{self, WaitlistPosition},
 };
 
 use crate::{
@@ -65,7 +65,7 @@ impl Story {
     }
 
     /// A desk by its label, a hall by its name, or `hall/zone`.
-    fn wanted(&self, what: &str, line: &Line<'_>) -> Wanted {
+    fn wanted(&self, what: &str, line: &Line<'_>) -> WantedDesks {
         let store = &self.world.store;
         let (name, zone) =
             what.split_once('/').map_or((what, None), |(hall, zone)| (hall, Some(zone)));
@@ -78,7 +78,7 @@ impl Story {
         let desk = self.desk(what);
         let of_desk = query::desk(store, desk).map(|desk| desk.hall);
         let some_hall = self.halls.values().next().copied();
-        Wanted {
+        WantedDesks {
             hall: hall.or(of_desk).or(some_hall).unwrap_or(HallId::from_number(0)),
             zone,
             desk: hall.is_none().then_some(desk),
@@ -144,8 +144,8 @@ impl Story {
         self.show_waiting(&waiting)
     }
 
-    fn show_waiting(&self, waiting: &Waiting) -> String {
-        let Waiting { wait, position, .. } = waiting;
+    fn show_waiting(&self, waiting: &WaitlistPosition) -> String {
+        let WaitlistPosition { wait, position, .. } = waiting;
         let wanted = &wait.wanted;
         let hall = query::hall(&self.world.store, wanted.hall).unwrap();
         let zone = wanted.zone.map(|zone| {
@@ -180,7 +180,7 @@ impl Story {
     pub(crate) fn list_waits(&self, space: &str) -> String {
         let store = &self.world.store;
         let space = self.space(space);
-        let mut all: Vec<Waiting> = self
+        let mut all: Vec<WaitlistPosition> = self
             .users
             .values()
             .flat_map(|user| query::waits_of_user(store, *user))

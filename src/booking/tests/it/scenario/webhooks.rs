@@ -7,8 +7,11 @@ use mesto_booking::{
     instant::HOUR_MS,
     ledger::Event,
     query,
-    reply::{Invalid, Kind},
-    webhooks::{Failing, Kinds, Progress, State, Trouble, Webhook, WebhookCommand},
+    reply::{Invalid, RecordKind},
+    webhooks::{
+        DeliveryFailure, DeliveryProgress, EventKinds, Failing, Webhook, WebhookCommand,
+        WebhookState,
+    },
 };
 
 use crate::{
@@ -79,7 +82,7 @@ impl Story {
     }
 
     /// The progress of a dispatcher that delivers everything, or stops at a failure.
-    fn progress(&self, hook: WebhookId, line: &Line<'_>) -> Progress {
+    fn progress(&self, hook: WebhookId, line: &Line<'_>) -> DeliveryProgress {
         let found = query::webhook(&self.world.store, hook);
         let cursor = found.as_ref().map_or(0, |hook| hook.cursor);
         let version = found.as_ref().map_or(0, |hook| hook.version);
@@ -94,7 +97,7 @@ impl Story {
         {
             to = id.number();
         }
-        Progress {
+        DeliveryProgress {
             version: line.small("version").unwrap_or(version),
             from: line.number("from").unwrap_or(cursor),
             to,
@@ -144,13 +147,13 @@ impl Story {
         let number = self.hooks.iter().position(|known| *known == hook.id).unwrap() + 1;
         let space = hook.space.map_or("all".to_owned(), |id| self.name_of_space(id));
         let state = match hook.state {
-            State::Active => "active",
-            State::Paused => "paused",
-            State::Disabled => "disabled",
+            WebhookState::Active => "active",
+            WebhookState::Paused => "paused",
+            WebhookState::Disabled => "disabled",
         };
         let now = self.world.now;
         let rests = |failing: Failing| failing.retry_at.is_none_or(|at| at > now);
-        let is_ready = hook.state == State::Active && !hook.failing.is_some_and(rests);
+        let is_ready = hook.state == WebhookState::Active && !hook.failing.is_some_and(rests);
         assert_eq!(hook.is_ready(now), is_ready);
         let mut text = format!("h{number} {space} {state} v{}", hook.version);
         if let Some(kinds) = hook.kinds {
@@ -184,14 +187,14 @@ impl Story {
     }
 }
 
-fn kinds(names: &str) -> Option<Kinds> {
-    (names != "all").then(|| Kinds::named(names.split(',')).unwrap())
+fn kinds(names: &str) -> Option<EventKinds> {
+    (names != "all").then(|| EventKinds::named(names.split(',')).unwrap())
 }
 
-fn trouble(word: &str) -> Trouble {
+fn trouble(word: &str) -> DeliveryFailure {
     match word {
-        "timeout" => Trouble::TimedOut,
-        status => Trouble::Answered { status: status.parse().unwrap() },
+        "timeout" => DeliveryFailure::TimedOut,
+        status => DeliveryFailure::Answered { status: status.parse().unwrap() },
     }
 }
 
@@ -214,16 +217,16 @@ pub(crate) fn commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
         url: "https://example.com/hooks?a=b".parse().unwrap(),
         kinds,
     };
-    let kinds = Kinds::named(["booked", "hold_expired"]).unwrap();
+    let kinds = EventKinds::named(["booked", "hold_expired"]).unwrap();
     let space = SpaceId::from_number(0x3_0000);
     let cursor = MessageId::assigned(first + 1, 0).number();
-    let progress = Progress {
+    let progress = DeliveryProgress {
         version: 3,
         from: cursor,
         to: cursor + 1,
         again: vec![MessageId::from_number(0x6_0000)],
         delivered: 1,
-        failed: Some((Trouble::Answered { status: 500 }, 5_000)),
+        failed: Some((DeliveryFailure::Answered { status: 500 }, 5_000)),
     };
     let of = |name, command: WebhookCommand| (name, Actor::Operator, command.into());
     vec![
@@ -256,13 +259,13 @@ pub(crate) fn commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
             Actor::System,
             WebhookCommand::Advance {
                 webhook,
-                progress: Progress {
+                progress: DeliveryProgress {
                     version: 4,
                     from: MessageId::assigned(5, 0).number(),
                     to: MessageId::assigned(6, 0).number(),
                     again: Vec::new(),
                     delivered: 0,
-                    failed: Some((Trouble::TimedOut, 5_000)),
+                    failed: Some((DeliveryFailure::TimedOut, 5_000)),
                 },
             }
             .into(),
@@ -274,8 +277,8 @@ pub(crate) fn commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
 pub(crate) fn refusals() -> Vec<Refusal> {
     vec![
         Refusal::WebhookOff,
-        Refusal::NotFound(Kind::Webhook),
-        Refusal::NotFound(Kind::Message),
+        Refusal::NotFound(RecordKind::Webhook),
+        Refusal::NotFound(RecordKind::Message),
         Refusal::Invalid(Invalid::SecretOverlap),
         Refusal::Invalid(Invalid::ReminderMinutes),
     ]

@@ -12,12 +12,12 @@ const READ: &str = "UID SEQUENCE DTSTAMP LAST-MODIFIED DTSTART DTEND DURATION RR
 /// A file may have several calendars, as joined invitations do.
 #[derive(Default)]
 pub(super) struct File {
-    calendars: Vec<Calendar>,
+    calendars: Vec<ParsedCalendar>,
     pub(super) zones: Zones,
 }
 
 #[derive(Default)]
-pub(super) struct Calendar {
+pub(super) struct ParsedCalendar {
     /// Each as a component with only the properties that are read.
     events: Vec<String>,
     /// Whether Mesto wrote it.
@@ -28,7 +28,7 @@ pub(super) struct Calendar {
     pub(super) zone: Option<String>,
 }
 
-impl Calendar {
+impl ParsedCalendar {
     pub(super) fn cancels(&self) -> bool {
         self.method == "CANCEL"
     }
@@ -40,7 +40,7 @@ impl Calendar {
 }
 
 impl File {
-    pub(super) fn events(&self) -> impl Iterator<Item = (&str, &Calendar)> {
+    pub(super) fn events(&self) -> impl Iterator<Item = (&str, &ParsedCalendar)> {
         let calendars = self.calendars.iter();
         calendars.flat_map(|calendar| calendar.events.iter().map(move |it| (&**it, calendar)))
     }
@@ -53,7 +53,7 @@ pub(super) fn name_and_rest(line: &str) -> (&str, &str) {
 
 pub(super) fn split(unfolded: &str) -> Result<File, FileError> {
     let mut file = File::default();
-    let mut calendar = Calendar::default();
+    let mut calendar = ParsedCalendar::default();
     let mut count = 0;
     let mut is_closed = false;
     let mut lines = unfolded.lines().map(str::trim);

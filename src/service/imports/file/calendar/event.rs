@@ -6,10 +6,10 @@ use icalendar::parser::{self, Property};
 use jiff::{Span, civil::Date};
 
 use super::{
-    components::Calendar, problem, repetitions::repetitions, time_zones::Zones, unsupported,
-    when::When,
+    components::ParsedCalendar, problem, repetitions::repetitions, time_zones::Zones, unsupported,
+    when::EventTime,
 };
-use crate::imports::file::{Problem, places};
+use crate::imports::file::{RowProblem, places};
 
 const MAX_EVENT_BYTES: usize = 256 << 10;
 
@@ -34,18 +34,22 @@ fn address(uri: &str) -> &str {
     }
 }
 
-pub(super) struct Event<'a> {
+pub(super) struct ParsedEvent<'a> {
     properties: Vec<Property<'a>>,
-    calendar: &'a Calendar,
+    calendar: &'a ParsedCalendar,
     zones: &'a Zones,
 }
 
-impl<'a> Event<'a> {
-    pub(super) fn empty(calendar: &'a Calendar, zones: &'a Zones) -> Self {
+impl<'a> ParsedEvent<'a> {
+    pub(super) fn empty(calendar: &'a ParsedCalendar, zones: &'a Zones) -> Self {
         Self { properties: Vec::new(), calendar, zones }
     }
 
-    pub(super) fn parse(text: &'a str, calendar: &'a Calendar, zones: &'a Zones) -> Option<Self> {
+    pub(super) fn parse(
+        text: &'a str,
+        calendar: &'a ParsedCalendar,
+        zones: &'a Zones,
+    ) -> Option<Self> {
         let text = Some(text).filter(|text| text.len() <= MAX_EVENT_BYTES)?;
         let properties = parser::read_calendar_simple(text).ok()?.pop()?.properties;
         Some(Self { properties, calendar, zones })
@@ -67,14 +71,14 @@ impl<'a> Event<'a> {
         parameter(self.all(property).next()?, name)
     }
 
-    pub(super) fn when(&self, name: &'static str) -> Result<Option<When>, Problem> {
+    pub(super) fn when(&self, name: &'static str) -> Result<Option<EventTime>, RowProblem> {
         let property = self.all(name).next();
         property.map(|it| self.parse_when(it, it.val.as_str())).transpose()
     }
 
-    fn parse_when(&self, property: &Property<'_>, value: &str) -> Result<When, Problem> {
+    fn parse_when(&self, property: &Property<'_>, value: &str) -> Result<EventTime, RowProblem> {
         let zone = parameter(property, "TZID").or(self.calendar.zone.as_deref());
-        When::parse(property.name.as_str(), value, zone, self.zones)
+        EventTime::parse(property.name.as_str(), value, zone, self.zones)
     }
 
     /// The attendees that are rooms, or else those that are people. Some programs mark a room only by naming it as the location.
@@ -157,7 +161,7 @@ impl<'a> Event<'a> {
             || self.says("X-MICROSOFT-MSNCALENDAR-ALLDAYEVENT", "TRUE")
     }
 
-    fn start_and_length(&self) -> Result<(When, Span), Problem> {
+    fn start_and_length(&self) -> Result<(EventTime, Span), RowProblem> {
         let start =
             self.when("DTSTART")?.ok_or_else(|| problem("missing", "the event has no start"))?;
         let end = self.when("DTEND")?;
@@ -181,7 +185,10 @@ impl<'a> Event<'a> {
     }
 
     /// The cells of the start and the end of each repetition.
-    pub(super) fn times(&self, replaced: &[When]) -> Result<Vec<(String, String)>, Problem> {
+    pub(super) fn times(
+        &self,
+        replaced: &[EventTime],
+    ) -> Result<Vec<(String, String)>, RowProblem> {
         if let Some(name) = ["DTSTART", "DTEND", "DURATION", "RRULE"]
             .into_iter()
             .find(|it| self.all(it).count() > 1)
@@ -221,6 +228,6 @@ impl<'a> Event<'a> {
     }
 }
 
-fn invalid() -> Problem {
+fn invalid() -> RowProblem {
     problem("invalid_date", "the event's length is not valid")
 }

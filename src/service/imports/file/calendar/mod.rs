@@ -11,8 +11,8 @@ use std::{borrow::Cow, collections::BTreeMap};
 
 use icalendar::parser;
 
-use self::{event::Event, versions::Versions};
-use super::{FileError, Problem, cells::Cells};
+use self::{event::ParsedEvent, versions::Versions};
+use super::{FileError, RowProblem, cells::Cells};
 
 const HEADER: [&str; 7] = ["email", "desk", "hall", "start", "end", "title", "status"];
 const BEGINNING: &[u8] = b"BEGIN:VCALENDAR";
@@ -44,7 +44,10 @@ pub(super) fn join_folded_letters(bytes: &[u8]) -> Cow<'_, [u8]> {
 }
 
 /// Adds to `problems` the rows of events that cannot be imported.
-pub(super) fn read(text: &str, problems: &mut BTreeMap<u32, Problem>) -> Result<Cells, FileError> {
+pub(super) fn read(
+    text: &str,
+    problems: &mut BTreeMap<u32, RowProblem>,
+) -> Result<Cells, FileError> {
     let file = components::split(&parser::unfold(&text.replace("\r\n", "\n").replace('\r', "\n")))?;
     let versions = Versions::of(&file);
     let mut cells = Cells::default();
@@ -52,9 +55,9 @@ pub(super) fn read(text: &str, problems: &mut BTreeMap<u32, Problem>) -> Result<
     let mut rules = 0;
     cells.push(number, HEADER)?;
     for (text, calendar) in file.events() {
-        let parsed = Event::parse(text, calendar, &file.zones);
+        let parsed = ParsedEvent::parse(text, calendar, &file.zones);
         let is_valid = parsed.is_some();
-        let event = parsed.unwrap_or_else(|| Event::empty(calendar, &file.zones));
+        let event = parsed.unwrap_or_else(|| ParsedEvent::empty(calendar, &file.zones));
         let repeats = event.text("RRULE").is_some();
         rules += usize::from(repeats);
         let times = if !is_valid {
@@ -88,11 +91,11 @@ pub(super) fn read(text: &str, problems: &mut BTreeMap<u32, Problem>) -> Result<
     Ok(cells)
 }
 
-fn problem(code: &'static str, detail: &str) -> Problem {
-    Problem { column: None, code, detail: detail.to_owned() }
+fn problem(code: &'static str, detail: &str) -> RowProblem {
+    RowProblem { column: None, code, detail: detail.to_owned() }
 }
 
-fn unsupported(why: &str) -> Problem {
+fn unsupported(why: &str) -> RowProblem {
     problem(
         "unsupported_recurrence",
         &format!("the repetitions of this event cannot be imported: {why}"),

@@ -3,10 +3,10 @@
 use jiff::{Span, Timestamp, civil::Date, tz::TimeZone};
 use mesto_booking::spaces::calendar::LocalDate;
 
-use super::{problem, unsupported, when::When};
+use super::{problem, unsupported, when::EventTime};
 use crate::{
     bookings::recurrence::{Ends, MAX_SPAN_DAYS, Pattern, RuleError},
-    imports::file::Problem,
+    imports::file::RowProblem,
 };
 
 const WEEKDAYS: [&str; 7] = ["MO", "TU", "WE", "TH", "FR", "SA", "SU"];
@@ -17,7 +17,7 @@ pub(super) fn weekday(name: &str) -> Option<u8> {
 }
 
 /// The dates of a rule, which must end within [`MAX_SPAN_DAYS`]: importing only a part of a series would hide the rest.
-pub(super) fn repetitions(rule: &str, start: &When) -> Result<Vec<Date>, Problem> {
+pub(super) fn repetitions(rule: &str, start: &EventTime) -> Result<Vec<Date>, RowProblem> {
     let rule = rule.to_ascii_uppercase();
     let parts: Vec<&str> = rule.split(';').filter(|part| !part.is_empty()).collect();
     let mut ends_by_clock = false;
@@ -79,7 +79,7 @@ mod tests {
 
     #[test]
     fn the_first_day_of_the_week_does_not_move_a_monthly_rule() {
-        let start = When {
+        let start = EventTime {
             local: jiff::civil::date(2026, 3, 10).at(9, 0, 0, 0),
             zone: None,
             is_date: false,

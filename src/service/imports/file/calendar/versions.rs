@@ -4,8 +4,8 @@ use std::collections::{HashMap, HashSet};
 
 use jiff::Timestamp;
 
-use super::{components::File, event::Event, problem, unsupported, when::When};
-use crate::imports::file::Problem;
+use super::{components::File, event::ParsedEvent, problem, unsupported, when::EventTime};
+use crate::imports::file::RowProblem;
 
 /// More than a series can have repetitions.
 const MAX_REPLACED: usize = 1_000;
@@ -22,12 +22,12 @@ struct Series {
     /// By `RECURRENCE-ID`; `None` is the event itself.
     latest: HashMap<Option<Timestamp>, Version>,
     /// The repetitions that are events of their own.
-    replaced: Vec<When>,
+    replaced: Vec<EventTime>,
     /// Why no part of the series can be imported.
-    problem: Option<Problem>,
+    problem: Option<RowProblem>,
 }
 
-fn version(event: &Event<'_>) -> Version {
+fn version(event: &ParsedEvent<'_>) -> Version {
     let sequence = event.text("SEQUENCE").and_then(|it| it.parse().ok());
     let stamp = |name| event.when(name).ok()??.timestamp();
     let stamps = ["LAST-MODIFIED", "DTSTAMP"].map(stamp);
@@ -35,7 +35,7 @@ fn version(event: &Event<'_>) -> Version {
 }
 
 /// The repetition that an event replaces.
-fn repetition(event: &Event<'_>) -> Result<Option<When>, Problem> {
+fn repetition(event: &ParsedEvent<'_>) -> Result<Option<EventTime>, RowProblem> {
     if event.parameter_of("RECURRENCE-ID", "RANGE").is_some() {
         return Err(unsupported("RANGE=THISANDFUTURE is not supported"));
     }
@@ -56,7 +56,7 @@ impl Versions {
         let mut all = HashMap::<String, Series>::new();
         for (text, calendar) in events() {
             if uid_line(text).is_some_and(|uid| shared.contains(uid))
-                && let Some(event) = Event::parse(text, calendar, &file.zones)
+                && let Some(event) = ParsedEvent::parse(text, calendar, &file.zones)
                 && let Some(uid) = event.text("UID")
             {
                 all.entry(uid.to_owned()).or_default().add(&event);
@@ -65,17 +65,17 @@ impl Versions {
         Self(all)
     }
 
-    fn series(&self, event: &Event<'_>) -> Option<&Series> {
+    fn series(&self, event: &ParsedEvent<'_>) -> Option<&Series> {
         self.0.get(event.text("UID")?)
     }
 
     /// The repetitions of an event that other events replace. Fails if the file has a later version of the event.
-    pub(super) fn replaced(&self, event: &Event<'_>) -> Result<&[When], Problem> {
+    pub(super) fn replaced(&self, event: &ParsedEvent<'_>) -> Result<&[EventTime], RowProblem> {
         let own = repetition(event)?;
         let Some(series) = self.series(event) else {
             return Ok(&[]);
         };
-        let latest = series.latest.get(&own.as_ref().and_then(When::timestamp));
+        let latest = series.latest.get(&own.as_ref().and_then(EventTime::timestamp));
         if latest.is_some_and(|latest| *latest > version(event)) {
             let why = "the file has a later version of this event";
             return Err(problem("superseded", why));
@@ -88,14 +88,14 @@ impl Versions {
     }
 
     /// Whether the latest version of the event's whole series is cancelled.
-    pub(super) fn is_series_cancelled(&self, event: &Event<'_>) -> bool {
+    pub(super) fn is_series_cancelled(&self, event: &ParsedEvent<'_>) -> bool {
         let whole = self.series(event).and_then(|it| it.latest.get(&None));
         whole.is_some_and(|(.., is_cancelled)| *is_cancelled)
     }
 }
 
 impl Series {
-    fn add(&mut self, event: &Event<'_>) {
+    fn add(&mut self, event: &ParsedEvent<'_>) {
         let own = match repetition(event) {
             Ok(own) => own,
             Err(problem) => {
@@ -107,7 +107,7 @@ impl Series {
             self.problem = Some(unsupported("too many of them are changed"));
             return;
         }
-        let key = own.as_ref().and_then(When::timestamp);
+        let key = own.as_ref().and_then(EventTime::timestamp);
         if !self.latest.contains_key(&key) {
             self.replaced.extend(own);
         }

@@ -7,23 +7,23 @@ use jiff::{
 };
 
 use super::{problem, time_zones::Zones};
-use crate::imports::file::{Problem, excerpt};
+use crate::imports::file::{RowProblem, excerpt};
 
 /// A date, a floating time, or a time in a zone.
 #[derive(Clone)]
-pub(super) struct When {
+pub(super) struct EventTime {
     pub(super) local: DateTime,
     pub(super) zone: Option<TimeZone>,
     pub(super) is_date: bool,
 }
 
-impl When {
+impl EventTime {
     pub(super) fn parse(
         name: &str,
         value: &str,
         zone: Option<&str>,
         zones: &Zones,
-    ) -> Result<Self, Problem> {
+    ) -> Result<Self, RowProblem> {
         let value = value.trim();
         let civil = value.trim_end_matches(['Z', 'z']);
         let is_date = !civil.contains(['T', 't']);

@@ -10,7 +10,7 @@ fn read(events: &[&str]) -> Vec<String> {
         )
     });
     let file = format!("BEGIN:VCALENDAR|{}END:VCALENDAR", String::from_iter(events));
-    let lines = lines(file.replace('|', "\r\n"), Kind::Bookings);
+    let lines = lines(file.replace('|', "\r\n"), FileKind::Bookings);
     lines.iter().map(|line| line.replace("a@b.c|01|", "")).collect()
 }
 
@@ -42,7 +42,7 @@ fn events_are_read_in_every_form_of_time() {
         ]
     );
     assert_eq!(
-        refusal("BEGIN:VCALENDAR\nBEGIN:VEVENT\n", Kind::Bookings).code(),
+        refusal("BEGIN:VCALENDAR\nBEGIN:VEVENT\n", FileKind::Bookings).code(),
         "unreadable_file"
     );
 }
@@ -82,7 +82,7 @@ fn calendar(head: &str, event: &str) -> String {
 }
 
 fn only(head: &str, event: &str) -> String {
-    lines(calendar(head, event), Kind::Bookings).join("\n").replace("1: a@b.c|", "")
+    lines(calendar(head, event), FileKind::Bookings).join("\n").replace("1: a@b.c|", "")
 }
 
 #[test]
@@ -119,7 +119,7 @@ fn only_the_latest_version_of_an_event_is_booked() {
         calendar(&format!("METHOD:{method}"), &format!("UID:{uid}|LOCATION:01|{HOUR}"))
     });
     assert_eq!(
-        lines(joined.concat(), Kind::Bookings),
+        lines(joined.concat(), FileKind::Bookings),
         [
             "1: superseded".into(),
             format!("2: a@b.c|01|{BOOKED}|cancelled"),
@@ -161,7 +161,7 @@ fn a_line_may_be_folded_inside_a_letter() {
     let file = calendar("", &format!("{HOUR}|LOCATION:Büro €"));
     for at in file.find('ü').unwrap()..file.find('€').unwrap() + 3 {
         let folded = [&file.as_bytes()[..at], b"\r\n ", &file.as_bytes()[at..]].concat();
-        assert_eq!(lines(folded, Kind::Bookings), [format!("1: a@b.c|Büro €|{BOOKED}")]);
+        assert_eq!(lines(folded, FileKind::Bookings), [format!("1: a@b.c|Büro €|{BOOKED}")]);
     }
 }
 
@@ -231,10 +231,12 @@ fn a_refused_event_keeps_its_zone_and_is_refused_again() {
         let times =
             format!("DTSTART;TZID={zone}:20270315T090000|DTEND;TZID={zone}:20270315T100000");
         let file = calendar("", &format!("LOCATION:01|{times}{rule}"));
-        let table = Table::read(file.as_bytes(), Kind::Bookings, &Options::default()).unwrap();
+        let table =
+            FileTable::read(file.as_bytes(), FileKind::Bookings, &Options::default()).unwrap();
         let refused = String::from_utf8(table.refused_csv([(1, "why".into())])).unwrap();
         assert!(refused.contains(written), "{refused}");
-        let again = Table::read(refused.as_bytes(), Kind::Bookings, &Options::default()).unwrap();
+        let again =
+            FileTable::read(refused.as_bytes(), FileKind::Bookings, &Options::default()).unwrap();
         assert!(again.rows().unwrap().next().unwrap().record.is_err(), "{refused}");
     }
 }

@@ -55,7 +55,7 @@ fn a_column_that_looks_like_times_is_never_ignored() {
             Options { named_columns: vec![(column.to_lowercase(), None)], ..Options::default() };
         let file = format!("email;desk;Date;{column}\na@b.c;1;2027-03-15;{cell}");
         assert_eq!(
-            lines_with(file.as_bytes(), Kind::Bookings, &options).unwrap(),
+            lines_with(file.as_bytes(), FileKind::Bookings, &options).unwrap(),
             [format!("2: a@b.c|1|{DAY}")]
         );
     }
@@ -94,9 +94,9 @@ fn any_other_remark_is_read_or_refused() {
         Err("unclear_column")
     );
     let members = "Email (manager),Email,Name (last),Name (first)\nm@b.c,a@b.c,Lee,Ann";
-    assert_eq!(lines(members, Kind::Members), ["2: a@b.c|Ann Lee"]);
+    assert_eq!(lines(members, FileKind::Members), ["2: a@b.c|Ann Lee"]);
     assert_eq!(
-        refusal("Email (manager)\nm@b.c", Kind::Members),
+        refusal("Email (manager)\nm@b.c", FileKind::Members),
         FileError::UnclearColumn("Email (manager)".into())
     );
 }
@@ -132,7 +132,7 @@ fn every_status_column_counts() {
     }
     assert_eq!(one("Date;Outcome", "2027-03-15;Canceled"), "unread_column|Outcome");
     assert_eq!(
-        lines("label,status\n1,Out of service\n2,free\n3,red", Kind::Desks),
+        lines("label,status\n1,Out of service\n2,free\n3,red", FileKind::Desks),
         ["2: 1|active=false", "3: 2|active=true", "4: malformed|status"]
     );
 }
@@ -142,13 +142,13 @@ fn the_members_of_slack_and_microsoft_365_are_read() {
     let slack = "username,email,status,billing-active,has-2fa,userid,fullname,displayname\n\
         ann,a@b.c,Member,1,0,U1,Ann Lee,ann\ndan,d@b.c,Deactivated,0,0,U2,Dan Ito,dan\neve,e@b.c,Primary Owner,1,1,U3,Eve Roy,";
     assert_eq!(
-        lines(slack, Kind::Members),
+        lines(slack, FileKind::Members),
         ["2: a@b.c|Ann Lee", "3: d@b.c|Dan Ito|inactive", "4: e@b.c|Eve Roy"]
     );
     let microsoft = "Block credential,Display name,First name,Last name,State,User principal name\n\
         False,Ann Lee,Ann,Lee,WA,a@b.c\nTrue,Dan Ito,Dan,Ito,,d@b.c\nFalse,Eve,,,,e_x.y#EXT#@b.c";
     assert_eq!(
-        lines(microsoft, Kind::Members),
+        lines(microsoft, FileKind::Members),
         ["2: a@b.c|Ann Lee", "3: d@b.c|Dan Ito|inactive", "4: malformed|User principal name"]
     );
 }
@@ -184,7 +184,7 @@ fn a_desk_list_is_read_as_a_spreadsheet_saves_it() {
     let file = "Label,Kind,Capacity,Amenities\nA,,1E+00,\"monitor\r\nstanding desk, lamp\"\n\"B\n2\",,1.2E+01,lamp\n\
                 Total,room,,\nTotal:,,13,\nGesamt 3,,,\n";
     assert_eq!(
-        lines(file, Kind::Desks),
+        lines(file, FileKind::Desks),
         [
             "2: A|1|monitor+standing desk+lamp",
             "3: B 2|12|lamp",

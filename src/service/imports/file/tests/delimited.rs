@@ -35,7 +35,7 @@ fn separators_encodings_and_line_ends_do_not_matter() {
             for file in files {
                 let expected =
                     [format!("4: a@example.com|{name}|Admin"), "7: b@example.com".into()];
-                assert_eq!(lines(&file, Kind::Members), expected, "{file:?}");
+                assert_eq!(lines(&file, FileKind::Members), expected, "{file:?}");
             }
         }
     }
@@ -51,12 +51,12 @@ fn the_headers_of_other_products_are_known() {
         ("Фамилия,Имя,Зал,Место,Начало,Окончание\nЛи,Анна,Лофт,07,", "Анна Ли|Лофт|07"),
     ] {
         let expected = format!("2: {expected}|2027-03-15 09:00|2027-03-15 10:00");
-        assert_eq!(lines(format!("{file}{times}"), Kind::Bookings), [expected]);
+        assert_eq!(lines(format!("{file}{times}"), FileKind::Bookings), [expected]);
     }
-    assert_eq!(lines("Username,Role\na@b.c,User", Kind::Members), ["2: a@b.c|Member"]);
+    assert_eq!(lines("Username,Role\na@b.c,User", FileKind::Members), ["2: a@b.c|Member"]);
     let desks = "Name,Location,Capacity,Features,x,y\nOrion,Loft,8.0,\"TV; whiteboard\",10,20\nA,Loft,many\nB,Loft,,,1\n#N/A\nTotal,,8";
     assert_eq!(
-        lines(desks, Kind::Desks),
+        lines(desks, FileKind::Desks),
         [
             "2: Loft|Orion|8|TV+whiteboard|(10, 20)",
             "3: malformed|Capacity",
@@ -70,7 +70,7 @@ fn the_headers_of_other_products_are_known() {
 #[test]
 fn unknown_columns_can_be_previewed_and_assigned() {
     let file = b"Liste\nSali;Tunnus;Laji\nEG;01;desk\n";
-    let table = Table::read(file, Kind::Desks, &Options::default()).unwrap();
+    let table = FileTable::read(file, FileKind::Desks, &Options::default()).unwrap();
     assert_eq!(table.ignored(), ["Sali", "Tunnus", "Laji"]);
     assert_eq!(table.preview(5)[0].cells, ["EG", "01", "desk"]);
     assert_eq!(table.rows().unwrap_err(), FileError::MissingColumns(vec![Field::Label]));
@@ -79,9 +79,9 @@ fn unknown_columns_can_be_previewed_and_assigned() {
         ..Options::default()
     };
     let options = assign(&[(0, Field::Hall), (1, Field::Label)]);
-    assert_eq!(lines_with(file, Kind::Desks, &options).unwrap(), ["3: EG|01"]);
+    assert_eq!(lines_with(file, FileKind::Desks, &options).unwrap(), ["3: EG|01"]);
     let without_header =
-        lines_with(b"a@b.c,Ann\nd@e.f,Dan", Kind::Members, &assign(&[(0, Field::Email)]));
+        lines_with(b"a@b.c,Ann\nd@e.f,Dan", FileKind::Members, &assign(&[(0, Field::Email)]));
     assert_eq!(without_header.unwrap(), ["1: a@b.c", "2: d@e.f"]);
 }
 
@@ -89,7 +89,7 @@ fn unknown_columns_can_be_previewed_and_assigned() {
 fn refused_rows_come_back_with_their_reasons_and_without_passwords() {
     let file = b"name,Password,email\nAnn,hunter2,a@b.c\n=1+1,hunter2,\nLee, Dan,hunter2,d@e.f\n";
     let options = Options { columns: vec![(1, Some(Field::Plan))], ..Options::default() };
-    let table = Table::read(file, Kind::Members, &options).unwrap();
+    let table = FileTable::read(file, FileKind::Members, &options).unwrap();
     let rows: Vec<_> = table.rows().unwrap().map(line).collect();
     assert_eq!(rows, ["2: a@b.c|Ann", "3: missing|email", "4: too_many_cells"]);
     assert!(!format!("{table:?} {:?}", table.preview(9)).contains("hunter2"));
@@ -102,7 +102,7 @@ fn refused_rows_come_back_with_their_reasons_and_without_passwords() {
 
 #[test]
 fn a_file_that_cannot_be_read_names_the_cause() {
-    let refusal = |file: &[u8]| refusal(file, Kind::Members);
+    let refusal = |file: &[u8]| refusal(file, FileKind::Members);
     for file in ["email,name\na@b.c,\"Ann\nd@e.f,Dan", "email,name\na@b.c,\"Ann\nd@e.f,\"Dan\"\n"] {
         assert_eq!(refusal(file.as_bytes()), FileError::UnclosedQuote { row: 2 });
     }
@@ -121,9 +121,9 @@ fn a_file_that_cannot_be_read_names_the_cause() {
     ] {
         assert_eq!(refusal(&file).code(), code);
     }
-    let full = Table::read(&rows(MAX_ROWS), Kind::Members, &Options::default());
+    let full = FileTable::read(&rows(MAX_ROWS), FileKind::Members, &Options::default());
     assert_eq!(full.unwrap().row_count(), MAX_ROWS);
-    assert_eq!(lines("email,email\na@b.c,a@b.c\nemail,email", Kind::Members), ["2: a@b.c"]);
+    assert_eq!(lines("email,email\na@b.c,a@b.c\nemail,email", FileKind::Members), ["2: a@b.c"]);
 }
 
 proptest! {
@@ -140,13 +140,13 @@ proptest! {
             csv.end();
         }
         let expected: Vec<_> = (2..).zip(&names).map(|(row, name)| format!("{row}: a@b.c|{name}")).collect();
-        prop_assert_eq!(lines(csv.finish(), Kind::Members), expected);
+        prop_assert_eq!(lines(csv.finish(), FileKind::Members), expected);
     }
 
     #[test]
     fn any_text_gives_rising_rows_or_an_error(body in "([,;\"' \r\n\t\u{a0}\u{feff}\0a@1/:.-]|2027-03-15|9 PM){0,40}") {
         let file = format!("email,desk,start,end\n{body}");
-        if let Ok(table) = Table::read(file.as_bytes(), Kind::Bookings, &Options::default())
+        if let Ok(table) = FileTable::read(file.as_bytes(), FileKind::Bookings, &Options::default())
             && let Ok(rows) = table.rows()
         {
             let numbers: Vec<u32> = rows.map(|row| row.number).collect();

@@ -13,7 +13,7 @@ pub(super) fn read(
     let rows = rows.iter().flat_map(|row| ["\na@b.c;1;", *row]);
     let file = format!("email;desk;{columns}{}", String::from_iter(rows));
     let options = Options { date_order, ..Options::default() };
-    let lines = lines_with(file.as_bytes(), Kind::Bookings, &options)?;
+    let lines = lines_with(file.as_bytes(), FileKind::Bookings, &options)?;
     Ok(lines.iter().map(|line| line[3..].trim_start_matches("a@b.c|1|").to_owned()).collect())
 }
 

@@ -65,7 +65,7 @@ fn dates_and_numbers_are_read_as_the_sheet_shows_them() {
         ];
         let file = workbook([&row(&["Notes"], &[]), &list.concat()], is_1904, "");
         assert_eq!(
-            lines(file, Kind::Bookings),
+            lines(file, FileKind::Bookings),
             [
                 "3: a@b.c|12|2027-03-15 10:00|2027-03-15 12:00",
                 "4: a@b.c|007|2027-03-15 00:00|2027-03-16 00:00",
@@ -78,9 +78,9 @@ fn dates_and_numbers_are_read_as_the_sheet_shows_them() {
 #[test]
 fn two_lists_and_other_archives_are_refused() {
     let list = row(&["hall", "label"], &[]) + &row(&["Loft", "1"], &[]);
-    let error = refusal(workbook([&list, &list], false, ""), Kind::Desks);
+    let error = refusal(workbook([&list, &list], false, ""), FileKind::Desks);
     assert!(error.to_string().contains(r#""One" and "Two" each have such a list"#), "{error}");
-    let error = refusal(zipped(&[("content.xml", "")]), Kind::Desks);
+    let error = refusal(zipped(&[("content.xml", "")]), FileKind::Desks);
     assert_eq!(error, FileError::UnsupportedFormat("OpenDocument (ODS)"));
 }
 
@@ -92,7 +92,7 @@ fn a_small_file_cannot_take_much_memory() {
         format!(r#"<numFmt formatCode="{}"/>{}"#, "0".repeat(100_000), "<xf/>".repeat(10_000));
     let styles = zipped(&[("xl/workbook.xml", ""), ("xl/styles.xml", &format)]);
     for file in [shared, styles] {
-        assert_eq!(refusal(file, Kind::Desks), FileError::UnpacksTooLarge);
+        assert_eq!(refusal(file, FileKind::Desks), FileError::UnpacksTooLarge);
     }
     // The archive states one byte where there are megabytes.
     let mut file = zipped(&[("xl/workbook.xml", &"<a/>".repeat(250_000))]);
@@ -100,7 +100,7 @@ fn a_small_file_cannot_take_much_memory() {
     for at in [22, directory + 24] {
         file[at..at + 4].copy_from_slice(&1_u32.to_le_bytes());
     }
-    let code = refusal(file, Kind::Desks).code();
+    let code = refusal(file, FileKind::Desks).code();
     assert!(matches!(code, "unpacks_too_large" | "unreadable_file"), "{code}");
 }
 
@@ -122,12 +122,12 @@ fn no_sheet_with_the_list_is_dropped() {
     sheet(&mut book, "May", &["a@b.c,3,2027-05-15,Talk"]);
     let file = book.save_to_buffer().unwrap();
     let names = ["March", "April", "May"].map(String::from);
-    assert_eq!(refusal(&file, Kind::Bookings), FileError::SeveralSheets(names.into()));
-    assert_eq!(lines(&file, Kind::Members), ["2: a@b.c|Ann"]);
+    assert_eq!(refusal(&file, FileKind::Bookings), FileError::SeveralSheets(names.into()));
+    assert_eq!(lines(&file, FileKind::Members), ["2: a@b.c|Ann"]);
     let of = |name: &str| {
         lines_with(
             &file,
-            Kind::Bookings,
+            FileKind::Bookings,
             &Options { sheet: Some(name.into()), ..Options::default() },
         )
     };
@@ -142,7 +142,7 @@ fn formatted(number: f64, code: &str) -> String {
     let desks = sheet(&mut book, "Desks", &["label,capacity"]);
     desks.write_with_format(1, 0, number, &format).unwrap();
     desks.write_with_format(1, 1, 8, &format).unwrap();
-    lines(book.save_to_buffer().unwrap(), Kind::Desks).remove(0)
+    lines(book.save_to_buffer().unwrap(), FileKind::Desks).remove(0)
 }
 
 #[test]
@@ -159,7 +159,7 @@ fn a_label_is_read_as_its_format_shows_it() {
     let mut book = Workbook::new();
     let format = Format::new().set_num_format("\"A-\"@");
     sheet(&mut book, "Desks", &["label"]).write_with_format(1, 0, "x", &format).unwrap();
-    assert_eq!(lines(book.save_to_buffer().unwrap(), Kind::Desks), ["2: A-x"]);
+    assert_eq!(lines(book.save_to_buffer().unwrap(), FileKind::Desks), ["2: A-x"]);
 }
 
 #[test]
@@ -177,8 +177,8 @@ fn a_merged_value_holds_for_each_of_its_rows() {
         bookings.merge_range(1, column, 2, column, time, &Format::new()).unwrap();
     }
     let file = book.save_to_buffer().unwrap();
-    assert_eq!(lines(&file, Kind::Desks), ["3: Orion|room", "4: Vega|room", "6: 1"]);
-    assert_eq!(lines(&file, Kind::Bookings)[1], "3: d@b.c|2|2027-03-15 09:00|2027-03-15 10:00");
+    assert_eq!(lines(&file, FileKind::Desks), ["3: Orion|room", "4: Vega|room", "6: 1"]);
+    assert_eq!(lines(&file, FileKind::Bookings)[1], "3: d@b.c|2|2027-03-15 09:00|2027-03-15 10:00");
 }
 
 #[test]
@@ -190,7 +190,7 @@ fn a_formula_without_a_result_is_not_an_empty_cell() {
         desk(r#"<c t="str"><f>C1</f><v></v></c>"#),
     ];
     let file = workbook([&rows.concat(), ""], false, "");
-    assert_eq!(lines(file, Kind::Desks), ["2: malformed|kind", "3: 1"]);
+    assert_eq!(lines(file, FileKind::Desks), ["2: malformed|kind", "3: 1"]);
 }
 
 proptest! {
@@ -211,6 +211,6 @@ fn a_shared_string_counts_each_time_that_it_is_used() {
         let far_cells = r#"<c r="ZZ3" t="s"><v>0</v></c>"#.repeat(uses);
         let sheet = format!("{list}<row>{far_cells}</row>");
         let file = workbook([&sheet, ""], false, &"a".repeat(bytes));
-        assert_eq!(refusal(file, Kind::Members), FileError::UnpacksTooLarge);
+        assert_eq!(refusal(file, FileKind::Members), FileError::UnpacksTooLarge);
     }
 }

@@ -4,9 +4,9 @@ use std::cmp::Reverse;
 
 use calamine::{Reader, SheetType, SheetVisible};
 
-use super::{Workbook, sheet::Layout};
+use super::{Workbook, sheet::WorksheetLayout};
 use crate::{
-    imports::file::{FileError, Kind, Options, cells::Cells, excerpt, headers},
+    imports::file::{FileError, FileKind, Options, cells::Cells, excerpt, headers},
     text,
 };
 
@@ -42,7 +42,7 @@ struct Rated {
     width: usize,
 }
 
-fn rate(name: &str, head: &Cells, kind: Kind, options: &Options) -> Rated {
+fn rate(name: &str, head: &Cells, kind: FileKind, options: &Options) -> Rated {
     let fit = |kind| {
         let (header, first) = headers::find(kind, head);
         // Assignments by index are meant for the sheet that the administrator has seen.
@@ -57,12 +57,13 @@ fn rate(name: &str, head: &Cells, kind: Kind, options: &Options) -> Rated {
     let own = fit(kind);
     let (header, _) = headers::find(kind, head);
     // "Name" alone would make a list of desks.
-    let fits_better =
-        |other: Kind| fit(other) > own && (other != Kind::Desks || fit(other).known > own.known);
+    let fits_better = |other: FileKind| {
+        fit(other) > own && (other != FileKind::Desks || fit(other).known > own.known)
+    };
     Rated {
         name: name.to_owned(),
         fit: own,
-        is_other_list: Kind::ALL.into_iter().any(fits_better),
+        is_other_list: FileKind::ALL.into_iter().any(fits_better),
         has_header: header.is_some(),
         width: head.row(header.unwrap_or(0)).count(),
     }
@@ -70,7 +71,7 @@ fn rate(name: &str, head: &Cells, kind: Kind, options: &Options) -> Rated {
 
 pub(super) fn choose(
     workbook: &mut Workbook<'_>,
-    kind: Kind,
+    kind: FileKind,
     options: &Options,
 ) -> Result<Sheets, FileError> {
     let all = workbook.file.sheets_metadata().iter().filter(|it| it.typ == SheetType::WorkSheet);
@@ -85,7 +86,7 @@ pub(super) fn choose(
     let mut filled = Vec::new();
     let mut rated = Vec::new();
     for (name, is_visible) in &all {
-        match workbook.head(name, &Layout::default()) {
+        match workbook.head(name, &WorksheetLayout::default()) {
             Ok(head) if head.len() == 0 => continue,
             Ok(head) if *is_visible => rated.push(rate(name, &head, kind, options)),
             Ok(_) | Err(FileError::TooManyColumns) => {}

@@ -18,23 +18,23 @@ const MAX_DAYS: f64 = 2_958_466.0;
 /// The number formats of a workbook's styles.
 pub(super) struct Formats {
     options: FormatOptions,
-    formats: Vec<Format>,
+    formats: Vec<CellFormat>,
     /// The index in `formats` for each style.
     of_style: Vec<usize>,
 }
 
-struct Format {
+struct CellFormat {
     shows_time: bool,
-    shown: Shown,
+    shown: NumberDisplay,
 }
 
-enum Shown {
+enum NumberDisplay {
     AsItIs,
     By(NumberFormat),
     Unknown,
 }
 
-impl Format {
+impl CellFormat {
     fn of(code: &str) -> Self {
         let is_plain = code.is_empty() || code == "@" || code.eq_ignore_ascii_case("general");
         // The library's arithmetic overflows with the long runs of digits that fractions and seconds can have.
@@ -42,9 +42,9 @@ impl Format {
         let most_digits = if code.contains(['/', 's', 'S']) { 8 } else { 15 };
         let is_bounded = code.len() <= MAX_CODE_BYTES && digits <= Some(most_digits);
         let shown = match is_bounded.then(|| NumberFormat::parse(code)) {
-            _ if is_plain => Shown::AsItIs,
-            Some(Ok(format)) => Shown::By(format),
-            _ => Shown::Unknown,
+            _ if is_plain => NumberDisplay::AsItIs,
+            Some(Ok(format)) => NumberDisplay::By(format),
+            _ => NumberDisplay::Unknown,
         };
         Self { shows_time: code.contains(':'), shown }
     }
@@ -66,13 +66,13 @@ impl Formats {
         for style in styles.iter().skip(self.of_style.len()) {
             let code = style.number_format.as_ref().map_or("", |it| &it.format_code);
             self.of_style.push(*known.entry(code).or_insert_with(|| {
-                self.formats.push(Format::of(code));
+                self.formats.push(CellFormat::of(code));
                 self.formats.len() - 1
             }));
         }
     }
 
-    fn get(&self, style: usize) -> Option<&Format> {
+    fn get(&self, style: usize) -> Option<&CellFormat> {
         self.formats.get(*self.of_style.get(style)?)
     }
 
@@ -107,15 +107,15 @@ impl Formats {
         };
         let plain = self.value(value, style);
         match (self.get(style).map(|it| &it.shown), number) {
-            (Some(Shown::Unknown), Some(_)) => None,
-            (Some(Shown::By(format)), Some(number)) => {
+            (Some(NumberDisplay::Unknown), Some(_)) => None,
+            (Some(NumberDisplay::By(format)), Some(number)) => {
                 let range =
                     if format.is_date_format() { 0.0..MAX_DAYS } else { -MAX_EXACT..MAX_EXACT };
                 let text =
                     format.try_format(Some(number).filter(|it| range.contains(it))?, &self.options);
                 text.ok().filter(|it| !it.trim().is_empty()).map(Cow::Owned)
             }
-            (Some(Shown::By(format)), None)
+            (Some(NumberDisplay::By(format)), None)
                 if matches!(value, DataRef::SharedString(_) | DataRef::String(_)) =>
             {
                 with_literals(format, plain)

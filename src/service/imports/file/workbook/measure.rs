@@ -13,12 +13,12 @@ const MAX_MERGES: usize = 1_000_000;
 
 /// The remaining limit on the unpacked size of some parts of a workbook. Tags are counted too, since each costs more than its
 /// bytes.
-struct Budget {
+struct UnpackLimit {
     bytes: usize,
     tags: usize,
 }
 
-impl Budget {
+impl UnpackLimit {
     fn spend(&mut self, bytes: usize, tags: usize) -> Result<(), FileError> {
         let left = self.bytes.checked_sub(bytes).zip(self.tags.checked_sub(tags));
         (self.bytes, self.tags) = left.ok_or(FileError::UnpacksTooLarge)?;
@@ -34,10 +34,10 @@ pub(super) fn measure(bytes: &[u8]) -> Result<Counter, FileError> {
         return Err(FileError::UnpacksTooLarge);
     }
     check_format(&archive)?;
-    let mut all = Budget { bytes: MAX_UNPACKED_BYTES, tags: 16_000_000 };
+    let mut all = UnpackLimit { bytes: MAX_UNPACKED_BYTES, tags: 16_000_000 };
     // The library keeps these parts in memory.
-    let mut strings = Budget { bytes: 48 << 20, tags: 4_000_000 };
-    let mut descriptions = Budget { bytes: 8 << 20, tags: 200_000 };
+    let mut strings = UnpackLimit { bytes: 48 << 20, tags: 4_000_000 };
+    let mut descriptions = UnpackLimit { bytes: 8 << 20, tags: 200_000 };
     let mut described = Vec::new();
     let mut buffer = vec![0; 64 << 10];
     let mut counter = Counter::default();

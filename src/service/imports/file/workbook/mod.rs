@@ -10,8 +10,8 @@ use std::{collections::BTreeMap, io::Cursor};
 use calamine::{Reader, Xlsx};
 
 pub(super) use self::choice::Sheets;
-use self::{formats::Formats, sheet::Layout};
-use super::{FileError, Kind, MAX_ROWS, Options, Problem, cells::Cells, headers};
+use self::{formats::Formats, sheet::WorksheetLayout};
+use super::{FileError, FileKind, MAX_ROWS, Options, RowProblem, cells::Cells, headers};
 
 struct Workbook<'a> {
     file: Xlsx<Cursor<&'a [u8]>>,
@@ -23,16 +23,16 @@ struct Workbook<'a> {
 /// Adds to `problems` the rows with a cell that cannot be read.
 pub(super) fn read(
     bytes: &[u8],
-    kind: Kind,
+    kind: FileKind,
     options: &Options,
-    problems: &mut BTreeMap<u32, Problem>,
+    problems: &mut BTreeMap<u32, RowProblem>,
 ) -> Result<(Cells, Sheets), FileError> {
     let counts = measure::measure(bytes)?;
     let file = Xlsx::new(Cursor::new(bytes)).map_err(damaged)?;
     let formats = Formats::new(file.has_1904_epoch());
     let mut workbook = Workbook { file, formats, text_bytes_left: super::MAX_UNPACKED_BYTES };
     let sheets = choice::choose(&mut workbook, kind, options)?;
-    let mut layout = Layout::of(&mut workbook, &sheets.chosen, &counts)?;
+    let mut layout = WorksheetLayout::of(&mut workbook, &sheets.chosen, &counts)?;
     // The fields of the columns decide how their numbers are read.
     let head = workbook.head(&sheets.chosen, &layout)?;
     if head.len() > 0 {

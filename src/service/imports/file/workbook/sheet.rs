@@ -10,7 +10,7 @@ use calamine::DataRef;
 use super::{Workbook, damaged, measure::Counter};
 use crate::exports::csv::unguarded;
 use crate::imports::file::{
-    Column, Field, FileError, MAX_COLUMNS, Problem,
+    Column, Field, FileError, MAX_COLUMNS, RowProblem,
     cells::{Cells, HEAD_ROWS},
     times,
 };
@@ -22,7 +22,7 @@ const MAX_CELL_BYTES: usize = 128 << 10;
 
 /// The structure of a sheet, known before its cells are read. Positions are a row and a column, from 0.
 #[derive(Default)]
-pub(super) struct Layout {
+pub(super) struct WorksheetLayout {
     /// The last row of each merged range, by the position of its first cell.
     merges: HashMap<(u32, u32), u32>,
     /// The positions of the formulas that have no stored result.
@@ -31,7 +31,7 @@ pub(super) struct Layout {
     pub(super) header_number: u32,
 }
 
-impl Layout {
+impl WorksheetLayout {
     /// Each of these takes a pass over the sheet, so `counts` says whether it is needed.
     pub(super) fn of(
         workbook: &mut Workbook<'_>,
@@ -104,7 +104,11 @@ impl<'a> OpenRow<'a> {
 
 impl Workbook<'_> {
     /// The first rows of a sheet.
-    pub(super) fn head(&mut self, name: &str, layout: &Layout) -> Result<Cells, FileError> {
+    pub(super) fn head(
+        &mut self,
+        name: &str,
+        layout: &WorksheetLayout,
+    ) -> Result<Cells, FileError> {
         self.cells(name, layout, None)
     }
 
@@ -112,8 +116,8 @@ impl Workbook<'_> {
     pub(super) fn cells(
         &mut self,
         name: &str,
-        layout: &Layout,
-        mut problems: Option<&mut BTreeMap<u32, Problem>>,
+        layout: &WorksheetLayout,
+        mut problems: Option<&mut BTreeMap<u32, RowProblem>>,
     ) -> Result<Cells, FileError> {
         let mut reader = self.file.worksheet_cells_reader(name).map_err(damaged)?;
         self.formats.load(reader.styles());
@@ -160,7 +164,7 @@ impl Workbook<'_> {
                     let column = column.map(|it| it.header.clone());
                     problems.insert(
                         number,
-                        Problem { column, code: "malformed", detail: why.to_owned() },
+                        RowProblem { column, code: "malformed", detail: why.to_owned() },
                     );
                 }
                 // The error of a formula keeps the row refused when it is downloaded, and the rows that are merged with it.

@@ -4,12 +4,12 @@ use jiff::{ZonedDateTime, civil};
 use rust_xlsxwriter::{ExcelDateTime, Workbook, XlsxError};
 
 use super::{
-    Export, Format, MAX_EXPORTED_ROWS,
+    Export, ExportFormat, MAX_EXPORTED_ROWS,
     csv::{Csv, Dialect, guarded_for_workbook},
 };
 use crate::Failure;
 
-pub(super) enum Cell<'a> {
+pub(super) enum ExportCell<'a> {
     Text(&'a str),
     /// A month or a date in ISO 8601, which programs read.
     Date(&'a str),
@@ -23,7 +23,7 @@ pub(super) enum Cell<'a> {
 /// A column's header, and its width in characters.
 pub(super) type Heading<'a> = (&'a str, u8);
 
-pub(super) struct Sheet {
+pub(super) struct SpreadsheetWriter {
     output: Output,
     /// With the header.
     rows: u32,
@@ -44,11 +44,13 @@ fn failed(_: XlsxError) -> Failure {
     Failure::Internal("a workbook could not be written")
 }
 
-impl Sheet {
-    pub(super) fn new(format: Format, name: &str) -> Result<Self, Failure> {
+impl SpreadsheetWriter {
+    pub(super) fn new(format: ExportFormat, name: &str) -> Result<Self, Failure> {
         let output = match format {
-            Format::Csv { separator } => Output::Csv(Csv::new(Dialect::Spreadsheet { separator })),
-            Format::Xlsx => {
+            ExportFormat::Csv { separator } => {
+                Output::Csv(Csv::new(Dialect::Spreadsheet { separator }))
+            }
+            ExportFormat::Xlsx => {
                 let mut workbook = Workbook::new();
                 // Rows go to a temporary file. A container may have no place for one; they then stay in memory.
                 if workbook.add_worksheet_with_constant_memory().is_err() {
@@ -72,12 +74,12 @@ impl Sheet {
                 sheet.set_column_width(column, *width).map_err(failed)?;
             }
         }
-        self.row(headings.iter().map(|(name, _)| Cell::Text(name)))
+        self.row(headings.iter().map(|(name, _)| ExportCell::Text(name)))
     }
 
     pub(super) fn row<'a>(
         &mut self,
-        cells: impl IntoIterator<Item = Cell<'a>>,
+        cells: impl IntoIterator<Item = ExportCell<'a>>,
     ) -> Result<(), Failure> {
         if self.rows > MAX_EXPORTED_ROWS {
             let why = format!(
@@ -89,11 +91,11 @@ impl Sheet {
             Output::Csv(csv) => {
                 for cell in cells {
                     match cell {
-                        Cell::Text(text) => csv.name(text),
-                        Cell::Date(text) => csv.text(text),
-                        Cell::Number(number) => csv.optional(number),
-                        Cell::Hundredths(number) => csv.hundredths(number),
-                        Cell::Time(at) => csv.text(&time_text(at)),
+                        ExportCell::Text(text) => csv.name(text),
+                        ExportCell::Date(text) => csv.text(text),
+                        ExportCell::Number(number) => csv.optional(number),
+                        ExportCell::Hundredths(number) => csv.hundredths(number),
+                        ExportCell::Time(at) => csv.text(&time_text(at)),
                     }
                 }
                 csv.end();
@@ -125,27 +127,30 @@ impl Sheet {
 }
 
 impl Xlsx {
-    fn write(&mut self, row: u32, column: u16, cell: &Cell<'_>) -> Result<(), XlsxError> {
+    fn write(&mut self, row: u32, column: u16, cell: &ExportCell<'_>) -> Result<(), XlsxError> {
         let sheet = self.workbook.worksheet_from_index(0)?;
         match *cell {
-            Cell::Text("") | Cell::Date("") | Cell::Number(None) | Cell::Hundredths(None) => {
+            ExportCell::Text("")
+            | ExportCell::Date("")
+            | ExportCell::Number(None)
+            | ExportCell::Hundredths(None) => {
                 return Ok(());
             }
-            Cell::Hundredths(Some(number)) => sheet.write_number(
+            ExportCell::Hundredths(Some(number)) => sheet.write_number(
                 row,
                 column,
                 f64::from(i32::try_from(number).unwrap_or(i32::MAX)) / 100.0,
             ),
-            Cell::Text(text) | Cell::Date(text) => {
+            ExportCell::Text(text) | ExportCell::Date(text) => {
                 sheet.write_string_with_format(row, column, guarded_for_workbook(text), &self.text)
             }
-            Cell::Number(Some(number)) => {
+            ExportCell::Number(Some(number)) => {
                 sheet.write_number(row, column, u32::try_from(number).unwrap_or(u32::MAX))
             }
-            Cell::Time(at) if is_repeated(at) => {
+            ExportCell::Time(at) if is_repeated(at) => {
                 sheet.write_string_with_format(row, column, time_text(at), &self.text)
             }
-            Cell::Time(at) => sheet.write_datetime_with_format(
+            ExportCell::Time(at) => sheet.write_datetime_with_format(
                 row,
                 column,
                 excel_time(at.datetime())?,

@@ -1,8 +1,8 @@
-//! Desk sheets: when a desk is taken on one UTC day.
+//! Desk timetables: when a desk is taken on one UTC day.
 //!
-//! Key: `0x22`, space 8, UTC day 4, desk 8. Value: a [`Sheet`] of [`Taken`]: the bookings, not cancelled, that touch the day,
-//! each with its whole interval. A booking across midnight is on both days' sheets. A desk without bookings on a day has no
-//! sheet. The approved time of a [waiting change](crate::meetings::approval) is on the sheets too, under its booking's id.
+//! Key: `0x22`, space 8, UTC day 4, desk 8. Value: a [`Timetable`] of [`Taken`]: the bookings, not cancelled, that touch the day,
+//! each with its whole interval. A booking across midnight is on both days' timetables. A desk without bookings on a day has no
+//! timetable. The approved time of a [waiting change](crate::meetings::approval) is on the timetables too, under its booking's id.
 //!
 //! So whether a desk is free is one read for each day that the interval touches, and the
 //! availability of a whole space on a day is one scan.
@@ -10,7 +10,7 @@
 use std::ops::RangeInclusive;
 
 use crate::{
-    bookings::sheet::{Line, Sheet},
+    bookings::timetable::{Timetable, TimetableRow},
     ids::{BookingId, DeskId, SpaceId},
     instant::{Interval, MINUTE_MS, UtcDay},
     store::{Order, Pair, Store, StoreMut},
@@ -34,7 +34,7 @@ impl Taken {
     }
 }
 
-impl Line for Taken {
+impl TimetableRow for Taken {
     const NUMBERS: usize = 1;
 
     fn interval(&self) -> Interval {
@@ -56,7 +56,7 @@ fn key(space: SpaceId, day: UtcDay, desk: DeskId) -> super::Key {
     super::key(KIND, &[&numbers[0], &day.number().to_be_bytes(), &numbers[1]])
 }
 
-/// The length of the key prefix that all sheets of a day share.
+/// The length of the key prefix that all timetables of a day share.
 pub(super) const DAY_PREFIX_BYTES: usize = 1 + 8 + 4;
 
 /// See [`DAY_PREFIX_BYTES`].
@@ -64,15 +64,20 @@ pub(crate) fn day_prefix(space: SpaceId, day: UtcDay) -> Vec<u8> {
     key(space, day, DeskId::from_number(0))[..DAY_PREFIX_BYTES].to_vec()
 }
 
-/// The sheet of a desk, in order of start.
-pub(crate) fn get(store: &dyn Store, space: SpaceId, day: UtcDay, desk: DeskId) -> Sheet<Taken> {
-    super::get_sheet(store, &key(space, day, desk))
+/// The timetable of a desk, in order of start.
+pub(crate) fn get(
+    store: &dyn Store,
+    space: SpaceId,
+    day: UtcDay,
+    desk: DeskId,
+) -> Timetable<Taken> {
+    super::get_timetable(store, &key(space, day, desk))
 }
 
-/// The sheets of all desks of a space that are taken at some time of the day, in order of desk.
+/// The timetables of all desks of a space that are taken at some time of the day, in order of desk.
 pub(crate) fn of_day(store: &dyn Store, space: SpaceId, day: UtcDay) -> Vec<(DeskId, Vec<Taken>)> {
-    let sheets = of_desks(store, space, day, &ALL_DESKS);
-    sheets.map(|(desk, sheet)| (desk, sheet.lines().collect())).collect()
+    let timetables = of_desks(store, space, day, &ALL_DESKS);
+    timetables.map(|(desk, timetable)| (desk, timetable.lines().collect())).collect()
 }
 
 /// Every id that a desk can have.
@@ -85,16 +90,16 @@ pub(crate) fn of_desks(
     space: SpaceId,
     day: UtcDay,
     desks: &RangeInclusive<DeskId>,
-) -> impl Iterator<Item = (DeskId, Sheet<Taken>)> + use<> {
+) -> impl Iterator<Item = (DeskId, Timetable<Taken>)> + use<> {
     let [first, last] = [desks.start(), desks.end()].map(|desk| key(space, day, *desk));
     let pairs = store.scan(&first, &super::after(&last), Order::Ascending, usize::MAX);
     pairs.into_iter().map(|(key, value): Pair| {
         let desk = DeskId::from_number(super::number_at(&key, DAY_PREFIX_BYTES));
-        (desk, super::read_sheet(&key, value))
+        (desk, super::read_timetable(&key, value))
     })
 }
 
-/// The first day from `first` on that has a sheet of the space at all.
+/// The first day from `first` on that has a timetable of the space at all.
 pub(crate) fn next_day(store: &dyn Store, space: SpaceId, first: UtcDay) -> Option<UtcDay> {
     let prefix = super::key(KIND, &[&space.number().to_be_bytes()]);
     let from = key(space, first, DeskId::from_number(0));
@@ -107,7 +112,7 @@ pub(crate) fn next_day(store: &dyn Store, space: SpaceId, first: UtcDay) -> Opti
     pairs.first().map(|(key, _)| day(key))
 }
 
-/// The days that an interval touches and that have a sheet of the space, in order.
+/// The days that an interval touches and that have a timetable of the space, in order.
 pub(crate) fn days(
     store: &dyn Store,
     space: SpaceId,
@@ -125,9 +130,9 @@ pub(crate) fn days(
 /// that sees that must stop rather than confirm it.
 pub(crate) fn insert(store: &mut dyn StoreMut, space: SpaceId, desk: DeskId, taken: Taken) {
     for day in taken.interval.days() {
-        super::change_sheet(store, &key(space, day, desk), |sheet| {
+        super::change_timetable(store, &key(space, day, desk), |timetable| {
             assert!(
-                sheet.insert(taken),
+                timetable.insert(taken),
                 "{desk} would be booked twice, by {} and another, on UTC day {}",
                 taken.booking,
                 day.number()
@@ -139,13 +144,13 @@ pub(crate) fn insert(store: &mut dyn StoreMut, space: SpaceId, desk: DeskId, tak
 /// Takes a booking off every day it touches.
 ///
 /// # Panics
-/// It isn't there: sheets and bookings have come apart.
+/// It isn't there: timetables and bookings have come apart.
 pub(crate) fn remove(store: &mut dyn StoreMut, space: SpaceId, desk: DeskId, taken: Taken) {
     for day in taken.interval.days() {
-        super::change_sheet(store, &key(space, day, desk), |sheet| {
+        super::change_timetable(store, &key(space, day, desk), |timetable| {
             assert!(
-                sheet.remove(taken),
-                "a booking that isn't cancelled stands on its desk's sheets"
+                timetable.remove(taken),
+                "a booking that isn't cancelled stands on its desk's timetables"
             );
         });
     }

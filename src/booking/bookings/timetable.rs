@@ -1,4 +1,4 @@
-//! A sheet: the bookings of one desk or one user on a day, in order of time, none overlapping another.
+//! A timetable: the bookings of one desk or one user on a day, in order of time, none overlapping another.
 //!
 //! ```text
 //! 0       version, 3
@@ -18,8 +18,8 @@ const VERSION: u8 = 3;
 /// Enough for [`Instant::MAX`].
 const INSTANT_BYTES: usize = 6;
 
-/// A line of a sheet: an interval and some numbers.
-pub trait Line: Copy + Eq {
+/// A line of a timetable: an interval and some numbers.
+pub trait TimetableRow: Copy + Eq {
     /// How many numbers it has beside its interval.
     const NUMBERS: usize;
 
@@ -31,20 +31,20 @@ pub trait Line: Copy + Eq {
     fn from_parts(interval: Interval, number: impl Fn(usize) -> u64) -> Self;
 }
 
-/// A sheet, as the bytes that are stored.
+/// A timetable, as the bytes that are stored.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Sheet<L> {
+pub struct Timetable<L> {
     bytes: Vec<u8>,
     lines: PhantomData<L>,
 }
 
-impl<L> Default for Sheet<L> {
+impl<L> Default for Timetable<L> {
     fn default() -> Self {
-        Sheet { bytes: vec![VERSION], lines: PhantomData }
+        Timetable { bytes: vec![VERSION], lines: PhantomData }
     }
 }
 
-impl<L: Line> Sheet<L> {
+impl<L: TimetableRow> Timetable<L> {
     pub(crate) const LINE_BYTES: usize = 2 * INSTANT_BYTES + 8 * L::NUMBERS;
 
     /// Takes stored bytes. A line is looked at when it is read.
@@ -55,7 +55,7 @@ impl<L: Line> Sheet<L> {
         match *bytes.as_slice() {
             [] => Err(DecodeError::Empty),
             [VERSION, ref lines @ ..] => match lines.len() % Self::LINE_BYTES {
-                0 => Ok(Sheet { bytes, lines: PhantomData }),
+                0 => Ok(Timetable { bytes, lines: PhantomData }),
                 rest => Err(DecodeError::LeftOver(rest)),
             },
             [version, ..] => Err(DecodeError::UnknownVersion(version)),
@@ -107,7 +107,7 @@ impl<L: Line> Sheet<L> {
         is_there
     }
 
-    /// Returns the bytes to store, or `None` for an empty sheet.
+    /// Returns the bytes to store, or `None` for an empty timetable.
     pub(crate) fn into_bytes(self) -> Option<Vec<u8>> {
         (self.len() > 0).then_some(self.bytes)
     }
@@ -124,7 +124,7 @@ impl<L: Line> Sheet<L> {
         let (interval, numbers) = self.bytes[Self::offset(place)..].split_at(2 * INSTANT_BYTES);
         let instant = |at: usize| Instant::from_ms(number(&interval[at..at + INSTANT_BYTES]));
         let interval = Interval::new(instant(0), instant(INSTANT_BYTES));
-        let interval = interval.expect("what stands on a sheet ends after it starts");
+        let interval = interval.expect("what stands on a timetable ends after it starts");
         L::from_parts(interval, |place| number(&numbers[8 * place..][..8]))
     }
 
@@ -155,15 +155,15 @@ fn number(bytes: &[u8]) -> u64 {
 mod tests {
     use super::*;
     use crate::ids::BookingId;
-    use crate::keys::desk_sheet::Taken;
+    use crate::keys::desk_timetable::Taken;
     use proptest::prelude::*;
 
     proptest! {
         #[test]
-        fn sheet_behaves_like_a_list(
+        fn timetable_behaves_like_a_list(
             steps in prop::collection::vec((0..20_u64, 1..4_u64, 0..2_u64, any::<bool>()), 0..200),
         ) {
-            let mut sheet = Sheet::default();
+            let mut timetable = Timetable::default();
             let mut list = Vec::<Taken>::new();
             for (before, length, id, enters) in steps {
                 let ends = Instant::MAX.minus_ms(before);
@@ -171,26 +171,26 @@ mod tests {
                 let line = Taken { interval, booking: BookingId::from_number(u64::MAX - id) };
                 let mut in_the_way = list.clone();
                 in_the_way.retain(|other| other.interval.overlaps(interval));
-                prop_assert_eq!(&Vec::from_iter(sheet.overlapping(interval)), &in_the_way);
+                prop_assert_eq!(&Vec::from_iter(timetable.overlapping(interval)), &in_the_way);
                 if enters {
-                    prop_assert_eq!(sheet.insert(line), in_the_way.is_empty());
+                    prop_assert_eq!(timetable.insert(line), in_the_way.is_empty());
                     list.extend(in_the_way.is_empty().then_some(line));
                     list.sort_by_key(|line| line.interval);
                 } else {
-                    prop_assert_eq!(sheet.remove(line), list.contains(&line));
+                    prop_assert_eq!(timetable.remove(line), list.contains(&line));
                     list.retain(|other| *other != line);
                 }
-                let stored = sheet.into_bytes();
+                let stored = timetable.into_bytes();
                 prop_assert_eq!(stored.is_none(), list.is_empty());
-                sheet = stored.map_or(Ok(Sheet::default()), Sheet::decode)?;
-                prop_assert_eq!(&Vec::from_iter(sheet.lines()), &list);
+                timetable = stored.map_or(Ok(Timetable::default()), Timetable::decode)?;
+                prop_assert_eq!(&Vec::from_iter(timetable.lines()), &list);
             }
         }
     }
 
     #[test]
-    fn sheet_needs_whole_lines_and_a_known_version() {
-        let decode = Sheet::<Taken>::decode;
+    fn timetable_needs_whole_lines_and_a_known_version() {
+        let decode = Timetable::<Taken>::decode;
         assert_eq!(decode(vec![]), Err(DecodeError::Empty));
         assert_eq!(decode(vec![1]), Err(DecodeError::UnknownVersion(1)));
         assert_eq!(decode(vec![VERSION; 23]), Err(DecodeError::LeftOver(2)));

@@ -1,13 +1,13 @@
-//! User sheets: where a user is expected on one UTC day.
+//! User timetables: where a user is expected on one UTC day.
 //!
-//! Key: `0x23` for desks, `0x74` for rooms or `0x75` for parking; user 8, UTC day 4. Value: a [`Sheet`] of [`Stay`]: the user's
+//! Key: `0x23` for desks, `0x74` for rooms or `0x75` for parking; user 8, UTC day 4. Value: a [`Timetable`] of [`Stay`]: the user's
 //! bookings of that kind, not cancelled, that touch the day, each with its whole interval.
 //!
 //! So whether a user is somewhere else is one read for each day that the interval touches, and
 //! limits of open bookings and of hours a week are one short scan.
 
 use crate::{
-    bookings::sheet::{Line, Sheet},
+    bookings::timetable::{Timetable, TimetableRow},
     ids::{BookingId, SpaceId, UserId, ZoneId},
     instant::{Interval, UtcDay},
     spaces::layout::DeskKind,
@@ -40,7 +40,7 @@ const RESERVED: u64 = 1 << 15;
 /// Represents no zone. No id has this number, because the first entry of a log is not a command.
 const NO_ZONE: u64 = 0;
 
-impl Line for Stay {
+impl TimetableRow for Stay {
     const NUMBERS: usize = 3;
 
     fn interval(&self) -> Interval {
@@ -68,12 +68,12 @@ fn key(user: UserId, kind: DeskKind, day: UtcDay) -> super::Key {
     super::key(first_byte(kind), &[&user.number().to_be_bytes(), &day.number().to_be_bytes()])
 }
 
-/// The sheet of a day, in order of start.
-pub(crate) fn get(store: &dyn Store, user: UserId, kind: DeskKind, day: UtcDay) -> Sheet<Stay> {
-    super::get_sheet(store, &key(user, kind, day))
+/// The timetable of a day, in order of start.
+pub(crate) fn get(store: &dyn Store, user: UserId, kind: DeskKind, day: UtcDay) -> Timetable<Stay> {
+    super::get_timetable(store, &key(user, kind, day))
 }
 
-/// The stays of all kinds, on at most `max_days` sheets of each from a day on, in order of start.
+/// The stays of all kinds, on at most `max_days` timetables of each from a day on, in order of start.
 pub(crate) fn from_day(
     store: &dyn Store,
     user: UserId,
@@ -87,7 +87,7 @@ pub(crate) fn from_day(
     stays
 }
 
-/// The stays of one kind on at most `max_days` sheets from a day on, in order, each once, with the reserved ones.
+/// The stays of one kind on at most `max_days` timetables from a day on, in order, each once, with the reserved ones.
 pub(crate) fn of_kind_from_day(
     store: &dyn Store,
     user: UserId,
@@ -100,8 +100,8 @@ pub(crate) fn of_kind_from_day(
         store.scan(&key(user, kind, first), &super::after(&prefix), Order::Ascending, max_days);
     let mut stays: Vec<Stay> = Vec::new();
     for (key, value) in pairs {
-        for stay in super::read_sheet(&key, value).lines() {
-            // A stay across midnight is the last of one sheet and the first of the next.
+        for stay in super::read_timetable(&key, value).lines() {
+            // A stay across midnight is the last of one timetable and the first of the next.
             if stays.last() != Some(&stay) {
                 stays.push(stay);
             }
@@ -110,7 +110,7 @@ pub(crate) fn of_kind_from_day(
     stays
 }
 
-/// The stays of one kind that start on `first` or beyond it in the direction of `order`. Sheets are read as stays are taken.
+/// The stays of one kind that start on `first` or beyond it in the direction of `order`. Timetables are read as stays are taken.
 pub(crate) fn by_start(
     store: &dyn Store,
     user: UserId,
@@ -118,7 +118,7 @@ pub(crate) fn by_start(
     first: UtcDay,
     order: Order,
 ) -> impl Iterator<Item = Stay> {
-    const PAGE_SHEETS: usize = 32;
+    const PAGE_TIMETABLES: usize = 32;
     let prefix = super::key(first_byte(kind), &[&user.number().to_be_bytes()]);
     let mut low = prefix.to_vec();
     let mut high = super::after(&prefix);
@@ -127,7 +127,7 @@ pub(crate) fn by_start(
         Order::Descending => high = super::after(&key(user, kind, first)),
     }
     let pages = std::iter::from_fn(move || {
-        let pairs = store.scan(&low, &high, order, PAGE_SHEETS);
+        let pairs = store.scan(&low, &high, order, PAGE_TIMETABLES);
         let (last, _) = pairs.last()?;
         match order {
             Order::Ascending => low = [last, &[0][..]].concat(),
@@ -136,12 +136,13 @@ pub(crate) fn by_start(
         Some(pairs)
     });
     pages.flatten().flat_map(move |(own, value)| {
-        // A stay across midnight counts on its first sheet.
+        // A stay across midnight counts on its first timetable.
         let starts_here =
             |stay: &Stay| key(user, kind, stay.interval.starts().day())[..] == own[..];
-        let sheet = super::read_sheet(&own, value);
-        let mut stays =
-            Vec::from_iter(sheet.lines().filter(|it: &Stay| !it.is_reserved && starts_here(it)));
+        let timetable = super::read_timetable(&own, value);
+        let mut stays = Vec::from_iter(
+            timetable.lines().filter(|it: &Stay| !it.is_reserved && starts_here(it)),
+        );
         if order == Order::Descending {
             stays.reverse();
         }
@@ -155,9 +156,9 @@ pub(crate) fn by_start(
 /// Another booking of that user and kind overlaps: rule 7 is broken.
 pub(crate) fn insert(store: &mut dyn StoreMut, user: UserId, kind: DeskKind, stay: Stay) {
     for day in stay.interval.days() {
-        super::change_sheet(store, &key(user, kind, day), |sheet| {
+        super::change_timetable(store, &key(user, kind, day), |timetable| {
             assert!(
-                sheet.insert(stay),
+                timetable.insert(stay),
                 "{user} would be in two places at once, by {} and another, on UTC day {}",
                 stay.booking,
                 day.number()
@@ -169,13 +170,13 @@ pub(crate) fn insert(store: &mut dyn StoreMut, user: UserId, kind: DeskKind, sta
 /// Takes a booking off every day it touches.
 ///
 /// # Panics
-/// It isn't there: sheets and bookings have come apart.
+/// It isn't there: timetables and bookings have come apart.
 pub(crate) fn remove(store: &mut dyn StoreMut, user: UserId, kind: DeskKind, stay: Stay) {
     for day in stay.interval.days() {
-        super::change_sheet(store, &key(user, kind, day), |sheet| {
+        super::change_timetable(store, &key(user, kind, day), |timetable| {
             assert!(
-                sheet.remove(stay),
-                "a booking that isn't cancelled stands on its user's sheets"
+                timetable.remove(stay),
+                "a booking that isn't cancelled stands on its user's timetables"
             );
         });
     }

@@ -1,7 +1,7 @@
 //! Idempotency: stored replies, so that a repeated request gets the same reply.
 //!
 //! Key: `0x40`, kind of dedup key 1 (0 client's, 1 node's), generation 4, dedup key 16.
-//! Value: [`Answer`]. One that is too long for a value, such as a year's series, is in parts under the key and a further byte, and
+//! Value: [`StoredReply`]. One that is too long for a value, such as a year's series, is in parts under the key and a further byte, and
 //! the key itself then has [`IN_PARTS`].
 //!
 //! Time is divided into generations of one day. A reply is stored in the current generation and looked up in the current and
@@ -32,7 +32,7 @@ const GENERATION_MS: u64 = DAY_MS;
 
 /// A stored reply.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Answer {
+pub(crate) struct StoredReply {
     pub(crate) fingerprint: Fingerprint,
     /// The log index at which the reply was given.
     pub(crate) index: u64,
@@ -42,7 +42,7 @@ pub(crate) struct Answer {
     pub(crate) draw: Option<Draw>,
 }
 
-impl Answer {
+impl StoredReply {
     /// The reply to a repeated key: this one if the request is the same, else a refusal.
     pub(crate) fn replay(self, fingerprint: Fingerprint, stamp: Stamp) -> Reply {
         if self.fingerprint == fingerprint {
@@ -74,7 +74,7 @@ fn key(key_space: u8, generation: u32, bytes: &[u8; 16]) -> super::Key {
 }
 
 /// Returns the reply stored under a key in this generation or the previous one.
-pub(crate) fn get(store: &dyn Store, dedup: DedupKey, now: Instant) -> Option<Answer> {
+pub(crate) fn get(store: &dyn Store, dedup: DedupKey, now: Instant) -> Option<StoredReply> {
     let (key_space, bytes) = parts(dedup);
     let current = generation(now);
     let in_generation = |number| {
@@ -89,16 +89,22 @@ pub(crate) fn get(store: &dyn Store, dedup: DedupKey, now: Instant) -> Option<An
             );
             Vec::from_iter(parts.iter().flat_map(|(_, part)| part.iter().copied()))
         });
-        let read =
-            codec::decode_with::<Answer, _, MAX_REPLY_BYTES>(whole.as_deref().unwrap_or(&stored));
+        let read = codec::decode_with::<StoredReply, _, MAX_REPLY_BYTES>(
+            whole.as_deref().unwrap_or(&stored),
+        );
         let (answer, draw) = super::readable(&key, read);
-        Some(Answer { draw, ..answer })
+        Some(StoredReply { draw, ..answer })
     };
     in_generation(current).or_else(|| in_generation(current.checked_sub(1)?))
 }
 
 /// Stores the reply for a key for which [`get`] has just found none.
-pub(crate) fn put_new(store: &mut dyn StoreMut, dedup: DedupKey, now: Instant, answer: &Answer) {
+pub(crate) fn put_new(
+    store: &mut dyn StoreMut,
+    dedup: DedupKey,
+    now: Instant,
+    answer: &StoredReply,
+) {
     let (key_space, bytes) = parts(dedup);
     let key = key(key_space, generation(now), &bytes);
     let mut value = codec::encode_with(answer, answer.draw.as_ref());

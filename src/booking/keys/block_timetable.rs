@@ -1,10 +1,10 @@
-//! Block sheets: when a desk is blocked.
+//! Block timetables: when a desk is blocked.
 //!
-//! Key: `0x25`, space 8, desk 8. Value: a sheet of [`Blocked`], sorted by start: the desk's blocks that had not ended when
-//! the sheet was last written. A desk without blocks has no sheet.
+//! Key: `0x25`, space 8, desk 8. Value: a timetable of [`Blocked`], sorted by start: the desk's blocks that had not ended when
+//! the timetable was last written. A desk without blocks has no timetable.
 //!
 //! So whether a desk is blocked is one read, however long the blocks are, and which desks of a space are is one scan. The
-//! sheet is short: a desk has few blocks ([`MAX_BLOCKS_PER_DESK`](crate::spaces::block::MAX_BLOCKS_PER_DESK)), and each new one makes
+//! timetable is short: a desk has few blocks ([`MAX_BLOCKS_PER_DESK`](crate::spaces::block::MAX_BLOCKS_PER_DESK)), and each new one makes
 //! those that have ended go.
 
 use super::table::Table;
@@ -25,12 +25,12 @@ pub struct Blocked {
     pub block: BlockId,
 }
 
-/// The sheet of a desk, in order of start.
+/// The timetable of a desk, in order of start.
 pub(crate) fn get(store: &dyn Store, space: SpaceId, desk: DeskId) -> Vec<Blocked> {
     TABLE.get(store, (space, desk)).unwrap_or_default()
 }
 
-/// The sheets of all desks of a space that have one.
+/// The timetables of all desks of a space that have one.
 pub(crate) fn of_space(store: &dyn Store, space: SpaceId) -> BTreeMap<DeskId, Vec<Blocked>> {
     TABLE.all_entries_of(store, space).into_iter().collect()
 }
@@ -43,18 +43,18 @@ pub(crate) fn insert(
     blocked: Blocked,
     now: Instant,
 ) {
-    let mut sheet = get(store, space, desk);
-    sheet.retain(|other| other.interval.ends() > now);
-    let at = sheet.partition_point(|other| *other < blocked);
-    sheet.insert(at, blocked);
-    TABLE.put(store, (space, desk), &sheet);
+    let mut timetable = get(store, space, desk);
+    timetable.retain(|other| other.interval.ends() > now);
+    let at = timetable.partition_point(|other| *other < blocked);
+    timetable.insert(at, blocked);
+    TABLE.put(store, (space, desk), &timetable);
 }
 
 /// Takes a block off, if it is still there.
 pub(crate) fn remove(store: &mut dyn StoreMut, space: SpaceId, desk: DeskId, block: BlockId) {
-    let mut sheet = get(store, space, desk);
-    sheet.retain(|other| other.block != block);
-    TABLE.put_unless_default(store, (space, desk), &sheet);
+    let mut timetable = get(store, space, desk);
+    timetable.retain(|other| other.block != block);
+    TABLE.put_unless_default(store, (space, desk), &timetable);
 }
 
 pub(crate) fn delete(store: &mut dyn StoreMut, space: SpaceId, desk: DeskId) {
