@@ -12,7 +12,7 @@ pub(crate) mod streamed;
 use std::io;
 use std::sync::Arc;
 
-use crate::format::PREDECESSORS_FORMAT;
+use crate::gate;
 use bytes::Bytes;
 use mesto_storage::SnapshotReader;
 use mesto_storage::snapshot;
@@ -47,7 +47,7 @@ impl Provenance {
     /// other machines are its own too.
     pub(crate) fn encode_with(&self, predecessors: &[Predecessor]) -> Vec<u8> {
         let mut bytes = codec::encode(self);
-        if self.format >= PREDECESSORS_FORMAT && !predecessors.is_empty() {
+        if gate::BACKUPS_NAME_PREDECESSORS.is_enabled(self.format) && !predecessors.is_empty() {
             serde_json::to_writer(&mut bytes, predecessors).expect("predecessors are plain data");
         }
         bytes

@@ -8,7 +8,7 @@ use std::ops::RangeInclusive;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
 
-use crate::format::COMPRESSION_FORMAT;
+use crate::gate;
 use mesto_storage::{Log, State};
 use parking_lot::RwLock;
 use thiserror::Error;
@@ -43,7 +43,7 @@ pub(crate) struct Identity {
 
 /// Tells the state of the disk's format.
 pub(crate) fn set_state_format(state: &State, format: u32) {
-    if format >= COMPRESSION_FORMAT {
+    if gate::COMPRESSES_TABLES.is_enabled(format) {
         state.enable_compression();
     }
 }

@@ -29,9 +29,9 @@ mod app;
 mod backup;
 mod blocking;
 mod codec;
-mod format;
 #[doc(hidden)]
 pub mod fuzzing;
+pub mod gate;
 mod group_commit;
 mod health;
 mod history;
@@ -58,7 +58,7 @@ mod tests;
 pub use app::{App, Clock, Stamp};
 pub use backup::{Backup, BackupInfo};
 pub use blocking::Blocking;
-pub use format::{ADMISSIONS_FORMAT, CALLBACK_FORMAT, TLS_FORMAT};
+
 pub use health::{HealthProblem, MemberFault, ProblemKind, Severity, describe_ms};
 pub use history::{Ancestor, MemberList};
 pub use identity::describe_formats;

@@ -60,7 +60,7 @@ pub use tuning::Tuning;
 use self::receiver::Receiver;
 use crate::app::{App, Clock};
 use crate::blocking::Blocking;
-use crate::format::PIPELINE_FORMAT;
+use crate::gate;
 use crate::group_commit::Queue;
 use crate::log_compaction::LogRetention;
 use crate::log_store::completed;
@@ -266,7 +266,7 @@ impl Inner {
     /// How long a write or a read from this node spends on the network: to the leader, and from there to a majority.
     fn round_trip(&self) -> Duration {
         // Calls would only queue up at a follower that answers one at a time.
-        if self.peers.identity.format() < PIPELINE_FORMAT {
+        if !gate::PIPELINES_APPENDS.is_enabled(self.peers.identity.format()) {
             return Duration::ZERO;
         }
 

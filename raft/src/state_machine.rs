@@ -32,7 +32,7 @@ use crate::admissions::{AdmissionChange, Admissions};
 use crate::app::{App, Stamp};
 use crate::blocking::Blocking;
 use crate::codec;
-use crate::format::FIRST_DISK_FORMAT;
+use crate::gate;
 use crate::health::divergence::{CHECKPOINT_ENTRIES, Digests};
 use crate::identity::OwnCluster;
 use crate::log_store::completed;
@@ -59,7 +59,7 @@ pub(crate) struct AppliedRecord {
     /// Encoded behind the format, unless it is empty.
     #[serde(skip)]
     pub(crate) admissions: Admissions,
-    /// The disk of the first member when [`FIRST_DISK_FORMAT`] began. Every restore keeps it, so all relatives know it, whatever
+    /// The disk of the first member when [`gate::KEEPS_FIRST_DISK`] began. Every restore keeps it, so all relatives know it, whatever
     /// members they have by now. Encoded last.
     #[serde(skip)]
     pub(crate) first_disk: Option<StorageId>,
@@ -113,7 +113,7 @@ impl AppliedRecord {
 
     fn raise_format(&mut self, format: u32) {
         self.raised_to = Some(format);
-        if format >= FIRST_DISK_FORMAT && self.first_disk.is_none() {
+        if gate::KEEPS_FIRST_DISK.is_enabled(format) && self.first_disk.is_none() {
             let first_member = self.members.nodes.values().next();
             self.first_disk = first_member.map(|member| member.storage);
         }
@@ -456,12 +456,12 @@ mod tests {
     fn the_first_disk_is_stored_from_its_format_on_and_outlasts_its_member() {
         let mut record = AppliedRecord::default();
         with_member(&mut record, 1, 77);
-        record.raise_format(FIRST_DISK_FORMAT - 1);
+        record.raise_format(gate::KEEPS_FIRST_DISK.format() - 1);
         assert_eq!(record.first_disk, None);
 
-        record.raise_format(FIRST_DISK_FORMAT);
+        record.raise_format(gate::KEEPS_FIRST_DISK.format());
         with_member(&mut record, 2, 88);
-        record.raise_format(FIRST_DISK_FORMAT + 1);
+        record.raise_format(gate::KEEPS_FIRST_DISK.format() + 1);
         let applied = Applied { index: 2, now_ms: 0, record: record.encode() };
         assert!(applied.record.ends_with(&[1, 0, 1, 77]));
         assert_eq!(AppliedRecord::decode(&applied).ok(), Some(record));

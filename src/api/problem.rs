@@ -13,7 +13,7 @@ use axum::{
     http::{HeaderValue, Response, StatusCode, header},
     response::IntoResponse,
 };
-use mesto_booking::format::since;
+use mesto_booking::gate;
 use mesto_service::{
     AccountLimit, Failure, FieldError,
     replica::{ControlError, ProposeError, ReadError},
@@ -477,7 +477,7 @@ impl From<Failure> for Problem {
                 Code::UpgradePending,
                 format!(
                     "this needs format {format}; an operator finishes the upgrade with `mesto cluster upgrade`{}",
-                    if format == since::WIDE_TEXT { LONG_TEXT_ADVICE } else { "" }
+                    if format == gate::HAS_WIDE_TEXT.format() { LONG_TEXT_ADVICE } else { "" }
                 ),
             ),
             Failure::DataKeyMissing(key) => Self::new(

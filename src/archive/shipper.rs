@@ -13,6 +13,7 @@ use std::sync::mpsc::{Receiver, RecvTimeoutError};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, bail, ensure};
+use mesto_booking::gate;
 use mesto_raft::{Node, NodeId};
 use mesto_service::clock;
 use tokio::sync::oneshot;
@@ -28,8 +29,6 @@ use super::peers::{self, End, Note, ResponsiveVoters};
 use super::view::ArchiveContents;
 use super::{Archive, ArchiveSettings, Base, Location};
 
-/// The first format whose segments have links, and whose writers [branch](super::branch).
-const BRANCH_FORMAT: u32 = 9;
 const TICK: Duration = Duration::from_millis(100);
 /// How long the other voters need to be heard after a start or a change. A step that they could object to waits so long.
 const HEARING: Duration = Duration::from_secs(2);
@@ -240,7 +239,7 @@ impl Shipper {
     }
 
     fn has_links(&self) -> bool {
-        self.node.format() >= BRANCH_FORMAT
+        gate::ARCHIVES_BRANCH.is_enabled(self.node.format())
     }
 
     fn applied(&self) -> u64 {
@@ -405,8 +404,9 @@ impl Shipper {
         ensure!(
             !self.view.inventory.is_foreign(),
             "{} has entries that this cluster never made, as after its directories were put back from copies: move that folder \
-             away, and create an empty one. From format {BRANCH_FORMAT}, the leader begins another folder by itself",
-            self.location
+             away, and create an empty one. From format {branch_format}, the leader begins another folder by itself",
+            self.location,
+            branch_format = gate::ARCHIVES_BRANCH.format(),
         );
         Ok(())
     }

@@ -11,7 +11,7 @@ use crate::{
     },
     bookings::{booking::Booking, judge::only_shrinks},
     command::Actor,
-    format,
+    gate,
     ids::{BookingId, DeskId, SpaceId, TeamId, UserId},
     instant::{Instant, Interval},
     keys,
@@ -229,7 +229,7 @@ pub(crate) fn host_booked_for(
     for_user: Option<UserId>,
     desk: DeskId,
 ) -> Result<UserId, Refusal> {
-    if for_user != Some(UserId::NOBODY) || !format::has_guests_without_hosts(format) {
+    if for_user != Some(UserId::NOBODY) || !gate::HAS_GUESTS_WITHOUT_HOSTS.is_enabled(format) {
         return user_booked_for(store, actor, for_user, desk);
     }
     let is_staff = manages_desk(store, authority(store, actor)?, desk);
@@ -269,10 +269,10 @@ pub(crate) fn may_move_to(
     if !stays && !is_own && !manages_desk(store, authority(store, actor)?, desk) {
         return Err(Refusal::Forbidden);
     }
-    let judges_additions = format::judges_changes_on_what_they_add(format);
+    let judges_additions = gate::JUDGES_CHANGES_ON_WHAT_THEY_ADD.is_enabled(format);
     if stays && interval == booking.interval
         || judges_additions && only_shrinks(booking, desk, interval)
-        || booking.has_no_host() && format::has_guests_without_hosts(format)
+        || booking.has_no_host() && gate::HAS_GUESTS_WITHOUT_HOSTS.is_enabled(format)
     {
         return Ok(());
     }

@@ -11,6 +11,7 @@ use crate::{
     acme::PrivateKey,
     cluster_config::ConfigSecret,
     format::{self, Since},
+    gate,
     ids::{KeyId, ProviderId, UserId},
     keys,
     secret::{KeySecret, TotpSecret},
@@ -123,7 +124,7 @@ impl<T: KeyBytes> Wrappable<T> {
     }
 }
 
-/// The encoding of [`Wrappable`] from [`format::since::DATA_KEY`] on.
+/// The encoding of [`Wrappable`] from [`gate::HAS_DATA_KEY`] on.
 #[derive(Serialize, Deserialize)]
 enum Tagged<C, W> {
     Clear(C),
@@ -133,20 +134,20 @@ enum Tagged<C, W> {
 impl<T: Serialize> Serialize for Wrappable<T> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let tagged = match self {
-            Self::Clear(clear) if !format::has(format::since::DATA_KEY) => {
+            Self::Clear(clear) if !format::has(gate::HAS_DATA_KEY.format()) => {
                 return clear.serialize(serializer);
             }
             Self::Clear(clear) => Tagged::Clear(clear),
             Self::Wrapped(wrapped) => Tagged::Wrapped(wrapped),
         };
-        format::require(format::since::DATA_KEY);
+        format::require(gate::HAS_DATA_KEY.format());
         tagged.serialize(serializer)
     }
 }
 
 impl<'de, T: Deserialize<'de>> Deserialize<'de> for Wrappable<T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        if !format::has(format::since::DATA_KEY) {
+        if !format::has(gate::HAS_DATA_KEY.format()) {
             return T::deserialize(deserializer).map(Self::Clear);
         }
         Ok(match Tagged::deserialize(deserializer)? {

@@ -44,6 +44,7 @@ pub mod codec;
 pub mod command;
 pub mod data_key;
 pub mod format;
+pub mod gate;
 pub mod ids;
 pub mod imports;
 pub mod instant;

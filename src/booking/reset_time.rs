@@ -15,7 +15,7 @@ use crate::{
         sso::LinkedIdentity,
         token::{ApiToken, OneTimeToken},
     },
-    format::since,
+    gate,
     ids::UserId,
     instant::{DAY_MS, Instant},
     keys::{
@@ -152,7 +152,9 @@ fn reset_memberships(store: &mut dyn StoreMut, now: Instant) {
         it.expires_at = it.expires_at.min(now.plus_ms(TEAM_INVITATION_TTL_MS));
     });
     // The state says which decisions hold: only a later format has stored any of its sales.
-    let format = keys::SALES_PROGRESS.get(store).map_or(since::ALLOWANCES, |_| since::STATEMENTS);
+    let format = keys::SALES_PROGRESS
+        .get(store)
+        .map_or(gate::HAS_ALLOWANCES.format(), |_| gate::HAS_STATEMENTS.format());
     let stamp = Stamp { index: 0, now, format };
     let occasion = Occasion { stamp, cause: SettlementCause::NewTerms, saved: &[] };
     let has_terms = |user: &User| user.status != UserStatus::Erased;

@@ -10,6 +10,7 @@ use std::marker::PhantomData;
 use std::str::FromStr;
 
 use crate::format;
+use crate::gate;
 
 /// Why a text was refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -76,7 +77,7 @@ macro_rules! text {
         impl Serialize for $name {
             fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
                 if $is_new(&self.0, $max_chars) {
-                    format::require(format::since::WIDE_TEXT);
+                    format::require(gate::HAS_WIDE_TEXT.format());
                 }
                 serializer.serialize_str(&self.0)
             }
@@ -85,7 +86,7 @@ macro_rules! text {
         impl<'de> Deserialize<'de> for $name {
             fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
                 let text: Self = deserializer.deserialize_str(Parser(PhantomData))?;
-                if $is_new(&text.0, $max_chars) && !format::has(format::since::WIDE_TEXT) {
+                if $is_new(&text.0, $max_chars) && !format::has(gate::HAS_WIDE_TEXT.format()) {
                     return Err(D::Error::custom(TextError::TooLong { max_chars: $max_chars }));
                 }
                 Ok(text)

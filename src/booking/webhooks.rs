@@ -14,6 +14,7 @@ use crate::{
     codec,
     command::{Actor, Command},
     format::{self, Added},
+    gate,
     ids::{MessageId, SpaceId, UserId, WebhookId},
     instant::{DAY_MS, HOUR_MS, Instant},
     ledger::{Event, EventKind},
@@ -112,8 +113,8 @@ pub struct EventKinds(u64);
 /// Each format that added kinds, and how many of [`KINDS`] it has.
 const KINDS_OF_FORMAT: [(u32, usize); 3] = [
     (format::OLDEST, 19),
-    (format::since::ALLOWANCES, 29),
-    (format::since::EVERY_CHANGE, KINDS.len()),
+    (gate::HAS_ALLOWANCES.format(), 29),
+    (gate::REPORTS_EVERY_CHANGE.format(), KINDS.len()),
 ];
 
 impl Serialize for EventKinds {

@@ -13,7 +13,7 @@ use std::time::Duration;
 use anyhow::{Context as _, anyhow, ensure};
 use clap::Args;
 use clap::builder::{PathBufValueParser, TypedValueParser as _};
-use mesto_booking::format::since;
+use mesto_booking::gate;
 use mesto_raft::{App as _, JoinToken, Newcomer, StorageId, Welcome};
 use mesto_storage::{DataDir, DataDirOptions};
 
@@ -279,7 +279,7 @@ pub(super) async fn join(args: &JoinArgs) -> anyhow::Result<ExitCode> {
         "it votes once it has caught up"
     };
     machine.say_next(id, then);
-    if welcome.format < since::SELF_REPAIR {
+    if !gate::HAS_SELF_REPAIR.is_enabled(welcome.format) {
         say(
             "self-repair is off, because older versions refuse its key: after `mesto cluster upgrade`, add `self_repair = true` under `[cluster]`",
         );
@@ -290,7 +290,7 @@ pub(super) async fn join(args: &JoinArgs) -> anyhow::Result<ExitCode> {
 fn write_setup(machine: &MachineArgs, welcome: &Welcome, heading: &str) -> anyhow::Result<()> {
     let setup = Setup::parse(&welcome.setup)?;
     // Until the format rises, a node must be able to go back to an older version.
-    let settings = if welcome.format >= since::SELF_REPAIR {
+    let settings = if gate::HAS_SELF_REPAIR.is_enabled(welcome.format) {
         with_self_repair(&setup.settings)?
     } else {
         setup.settings.clone()

@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
+use mesto_booking::gate;
 use mesto_raft::Node;
 use mesto_service::Service;
 use tokio::sync::watch;
@@ -71,7 +72,9 @@ impl Backup {
             let is_known = voters.all(|node| {
                 let Some(report) = reports.get(&node.id) else {
                     // Earlier releases never send a report.
-                    return node.formats.is_some_and(|[_, highest]| highest < 8);
+                    return node
+                        .formats
+                        .is_some_and(|[_, highest]| !gate::SENDS_NODE_REPORTS.is_enabled(highest));
                 };
                 let values = report.deviations.iter();
                 settings

@@ -8,7 +8,7 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures_util::future::BoxFuture;
 use futures_util::{FutureExt, StreamExt, stream};
-use mesto_booking::{Store, data_key::DataKeyId};
+use mesto_booking::{Store, data_key::DataKeyId, gate};
 use mesto_raft::{Address, MemberFault, Node, Severity};
 use mesto_service::doctor::NodeReport;
 use mesto_service::replica::{
@@ -26,7 +26,7 @@ use crate::config::Secret;
 
 // A snapshot request has the same timeout as the consensus layer.
 const _: () = assert!(mesto_service::limits::SNAPSHOT_S == mesto_raft::SNAPSHOT_TIMEOUT.as_secs());
-const _: () = assert!(mesto_booking::format::since::ADMISSIONS == mesto_raft::ADMISSIONS_FORMAT);
+const _: () = assert!(gate::HAS_ADMISSIONS.format() == mesto_raft::gate::HAS_ADMISSIONS.format());
 
 /// A replica that is one of many.
 #[derive(Clone)]

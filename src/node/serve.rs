@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use anyhow::Context as _;
 use mesto_raft::{
-    Address, Blocking, ClusterKey, HttpTransport, Node, NodeParts, StorageId, TLS_FORMAT, Tuning,
+    Address, Blocking, ClusterKey, HttpTransport, Node, NodeParts, StorageId, Tuning, gate,
     serve_peers,
 };
 use mesto_service::{
@@ -84,7 +84,8 @@ pub async fn serve(
     let node = consensus.spawn(starting).await.context("the task that starts consensus failed")?;
     let node = node.context("cannot start consensus")?;
     node.set_keys(&key, &other_keys);
-    let is_in_clear = node.format() < TLS_FORMAT && node.status().cluster.is_some();
+    let is_in_clear =
+        !gate::REQUIRES_TLS.is_enabled(node.format()) && node.status().cluster.is_some();
     if is_in_clear && !settings.peer.is_loopback() {
         tracing::warn!(
             "peers talk in the clear until `mesto cluster upgrade` raises the format; keep their ports in a private network"

@@ -7,7 +7,7 @@ use std::time::Duration;
 use mesto_booking::{
     Actor, Command, Refusal,
     data_key::{ActiveDataKey, DataKeyId},
-    format::since,
+    gate,
     ids::KeyId,
     query,
     rotation::{MAX_REWRAPPED, Rewrapped, RotationCommand},
@@ -85,7 +85,7 @@ impl Service {
         write: &Write,
         control: &dyn Control,
     ) -> Result<Indexed<RotatedDataKey>, Failure> {
-        self.require_format(since::DATA_KEY).await?;
+        self.require_format(gate::HAS_DATA_KEY.format()).await?;
         let old = self.active_data_key().await?;
         if let Some(old) = old.filter(|old| !self.data_keys.contains(old.id)) {
             return Err(Failure::DataKeyMissing(old.id));
@@ -158,7 +158,7 @@ impl Service {
         write: &Write,
         command: impl Fn(Option<DataKeyId>) -> Result<Command, Failure>,
     ) -> Result<Proposed, Failure> {
-        self.require_format(since::DATA_KEY).await?;
+        self.require_format(gate::HAS_DATA_KEY.format()).await?;
         // A new cluster activates the data key of `mesto init` with its first signing key.
         self.newest_key(&write.context).await?;
         let mut tries = 0;

@@ -2,7 +2,8 @@
 
 use mesto_booking::{
     accounts::access::AccessCommand,
-    format::{Added, since},
+    format::Added,
+    gate::{self, Gate},
     query,
     settings::{DEFAULT_GUEST_RETENTION_DAYS, Language, Registration, RetentionChange, Settings},
 };
@@ -93,13 +94,13 @@ impl Service {
         change: SettingsChange,
     ) -> Result<Indexed<Settings>, Failure> {
         let refuse_common_passwords =
-            self.switch(since::COMMON_PASSWORDS, change.refuse_common_passwords).await?;
+            self.switch(gate::REFUSES_COMMON_PASSWORDS, change.refuse_common_passwords).await?;
         let front_desk_sees_members =
-            self.switch(since::FRONT_DESK_SEARCH, change.front_desk_sees_members).await?;
+            self.switch(gate::HAS_FRONT_DESK_SEARCH, change.front_desk_sees_members).await?;
         // The defaults of retention need no new format either.
         let mut wanted = change.retention;
         // An older format keeps no names, which is what 0 asks for.
-        if wanted.invoice_names_days.0 == Some(0) && !self.has_statements() {
+        if wanted.invoice_names_days.0 == Some(0) && !self.is_enabled(gate::HAS_STATEMENTS) {
             wanted.invoice_names_days = Added(None);
         }
         let is_default = wanted.invoice_names_days.0.is_none()
@@ -108,14 +109,14 @@ impl Service {
         let retention = if wanted == RetentionChange::default() {
             None
         } else {
-            match self.require_format(since::RETENTION).await {
+            match self.require_format(gate::HAS_RETENTION.format()).await {
                 Err(Failure::UpgradePending(_)) if is_default => None,
                 active => active.map(|()| Some(wanted))?,
             }
         };
         let default_plan = match &change.default_plan {
             Some(Some(name)) => Some(Some(self.plan_for_user(admin, "/default_plan", name).await?)),
-            Some(None) => self.switch(since::ALLOWANCES, Some(false)).await?.map(|_| None),
+            Some(None) => self.switch(gate::HAS_ALLOWANCES, Some(false)).await?.map(|_| None),
             None => None,
         };
         let command = AccessCommand::ChangeSettings {
@@ -133,11 +134,11 @@ impl Service {
     }
 
     /// A setting is off before its format, and a form that shows every setting must still be saved.
-    async fn switch(&self, since: u32, wanted: Option<bool>) -> Result<Option<bool>, Failure> {
+    async fn switch(&self, gate: Gate, wanted: Option<bool>) -> Result<Option<bool>, Failure> {
         if wanted != Some(false) {
             return Ok(wanted);
         }
-        match self.require_format(since).await {
+        match self.require_format(gate.format()).await {
             Err(Failure::UpgradePending(_)) => Ok(None),
             active => active.map(|()| wanted),
         }

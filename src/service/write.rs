@@ -13,7 +13,7 @@ use std::{fmt, sync::Arc, time::Duration};
 use bytes::Bytes;
 use mesto_booking::{
     Actor, Command, DedupKey, Envelope, Fingerprint, Outcome, Refusal, Reply, codec, decode_reply,
-    format, ids::UserId, query,
+    format, gate::Gate, ids::UserId, query,
 };
 use tokio::time::Instant;
 
@@ -172,6 +172,12 @@ impl Service {
             Arc::clone(&context.request_id),
         );
         self.send_fairly(context, envelope, decision).await
+    }
+
+    /// Whether the cluster's format has reached a gate, as far as this node knows.
+    #[must_use]
+    pub fn is_enabled(&self, gate: Gate) -> bool {
+        gate.is_enabled(self.replica.format())
     }
 
     /// Refuses a command that needs a higher format than the active one.

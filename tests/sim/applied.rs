@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use mesto_booking::{
     command::{Command, DedupKey, Envelope},
-    decode_reply,
+    decode_reply, gate,
     reply::Reply,
     rotation::RotationCommand,
 };
@@ -94,7 +94,7 @@ impl AppliedLog {
                 .fail("replicated time", format!("it ran backwards at entry {}", stamp.index));
         }
         book.entries.insert(stamp.index, entry);
-        if mesto_booking::format::judges_changes_on_what_they_add(stamp.format) {
+        if gate::JUDGES_CHANGES_ON_WHAT_THEY_ADD.is_enabled(stamp.format) {
             self.shared.check_ins_stay_from.lock().get_or_insert(stamp.index);
         }
         self.look_at(&mut book, stamp.index, command, reply);

@@ -11,7 +11,7 @@ use tokio::time::Instant;
 
 use super::bandwidth::command_bytes;
 use super::{Appended, PeerConnection};
-use crate::format::PIPELINE_FORMAT;
+use crate::gate;
 use crate::peer::consensus::AppendRange;
 use crate::peer::pipeline::MAX_PIPELINED_CALLS;
 use crate::types::Types;
@@ -75,7 +75,7 @@ impl Replication<'_> {
 
     fn has_room(&self) -> bool {
         let peers = &self.client.network.peers;
-        let slots = if peers.identity.format() >= PIPELINE_FORMAT {
+        let slots = if gate::PIPELINES_APPENDS.is_enabled(peers.identity.format()) {
             window::slots(BASE_SLOTS, peers.round_trips.to(self.client.target))
         } else {
             1

@@ -20,7 +20,7 @@ use tokio::time::{Instant, sleep};
 
 use super::checks::name_nodes;
 use super::{Inner, Node, SMALL_TIMEOUT};
-use crate::format::CALLBACK_FORMAT;
+use crate::gate;
 use crate::health::{HealthProblem, ProblemKind, Severity};
 use crate::peer::incoming_calls::Reachability;
 use crate::peer::messages::Callback;
@@ -92,7 +92,7 @@ impl Inner {
             let to = (*to.0, to.1);
             let limit = 2 * SMALL_TIMEOUT;
             let peers = &self.peers;
-            self.peers.identity.format() >= CALLBACK_FORMAT
+            gate::REQUIRES_CALLBACK.is_enabled(self.peers.identity.format())
                 && peers
                     .call_unconfirmed(Lane::Heartbeat, MessageKind::Callback, to, &request, limit)
                     .await

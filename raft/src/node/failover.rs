@@ -26,7 +26,7 @@ use tokio::time::{Instant, MissedTickBehavior, interval_at, sleep, sleep_until};
 
 use self::heartbeats::Heartbeats;
 use super::{Inner, RETRY_PAUSE, Tuning};
-use crate::format::FAILOVER_FORMAT;
+use crate::gate;
 use crate::peer::client::CallError;
 use crate::peer::consensus::WireVote;
 use crate::peer::messages::Witness;
@@ -180,7 +180,9 @@ impl Inner {
         let us = self.id();
         let membership = self.membership();
         let voters: BTreeSet<NodeId> = membership.voter_ids().collect();
-        if self.peers.identity.format() < FAILOVER_FORMAT || !voters.contains(&us) {
+        if !gate::HAS_LEADER_CHECKS.is_enabled(self.peers.identity.format())
+            || !voters.contains(&us)
+        {
             return None;
         }
         let vote = self.followed_vote()?;

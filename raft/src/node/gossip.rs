@@ -7,7 +7,7 @@ use futures_util::future::BoxFuture;
 use parking_lot::Mutex;
 
 use super::{Node, SMALL_TIMEOUT};
-use crate::format::TLS_FORMAT;
+use crate::gate;
 use crate::peer::transport::Lane;
 use crate::peer::wire::MessageKind;
 use crate::types::NodeId;
@@ -47,7 +47,9 @@ impl Node {
     /// notes does not know messages either.
     pub fn send_message(&self, to: NodeId, message: Bytes) -> BoxFuture<'_, bool> {
         Box::pin(async move {
-            let Some(member) = self.inner.member(to).filter(|_| self.format() >= TLS_FORMAT) else {
+            let Some(member) =
+                self.inner.member(to).filter(|_| gate::REQUIRES_TLS.is_enabled(self.format()))
+            else {
                 return false;
             };
             let peers = &self.inner.peers;

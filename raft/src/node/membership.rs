@@ -14,7 +14,7 @@ use super::errors::{CHANGE_UNDER_WAY, refused};
 use super::{Inner, SMALL_TIMEOUT};
 use crate::admissions::{AdmissionChange, LearnerRole};
 use crate::codec;
-use crate::format::ADMISSIONS_FORMAT;
+use crate::gate;
 use crate::identity::describe_formats;
 use crate::peer::messages::{ControlAnswer, ControlError, Introduction};
 use crate::peer::report::Build;
@@ -187,9 +187,10 @@ impl Inner {
     /// Commits a change of the admissions, and waits until it is applied here.
     pub(super) async fn change_admissions(&self, change: &AdmissionChange) -> ControlAnswer {
         let format = self.peers.identity.format();
-        if format < ADMISSIONS_FORMAT {
+        if !gate::HAS_ADMISSIONS.is_enabled(format) {
             return Err(ControlError::Refused(format!(
-                "this needs format {ADMISSIONS_FORMAT}: run `mesto cluster upgrade` first"
+                "this needs format {}: run `mesto cluster upgrade` first",
+                gate::HAS_ADMISSIONS.format()
             )));
         }
         let command = Command::internal(format, codec::encode(change).into());

@@ -11,7 +11,7 @@ use openraft::ChangeMembers;
 use super::errors::refused;
 use super::membership::MEMBERSHIP_TIMEOUT;
 use super::{Inner, Node, SMALL_TIMEOUT};
-use crate::format::CALLBACK_FORMAT;
+use crate::gate;
 use crate::peer::messages::{ControlAnswer, ControlError, ControlRequest};
 use crate::types::{Member, NodeId};
 
@@ -51,7 +51,8 @@ impl Node {
 impl Inner {
     /// Has this node, if it has no majority, call a member at its new address until the move can be recorded.
     pub(super) async fn expect_move(&self, id: NodeId, peer: &str) -> ControlAnswer {
-        let is_needed = self.peers.identity.format() >= CALLBACK_FORMAT && self.is_out_of_step();
+        let is_needed = gate::REQUIRES_CALLBACK.is_enabled(self.peers.identity.format())
+            && self.is_out_of_step();
         let old = self.member(id).filter(|old| old.peer != peer);
         if let Some(old) = old.filter(|_| is_needed && id != self.id()) {
             self.check_moved(id, &old, peer).await?;

@@ -21,7 +21,7 @@ use tokio::time::{Instant, MissedTickBehavior, interval, sleep};
 
 pub(super) use self::records::Records;
 use super::{Inner, Node, SMALL_TIMEOUT};
-use crate::format::PROBE_FORMAT;
+use crate::gate;
 use crate::health::links::LinkFault;
 use crate::health::survey::Exit;
 use crate::peer::client::CallError;
@@ -97,7 +97,9 @@ impl Inner {
 
     fn probed_voters(&self) -> Vec<NodeId> {
         let mut voters: Vec<NodeId> = self.membership().voter_ids().collect();
-        if self.peers.identity.format() < PROBE_FORMAT || !voters.contains(&self.id()) {
+        if !gate::HAS_PROBES.is_enabled(self.peers.identity.format())
+            || !voters.contains(&self.id())
+        {
             return Vec::new();
         }
         voters.retain(|voter| *voter != self.id());

@@ -12,7 +12,7 @@ use openraft::async_runtime::watch::WatchReceiver as _;
 use parking_lot::Mutex;
 
 use super::{Inner, Node};
-use crate::format::TLS_FORMAT;
+use crate::gate;
 use crate::peer::client::CallError;
 use crate::peer::messages::{ControlAnswer, ControlError, ControlRequest, MemberStep, StepRequest};
 use crate::peer::transport::Lane;
@@ -49,9 +49,12 @@ impl Node {
     /// must be safe to repeat from the first.
     pub fn run_on_members(&self, steps: Vec<Vec<u8>>) -> BoxFuture<'_, ControlAnswer> {
         Box::pin(async move {
-            if self.inner.peers.identity.cluster().is_some() && self.format() < TLS_FORMAT {
+            if self.inner.peers.identity.cluster().is_some()
+                && !gate::REQUIRES_TLS.is_enabled(self.format())
+            {
                 return Err(ControlError::Refused(format!(
-                    "this needs format {TLS_FORMAT}, in which peers speak TLS: run `mesto cluster upgrade`"
+                    "this needs format {}, in which peers speak TLS: run `mesto cluster upgrade`",
+                    gate::REQUIRES_TLS.format()
                 )));
             }
             let steps = steps.into_iter().map(MemberStep).collect();

@@ -14,7 +14,7 @@ use thiserror::Error;
 use tokio::time::Instant;
 
 use crate::codec;
-use crate::format::CALLBACK_FORMAT;
+use crate::gate;
 use crate::health::divergence::Divergence;
 use crate::identity::Identity;
 use crate::peer::incoming_calls::{IncomingCalls, Reachability};
@@ -95,7 +95,7 @@ impl Peers {
 
     /// Whether this process may speak for its node. See [`clones`](crate::node::clones).
     pub(crate) fn is_confirmed(&self) -> bool {
-        self.identity.format() < CALLBACK_FORMAT
+        !gate::REQUIRES_CALLBACK.is_enabled(self.identity.format())
             || self.incoming.verdict() == Reachability::Confirmed
     }
 

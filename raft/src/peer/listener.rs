@@ -389,7 +389,7 @@ mod tests {
 
     fn raised(secret: &[u8]) -> HttpTransport {
         let transport = transport(secret);
-        transport.set_format(crate::TLS_FORMAT);
+        transport.set_format(crate::gate::REQUIRES_TLS.format());
         transport
     }
 
@@ -416,7 +416,7 @@ mod tests {
         let mut frames = lagging.connect(&server.address).await.expect("it serves").frames;
         frames.send(b"before").await.expect("it listens");
         assert_eq!(frames.receive().await.expect("open"), Some("before".into()));
-        server.transport.set_format(crate::TLS_FORMAT);
+        server.transport.set_format(crate::gate::REQUIRES_TLS.format());
         // It may be closed already.
         let _ = frames.send(b"after").await;
         assert!(!matches!(frames.receive().await, Ok(Some(_))));
@@ -548,7 +548,7 @@ mod tests {
         let ask = |frame| ask_pipelined(&transport, &server.address, frame, 10_000);
         assert_eq!(ask("in clear").await, Ok("in clear".into()));
 
-        transport.set_format(crate::TLS_FORMAT);
+        transport.set_format(crate::gate::REQUIRES_TLS.format());
         assert!(ask("withheld").await.is_err());
         assert_eq!(ask("over TLS").await, Ok("over TLS".into()));
         server.stop().await;

@@ -2,7 +2,7 @@
 //! over TCP.
 //!
 //! A connection carries frames: questions one way, and their answers in the same order the other way. The other end is [`crate::peer::listener`]. A node
-//! whose disk has [`TLS_FORMAT`] opens it with mutual TLS, and never falls back. Before that it begins as an HTTP/1.1 request for
+//! whose disk has [`gate::REQUIRES_TLS`] opens it with mutual TLS, and never falls back. Before that it begins as an HTTP/1.1 request for
 //! an upgrade, whose answer brings a challenge that only a peer can meet. A node that has missed the raise of the format is
 //! told there to use TLS, before it has sent a frame.
 //!
@@ -25,7 +25,7 @@ use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, ReadBuf};
 use tokio::sync::{oneshot, watch};
 use tokio::time::Instant;
 
-use crate::format::TLS_FORMAT;
+use crate::gate;
 use crate::peer::pipeline::Pipeline;
 use crate::peer::tls::{self, CertificateAuthority, SetupError, TCP_TIMEOUT, Tls};
 use crate::peer::wire::{Challenge, ClusterKey};
@@ -379,7 +379,8 @@ impl HttpTransport {
                 Err(unreachable(&format!("{address}: it has another cluster secret")))
             }
             Err(error) if tls::is_not_tls(&error) => Err(unreachable(&format!(
-                "{address}: it does not speak TLS, which format {TLS_FORMAT} needs; it runs mesto 0.1.0, or this is not a peer address"
+                "{address}: it does not speak TLS, which format {} needs; it runs mesto 0.1.0, or this is not a peer address",
+                gate::REQUIRES_TLS.format()
             ))),
             Err(_) => Err(unreachable(address)),
         }
@@ -488,7 +489,7 @@ impl Transport for HttpTransport {
     }
 
     fn set_format(&self, format: u32) {
-        if format >= TLS_FORMAT {
+        if gate::REQUIRES_TLS.is_enabled(format) {
             self.tls_only.send_replace(true);
         }
     }

@@ -6,7 +6,7 @@ use std::path::Path;
 use mesto_storage::{RewritePlan, VerifyReport};
 
 use crate::codec;
-use crate::format::COMPRESSION_FORMAT;
+use crate::gate;
 use crate::identity::stored_format;
 use crate::restore::RestoreError;
 use crate::state_machine::AppliedRecord;
@@ -23,7 +23,7 @@ pub fn compact(path: &Path, formats: &RangeInclusive<u32>) -> Result<VerifyRepor
         let applied = AppliedRecord::decode(&state.applied())?.log_id;
         Ok(RewritePlan {
             purge_mark: applied.map(|id| codec::encode(&id)),
-            compresses: format >= COMPRESSION_FORMAT,
+            compresses: gate::COMPRESSES_TABLES.is_enabled(format),
         })
     })
 }

@@ -30,7 +30,7 @@ pub(crate) struct Register {
 
 /// The register of a build that limits replacements.
 pub(super) const LIMITS_REPLACEMENTS: Register =
-    Register { newest_format: crate::format::REPLACEMENT_LIMIT_FORMAT, ..NEW };
+    Register { newest_format: crate::gate::LIMITS_REPLACEMENTS.format(), ..NEW };
 
 /// The register of a build with the first format only.
 pub(crate) const REGISTER: Register = Register { newest_format: 6, node: 0 };
@@ -38,11 +38,12 @@ pub(crate) const REGISTER: Register = Register { newest_format: 6, node: 0 };
 pub(crate) const NEW: Register = Register { newest_format: 7, node: 0 };
 
 /// The register of a build whose members call each other back.
-pub(crate) const CALLS_BACK: Register = Register { newest_format: crate::CALLBACK_FORMAT, node: 0 };
+pub(crate) const CALLS_BACK: Register =
+    Register { newest_format: crate::gate::REQUIRES_CALLBACK.format(), node: 0 };
 
 /// The register of a build whose voters probe each other.
 pub(crate) const PROBES: Register =
-    Register { newest_format: crate::format::PROBE_FORMAT, node: 0 };
+    Register { newest_format: crate::gate::HAS_PROBES.format(), node: 0 };
 
 impl App for Register {
     fn has_data(&self, state: &StateView<'_>) -> bool {

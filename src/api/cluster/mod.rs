@@ -12,7 +12,7 @@ pub(crate) mod secrets;
 use std::sync::Arc;
 
 use axum::{extract::State, http::StatusCode};
-use mesto_booking::format::since::ADMISSIONS;
+use mesto_booking::gate;
 use mesto_service::{
     Indexed,
     replica::{Control, NewNode},
@@ -271,10 +271,11 @@ pub(super) async fn upgrade(
 
 fn check_admissions_format(app: &App) -> Result<(), Problem> {
     let view = app.service.replica().cluster();
-    if view.cluster.is_some() && view.format < ADMISSIONS {
+    if view.cluster.is_some() && !gate::HAS_ADMISSIONS.is_enabled(view.format) {
         let detail = format!(
-            "join tokens and read-only members need format {ADMISSIONS}, and the cluster has format {}: upgrade every node, then \
+            "join tokens and read-only members need format {}, and the cluster has format {}: upgrade every node, then \
              run `mesto cluster upgrade`",
+            gate::HAS_ADMISSIONS.format(),
             view.format
         );
         return Err(Problem::new(Code::UpgradePending, detail));

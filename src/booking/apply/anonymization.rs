@@ -7,7 +7,7 @@
 use super::Applier;
 use crate::{
     bookings::booking::Booking,
-    format,
+    gate,
     ids::{BookingId, UserId},
     instant::DAY_MS,
     keys::{
@@ -41,7 +41,8 @@ impl Applier<'_> {
         let progress = keys::anonymization::get(self.store).expect("it is stored with its timer");
         let AnonymizationProgress { mut done, mut seen, .. } = progress;
         // Until then, a booking that becomes anonymous could not be told from those that format 8 left.
-        if format::stores_sales(self.stamp.format) && !query::is_history_indexed(self.store) {
+        if self.is_enabled(gate::KEEPS_ANONYMOUS_CHARGES) && !query::is_history_indexed(self.store)
+        {
             self.index_some_history();
             if !query::is_history_indexed(self.store) {
                 return self.continue_anonymization(STEP_PAUSE_MS, done, seen);

@@ -8,7 +8,7 @@
 use super::{Applier, full};
 use crate::{
     bookings::booking::Booking,
-    format,
+    gate,
     ids::{BlockId, SpaceId},
     instant::{DAY_MS, Interval},
     keys::{self, block_timetable::Blocked},
@@ -53,7 +53,7 @@ impl Applier<'_> {
         let bookings_cancelled = u32::try_from(ids.len()).expect("a bounded number");
         let notice = notice.or_else(|| draft.reason.as_ref()?.as_str().parse().ok());
         if let Some(notice) = notice.filter(|_| !ids.is_empty())
-            && format::explains_blocks(self.stamp.format)
+            && self.is_enabled(gate::EXPLAINS_BLOCKS)
         {
             keys::notice::put(self.store, self.stamp.index, &notice, ids);
         }

@@ -18,7 +18,7 @@ use crate::{
         judge::check_coherent,
     },
     command::{Actor, Placement},
-    format,
+    gate,
     ids::{BookingId, DeskId},
     instant::{DAY_MS, Interval},
     keys::{
@@ -52,7 +52,7 @@ impl Applier<'_> {
         let Actor::Member(user) = self.actor else {
             return None;
         };
-        if user == booking.user || !format::has_invitations(self.stamp.format) {
+        if user == booking.user || !self.is_enabled(gate::HAS_ATTENDEE_REPLIES) {
             return None;
         }
         let attendee =
@@ -183,7 +183,7 @@ impl Applier<'_> {
             .filter(|stay| stay.space == desk.space && stay.interval.ends() > self.now());
         let now = self.now();
         let mut ids: Vec<BookingId> = here.map(|stay| stay.booking).collect();
-        if format::treats_guests_as_their_hosts(self.stamp.format) {
+        if self.is_enabled(gate::TREATS_GUESTS_AS_THEIR_HOSTS) {
             let guests =
                 keys::guest_of_host::ending_after(self.store, user, now, MAX_OPEN_GUESTS.into());
             let soon = guests
@@ -193,7 +193,7 @@ impl Applier<'_> {
         }
         let bookings = ids.into_iter().map(|id| self.stored_booking(id));
         let mut bookings: Vec<Booking> = bookings.filter(|it| it.desk == desk.id).collect();
-        if format::has_invitations(self.stamp.format) && desk.kind() == DeskKind::Room {
+        if self.is_enabled(gate::HAS_ATTENDEE_REPLIES) && desk.kind() == DeskKind::Room {
             let soon = Interval::new(now, now.plus_ms(DAY_MS)).into_iter();
             let taken = soon.flat_map(|it| query::desk_occupied(self.store, &desk, it));
             let meetings = taken.map(|it| self.stored_booking(it.booking));

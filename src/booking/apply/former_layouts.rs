@@ -2,7 +2,8 @@
 
 use super::Applier;
 use crate::{
-    format::{self, Added},
+    format::Added,
+    gate,
     ids::{SpaceId, ZoneId},
     keys,
     spaces::{
@@ -59,7 +60,7 @@ impl Applier<'_> {
     fn keep_former(&mut self, space: SpaceId, state: Former) {
         let until = rounded(self.now());
         let key = (space, (until, state.id(space)));
-        if format::keeps_former_layouts(self.stamp.format)
+        if self.is_enabled(gate::KEEPS_FORMER_LAYOUTS)
             && keys::desk_scan::months(self.store, space, None).next().is_some()
             && keys::FORMER_LAYOUT.get(self.store, key).is_none()
         {

@@ -21,7 +21,8 @@ use crate::{
         recurrence::Recurrence,
     },
     command::Placement,
-    format::{self, Added},
+    format::Added,
+    gate,
     ids::{BookingId, DeskId, GroupId, SeriesId, SpaceId, UserId},
     instant::Instant,
     keys,
@@ -83,9 +84,7 @@ impl Applier<'_> {
         keys::GROUP.save(self.store, &group);
         self.index_group(&group, interval.ends());
         // An organiser with a seat gets that seat's email.
-        if format::follows_groups(self.stamp.format)
-            && bookings.iter().all(|it| it.user != organiser)
-        {
+        if self.is_enabled(gate::FOLLOWS_GROUPS) && bookings.iter().all(|it| it.user != organiser) {
             self.record(space, EventKind::OrganiserEmailDue { group: id });
         }
         Ok(Outcome::Group { group, bookings })
@@ -102,7 +101,7 @@ impl Applier<'_> {
         mut parts: Vec<PlannedBooking<'_>>,
         refusal: Refusal,
     ) -> Refusal {
-        if !format::hides_colleagues_in_conflicts(self.stamp.format)
+        if !self.is_enabled(gate::HIDES_COLLEAGUES_IN_CONFLICTS)
             || !matches!(refusal, Refusal::Conflicts(_))
             || self.authority().is_ok_and(|it| it.manages(space))
         {
@@ -141,7 +140,7 @@ impl Applier<'_> {
             return Err(Refusal::EmailUnverified);
         }
         // A seat names an address, so even staff cannot know who has registered it.
-        if format::withholds_from_unproven(self.stamp.format) && is_stranger(self.store, &guest) {
+        if self.is_enabled(gate::WITHHOLDS_FROM_UNPROVEN) && is_stranger(self.store, &guest) {
             return Err(Refusal::EmailUnverified);
         }
         Ok(guest.id)
@@ -212,7 +211,9 @@ impl Applier<'_> {
         let result = self.atomically(|entry| {
             entry.ordinal();
             let booked = entry.book_parts(space, parts, draft).map_err(Err)?;
-            if entry.refunded.is_empty() || format::refunds_after_all_parts(entry.stamp.format) {
+            if entry.refunded.is_empty()
+                || gate::REFUNDS_AFTER_ALL_PARTS.is_enabled(entry.stamp.format)
+            {
                 return Ok(booked.into_iter().map(|it| it.booking).collect());
             }
             Err(Ok(booked))
@@ -282,7 +283,7 @@ impl Applier<'_> {
             .filter(|group| authority.covers(group.organiser) || authority.manages(group.space))
             .ok_or(Refusal::NotFound(RecordKind::Group))?;
         let time = query::group_interval(self.store, &group)
-            .filter(|_| format::follows_groups(self.stamp.format));
+            .filter(|_| self.is_enabled(gate::FOLLOWS_GROUPS));
         let is_with_group = |it: &Booking| time.is_none_or(|time| time.overlaps(it.interval));
         let bookings = self.cancel_parts(group.organiser, group.bookings(), is_with_group)?;
         Ok(Outcome::Group { group, bookings })

@@ -13,7 +13,8 @@ use crate::{
         info::{Guest, MAX_GUEST_EMAILS_PER_DAY, MAX_OPEN_GUESTS, StoredGuest},
         origin::Applies,
     },
-    format::{self, Added},
+    format::Added,
+    gate,
     ids::{BookingId, UserId},
     instant::{DAY_MS, Instant},
     keys::{
@@ -63,7 +64,7 @@ impl Applier<'_> {
 
     /// Whether a guest who has had an email may be emailed about a change. The result is stored, so that the host can see it.
     fn may_email_change(&mut self, booking: &Booking) -> bool {
-        if !format::keeps_guests_informed(self.stamp.format) {
+        if !self.is_enabled(gate::KEEPS_GUESTS_INFORMED) {
             return self.count_guest_email(booking, true);
         }
         let may = self.count_guest_email(booking, false);
@@ -83,7 +84,7 @@ impl Applier<'_> {
         address: &Email,
         is_member: bool,
     ) -> bool {
-        if !format::counts_recipients(self.stamp.format) {
+        if !self.is_enabled(gate::COUNTS_RECIPIENTS) {
             return self.count_guest_email(booking, true);
         }
         let host = booking.user;
@@ -114,7 +115,7 @@ impl Applier<'_> {
 
     /// Whether the caller may cause one more email to a guest; if so, it is counted. Staff have no limit.
     pub(super) fn count_guest_email(&mut self, booking: &Booking, is_first: bool) -> bool {
-        if !is_first && format::always_emails_changes(self.stamp.format)
+        if !is_first && self.is_enabled(gate::ALWAYS_EMAILS_CHANGES)
             || self.require_staff_of(booking.space).is_ok()
         {
             return true;

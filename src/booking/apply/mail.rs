@@ -2,7 +2,7 @@
 
 use super::Applier;
 use crate::{
-    format,
+    gate,
     ids::{EmailId, UserId},
     keys,
     mail::{
@@ -157,7 +157,7 @@ impl Applier<'_> {
         let all = keys::FAILED_EMAIL.list(self.store, None, usize::MAX);
         let dead = all.iter().filter(|email| email.retry_at.is_none());
         let too_many = outbox.dead - limit;
-        if format::has_large_outbox(self.stamp.format) {
+        if self.is_enabled(gate::HAS_LARGE_OUTBOX) {
             *outbox.pushed_out.0.get_or_insert(0) += u64::from(too_many);
         }
         for email in dead.take(usize::from(too_many)) {

@@ -59,6 +59,7 @@ use crate::{
     authorization::{self, Authority},
     codec,
     command::{Actor, Command, Envelope},
+    gate::Gate,
     ids::{BookingId, SpaceId, UserId},
     instant::Instant,
     keys,
@@ -155,6 +156,11 @@ impl<'a> Applier<'a> {
             new_answers: Vec::new(),
             series: SeriesNotes::default(),
         }
+    }
+
+    /// Whether the format of this entry has reached a gate.
+    fn is_enabled(&self, gate: Gate) -> bool {
+        gate.is_enabled(self.stamp.format)
     }
 
     /// All or nothing: keeps what `work` has done only if it succeeds.

@@ -12,7 +12,8 @@ use crate::{
     bookings::{
         booking::Booking, bulk_cancel::MAX_BULK_CANCEL_BOOKINGS, waitlist::MAX_WAITS_PER_SPACE,
     },
-    format::{self, Added},
+    format::Added,
+    gate,
     ids::{DeskId, SpaceId},
     instant::{Instant, Interval, UtcDay},
     keys,
@@ -183,7 +184,7 @@ impl Applier<'_> {
                 space.archived = Added(archived);
                 space.schedule_revision += 1;
                 self.save_space(&space);
-                if format::stores_sales(self.stamp.format) {
+                if self.is_enabled(gate::STORES_SALES) {
                     for desk in crate::query::desks_of_space(self.store, space.id) {
                         self.follow_archiving(&desk);
                     }
@@ -222,7 +223,7 @@ impl Applier<'_> {
     fn mark_desk(&mut self, mut desk: Desk, archived: Option<Archived>) {
         desk.archived = Added(archived);
         desk.version += 1;
-        if format::keeps_former_layouts(self.stamp.format) {
+        if self.is_enabled(gate::KEEPS_FORMER_LAYOUTS) {
             self.keep_former_desk(keys::DESK.get(self.store, desk.id).as_ref(), Some(&desk));
         }
         keys::DESK.save(self.store, &desk);

@@ -6,7 +6,8 @@ use crate::{
     cluster_config::{ADMIN_TABLE, ConfigChange},
     codec,
     command::Actor,
-    format::{self, Added},
+    format::Added,
+    gate,
     ids::MembershipPlanId,
     keys, query,
     reply::{Outcome, Refusal},
@@ -105,12 +106,12 @@ impl Applier<'_> {
 
     /// Stores the defaults of a new cluster before its first account is made, since it no longer counts as new afterwards.
     pub(super) fn keep_defaults_of_new_cluster(&mut self) {
-        if format::has_defaults_of_new_clusters(self.stamp.format) && self.head.totals.users == 0 {
+        if self.is_enabled(gate::HAS_DEFAULTS_OF_NEW_CLUSTERS) && self.head.totals.users == 0 {
             let settings = query::settings_in_force(self.store, self.stamp.format);
             keys::SETTINGS.put(self.store, &settings);
         }
         let totals = self.head.totals;
-        if format::indexes_history(self.stamp.format)
+        if self.is_enabled(gate::INDEXES_HISTORY)
             && totals.users + totals.bookings + totals.bookings_cancelled == 0
         {
             keys::HISTORY_PROGRESS.put(self.store, &None);

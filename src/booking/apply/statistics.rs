@@ -4,7 +4,7 @@ use super::Applier;
 use crate::{
     bookings::booking::Booking,
     command::Actor,
-    format,
+    gate,
     ids::{BookingId, DeskId, SpaceId},
     keys,
     reply::{Outcome, Refusal},
@@ -24,7 +24,7 @@ impl Applier<'_> {
 
     /// Counts a booking as it is now instead of as it was.
     pub(super) fn recount(&mut self, old: &Booking, new: &Booking) {
-        if old.desk != new.desk && format::remembers_former_desks(self.stamp.format) {
+        if old.desk != new.desk && self.is_enabled(gate::REMEMBERS_FORMER_DESKS) {
             keys::FORMER_DESK.insert(self.store, (old.space, old.desk));
         }
         let less = Counts::of(old);
@@ -45,7 +45,7 @@ impl Applier<'_> {
 
     /// Notes that the bookings of a space with a new time zone must be counted again, if it has any.
     pub(super) fn begin_recount(&mut self, space: &Space) {
-        if format::recounts_after_time_zone_change(self.stamp.format)
+        if self.is_enabled(gate::RECOUNTS_AFTER_TIME_ZONE_CHANGE)
             && keys::desk_scan::months(self.store, space.id, None).next().is_some()
         {
             let progress = RecountProgress {
@@ -69,7 +69,7 @@ impl Applier<'_> {
             return Ok(Outcome::Done);
         }
         for (id, starts, local) in step.starts.iter().copied() {
-            if format::remembers_approvals(self.stamp.format) {
+            if self.is_enabled(gate::REMEMBERS_APPROVALS) {
                 self.commit_approved_start(id, (space, starts), local);
             }
             // A booking that has moved since was placed by the new time zone.

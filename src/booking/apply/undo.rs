@@ -12,7 +12,8 @@ use crate::{
         undo,
     },
     command::{Placement, UNDO_WITHIN_MS},
-    format::{self, Added},
+    format::Added,
+    gate,
     ids::BookingId,
     keys,
     ledger::EventKind,
@@ -47,7 +48,7 @@ impl Applier<'_> {
         // A recorded visit may be over when it is made.
         let is_visit = booking.is_active()
             && booking.interval.ends() <= booking.created_at
-            && format::stores_sales(self.stamp.format);
+            && self.is_enabled(gate::RECORDS_VISITS);
         if is_new && (booking.is_running(self.now()) || is_visit) {
             return Ok(Outcome::Booking(self.cancel(booking)));
         }

@@ -18,7 +18,8 @@ use crate::{
         },
     },
     command::Actor,
-    format::{self, Added},
+    format::Added,
+    gate,
     ids::{BookingId, SpaceId, UserId, WaitId, ZoneId},
     keys::{
         self,
@@ -61,7 +62,7 @@ impl Applier<'_> {
         self.check_waits_once(user, &wanted, &placements)?;
         self.check_room(user, hall.space)?;
         let by_staff =
-            format::trusts_waits_by_staff(self.stamp.format) && self.actor != Actor::Member(user);
+            self.is_enabled(gate::TRUSTS_WAITS_BY_STAFF) && self.actor != Actor::Member(user);
         let wait = Wait {
             by_staff: Added(by_staff.then_some(())),
             id: WaitId::assigned(self.stamp.index, self.ordinal()),
@@ -279,7 +280,7 @@ impl Applier<'_> {
 
     pub(super) fn forget_wait(&mut self, wait: &Wait) {
         keys::WAIT.delete(self.store, wait.id);
-        if format::takes_answers_everywhere(self.stamp.format) {
+        if self.is_enabled(gate::TAKES_ANSWERS_EVERYWHERE) {
             keys::WAIT_ANSWERS.delete(self.store, wait.id);
         }
         keys::wait_of_space::delete(self.store, wait.space, wait.id);

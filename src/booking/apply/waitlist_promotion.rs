@@ -31,7 +31,7 @@ use crate::{
         waitlist::{HOLD_MS, Held, MAX_WAITS_PER_SPACE, Wait, ZonePlacements},
     },
     command::Actor,
-    format,
+    gate,
     ids::{DeskId, HallId, MembershipPlanId, SpaceId, TeamId, UserId, WaitId, ZoneId},
     instant::{Instant, Interval, MINUTE_MS},
     keys::{
@@ -501,7 +501,7 @@ impl Applier<'_> {
     ) -> Offer {
         let user = keys::USER.get(self.store, wait.user);
         let is_withheld = |user: &User| {
-            format::withholds_from_unproven(self.stamp.format) && is_stranger(self.store, user)
+            self.is_enabled(gate::WITHHOLDS_FROM_UNPROVEN) && is_stranger(self.store, user)
         };
         let Some(user) = user.filter(|user| user.is_active() && !is_withheld(user)) else {
             return Offer::Unavailable;

@@ -4,7 +4,8 @@ use super::{Applier, check_version, full};
 use crate::{
     command::Actor,
     data_key::Wrappable,
-    format::{self, Added},
+    format::Added,
+    gate,
     ids::{MessageId, SpaceId, UserId, WebhookId},
     keys,
     ledger::EventKind,
@@ -30,18 +31,18 @@ impl Applier<'_> {
                 let has_new_url = url.as_ref().is_some_and(|url| *url != hook.url);
                 if has_new_url
                     && hook.state == WebhookState::Active
-                    && format::reports_every_change(self.stamp.format)
+                    && self.is_enabled(gate::WEBHOOK_EDITS_END_BACKOFF)
                 {
                     hook.failing = None;
                 }
                 let takes_over =
                     has_new_url || (enabled == Some(true) && hook.state != WebhookState::Active);
-                if takes_over && format::ends_access_with_its_maker(self.stamp.format) {
+                if takes_over && self.is_enabled(gate::ENDS_ACCESS_WITH_ITS_MAKER) {
                     hook.set_owner(self.actor);
                 }
                 hook.url = url.unwrap_or(hook.url);
                 if kinds.is_some_and(|it| it != hook.kinds)
-                    && format::reports_every_change(self.stamp.format)
+                    && self.is_enabled(gate::WEBHOOK_FILTERS_SKIP_OLD_EVENTS)
                 {
                     self.skip_unwanted(&mut hook);
                 }
@@ -83,7 +84,7 @@ impl Applier<'_> {
                 let mut hook = self.existing_webhook(webhook)?;
                 let index = index.min(self.stamp.index);
                 hook.cursor = MessageId::assigned(index, 0).number();
-                if format::reports_every_change(self.stamp.format) {
+                if self.is_enabled(gate::WEBHOOK_REPLAYS_DROP_SINGLE_ONES) {
                     hook.again.clear();
                 }
                 hook.failing = hook.failing.filter(|_| hook.state == WebhookState::Disabled);
@@ -153,8 +154,8 @@ impl Applier<'_> {
             let kind = EventKinds::named([event.kind.name()]);
             (event.index, event.ordinal) == message.origin()
                 && hook.wants(event)
-                && (!kind.is_ok_and(|it| it.format() == format::since::EVERY_CHANGE)
-                    || format::reports_every_change(self.stamp.format))
+                && (!kind.is_ok_and(|it| it.format() == gate::REPORTS_EVERY_CHANGE.format())
+                    || self.is_enabled(gate::REPORTS_EVERY_CHANGE))
         });
         if !is_it {
             return Err(Refusal::NotFound(RecordKind::Message));
@@ -186,7 +187,7 @@ impl Applier<'_> {
     /// Makes the next attempt due now, without using one up. Returns whether the webhook was waiting.
     fn end_wait_of(&self, hook: &mut Webhook) -> bool {
         let is_waiting = |it: &&mut Failing| {
-            it.retry_at > Some(self.now()) && format::reports_every_change(self.stamp.format)
+            it.retry_at > Some(self.now()) && self.is_enabled(gate::WEBHOOK_EDITS_END_BACKOFF)
         };
         let Some(failing) = hook.failing.as_mut().filter(is_waiting) else {
             return false;

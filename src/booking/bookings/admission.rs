@@ -20,7 +20,7 @@ use crate::{
     accounts::account::User,
     authorization::{self, Authority, account_to_seat, host_booked_for, may_move_to},
     command::{Actor, Placement},
-    format,
+    gate,
     ids::{DeskId, SpaceId, UserId},
     instant::Interval,
     keys,
@@ -202,7 +202,7 @@ impl<'a> Admission<'a> {
             moving: old.map(|old| old.id),
             has_member_limits: self.origin_in(desk.space).policy().has_member_limits,
         };
-        let adds_no_guest = format::judges_changes_on_what_they_add(self.view.format)
+        let adds_no_guest = gate::JUDGES_CHANGES_ON_WHAT_THEY_ADD.is_enabled(self.view.format)
             && old.is_some_and(|old| (old.space, old.zone) == (desk.space, desk.zone));
         match hosting.check(self.view, &desk, placement.month()) {
             Err(Refusal::QuotaExceeded(_)) if adds_no_guest => Ok(()),

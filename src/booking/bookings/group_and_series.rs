@@ -10,6 +10,7 @@ use super::{booking::Booking, recurrence::Recurrence};
 use crate::{
     command::{MoveTo, Placement},
     format::Added,
+    gate,
     ids::{BookingId, DeskId, GroupId, SeriesId, SpaceId, UserId},
     instant::Instant,
     meetings::{attendee::Person, question::Answer},
@@ -29,7 +30,7 @@ pub const MAX_SERIES_BOOKINGS: usize = 2 * MAX_OCCURRENCES;
 /// Before format 9 a stored reply is one value, which holds 40 bookings.
 #[must_use]
 pub const fn max_occurrences(format: u32) -> usize {
-    if crate::format::has_invitations(format) { MAX_OCCURRENCES } else { 40 }
+    if gate::HAS_LONG_SERIES.is_enabled(format) { MAX_OCCURRENCES } else { 40 }
 }
 
 /// A seat of a group to be booked.

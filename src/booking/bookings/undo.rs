@@ -8,7 +8,7 @@ use crate::{
     View,
     authorization::authority,
     command::Actor,
-    format,
+    gate,
     ids::{BookingId, DeviceId, index_of},
     instant::{Instant, MINUTE_MS},
     keys,
@@ -29,7 +29,7 @@ pub fn deadline(booking: &Booking) -> Instant {
 /// Whether a booking is new enough for an Undo, and has opened no door.
 #[must_use]
 pub fn is_open(View { store, now, format }: View<'_>, booking: &Booking) -> bool {
-    format::lets_makers_undo(format)
+    gate::LETS_MAKERS_UNDO.is_enabled(format)
         && now <= deadline(booking)
         && booking.is_active()
         && booking.interval.ends() > now

@@ -12,7 +12,7 @@ use crate::{
     authorization::{account_booked_for, check_role, host_booked_for, require_admin},
     bookings::{admission::Admission, booking::Booking, judge::Admitted, origin::Origin},
     command::{Actor, Grid, ImportRow, Placement},
-    format,
+    gate,
     ids::{SpaceId, UserId},
     instant::Instant,
     keys,
@@ -125,7 +125,7 @@ impl Importer {
             let is_erased = || booking.is_guest() && info().guest.is_none();
             if row.title.is_none()
                 || row.title == info().title
-                || format::imports_guests(view.format) && is_erased()
+                || gate::IMPORTS_GUESTS.is_enabled(view.format) && is_erased()
             {
                 return Ok(RowChange::Nothing);
             }
@@ -135,7 +135,7 @@ impl Importer {
         }
         let is_out_of_service = |desk: Desk| !desk.active && !desk.is_archived();
         let is_past = row.booking.interval.ends() <= view.now
-            && format::imports_history_of_inactive_desks(view.format)
+            && gate::IMPORTS_HISTORY_OF_INACTIVE_DESKS.is_enabled(view.format)
             && keys::DESK.get(store, row.booking.desk).is_some_and(is_out_of_service);
         let origin = if is_past { Origin::PastImport } else { Origin::Import };
         match self.admit(view, origin, &row.booking, row.is_guest()) {
@@ -188,7 +188,7 @@ impl Importer {
         let admitted = case.admit()?;
         if row.interval.ends() > view.now {
             admission.check_people(row.desk, &placement)?;
-        } else if format::stores_sales(view.format)
+        } else if gate::KEEPS_ANONYMOUS_CHARGES.is_enabled(view.format)
             && anonymous::hides_paid_dates(
                 view.store,
                 row.user,
@@ -204,7 +204,7 @@ impl Importer {
 
 /// A row is meant for the owner of its address, and an importer cannot vouch for each account in a file.
 fn check_proven(view: View<'_>, user: &User) -> Result<(), Refusal> {
-    if format::withholds_from_unproven(view.format) && is_stranger(view.store, user) {
+    if gate::WITHHOLDS_FROM_UNPROVEN.is_enabled(view.format) && is_stranger(view.store, user) {
         return Err(Refusal::EmailUnverified);
     }
     Ok(())

@@ -9,6 +9,7 @@
 
 use super::table::Table;
 use crate::{
+    gate,
     ids::{BlockId, DeskId, SpaceId},
     instant::{Instant, Interval},
     store::{Store, StoreMut},
@@ -65,6 +66,6 @@ impl Blocked {
     /// Whether it still keeps the slots that it touches from being booked.
     #[must_use]
     pub fn is_in_force(&self, now: crate::Instant, format: u32) -> bool {
-        self.interval.ends() > now || !crate::format::ignores_ended_blocks(format)
+        self.interval.ends() > now || !gate::IGNORES_ENDED_BLOCKS.is_enabled(format)
     }
 }

@@ -15,7 +15,8 @@ pub use notification::{
 
 use crate::{
     command::Command,
-    format::{self, Added, Since},
+    format::{Added, Since},
+    gate,
     ids::{EmailId, UserId},
     instant::{HOUR_MS, Instant},
     named::named,
@@ -45,7 +46,7 @@ pub const NO_REPLY: u16 = 0;
 /// oldest.
 #[must_use]
 pub const fn max_failed_emails(format: u32) -> u16 {
-    if format::has_large_outbox(format) { 4_096 } else { 256 }
+    if gate::HAS_LARGE_OUTBOX.is_enabled(format) { 4_096 } else { 256 }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

@@ -3,7 +3,8 @@
 use crate::{
     authorization::require_admin,
     command::{Actor, Placement},
-    format::{self, Since},
+    format::Since,
+    gate,
     ids::{BookingId, DeskId, DeviceId, SpaceId},
     instant::{HOUR_MS, Instant, MINUTE_MS},
     named::named,
@@ -24,7 +25,7 @@ pub const EARLY_ENTRY_MS: u64 = 30 * MINUTE_MS;
 /// A display books or adds this much at most, unless it is a single slot.
 #[must_use]
 pub fn max_booked_at_display_ms(format: u32) -> u64 {
-    if format::lets_makers_undo(format) { 2 * HOUR_MS } else { HOUR_MS }
+    if gate::DISPLAYS_BOOK_TWO_HOURS.is_enabled(format) { 2 * HOUR_MS } else { HOUR_MS }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -11,7 +11,7 @@ use super::{
     settlement::SettledMonth,
 };
 use crate::{
-    Stamp, format,
+    Stamp, gate,
     ids::UserId,
     instant::{Instant, MINUTE_MS},
     keys,
@@ -91,7 +91,7 @@ pub(crate) fn bookings(
     format: u32,
 ) -> Vec<CountedBooking> {
     let mut all = month::bookings(store, user, month);
-    if format::stores_sales(format) {
+    if gate::KEEPS_ANONYMOUS_CHARGES.is_enabled(format) {
         all.extend(keys::ANONYMOUS_BOOKING.all_of(store, (month, user)));
     }
     all

@@ -5,7 +5,7 @@ use super::{
     month::CountedBooking,
 };
 use crate::{
-    Stamp, format,
+    Stamp, gate,
     ids::{BookingId, index_of},
     instant::{Instant, Interval, MINUTE_MS},
     spaces::{calendar::LocalDate, desk_kind::DeskKind},
@@ -66,7 +66,7 @@ pub fn parts(mut bookings: Vec<CountedBooking>, month: Month, format: u32) -> Ve
     for booking in &bookings {
         charged.clear();
         charged.extend(booking.unwaived());
-        if booking.released_index.is_some() && format::charges_by_date(format) {
+        if booking.released_index.is_some() && gate::CHARGES_BY_DATE.is_enabled(format) {
             let others = bookings.iter().filter(|it| it.replaces(booking));
             let others = others.filter(|it| !it.is_guest || used_guests.insert(it.id));
             let most = if booking.is_guest { 1 } else { usize::MAX };
@@ -146,7 +146,7 @@ pub(crate) fn wanted_days(
         let (begins, ends) = part.midnights();
         day.begins = day.begins.min(begins);
         day.booked_until = day.booked_until.max(interval.ends());
-        day.is_over |= ends <= stamp.now && format::charges_by_date(stamp.format);
+        day.is_over |= ends <= stamp.now && gate::CHARGES_BY_DATE.is_enabled(stamp.format);
     }
     let mut days = Vec::from_iter(days.into_values());
     days.sort_by_key(|it| it.first);

@@ -18,7 +18,7 @@ use super::{
     terms::Terms,
 };
 use crate::{
-    Stamp, format,
+    Stamp, gate,
     ids::UserId,
     keys,
     spaces::{calendar::LocalDate, desk_kind::DeskKind},
@@ -96,7 +96,7 @@ pub(crate) fn settle(
     Occasion { stamp, mut cause, saved }: Occasion<'_>,
     edit: &dyn Fn(&mut Vec<CountedBooking>),
 ) -> Settlement {
-    let is_by_date = format::charges_by_date(stamp.format);
+    let is_by_date = gate::CHARGES_BY_DATE.is_enabled(stamp.format);
     let mut stored = keys::SETTLED_MONTH.get(store, (month, user));
     match &mut stored {
         Some(it) if it.is_frozen && is_by_date => {
@@ -293,7 +293,7 @@ pub(super) fn charge_all(
             shrunk.push(at);
         }
         if cause == SettlementCause::NewTerms {
-            if format::charges_by_date(stamp.format) && !standing.is_over {
+            if gate::CHARGES_BY_DATE.is_enabled(stamp.format) && !standing.is_over {
                 // The member did not agree to overage for this day, so any pass in hand pays first.
                 (day.pass_minutes, day.booked_index) = (*minutes, stamp.index);
             } else if !day.had_pass {

@@ -7,7 +7,8 @@
 use super::{allowance::Allowance, plan::MembershipPlan, team::Team};
 use crate::{
     accounts::account::User,
-    format::{self, Added},
+    format::Added,
+    gate,
     ids::{MembershipPlanId, SpaceId, TeamId, UserId, ZoneId},
     instant::Instant,
     keys,
@@ -91,7 +92,7 @@ impl Grant {
     #[must_use]
     pub fn of_plan(plan: &MembershipPlan, format: u32) -> Grant {
         Grant {
-            access: Added(format::stores_sales(format).then(|| Access::of(plan))),
+            access: Added(gate::KEEPS_TERMS_BY_MONTH.is_enabled(format).then(|| Access::of(plan))),
             ..plan.clone().into()
         }
     }
@@ -247,7 +248,7 @@ pub(crate) fn plan_in_force(
     month: Month,
     format: u32,
 ) -> Option<MembershipPlan> {
-    if format::stores_sales(format) {
+    if gate::KEEPS_TERMS_BY_MONTH.is_enabled(format) {
         plan_as_of(store, id, month)
     } else {
         keys::MEMBERSHIP_PLAN.get(store, id)

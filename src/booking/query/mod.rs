@@ -107,7 +107,7 @@ use crate::{
     },
     command::{DedupKey, Fingerprint},
     data_key::{ActiveDataKey, Wrappable},
-    format,
+    gate,
     ids::BookingId,
     ids::{DeskId, SpaceId},
     keys,
@@ -144,11 +144,11 @@ pub fn settings(store: &dyn Store) -> Settings {
 #[must_use]
 pub fn settings_in_force(store: &dyn Store, format: u32) -> Settings {
     let mut settings = keys::SETTINGS.get_or_default(store);
-    if format::has_defaults_of_new_clusters(format)
+    if gate::HAS_DEFAULTS_OF_NEW_CLUSTERS.is_enabled(format)
         && keys::HEAD.get_or_default(store).totals.users == 0
     {
         settings.refuse_common_passwords.0.get_or_insert(true);
-        if format::stores_sales(format) {
+        if gate::KEEPS_INVOICE_NAMES.is_enabled(format) {
             (settings.invoice_names_days.0).get_or_insert(USUAL_INVOICE_NAMES_DAYS);
         }
     }

@@ -8,7 +8,7 @@ use super::calendar::LocalStart;
 use crate::{
     View,
     bookings::booking::Booking,
-    format,
+    gate,
     ids::{BookingId, SpaceId},
     instant::Instant,
 };
@@ -20,7 +20,7 @@ pub const MAX_STEP_BOOKINGS: usize = 250;
 /// Whether a booking stays on its local date, because it has begun and may have been invoiced.
 #[must_use]
 pub fn keeps_date(booking: &Booking, view: View<'_>) -> bool {
-    format::stores_sales(view.format) && booking.interval.starts() <= view.now
+    gate::RECOUNT_KEEPS_PAST_DATES.is_enabled(view.format) && booking.interval.starts() <= view.now
 }
 
 /// How far a recount has come.

@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use anyhow::{Context as _, bail, ensure};
 use mesto_booking::data_key::DataKeyId;
-use mesto_booking::format::since;
+use mesto_booking::gate;
 use mesto_raft::{Address, Blocking, RestoreTarget, Restored, StorageId};
 use mesto_storage::{DataDir, DataDirOptions};
 
@@ -29,7 +29,7 @@ pub(in crate::cli) fn file(file: &Path, identity: Option<&Path>) -> anyhow::Resu
     say(&format!("{name}: a backup of {entries} entries"));
     print_summary(&source.info, say);
     let mut keys = KeyReport::new();
-    if source.info.format >= since::DATA_KEY {
+    if gate::HAS_DATA_KEY.is_enabled(source.info.format) {
         // The file is sound even where this machine has no room for the trial, or this build is too old for it.
         let tried = check_format(&name, &source.info)
             .and_then(|()| client_runtime()?.block_on(Box::pin(try_restore(source))));

@@ -12,7 +12,7 @@ use futures_util::FutureExt as _;
 use jiff::Timestamp;
 use mesto_booking::acme::{self, AcmeRecord, Attempt, PrivateKey};
 use mesto_booking::data_key::Wrappable;
-use mesto_booking::{Instant, Store, format::since, query};
+use mesto_booking::{Instant, Store, gate, query};
 use mesto_service::{Consistency, Failure, Service};
 use rustls::pki_types::PrivatePkcs8KeyDer;
 
@@ -84,7 +84,8 @@ impl Acme {
             *seen = Some(stored);
         }
         let replica = self.service.replica();
-        let error = if replica.format() < since::ACME && replica.staleness().is_some() {
+        let error = if !gate::HAS_ACME.is_enabled(replica.format()) && replica.staleness().is_some()
+        {
             Some(UPGRADE_FIRST.to_owned())
         } else {
             self.attempt().and_then(|attempt| attempt.error)
@@ -125,7 +126,7 @@ impl Acme {
 
     async fn renew_if_due(&self, renewal: &mut Option<RenewalInfo>) -> anyhow::Result<()> {
         let replica = self.service.replica();
-        if !replica.leads() || replica.format() < since::ACME {
+        if !replica.leads() || !gate::HAS_ACME.is_enabled(replica.format()) {
             return Ok(());
         }
         if self.has_certificate(renewal).await? {

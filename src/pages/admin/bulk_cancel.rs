@@ -4,7 +4,7 @@ use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_api::{bookings::wire::admin::BulkCancelRequest, problem::Problem};
 use mesto_booking::{
-    Instant, format::since, query::MAX_PAGE_ITEMS, spaces::calendar::LocalDate, text::TimeZoneName,
+    Instant, gate, query::MAX_PAGE_ITEMS, spaces::calendar::LocalDate, text::TimeZoneName,
 };
 use mesto_service::{
     Consistency, Failure,
@@ -92,7 +92,7 @@ async fn bulk_cancel_page(
             (period(ctx, &day.unwrap_or(tomorrow).to_string(), sent, problem))
             (choice("hall", &locale.t("clear-hall"), halls, &hall))
             (FormField { name: "notice", label: locale.t("clear-notice"), kind: "text", value: sent.map(|form| form.text("notice")).unwrap_or_default(), hint: Some(locale.t("clear-notice-hint")), required: false }.show(ctx, problem))
-            @if service.replica().format() >= since::BLOCK_NOTICES {
+            @if service.is_enabled(gate::HAS_BLOCK_NOTICES) {
                 label.check { input type="checkbox" name="block" value="yes" checked[sent.is_none_or(|it| it.optional("block").is_some())]; span { (locale.t("clear-block")) } }
             }
             p { button.small name="preview" value="yes" formnovalidate { (locale.t("clear-preview")) } }

@@ -3,6 +3,7 @@
 use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_api::{problem::Problem, wire::Fields};
+use mesto_booking::gate;
 use mesto_booking::spaces::room::RoomChange;
 use mesto_service::{Consistency, limits::IMAGE_FILE_BYTES, spaces::rooms::ShownRoom};
 
@@ -40,7 +41,7 @@ pub(crate) fn settings(
     };
     html! { section.card #settings {
         h2 { (locale.t("admin-settings")) }
-        @if ctx.service().has_room_details() {
+        @if ctx.service().is_enabled(gate::HAS_ROOM_DETAILS) {
             form.stack method="post" action={ "/admin" (rooms::path(desk.id)) } enctype="multipart/form-data" {
                 (ctx.hidden_fields())
                 (alert(ctx, problem))

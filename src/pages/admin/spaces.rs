@@ -15,6 +15,7 @@ use mesto_api::{
     spaces::wire::{DayHours, HoursBody, Period, SpaceBody, SpaceChange, VisibilityBody},
 };
 use mesto_booking::{
+    gate,
     ids::SpaceId,
     spaces::{
         calendar::LocalDate,
@@ -279,7 +280,7 @@ fn settings(ctx: &PageContext, body: &SpaceBody, sent: Option<(&Form, &Problem)>
         (draft.shown("open", body.summary.open.then_some("yes")))
         div.columns {
             (line("name", locale.t("place-name"), "text", body.summary.name.clone(), None))
-            @if ctx.service().has_invitations() { (line("address", locale.t("space-address"), "text", body.summary.address.clone().unwrap_or_default(), None)) }
+            @if ctx.service().is_enabled(gate::HAS_SPACE_ADDRESSES) { (line("address", locale.t("space-address"), "text", body.summary.address.clone().unwrap_or_default(), None)) }
             (line("slug", locale.t("space-slug"), "text", body.summary.slug.clone(), Some("space-slug-hint")))
             (line("time_zone", locale.t("space-time-zone"), "text", body.summary.time_zone.clone(), Some("space-time-zone-hint")))
             (line("slot_minutes", locale.t("space-slot"), "number", body.summary.slot_minutes.to_string(), Some("space-slot-hint")))

@@ -6,6 +6,7 @@ use mesto_api::{meetings::wire::attendee::parse_attendees, problem::Problem};
 use mesto_booking::{
     Instant,
     bookings::booking::{Booking, BookingStatus},
+    gate,
     ids::{DeskId, SeriesId},
     meetings::{
         attendee::{Attendee, MAX_ATTENDEES, Person, Response},
@@ -40,11 +41,10 @@ pub(crate) async fn of_form(
     let mut names = Vec::from_iter(entries.iter().filter_map(|it| it.name.clone()));
     for (number, entry) in entries.iter_mut().enumerate().take(MAX_ATTENDEES) {
         let is_new = |name: &&String| listed.iter().all(|it| it.label() != *name);
-        let Some(name) = entry
-            .name
-            .as_ref()
-            .filter(is_new)
-            .filter(|_| entry.email.is_none() && ctx.service().has_invitations())
+        let Some(name) =
+            entry.name.as_ref().filter(is_new).filter(|_| {
+                entry.email.is_none() && ctx.service().is_enabled(gate::INVITES_BY_NAME)
+            })
         else {
             continue;
         };
@@ -172,7 +172,7 @@ pub(crate) async fn invitations(ctx: &PageContext) -> Result<Markup, Failure> {
                             button.quiet aria-label={ (locale.t(id)) ": " (when) } { (locale.t(id)) }
                         }
                     };
-                    @if !invitation.has_accepted && ctx.service().has_invitations() {
+                    @if !invitation.has_accepted && ctx.service().is_enabled(gate::HAS_ATTENDEE_REPLIES) {
                         (button("accept", if series.is_some() { "accept-all" } else { "accept" }, series.map(|(id, _)| id)))
                     }
                     (button("decline", "decline", None))

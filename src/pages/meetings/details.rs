@@ -5,6 +5,7 @@ use maud::{Markup, html};
 use mesto_api::problem::Problem;
 use mesto_booking::{
     bookings::booking::Booking,
+    gate,
     ids::DeskId,
     meetings::question::{Answer, Question},
     query::BookingDetails,
@@ -68,7 +69,7 @@ pub(crate) fn description_input(
     problem: Option<&Problem>,
 ) -> Markup {
     let wrong = problem.iter().flat_map(|it| it.errors()).find(|it| it.pointer == "/description");
-    html! { @if ctx.service().has_invitations() { div {
+    html! { @if ctx.service().is_enabled(gate::HAS_DESCRIPTIONS) { div {
         label.field { span { (ctx.locale.t("description-optional")) }
             textarea name="description" rows="2" aria-invalid=[wrong.map(|_| "true")] { (typed) }
         }

@@ -3,6 +3,7 @@
 use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_api::bookings::wire::feeds::FeedBody;
+use mesto_booking::gate;
 use mesto_booking::ids::DeskId;
 use mesto_service::Failure;
 
@@ -26,7 +27,7 @@ fn desk_id(text: &str) -> Result<DeskId, Failure> {
 }
 
 pub(crate) fn link(ctx: &PageContext, desk: DeskId) -> Markup {
-    html! { @if ctx.service().has_invitations() { p { a href=(path(desk)) { (ctx.locale.t("room-feed")) } } } }
+    html! { @if ctx.service().is_enabled(gate::HAS_ROOM_FEEDS) { p { a href=(path(desk)) { (ctx.locale.t("room-feed")) } } } }
 }
 
 /// Links to the rooms that the visitor has subscribed to.

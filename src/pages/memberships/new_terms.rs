@@ -2,6 +2,7 @@
 
 use axum::{body::Body, http::Response};
 use maud::{Markup, html};
+use mesto_booking::gate;
 use mesto_service::memberships::new_terms::{Effects, Past};
 
 use super::{
@@ -19,7 +20,7 @@ use crate::shared::{
 pub(crate) fn choice(ctx: &PageContext, sent: Option<&Form>) -> Markup {
     let is_next = sent.is_some_and(|it| it.text(TERMS_FROM) == NEXT_MONTH);
     html! {
-        @if ctx.service().has_statements() {
+        @if ctx.service().is_enabled(gate::HAS_STATEMENTS) {
             label.field { span { (ctx.locale.t("terms-from")) } select name=(TERMS_FROM) {
                 option value="" { (ctx.locale.t("terms-this-month")) }
                 option value=(NEXT_MONTH) selected[is_next] { (ctx.locale.t("terms-next-month")) }
@@ -67,7 +68,7 @@ pub(crate) fn warning(ctx: &PageContext, form: &Form, effects: &Effects) -> Resp
             form.actions method="post" action=(form.path()) data-send {
                 input type="hidden" name="form" value=(ctx.csrf_token());
                 @for (name, value) in form.pairs().filter(|(name, _)| *name != TERMS_FROM) { input type="hidden" name=(name) value=(value); }
-                @if ctx.service().has_statements() { button.main name=(TERMS_FROM) value=(NEXT_MONTH) { (with_month("terms-begin-next", effects.month.next())) } }
+                @if ctx.service().is_enabled(gate::HAS_STATEMENTS) { button.main name=(TERMS_FROM) value=(NEXT_MONTH) { (with_month("terms-begin-next", effects.month.next())) } }
                 button name=(TERMS_FROM) value=(THIS_MONTH) { (with_month("terms-begin-this", effects.month)) }
                 a.button data-back hidden href=(ctx.back()) { (locale.t("back")) }
             }

@@ -2,7 +2,8 @@
 
 use mesto_booking::{
     accounts::{access::AccessCommand, account::Role, invite::Invite},
-    format::{self, Added},
+    format::Added,
+    gate,
     ids::InviteId,
     instant::DAY_MS,
     query::{self, Page},
@@ -67,8 +68,7 @@ impl Service {
             }
             (role, _) => role,
         };
-        let is_emailed =
-            recipient.is_some() && self.replica.format() >= format::since::EMAILED_INVITES;
+        let is_emailed = recipient.is_some() && self.is_enabled(gate::HAS_EMAILED_INVITES);
         let request = write.secret_request(self, admin.actor());
         let issued = self.propose_with_secret(request, LABEL, |drawn| {
             let command = AccessCommand::CreateInvite {

@@ -26,6 +26,7 @@ use argon2::{
     Algorithm, Argon2, Params, PasswordHasher, PasswordVerifier, Version,
     password_hash::phc::PasswordHash,
 };
+use mesto_booking::gate;
 use thiserror::Error;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
@@ -77,7 +78,7 @@ impl Password {
 
     /// The form that is hashed. While format 6 is active, a node that does not normalise may have to check the hash.
     pub(crate) fn for_format(self, format: u32) -> Self {
-        if mesto_booking::format::normalizes_passwords(format) {
+        if gate::NORMALIZES_PASSWORDS.is_enabled(format) {
             Self(unicode::normalized(&self.0))
         } else {
             self

@@ -3,7 +3,7 @@
 use mesto_booking::{
     Actor, Command,
     accounts::account::SigningKey,
-    format::since,
+    gate,
     ids::{KeyId, SessionId, UserId},
     query,
     secret::KeySecret,
@@ -34,7 +34,7 @@ impl Service {
     /// Returns the current signing key. Call it before opening or refreshing a session, because it can be slow or fail.
     pub(crate) async fn newest_key(&self, context: &Context) -> Result<Signer, Failure> {
         // A node that is behind would sign with a key that has been revoked.
-        if self.replica.format() >= since::DATA_KEY {
+        if self.is_enabled(gate::HAS_DATA_KEY) {
             self.replica.read_barrier(self.read_deadline()).await?;
         }
         let newest = self.read_local(|view| query::newest_signing_key(view.store))?;
@@ -70,7 +70,7 @@ impl Service {
             // This node may not know the format yet.
             self.replica.read_barrier(self.read_deadline()).await?;
         }
-        let command = match data_key.filter(|_| self.replica.format() >= since::DATA_KEY) {
+        let command = match data_key.filter(|_| self.is_enabled(gate::HAS_DATA_KEY)) {
             Some(key) => self.activation(key, true)?,
             None => Command::InstallSigningKey { secret: self.new_key(), replaces: None },
         };

@@ -6,7 +6,8 @@ use mesto_booking::{
         desk_code::DeskCode,
         dry_run::{DeskFilter, DryRun},
     },
-    format::{self, Added, Since},
+    format::{Added, Since},
+    gate,
     ids::{BookingId, DeskId},
     query,
     spaces::layout::Desk,
@@ -165,7 +166,7 @@ fn place_walk_in(
         return Ok(None);
     };
     let rules = &space.details.rules;
-    let may = format::allows_running_bookings(view.format)
+    let may = gate::ALLOWS_RUNNING_BOOKINGS.is_enabled(view.format)
         && (rules.offers_running_slot() || caller.manages(space.id));
     let Some(slot) = Schedule::of(&space)?.slot_at(view.now).filter(|_| may) else {
         return Ok(None);

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use mesto_booking::{
-    Instant, Interval, Placement, bookings::booking::Booking, command::Grid, format, ids::DeskId,
+    Instant, Interval, Placement, bookings::booking::Booking, command::Grid, gate, ids::DeskId,
     query, spaces::layout::Space,
 };
 
@@ -46,7 +46,10 @@ pub(crate) fn for_move(
     mut placement: Placement,
 ) -> Placed {
     let stays = desk == booking.desk && placement.interval.overlaps(booking.interval);
-    if stays && placement.grid.is_err() && format::judges_changes_on_what_they_add(view.format) {
+    if stays
+        && placement.grid.is_err()
+        && gate::JUDGES_CHANGES_ON_WHAT_THEY_ADD.is_enabled(view.format)
+    {
         let space = space_at(view, desk)?;
         let grid = grid_of_change(&Schedule::of(&space)?, booking, placement.interval);
         placement.grid = grid.map_or(placement.grid, Ok);

@@ -1,10 +1,7 @@
 //! Running bookings: leaving early, and the intervals that extending and changing desks come to.
 
 use mesto_booking::{
-    Command, Instant, Interval,
-    bookings::booking::Booking,
-    format::{self, Since},
-    ids::BookingId,
+    Command, Instant, Interval, bookings::booking::Booking, format::Since, gate, ids::BookingId,
     instant::MINUTE_MS,
 };
 
@@ -94,7 +91,7 @@ impl Service {
 }
 
 fn can_change(view: &ReadView<'_>, booking: &Booking) -> bool {
-    format::allows_running_bookings(view.format) && booking.is_running(view.now)
+    gate::ALLOWS_RUNNING_BOOKINGS.is_enabled(view.format) && booking.is_running(view.now)
 }
 
 /// The end of the running slot, or of the minute if the hours have changed so that there is none.

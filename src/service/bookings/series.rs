@@ -14,7 +14,8 @@ use mesto_booking::{
         group_and_series::{MAX_OCCURRENCES, Series, SeriesDetails, max_occurrences},
         info::NewInfo,
     },
-    format::{self, Added},
+    format::Added,
+    gate,
     ids::{DeskId, SeriesId, UserId, index_of},
     instant::DAY_MS,
     query::{self, DetailsReader},
@@ -195,7 +196,8 @@ fn prepare_series(
         moving: None,
     };
     // An older format refuses details, and says that it must be upgraded.
-    let has_details = format::has_invitations(view.format) || wanted.info != NewInfo::default();
+    let has_details =
+        gate::HAS_SERIES_DETAILS.is_enabled(view.format) || wanted.info != NewInfo::default();
     let details = has_details.then(|| SeriesDetails {
         first,
         title: wanted.info.title.clone(),

@@ -3,7 +3,8 @@
 use mesto_booking::{
     Command, Instant,
     bookings::{booking::Booking, info::NewInfo, undo},
-    format::{self, Since},
+    format::Since,
+    gate,
     ids::BookingId,
     ledger::{Event, EventKind},
     query::{self, BookingDetails},
@@ -70,7 +71,7 @@ impl Service {
     /// The host of a walk-in whom staff seat: nobody, or the caller until the cluster's format allows that.
     #[must_use]
     pub fn no_host(&self) -> Option<mesto_booking::ids::UserId> {
-        format::has_guests_without_hosts(self.replica.format())
+        self.is_enabled(gate::HAS_GUESTS_WITHOUT_HOSTS)
             .then_some(mesto_booking::ids::UserId::NOBODY)
     }
 
@@ -81,7 +82,7 @@ impl Service {
             let Ok(command) = restoring(view, caller, booking) else {
                 return false;
             };
-            !format::restores_bookings(view.format)
+            !gate::RESTORES_BOOKINGS.is_enabled(view.format)
                 || mesto_booking::read_after(
                     view.judged(),
                     view.index,
@@ -114,7 +115,7 @@ impl Service {
         }
         self.read_local(|view| check_may_restore(view, caller, booking))?.value?;
         let for_user = (booking.user != caller.user).then_some(booking.user);
-        if !format::restores_bookings(self.replica.format()) {
+        if !self.is_enabled(gate::RESTORES_BOOKINGS) {
             let wanted = NewBooking {
                 user: for_user,
                 desk: booking.desk,

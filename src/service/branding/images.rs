@@ -6,8 +6,8 @@ use bytes::Bytes;
 use mesto_booking::{
     Command,
     branding::image::{ImageId, ImageInfo, ImageOwner, ImagePart},
-    format::{Since, since},
-    query,
+    format::Since,
+    gate, query,
     spaces::layout::Hall,
 };
 use parking_lot::Mutex;
@@ -133,7 +133,7 @@ impl Service {
         owner: ImageOwner,
         file: Bytes,
     ) -> Result<Image, Failure> {
-        self.require_format(since::IMAGES).await?;
+        self.require_format(gate::HAS_IMAGES.format()).await?;
         let permit = Arc::clone(&self.images.conversions).acquire_owned().await;
         let converted = tokio::task::spawn_blocking(move || {
             // The work continues if its request is dropped, so it must hold the permit.

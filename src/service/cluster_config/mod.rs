@@ -14,8 +14,7 @@ use futures_util::future::BoxFuture;
 use mesto_booking::{
     Fingerprint, Instant,
     cluster_config::{ADMIN_TABLE, ConfigChange, ConfigSecret},
-    format::since,
-    query, text,
+    gate, query, text,
 };
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -187,7 +186,7 @@ impl Service {
         let value = ConfigView {
             node: self.replica.cluster().node,
             settings,
-            needs_upgrade: self.replica.format() < since::CLUSTER_CONFIG,
+            needs_upgrade: !self.is_enabled(gate::HAS_CLUSTER_CONFIG),
             has_data_key: value,
         };
         Ok(Indexed { value, index })
@@ -210,7 +209,7 @@ impl Service {
         mut changes: SettingChanges,
     ) -> Result<Indexed<ConfigView>, Failure> {
         let view = self.cluster_config(admin, Consistency::Linearizable).await?;
-        self.require_format(since::CLUSTER_CONFIG).await?;
+        self.require_format(gate::HAS_CLUSTER_CONFIG.format()).await?;
         if *admin != Admin::Operator {
             if !changes.keys().all(|key| key.starts_with(ADMIN_TABLE)) {
                 return Err(Failure::Forbidden);

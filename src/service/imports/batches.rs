@@ -5,7 +5,7 @@ use std::{collections::VecDeque, sync::Arc, time::Duration};
 use mesto_booking::{
     Actor, Command, Fingerprint, Refusal, Stamp,
     accounts::account::User,
-    format::since,
+    gate,
     imports::{Batch, BatchOutcome, DryRun, RowOutcome},
     spaces::calendar::LocalDate,
 };
@@ -253,7 +253,7 @@ impl Job<'_> {
         rows: Rows,
         tally: Tally,
     ) -> Result<Indexed<ImportReport>, Failure> {
-        self.service.require_format(since::IMPORTS).await?;
+        self.service.require_format(gate::HAS_IMPORTS.format()).await?;
         let mut work = Box::new(ImportState {
             service: Arc::clone(self.service),
             actor: self.admin.actor(),

@@ -5,7 +5,8 @@ use std::collections::HashMap;
 use mesto_booking::{
     Refusal,
     bookings::info::Guest,
-    format::{self, Added},
+    format::Added,
+    gate,
     ids::{DeskId, UserId},
     imports::{Batch, BookingRow, MAX_BOOKING_ROWS, ROWS_PER_GUEST},
     query,
@@ -155,7 +156,7 @@ fn guest(
     let Some(cells) = &row.guest else {
         return Ok(Added(None));
     };
-    if !format::imports_guests(service.replica.format()) {
+    if !gate::IMPORTS_GUESTS.is_enabled(service.replica.format()) {
         let why = "a guest's booking can be imported once all nodes are upgraded";
         return Err(RowError::new(Field::Guest, "upgrade_pending", why));
     }

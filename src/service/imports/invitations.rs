@@ -7,7 +7,8 @@
 use mesto_booking::{
     Actor, Command, Instant, Refusal,
     accounts::token::Purpose,
-    format::{self, Added, Since},
+    format::{Added, Since},
+    gate,
     ids::UserId,
     imports::{Batch, MemberRow},
     instant::DAY_MS,
@@ -86,7 +87,7 @@ impl Service {
         }
         self.require_passwords().await?;
         let maker = admin.actor();
-        let token = if format::ends_access_with_its_maker(self.replica.format()) {
+        let token = if self.is_enabled(gate::ENDS_ACCESS_WITH_ITS_MAKER) {
             self.copied_token(maker, context, user).await?
         } else {
             self.invitation_token(maker, context, user).await?

@@ -5,7 +5,8 @@ use std::collections::{BTreeSet, HashMap};
 use mesto_booking::{
     Refusal,
     accounts::account::{Role, RoleKind, User},
-    format::{self, Added},
+    format::Added,
+    gate,
     ids::{MembershipPlanId, SpaceId, UserId},
     imports::{Batch, MAX_MEMBER_ROWS, MemberRow, needs_invitation},
     query,
@@ -98,12 +99,17 @@ impl RowResolver for MemberResolver {
         let email: Email = parse(Field::Email, &row.email)?;
         let name = row.name.as_deref().map(|name| parse(Field::Name, name));
         let name = name.transpose()?;
-        let phone =
-            row.phone.as_deref().filter(|_| format::has_phone_numbers(service.replica.format()));
+        let phone = row
+            .phone
+            .as_deref()
+            .filter(|_| gate::HAS_PHONE_NUMBERS.is_enabled(service.replica.format()));
         let phone = phone.map(|phone| parse(Field::Phone, phone)).transpose()?;
         let plan = row.plan.as_deref().map(|name| self.plan(name));
         let plan = plan.transpose()?;
-        let team = row.team.as_deref().filter(|_| format::has_allowances(service.replica.format()));
+        let team = row
+            .team
+            .as_deref()
+            .filter(|_| gate::HAS_ALLOWANCES.is_enabled(service.replica.format()));
         let team = team.map(|name| self.team(name)).transpose()?.flatten();
         if let Some(first) = self.first_rows.get(&email).filter(|it| **it != number) {
             return Err(RowError::duplicate(Field::Email, "address", *first).into());

@@ -4,6 +4,7 @@
 use mesto_booking::{
     Actor, Instant, Interval,
     bookings::review::Unavailable,
+    gate,
     ids::WaitId,
     ledger::{EndOfWait, Event, EventKind},
     mail::{Addressee, Notification, Subject, Topic, notification_of_any_age},
@@ -146,7 +147,7 @@ impl BookingEmail {
                 };
                 let link = match &attendee {
                     Some(it) => query::invitation_token(view.store, &booking, it)
-                        .filter(|_| mesto_booking::format::has_invitations(view.format))
+                        .filter(|_| gate::HAS_ATTENDEE_REPLIES.is_enabled(view.format))
                         .map(|it| invitation_link::link(&origin.public_url, it)),
                     None => (notification.addressee == Addressee::User).then(|| {
                         format!("{}/bookings/{id}", origin.public_url.trim_end_matches('/'))

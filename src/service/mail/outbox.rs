@@ -2,7 +2,8 @@
 
 use mesto_booking::{
     Actor, Command, Instant,
-    format::{self, Since},
+    format::Since,
+    gate,
     ids::EmailId,
     ledger::Event,
     mail::{FailedEmail, MailCommand, MailOutbox, Outage, OutageReason, Preferences, SendAttempt},
@@ -95,7 +96,7 @@ impl Service {
         context: &Context,
         reason: Option<OutageReason>,
     ) -> Result<(), Failure> {
-        if format::has_large_outbox(self.replica.format()) {
+        if self.is_enabled(gate::HAS_LARGE_OUTBOX) {
             let since = Since;
             self.propose_mail(context, MailCommand::ReportOutage { reason, since }).await?;
         }

@@ -103,10 +103,4 @@ impl Service {
         let Indexed { value, index } = outcome!(proposed, Series { bookings, .. } => bookings)?;
         Ok(value.iter().filter(|it| it.index == index).count())
     }
-
-    /// Whether the cluster's format has descriptions, replies, and series with details.
-    #[must_use]
-    pub fn has_invitations(&self) -> bool {
-        mesto_booking::format::has_invitations(self.replica.format())
-    }
 }

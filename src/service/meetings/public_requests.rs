@@ -9,7 +9,8 @@ use mesto_booking::{
     Actor, Command, Instant, Interval, Refusal,
     bookings::info::Guest,
     bookings::origin::Origin,
-    format::{self, Added, Since},
+    format::{Added, Since},
+    gate,
     ids::DeskId,
     instant::{HOUR_MS, MINUTE_MS},
     meetings::{MeetingCommand, question::Question},
@@ -202,7 +203,7 @@ impl Service {
             let room = query::desk(view.store, wanted.desk);
             let space = space_at(view, wanted.desk)?.details.clone();
             let when = when_in(language, placement.interval, &space.time_zone);
-            let is_current = format::has_invitations(view.format);
+            let is_current = gate::HAS_PUBLIC_REQUEST_DETAILS.is_enabled(view.format);
             let about = room
                 .filter(|_| is_current)
                 .map(|it| format!("{}, {}: {when}", it.label, space.name));

@@ -4,7 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::{
     bookings::origin::Origin,
-    format::{self, Added},
+    format::Added,
+    gate,
     ids::{DeskId, SpaceId, UserId},
     meetings::question::{Answer, AnswerValue, Question, QuestionKind},
     query::{self, BookingDetails},
@@ -66,7 +67,8 @@ impl Asking {
 
     /// For a kind of request that programs have always been able to send without answers.
     pub(crate) fn only_on_pages(self, format: u32) -> Self {
-        let is_asked = self.channel != Channel::Api && format::takes_answers_everywhere(format);
+        let is_asked =
+            self.channel != Channel::Api && gate::TAKES_ANSWERS_EVERYWHERE.is_enabled(format);
         Self { is_strict: self.is_strict && is_asked, ..self }
     }
 

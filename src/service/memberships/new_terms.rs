@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 use mesto_booking::{
     Actor, Command, Instant, View,
     accounts::account::User,
-    format::{self, Added},
+    format::Added,
+    gate,
     ids::{MembershipPlanId, TeamId, UserId},
     memberships::{
         MembershipCommand, UNDO_TERMS_WITHIN_MS,
@@ -116,7 +117,7 @@ impl Service {
         start: TermsStart,
     ) -> Result<(Added<8, Month>, Added<9, ProposerCalendar>), Failure> {
         let format = self.replica.format();
-        if !command.needs_date() || !format::has_allowances(format) {
+        if !command.needs_date() || !gate::HAS_ALLOWANCES.is_enabled(format) {
             return Ok(Default::default());
         }
         let read = self.read_local(|view| {
@@ -139,7 +140,8 @@ impl Service {
                 timing.postponed_until = first_moment(view, user, month.next());
             }
             // A format that cannot postpone refuses the command.
-            let is_sent = format::stores_sales(format) || timing.postponed_until.is_some();
+            let is_sent =
+                gate::KEEPS_TERMS_BY_MONTH.is_enabled(format) || timing.postponed_until.is_some();
             Ok((Added(changes_terms.then_some(month)), Added(is_sent.then_some(timing))))
         });
         read?.value

@@ -2,7 +2,8 @@
 
 use mesto_booking::{
     accounts::account::Role,
-    format::{self, Added, Since},
+    format::{Added, Since},
+    gate,
     ids::PassId,
     memberships::{
         MembershipCommand,
@@ -72,7 +73,7 @@ impl Service {
                 name: pass_name.clone(),
                 given_on: given_on.unwrap_or_else(|| today_for(view, user.id)),
             };
-            let has_details = pass_name.is_some() || format::stores_sales(view.format);
+            let has_details = pass_name.is_some() || gate::STORES_SALES.is_enabled(view.format);
             Ok(command(MembershipCommand::GivePass {
                 since: Since,
                 user: user.id,

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use mesto_booking::{
-    format,
+    gate,
     ids::{MembershipPlanId, SpaceId, ZoneId},
     memberships::{
         MembershipCommand,
@@ -154,7 +154,7 @@ fn resolve(
 ) -> Result<PlanChange, Failure> {
     let mut change = request.change.clone();
     // A client that sends a whole plan back needs no upgrade for the fields that it leaves off.
-    if !format::has_allowances(view.format) {
+    if !gate::HAS_ALLOWANCES.is_enabled(view.format) {
         change.allowances.0.take_if(|all| all.is_empty());
         change.charges_guests.0.take_if(|on| !*on);
     }

@@ -5,12 +5,12 @@
 
 use crate::memberships::balances::time_that_fits_ms;
 use mesto_booking::{
-    memberships::team::is_kept_from, spaces::desk_kind::DeskKind, statistics::Month,
+    gate, memberships::team::is_kept_from, spaces::desk_kind::DeskKind, statistics::Month,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::{
-    Instant, Interval, format,
+    Instant, Interval,
     ids::{BlockId, BookingId, DeskId, HallId, SpaceId, ZoneId},
     instant::MINUTE_MS,
     query::{self, Blocked},
@@ -274,7 +274,7 @@ fn is_bookable(slot: &Slot, bookable: Instant, running: Option<Instant>) -> bool
 /// Whether the viewer can have the running slot whatever the rules say: as staff, or for a running booking that changes desks.
 fn may_always_book_running(view: &ReadView<'_>, space: SpaceId, moving: Option<BookingId>) -> bool {
     let moving = moving.and_then(|id| query::booking(view.store, id));
-    format::allows_running_bookings(view.format)
+    gate::ALLOWS_RUNNING_BOOKINGS.is_enabled(view.format)
         && (view.caller.is_some_and(|caller| caller.manages(space))
             || moving.is_some_and(|booking| booking.is_running(view.now)))
 }

@@ -5,7 +5,8 @@
 
 use mesto_booking::{
     Refusal,
-    format::{self, Added},
+    format::Added,
+    gate,
     ids::{HallId, ZoneId},
     spaces::layout::{Desk, FloorDraft, Hall, MAX_HALLS_PER_SPACE, Zone},
 };
@@ -22,7 +23,7 @@ pub(super) const NAME_RETRIES: usize = MAX_HALLS_PER_SPACE;
 impl Service {
     /// The `names_seen` of a command, where the active format has it.
     pub(crate) fn names_seen(&self, digest: impl FnOnce() -> u64) -> Added<7, u64> {
-        Added(format::checks_names_seen(self.replica.format()).then(digest))
+        Added(self.is_enabled(gate::CHECKS_NAMES_SEEN).then(digest))
     }
 }
 

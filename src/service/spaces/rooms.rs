@@ -4,7 +4,7 @@ use bytes::Bytes;
 use mesto_booking::{
     Command,
     branding::image::ImageOwner,
-    format::{self, Since},
+    format::Since,
     ids::DeskId,
     query,
     spaces::{
@@ -70,12 +70,6 @@ impl Service {
             |view| self.image_in(view, room_in_use(view, id)?.room()?.photo?),
         );
         read.await?.found_or(Failure::NotFound("image"))
-    }
-
-    /// Whether the cluster's format has the descriptions, photos and own rules of rooms.
-    #[must_use]
-    pub fn has_room_details(&self) -> bool {
-        format::lets_makers_undo(self.replica.format())
     }
 
     /// Changes a room. `photo` is an uploaded file, which replaces its photo.

@@ -15,9 +15,11 @@ use jiff::{
     civil::{Date, Time, Weekday},
     tz::{AmbiguousOffset, TimeZone},
 };
+use mesto_booking::spaces::calendar::ClockChange;
 use mesto_booking::{
     Instant, Interval, Placement,
     command::{Grid, GridRefusal},
+    gate,
     instant::{DAY_MS, MINUTE_MS},
     spaces::{
         calendar::{DAY_MINUTES, LocalDate, LocalStart, Opening},
@@ -25,7 +27,6 @@ use mesto_booking::{
     },
     text::TimeZoneName,
 };
-use mesto_booking::{format, spaces::calendar::ClockChange};
 
 use crate::Failure;
 
@@ -167,7 +168,7 @@ impl<'a> Schedule<'a> {
             (minutes != 0 && real.min(usual(number)) < interval.ends())
                 .then_some(ClockChange { day: number - 1, minutes })
         };
-        if format::has_allowances(format) {
+        if gate::HAS_ALLOWANCES.is_enabled(format) {
             local.clock_change.0 = (1..=LocalStart::MAX_DAYS).take_while(is_near).find_map(moved);
         }
         local

@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use mesto_booking::{
     Actor, Command, Refusal,
-    format::{self, Since, since},
-    query,
+    format::Since,
+    gate, query,
     statements::{
         StatementCommand,
         closed::{ClosedMonths, first_to_close, next_payer, payer_month},
@@ -79,8 +79,9 @@ impl Service {
     #[crate::boxed]
     pub async fn month_to_close(&self, admin: &Admin) -> Result<Option<Month>, Failure> {
         let read = self.read_as_admin_at(admin, Consistency::LOCAL, |view| {
-            let last =
-                earliest_running(view).previous().filter(|_| format::stores_sales(view.format))?;
+            let last = earliest_running(view)
+                .previous()
+                .filter(|_| gate::HAS_STATEMENTS.is_enabled(view.format))?;
             let first = first_to_close(view.store).filter(|it| *it <= last)?;
             let payers = std::iter::successors(next_payer(view.store, last, None), |it| {
                 next_payer(view.store, last, Some(*it))
@@ -93,12 +94,6 @@ impl Service {
                 .then_some(last)
         });
         Ok(read.await?.value)
-    }
-
-    /// Whether the cluster's format has closed months, waivers and terms from the next month.
-    #[must_use]
-    pub fn has_statements(&self) -> bool {
-        self.replica.format() >= since::STATEMENTS
     }
 }
 
@@ -116,7 +111,9 @@ fn next_step(view: &ReadView<'_>) -> Option<Command> {
     let totals = query::head(view.store).totals;
     let is_closing = ClosedMonths::get(store).closing.is_some();
     // A new cluster has nothing to index, and says so with its first account.
-    if !format::stores_sales(view.format) || !is_closing && totals.users + totals.bookings == 0 {
+    if !gate::HAS_STATEMENTS.is_enabled(view.format)
+        || !is_closing && totals.users + totals.bookings == 0
+    {
         return None;
     }
     if !query::is_history_indexed(store) {

@@ -1,6 +1,6 @@
 //! Membership changes, and the check that no node stops without cause.
 
-use mesto_raft::{ADMISSIONS_FORMAT, NodeId};
+use mesto_raft::{NodeId, gate};
 
 use super::Later;
 use crate::clients::state::{Admission, Job, Successor};
@@ -57,7 +57,8 @@ impl World {
     fn has_admissions(&self) -> bool {
         let mut nodes = self.machines.values().filter_map(Machine::running);
         nodes.any(|running| {
-            running.node.vitals().applied > 0 && running.node.format() >= ADMISSIONS_FORMAT
+            running.node.vitals().applied > 0
+                && gate::HAS_ADMISSIONS.is_enabled(running.node.format())
         })
     }
 

@@ -1,6 +1,6 @@
 //! Machines that are not the cluster's own: clones of its members, and strangers at their addresses.
 
-use mesto_raft::{CALLBACK_FORMAT, NodeId, ProblemKind, Severity};
+use mesto_raft::{NodeId, ProblemKind, Severity, gate};
 
 use super::Later;
 use crate::coverage::Event;
@@ -23,7 +23,9 @@ impl World {
             return;
         };
         let original = &self.machines[&id];
-        let is_guarded = original.running().is_some_and(|it| it.node.format() >= CALLBACK_FORMAT);
+        let is_guarded = original
+            .running()
+            .is_some_and(|it| gate::REQUIRES_CALLBACK.is_enabled(it.node.format()));
         if count == MAX_CLONES || !is_guarded || self.injector.lost.contains(&id) {
             return;
         }

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use super::{APPLY_TIMEOUT, Inner, Node, refuse};
 use crate::admissions::{AdmissionChange, LearnerRole, TokenHash};
-use crate::format::REPLACEMENT_LIMIT_FORMAT;
+use crate::gate;
 use crate::health::Severity;
 use crate::peer::join::{Rejoin, hash_secret, secret_for};
 use crate::peer::messages::{ControlAnswer, ControlError, ControlRequest};
@@ -80,7 +80,7 @@ impl Node {
 
         if let Some((id, _)) = old
             && rejoin.is_auto_join
-            && self.format() >= REPLACEMENT_LIMIT_FORMAT
+            && gate::LIMITS_REPLACEMENTS.is_enabled(self.format())
         {
             let peer = new.peer.clone();
             self.control(ControlRequest::RecordReplacement { old: *id, peer }).await?;

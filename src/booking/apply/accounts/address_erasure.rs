@@ -7,7 +7,7 @@ use crate::{
     accounts::account::{AddressSearch, User},
     apply::Applier,
     bookings::info::Guest,
-    format,
+    gate,
     ids::{BookingId, UserId, index_of},
     keys::{
         self,
@@ -27,7 +27,7 @@ impl Applier<'_> {
     pub(super) fn begin_address_erasure(&mut self, user: &User) {
         if let Some(address) = &user.email
             && user.email_verified_at.is_some()
-            && format::erases_addresses_everywhere(self.stamp.format)
+            && self.is_enabled(gate::ERASES_ADDRESSES_EVERYWHERE)
         {
             let search = AddressSearch {
                 address_hash: hash(address),

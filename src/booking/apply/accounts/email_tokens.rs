@@ -8,7 +8,8 @@ use crate::{
     apply::{Applier, check_unknown},
     authorization::Authority,
     command::Actor,
-    format::{self, Added},
+    format::Added,
+    gate,
     ids::UserId,
     imports::needs_invitation,
     instant::Instant,
@@ -62,7 +63,7 @@ impl Applier<'_> {
         if !needs_invitation(self.store, &self.account(user)?) {
             return Err(Refusal::InviteInvalid);
         }
-        if self.actor != Actor::System && format::ends_access_with_its_maker(self.stamp.format) {
+        if self.actor != Actor::System && self.is_enabled(gate::ENDS_ACCESS_WITH_ITS_MAKER) {
             return self.copy_invitation(user, hash, expires_at);
         }
         self.put_token(user, Purpose::Invitation, hash, expires_at)
@@ -80,7 +81,7 @@ impl Applier<'_> {
         self.forget_email(user, Purpose::PasswordReset);
         self.set_password(user, password_hash);
         self.secure(AccountEvent::PasswordReset { user }, None);
-        if format::changes_addresses(self.stamp.format) {
+        if self.is_enabled(gate::CHANGES_ADDRESSES) {
             self.unlink_former_addresses(user);
         }
         self.mark_verified(user);

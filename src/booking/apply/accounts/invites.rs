@@ -9,7 +9,8 @@ use crate::{
     apply::{Applier, check_unknown, full},
     authorization::admission,
     command::Actor,
-    format::{self, Added},
+    format::Added,
+    gate,
     ids::{InviteId, UserId},
     instant::DAY_MS,
     keys,
@@ -104,7 +105,7 @@ impl Applier<'_> {
     /// Revokes the access that a former administrator created and could still use: open invitations, copied links, webhooks and devices.
     pub(in crate::apply) fn withdraw_access_made_by(&mut self, user: UserId) {
         self.withdraw_invitations_by(user);
-        if format::ends_access_with_its_maker(self.stamp.format) {
+        if self.is_enabled(gate::ENDS_ACCESS_WITH_ITS_MAKER) {
             keys::ADMIN_TERM.delete(self.store, user);
             self.pause_webhooks_of(user);
             self.revoke_devices_of(user);

@@ -12,7 +12,8 @@ use crate::{
         token::Purpose,
     },
     apply::Applier,
-    format::{self, Added},
+    format::Added,
+    gate,
     ids::UserId,
     keys,
     query::{self, SsoAccount},
@@ -76,7 +77,7 @@ impl Applier<'_> {
     }
 
     fn record_sign_in(&mut self, user: UserId, issuer: &str) {
-        if format::limits_provider_sessions(self.stamp.format)
+        if self.is_enabled(gate::LIMITS_PROVIDER_SESSIONS)
             && let Some(mut identity) = keys::identity_of_user::get(self.store, user, issuer)
         {
             identity.signed_in_at = Added(Some(self.now()));

@@ -5,7 +5,7 @@
 
 use crate::{
     apply::Applier,
-    format,
+    gate,
     instant::Instant,
     keys::{
         self,
@@ -20,7 +20,7 @@ const STEP_PAUSE_MS: u64 = 100;
 impl Applier<'_> {
     /// All erasures of a day share one timer.
     pub(super) fn schedule_reply_sweep(&mut self) {
-        if format::sweeps_replies_after_erasure(self.stamp.format) {
+        if self.is_enabled(gate::SWEEPS_REPLIES_AFTER_ERASURE) {
             self.arm(timer(keys::stored_reply::expiry(self.now())));
         }
     }

@@ -7,7 +7,7 @@ use crate::{
         security::{Revocation, SecurityEvent},
     },
     apply::Applier,
-    format,
+    gate,
     ids::{SessionId, UserId, index_of},
     instant::Instant,
     keys,
@@ -31,7 +31,7 @@ impl Applier<'_> {
         keep: Option<SessionId>,
     ) {
         let effects = event.effects();
-        let is_current = format::ends_links_and_lockouts(self.stamp.format);
+        let is_current = self.is_enabled(gate::ENDS_LINKS_AND_LOCKOUTS);
         if is_current || event == SecurityEvent::AddressChanged {
             for purpose in effects.links {
                 self.forget_email(user, *purpose);

@@ -4,7 +4,8 @@ use crate::{
     MAX_SESSION_TTL_MS,
     accounts::{account::Session, identity::AccountEvent, second_factor::FactorProof},
     apply::{Applier, check_unknown, check_version},
-    format::{self, Added},
+    format::Added,
+    gate,
     ids::{ProviderId, SessionId, UserId},
     instant::Instant,
     keys, query,
@@ -66,9 +67,7 @@ impl Applier<'_> {
             rotated_at: self.now(),
             expires_at: self.now().plus_ms(ttl_ms),
             label,
-            provider: Added(
-                provider.filter(|_| format::limits_provider_sessions(self.stamp.format)),
-            ),
+            provider: Added(provider.filter(|_| self.is_enabled(gate::LIMITS_PROVIDER_SESSIONS))),
         };
         session.expires_at = self.session_expiry(&session, ttl_ms);
         keys::SESSION_OF_USER.insert(self.store, (user, session.id));
@@ -100,7 +99,7 @@ impl Applier<'_> {
         session.refresh_token_hash = new;
         session.rotated_at = self.now();
         session.expires_at = self.session_expiry(&session, ttl_ms);
-        if format::limits_provider_sessions(self.stamp.format) && session.expires_at <= self.now() {
+        if self.is_enabled(gate::LIMITS_PROVIDER_SESSIONS) && session.expires_at <= self.now() {
             // Its limit has become shorter since the last refresh.
             self.drop_session(&session);
             return Err(Refusal::SessionUnknown);
@@ -111,7 +110,7 @@ impl Applier<'_> {
     /// When a session that is opened or refreshed now expires.
     fn session_expiry(&self, session: &Session, ttl_ms: u64) -> Instant {
         let idle = self.now().plus_ms(ttl_ms);
-        if !format::limits_provider_sessions(self.stamp.format) {
+        if !self.is_enabled(gate::LIMITS_PROVIDER_SESSIONS) {
             return idle;
         }
         query::session_limit(self.store, session).map_or(idle, |limit| limit.min(idle))

@@ -8,7 +8,8 @@ use crate::{
         token::Purpose,
     },
     apply::{Applier, check_version},
-    format::{self, Added},
+    format::Added,
+    gate,
     ids::{MembershipPlanId, SessionId, UserId},
     keys,
     mail::Preferences,
@@ -74,7 +75,7 @@ impl Applier<'_> {
             next_plan: Added(None),
             team: Added(None),
             next_team: Added(None),
-            joined_on: Added(format::stores_sales(self.stamp.format).then(|| self.today())),
+            joined_on: Added(self.is_enabled(gate::RECORDS_JOINING_DATES).then(|| self.today())),
         };
         keys::USER.save(self.store, &user);
         self.index_staff(&user);
@@ -212,7 +213,7 @@ impl Applier<'_> {
                 self.leave_all_lists(id);
                 self.cancel_guests_of(id);
                 if let Some(team) = user.team()
-                    && format::ends_invitations_on_suspension(self.stamp.format)
+                    && self.is_enabled(gate::ENDS_INVITATIONS_ON_SUSPENSION)
                 {
                     self.withdraw_team_invitations_by(id, team);
                 }
@@ -269,7 +270,7 @@ impl Applier<'_> {
         }
         keys::CREDENTIAL.delete(self.store, user.id);
         keys::INVITED.remove(self.store, user.id);
-        if format::ends_links_and_lockouts(self.stamp.format) {
+        if self.is_enabled(gate::ENDS_LINKS_AND_LOCKOUTS) {
             keys::LOCKOUT_ENDED.delete(self.store, user.id);
         }
         keys::SECOND_FACTOR.delete(self.store, user.id);

@@ -11,7 +11,8 @@ use crate::{
         review::Unavailable,
     },
     command::{Actor, MoveTo, Placement},
-    format::{self, Added},
+    format::Added,
+    gate,
     ids::{BookingId, DeskId},
     instant::HOUR_MS,
     keys,
@@ -83,7 +84,8 @@ impl Applier<'_> {
             let BookingInfo { answers, description, .. } =
                 keys::booking_info::get(entry.store, booking);
             // Before format 9, an email about the move counts as a change of the attendees.
-            let compares = has_attendees || !format::has_invitations(entry.stamp.format);
+            let compares =
+                has_attendees || !gate::HAS_ATTENDEE_REPLIES.is_enabled(entry.stamp.format);
             (answers, description, compares.then(|| query::attendees(entry.store, booking)))
         };
         let before = details_of(self, &old);
@@ -146,7 +148,7 @@ impl Applier<'_> {
         let old = info.answers.0.take().unwrap_or_default();
         let was_approved =
             booking.approval.0 == Some(Approval::Approved) || booking.approved_as.0.is_some();
-        if was_approved && old != answers && format::remembers_approvals(self.stamp.format) {
+        if was_approved && old != answers && self.is_enabled(gate::REMEMBERS_APPROVALS) {
             let is_by_staff = self.require_staff_of(booking.space).is_ok();
             let approved = info.approved_answers.take().unwrap_or(old);
             info.approved_answers = Some(approved).filter(|it| *it != answers && !is_by_staff);
@@ -194,7 +196,7 @@ impl Applier<'_> {
             ..admitted.place(&old)
         };
         let only_shrinks = only_shrinks(&old, desk, interval);
-        if format::judges_changes_on_what_they_add(self.stamp.format) {
+        if self.is_enabled(gate::JUDGES_CHANGES_ON_WHAT_THEY_ADD) {
             // The desk may have another zone or kind by now, whose quotas a shorter booking was not asked about.
             if only_shrinks {
                 (new.zone, new.kind) = (old.zone, old.kind);
@@ -238,7 +240,7 @@ impl Applier<'_> {
         new: &mut Booking,
         admitted: &Admitted,
     ) -> Result<(), Refusal> {
-        let remembers = format::remembers_approvals(self.stamp.format);
+        let remembers = self.is_enabled(gate::REMEMBERS_APPROVALS);
         let is_within = |it: &Booking| only_shrinks(it, new.desk, new.interval);
         if let Some(approved) = old.as_approved().filter(is_within) {
             (new.approval, new.approved_as) = (approved.approval, Added(None));

@@ -3,7 +3,7 @@
 use crate::{
     apply::Applier,
     bookings::booking::Booking,
-    format,
+    gate,
     ids::{BookingId, SpaceId, UserId},
     instant::Instant,
     keys::{self, desk_timetable::Taken, user_timetable::Stay},
@@ -113,7 +113,7 @@ impl Applier<'_> {
     }
 
     pub(in crate::apply) fn record_details_changed(&mut self, booking: &Booking) {
-        if format::reports_every_change(self.stamp.format) {
+        if self.is_enabled(gate::REPORTS_EVERY_CHANGE) {
             self.record(booking.space, EventKind::DetailsChanged { booking: booking.id });
         }
     }
@@ -202,7 +202,7 @@ impl Applier<'_> {
         if topic != Topic::NoShow {
             self.email_user_of_series(new, topic);
         }
-        if topic != Topic::NoShow || format::keeps_guests_informed(self.stamp.format) {
+        if topic != Topic::NoShow || self.is_enabled(gate::KEEPS_GUESTS_INFORMED) {
             self.notify_invitees(new, topic);
         }
     }

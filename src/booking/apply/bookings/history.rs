@@ -3,7 +3,7 @@
 use crate::{
     apply::Applier,
     bookings::{booking::Booking, group_and_series::Group},
-    format,
+    gate,
     ids::UserId,
     instant::Instant,
     keys,
@@ -18,7 +18,7 @@ impl Applier<'_> {
     pub(super) fn update_history(&mut self, old: Option<&Booking>, new: Option<&Booking>) {
         let old = old.and_then(history_key);
         let new = new.and_then(history_key);
-        if old == new || !format::indexes_history(self.stamp.format) {
+        if old == new || !self.is_enabled(gate::INDEXES_HISTORY) {
             return;
         }
         if let Some(key) = old {
@@ -30,7 +30,7 @@ impl Applier<'_> {
     }
 
     pub(in crate::apply) fn index_group(&mut self, group: &Group, ends: Instant) {
-        if format::indexes_history(self.stamp.format) && ends > self.now() {
+        if self.is_enabled(gate::INDEXES_HISTORY) && ends > self.now() {
             keys::GROUP_OF_ORGANISER.put(
                 self.store,
                 (group.organiser, (ends, group.id)),
@@ -40,7 +40,7 @@ impl Applier<'_> {
     }
 
     pub(in crate::apply) fn forget_organiser(&mut self, group: &mut Group) {
-        if format::indexes_history(self.stamp.format)
+        if self.is_enabled(gate::INDEXES_HISTORY)
             && let Some(interval) = query::group_interval(self.store, group)
         {
             let key = (group.organiser, (interval.ends(), group.id));

@@ -6,7 +6,8 @@ use crate::{
         booking::Booking,
         review::{MAX_STEP_FINDINGS, ReviewProgress, ReviewStep, Unavailable},
     },
-    format::{self, Added},
+    format::Added,
+    gate,
     ids::SpaceId,
     keys,
     ledger::EventKind,
@@ -19,7 +20,7 @@ use crate::{
 impl Applier<'_> {
     /// Returns whether one is needed, which it is not in a space without upcoming bookings.
     pub(in crate::apply) fn begin_review(&mut self, space: SpaceId) -> bool {
-        let is_needed = format::reviews_bookings(self.stamp.format)
+        let is_needed = self.is_enabled(gate::REVIEWS_BOOKINGS)
             && keys::desk_scan::timetables(self.store, space, None, self.now().day())
                 .next()
                 .is_some();
@@ -39,7 +40,7 @@ impl Applier<'_> {
         if is_renamed && has_bookings {
             keys::RENAMED_DESK.put(self.store, new.id, &self.stamp.index);
         }
-        if old.kind() != new.kind() && format::reviews_bookings(self.stamp.format) {
+        if old.kind() != new.kind() && self.is_enabled(gate::REVIEWS_BOOKINGS) {
             self.end_waits(new.space, RemovalTarget::Desk(new.id));
         }
     }

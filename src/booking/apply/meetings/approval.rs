@@ -4,7 +4,8 @@ use crate::{
     apply::{Applier, check_version},
     authorization::own_booking,
     bookings::booking::Booking,
-    format::{self, Added},
+    format::Added,
+    gate,
     ids::{BookingId, SeriesId},
     keys::{
         self,
@@ -129,8 +130,7 @@ impl Applier<'_> {
         old: &Booking,
         needs_approval: bool,
     ) -> Result<Option<Approval>, Refusal> {
-        if old.approval.0 == Some(Approval::Approved)
-            && format::remembers_approvals(self.stamp.format)
+        if old.approval.0 == Some(Approval::Approved) && self.is_enabled(gate::REMEMBERS_APPROVALS)
         {
             return Ok(old.approval.0);
         }

@@ -8,7 +8,8 @@ use crate::{
         judge::guests::{check_capacity, check_room_for},
     },
     command::Actor,
-    format::{self, Added, Since},
+    format::{Added, Since},
+    gate,
     ids::BookingId,
     instant::DAY_MS,
     keys,
@@ -138,13 +139,13 @@ impl Applier<'_> {
             self.email_attendee(&booking, &mut attendee, Topic::Cancelled);
             (attendee.state, attendee.accepted) = (Attendance::Declined, Added(None));
             self.save_attendee(&booking, &attendee);
-            if !format::reports_every_change(self.stamp.format) {
+            if !self.is_enabled(gate::REPORTS_EVERY_CHANGE) {
                 self.record(booking.space, EventKind::DetailsChanged { booking: booking.id });
             }
             self.commit_version(self.stored_booking(booking.id));
         }
         if let Some(InvitedDate { booking, attendee }) =
-            first.filter(|_| format::has_invitations(self.stamp.format))
+            first.filter(|_| self.is_enabled(gate::HAS_ATTENDEE_REPLIES))
         {
             self.record(
                 booking.space,
@@ -159,7 +160,7 @@ impl Applier<'_> {
 
     /// Takes back the replies to a booking that has a new time. Those who declined are invited again, as far as the room holds them.
     pub(in crate::apply) fn ask_again(&mut self, booking: &Booking) {
-        if !format::has_invitations(self.stamp.format) {
+        if !self.is_enabled(gate::HAS_ATTENDEE_REPLIES) {
             return;
         }
         let listed = query::attendees(self.store, booking);
@@ -212,7 +213,7 @@ impl Applier<'_> {
         let now = self.now();
         let is_near =
             booking.interval.starts() <= now.plus_ms(DAY_MS) && now < booking.interval.ends();
-        if format::has_invitations(self.stamp.format)
+        if self.is_enabled(gate::HAS_ATTENDEE_REPLIES)
             && is_near
             && booking.is_active()
             && booking.checked_in_at.is_none()

@@ -9,7 +9,7 @@ use crate::{
     apply::{Applier, guests::over_at},
     bookings::booking::Booking,
     command::Actor,
-    format,
+    gate,
     ids::{BookingId, UserId, index_of},
     instant::{DAY_MS, Instant},
     keys::{
@@ -54,7 +54,7 @@ impl Applier<'_> {
     /// Gives an account that is being erased the invitations of its address, so that they go with it. Somebody who registers an
     /// address and deletes the account again removes none from before.
     pub(in crate::apply) fn take_over_invitations_to_erase(&mut self, user: &User) {
-        if format::erases_addresses_everywhere(self.stamp.format) {
+        if self.is_enabled(gate::ERASES_ADDRESSES_EVERYWHERE) {
             let is_unvouched =
                 self.actor == Actor::Member(user.id) && is_unproven(self.store, user);
             self.take_over_invitations(
@@ -69,7 +69,7 @@ impl Applier<'_> {
     /// Gives an account the invitations that its address got as an outsider's, to bookings that were made or changed after this log
     /// index.
     pub(in crate::apply) fn take_over_invitations(&mut self, user: &User, after_index: u64) {
-        let Some(address) = user.email.as_ref().filter(|_| format::has_meetings(self.stamp.format))
+        let Some(address) = user.email.as_ref().filter(|_| self.is_enabled(gate::HAS_MEETINGS))
         else {
             return;
         };
@@ -96,7 +96,7 @@ impl Applier<'_> {
         let is_claim = user.role == Role::Member
             && user.email_verified_at.is_none()
             && !crate::imports::needs_invitation(self.store, user);
-        if !is_claim || !format::keeps_invitations_with_addresses(self.stamp.format) {
+        if !is_claim || !self.is_enabled(gate::KEEPS_INVITATIONS_WITH_ADDRESSES) {
             return Vec::new();
         }
         keys::BOOKING_OF_ATTENDEE.newest_of(self.store, user.id, None, MAX_OF_ADDRESS + 1)
@@ -184,7 +184,7 @@ impl Applier<'_> {
 
     /// Erases a user as an attendee and as a host of visitors, as far as one entry may. Returns whether more is left.
     pub(in crate::apply) fn erase_from_meetings(&mut self, user: UserId) -> bool {
-        if !format::has_meetings(self.stamp.format) {
+        if !self.is_enabled(gate::HAS_MEETINGS) {
             return false;
         }
         self.erase_visitors_of(user);
@@ -202,7 +202,7 @@ impl Applier<'_> {
             }
             keys::BOOKING_OF_ATTENDEE.remove(self.store, (user, *booking));
             // A list that was read before must not bring the address back.
-            if format::erases_addresses_everywhere(self.stamp.format) {
+            if self.is_enabled(gate::ERASES_ADDRESSES_EVERYWHERE) {
                 self.commit_version(self.stored_booking(*booking));
             }
         }

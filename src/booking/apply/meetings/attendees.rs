@@ -5,8 +5,8 @@ use crate::{
     apply::{Applier, full},
     bookings::{booking::Booking, judge::guests::check_room_for},
     command::Actor,
-    format::{self, Added},
-    keys,
+    format::Added,
+    gate, keys,
     ledger::EventKind,
     mail::Topic,
     meetings::attendee::{Attendance, Attendee, MAX_ATTENDEES_EVER, Person},
@@ -24,7 +24,7 @@ impl Applier<'_> {
                     self.email_attendee(booking, &mut attendee, Topic::Cancelled);
                 }
                 let is_remembered = attendee.state == Attendance::Declined
-                    && format::keeps_invitations_with_addresses(self.stamp.format);
+                    && self.is_enabled(gate::KEEPS_INVITATIONS_WITH_ADDRESSES);
                 attendee.had_declined = Added(is_remembered.then_some(()));
                 (attendee.state, attendee.accepted) = (Attendance::Removed, Added(None));
                 self.save_attendee(booking, &attendee);
@@ -83,7 +83,7 @@ impl Applier<'_> {
             {
                 let state = if is_listed(&old) { old.state } else { Attendance::Declined };
                 let new = Attendee { person, state, ..old.clone() };
-                if new != *old || !format::has_invitations(self.stamp.format) {
+                if new != *old || !self.is_enabled(gate::HAS_ATTENDEE_REPLIES) {
                     self.save_attendee(booking, &new);
                 }
                 continue;
@@ -118,7 +118,7 @@ impl Applier<'_> {
 
     /// Tells everybody who is invited that a booking was approved, restored, changed, cancelled or released.
     pub(in crate::apply) fn email_attendees(&mut self, booking: &Booking, topic: Topic) {
-        if !format::has_meetings(self.stamp.format) {
+        if !self.is_enabled(gate::HAS_MEETINGS) {
             return;
         }
         let attendees = query::attendees(self.store, booking);
@@ -134,7 +134,7 @@ impl Applier<'_> {
             let before = (attendee.emailed, attendee.missed_change);
             self.email_attendee(booking, &mut attendee, topic);
             if before != (attendee.emailed, attendee.missed_change)
-                || !format::has_invitations(self.stamp.format)
+                || !self.is_enabled(gate::HAS_ATTENDEE_REPLIES)
             {
                 self.save_attendee(booking, &attendee);
             }
@@ -165,7 +165,7 @@ impl Applier<'_> {
             }
             Topic::Changed => {
                 let has_opted_out = attendee.user.is_none()
-                    && format::has_invitations(self.stamp.format)
+                    && self.is_enabled(gate::HAS_ATTENDEE_REPLIES)
                     && query::has_opted_out(self.store, address);
                 attendee.missed_change = has_opted_out || !self.count_guest_email(booking, false);
             }
@@ -182,14 +182,14 @@ impl Applier<'_> {
 
     /// Tells those who see a booking's title and description that one of them has changed.
     pub(in crate::apply) fn email_new_text(&mut self, booking: &Booking) {
-        if !format::has_meetings(self.stamp.format) || booking.interval.ends() <= self.now() {
+        if !self.is_enabled(gate::HAS_MEETINGS) || booking.interval.ends() <= self.now() {
             return;
         }
         let attendees = query::attendees(self.store, booking);
         if attendees.is_empty() || !self.count_guest_email(booking, false) {
             return;
         }
-        let tells_outsiders = format::has_invitations(self.stamp.format)
+        let tells_outsiders = self.is_enabled(gate::HAS_ATTENDEE_REPLIES)
             && query::is_trusted_host(self.store, booking.user);
         for attendee in attendees.iter().filter(|it| it.is_invited()) {
             if attendee.user.map_or(tells_outsiders && attendee.emailed, |it| it != booking.user) {
@@ -210,7 +210,7 @@ impl Applier<'_> {
 
     /// Makes the invitations of a booking that is being restored count towards the limit again, where that counts emails.
     pub(in crate::apply) fn reset_invitations(&mut self, booking: &Booking) {
-        if format::counts_recipients(self.stamp.format) {
+        if self.is_enabled(gate::COUNTS_RECIPIENTS) {
             return;
         }
         for mut attendee in query::invited(self.store, booking) {

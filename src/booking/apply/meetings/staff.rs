@@ -4,7 +4,7 @@ use crate::{
     accounts::account::{Role, User},
     apply::Applier,
     bookings::booking::Booking,
-    format,
+    gate,
     ids::{GroupId, SeriesId, SpaceId, UserId},
     keys::{
         self,
@@ -92,7 +92,7 @@ impl Applier<'_> {
     /// Call this for every account that is saved.
     pub(in crate::apply) fn index_staff(&mut self, user: &User) {
         if user.role != Role::Member
-            && format::has_meetings(self.stamp.format)
+            && self.is_enabled(gate::HAS_MEETINGS)
             && keys::IS_STAFF_INDEXED.get(self.store).is_some()
         {
             keys::STAFF.insert(self.store, ((), user.id));

@@ -5,6 +5,7 @@ use crate::{
     apply::{Applier, full},
     bookings::info::Guest,
     command::Actor,
+    gate,
     ids::{SpaceId, UserId, VisitorId},
     instant::{DAY_MS, Instant},
     keys::{
@@ -104,7 +105,7 @@ impl Applier<'_> {
             let visitor =
                 keys::VISITOR.get(self.store, id).expect("the index names visitors that exist");
             self.erase_visitor(&visitor);
-            if crate::format::reports_every_change(self.stamp.format) {
+            if self.is_enabled(gate::REPORTS_EVERY_CHANGE) {
                 self.record(visitor.space, EventKind::VisitorRemoved { visitor: id });
             }
         }

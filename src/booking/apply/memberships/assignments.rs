@@ -6,6 +6,7 @@ use crate::{
     accounts::identity::AccountEvent,
     apply::{Applier, full},
     format::Added,
+    gate,
     ids::{DeskId, UserId},
     instant::{Instant, Interval},
     keys,
@@ -76,7 +77,7 @@ impl Applier<'_> {
 
     /// Keeps the releases of a desk's present owner, and returns those that its next owner had, so that an Undo loses none.
     fn swap_releases(&mut self, desk: &Desk, next: Option<UserId>) -> Vec<Interval> {
-        if !crate::format::restores_releases(self.stamp.format) {
+        if !self.is_enabled(gate::RESTORES_RELEASES) {
             return Vec::new();
         }
         let now = self.now();

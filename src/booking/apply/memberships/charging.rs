@@ -6,7 +6,7 @@ use crate::{
     accounts::account::{User, UserStatus},
     apply::Applier,
     bookings::booking::Booking,
-    format,
+    gate,
     ids::UserId,
     keys::{
         self,
@@ -32,7 +32,7 @@ pub(super) const CHECKS_PER_MONTH: usize = 2;
 impl Applier<'_> {
     /// Notes that the months of a booking must be settled.
     pub(in crate::apply) fn mark_unsettled(&mut self, booking: &Booking, cause: SettlementCause) {
-        if booking.is_anonymous() || !format::has_allowances(self.stamp.format) {
+        if booking.is_anonymous() || !self.is_enabled(gate::HAS_ALLOWANCES) {
             return;
         }
         for month in CountedBooking::from(booking).months() {
@@ -68,7 +68,7 @@ impl Applier<'_> {
     fn has_nothing_to_refund(&self, old: &Booking, new: &Booking) -> bool {
         let is_charged = |month| keys::SETTLED_MONTH.get(self.store, (month, old.user)).is_some();
         new.cancelled_at.is_some()
-            && format::charges_by_date(self.stamp.format)
+            && self.is_enabled(gate::CHARGES_BY_DATE)
             && !CountedBooking::from(old).months().any(is_charged)
     }
 
@@ -91,7 +91,7 @@ impl Applier<'_> {
     pub(in crate::apply) fn charge_marked(&mut self) {
         for (key, cause) in std::mem::take(&mut self.unsettled) {
             match cause {
-                SettlementCause::NewTerms if format::charges_by_date(self.stamp.format) => {
+                SettlementCause::NewTerms if self.is_enabled(gate::CHARGES_BY_DATE) => {
                     self.settle_new_terms(key);
                 }
                 _ => self.settle_and_refund(key, cause, &[]),
@@ -119,13 +119,13 @@ impl Applier<'_> {
 
     /// Notes that a user has new terms from a month on. Returns the number of months that this touches.
     pub(super) fn mark_new_terms(&mut self, user: UserId, from: Month) -> usize {
-        if !format::has_allowances(self.stamp.format) {
+        if !self.is_enabled(gate::HAS_ALLOWANCES) {
             return 0;
         }
         let months = month::booked_from(self.store, user, from);
         for month in &months {
             let marked = ((user, *month), SettlementCause::NewTerms);
-            if !format::charges_by_date(self.stamp.format) || !self.unsettled.contains(&marked) {
+            if !self.is_enabled(gate::CHARGES_BY_DATE) || !self.unsettled.contains(&marked) {
                 self.unsettled.push(marked);
             }
         }
@@ -139,7 +139,7 @@ impl Applier<'_> {
         from: Month,
         mut after: Option<UserId>,
     ) {
-        let is_by_date = format::charges_by_date(self.stamp.format);
+        let is_by_date = self.is_enabled(gate::CHARGES_BY_DATE);
         let defaults = keys::settings::read(self.store, |it| {
             [from, Month::LAST].map(|month| it.default_plan_in(month))
         });
@@ -191,7 +191,7 @@ impl Applier<'_> {
 
     /// Call this for a booking that becomes anonymous, once it is off its user's timetables. Nothing is given back.
     pub(in crate::apply) fn keep_anonymous(&mut self, booking: &Booking) {
-        if !format::has_allowances(self.stamp.format) {
+        if !self.is_enabled(gate::HAS_ALLOWANCES) {
             return;
         }
         let user = booking.user;
@@ -202,7 +202,7 @@ impl Applier<'_> {
             is_charged = keys::CHARGED_NO_SHOW.get(self.store, key).is_some();
             keys::CHARGED_NO_SHOW.delete(self.store, key);
         }
-        if !format::stores_sales(self.stamp.format) {
+        if !self.is_enabled(gate::KEEPS_ANONYMOUS_CHARGES) {
             return self.freeze_charges(booking);
         }
         for month in booked.months().filter(|_| is_charged) {

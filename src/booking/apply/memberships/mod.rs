@@ -12,10 +12,10 @@ mod teams;
 mod terms;
 
 use super::Applier;
-use crate::format::{self, Added};
+use crate::format::Added;
 use crate::{
     accounts::account::User,
-    keys,
+    gate, keys,
     memberships::{MembershipCommand, terms::MembershipChange},
     reply::{Outcome, Refusal},
 };
@@ -59,7 +59,7 @@ impl Applier<'_> {
     /// Takes the plan, the team, the passes and the desks from an account whose status has become erased. The caller saves the account.
     pub(super) fn end_membership(&mut self, user: &mut User) {
         // This month is still to be invoiced by its terms.
-        if format::has_allowances(self.stamp.format) {
+        if self.is_enabled(gate::HAS_ALLOWANCES) {
             let month = self.month();
             let last = (user.plan.0, user.team());
             keys::FORMER_MEMBERSHIP.keep_before(self.store, user.id, month.next(), &last);

@@ -3,7 +3,8 @@
 use crate::{
     accounts::identity::AccountEvent,
     apply::{Applier, check_version, full},
-    format::{self, Added},
+    format::Added,
+    gate,
     ids::MembershipPlanId,
     keys::{
         self,
@@ -67,7 +68,7 @@ impl Applier<'_> {
                 || self.is_default_plan(plan.id);
             let [before, after] = [&old, &plan].map(|it| Grant::of_plan(it, self.stamp.format));
             let has_new_charges = id.is_some()
-                && format::has_allowances(self.stamp.format)
+                && self.is_enabled(gate::HAS_ALLOWANCES)
                 && self.keep_grant(&keys::FORMER_PLAN, plan.id, &before, &after);
             if is_in_use && has_new_charges {
                 self.resettle(
@@ -104,7 +105,7 @@ impl Applier<'_> {
         if self.is_default_plan(id) {
             return Err(Refusal::PlanIsDefault);
         }
-        if format::has_allowances(self.stamp.format) {
+        if self.is_enabled(gate::HAS_ALLOWANCES) {
             keys::FORMER_PLAN.put(
                 self.store,
                 (id, Month::LAST),

@@ -3,7 +3,7 @@
 use super::charging::CHECKS_PER_MONTH;
 use crate::{
     apply::Applier,
-    format,
+    gate,
     ids::{TeamId, UserId},
     keys::{
         self,
@@ -28,7 +28,7 @@ impl Applier<'_> {
         cause: SettlementCause,
         saved: &[SavedDay],
     ) {
-        let is_by_date = format::charges_by_date(self.stamp.format);
+        let is_by_date = self.is_enabled(gate::CHARGES_BY_DATE);
         for (allowance, cover, difference) in
             self.settle_month((user, month), cause, saved).changes()
         {
@@ -64,7 +64,7 @@ impl Applier<'_> {
         for refund @ Refund { team, month, .. } in refunds {
             let sum = keys::TEAM_MONTH.get(self.store, (month, team)).unwrap_or_default();
             let has_overage = sum.keys().any(|(_, cover)| *cover != Cover::Included);
-            if has_overage && !format::charges_by_date(self.stamp.format) {
+            if has_overage && !self.is_enabled(gate::CHARGES_BY_DATE) {
                 self.resettle(AffectedUsers::Team(team), month, None);
             } else if has_overage || refund.was_spent {
                 self.pass_on(refund, None);

@@ -3,7 +3,7 @@
 use crate::{
     apply::Applier,
     bookings::booking::Booking,
-    format,
+    gate,
     ids::UserId,
     keys::{
         self,
@@ -22,7 +22,7 @@ use crate::{
 impl Applier<'_> {
     /// As [`Self::mark_new_terms`], for a change of this one user, before it is stored. It can be undone.
     pub(super) fn mark_own_new_terms(&mut self, user: UserId, from: Month) {
-        if format::charges_by_date(self.stamp.format) {
+        if self.is_enabled(gate::CHARGES_BY_DATE) {
             for month in month::booked_from(self.store, user, from) {
                 self.save_charges(user, month, SavedAction::NewTerms);
             }
@@ -32,7 +32,7 @@ impl Applier<'_> {
 
     /// Call this before one booking is cancelled. While the plan includes everything, charging again gives the same charges.
     pub(in crate::apply) fn save_for_restoring(&mut self, booking: &Booking) {
-        if !format::charges_by_date(self.stamp.format) {
+        if !self.is_enabled(gate::CHARGES_BY_DATE) {
             return;
         }
         for month in CountedBooking::from(booking).months() {
@@ -51,7 +51,7 @@ impl Applier<'_> {
 
     /// Call this once a cancelled booking is restored.
     pub(in crate::apply) fn restore_charges(&mut self, booking: &Booking) {
-        if !format::charges_by_date(self.stamp.format) {
+        if !self.is_enabled(gate::CHARGES_BY_DATE) {
             return;
         }
         for month in CountedBooking::from(booking).months() {

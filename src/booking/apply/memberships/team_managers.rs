@@ -5,7 +5,7 @@ use crate::{
     apply::{Applier, full},
     authorization::managed_team,
     command::Actor,
-    format,
+    gate,
     ids::{TeamId, TeamInvitationId, UserId},
     keys::{
         self,
@@ -139,7 +139,7 @@ impl Applier<'_> {
 
     /// Erases an address from the invitations of all teams.
     pub(in crate::apply) fn forget_team_invitations_to(&mut self, email: &Email) {
-        if format::has_allowances(self.stamp.format) {
+        if self.is_enabled(gate::HAS_ALLOWANCES) {
             for id in keys::TEAM_INVITATIONS_TO.get(self.store, email).unwrap_or_default() {
                 self.remove_team_invitation(id);
             }

@@ -3,7 +3,8 @@
 use crate::{
     accounts::{account::User, identity::AccountEvent},
     apply::{Applier, check_version, full},
-    format::{self, Added},
+    format::Added,
+    gate,
     ids::{TeamId, UserId, ZoneId},
     keys::{self, pending_work::AffectedUsers},
     memberships::{
@@ -130,7 +131,7 @@ impl Applier<'_> {
         from: Month,
     ) {
         let old = user.team.0;
-        let is_by_date = format::charges_by_date(self.stamp.format);
+        let is_by_date = self.is_enabled(gate::CHARGES_BY_DATE);
         let kept = old.filter(|it| Some(it.team) == team);
         let new = team.map(|team| TeamMembership {
             is_manager: is_manager.unwrap_or(kept.is_some_and(|it| it.is_manager)),
@@ -184,7 +185,7 @@ impl Applier<'_> {
 
     /// A new membership, or the one that has just ended by mistake.
     fn joining(&self, user: UserId, team: TeamId) -> TeamMembership {
-        let is_by_date = format::charges_by_date(self.stamp.format);
+        let is_by_date = self.is_enabled(gate::CHARGES_BY_DATE);
         let former =
             is_by_date.then(|| keys::FORMER_MEMBER.get(self.store, (team, user))?.ended).flatten();
         let resumed =

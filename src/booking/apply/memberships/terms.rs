@@ -6,7 +6,8 @@ use crate::{
         identity::AccountEvent,
     },
     apply::Applier,
-    format::{self, Added},
+    format::Added,
+    gate,
     ids::{MembershipPlanId, UserId},
     instant::DAY_MS,
     keys::{self, KeyPart, Table, pending_work::AffectedUsers},
@@ -28,7 +29,7 @@ impl Applier<'_> {
             Month::in_utc_at(now.minus_ms(DAY_MS))..=Month::in_utc_at(now.plus_ms(DAY_MS));
         let proposed = self.proposed_month.filter(|it| possible.contains(it));
         let month = proposed.unwrap_or_else(|| Month::in_utc_at(now));
-        if !format::stores_sales(self.stamp.format) {
+        if !self.is_enabled(gate::KEEPS_TERMS_BY_MONTH) {
             return month;
         }
         let months = ClosedMonths::get(self.store);
@@ -53,7 +54,7 @@ impl Applier<'_> {
         new: &Grant,
     ) -> bool {
         let month = self.month();
-        if !format::stores_sales(self.stamp.format) {
+        if !self.is_enabled(gate::KEEPS_TERMS_BY_MONTH) {
             history.keep_before(self.store, id, month, old);
             return !old.charges_like(new);
         }
@@ -72,7 +73,7 @@ impl Applier<'_> {
 
     /// Call this before a user's plan or team changes from a month on.
     pub(super) fn begin_new_terms(&mut self, user: &User, from: Month) {
-        if format::has_allowances(self.stamp.format) {
+        if self.is_enabled(gate::HAS_ALLOWANCES) {
             let former = (user.plan.0, user.team());
             keys::FORMER_MEMBERSHIP.keep_before(self.store, user.id, from, &former);
         }
@@ -155,7 +156,7 @@ impl Applier<'_> {
     ) {
         let month = self.month();
         let history = &keys::FORMER_MEMBERSHIP;
-        if format::stores_sales(self.stamp.format) {
+        if self.is_enabled(gate::KEEPS_TERMS_BY_MONTH) {
             history.keep_last_month(self.store, UserId::NOBODY, month, (old, None));
             match kept {
                 Some((_, plan)) => history.put(self.store, (UserId::NOBODY, month), &(plan, None)),

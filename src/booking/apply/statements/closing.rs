@@ -4,7 +4,7 @@ use crate::{
     accounts::{account::UserStatus, identity::AccountEvent},
     apply::Applier,
     bookings::booking::Booking,
-    format,
+    gate,
     instant::DAY_MS,
     keys,
     memberships::month::{CountedBooking, in_utc},
@@ -115,7 +115,7 @@ impl Applier<'_> {
 
     /// Saves the read for a month that has not ended anywhere.
     fn may_be_closed(&self, month: Month) -> bool {
-        format::stores_sales(self.stamp.format)
+        self.is_enabled(gate::HAS_STATEMENTS)
             && month < Month::in_utc_at(self.now().plus_ms(DAY_MS))
     }
 

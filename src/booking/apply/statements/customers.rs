@@ -3,7 +3,7 @@
 use crate::{
     apply::Applier,
     bookings::booking::Booking,
-    format,
+    gate,
     ids::CustomerId,
     keys,
     memberships::month::CountedBooking,
@@ -18,7 +18,7 @@ use crate::{
 impl Applier<'_> {
     /// Call this for a new booking, once its guest is stored.
     pub(in crate::apply) fn record_customer(&mut self, booking: &Booking) {
-        if !booking.has_no_host() || !format::stores_sales(self.stamp.format) {
+        if !booking.has_no_host() || !self.is_enabled(gate::KEEPS_INVOICE_NAMES) {
             return;
         }
         let mut id = UNNAMED;
@@ -53,7 +53,7 @@ impl Applier<'_> {
 
     /// `None` also for the guest of a member whose booking has become anonymous.
     pub(super) fn customer_of(&self, booking: &Booking) -> Option<CustomerId> {
-        let may_have = booking.has_no_host() && format::stores_sales(self.stamp.format);
+        let may_have = booking.has_no_host() && self.is_enabled(gate::KEEPS_INVOICE_NAMES);
         may_have.then(|| keys::CUSTOMER_OF_BOOKING.get(self.store, booking.id))?
     }
 

@@ -6,7 +6,7 @@ use crate::{
     accounts::account::UserStatus,
     apply::Applier,
     bookings::booking::Booking,
-    format,
+    gate,
     ids::{CustomerId, UserId},
     instant::DAY_MS,
     keys::{
@@ -34,7 +34,7 @@ impl Applier<'_> {
 
     /// Call this once an account is erased and its upcoming bookings are cancelled.
     pub(in crate::apply) fn keep_names(&mut self, user: UserId, contact: &Contact) {
-        if !format::stores_sales(self.stamp.format) {
+        if !self.is_enabled(gate::KEEPS_INVOICE_NAMES) {
             return;
         }
         self.charge_marked();

@@ -5,7 +5,7 @@ use crate::{
     accounts::account::{User, UserStatus},
     apply::Applier,
     command::UNDO_WITHIN_MS,
-    format,
+    gate,
     ids::{MembershipPlanId, TeamId, UserId},
     instant::Instant,
     keys,
@@ -19,10 +19,6 @@ use crate::{
 };
 
 impl Applier<'_> {
-    fn stores_sales(&self) -> bool {
-        format::stores_sales(self.stamp.format)
-    }
-
     /// Whether something from this date and time is so new that its reversal leaves no trace on a statement.
     fn can_take_back(&self, date: Option<LocalDate>, at: Instant) -> bool {
         date.is_some_and(|it| it >= self.today() || self.now().ms_since(at) <= UNDO_WITHIN_MS)
@@ -30,7 +26,9 @@ impl Applier<'_> {
 
     /// Records the sale of a pass, unless it is recorded. Without a plausible local date, the one in UTC counts.
     pub(in crate::apply) fn record_pass(&mut self, pass: &Pass, date: Option<LocalDate>) {
-        if !self.stores_sales() || keys::SOLD_PASS.get(self.store, (pass.user, pass.id)).is_some() {
+        if !self.is_enabled(gate::STORES_SALES)
+            || keys::SOLD_PASS.get(self.store, (pass.user, pass.id)).is_some()
+        {
             return;
         }
         let day = pass.created_at.day().number();
@@ -62,7 +60,7 @@ impl Applier<'_> {
         new: Option<MembershipPlanId>,
         from: Month,
     ) {
-        if !self.stores_sales() || user.status == UserStatus::Erased {
+        if !self.is_enabled(gate::STORES_SALES) || user.status == UserStatus::Erased {
             return;
         }
         // A timer has no local date, and makes a change on the first.
@@ -84,7 +82,7 @@ impl Applier<'_> {
 
     /// Records the last date of the plan that a user has in that date's month.
     pub(in crate::apply) fn end_plan(&mut self, user: UserId, last: LocalDate) {
-        if self.stores_sales() {
+        if self.is_enabled(gate::STORES_SALES) {
             let key = (Month::of(last), user);
             let mut dates = keys::PLAN_DATES.get(self.store, key).unwrap_or_default();
             dates.until = dates.until.or(Some(last));
@@ -112,7 +110,7 @@ impl Applier<'_> {
     }
 
     pub(in crate::apply) fn begin_assignment(&mut self, user: UserId, desk: &Desk) {
-        if !self.stores_sales() || sales::is_archived(self.store, desk) {
+        if !self.is_enabled(gate::STORES_SALES) || sales::is_archived(self.store, desk) {
             return;
         }
         let (recorded_on, period) = match self.last_assignment(user, desk) {
@@ -147,7 +145,7 @@ impl Applier<'_> {
 
     /// Call this once a desk or its space is archived or restored.
     pub(in crate::apply) fn follow_archiving(&mut self, desk: &Desk) {
-        match desk.owner().filter(|_| self.stores_sales()) {
+        match desk.owner().filter(|_| self.is_enabled(gate::STORES_SALES)) {
             Some(user) if sales::is_archived(self.store, desk) => {
                 self.end_assignment(user, desk, false);
             }
@@ -157,7 +155,7 @@ impl Applier<'_> {
     }
 
     pub(in crate::apply) fn begin_team_period(&mut self, team: TeamId) {
-        if self.stores_sales() {
+        if self.is_enabled(gate::STORES_SALES) {
             let period = SalesPeriod::starting(self.today());
             keys::TEAM_PERIOD.put(self.store, team, &Some(period));
         }
@@ -165,7 +163,7 @@ impl Applier<'_> {
 
     /// A team that is deleted on its first day was never there, unless it has charges.
     pub(in crate::apply) fn end_team_period(&mut self, team: TeamId) {
-        if self.stores_sales() {
+        if self.is_enabled(gate::STORES_SALES) {
             let today = self.today();
             let first = self.month();
             let old = keys::TEAM_PERIOD.get(self.store, team).flatten();

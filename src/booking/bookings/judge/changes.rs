@@ -8,7 +8,7 @@ use crate::{
     View,
     bookings::{booking::Booking, waitlist::HOLD_MS},
     command::Actor,
-    format,
+    gate,
     ids::{DeskId, index_of},
     instant::{Interval, MINUTE_MS},
     keys,
@@ -35,7 +35,7 @@ pub fn may_decline(View { store, now, format }: View<'_>, actor: Actor, booking:
         let group = booking.group.and_then(|id| keys::GROUP.get(store, id));
         booking.accepted.0.is_none() && group.is_some_and(|it| it.organiser != booking.user)
     };
-    let is_current = format::lets_late_promotions_be_declined(format);
+    let is_current = gate::LETS_LATE_PROMOTIONS_BE_DECLINED.is_enabled(format);
     let length_ms = booking.interval.length_ms();
     let slot_ms = length_ms / u64::from(booking.slots.max(1));
     let period_ms = if booking.check_in.is_some() || booking.unavailable.0.is_some() {
@@ -45,7 +45,7 @@ pub fn may_decline(View { store, now, format }: View<'_>, actor: Actor, booking:
     } else {
         slot_ms
     };
-    format::lets_seats_be_declined(format)
+    gate::LETS_SEATS_BE_DECLINED.is_enabled(format)
         && actor == Actor::Member(booking.user)
         && booking.is_active()
         && booking.checked_in_at.is_none()
@@ -74,7 +74,7 @@ impl<'a> Case<'a> {
     /// The booking that moves, in the formats that judge a change on what it adds.
     pub(super) fn changed(&self) -> Option<&'a Booking> {
         let moving = self.candidate.moving?;
-        format::judges_changes_on_what_they_add(self.format).then_some(moving.booking)
+        gate::JUDGES_CHANGES_ON_WHAT_THEY_ADD.is_enabled(self.format).then_some(moving.booking)
     }
 
     pub(super) fn only_shrinks(&self) -> bool {

@@ -3,7 +3,7 @@
 use crate::{
     View,
     bookings::{booking::Booking, info::MAX_OPEN_GUESTS},
-    format,
+    gate,
     ids::{BookingId, DeskId, UserId},
     keys,
     meetings::attendee::Person,
@@ -63,7 +63,8 @@ pub(crate) fn check_capacity<'a>(
         return Ok(());
     }
     let desk = keys::DESK.get(store, desk).ok_or(Refusal::NotFound(RecordKind::Desk))?;
-    let organiser = keys::USER.get(store, organiser).filter(|_| format::counts_recipients(format));
+    let organiser =
+        keys::USER.get(store, organiser).filter(|_| gate::SEATS_ORGANISERS_ONCE.is_enabled(format));
     let own = organiser.and_then(|it| it.email);
     let others = people.iter().filter(|it| own.is_none() || it.email != own);
     match desk.capacity.0 {

@@ -4,7 +4,7 @@ use super::{Case, Verdict, kept, only_shrinks};
 use crate::{
     accounts::account::User,
     bookings::origin::Applies,
-    format,
+    gate,
     ids::UserId,
     instant::{HOUR_MS, Interval},
     keys,
@@ -40,7 +40,7 @@ impl Case<'_> {
 
     /// The host whose allowances and assigned desk a guest may use.
     fn host(&self) -> Option<UserId> {
-        (self.candidate.host).filter(|_| format::treats_guests_as_their_hosts(self.format))
+        (self.candidate.host).filter(|_| gate::TREATS_GUESTS_AS_THEIR_HOSTS.is_enabled(self.format))
     }
 
     /// The user whose allowances the candidate may use: its own, or a guest's host.
@@ -52,7 +52,7 @@ impl Case<'_> {
         let month = self.candidate.placement.month();
         let mut ids = [month, month.next()].map(|month| user.plan_in(month));
         // Promotion counts the keys that it reads, so an older format must read no more than it did.
-        if ids.contains(&None) && format::has_allowances(self.format) {
+        if ids.contains(&None) && gate::HAS_ALLOWANCES.is_enabled(self.format) {
             let defaults = keys::settings::read(self.store, |it| {
                 [month, month.next()].map(|month| it.default_plan_in(month))
             });
@@ -68,7 +68,7 @@ impl Case<'_> {
     fn membership(&self) -> Option<&Membership> {
         let read = || {
             let user = self.host().unwrap_or(self.candidate.user);
-            let user = format::has_membership_plans(self.format).then_some(user)?;
+            let user = gate::HAS_MEMBERSHIP_PLANS.is_enabled(self.format).then_some(user)?;
             self.membership_of(&keys::USER.get(self.store, user)?)
         };
         self.membership.get_or_init(read).as_deref()
@@ -95,7 +95,7 @@ impl Case<'_> {
         if self.plans().any(refuses) {
             return kept(self.only_shrinks(), || Refusal::NotInPlan);
         }
-        let is_kept = format::has_allowances(self.format)
+        let is_kept = gate::HAS_ALLOWANCES.is_enabled(self.format)
             && user != UserId::NOBODY
             && is_kept_from(self.store, user, &self.desk);
         kept(!is_kept || self.only_shrinks(), || Refusal::TeamsOnly)
@@ -157,7 +157,7 @@ impl Case<'_> {
             (!leaves && !returns).then(|| CountedBooking::from(&approved))?
         } else {
             let waits = self.needs_approval() && !old.is_pending() && old.hold.is_none();
-            (waits && format::remembers_approvals(self.format))
+            (waits && gate::REMEMBERS_APPROVALS.is_enabled(self.format))
                 .then(|| CountedBooking::from(old))?
         };
         let new = self.as_booked().next()?;
@@ -167,7 +167,7 @@ impl Case<'_> {
 
     /// A candidate is refused if it adds to the overage that no allowance permits, while it waits or afterwards.
     pub(super) fn allowances(&self) -> Verdict {
-        let payer = self.payer().filter(|_| format::has_allowances(self.format));
+        let payer = self.payer().filter(|_| gate::HAS_ALLOWANCES.is_enabled(self.format));
         let Some(user) = payer.filter(|_| self.membership().is_some()) else {
             return Verdict::Satisfied;
         };

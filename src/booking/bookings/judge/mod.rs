@@ -37,7 +37,7 @@ use super::{booking::Booking, origin::Policy};
 use crate::{
     View,
     command::{GridRefusal, Placement},
-    format,
+    gate,
     ids::{BookingId, SpaceId, UserId},
     instant::{DAY_MS, HOUR_MS, Instant, Interval, MINUTE_MS},
     keys::{self, desk_timetable::Taken},
@@ -588,7 +588,7 @@ impl<'a> Case<'a> {
     /// Whether it is longer than a week. From format 7, that is the local week in which it starts, if the clocks go back in it.
     pub(crate) fn is_over_a_week(&self) -> bool {
         let local_week_ms = self.candidate.placement.week.length_ms();
-        let longest_ms = if format::follows_local_weeks(self.format) {
+        let longest_ms = if gate::FOLLOWS_LOCAL_WEEKS.is_enabled(self.format) {
             local_week_ms.clamp(WEEK_MS, MAX_BOOKING_MS)
         } else {
             WEEK_MS

@@ -3,7 +3,7 @@
 use super::{Case, Verdict, WEEK_MS, kept};
 use crate::{
     bookings::booking::Booking,
-    format,
+    gate,
     ids::{BookingId, ZoneId},
     instant::{HOUR_MS, Interval, UtcDay},
     keys::{self, user_timetable::Stay},
@@ -92,7 +92,7 @@ impl Case<'_> {
         // A placement has only the week of its start, so a clock change within the next week is not known here.
         let next = Interval::new(week.ends(), week.ends().plus_ms(WEEK_MS)).ok();
         let next = next.filter(|next| {
-            format::follows_local_weeks(self.format) && next.overlaps(self.interval())
+            gate::FOLLOWS_LOCAL_WEEKS.is_enabled(self.format) && next.overlaps(self.interval())
         });
         let mut weeks = std::iter::once(week).chain(next);
         kept(
@@ -112,7 +112,7 @@ impl Case<'_> {
     /// The user's time in a week, with the candidate. In format 6, a booking counts whole in the week in which it starts.
     fn booked_ms(&self, week: Interval) -> u64 {
         let in_week = |interval: Interval| {
-            if format::follows_local_weeks(self.format) {
+            if gate::FOLLOWS_LOCAL_WEEKS.is_enabled(self.format) {
                 interval.intersection(week)
             } else {
                 week.contains(interval.starts()).then_some(interval)

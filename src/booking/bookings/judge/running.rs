@@ -4,7 +4,7 @@ use super::{Case, MIN_BOOKING_MS, may_change};
 use crate::{
     View,
     bookings::{booking::Booking, origin::Applies},
-    format,
+    gate,
     instant::{Interval, MINUTE_MS},
     reply::Refusal,
 };
@@ -20,7 +20,7 @@ pub(crate) fn may_move(
     booking: &Booking,
     View { now, format, .. }: View<'_>,
 ) -> Result<(), Refusal> {
-    if format::allows_running_bookings(format) && booking.is_running(now) {
+    if gate::ALLOWS_RUNNING_BOOKINGS.is_enabled(format) && booking.is_running(now) {
         return Ok(());
     }
     may_change(booking, now)
@@ -37,7 +37,7 @@ impl<'a> Case<'a> {
     /// The booking that moves, if it is running.
     pub(super) fn running(&self) -> Option<&'a Booking> {
         let booking = self.candidate.moving?.booking;
-        (format::allows_running_bookings(self.format) && booking.is_running(self.now))
+        (gate::ALLOWS_RUNNING_BOOKINGS.is_enabled(self.format) && booking.is_running(self.now))
             .then_some(booking)
     }
 
@@ -80,7 +80,7 @@ impl<'a> Case<'a> {
 
     /// Whether the caller is allowed the running slot at this desk, as far as rule 4 goes.
     pub(crate) fn may_book_running_slot(&self) -> bool {
-        format::allows_running_bookings(self.format)
+        gate::ALLOWS_RUNNING_BOOKINGS.is_enabled(self.format)
             && (self.candidate.policy.running_slot)
                 .holds(self.rules.book_running_slot.0 == Some(true))
     }
@@ -92,7 +92,7 @@ impl<'a> Case<'a> {
                 || booking.zone == self.desk.zone
                 || self.context.zone.minimum_notice_minutes.is_none()
         };
-        format::allows_running_bookings(self.format)
+        gate::ALLOWS_RUNNING_BOOKINGS.is_enabled(self.format)
             && self.interval().starts() <= self.now
             && (self.running().is_some_and(is_here) || self.always_has_running_slot())
     }

@@ -6,6 +6,7 @@ use mesto_api::bookings::wire::info::CancelRequest;
 use mesto_booking::{
     accounts::account::Role,
     bookings::{booking::Booking, group_and_series::MAX_SERIES_BOOKINGS},
+    gate,
     meetings::{Decision, approval::Approval},
     query::MAX_PAGE_ITEMS,
     text::Notice as Reason,
@@ -117,7 +118,7 @@ fn series_form(ctx: &PageContext, booking: &Booking, all: &[ListedBooking]) -> M
         .map(|it| &it.shown.details.booking)
         .filter(|it| it.series.is_some() && it.series == booking.series);
     let dates = Vec::from_iter(dates.map(|it| format!("{}:{}", it.id, it.version)));
-    let series = booking.series.filter(|_| ctx.service().has_invitations());
+    let series = booking.series.filter(|_| ctx.service().is_enabled(gate::HAS_SERIES_DETAILS));
     html! { @if dates.len() > 1 {
         @let hidden = html! {
             (ctx.hidden_fields())

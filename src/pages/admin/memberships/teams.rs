@@ -3,7 +3,7 @@
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_api::{memberships::wire::team::TeamPatch, problem::Problem};
-use mesto_booking::{accounts::account::User, memberships::team::Team};
+use mesto_booking::{accounts::account::User, gate, memberships::team::Team};
 use mesto_service::{
     Failure, Staff,
     accounts::{
@@ -168,7 +168,7 @@ fn member_row(ctx: &PageContext, user: &User) -> Markup {
                 @if is_manager { (button("manages_team", "no", "team-unmake-manager")) } @else { (button("manages_team", "yes", "team-make-manager")) }
                 " " (button("team", "", "team-remove"))
             }
-            @if user.next_team.0.is_none() && ctx.service().has_statements() { form method="post" action=(people::path(user)) data-send {
+            @if user.next_team.0.is_none() && ctx.service().is_enabled(gate::HAS_STATEMENTS) { form method="post" action=(people::path(user)) data-send {
                 (ctx.hidden_fields())
                 input type="hidden" name="version" value=(user.version);
                 input type="hidden" name=(TERMS_FROM) value=(NEXT_MONTH);

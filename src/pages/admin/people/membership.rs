@@ -4,6 +4,7 @@ use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_api::{memberships::wire::pass::NewPass, problem::Problem};
 use mesto_booking::{
+    gate,
     memberships::{
         allowance::{Allowance, Unit},
         charges::AllowanceSource,
@@ -180,7 +181,7 @@ pub(super) fn passes(
                 form.stack method="post" action=(action) data-send {
                     (ctx.hidden_fields())
                     div.allowance { (fields::terms(ctx, sent, "", (Some(&usual), false))) (expiry.show(ctx, sent.map(|(_, problem)| problem))) }
-                    @if ctx.service().has_statements() { (name.show(ctx, sent.map(|(_, problem)| problem))) }
+                    @if ctx.service().is_enabled(gate::HAS_STATEMENTS) { (name.show(ctx, sent.map(|(_, problem)| problem))) }
                     p.hint { (locale.t("pass-hint")) }
                     button { (locale.t("pass-give")) }
                 }

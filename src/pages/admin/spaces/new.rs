@@ -8,6 +8,7 @@ use mesto_api::{
     spaces::wire::{DayHours, HoursBody, RulesBody, SpaceDocument, VisibilityBody},
 };
 use mesto_booking::{
+    gate,
     instant::MINUTE_MS,
     spaces::{
         calendar::DAY_MINUTES,
@@ -167,7 +168,7 @@ pub(in crate::admin) async fn create(
     require_valid(wrong)?;
     let slug = form.optional("slug").map(|slug| slug.trim().to_owned());
     // A cluster that is not upgraded yet has neither private spaces nor bookings of the running slot.
-    let is_upgraded = mesto_booking::format::has_private_spaces(service.replica().format());
+    let is_upgraded = service.is_enabled(gate::HAS_PRIVATE_SPACES);
     let document = SpaceDocument {
         slug: slug.unwrap_or_else(|| suggest_slug(&form.text("name"))),
         name: form.text("name"),

@@ -4,6 +4,7 @@ use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_booking::{
     format::Added,
+    gate,
     ids::TeamId,
     settings::{RetentionChange, USUAL_INVOICE_NAMES_DAYS},
     statements::{
@@ -62,7 +63,8 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
     let search = PersonSearch::new(&typed);
     let month = statement.month;
     let settings = service.settings(admin, Consistency::LOCAL).await?.value;
-    let offers_names = settings.invoice_names_days.0.is_none() && service.has_statements();
+    let offers_names =
+        settings.invoice_names_days.0.is_none() && service.is_enabled(gate::HAS_STATEMENTS);
     let waiting = service.month_to_close(admin).await?.filter(|it| *it < month);
 
     let is_found = |it: &&PayerStatement| {
@@ -137,8 +139,8 @@ fn status(ctx: &PageContext, statement: &Statement, waiting: Option<Month>) -> M
     html! {
         @if statement.closed_at.is_some() { p.hint { (locale.t("statement-closed-why")) } }
         @else if !statement.has_ended {
-            p.hint { (locale.t("statement-hint")) @if ctx.service().has_statements() { " " (locale.t("problem-month-not-ended-why")) } @if let Some(month) = waiting { " " a href=(path_of(month)) { (with_month("statement-waits", month)) } } }
-        } @else if ctx.service().has_statements() {
+            p.hint { (locale.t("statement-hint")) @if ctx.service().is_enabled(gate::HAS_STATEMENTS) { " " (locale.t("problem-month-not-ended-why")) } @if let Some(month) = waiting { " " a href=(path_of(month)) { (with_month("statement-waits", month)) } } }
+        } @else if ctx.service().is_enabled(gate::HAS_STATEMENTS) {
             details.card #close {
                 summary { (with_month("statement-close", statement.month)) "…" }
                 form.stack method="post" action={ "/admin/statements/" (statement.month) "/close" } data-send {

@@ -3,6 +3,7 @@
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_api::{problem::Problem, statements::wire::statement::WaiveRequest};
+use mesto_booking::gate;
 use mesto_booking::query::BookingDetails;
 use mesto_service::bookings::booking_list::ListedBooking;
 
@@ -31,8 +32,8 @@ pub(crate) fn link(ctx: &PageContext, details: &BookingDetails, back: &str) -> M
     let booking = &details.booking;
     let word = ctx.locale.t("waive");
     let has_payer = !booking.is_anonymous() || booking.is_guest();
-    let may =
-        ctx.caller().is_some_and(|it| it.manages(booking.space)) && ctx.service().has_statements();
+    let may = ctx.caller().is_some_and(|it| it.manages(booking.space))
+        && ctx.service().is_enabled(gate::HAS_STATEMENTS);
     let href = links::with_query(
         &format!("/admin/bookings/{}/waive", booking.id),
         [("back", back.to_owned())],

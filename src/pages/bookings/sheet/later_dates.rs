@@ -7,6 +7,7 @@ use mesto_booking::{
     Refusal,
     bookings::{group_and_series::Series, recurrence::Frequency},
     format::Added,
+    gate,
     ids::BookingId,
     meetings::attendee::Person,
     spaces::calendar::LocalDate,
@@ -92,7 +93,7 @@ impl Sheet<'_> {
                     label.chip { input type="radio" name=(SCOPE) value=(value) checked[is_chosen]; span { (locale.t(id)) } }
                 }
             }
-            @if ctx.service().has_invitations() { div.later-dates {
+            @if ctx.service().is_enabled(gate::HAS_SERIES_DETAILS) { div.later-dates {
                 @if !is_monthly(series) { (weekday_chips(ctx, |number| weekdays.iter().any(|it| it == WEEKDAYS[number]))) }
                 (until.show(ctx, problem))
             } }

@@ -6,6 +6,7 @@ use mesto_api::problem::{Code, Problem};
 use mesto_booking::{
     Interval,
     bookings::judge::Verdict,
+    gate,
     memberships::balance::AllowanceUse,
     spaces::layout::{Desk, DeskKind, Space},
     statistics::Month,
@@ -333,7 +334,8 @@ impl Sheet<'_> {
             "description",
             old.and_then(|it| it.description.as_ref()).map(Description::as_str),
         );
-        let has_details = self.every().is_none() || ctx.service().has_invitations();
+        let has_details =
+            self.every().is_none() || ctx.service().is_enabled(gate::HAS_SERIES_DETAILS);
         let is_new_meeting =
             shown.asked.is_room && shown.place.is_named && old.is_none() && problem.is_none();
         html! { div.stack #sheet-details data-part { @if has_details {
@@ -378,7 +380,7 @@ impl Sheet<'_> {
         let may_exceed = shown.rights.is_staff()
             && old.is_none()
             && self.every().is_none()
-            && ctx.service().has_statements();
+            && ctx.service().is_enabled(gate::HAS_STATEMENTS);
         let verb = match () {
             () if self.changed_series().is_some() => "series-change-confirm",
             () if shown.refused.is_some_and(|it| !it.parts.is_empty()) => "series-without",
@@ -441,7 +443,7 @@ impl Sheet<'_> {
                     a href=(another_desk(space, *time, Some(desk.hall), old.map(|it| it.id))) { (locale.t_of("another-desk", desk.kind(), &[])) }
                 }
             }
-            @if self.entry == Entry::Staff && ctx.service().has_statements() { a href={ "/admin/spaces/" (space.details.slug) "/visit" } { (locale.t("visit")) } }
+            @if self.entry == Entry::Staff && ctx.service().is_enabled(gate::HAS_STATEMENTS) { a href={ "/admin/spaces/" (space.details.slug) "/visit" } { (locale.t("visit")) } }
             @if let Some(back) = links::own(&self.form.text(BACK)) { a href=(back) { (locale.t("back")) } }
             @else if let Some(old) = old { a href={ "/bookings/" (old.id) } { (locale.t("back")) } }
         } }

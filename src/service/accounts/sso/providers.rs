@@ -6,7 +6,8 @@ use mesto_booking::{
         sso::{DEFAULT_SESSION_HOURS, Provider, ProviderSettings, SsoCommand},
     },
     acme::PrivateKey,
-    format::{Added, since},
+    format::Added,
+    gate,
     ids::{MembershipPlanId, ProviderId},
     query,
     text::{MailDomain, Name},
@@ -79,7 +80,7 @@ impl Service {
         request: &ProviderRequest,
         expected_version: Option<u32>,
     ) -> Result<Indexed<Provider>, Failure> {
-        self.require_format(since::IDENTITY_PROVIDERS).await?;
+        self.require_format(gate::HAS_IDENTITY_PROVIDERS.format()).await?;
         let proposed = match Box::pin(self.checked_settings(admin, id, request)).await {
             Ok((old, settings)) => {
                 let provider = old.map(|old| (old.id, expected_version.unwrap_or(old.version)));

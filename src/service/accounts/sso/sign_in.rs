@@ -9,7 +9,8 @@ use mesto_booking::{
         second_factor::FactorProof,
         sso::{Assertion, Denial, MAX_SUBJECT_BYTES, Provider, ProviderSignIn, SsoCommand},
     },
-    format::{self, Added},
+    format::Added,
+    gate,
     ids::UserId,
     query::{self, MAX_PAGE_ITEMS, SsoAccount},
     text::{ClientLabel, Name},
@@ -150,7 +151,7 @@ impl Service {
         next: &str,
         invite: Option<&str>,
     ) -> Result<(Started, String), Stopped> {
-        let invite = invite.filter(|_| self.replica.format() >= format::since::EMAILED_INVITES);
+        let invite = invite.filter(|_| self.is_enabled(gate::HAS_EMAILED_INVITES));
         let provider = self.provider_numbered(number).await?;
         let started = Started {
             next: next.to_owned(),

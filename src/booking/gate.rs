@@ -1,0 +1,224 @@
+//! Feature gates: everything that a cluster does only from some [format](crate::format) on.
+//!
+//! Nodes of two builds run side by side during an upgrade, and old logs are replayed by new builds. Both must come to the
+//! same result, so a new decision takes effect only once the cluster's format has reached its gate.
+//!
+//! A gate is named for one decision. Code asks a gate, and never compares a format with a number.
+
+/// The format from which a feature or a decision is in effect.
+#[derive(Clone, Copy, Debug)]
+pub struct Gate(u32);
+
+impl Gate {
+    /// Whether a cluster, a log entry or a disk in `format` has reached this gate.
+    #[must_use]
+    pub const fn is_enabled(self, format: u32) -> bool {
+        format >= self.0
+    }
+
+    /// The first format in which the gate is enabled.
+    #[must_use]
+    pub const fn format(self) -> u32 {
+        self.0
+    }
+}
+
+// Format 7.
+
+/// Whether the running slot can be booked, and a running booking can be changed.
+pub const ALLOWS_RUNNING_BOOKINGS: Gate = Gate(7);
+/// Whether weekly hours and the longest booking follow the local week.
+pub const FOLLOWS_LOCAL_WEEKS: Gate = Gate(7);
+/// Whether users can have membership plans.
+pub const HAS_MEMBERSHIP_PLANS: Gate = Gate(7);
+/// Whether a space can be private.
+pub const HAS_PRIVATE_SPACES: Gate = Gate(7);
+/// Whether a desk that a booking has left is remembered as booked.
+pub const REMEMBERS_FORMER_DESKS: Gate = Gate(7);
+/// Whether commands that add halls and desks carry the names that their proposer saw.
+pub const CHECKS_NAMES_SEEN: Gate = Gate(7);
+/// Whether a cluster without accounts gets the defaults of a new one.
+pub const HAS_DEFAULTS_OF_NEW_CLUSTERS: Gate = Gate(7);
+/// Whether passwords are hashed in one Unicode form.
+pub const NORMALIZES_PASSWORDS: Gate = Gate(7);
+/// Whether the outbox stores an outage, counts what it pushes out, and holds more emails.
+pub const HAS_LARGE_OUTBOX: Gate = Gate(7);
+/// Whether texts are limited in characters, so that they may have more than two bytes for each.
+pub const HAS_WIDE_TEXT: Gate = Gate(7);
+/// Whether a data key can wrap other keys, and keys can be rotated.
+pub const HAS_DATA_KEY: Gate = Gate(7);
+/// Whether there are imports in batches, and accounts without a password.
+pub const HAS_IMPORTS: Gate = Gate(7);
+/// Whether a logo and the pictures of halls can be stored.
+pub const HAS_IMAGES: Gate = Gate(7);
+/// Whether there is single sign-on.
+pub const HAS_IDENTITY_PROVIDERS: Gate = Gate(7);
+/// Whether there is a setting against common passwords.
+pub const REFUSES_COMMON_PASSWORDS: Gate = Gate(7);
+/// Whether there are settings for how long data is kept.
+pub const HAS_RETENTION: Gate = Gate(7);
+/// Whether the records of ACME can be stored.
+pub const HAS_ACME: Gate = Gate(7);
+/// Whether there are read-only members and join tokens. `mesto-raft` has the same gate.
+pub const HAS_ADMISSIONS: Gate = Gate(7);
+
+// Format 8.
+
+/// Whether a session from a provider ends a set time after its sign-in.
+pub const LIMITS_PROVIDER_SESSIONS: Gate = Gate(8);
+/// Whether copied invitation links and webhooks end with their administrator's right.
+pub const ENDS_ACCESS_WITH_ITS_MAKER: Gate = Gate(8);
+/// Whether imports, groups and waitlists refuse an account with an unproven address.
+pub const WITHHOLDS_FROM_UNPROVEN: Gate = Gate(8);
+/// Whether a refused group is judged again by what its organiser may know.
+pub const HIDES_COLLEAGUES_IN_CONFLICTS: Gate = Gate(8);
+/// Whether erasing an account sets a timer that removes the stored replies of that day.
+pub const SWEEPS_REPLIES_AFTER_ERASURE: Gate = Gate(8);
+/// Whether an imported booking can be a guest's.
+pub const IMPORTS_GUESTS: Gate = Gate(8);
+/// Whether a booking that has ended can be imported at a desk that is out of service.
+pub const IMPORTS_HISTORY_OF_INACTIVE_DESKS: Gate = Gate(8);
+/// Whether [`Command::RestoreBooking`](crate::Command::RestoreBooking) exists.
+pub const RESTORES_BOOKINGS: Gate = Gate(8);
+/// Whether a change of a space's time zone begins a [recount](crate::spaces::recount).
+pub const RECOUNTS_AFTER_TIME_ZONE_CHANGE: Gate = Gate(8);
+/// Whether a change of a booking is judged only on the time and desk that it adds, and keeps the
+/// check-in.
+pub const JUDGES_CHANGES_ON_WHAT_THEY_ADD: Gate = Gate(8);
+/// Whether a slot can be booked once the block in it has ended.
+pub const IGNORES_ENDED_BLOCKS: Gate = Gate(8);
+/// Whether a guest's booking counts as its host's at an assigned desk and at a desk's code.
+pub const TREATS_GUESTS_AS_THEIR_HOSTS: Gate = Gate(8);
+/// Whether a guest who got an email is told of a release, and of a change that an unverified host
+/// makes.
+pub const KEEPS_GUESTS_INFORMED: Gate = Gate(8);
+/// Whether a seat in somebody else's group can be cancelled until check-in.
+pub const LETS_SEATS_BE_DECLINED: Gate = Gate(8);
+/// Whether staff can seat a guest who has no host.
+pub const HAS_GUESTS_WITHOUT_HOSTS: Gate = Gate(8);
+/// Whether accounts have phone numbers.
+pub const HAS_PHONE_NUMBERS: Gate = Gate(8);
+/// Whether members and staff can change an address, so that a password reset must end what the
+/// former one could do.
+pub const CHANGES_ADDRESSES: Gate = Gate(8);
+/// Whether bookings are charged to allowances, and former plans and teams are remembered.
+pub const HAS_ALLOWANCES: Gate = Gate(8);
+/// Whether there are [meetings](crate::meetings), and with them an index of staff.
+pub const HAS_MEETINGS: Gate = Gate(8);
+/// Whether the configuration of mail, backup and webhooks can be stored.
+pub const HAS_CLUSTER_CONFIG: Gate = Gate(8);
+/// Whether every node knows the configuration key `cluster.self_repair`.
+pub const HAS_SELF_REPAIR: Gate = Gate(8);
+/// Whether there is a setting that lets the front desk search members.
+pub const HAS_FRONT_DESK_SEARCH: Gate = Gate(8);
+/// Whether a build that supports this format sends reports about its node to the others.
+pub const SENDS_NODE_REPORTS: Gate = Gate(8);
+
+// Format 9.
+
+/// Whether a group, a waitlist entry, a change of a series and a booking by a desk's code can carry
+/// answers.
+pub const TAKES_ANSWERS_EVERYWHERE: Gate = Gate(9);
+/// Whether a waitlist entry remembers that staff made it.
+pub const TRUSTS_WAITS_BY_STAFF: Gate = Gate(9);
+/// Whether a team's refund is passed on after all bookings of a group or series, so that it takes
+/// none of their ids.
+pub const REFUNDS_AFTER_ALL_PARTS: Gate = Gate(9);
+/// Whether an invitation stays with an unverified address that an account leaves, and a decline
+/// outlasts a removal.
+pub const KEEPS_INVITATIONS_WITH_ADDRESSES: Gate = Gate(9);
+/// Whether an erasure reaches every attendee, guest, requester and visitor with the account's
+/// address.
+pub const ERASES_ADDRESSES_EVERYWHERE: Gate = Gate(9);
+/// Whether the daily limit counts only first emails to guests and attendees. The mailer merges and
+/// limits the later ones.
+pub const ALWAYS_EMAILS_CHANGES: Gate = Gate(9);
+/// Whether a suspension ends the invitations that a team's manager has made.
+pub const ENDS_INVITATIONS_ON_SUSPENSION: Gate = Gate(9);
+/// Whether a new password and a suspension end emailed links and a lockout, and invited staff keep
+/// their second factor.
+pub const ENDS_LINKS_AND_LOCKOUTS: Gate = Gate(9);
+/// Whether upcoming bookings are [reviewed](crate::bookings::review) after an edit of their desk or
+/// its opening hours.
+pub const REVIEWS_BOOKINGS: Gate = Gate(9);
+/// Whether a user's bookings and the groups that they organise are indexed by time.
+pub const INDEXES_HISTORY: Gate = Gate(9);
+/// Whether [former layouts](crate::spaces::former) are kept for the statistics.
+pub const KEEPS_FORMER_LAYOUTS: Gate = Gate(9);
+/// Whether a booking that the waitlist makes too late for the cancellation deadline can be
+/// declined, and that right, like a seat's, ends soon after the start.
+pub const LETS_LATE_PROMOTIONS_BE_DECLINED: Gate = Gate(9);
+/// Whether a seat that has moved to another time stays when its group is cancelled, and an
+/// organiser without a seat is emailed.
+pub const FOLLOWS_GROUPS: Gate = Gate(9);
+/// Whether a desk's releases come back if it is assigned to their owner again.
+pub const RESTORES_RELEASES: Gate = Gate(9);
+/// Whether the bookings that a block cancels get a notice.
+pub const EXPLAINS_BLOCKS: Gate = Gate(9);
+/// Whether there are webhook events for every change, such as erased details and removed visitors.
+pub const REPORTS_EVERY_CHANGE: Gate = Gate(9);
+/// Whether plans, passes, teams and assigned desks are stored as sales, for the
+/// [statement](crate::statements).
+pub const STORES_SALES: Gate = Gate(9);
+/// Whether charging tells past dates from later ones, counts a no-show that is booked again once,
+/// and can be undone.
+pub const CHARGES_BY_DATE: Gate = Gate(9);
+/// Whether an approved booking stays reserved while a change waits, and staff are told of new
+/// answers.
+pub const REMEMBERS_APPROVALS: Gate = Gate(9);
+/// Whether the daily limit counts outside addresses instead of emails.
+pub const COUNTS_RECIPIENTS: Gate = Gate(9);
+/// Whether whoever made a booking can [undo](crate::bookings::undo) it.
+pub const LETS_MAKERS_UNDO: Gate = Gate(9);
+/// Whether an invitation to register can verify its address, or be used through an identity
+/// provider.
+pub const HAS_EMAILED_INVITES: Gate = Gate(9);
+/// Whether a bulk cancel can keep its time closed by a block with a notice.
+pub const HAS_BLOCK_NOTICES: Gate = Gate(9);
+/// Whether there are closed months, waivers, and terms that begin with the next month.
+pub const HAS_STATEMENTS: Gate = Gate(9);
+/// Whether a [recount](crate::spaces::recount) keeps the date of a booking that has started.
+pub const RECOUNT_KEEPS_PAST_DATES: Gate = Gate(9);
+/// Whether an account records the date on which it joined.
+pub const RECORDS_JOINING_DATES: Gate = Gate(9);
+/// Whether an anonymised booking still counts in its month, so that the sums of a statement stay.
+pub const KEEPS_ANONYMOUS_CHARGES: Gate = Gate(9);
+/// Whether each month keeps the terms that it had, with the access that its plan gave.
+pub const KEEPS_TERMS_BY_MONTH: Gate = Gate(9);
+/// Whether the names of customers and of erased members are kept for invoices.
+pub const KEEPS_INVOICE_NAMES: Gate = Gate(9);
+/// Whether staff can record a past visit, and undo that.
+pub const RECORDS_VISITS: Gate = Gate(9);
+/// Whether a ping or a new URL ends a webhook's wait for its next attempt.
+pub const WEBHOOK_EDITS_END_BACKOFF: Gate = Gate(9);
+/// Whether a webhook's new filter reaches no earlier event.
+pub const WEBHOOK_FILTERS_SKIP_OLD_EVENTS: Gate = Gate(9);
+/// Whether a replay from an index drops the single replays that wait.
+pub const WEBHOOK_REPLAYS_DROP_SINGLE_ONES: Gate = Gate(9);
+/// Whether a display books up to two hours, instead of one.
+pub const DISPLAYS_BOOK_TWO_HOURS: Gate = Gate(9);
+/// Whether a room can have a description, a photo and rules of its own.
+pub const HAS_ROOM_DETAILS: Gate = Gate(9);
+/// Whether an organiser who is also an attendee takes one of the room's seats.
+pub const SEATS_ORGANISERS_ONCE: Gate = Gate(9);
+/// Whether cancelling without a reason removes the reason of an earlier cancellation.
+pub const ERASES_OLD_CANCEL_REASONS: Gate = Gate(9);
+/// Whether attendees reply and opt out, are asked again after a move, and keep the room by checking
+/// in.
+pub const HAS_ATTENDEE_REPLIES: Gate = Gate(9);
+/// Whether a series can have 106 dates, instead of 40.
+pub const HAS_LONG_SERIES: Gate = Gate(9);
+/// Whether a series is one event, with details, a changeable pattern and one approval.
+pub const HAS_SERIES_DETAILS: Gate = Gate(9);
+/// Whether a space can have a postal address.
+pub const HAS_SPACE_ADDRESSES: Gate = Gate(9);
+/// Whether a member can be invited to a meeting by name.
+pub const INVITES_BY_NAME: Gate = Gate(9);
+/// Whether a booking can have a description.
+pub const HAS_DESCRIPTIONS: Gate = Gate(9);
+/// Whether a room can have a calendar feed.
+pub const HAS_ROOM_FEEDS: Gate = Gate(9);
+/// Whether the link of a public request carries its details, such as the requester's language.
+pub const HAS_PUBLIC_REQUEST_DETAILS: Gate = Gate(9);
+/// Whether an archive's segments name their hashes, and a second writer begins a branch.
+pub const ARCHIVES_BRANCH: Gate = Gate(9);
