@@ -7,6 +7,7 @@
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
+use crate::format::Added;
 use crate::{
     Stamp,
     accounts::{
@@ -52,7 +53,7 @@ pub fn reset_time(store: &mut dyn StoreMut, now: Instant) {
         shift_back(&mut token.created_at, &mut token.expires_at, now);
     });
     let limit_sign_in = |identity: &mut LinkedIdentity| {
-        identity.signed_in_at.0 = identity.signed_in_at.0.map(|at| at.min(now));
+        identity.signed_in_at = Added(identity.signed_in_at.map(|at| at.min(now)));
     };
     update(store, keys::identity_of_user::KIND, limit_sign_in);
     update(store, keys::INVITE.kind, |invite: &mut Invite| {
@@ -97,7 +98,7 @@ fn reset_statements(store: &mut dyn StoreMut, now: Instant) {
         it.first = it.from.map_or(it.first.min(month), Month::of);
     };
     update(store, keys::USER.kind, |it: &mut User| {
-        bring_back(&mut it.joined_on.0);
+        bring_back(&mut it.joined_on);
     });
     update(store, keys::TEAM_PERIOD.kind, |it: &mut Option<SalesPeriod>| {
         it.iter_mut().for_each(reset_period);
@@ -144,7 +145,7 @@ fn reset_memberships(store: &mut dyn StoreMut, now: Instant) {
         }
     }
     update(store, keys::USER.kind, |user: &mut User| {
-        if let Some(team) = &mut user.team.0 {
+        if let Some(team) = user.team.as_mut() {
             team.joined_at = team.joined_at.min(now);
         }
     });

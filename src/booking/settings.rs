@@ -100,7 +100,7 @@ impl RetentionChange {
         if is_outside(self.anonymize_after_days.flatten(), ANONYMIZE_AFTER_DAYS) {
             return Err(Invalid::AnonymizeAfter);
         }
-        if is_outside(self.invoice_names_days.0, INVOICE_NAMES_DAYS) {
+        if is_outside(self.invoice_names_days.get(), INVOICE_NAMES_DAYS) {
             return Err(Invalid::InvoiceNames);
         }
         Ok(())
@@ -111,20 +111,20 @@ impl Settings {
     /// The default plan in the current month or a later one.
     #[must_use]
     pub fn default_plan_in(&self, month: Month) -> Option<MembershipPlanId> {
-        match self.former_default_plan.0 {
+        match self.former_default_plan.get() {
             Some((last, former)) if month <= last => former,
-            _ => self.default_plan.0,
+            _ => self.default_plan.get(),
         }
     }
 
     #[must_use]
     pub fn guest_retention_days(&self) -> u16 {
-        self.guest_retention_days.0.unwrap_or(DEFAULT_GUEST_RETENTION_DAYS)
+        self.guest_retention_days.unwrap_or(DEFAULT_GUEST_RETENTION_DAYS)
     }
 
     #[must_use]
     pub fn refuses_common_passwords(&self) -> bool {
-        self.refuse_common_passwords.0 == Some(true)
+        self.refuse_common_passwords.get() == Some(true)
     }
 }
 

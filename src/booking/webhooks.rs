@@ -465,7 +465,7 @@ impl Webhook {
     /// The administrator or operator by whose right the webhook gets events.
     #[must_use]
     pub fn owner(&self) -> Actor {
-        self.taken_over_by.0.unwrap_or_else(|| self.creator())
+        self.taken_over_by.unwrap_or_else(|| self.creator())
     }
 
     pub(crate) fn set_owner(&mut self, owner: Actor) {

@@ -31,7 +31,7 @@ pub(crate) fn logo_url(logo: ImageId) -> String {
 pub(crate) fn hall_image_url(hall: &Hall) -> Option<String> {
     let space = hall.space;
     let id = hall.id;
-    let image = hall.image.0?;
+    let image = hall.image.get()?;
     Some(format!("/spaces/{space}/halls/{id}/image?v={image}"))
 }
 

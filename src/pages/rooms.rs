@@ -72,7 +72,7 @@ pub(crate) async fn page(
                 p { (traits(ctx, &room.desk).join(", ")) }
                 (about(ctx, &room.desk))
                 @if !room.desk.active { p.alert { (locale.t("unavailable-out-of-service")) } }
-                @if details.rules.approval.0.is_some() { p.fine { (locale.t("approval-needed")) } }
+                @if details.rules.approval.is_some() { p.fine { (locale.t("approval-needed")) } }
                 @if ctx.caller().is_some() { (crate::meetings::room_feed::link(ctx, id)) }
                 @else if week.request_link.is_some() { p { a.button.main href=(week.new_booking_link()) { (locale.t("request-ask")) } } }
             }

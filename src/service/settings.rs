@@ -48,7 +48,7 @@ impl Service {
     /// For how many days after a month's end its lines keep the name of a deleted account.
     #[must_use]
     pub fn invoice_names_days(&self) -> u16 {
-        let read = self.read_local(|view| self.settings_in(view).invoice_names_days.0);
+        let read = self.read_local(|view| self.settings_in(view).invoice_names_days.get());
         read.ok().and_then(|it| it.value).unwrap_or(0)
     }
 
@@ -100,10 +100,10 @@ impl Service {
         // The defaults of retention need no new format either.
         let mut wanted = change.retention;
         // An older format keeps no names, which is what 0 asks for.
-        if wanted.invoice_names_days.0 == Some(0) && !self.is_enabled(gate::HAS_STATEMENTS) {
+        if wanted.invoice_names_days.get() == Some(0) && !self.is_enabled(gate::HAS_STATEMENTS) {
             wanted.invoice_names_days = Added(None);
         }
-        let is_default = wanted.invoice_names_days.0.is_none()
+        let is_default = wanted.invoice_names_days.is_none()
             && wanted.anonymize_after_days.flatten().is_none()
             && wanted.guest_retention_days.is_none_or(|days| days == DEFAULT_GUEST_RETENTION_DAYS);
         let retention = if wanted == RetentionChange::default() {

@@ -136,13 +136,13 @@ pub(crate) fn audit(world: &World) {
         let now = Instant::from_ms(*now_ms);
         history::check(&store, &stored_state.bookings, now)?;
         history::check_marks(&store, &stored_state.bookings, now)?;
-        let days = query::settings(&store).anonymize_after_days.0;
+        let days = query::settings(&store).anonymize_after_days.get();
         retention::check_pass(&stored_state.bookings, &stored_state.timers, days, *now_ms)?;
         for booking in stored_state.bookings.values() {
             if booking.is_anonymous() && !booking.is_guest() {
                 world.shared.count(Event::Anonymized);
             }
-            if booking.approval.0 == Some(Approval::Expired) {
+            if booking.approval.get() == Some(Approval::Expired) {
                 world.shared.count(Event::RequestExpired);
             }
         }
@@ -348,7 +348,7 @@ impl Stored {
             HEAD => self.ledger.head = codec::decode(value)?,
             HALL => {
                 let hall: Hall = codec::decode(value)?;
-                self.images.shown.extend(hall.image.0);
+                self.images.shown.extend(hall.image.get());
                 let zones = hall.zones.into_iter();
                 let ruled = zones.filter(|zone| zone.name.as_str() == RULES_ZONE);
                 self.ruled_zones.extend(ruled.map(|zone| zone.id));

@@ -108,7 +108,7 @@ fn demands_meeting_email(store: &dyn Store, event: &Event, now: Instant) -> bool
         EventKind::StaffEmailDue { booking, user } => query::booking(store, booking)
             .zip(query::user(store, user))
             .is_some_and(|(booking, user)| {
-                booking.approval.0 == Some(Approval::Pending)
+                booking.approval.get() == Some(Approval::Pending)
                     && user.role == Role::FrontDesk(booking.space)
             }),
         EventKind::AttendeeArrived { booking, number } => {

@@ -42,7 +42,7 @@ impl MailMetrics {
         for (family, state, count) in [
             (&self.booking_emails, "waiting", outbox.waiting.into()),
             (&self.booking_emails, "failed", outbox.dead.into()),
-            (&self.booking_emails, "pushed_out", outbox.pushed_out.0.unwrap_or(0)),
+            (&self.booking_emails, "pushed_out", outbox.pushed_out.unwrap_or(0)),
             (&self.token_emails, "waiting", queue.waiting as u64),
             (&self.token_emails, "failed", queue.failed),
         ] {

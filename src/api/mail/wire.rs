@@ -163,7 +163,7 @@ impl OutboxBody {
             worked_off: index_of(outbox.cursor),
             waiting: outbox.waiting,
             dead: outbox.dead,
-            pushed_out: outbox.pushed_out.0.unwrap_or(0),
+            pushed_out: outbox.pushed_out.unwrap_or(0),
             outage: outage.map(|Outage { since, reason }| MailOutageBody {
                 since: show_utc(since),
                 cause: reason.cause.name(),

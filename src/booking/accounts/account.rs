@@ -131,7 +131,7 @@ impl User {
 
     #[must_use]
     pub fn privacy(&self) -> Privacy {
-        self.privacy.0.unwrap_or_default()
+        self.privacy.unwrap_or_default()
     }
 
     #[must_use]
@@ -190,8 +190,8 @@ pub struct SigningKey {
 
 impl SigningKey {
     #[must_use]
-    pub const fn is_revoked(&self) -> bool {
-        self.revoked_at.0.is_some()
+    pub fn is_revoked(&self) -> bool {
+        self.revoked_at.is_some()
     }
 }
 

@@ -69,7 +69,7 @@ pub struct ProviderSettings {
 impl ProviderSettings {
     #[must_use]
     pub fn session_hours(&self) -> u16 {
-        self.session_hours.0.unwrap_or(DEFAULT_SESSION_HOURS)
+        self.session_hours.unwrap_or(DEFAULT_SESSION_HOURS)
     }
 
     /// When a sign-in through this provider stops counting.
@@ -80,13 +80,13 @@ impl ProviderSettings {
 
     #[must_use]
     pub fn tokens_lapse(&self) -> bool {
-        self.tokens_lapse.0 == Some(true)
+        self.tokens_lapse.get() == Some(true)
     }
 
     /// Whether the setting is on. It has no effect without a list of domains.
     #[must_use]
     pub fn trusts_unverified_emails(&self) -> bool {
-        self.trust_unverified_emails.0 == Some(true) && !self.domains.is_empty()
+        self.trust_unverified_emails.get() == Some(true) && !self.domains.is_empty()
     }
 }
 

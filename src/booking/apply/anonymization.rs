@@ -35,7 +35,8 @@ impl Applier<'_> {
 
     /// Takes one step, unless the setting is off.
     pub(super) fn anonymize_some(&mut self) {
-        let Some(days) = keys::SETTINGS.get_or_default(self.store).anonymize_after_days.0 else {
+        let Some(days) = keys::SETTINGS.get_or_default(self.store).anonymize_after_days.get()
+        else {
             return;
         };
         let progress = keys::anonymization::get(self.store).expect("it is stored with its timer");

@@ -21,7 +21,7 @@ impl Applier<'_> {
             guest.timer_due = self.now().plus_ms(DAY_MS);
             self.arm(super::guests::erasure_timer(to, guest.timer_due));
         }
-        if to.info.0.is_some() {
+        if to.info.is_some() {
             keys::booking_info::put(self.store, to, &info);
         }
     }
@@ -51,7 +51,7 @@ impl Applier<'_> {
         if let Some(guest) = info.guest {
             self.disarm(super::guests::erasure_timer(booking, guest.timer_due));
         }
-        if let Some(token) = info.request_token.0 {
+        if let Some(token) = info.request_token.get() {
             keys::BOOKING_BY_REQUEST.delete(self.store, token);
         }
         keys::booking_info::put(self.store, booking, &BookingInfo::default());

@@ -241,7 +241,7 @@ impl Applier<'_> {
         let booking = keys::BOOKING.get(self.store, BookingId::from_number(timer.id));
         let mut booking = booking.expect("a timer names a booking that exists");
         let rules = self.rules_of(&booking);
-        if booking.unavailable.0.is_some() {
+        if booking.unavailable.is_some() {
             self.cancel(booking);
             return;
         }
@@ -254,7 +254,7 @@ impl Applier<'_> {
             self.commit(&mut booking);
             return self.record_details_changed(&booking);
         }
-        if rules.charge_no_shows.0.is_some() {
+        if rules.charge_no_shows.is_some() {
             self.charge_no_show(&booking);
         }
         booking.released_at = Some(self.now());

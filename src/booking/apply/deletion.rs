@@ -93,10 +93,10 @@ impl Applier<'_> {
             }
             *records += self.delete_desk(&desk);
         }
-        if hall.image.0.is_some() && *records >= MAX_RECORDS {
+        if hall.image.is_some() && *records >= MAX_RECORDS {
             return false;
         }
-        *records += self.delete_image(hall.image.0);
+        *records += self.delete_image(hall.image.get());
         for zone in &hall.zones {
             self.set_zone_rules(hall.space, zone.id, &ZoneRules::default());
         }
@@ -110,7 +110,7 @@ impl Applier<'_> {
     /// Deletes a desk and takes it out of its blocks. Returns how many records that took.
     fn delete_desk(&mut self, desk: &Desk) -> usize {
         let blocks = crate::query::blocks_of_desk(self.store, desk);
-        let photo = desk.room.0.as_ref().and_then(|it| it.photo);
+        let photo = desk.room.as_ref().and_then(|it| it.photo);
         let records = 1 + blocks.len() + self.delete_image(photo);
         for mut block in blocks {
             block.desks.retain(|other| *other != desk.id);

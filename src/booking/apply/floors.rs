@@ -58,7 +58,7 @@ impl Applier<'_> {
             zones,
             version: old_version,
             archived: Added(None),
-            image: Added(old.as_ref().and_then(|old| old.image.0)),
+            image: Added(old.as_ref().and_then(|old| old.image.get())),
         };
         let drafts = drafts(floor.desks, &hall.zones);
         let moved = self.put_floor_desks(&hall, drafts);

@@ -115,7 +115,7 @@ impl Applier<'_> {
             return Err(full(MAX_HALLS_PER_SPACE));
         }
         let id = id.unwrap_or_else(|| self.make_hall(space));
-        let image = Added(old.as_ref().and_then(|old| old.image.0));
+        let image = Added(old.as_ref().and_then(|old| old.image.get()));
         let zones = self.put_zones(space, old.as_ref(), draft.zones);
         let name = draft.name;
         let plan = draft.plan;
@@ -163,7 +163,7 @@ impl Applier<'_> {
         hall: Option<HallId>,
     ) -> Result<(), Refusal> {
         let is_current = |seen| seen == query::names_digest(self.store, space, hall);
-        if seen.0.is_none_or(is_current) {
+        if seen.is_none_or(is_current) {
             return Ok(());
         }
         let space = space.or_else(|| keys::HALL_BY_ID.get(self.store, hall?));

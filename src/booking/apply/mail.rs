@@ -1,6 +1,7 @@
 //! Mail outbox changes: advancing the cursor, and retrying or dropping failed emails.
 
 use super::Applier;
+use crate::format::Added;
 use crate::{
     gate,
     ids::{EmailId, UserId},
@@ -74,8 +75,8 @@ impl Applier<'_> {
     fn report_outage(&mut self, reason: Option<OutageReason>) -> Result<Outcome, Refusal> {
         self.require_system()?;
         let mut outbox = keys::MAIL_OUTBOX.get_or_default(self.store);
-        let since = outbox.outage.0.map_or(self.now(), |outage| outage.since);
-        outbox.outage.0 = reason.map(|reason| Outage { since, reason });
+        let since = outbox.outage.map_or(self.now(), |outage| outage.since);
+        outbox.outage = Added(reason.map(|reason| Outage { since, reason }));
         keys::MAIL_OUTBOX.put(self.store, &outbox);
         Ok(Outcome::Done)
     }
@@ -158,7 +159,7 @@ impl Applier<'_> {
         let dead = all.iter().filter(|email| email.retry_at.is_none());
         let too_many = outbox.dead - limit;
         if self.is_enabled(gate::HAS_LARGE_OUTBOX) {
-            *outbox.pushed_out.0.get_or_insert(0) += u64::from(too_many);
+            *outbox.pushed_out.get_or_insert(0) += u64::from(too_many);
         }
         for email in dead.take(usize::from(too_many)) {
             self.forget_failed(outbox, email);

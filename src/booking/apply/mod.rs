@@ -213,7 +213,7 @@ impl<'a> Applier<'a> {
         }
         let index = self.stamp.index;
         self.actor = actor;
-        (self.proposed_month, self.timing) = (month.0, timing.0);
+        (self.proposed_month, self.timing) = (month.get(), timing.get());
         let is_empty = matches!(command, Command::Noop);
         let mut result = match caught_up {
             Err(refusal) if !is_empty => Err(refusal),
@@ -368,14 +368,20 @@ impl<'a> Applier<'a> {
                 self.put_invitation_token(user, hash, expires_at)
             }
             Command::CreateBlock { space, block, cancel_bookings, notice, spares_started } => self
-                .create_block(space, block, cancel_bookings, notice.0, spares_started.0.is_some()),
+                .create_block(
+                    space,
+                    block,
+                    cancel_bookings,
+                    notice.into_inner(),
+                    spares_started.is_some(),
+                ),
             Command::DeleteBlock { space, block } => self.delete_block(space, block),
             Command::ChangeUser { user, role, disabled, plan, details, expected_version } => {
                 let mut plan = plan;
-                let mut details = details.0.unwrap_or_default();
-                self.postpone_if_asked(user, &mut plan.0, &mut details.membership);
+                let mut details = details.into_inner().unwrap_or_default();
+                self.postpone_if_asked(user, &mut plan, &mut details.membership);
                 self.check_details(user, role, &details, expected_version)?;
-                self.change_user(user, role, disabled, plan.0, expected_version)?;
+                self.change_user(user, role, disabled, plan.get(), expected_version)?;
                 Ok(Outcome::User(self.change_details(user, details)))
             }
             Command::PutFloor { space, hall, floor, expected_version, names_seen } => {
@@ -388,23 +394,31 @@ impl<'a> Applier<'a> {
             Command::Access(command) => self.decide_access(command),
             Command::CheckIn { booking } => self.check_in(booking),
             Command::JoinWaitlist { for_user, wanted, placements, hold, answers } => {
-                self.join_waitlist(for_user, wanted, placements, hold, answers.0)
+                self.join_waitlist(for_user, wanted, placements, hold, answers.into_inner())
             }
             Command::LeaveWaitlist { wait } => self.leave_waitlist(wait),
             Command::ConfirmHold { wait } => self.confirm_hold(wait),
             Command::ResolveWaitlist { space, waits } => self.resolve_waitlist(space, waits),
             Command::CheckInAtDesk { desk, code } => self.check_in_at_desk(desk, code),
             Command::BookAtDesk { desk, code, placement, answers, .. } => {
-                self.book_at_desk(desk, code, &placement, answers.0)
+                self.book_at_desk(desk, code, &placement, answers.into_inner())
             }
-            Command::CreateGroup { seats, answers } => self.create_group(&seats, answers.0),
+            Command::CreateGroup { seats, answers } => {
+                self.create_group(&seats, answers.into_inner())
+            }
             Command::CancelGroup { group } => self.cancel_group(group),
-            Command::CreateSeries { for_user, desk, rule, occurrences, answers, details } => {
-                self.create_series(for_user, desk, rule, &occurrences, answers.0, details.0)
-            }
+            Command::CreateSeries { for_user, desk, rule, occurrences, answers, details } => self
+                .create_series(
+                    for_user,
+                    desk,
+                    rule,
+                    &occurrences,
+                    answers.into_inner(),
+                    details.into_inner(),
+                ),
             Command::Meeting { command, .. } => self.decide_meeting(command),
             Command::CancelSeries { series, from, until } => {
-                self.cancel_series(series, from, until.0)
+                self.cancel_series(series, from, until.get())
             }
             Command::ChangeSeries { change, .. } => self.change_series(&change),
             Command::Mail(command) => self.decide_mail(command),

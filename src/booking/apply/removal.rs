@@ -51,9 +51,9 @@ impl TargetRecord {
 
     fn archived(&self) -> Option<Archived> {
         match self {
-            TargetRecord::Space(space) => space.archived.0,
-            TargetRecord::Hall(hall) => hall.archived.0,
-            TargetRecord::Desk(desk) => desk.archived.0,
+            TargetRecord::Space(space) => space.archived.get(),
+            TargetRecord::Hall(hall) => hall.archived.get(),
+            TargetRecord::Desk(desk) => desk.archived.get(),
         }
     }
 }
@@ -192,7 +192,7 @@ impl Applier<'_> {
             }
             TargetRecord::Hall(mut hall) => {
                 // The booking rules read a desk but not its hall, so each desk carries the mark.
-                let follows_hall = |desk: &Desk| desk.archived.0.is_none_or(|it| it.with_hall);
+                let follows_hall = |desk: &Desk| desk.archived.is_none_or(|it| it.with_hall);
                 let desks: Vec<Desk> = self.desks(&hall).filter(follows_hall).collect();
                 for desk in desks {
                     let with_hall = archived.map(|it| Archived { with_hall: true, ..it });

@@ -4,6 +4,7 @@
 //! booking of the old desk, so that the history and the statistics show which desk was used when.
 
 use super::{Applier, check_version};
+use crate::format::Added;
 use crate::{
     authorization::own_booking,
     bookings::{
@@ -60,7 +61,7 @@ impl Applier<'_> {
             window => window,
         };
         let used = used_before(old, new.interval);
-        new.waived_minutes.0 = new.waiver_after(used);
+        new.waived_minutes = Added(new.waiver_after(used));
         self.commit(&mut new);
         if let Some(interval) = used {
             let used = Booking {

@@ -54,12 +54,14 @@ impl Applier<'_> {
                 .map_or(old.front_desk_sees_members, |on| Added(on.then_some(()))),
             default_plan: default_plan.map_or(old.default_plan, Added),
             former_default_plan: old.former_default_plan,
-            invoice_names_days: Added(retention.invoice_names_days.0.or(old.invoice_names_days.0)),
+            invoice_names_days: Added(
+                retention.invoice_names_days.or(old.invoice_names_days.get()),
+            ),
         };
         if new.default_plan != old.default_plan {
             let month = self.month();
-            new.former_default_plan.0 =
-                self.postponed().map(|_| (month, old.default_plan_in(month)));
+            new.former_default_plan =
+                Added(self.postponed().map(|_| (month, old.default_plan_in(month))));
         }
         if new != old {
             new.version += 1;
@@ -67,7 +69,7 @@ impl Applier<'_> {
             self.note(AccountEvent::SettingsChanged { version: new.version });
         }
         if new.default_plan != old.default_plan {
-            self.default_plan_changed(old.default_plan.0, new.former_default_plan.0);
+            self.default_plan_changed(old.default_plan.get(), new.former_default_plan.get());
         }
         if new.anonymize_after_days != old.anonymize_after_days {
             self.restart_anonymization();

@@ -102,7 +102,7 @@ impl Applier<'_> {
         booking.checked_in_at = booking.checked_in_at.filter(|_| !booking.is_pending());
         self.accept_seat(&mut booking);
         self.reset_invitations(&booking);
-        if booking.info.0.is_some() {
+        if booking.info.is_some() {
             info.reason = None;
             // Admitted again, so that the email counts towards the host's limit.
             info.guest = info.guest.map(|guest| {

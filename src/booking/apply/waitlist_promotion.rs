@@ -507,7 +507,7 @@ impl Applier<'_> {
             return Offer::Unavailable;
         };
         let store = reads.reader(self.store);
-        let by_staff = wait.by_staff.0.is_some() || Authority::of(&user).manages(desk.space);
+        let by_staff = wait.by_staff.is_some() || Authority::of(&user).manages(desk.space);
         let admission = self.admission_of_wait(&store, wait.user, by_staff);
         let case = admission.case_at(desk, context, wait.placements.of(desk.zone));
         let admitted = match case.admit() {

@@ -85,12 +85,12 @@ impl Booking {
     /// The kind of its desk when the booking was made or last moved.
     #[must_use]
     pub fn kind(&self) -> DeskKind {
-        self.kind.0.unwrap_or_default()
+        self.kind.unwrap_or_default()
     }
 
     #[must_use]
     pub fn is_guest(&self) -> bool {
-        self.guest.0.is_some()
+        self.guest.is_some()
     }
 
     /// Whether it is for a guest who came on their own, or whose host is no longer recorded.
@@ -120,24 +120,24 @@ impl Booking {
     /// Whether it awaits the approval of staff.
     #[must_use]
     pub fn is_pending(&self) -> bool {
-        self.approval.0.is_some_and(Approval::is_pending)
+        self.approval.is_some_and(Approval::is_pending)
     }
 
     /// Its series, if calendars get that as one recurring event. A series from before format 9 has an event for each date.
     #[must_use]
     pub fn recurring_event(&self) -> Option<SeriesId> {
-        self.is_recurring.0.and(self.series)
+        self.is_recurring.and(self.series)
     }
 
     #[must_use]
     pub fn is_waived(&self) -> bool {
-        self.waived_minutes.0.is_some()
+        self.waived_minutes.is_some()
     }
 
     /// The rest of its waiver once a part stays behind at its old desk.
     pub(crate) fn waiver_after(&self, used: Option<Interval>) -> Option<u16> {
         let used = used.map_or(0, |it| it.length_ms() / MINUTE_MS);
-        let left = u64::from(self.waived_minutes.0?).checked_sub(used)?;
+        let left = u64::from(self.waived_minutes.get()?).checked_sub(used)?;
         u16::try_from(left).ok().filter(|it| *it > 0)
     }
 

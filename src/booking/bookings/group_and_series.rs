@@ -140,14 +140,14 @@ impl Group {
 impl Series {
     /// Puts the added ones of its bookings in their places.
     pub(crate) fn sort(&self, bookings: &mut [Booking]) {
-        if self.added.0.is_some() {
+        if self.added.is_some() {
             bookings.sort_by_key(|it| (it.interval.starts(), it.id));
         }
     }
 
     /// Its bookings, in order of time as it was made, and then the added ones.
     pub fn bookings(&self) -> impl Iterator<Item = BookingId> + use<> {
-        following(self.id.number(), self.size).chain(self.added.0.clone().unwrap_or_default())
+        following(self.id.number(), self.size).chain(self.added.cloned().unwrap_or_default())
     }
 }
 

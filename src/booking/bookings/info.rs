@@ -78,6 +78,6 @@ impl StoredGuest {
     /// Whether the guest was sent an email about the booking as it is now.
     #[must_use]
     pub fn is_informed(&self) -> bool {
-        self.emailed && self.missed_change.0.is_none()
+        self.emailed && self.missed_change.is_none()
     }
 }

@@ -139,7 +139,7 @@ impl fmt::Display for Recurrence {
             Frequency::Daily if self.weekdays == Weekdays::ALL => {}
             Frequency::Daily | Frequency::Weekly => write!(f, ";BYDAY={names}")?,
         }
-        if let Some(name) = self.week_start.0.and_then(|it| DAY_NAMES.get(usize::from(it))) {
+        if let Some(name) = self.week_start.and_then(|it| DAY_NAMES.get(usize::from(it))) {
             write!(f, ";WKST={name}")?;
         }
         if f.alternate() {

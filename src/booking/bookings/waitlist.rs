@@ -70,7 +70,7 @@ impl WantedDesks {
     /// The kind that is wanted. An entry for one desk takes it even if its kind changes.
     #[must_use]
     pub fn kind(&self) -> DeskKind {
-        self.kind.0.unwrap_or_default()
+        self.kind.unwrap_or_default()
     }
 
     /// Whether a desk matches, active or not.

@@ -71,7 +71,7 @@ pub(crate) fn member(
             .get(store, plan)
             .ok_or(Refusal::NotFound(RecordKind::MembershipPlan))?;
     }
-    let team = row.team.0.as_ref().map(|name| keys::TEAM_BY_NAME.get(store, name));
+    let team = row.team.as_ref().map(|name| keys::TEAM_BY_NAME.get(store, name));
     if team == Some(None) && keys::TEAM_COUNT.get_or_default(store) >= MAX_TEAMS {
         return Err(crate::apply::full(MAX_TEAMS));
     }
@@ -90,9 +90,9 @@ pub(crate) fn member(
     }
     let differs = role.is_some()
         || (row.name.is_some() && row.name != user.display_name)
-        || (row.plan.is_some() && row.plan != user.plan.0)
+        || (row.plan.is_some() && row.plan != user.plan.get())
         || team.is_some_and(|team| team.is_none() || team != user.team())
-        || (row.phone.0.is_some() && row.phone != user.phone);
+        || (row.phone.is_some() && row.phone != user.phone);
     if differs {
         check_proven(view, &user)?;
     }
@@ -219,7 +219,7 @@ fn stored(store: &dyn Store, space: SpaceId, row: &ImportRow) -> Option<Booking>
 
 /// Whether a stored booking is for the row's guest. Fields that the row omits or that have been erased are not compared.
 fn has_guest_of(store: &dyn Store, booking: &Booking, row: &BookingRow) -> bool {
-    let Some(guest) = &row.guest.0 else {
+    let Some(guest) = row.guest.as_ref() else {
         return true;
     };
     let stored = keys::booking_info::get(store, booking).guest;

@@ -74,7 +74,7 @@ pub struct BookingRow {
 
 impl BookingRow {
     fn is_guest(&self) -> bool {
-        self.guest.0.is_some()
+        self.guest.is_some()
     }
 }
 

@@ -22,10 +22,10 @@ const FORMER_ANSWERS: Table<BookingId, Option<Vec<Answer>>> = Table::new(0xf8);
 
 /// A booking's text, which is empty if it has none. A booking that never had any costs no read.
 pub(crate) fn get(store: &dyn Store, booking: &Booking) -> BookingInfo {
-    let stored = booking.info.0;
+    let stored = booking.info.get();
     let mut info =
         stored.and_then(|()| TABLE.get(store, (booking.user, booking.id))).unwrap_or_default();
-    if info.has_more.0.is_some() {
+    if info.has_more.is_some() {
         info.waiver_reason = WAIVER_REASON.get(store, booking.id).flatten();
         info.description = DESCRIPTION.get(store, booking.id).flatten();
         info.approved_answers = APPROVED_ANSWERS.get(store, booking.id).flatten();
@@ -42,7 +42,7 @@ pub(crate) fn put(store: &mut dyn StoreMut, booking: &Booking, info: &BookingInf
         || info.description.is_some()
         || info.approved_answers.is_some()
         || info.former_answers.is_some();
-    if has_more || TABLE.get(store, key).is_some_and(|it| it.has_more.0.is_some()) {
+    if has_more || TABLE.get(store, key).is_some_and(|it| it.has_more.is_some()) {
         WAIVER_REASON.put_unless_default(store, id, &info.waiver_reason);
         DESCRIPTION.put_unless_default(store, id, &info.description);
         APPROVED_ANSWERS.put_unless_default(store, id, &info.approved_answers);

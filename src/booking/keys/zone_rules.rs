@@ -4,6 +4,7 @@
 //! the hall's record, since a booking reads one zone's rules, not a floor plan, and since all of them would not fit.
 
 use super::table::Table;
+use crate::format::Added;
 use crate::{
     ids::{SpaceId, ZoneId},
     spaces::{
@@ -28,8 +29,8 @@ pub(crate) fn of_desk(store: &dyn Store, desk: &Desk) -> Option<ZoneRules> {
         return of_zone;
     };
     let mut rules = of_zone.unwrap_or_default();
-    rules.approval.0 = room.approval.map(Some).or(rules.approval.0);
-    rules.public_requests.0 = room.public_requests.map(Some).or(rules.public_requests.0);
+    rules.approval = Added(room.approval.map(Some).or(rules.approval.get()));
+    rules.public_requests = Added(room.public_requests.map(Some).or(rules.public_requests.get()));
     Some(rules)
 }
 

@@ -85,13 +85,13 @@ impl From<&Booking> for ApprovedAs {
             interval: it.interval,
             slots: it.slots,
             zone: it.zone,
-            kind: it.kind.0,
+            kind: it.kind.get(),
             local: it.local,
             check_in: it.check_in,
             checked_in_at: it.checked_in_at,
-            approval: it.approval.0,
-            unavailable: it.unavailable.0,
-            waived_minutes: it.waived_minutes.0,
+            approval: it.approval.get(),
+            unavailable: it.unavailable.get(),
+            waived_minutes: it.waived_minutes.get(),
         }
     }
 }
@@ -100,7 +100,7 @@ impl Booking {
     /// The booking that it returns to if its waiting change is not approved.
     #[must_use]
     pub fn as_approved(&self) -> Option<Booking> {
-        let it = self.approved_as.0.as_ref()?;
+        let it = self.approved_as.as_ref()?;
         Some(Booking {
             space: it.space,
             hall: it.hall,
@@ -124,7 +124,7 @@ impl Booking {
     #[must_use]
     pub fn first_start(&self) -> Instant {
         let own = self.interval.starts();
-        let approved = self.approved_as.0.as_ref();
+        let approved = self.approved_as.as_ref();
         approved.map_or(own, |it| own.min(it.interval.starts()))
     }
 

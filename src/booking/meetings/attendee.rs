@@ -33,7 +33,7 @@ impl Person {
         match (&self.email, &other.email) {
             (Some(own), Some(others)) => own == others,
             (None, None) => self.name == other.name,
-            _ => self.name == other.name && self.is_picked.0.or(other.is_picked.0).is_some(),
+            _ => self.name == other.name && self.is_picked.or(other.is_picked.get()).is_some(),
         }
     }
 
@@ -93,7 +93,7 @@ impl Attendee {
     #[must_use]
     pub fn response(&self) -> Option<Response> {
         match self.state {
-            Attendance::Invited => self.accepted.0.map(|()| Response::Accepted),
+            Attendance::Invited => self.accepted.map(|()| Response::Accepted),
             Attendance::Declined => Some(Response::Declined),
             Attendance::Removed => None,
         }

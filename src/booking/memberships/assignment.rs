@@ -55,13 +55,13 @@ impl Desk {
     /// The user to whom the desk is assigned.
     #[must_use]
     pub fn owner(&self) -> Option<UserId> {
-        Some(self.assignment.0.as_ref()?.owner)
+        Some(self.assignment.as_ref()?.owner)
     }
 
     /// When its owner lets others book it.
     #[must_use]
     pub fn releases(&self) -> &[Interval] {
-        self.assignment.0.as_ref().map_or(&[], |it| &it.releases)
+        self.assignment.as_ref().map_or(&[], |it| &it.releases)
     }
 
     /// Whether the desk is reserved for anyone other than `user` during any part of an interval. Time that has passed by `now` is

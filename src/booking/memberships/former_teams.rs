@@ -43,7 +43,7 @@ pub(super) fn release(
         let ended = keys::FORMER_MEMBER.get(store, (team, user)).and_then(|it| it.ended);
         let brief =
             ended.filter(|(it, left_at)| left_at.ms_since(it.joined_at) <= UNDO_TERMS_WITHIN_MS);
-        let joined = brief.and_then(|(it, _)| it.joined_index.0).unwrap_or(0);
+        let joined = brief.and_then(|(it, _)| it.joined_index.get()).unwrap_or(0);
         let left = keys::LEFT_TEAMS.get(store, (month, user)).unwrap_or_default();
         for wanted in days.iter_mut().filter(|it| !it.is_restored) {
             let was_member = left.iter().any(|(it, at)| *it == team && wanted.begins <= *at);

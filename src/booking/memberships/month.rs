@@ -43,7 +43,7 @@ impl From<&Booking> for CountedBooking {
             interval: booking.interval,
             local: booking.local,
             is_guest: booking.is_guest(),
-            waived_minutes: booking.waived_minutes.0.unwrap_or(0),
+            waived_minutes: booking.waived_minutes.unwrap_or(0),
             released_index: booking.released_at.map(|_| booking.index),
         }
     }
@@ -90,7 +90,7 @@ pub fn bookings(store: &dyn Store, user: UserId, month: Month) -> Vec<CountedBoo
 
 /// A booking with a waiting change can be found several times.
 fn add_charged(all: &mut Vec<CountedBooking>, booking: Booking) {
-    if booking.approved_as.0.is_none() {
+    if booking.approved_as.is_none() {
         all.push(CountedBooking::from(&booking));
     } else if all.iter().all(|it| it.id != booking.id) {
         all.extend(booking.as_charged().map(|it| CountedBooking::from(&it)));

@@ -52,7 +52,7 @@ impl MembershipPlan {
 
     #[must_use]
     pub fn allowances(&self) -> &[Allowance] {
-        self.allowances.0.as_deref().unwrap_or_default()
+        self.allowances.as_deref().unwrap_or_default()
     }
 
     fn includes(&self, desk: &Desk) -> bool {
@@ -91,10 +91,14 @@ impl PlanChange {
             zones: self.zones.unwrap_or(plan.zones),
             kinds: self.kinds.unwrap_or(plan.kinds),
             hours_per_month: self.hours_per_month.unwrap_or(plan.hours_per_month),
-            allowances: Added(self.allowances.0.or(plan.allowances.0).filter(|it| !it.is_empty())),
+            allowances: Added(
+                self.allowances
+                    .into_inner()
+                    .or(plan.allowances.into_inner())
+                    .filter(|it| !it.is_empty()),
+            ),
             charges_guests: self
                 .charges_guests
-                .0
                 .map_or(plan.charges_guests, |on| Added(on.then_some(()))),
             ..plan
         };

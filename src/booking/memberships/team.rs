@@ -104,13 +104,13 @@ impl TeamInvitation {
 impl User {
     #[must_use]
     pub fn team(&self) -> Option<TeamId> {
-        self.team.0.map(|it| it.team)
+        self.team.map(|it| it.team)
     }
 
     /// The team that the user manages, unless the account is suspended.
     #[must_use]
     pub fn managed_team(&self) -> Option<TeamId> {
-        let managed = self.team.0.filter(|it| it.is_manager && self.is_active());
+        let managed = self.team.filter(|it| it.is_manager && self.is_active());
         managed.map(|it| it.team)
     }
 }

@@ -105,9 +105,9 @@ impl Grant {
     /// Takes over a change from `old` to `new` that leaves allowances and kinds alone, so that it does not bring the next month's
     /// forward. Returns whether it is such a change.
     pub(crate) fn take_other_changes(&mut self, old: &Grant, new: &Grant) -> bool {
-        let [before, after] = [old, new].map(|it| it.access.0.clone().unwrap_or_default());
+        let [before, after] = [old, new].map(|it| it.access.cloned().unwrap_or_default());
         let is_other = old.charges_like(new) && before.kinds == after.kinds;
-        if let Some(own) = self.access.0.as_mut().filter(|_| is_other) {
+        if let Some(own) = self.access.as_mut().filter(|_| is_other) {
             if (&before.spaces, &before.zones) != (&after.spaces, &after.zones) {
                 (own.spaces, own.zones) = (after.spaces, after.zones);
             }
@@ -133,8 +133,8 @@ impl Access {
 impl From<MembershipPlan> for Grant {
     fn from(plan: MembershipPlan) -> Grant {
         Grant {
-            charges_guests: plan.charges_guests.0.is_some(),
-            allowances: plan.allowances.0.unwrap_or_default(),
+            charges_guests: plan.charges_guests.is_some(),
+            allowances: plan.allowances.into_inner().unwrap_or_default(),
             name: plan.name,
             access: Added(None),
         }
@@ -200,16 +200,16 @@ impl User {
     /// The user's own plan in the current month or a later one.
     #[must_use]
     pub fn plan_in(&self, month: Month) -> Option<MembershipPlanId> {
-        match self.next_plan.0 {
+        match self.next_plan.get() {
             Some(next) if next.from <= month => next.plan,
-            _ => self.plan.0,
+            _ => self.plan.get(),
         }
     }
 
     /// The user's team in the current month or a later one.
     #[must_use]
     pub fn team_in(&self, month: Month) -> Option<TeamId> {
-        match self.next_team.0 {
+        match self.next_team.get() {
             Some(next) if next.from <= month => next.team,
             _ => self.team(),
         }
@@ -219,7 +219,7 @@ impl User {
     #[must_use]
     pub fn first_month(&self) -> Month {
         let in_utc = || Month::in_utc_at(self.created_at);
-        self.joined_on.0.map_or_else(in_utc, Month::of)
+        self.joined_on.map_or_else(in_utc, Month::of)
     }
 }
 
@@ -262,7 +262,7 @@ pub fn plan_as_of(store: &dyn Store, id: MembershipPlanId, month: Month) -> Opti
     let Some(former) = keys::FORMER_PLAN.first_from(store, id, month) else {
         return present;
     };
-    let access = former.access.0.or(present.as_ref().map(Access::of));
+    let access = former.access.into_inner().or(present.as_ref().map(Access::of));
     let access = access.unwrap_or_default();
     Some(MembershipPlan {
         id,

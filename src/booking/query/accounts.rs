@@ -120,7 +120,7 @@ pub fn copied_invitations(
     user: UserId,
     maker: Actor,
 ) -> Vec<(TokenHash, OneTimeToken)> {
-    let is_makers = |token: &OneTimeToken| match token.copied_by.0 {
+    let is_makers = |token: &OneTimeToken| match token.copied_by.get() {
         Some(Copier::Admin { user, .. }) => maker == Actor::Member(user),
         Some(Copier::Operator) => maker == Actor::Operator,
         None => false,
@@ -134,7 +134,7 @@ pub fn copied_invitations(
 
 /// A copied link works only while its maker could copy it: the maker has been an administrator ever since, and the member is none.
 fn is_backed_by_its_maker(store: &dyn Store, token: &OneTimeToken) -> bool {
-    let has_right = match token.copied_by.0 {
+    let has_right = match token.copied_by.get() {
         None => return true,
         Some(Copier::Operator) => true,
         Some(Copier::Admin { user, term }) => keys::ADMIN_TERM.get(store, user) == Some(term),

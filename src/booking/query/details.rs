@@ -115,16 +115,17 @@ pub fn booking_details(
     let mut attendees = if has_account { super::attendees(store, &booking) } else { Vec::new() };
     let bulk_notice =
         (booking.cancelled_at).and_then(|_| keys::notice::get(store, booking.index, booking.id));
-    let has_text = booking.info.0.is_some() || bulk_notice.is_some();
+    let has_text = booking.info.is_some() || bulk_notice.is_some();
     let audience = has_text.then(|| reader.audience(store, &booking, &attendees));
     let is = |wanted| audience == Some(wanted);
     // Staff write the reason for declining, and every reason of a guest without a host.
     let is_requester = is(Guest) && booking.has_no_host();
-    let sees_reason =
-        is(Holder) || is_requester || is(Guest) && booking.approval.0 == Some(Approval::Declined);
+    let sees_reason = is(Holder)
+        || is_requester
+        || is(Guest) && booking.approval.get() == Some(Approval::Declined);
     let is_display = matches!(reader, DetailsReader::Display { .. });
-    let approved_desk = booking.approved_as.0.as_ref().and_then(|it| super::desk(store, it.desk));
-    let sees_answers = is(Holder) || is(Guest) && request_token.0.is_some();
+    let approved_desk = booking.approved_as.as_ref().and_then(|it| super::desk(store, it.desk));
+    let sees_answers = is(Holder) || is(Guest) && request_token.is_some();
     attendees.retain(|it| is(Holder) && it.state != Attendance::Removed);
     let is_staff = || match reader {
         DetailsReader::Account(actor) | DetailsReader::Proposer { actor, .. } => {
@@ -132,7 +133,7 @@ pub fn booking_details(
         }
         _ => false,
     };
-    for picked in attendees.iter_mut().filter(|it| it.person.is_picked.0.is_some() && !is_staff()) {
+    for picked in attendees.iter_mut().filter(|it| it.person.is_picked.is_some() && !is_staff()) {
         picked.person.email = None;
     }
     Some(BookingDetails {
@@ -143,9 +144,9 @@ pub fn booking_details(
         waiver_reason: waiver_reason.filter(|_| is(Holder)),
         description: description.filter(|_| is(Holder) || is(Attendee) && !is_display),
         approved_answers: approved_answers.filter(|_| is(Holder)),
-        language: language.0,
+        language: language.get(),
         approved_label: approved_desk.map(|it| it.label),
-        answers: answers.0.filter(|_| sees_answers).unwrap_or_default(),
+        answers: answers.into_inner().filter(|_| sees_answers).unwrap_or_default(),
         attendees,
         booking,
         desk_label: desk.label,

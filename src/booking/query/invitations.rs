@@ -108,9 +108,7 @@ pub fn invitation_token(
 /// Whether a member has accepted their invitation to a booking.
 #[must_use]
 pub fn has_accepted(store: &dyn Store, booking: &Booking, user: UserId) -> bool {
-    super::attendees(store, booking)
-        .iter()
-        .any(|it| it.user == Some(user) && it.accepted.0.is_some())
+    super::attendees(store, booking).iter().any(|it| it.user == Some(user) && it.accepted.is_some())
 }
 
 /// Whether an outside address wants no invitations.
@@ -125,7 +123,7 @@ pub fn has_opted_out(store: &dyn Store, address: &Email) -> bool {
 pub fn is_trusted_host(store: &dyn Store, host: UserId) -> bool {
     super::user(store, host).is_some_and(|it| {
         let is_customer =
-            it.email_verified_at.is_some() && (it.plan.0.is_some() || it.team().is_some());
+            it.email_verified_at.is_some() && (it.plan.is_some() || it.team().is_some());
         it.is_active() && (it.role != Role::Member || is_customer)
     })
 }

@@ -45,9 +45,7 @@ impl BookingFilter {
             && self.desk.is_none_or(|desk| booking.desk == desk)
             && self.user.is_none_or(|user| booking.user == user && !booking.is_anonymous())
             && self.status.is_none_or(|status| booking.status(now) == status)
-            && self
-                .approval
-                .is_none_or(|it| booking.approval.0.and_then(Approval::name) == it.name())
+            && self.approval.is_none_or(|it| booking.approval.and_then(Approval::name) == it.name())
             && self.from.is_none_or(|from| booking.interval.ends() > from)
             && self.to.is_none_or(|to| booking.interval.starts() < to)
     }

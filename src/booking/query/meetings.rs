@@ -39,7 +39,7 @@ const MAX_READ_AT_DOOR: usize = 2_000;
 /// Everybody whom a booking has listed, the removed too, in order of number. Only a booking with details costs a read.
 #[must_use]
 pub fn attendees(store: &dyn Store, booking: &Booking) -> Vec<Attendee> {
-    if booking.info.0.is_none() {
+    if booking.info.is_none() {
         return Vec::new();
     }
     keys::ATTENDEE.all_of(store, booking.id)
@@ -124,7 +124,7 @@ pub fn is_kept_for_teams(store: &dyn Store, desk: &Desk) -> bool {
 pub fn is_open_to_requests(store: &dyn Store, desk: &Desk) -> bool {
     let context = ZoneContext::of_desk(store, desk);
     desk.kind() == DeskKind::Room
-        && context.limits().public_requests.0.is_some()
+        && context.limits().public_requests.is_some()
         && desk.active
         && !desk.is_archived()
         && !context.space().is_archived()

@@ -31,7 +31,7 @@ pub fn membership_plans(store: &dyn Store) -> Vec<MembershipPlan> {
 /// The plan that was given to a user, and not the default plan.
 #[must_use]
 pub fn plan_of_user(store: &dyn Store, user: UserId) -> Option<MembershipPlan> {
-    membership_plan(store, keys::USER.get(store, user)?.plan.0?)
+    membership_plan(store, keys::USER.get(store, user)?.plan.get()?)
 }
 
 /// The time that counts against a user's allowance in a local month.

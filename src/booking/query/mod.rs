@@ -147,9 +147,9 @@ pub fn settings_in_force(store: &dyn Store, format: u32) -> Settings {
     if gate::HAS_DEFAULTS_OF_NEW_CLUSTERS.is_enabled(format)
         && keys::HEAD.get_or_default(store).totals.users == 0
     {
-        settings.refuse_common_passwords.0.get_or_insert(true);
+        settings.refuse_common_passwords.get_or_insert(true);
         if gate::KEEPS_INVOICE_NAMES.is_enabled(format) {
-            (settings.invoice_names_days.0).get_or_insert(USUAL_INVOICE_NAMES_DAYS);
+            settings.invoice_names_days.0.get_or_insert(USUAL_INVOICE_NAMES_DAYS);
         }
     }
     settings

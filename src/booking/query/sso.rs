@@ -111,7 +111,7 @@ pub fn sso_account(
         let user = active(user)?;
         let is_proven = user.email_verified_at.is_some() || assertion.signed_in_as == Some(user.id);
         let factor = keys::SECOND_FACTOR.get(store, user.id);
-        let has_owners_factor = factor.is_some_and(|it| it.is_owners.0.is_some());
+        let has_owners_factor = factor.is_some_and(|it| it.is_owners.is_some());
         return Ok(SsoAccount::SameAddress {
             user,
             email,
@@ -119,7 +119,7 @@ pub fn sso_account(
         });
     }
     let mut invites = keys::INVITE.list(store, None, MAX_INVITES).into_iter();
-    let held = assertion.invite.0.and_then(|hash| super::invite_by_token(store, hash));
+    let held = assertion.invite.and_then(|hash| super::invite_by_token(store, hash));
     let invite = (held.filter(|invite| invite.admits(&email, now)))
         .or_else(|| invites.rfind(|invite| invite.email.is_some() && invite.admits(&email, now)));
     if invite.is_none() && !settings.create_accounts {

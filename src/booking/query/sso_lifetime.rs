@@ -13,7 +13,7 @@ use crate::{
 /// When a session ends however often it is refreshed; `None` if no provider limits it.
 pub(crate) fn session_limit(store: &dyn Store, session: &Session) -> Option<Instant> {
     let ends_at = |settings: &ProviderSettings| settings.sign_in_ends_at(session.created_at);
-    if let Some(id) = session.provider.0 {
+    if let Some(id) = session.provider.get() {
         // Deleting the provider extends no session.
         let provider = keys::PROVIDER.get(store, id);
         return Some(provider.map_or(session.expires_at, |it| ends_at(&it.settings)));
@@ -43,7 +43,7 @@ fn last_sign_ins(store: &dyn Store, user: UserId) -> Vec<(ProviderSettings, Inst
     let providers = keys::PROVIDER.all(store).into_iter();
     let linked = providers.filter_map(|provider| {
         let identity = identities.iter().find(|it| it.issuer == provider.settings.issuer)?;
-        Some((provider.settings, identity.signed_in_at.0.unwrap_or(identity.linked_at)))
+        Some((provider.settings, identity.signed_in_at.unwrap_or(identity.linked_at)))
     });
     linked.collect()
 }

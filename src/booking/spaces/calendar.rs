@@ -162,7 +162,7 @@ impl LocalStart {
     /// The instant of the `number`th midnight after this start, or the start itself for 0.
     #[must_use]
     pub fn midnight(self, starts: Instant, number: u32) -> Instant {
-        let change = self.clock_change.0.filter(|it| u32::from(it.day) < number);
+        let change = self.clock_change.filter(|it| u32::from(it.day) < number);
         let shift_ms = change.map_or(0, |it| i64::from(it.minutes)) * MINUTE_MS.cast_signed();
         let ms = (u64::from(number) * DAY_MS).saturating_sub(u64::from(self.minute) * MINUTE_MS);
         starts.plus_ms(ms.saturating_add_signed(shift_ms))
@@ -185,7 +185,7 @@ impl TryFrom<StoredStart> for LocalStart {
 
     fn try_from((date, minute, clock_change): StoredStart) -> Result<LocalStart, DateError> {
         let is_within_a_day = |it: ClockChange| it.minutes.unsigned_abs() <= DAY_MINUTES;
-        (minute < DAY_MINUTES && clock_change.0.is_none_or(is_within_a_day))
+        (minute < DAY_MINUTES && clock_change.is_none_or(is_within_a_day))
             .then_some(LocalStart { date, minute, clock_change })
             .ok_or(DateError)
     }

@@ -98,7 +98,7 @@ impl Desk {
     ) -> Desk {
         // No `..`, so that a new field must be stored too.
         let DeskSpec { kind, capacity, size, room } = draft.spec;
-        let kind = kind.0.or(old.map(Desk::kind)).unwrap_or_default();
+        let kind = kind.or(old.map(Desk::kind)).unwrap_or_default();
         Desk {
             id,
             space,
@@ -109,13 +109,13 @@ impl Desk {
             rotation_degrees: draft.rotation_degrees,
             features: draft.features.into_iter().collect(),
             kind: kind.stored(),
-            capacity: Added(capacity.0.unwrap_or_else(|| old?.capacity.0)),
-            size: Added(size.0.unwrap_or_else(|| old?.size.0)),
+            capacity: Added(capacity.unwrap_or_else(|| old?.capacity.get())),
+            size: Added(size.unwrap_or_else(|| old?.size.get())),
             active: draft.active,
             version: old.map_or(0, |old| old.version) + 1,
             archived: Added(None),
-            assignment: Added(old.and_then(|old| old.assignment.0.clone())),
-            room: Added(room_after(old, room.0.as_deref())),
+            assignment: Added(old.and_then(|old| old.assignment.cloned())),
+            room: Added(room_after(old, room.as_deref())),
         }
     }
 
@@ -144,13 +144,13 @@ impl Desk {
 
     #[must_use]
     pub fn kind(&self) -> DeskKind {
-        self.kind.0.unwrap_or_default()
+        self.kind.unwrap_or_default()
     }
 
     /// Its description, photo and own rules, if it is a room that has any. They rest while it is of another kind.
     #[must_use]
     pub fn room(&self) -> Option<&Room> {
-        self.room.0.as_deref().filter(|_| self.kind() == DeskKind::Room)
+        self.room.as_deref().filter(|_| self.kind() == DeskKind::Room)
     }
 
     /// Whether it needs approval by a rule of its own, which forbids booking the running slot.
@@ -161,7 +161,7 @@ impl Desk {
 
     #[must_use]
     pub fn is_archived(&self) -> bool {
-        self.archived.0.is_some()
+        self.archived.is_some()
     }
 }
 
@@ -206,12 +206,12 @@ impl<Z> DeskDraft<Z> {
 
 impl DeskSpec {
     pub fn validate(&self) -> Result<(), Invalid> {
-        let capacity = self.capacity.0.flatten();
+        let capacity = self.capacity.flatten();
         if capacity.is_some_and(|people| !(1..=MAX_CAPACITY).contains(&people)) {
             return Err(Invalid::DeskCapacity);
         }
         let fits = |side| (MIN_DESK_SIDE..=MAX_PLAN_SIDE).contains(&side);
-        match self.size.0.flatten() {
+        match self.size.flatten() {
             Some(size) if !(fits(size.width) && fits(size.height)) => Err(Invalid::DeskSize),
             _ => Ok(()),
         }
@@ -222,19 +222,19 @@ impl DeskSpec {
         // No `..`, so that a new field must be compared too.
         let DeskSpec { kind, capacity, size, room } = self;
         drop_if_equal(kind, &old.map(Desk::kind).unwrap_or_default());
-        drop_if_equal(capacity, &old.and_then(|old| old.capacity.0));
-        drop_if_equal(size, &old.and_then(|old| old.size.0));
-        room.0.take_if(|it| room_after(old, Some(it)) == room_after(old, None));
+        drop_if_equal(capacity, &old.and_then(|old| old.capacity.get()));
+        drop_if_equal(size, &old.and_then(|old| old.size.get()));
+        room.take_if(|it| room_after(old, Some(it)) == room_after(old, None));
     }
 }
 
 fn room_after(old: Option<&Desk>, change: Option<&RoomChange>) -> Option<Box<Room>> {
-    let old = old.and_then(|it| it.room.0.clone());
+    let old = old.and_then(|it| it.room.cloned());
     let Some(change) = change else { return old };
     let new = old.unwrap_or_default().changed(RoomChange { photo: None, ..change.clone() });
     (new != Room::default()).then(|| Box::new(new))
 }
 
 fn drop_if_equal<const FORMAT: u32, T: PartialEq>(change: &mut Added<FORMAT, T>, stored: &T) {
-    change.0.take_if(|new| new == stored);
+    change.take_if(|new| new == stored);
 }

@@ -107,13 +107,13 @@ impl Visibility {
 impl Space {
     #[must_use]
     pub fn is_archived(&self) -> bool {
-        self.archived.0.is_some()
+        self.archived.is_some()
     }
 
     /// Whether only signed-in users may know of it.
     #[must_use]
     pub fn is_private(&self) -> bool {
-        self.details.visibility.0 == Some(Visibility::Members)
+        self.details.visibility.get() == Some(Visibility::Members)
     }
 
     /// The space as desks of a zone with these rules have it: other limits, hours and slots.
@@ -140,7 +140,7 @@ impl Space {
 impl SpaceDetails {
     #[must_use]
     pub fn questions(&self) -> &[Question] {
-        self.questions.0.as_deref().unwrap_or_default()
+        self.questions.as_deref().unwrap_or_default()
     }
 
     pub fn validate(&self) -> Result<(), Invalid> {
@@ -150,7 +150,7 @@ impl SpaceDetails {
         )?;
         check_closures(&self.closures)?;
         check_questions(self.questions(), self)?;
-        if self.address.0.is_some() && !crate::meetings::question::fits(self) {
+        if self.address.is_some() && !crate::meetings::question::fits(self) {
             return Err(Invalid::Closures);
         }
         self.rules.validate()
@@ -184,7 +184,7 @@ pub struct Hall {
 impl Hall {
     #[must_use]
     pub fn is_archived(&self) -> bool {
-        self.archived.0.is_some()
+        self.archived.is_some()
     }
 }
 

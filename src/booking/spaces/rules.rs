@@ -115,9 +115,9 @@ impl Rules {
     /// Whether members may book the slot that is running. No notice can be given for it, so a minimum notice forbids it, and so does approval.
     #[must_use]
     pub fn offers_running_slot(&self) -> bool {
-        self.book_running_slot.0 == Some(true)
+        self.book_running_slot.get() == Some(true)
             && self.minimum_notice_minutes == 0
-            && self.approval.0.is_none()
+            && self.approval.is_none()
     }
 
     pub fn validate(&self) -> Result<(), Invalid> {
@@ -128,7 +128,7 @@ impl Rules {
             (self.minimum_notice_minutes <= MAX_NOTICE_MINUTES, Invalid::MinimumNotice),
             (self.days_ahead <= MAX_DAYS_AHEAD, Invalid::DaysAhead),
             (longest != Some(0), Invalid::LongestSlots),
-            (self.guests_per_member.0 <= Some(MAX_GUESTS_PER_MEMBER), Invalid::GuestsPerMember),
+            (self.guests_per_member.get() <= Some(MAX_GUESTS_PER_MEMBER), Invalid::GuestsPerMember),
             (shortest != Some(0) && apart, Invalid::ShortestSlots),
             (self.buffer_minutes <= MAX_BUFFER_MINUTES, Invalid::BufferMinutes),
             (self.cancel_notice_minutes <= MAX_NOTICE_MINUTES, Invalid::CancelNotice),
@@ -191,7 +191,7 @@ impl ZoneRules {
     #[must_use]
     pub fn limits(&self, space: Rules) -> Rules {
         let switch = |own: Added<8, Option<bool>>, usual| {
-            own.0.flatten().map_or(usual, |is_on| Added(is_on.then_some(())))
+            own.flatten().map_or(usual, |is_on| Added(is_on.then_some(())))
         };
         Rules {
             minimum_notice_minutes: self
@@ -203,14 +203,14 @@ impl ZoneRules {
                 .open_bookings_per_user
                 .unwrap_or(space.open_bookings_per_user),
             hours_per_week: self.hours_per_week.unwrap_or(space.hours_per_week),
-            guests_per_member: Added(self.guests_per_member.0.or(space.guests_per_member.0)),
+            guests_per_member: Added(self.guests_per_member.or(space.guests_per_member.get())),
             shortest_slots: self.shortest_slots.unwrap_or(space.shortest_slots),
             buffer_minutes: self.buffer_minutes.unwrap_or(space.buffer_minutes),
             cancel_notice_minutes: self
                 .cancel_notice_minutes
                 .unwrap_or(space.cancel_notice_minutes),
             check_in: self.check_in.unwrap_or(space.check_in),
-            book_running_slot: Added(self.own_running_slot().or(space.book_running_slot.0)),
+            book_running_slot: Added(self.own_running_slot().or(space.book_running_slot.get())),
             charge_no_shows: space.charge_no_shows,
             approval: switch(self.approval, space.approval),
             public_requests: switch(self.public_requests, space.public_requests),
@@ -220,18 +220,18 @@ impl ZoneRules {
     /// The length of the zone's slots, if it sets one.
     #[must_use]
     pub fn own_slot_minutes(&self) -> Option<u16> {
-        self.slot_minutes.0.flatten()
+        self.slot_minutes.flatten()
     }
 
     /// Whether members may book the running slot, if the zone says so itself.
     #[must_use]
     pub fn own_running_slot(&self) -> Option<bool> {
-        self.book_running_slot.0.flatten()
+        self.book_running_slot.flatten()
     }
 
     #[must_use]
     pub fn own_questions(&self) -> Option<&Vec<Question>> {
-        self.questions.0.as_ref()?.as_ref()
+        self.questions.as_ref()?.as_ref()
     }
 
     /// The rules to store when a request replaces `old` with these. Those that came after the first release stay if the request does not
@@ -242,7 +242,7 @@ impl ZoneRules {
             new: Added<FORMAT, Option<T>>,
             old: Added<FORMAT, Option<T>>,
         ) -> Added<FORMAT, Option<T>> {
-            Added(new.0.or(old.0).filter(Option::is_some))
+            Added(new.into_inner().or(old.into_inner()).filter(Option::is_some))
         }
         let old = old.cloned().unwrap_or_default();
         ZoneRules {

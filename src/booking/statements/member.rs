@@ -100,7 +100,7 @@ fn plans(
         note: plan_grant(store, plan, month).map(|it| it.name.into()),
         ..Line::new(Item::Plan, DeskKinds::default(), None, months)
     };
-    let mut from = user.joined_on.0.filter(|it| Month::of(*it) == month);
+    let mut from = user.joined_on.filter(|it| Month::of(*it) == month);
     let mut lines = Vec::new();
     for (at, change) in dates.changes.iter().enumerate() {
         let after = dates.changes.get(at + 1).map_or(present, |it| it.before);
@@ -110,7 +110,7 @@ fn plans(
         }
         from = Some(change.date);
     }
-    let next = user.next_plan.0.filter(|it| it.plan != user.plan.0).map(|it| it.from);
+    let next = user.next_plan.filter(|it| it.plan != user.plan.get()).map(|it| it.from);
     if next == Some(month) {
         from = month.dates().next();
     }

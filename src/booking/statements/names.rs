@@ -8,7 +8,7 @@ use crate::{
 
 /// Whether the lines of a month still keep the names of erased payers.
 pub(crate) fn are_kept(view: View<'_>, month: Month) -> bool {
-    let days = keys::settings::read(view.store, |it| it.invoice_names_days.0);
+    let days = keys::settings::read(view.store, |it| it.invoice_names_days.get());
     let both = days.filter(|it| *it > 0).zip(in_utc(month));
     both.is_some_and(|(days, utc)| view.now < utc.ends().plus_ms(u64::from(days) * DAY_MS))
 }

@@ -35,7 +35,7 @@ impl SoldPass {
 
     pub(crate) fn describe(&self, line: &mut Line) {
         line.until = self.pass.expires_on;
-        line.note = self.pass.name.0.clone().map(String::from);
+        line.note = self.pass.name.cloned().map(String::from);
     }
 }
 

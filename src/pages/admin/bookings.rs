@@ -265,7 +265,7 @@ pub(super) fn who(ctx: &PageContext, listed: &ListedBooking) -> Markup {
                 (name) " "
                 span.fine { @match user {
                     Some(host) => (ctx.locale.t_with("guest-of", &[("host", people::name(ctx, host).into())])),
-                    None => (ctx.locale.t(if details.booking.approval.0.is_some() { "request-of-public" } else { "walk-in" })),
+                    None => (ctx.locale.t(if details.booking.approval.is_some() { "request-of-public" } else { "walk-in" })),
                 } }
                 @if let Some(email) = details.guest.as_ref().and_then(|guest| guest.person.email.as_ref()) { " " span.fine.email { (email) } }
             } @else if let Some(user) = user {

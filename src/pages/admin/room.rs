@@ -46,11 +46,11 @@ pub(crate) fn settings(
                 (ctx.hidden_fields())
                 (alert(ctx, problem))
                 @for error in problem.iter().flat_map(|it| it.errors()) { p.wrong { (errors::field(locale, error)) } }
-                div { (switch(APPROVAL, "rule-approval", rules.approval.0.is_some())) (switch(PUBLIC_REQUESTS, "room-public-requests", rules.public_requests.0.is_some())) }
+                div { (switch(APPROVAL, "rule-approval", rules.approval.is_some())) (switch(PUBLIC_REQUESTS, "room-public-requests", rules.public_requests.is_some())) }
                 @if room.is_open_to_requests {
                     label.field { span { (locale.t("room-public-link")) } input #public-link type="text" readonly value={ (ctx.origin()) (public::link(&room.space, desk.id)) }; }
                     @if !ctx.service().has_mail_server() { p.alert { (locale.t("room-public-no-mail")) " " a href="/admin/letters" { (locale.t("letters")) } } }
-                } @else if rules.public_requests.0.is_some() && desk.active { p.alert { (locale.t("room-public-teams")) } }
+                } @else if rules.public_requests.is_some() && desk.active { p.alert { (locale.t("room-public-teams")) } }
                 label.field { span { (locale.t("description")) } textarea name="description" rows="3" { (sent.map_or(stored.clone(), |(form, _)| form.text("description"))) } }
                 input type="hidden" name="was_description" value=(stored);
                 (image_input(locale, "image", "room-photo"))
@@ -91,8 +91,8 @@ pub(super) async fn save(
         let change = fields.finish(Some(RoomChange {
             description,
             photo: form.has("remove_photo").then_some(None),
-            approval: rule(APPROVAL, usual.approval.0.is_some()),
-            public_requests: rule(PUBLIC_REQUESTS, usual.public_requests.0.is_some()),
+            approval: rule(APPROVAL, usual.approval.is_some()),
+            public_requests: rule(PUBLIC_REQUESTS, usual.public_requests.is_some()),
         }))?;
         let (keyed, photo) = (form.write(), upload.file("image").map(|it| it.bytes.clone()));
         write(|| ctx.service().change_room(admin, &keyed, id, change.clone(), photo.clone()))

@@ -126,7 +126,7 @@ fn settings_form(
                 (draft.choice("default_plan", &locale.t("default-plan"), default_plans(ctx, plans), body.default_plan.as_deref().unwrap_or_default()))
                 p.hint { (locale.t("default-plan-hint")) }
                 (new_terms::choice(ctx, sent.map(|(form, _)| form)))
-                @if let Some((last, _)) = now.former_default_plan.0.filter(|(last, _)| *last >= Month::in_utc_at(Instant::from_ms(ctx.service().now_ms()))) {
+                @if let Some((last, _)) = now.former_default_plan.filter(|(last, _)| *last >= Month::in_utc_at(Instant::from_ms(ctx.service().now_ms()))) {
                     p.hint { (locale.t_with("terms-hold-from", &[("month", month_name(locale, last.next()).into())])) }
                 }
             }
@@ -139,7 +139,7 @@ fn settings_form(
             (draft.choice("language", &locale.t("settings-language"), languages, language.tag()))
             (days("guest_retention_days", "settings-guest-days", "settings-guest-days-hint", Some(body.guest_retention_days)))
             (days("anonymize_after_days", "settings-anonymize", "settings-anonymize-hint", body.anonymize_after_days))
-            (days("invoice_names_days", "settings-invoice-names", "settings-invoice-names-hint", now.invoice_names_days.0))
+            (days("invoice_names_days", "settings-invoice-names", "settings-invoice-names-hint", now.invoice_names_days.get()))
             button.main { (locale.t("save")) }
         }
     }

@@ -114,7 +114,7 @@ fn seat_row(
                 h2 { (placed.desk.label) }
                 p { (placed.hall.name) " · " (whose)
                     @if !is_open(placed, now) { " · " (status_label(ctx, placed, now)) }
-                    @if let Some(why) = booking.unavailable.0 { " · " strong { (locale.t(super::unavailable_id(why))) } } }
+                    @if let Some(why) = booking.unavailable.get() { " · " strong { (locale.t(super::unavailable_id(why))) } } }
                 @if let Some(time) = group_time.filter(|it| *it != booking.interval) {
                     p { (ctx.interval(booking.interval, &placed.shown.details.time_zone))
                         @if !time.overlaps(booking.interval) { " · " (locale.t("seat-moved")) } }

@@ -277,7 +277,7 @@ pub(crate) fn row(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) ->
             div.booking-what {
                 h2 { a href={ "/bookings/" (booking.id) } {
                     (ctx.interval(booking.interval, zone)) } }
-                p { @if let Some(kind) = placed.desk.kind.0.map(|kind| locale.t_of("desk-kind-name", kind, &[])) {
+                p { @if let Some(kind) = placed.desk.kind.map(|kind| locale.t_of("desk-kind-name", kind, &[])) {
                         @if !placed.desk.label.as_str().to_lowercase().contains(&kind.to_lowercase()) { (kind) " " }
                     }
                     strong { (placed.desk.label) } " · " (placed.hall.name)
@@ -287,7 +287,7 @@ pub(crate) fn row(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) ->
                 @if let Some(notice) = &placed.shown.details.notice { p.user-text { (notice) } }
                 @if let (Some(hold), true) = (booking.hold, open) { p { (held_until(ctx, placed, hold.until)) } }
                 @if booking.is_pending() { p { span.tag.partly { (locale.t("status-pending")) } } }
-                @if booking.unavailable.0.is_some() { p { (super::unavailable_tag(ctx, booking)) } }
+                @if booking.unavailable.is_some() { p { (super::unavailable_tag(ctx, booking)) } }
                 @if open && super::terms::is_past_deadline(ctx, placed) { (super::terms::deadline(ctx, placed)) }
                 @if !open { p.fine { (status_label(ctx, placed, now)) } }
             }

@@ -219,7 +219,7 @@ fn booking_main(
                     p { (locale.t("pending-why")) @if is_anothers { " " a href="/admin/requests" { (locale.t("requests")) } } }
                     (details::take_back(ctx, booking))
                 }
-                @if let Some(why) = booking.unavailable.0.filter(|_| status != BookingStatus::Past) {
+                @if let Some(why) = booking.unavailable.filter(|_| status != BookingStatus::Past) {
                     p.alert { strong { (locale.t(unavailable_id(why))) ". " } @if booking.is_active() && booking.checked_in_at.is_none() { (locale.t("unavailable-why")) } }
                 }
                 (running::check_in(ctx, placed, day.now))
@@ -315,7 +315,7 @@ pub(crate) const fn unavailable_id(why: Unavailable) -> &'static str {
 }
 
 pub(crate) fn unavailable_tag(ctx: &PageContext, booking: &Booking) -> Markup {
-    let why = booking.unavailable.0.filter(|_| booking.is_active());
+    let why = booking.unavailable.filter(|_| booking.is_active());
     html! { @if let Some(why) = why { " " span.tag.bad { (ctx.locale.t(unavailable_id(why))) } } }
 }
 
@@ -327,7 +327,7 @@ pub(super) fn status_label(ctx: &PageContext, placed: &BookingWithPlace, now: In
     } else if booking.released_at.is_some() {
         "kind-no-show"
     } else {
-        status_id(booking.approval.0, placed.shown.status)
+        status_id(booking.approval.get(), placed.shown.status)
     })
 }
 

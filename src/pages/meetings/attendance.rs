@@ -123,7 +123,7 @@ impl InvitationPage<'_> {
                 dd { strong { (locale.interval(next.booking.interval, zone, None)) } " (" (locale.city(zone)) ")" }
                 dt { (locale.t("where")) }
                 dd.user-text { (details.desk_label) @if let Some(space) = &shown.space {
-                    ", " (space.name) @if let Some(address) = &space.address.0 { br; (address) }
+                    ", " (space.name) @if let Some(address) = space.address.as_ref() { br; (address) }
                 } }
                 @if let Some(host) = &shown.host { dt { (locale.t("host")) } dd.who.user-text { (host) } }
                 (super::details::description(self.ctx, details))

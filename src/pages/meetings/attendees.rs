@@ -3,6 +3,7 @@
 use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_api::{meetings::wire::attendee::parse_attendees, problem::Problem};
+use mesto_booking::format::Added;
 use mesto_booking::{
     Instant,
     bookings::booking::{Booking, BookingStatus},
@@ -64,7 +65,7 @@ pub(crate) async fn of_form(
     }
     let mut people = Vec::<Person>::new();
     for mut person in parse_attendees(&entries)? {
-        person.is_picked.0 = person.email.as_ref().filter(|it| picked.contains(it)).map(drop);
+        person.is_picked = Added(person.email.as_ref().filter(|it| picked.contains(it)).map(drop));
         if !people.iter().any(|it| it.is(&person)) {
             people.push(person);
         }
@@ -118,11 +119,11 @@ pub(crate) fn list(ctx: &PageContext, attendees: &[Attendee]) -> Markup {
     let note = |it: &Attendee| match it {
         _ if !it.is_invited() => Some("attendee-declined"),
         Attendee { arrived_at: Some(_), .. } => Some("today-arrived"),
-        _ if it.accepted.0.is_some() => Some("attendee-accepted"),
+        _ if it.accepted.is_some() => Some("attendee-accepted"),
         _ if it.person.email.is_some() && (!it.emailed || it.missed_change) => {
             Some("attendee-not-emailed")
         }
-        _ if it.person.is_picked.0.is_some() => Some("attendee-member"),
+        _ if it.person.is_picked.is_some() => Some("attendee-member"),
         _ => None,
     };
     html! { @for attendee in attendees {

@@ -41,7 +41,7 @@ impl Asked {
         let is_staff = ctx.caller().is_some_and(|it| it.manages(space.id));
         Self {
             questions: space.details.questions().to_vec(),
-            needs_approval: space.details.rules.approval.0.is_some() && !is_staff,
+            needs_approval: space.details.rules.approval.is_some() && !is_staff,
             is_room: desk.kind() == DeskKind::Room,
         }
     }
@@ -85,7 +85,7 @@ pub(crate) fn description(ctx: &PageContext, details: &BookingDetails) -> Markup
 /// The approved place and answers of a booking that differs from them.
 pub(crate) fn approved(ctx: &PageContext, details: &BookingDetails) -> Markup {
     let locale = &ctx.locale;
-    let place = details.approved_label.as_ref().zip(details.booking.approved_as.0.as_ref());
+    let place = details.approved_label.as_ref().zip(details.booking.approved_as.as_ref());
     let answers =
         details.approved_answers.iter().flatten().filter(|it| !details.answers.contains(it));
     let is_new = |new: &&Answer| {
@@ -106,7 +106,7 @@ pub(crate) fn approved(ctx: &PageContext, details: &BookingDetails) -> Markup {
 
 /// The button that takes a waiting change back.
 pub(crate) fn take_back(ctx: &PageContext, booking: &Booking) -> Markup {
-    html! { @if let Some(it) = &booking.approved_as.0 {
+    html! { @if let Some(it) = booking.approved_as.as_ref() {
         form method="post" action={ "/bookings/" (booking.id) "/move" } data-send {
             (ctx.hidden_fields())
             input type="hidden" name="version" value=(booking.version);

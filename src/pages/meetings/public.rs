@@ -281,7 +281,7 @@ pub(crate) async fn state(ctx: PageContext, RawQuery(query): RawQuery) -> PageRe
             let is_upcoming = shown.status == BookingStatus::Active
                 && booking.interval.starts().as_ms() > ctx.service().now_ms();
             (
-                status_id(booking.approval.0, shown.status),
+                status_id(booking.approval.get(), shown.status),
                 html! {
                     h1 { (all.desk_label) }
                     dl.facts { (when(booking.interval, &all.time_zone)) (details::facts(&ctx, all)) }

@@ -64,7 +64,7 @@ pub(crate) fn offer(ctx: &PageContext, day: &Day) -> Markup {
     let details = &day.space.details;
     let soonest = |room| slots(day, room).find_map(|(slot, _)| free_from(day, room, slot.starts()));
     let mut free = Vec::from_iter(rooms(day).filter_map(|room| Some((&room.0, soonest(room)?))));
-    free.sort_by_key(|(room, time)| (time.starts(), room.capacity.0));
+    free.sort_by_key(|(room, time)| (time.starts(), room.capacity.get()));
     let can_book = |(room, time): &&(&Desk, Interval)| {
         ctx.caller().and_then(|it| ctx.service().refusal_of(it, room.id, *time)).is_none()
     };
@@ -87,7 +87,8 @@ pub(crate) fn offer(ctx: &PageContext, day: &Day) -> Markup {
         .into_iter()
         .chain(starts.range(day.now.plus_ms(1)..))
         .map(time);
-    let largest = rooms(day).filter_map(|(desk, _)| desk.capacity.0).max().unwrap_or(USUAL_PEOPLE);
+    let largest =
+        rooms(day).filter_map(|(desk, _)| desk.capacity.get()).max().unwrap_or(USUAL_PEOPLE);
     let sizes = (1..=largest)
         .filter(|it| *it <= 12 || it.is_multiple_of(5) || *it == largest)
         .map(|it| (it.to_string(), it.to_string()));
@@ -153,8 +154,7 @@ pub(crate) async fn find(
         .and_then(|at| date_bar::moved_to(day.date, &day.space.details.time_zone, at, at))
         .unwrap_or(day.now)
         .max(day.now);
-    let large_enough =
-        rooms(&day).filter(|(desk, _)| desk.capacity.0.is_none_or(|it| it >= people));
+    let large_enough = rooms(&day).filter(|(desk, _)| desk.capacity.is_none_or(|it| it >= people));
     // A room that needs approval cannot be had at once, so "now" also means its next slot.
     let soon = |room| {
         let next = slots(&day, room).map(|(slot, _)| slot.starts()).find(|it| *it > at)?;
@@ -166,7 +166,7 @@ pub(crate) async fn find(
         (
             time.starts().max(at),
             Reverse(time.length_ms().min(USUAL_MS)),
-            room.capacity.0.unwrap_or(u16::MAX),
+            room.capacity.unwrap_or(u16::MAX),
         )
     }) else {
         return Ok(Notice::refusal(ctx.locale.t("room-none")).at(&ctx, &calendar(&day), ""));

@@ -261,7 +261,7 @@ pub(crate) fn terms(locale: &Locale, plan: &MembershipPlan, places: &[SpaceWithH
                 dt { (locale.t("allowances-monthly")) }
                 dd { @for allowance in plan.allowances() { div { (allowances::describe(locale, allowance)) } } }
             }
-            @if plan.charges_guests.0.is_some() { dt { (locale.t("usage-guests")) } dd { (locale.t("allowance-guests-charged")) } }
+            @if plan.charges_guests.is_some() { dt { (locale.t("usage-guests")) } dd { (locale.t("allowance-guests-charged")) } }
             @if hours.is_some() || plan.allowances().is_empty() {
                 dt { (locale.t("membership-hours")) } dd { (hours.unwrap_or_else(|| locale.t("membership-unlimited"))) }
             }

@@ -161,13 +161,13 @@ fn member_row(
     TeamMember { user, has_left, used, charged }: &TeamMember,
 ) -> Markup {
     let locale = &ctx.locale;
-    let is_manager = !has_left && user.team.0.is_some_and(|it| it.is_manager);
+    let is_manager = !has_left && user.team.is_some_and(|it| it.is_manager);
     html! {
         li id=(user.id) {
             span {
                 strong.user-text { (lines::name_or_erased(locale, user.name())) } @if is_manager { " " span.tag.mine { (locale.t("team-manager")) } }
                 @if *has_left { " " span.tag { (locale.t("team-has-left")) } }
-                @else if let Some(next) = user.next_team.0 { " " span.tag { (locale.t_with("team-leaves", &[("month", month_name(locale, next.from).into())])) } }
+                @else if let Some(next) = user.next_team.get() { " " span.tag { (locale.t_with("team-leaves", &[("month", month_name(locale, next.from).into())])) } }
                 br; span.fine { (booked_kinds(locale, used)) }
             }
             span { @for line in charged { div {

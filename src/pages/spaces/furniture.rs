@@ -28,7 +28,7 @@ impl Shape {
 
     pub(super) fn of(desk: &Desk) -> Self {
         let kind = desk.kind();
-        Self::sized(kind, desk.size.0.unwrap_or(kind.usual_size()))
+        Self::sized(kind, desk.size.unwrap_or(kind.usual_size()))
     }
 
     fn sized(kind: DeskKind, size: Size) -> Self {
@@ -95,12 +95,12 @@ fn is_upright(desk: &Desk) -> bool {
 
 /// The scale in which a desk is drawn, given that of its hall.
 pub(super) fn scale_of(desk: &Desk, hall: f64) -> f64 {
-    if desk.size.0.is_some() { 1.0 } else { hall }
+    if desk.size.is_some() { 1.0 } else { hall }
 }
 
 /// How large desks of the usual size can be so that no two of them touch, at most their real size.
 pub(super) fn table_scale<'a>(desks: impl Iterator<Item = &'a Desk>) -> f64 {
-    let desks = desks.filter(|desk| desk.size.0.is_none());
+    let desks = desks.filter(|desk| desk.size.is_none());
     let desks: Vec<(&Desk, Shape)> = desks.map(|desk| (desk, Shape::of(desk))).collect();
     let mut scale = 1.0_f64;
     for (number, (one, own)) in desks.iter().enumerate() {
@@ -145,7 +145,7 @@ pub(super) fn label(desk: &Desk) -> Markup {
     if is_upright(desk) {
         std::mem::swap(&mut width, &mut height);
     }
-    let capacity = desk.capacity.0.filter(|_| shape.kind == DeskKind::Room);
+    let capacity = desk.capacity.filter(|_| shape.kind == DeskKind::Room);
     let height = if capacity.is_some() { 0.6 * height } else { height };
     let largest = if shape.kind == DeskKind::Desk { 1.0 } else { 1.8 };
     let area = (0.92 * width, 0.8 * height);

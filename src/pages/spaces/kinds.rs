@@ -27,13 +27,13 @@ impl Locale {
 /// Returns the texts shown beside a desk's label: its kind unless it is a plain desk, its capacity and its amenities.
 pub(crate) fn traits(ctx: &PageContext, desk: &Desk) -> Vec<String> {
     let locale = &ctx.locale;
-    let kind = desk.kind.0.map(|it| locale.t_of("desk-kind-name", it, &[]));
+    let kind = desk.kind.map(|it| locale.t_of("desk-kind-name", it, &[]));
     let known = kind.into_iter().chain(capacity(locale, desk));
     known.chain(features(ctx, &desk.features)).collect()
 }
 
 pub(crate) fn capacity(locale: &Locale, desk: &Desk) -> Option<String> {
-    let people = desk.capacity.0?;
+    let people = desk.capacity.get()?;
     Some(locale.t_with("capacity", &[("count", people.into())]))
 }
 

@@ -311,7 +311,7 @@ fn desk(drawing: &Drawing<'_>, spot: &DrawnDesk<'_>, scale: f64) -> Markup {
     let rotation = desk.rotation_degrees;
     let scale = scale_of(desk, scale);
     let mut class = format!("desk {}", spot.state.name());
-    if let Some(kind) = desk.kind.0 {
+    if let Some(kind) = desk.kind.get() {
         class = format!("{class} {}", kind.name());
     }
     for (word, holds) in [(" dim", spot.dim), (" chosen", spot.selected)] {
@@ -337,7 +337,7 @@ fn desk(drawing: &Drawing<'_>, spot: &DrawnDesk<'_>, scale: f64) -> Markup {
     let role = link.is_none().then_some("img");
     html! {
         a class=(class) transform=(place) id=(desk.id) href=[link] role=[role] aria-label=(spot.description)
-            data-kind=[desk.kind.0.map(DeskKind::name)] data-zone=[desk.zone.map(|zone| zone.to_string())] data-features=(features.join(","))
+            data-kind=[desk.kind.map(DeskKind::name)] data-zone=[desk.zone.map(|zone| zone.to_string())] data-features=(features.join(","))
             data-cells=(spot.cells) data-times=(spot.times) data-link=[spot.link.as_deref()] data-when=[spot.when.as_deref()] {
             (inner)
         }

@@ -146,14 +146,13 @@ impl<'a> Matcher<'a> {
     fn takes(&self, user: &User) -> bool {
         let has_prefix = |prefix: &AddressPrefix| user.email.iter().any(|it| prefix.matches(it));
         self.search.filter.takes(user)
-            && self.plan.is_none_or(|plan| user.plan.0 == plan)
+            && self.plan.is_none_or(|plan| user.plan.get() == plan)
             && self.team.is_none_or(|team| user.team() == team)
             && self.prefix.as_ref().is_none_or(has_prefix)
             && (self.search.words.matches(&[user.name(), address(user)])
                 || user.team().is_some_and(|it| self.named_teams.contains(&it))
                 || user
                     .phone
-                    .0
                     .as_ref()
                     .is_some_and(|it| self.search.words.matches_phone(it.as_str())))
     }
@@ -167,7 +166,7 @@ pub(crate) fn sees_members(view: &ReadView<'_>) -> bool {
 fn may_search(view: &ReadView<'_>, role: Role) -> bool {
     match role {
         Role::Admin => true,
-        Role::FrontDesk(_) => query::settings(view.store).front_desk_sees_members.0.is_some(),
+        Role::FrontDesk(_) => query::settings(view.store).front_desk_sees_members.is_some(),
         Role::Member => false,
     }
 }
@@ -263,7 +262,7 @@ impl Service {
             let is_erased = user.status == UserStatus::Erased;
             totals.all += usize::from(!is_erased);
             totals.suspended += usize::from(user.status == UserStatus::Disabled);
-            totals.without_plan += usize::from(!is_erased && user.plan.0.is_none());
+            totals.without_plan += usize::from(!is_erased && user.plan.is_none());
             if (!is_erased || search.filter.status.is_some()) && matcher.takes(&user) {
                 users.push(user);
             }
@@ -271,7 +270,7 @@ impl Service {
         let complete = complete.await?;
         let found = users.len();
         let plan_name = |user: &User| {
-            let plan = plans.iter().find(|plan| Some(plan.id) == user.plan.0);
+            let plan = plans.iter().find(|plan| Some(plan.id) == user.plan.get());
             plan.map_or("", |plan| plan.name.as_str())
         };
         keep_first(&mut users, window.offset.saturating_add(window.limit), |one, other| {

@@ -54,12 +54,12 @@ impl Service {
         let mut find = |people: usize| {
             let near = query::alternatives(store, &desk, surroundings, interval)
                 .filter(|other| !but.contains(&other.id))
-                .filter(|other| other.capacity.0.is_none_or(|it| usize::from(it) >= people));
+                .filter(|other| other.capacity.is_none_or(|it| usize::from(it) >= people));
             let found = near.take(ALTERNATIVES_LOOKED_AT).filter(&mut could_be_had);
             let found = found.take(ALTERNATIVES_MAX);
             Vec::from_iter(found.map(|desk| (desk.id.to_string(), desk.label.to_string())))
         };
-        Some(match desk.capacity.0.filter(|_| attendees == 0) {
+        Some(match desk.capacity.filter(|_| attendees == 0) {
             Some(capacity) => {
                 Some(find(capacity.into())).filter(|it| !it.is_empty()).unwrap_or_else(|| find(1))
             }

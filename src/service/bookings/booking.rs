@@ -157,7 +157,7 @@ impl Service {
             Ok((command, placement.interval))
         };
         let mut requested = Requested::new(caller, wanted.user, wanted.desk, info.guest.is_some());
-        requested.attendees = info.attendees.0.as_ref().map_or(0, Vec::len);
+        requested.attendees = info.attendees.as_ref().map_or(0, Vec::len);
         self.placed(caller, write, channel, requested, prepare).await
     }
 

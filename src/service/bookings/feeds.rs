@@ -214,12 +214,12 @@ pub(crate) fn event_of(
 ) -> IcalEvent {
     let label = query::desk(view.store, booking.desk).map(|desk| desk.label.to_string());
     let space = query::space(view.store, booking.space);
-    let address = space.as_ref().and_then(|it| it.details.address.0.clone());
+    let address = space.as_ref().and_then(|it| it.details.address.cloned());
     let space = space.map(|space| space.details.name.to_string());
     let hall = query::hall(view.store, booking.hall).map(|hall| hall.name.to_string());
     let label = label.unwrap_or_default();
     let space = space.unwrap_or_default();
-    let status = if booking.is_pending() || booking.is_active() && booking.unavailable.0.is_some() {
+    let status = if booking.is_pending() || booking.is_active() && booking.unavailable.is_some() {
         EventStatus::Tentative
     } else if booking.is_active() {
         EventStatus::Confirmed

@@ -167,8 +167,8 @@ impl Service {
     pub fn may_host_in(&self, caller: &Caller, space: SpaceId) -> bool {
         let allows = |view: &ReadView<'_>| {
             let whole = self.whole_space(view, space)?;
-            let zones = whole.zone_rules.values().map(|own| own.guests_per_member.0);
-            zones.chain([whole.space.details.rules.guests_per_member.0]).max()?
+            let zones = whole.zone_rules.values().map(|own| own.guests_per_member.get());
+            zones.chain([whole.space.details.rules.guests_per_member.get()]).max()?
         };
         caller.manages(space) || self.read_local(allows).is_ok_and(|most| most.value > Some(0))
     }

@@ -82,7 +82,7 @@ impl From<Recurrence> for Pattern {
             interval: rule.interval,
             weekdays: Some(rule.weekdays).filter(|_| !is_by_date),
             ends: Ends::On(rule.until),
-            week_start: rule.week_start.0.and_then(|it| it.try_into().ok()).unwrap_or(Weekday::Mon),
+            week_start: rule.week_start.and_then(|it| it.try_into().ok()).unwrap_or(Weekday::Mon),
         }
     }
 }

@@ -123,7 +123,8 @@ fn next_step(store: &dyn Store, now: Instant, from: ReviewProgress) -> Option<Re
             } else {
                 Some(Unavailable::OutOfService)
             };
-            if unavailable != booking.unavailable.0 || query::is_renamed_since(store, &booking) {
+            if unavailable != booking.unavailable.get() || query::is_renamed_since(store, &booking)
+            {
                 step.findings.push(ReviewFinding {
                     booking: booking.id,
                     desk: desk.id,
@@ -147,7 +148,7 @@ fn next_step(store: &dyn Store, now: Instant, from: ReviewProgress) -> Option<Re
 /// The past part of a running booking counts only for a user who may have found the door closed.
 fn is_closed(schedule: &Schedule<'_>, booking: &Booking, now: Instant) -> bool {
     let may_be_absent = booking.checked_in_at.is_none()
-        && (booking.check_in.is_some() || booking.unavailable.0.is_some());
+        && (booking.check_in.is_some() || booking.unavailable.is_some());
     let rest = Interval::new(now.max(booking.interval.starts()), booking.interval.ends());
     !schedule.is_open_throughout(rest.ok().filter(|_| !may_be_absent).unwrap_or(booking.interval))
 }

@@ -41,7 +41,7 @@ impl Running {
             later_end: schedule
                 .slot_at(ends)
                 .map(Interval::ends)
-                .filter(|_| space.details.rules.approval.0.is_none()),
+                .filter(|_| space.details.rules.approval.is_none()),
         })
     }
 

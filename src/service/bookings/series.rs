@@ -201,8 +201,8 @@ fn prepare_series(
     let details = has_details.then(|| SeriesDetails {
         first,
         title: wanted.info.title.clone(),
-        description: wanted.info.description.0.clone(),
-        attendees: wanted.info.attendees.0.clone().unwrap_or_default(),
+        description: wanted.info.description.cloned(),
+        attendees: wanted.info.attendees.cloned().unwrap_or_default(),
     });
     Ok(PreparedCommand {
         wanted: occurrences.iter().map(part).collect(),

@@ -275,7 +275,7 @@ fn most_usual<'a>(
     series: &Series,
     bookings: &[&'a Booking],
 ) -> Option<&'a Booking> {
-    let is_recent = |it: &&Booking| Some(it.interval.starts()) >= series.changed_from.0;
+    let is_recent = |it: &&Booking| Some(it.interval.starts()) >= series.changed_from.get();
     let has_recent = bookings.iter().any(is_recent);
     let shape = |it: &'a Booking| {
         let BookingDetails { title, attendees, .. } = view.details(it, Actor::Member(it.user));

@@ -50,7 +50,7 @@ impl Present<'_> {
         }
         let old = self.series.rule;
         let earliest = self.all.iter().map(|it| it.local.date).min();
-        let first = self.series.first.0.or(earliest).unwrap_or(old.until);
+        let first = self.series.first.or(earliest).unwrap_or(old.until);
         let mut rule = Recurrence {
             weekdays: edit.weekdays.unwrap_or(old.weekdays),
             until: edit.until.unwrap_or(old.until),
@@ -79,9 +79,8 @@ impl Present<'_> {
             edit.until.is_some_and(|last| it.local.date > last) || is_dropped(it.local.date)
         };
         let mut going = Vec::from_iter(self.reached.iter().filter(goes));
-        let days = |date: LocalDate| {
-            date.days_since_epoch() + 10 - u32::from(old.week_start.0.unwrap_or(0))
-        };
+        let days =
+            |date: LocalDate| date.days_since_epoch() + 10 - u32::from(old.week_start.unwrap_or(0));
         let week = |date| days(date) / 7;
         let booked = BTreeSet::from_iter(
             self.all.iter().filter(|it| it.is_active()).map(|it| it.local.date),

@@ -82,7 +82,8 @@ fn parts(
         |one: &&IcalEvent| dates[upcoming..].iter().filter(|it| are_alike(zone, one, it)).count();
     let usual = dates[upcoming..].iter().rev().max_by_key(alike)?.clone();
     let time: Time = local(&usual).time();
-    let by_rule = Pattern::from(series.rule).dates(series.first.0?).into_iter().filter_map(civil);
+    let by_rule =
+        Pattern::from(series.rule).dates(series.first.get()?).into_iter().filter_map(civil);
     let mut occurrences: BTreeMap<Date, Option<IcalEvent>> =
         by_rule.map(|date| (date, None)).collect();
     let (mut moved, mut added) = (Vec::new(), Vec::new());

@@ -83,7 +83,7 @@ impl Service {
         };
         let read = || self.read_local(known).map_err(Failure::after);
         // A text is not in the reply, so this node must have the entry itself.
-        if bookings.iter().all(|it| it.info.0.is_none())
+        if bookings.iter().all(|it| it.info.is_none())
             && let Some(all) = read()?.value
         {
             return Ok(all);

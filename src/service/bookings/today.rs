@@ -178,9 +178,8 @@ fn today(
     let bookings = ids.iter().take(BOOKINGS_MAX);
     let bookings = bookings.filter_map(|id| query::booking(view.store, *id));
     // The others only have approved time reserved here.
-    let bookings = bookings.filter(|it| {
-        it.approved_as.0.is_none() || it.space == space.id && it.interval.overlaps(day)
-    });
+    let bookings = bookings
+        .filter(|it| it.approved_as.is_none() || it.space == space.id && it.interval.overlaps(day));
     let listed = |booking: Booking| ListedBooking {
         user: query::user(view.store, booking.user),
         shown: view.show(&booking, caller.actor()),

@@ -3,6 +3,7 @@
 use std::{fmt, sync::Arc};
 
 use bytes::Bytes;
+use mesto_booking::format::Added;
 use mesto_booking::{
     Command,
     branding::image::{ImageId, ImageInfo, ImageOwner, ImagePart},
@@ -72,7 +73,7 @@ impl Service {
             let (hall, is_archived) = find_hall(view, place)?;
             let is_staff = viewer == Viewer::System
                 || view.caller.is_some_and(|caller| caller.manages(hall.space));
-            let id = hall.image.0.filter(|_| is_staff || !is_archived);
+            let id = hall.image.filter(|_| is_staff || !is_archived);
             let image = id.and_then(|id| self.image_in(view, id));
             image.ok_or(Failure::NotFound("image"))
         });
@@ -94,8 +95,9 @@ impl Service {
         let found = self.read_as_admin(admin, |view| find_hall(view, place));
         let (mut hall, _) = found.await?.value?;
         let image = self.convert_image(ImageOwner::Hall(hall.id), file).await?;
-        hall.image.0 = Some(image.info.id);
-        let command = Command::SetHallImage { since: Since, hall: hall.id, image: hall.image.0 };
+        hall.image = Added(Some(image.info.id));
+        let command =
+            Command::SetHallImage { since: Since, hall: hall.id, image: hall.image.get() };
         let proposed = self.propose_with_image(admin, write, Some(&image), command);
         Ok(Indexed { index: proposed.await?.index, value: (hall, image.info) })
     }

@@ -100,7 +100,7 @@ fn member(view: &ReadView<'_>, user: &User) -> Option<[String; 8]> {
         text(query::plan_of_user(view.store, user.id).map(|plan| plan.name)),
         text(space.map(|space| space.details.slug)),
         status.to_owned(),
-        text(user.phone.0.as_ref()),
+        text(user.phone.as_ref()),
         text(user.team().and_then(|id| query::team(view.store, id)).map(|team| team.name)),
     ])
 }
@@ -142,7 +142,7 @@ pub(super) fn desks(
                     Text(desk.label.as_str()),
                     Text(zone.map_or("", |zone| zone.name.as_str())),
                     Text(desk.kind().name()),
-                    Number(desk.capacity.0.map(u64::from)),
+                    Number(desk.capacity.map(u64::from)),
                     Text(&features),
                     Number(Some(desk.at.x.into())),
                     Number(Some(desk.at.y.into())),

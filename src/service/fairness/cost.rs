@@ -52,7 +52,7 @@ impl Service {
             } => Some(WorkKind::Small),
             Command::MoveBooking { booking, .. } | Command::RestoreBooking { booking, .. } => {
                 let stored = self.read_local(|view| query::booking(view.store, *booking))?;
-                let has_info = stored.value.is_some_and(|booking| booking.info.0.is_some());
+                let has_info = stored.value.is_some_and(|booking| booking.info.is_some());
                 has_info.then_some(WorkKind::Small)
             }
             Command::Meeting { command, .. } => meeting_work(command),
@@ -120,7 +120,7 @@ impl Cost {
 fn units_by_date(view: &ReadView<'_>, command: &Command) -> Vec<usize> {
     match command {
         Command::CreateSeries { occurrences, answers, details, .. } => {
-            let attendees = details.0.as_ref().map_or(0, |details| details.attendees.len());
+            let attendees = details.as_ref().map_or(0, |details| details.attendees.len());
             vec![units(size(&(answers, details)), attendees); occurrences.len()]
         }
         Command::ChangeSeries { change, .. } => changed_series(view, change),
@@ -155,7 +155,7 @@ fn meeting_units_by_date(view: &ReadView<'_>, command: &MeetingCommand) -> Vec<u
 }
 
 fn new_booking(info: &NewInfo) -> usize {
-    units(size(info), info.attendees.0.as_ref().map_or(0, Vec::len))
+    units(size(info), info.attendees.as_ref().map_or(0, Vec::len))
 }
 
 /// `people` is the new list of attendees, if it changes. Only those whom it adds count as text.
@@ -177,15 +177,15 @@ fn changed_booking(
 }
 
 fn changed_series(view: &ReadView<'_>, change: &SeriesChange) -> Vec<usize> {
-    let answers_bytes = change.answers.0.iter().flatten().map(size).max();
+    let answers_bytes = change.answers.iter().flatten().map(size).max();
     let text_bytes = size(&(&change.title, &change.description)) + answers_bytes.unwrap_or(0);
-    let people = change.attendees.0.as_deref();
+    let people = change.attendees.as_deref();
 
     let changed = change.moves.iter().map(|(id, _)| changed_booking(view, *id, text_bytes, people));
     let mut dates = Vec::from_iter(changed);
 
     // An added date copies its template, whose text the command does not carry.
-    if let Some(new) = &change.dates.0 {
+    if let Some(new) = change.dates.as_ref() {
         let text_bytes = text_bytes + stored_bytes(view, new.template);
         let each = changed_booking(view, new.template, text_bytes, people);
         dates.extend(iter::repeat_n(each, new.added.len()));

@@ -344,7 +344,7 @@ impl PlannedHall {
         let is_new = self.id.is_none();
         let digest = || digest_of_names(names.iter().map(Name::as_str));
         // The version of a stored hall covers its labels.
-        let names_seen = Added(job.service.names_seen(digest).0.filter(|_| is_new));
+        let names_seen = Added(job.service.names_seen(digest).filter(|_| is_new));
         let command = self.command(space, desks, names_seen);
         let proposed = job.commit(command).await?;
         let (id, zones, version) =
@@ -410,20 +410,20 @@ impl PlannedDesk {
 
     fn kind(&self) -> DeskKind {
         let stored = self.stored.as_ref().map(Desk::kind);
-        self.draft.spec.kind.0.or(stored).unwrap_or_default()
+        self.draft.spec.kind.or(stored).unwrap_or_default()
     }
 
     fn values(&self, hall: &HallDraft) -> Vec<(Field, PreviewValue)> {
         let draft = &self.draft;
         let zone = draft.zone.and_then(|at| hall.zones.get(usize::from(at)));
-        let stored = self.stored.as_ref().and_then(|desk| desk.capacity.0);
+        let stored = self.stored.as_ref().and_then(|desk| desk.capacity.get());
         let features = Vec::from_iter(draft.features.iter().map(ToString::to_string)).join(", ");
         let values = [
             preview::text(Field::Hall, Some(&hall.name)),
             preview::text(Field::Label, Some(&draft.label)),
             preview::text(Field::Zone, zone.map(|zone| &zone.name)),
             preview::text(Field::Kind, Some(self.kind().name())),
-            preview::text(Field::Capacity, draft.spec.capacity.0.unwrap_or(stored)),
+            preview::text(Field::Capacity, draft.spec.capacity.unwrap_or(stored)),
             preview::text(Field::Features, Some(features).filter(|it| !it.is_empty())),
             preview::text(Field::X, Some(draft.at.x)),
             preview::text(Field::Y, Some(draft.at.y)),
@@ -433,7 +433,7 @@ impl PlannedDesk {
     }
 
     fn area(&self) -> Area {
-        let size = self.stored.as_ref().and_then(|desk| desk.size.0);
+        let size = self.stored.as_ref().and_then(|desk| desk.size.get());
         Area::of_desk(self.draft.at, self.kind(), size, self.draft.rotation_degrees)
     }
 }

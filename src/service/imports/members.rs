@@ -51,7 +51,7 @@ pub(super) async fn import(
     });
     let mut members = members.await?.value;
     for_each_user(job.service, |_, user| {
-        for mark in marks(user.display_name.as_ref(), user.phone.0.as_ref()) {
+        for mark in marks(user.display_name.as_ref(), user.phone.as_ref()) {
             members.namesakes.extend(user.email.clone().map(|it| (mark, it)));
         }
     })?;
@@ -134,7 +134,7 @@ impl RowResolver for MemberResolver {
         let Batch::Members { rows, .. } = batch else {
             return None;
         };
-        let marks = marks(rows[index].name.as_ref(), rows[index].phone.0.as_ref());
+        let marks = marks(rows[index].name.as_ref(), rows[index].phone.as_ref());
         let mut known = marks.iter().filter_map(|it| self.namesakes.get(it));
         // Two rows of one file are two people.
         let other = known.find(|it| !self.first_rows.contains_key(*it))?;

@@ -68,8 +68,8 @@ pub(super) fn of_batch(
                 text(Field::Name, row.name.as_ref()),
                 text(Field::Role, role),
                 text(Field::Plan, plan.map(|it| it.name)),
-                text(Field::Team, row.team.0.as_ref()),
-                text(Field::Phone, row.phone.0.as_ref()),
+                text(Field::Team, row.team.as_ref()),
+                text(Field::Phone, row.phone.as_ref()),
                 text(Field::Space, space.map(|it| it.details.slug)),
             ]
         }
@@ -82,7 +82,7 @@ pub(super) fn of_batch(
             let hall = desk.as_ref().and_then(|it| query::hall(view.store, it.hall));
             let zone = query::space(view.store, *space).map(|it| it.details.time_zone);
             let time = |field, at| Some((field, PreviewValue::Time(at, zone.clone()?)));
-            let guest = rows[index].guest.0.as_ref().map(Option::as_ref);
+            let guest = rows[index].guest.as_ref().map(Option::as_ref);
             let guest_name = guest.map(|it| it.map_or(UNNAMED_GUEST, |it| it.name.as_str()));
             vec![
                 text(Field::Email, email),

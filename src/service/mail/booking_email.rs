@@ -248,14 +248,14 @@ fn about_booking(
     if let Some((series, _)) =
         booking.series.filter(|_| is_of_series).and_then(|id| query::series(view.store, id))
     {
-        let rule = Pattern::from(series.rule).dates(series.first.0?);
+        let rule = Pattern::from(series.rule).dates(series.first.get()?);
         rows.extend(series_rows(view.now, &entry, &dates, &rule));
     }
     let desk = query::desk(view.store, booking.desk)?;
     let hall = query::hall(view.store, desk.hall)?;
     Some(About {
         wording,
-        approval: booking.approval.0,
+        approval: booking.approval.get(),
         cause,
         place: place(view, &hall, desk.label.to_string(), desk.kind(), booking.interval)?,
         rows,
@@ -311,15 +311,16 @@ fn rows(
         }
     });
     let approved =
-        details.approved_label.as_ref().zip(booking.approved_as.0.as_ref()).filter(|_| to_user);
-    let address = query::space(view.store, booking.space).and_then(|it| it.details.address.0);
+        details.approved_label.as_ref().zip(booking.approved_as.as_ref()).filter(|_| to_user);
+    let address =
+        query::space(view.store, booking.space).and_then(|it| it.details.address.into_inner());
     let rows = [
         date.title.clone().map(EmailDetail::Title),
         date.guest_name.clone().map(EmailDetail::Guest),
         (is_news && is_uninformed).then_some(EmailDetail::GuestNotEmailed),
         (is_news && not_emailed > 0).then_some(EmailDetail::AttendeesNotEmailed(not_emailed)),
         (to_attendee && booking.is_pending()).then_some(EmailDetail::Pending),
-        booking.unavailable.0.map(EmailDetail::Unavailable),
+        booking.unavailable.map(EmailDetail::Unavailable),
         organiser.map(EmailDetail::Organiser),
         Some(EmailDetail::Desk),
         Some(EmailDetail::Hall),

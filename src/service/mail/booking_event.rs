@@ -79,7 +79,7 @@ impl EventRecipient<'_> {
         let event = event_of(self.view, booking, title.iter().chain(&guest_name).map(owned));
         let mut event =
             event.described(description.iter().map(owned).chain(self.footnotes.clone()));
-        let has_accepted = attendee.as_ref().is_none_or(|it| it.accepted.0.is_some());
+        let has_accepted = attendee.as_ref().is_none_or(|it| it.accepted.is_some());
         event.parties = Some(ical::Parties { has_accepted, ..self.parties.clone() });
         if attendee.as_ref().is_some_and(|it| !it.is_invited()) {
             event.status = ical::EventStatus::Cancelled;
@@ -158,7 +158,7 @@ fn before_removal(
         .find(|it| is_removal(it.topic) && !matches!(it.addressee, Addressee::Attendee(_)))?;
     let is_unsent = removal.email.number() >= query::mail_outbox(view.store).cursor
         || query::failed_email(view.store, removal.email).is_some_and(|it| it.retry_at.is_some());
-    let is_request = booking.approval.0.is_some_and(|it| it != Approval::Approved);
+    let is_request = booking.approval.is_some_and(|it| it != Approval::Approved);
     is_unsent.then(|| ical::IcalEvent {
         status: if is_request {
             ical::EventStatus::Tentative

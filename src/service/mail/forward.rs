@@ -31,7 +31,7 @@ impl Service {
         let (to, language, message_id, at_ms, purpose, token) = forwarded;
         let email = TokenEmail {
             to,
-            about: about.0,
+            about: about.into_inner(),
             name: None,
             language,
             message_id,

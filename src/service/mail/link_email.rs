@@ -80,7 +80,7 @@ impl LinkEmail {
             _ if view.now > event.at.plus_ms(MAX_AGE_MS) => return None,
             EventKind::StaffEmailDue { booking, user } => {
                 let booking = query::booking(view.store, booking).filter(Booking::is_active)?;
-                let (id, path) = match (booking.is_pending(), &booking.approved_as.0) {
+                let (id, path) = match (booking.is_pending(), booking.approved_as.as_ref()) {
                     (true, None) => ("staff-request", "/admin/requests".to_owned()),
                     (true, Some(_)) => ("staff-change", "/admin/requests".to_owned()),
                     (false, _) => {

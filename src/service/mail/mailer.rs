@@ -608,7 +608,7 @@ impl Mailer {
         }
         // A new leader keeps its predecessor's report until it knows better.
         let knows = reason.is_some() || term.health.has_succeeded() || outbox.waiting == 0;
-        if knows && reason != outbox.outage.0.map(|outage| outage.reason) {
+        if knows && reason != outbox.outage.map(|outage| outage.reason) {
             self.service.report_mail_outage(&context(), reason).await?;
         }
         Ok(())

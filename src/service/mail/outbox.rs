@@ -114,7 +114,7 @@ impl Service {
     pub fn mail_status(&self, view: &ReadView<'_>) -> MailStatus {
         let outbox = query::mail_outbox(view.store);
         let queue = self.mail_queue.status();
-        let of_bookings = outbox.outage.0.or(*self.mail_outage.lock());
+        let of_bookings = outbox.outage.or(*self.mail_outage.lock());
         MailStatus {
             outage: of_bookings.filter(|_| outbox.waiting > 0).or(queue.outage),
             outbox,

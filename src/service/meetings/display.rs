@@ -155,7 +155,7 @@ fn room(view: &ReadView<'_>, display: &Device, desk: &Desk) -> Result<RoomNow, F
         (None, _) => RoomState::Free { until: occupancy.free_until().filter(|at| *at < midnight) },
     };
     let may_add = |slot: &Interval, buffer_minutes| {
-        rules.approval.0.is_none() && occupancy.obstacle(*slot, buffer_minutes, None).is_none()
+        rules.approval.is_none() && occupancy.obstacle(*slot, buffer_minutes, None).is_none()
     };
 
     let mut actions = Vec::new();
@@ -169,7 +169,7 @@ fn room(view: &ReadView<'_>, display: &Device, desk: &Desk) -> Result<RoomNow, F
         let later = schedule
             .slot_at(booking.interval.ends())
             .filter(|it| may_add(it, 0))
-            .filter(|_| booking.approval.0.is_none());
+            .filter(|_| booking.approval.is_none());
         let is_allowed = |it: &DisplayAction| match command(view, display, *it) {
             Ok(DeviceAction::Extend { placement, .. }) => {
                 query::check_extension(view.judged(), booking, &placement).is_ok()

@@ -107,7 +107,7 @@ impl Asking {
             all.push(question);
         }
         let mut answers = self.stored(&asked, given)?;
-        for answer in answers.0.iter_mut().flatten() {
+        for answer in answers.iter_mut().flatten() {
             if let Some(at) = asked.iter().position(|it| it.key == answer.key) {
                 answer.key = all[at].key.clone();
             }

@@ -162,7 +162,7 @@ pub(crate) fn desks_of(view: &ReadView<'_>, user: UserId) -> Vec<AssignedDesk> {
 }
 
 fn assigned(view: &ReadView<'_>, desk: Desk) -> Option<AssignedDesk> {
-    let releases = desk.assignment.0.iter().flat_map(|it| &it.releases);
+    let releases = desk.assignment.iter().flat_map(|it| &it.releases);
     Some(AssignedDesk {
         releases: releases.filter(|it| it.ends() > view.now).copied().collect(),
         space: query::space(view.store, desk.space)?,

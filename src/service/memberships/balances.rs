@@ -77,8 +77,8 @@ pub(crate) fn member_month(view: &ReadView<'_>, id: UserId, month: Option<Month>
         booked_ms: query::booked_in_month_ms(view.store, id, month),
         balances: balance::of_member(view.store, id, month),
         team: team.map(|it| it.name),
-        next_plan: user.as_ref().and_then(|it| it.next_plan.0).map(named),
-        next_team: user.and_then(|it| it.next_team.0).map(with_team),
+        next_plan: user.as_ref().and_then(|it| it.next_plan.get()).map(named),
+        next_team: user.and_then(|it| it.next_team.get()).map(with_team),
     }
 }
 

@@ -232,7 +232,7 @@ impl Teammate {
 /// The present members, and the former ones who belong to a month.
 fn members_in(view: &ReadView<'_>, team: TeamId, month: Month) -> Vec<Teammate> {
     let present = query::members_of_team(view.store, team).into_iter().map(|user| Teammate {
-        during: user.team.0.and_then(|it| Interval::new(it.joined_at, Instant::MAX).ok()),
+        during: user.team.and_then(|it| Interval::new(it.joined_at, Instant::MAX).ok()),
         user,
     });
     let former = query::former_members(view.store, team).into_iter().filter_map(|former| {

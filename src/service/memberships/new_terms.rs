@@ -290,7 +290,7 @@ fn charged_users(before: View<'_>, after: View<'_>, today: LocalDate) -> (Vec<Us
 /// The name of the user's own plan, if they have had it on an earlier date of this month.
 fn plan_before(view: View<'_>, user: &User, today: LocalDate) -> Option<String> {
     let month = Month::of(today);
-    let lines = member::lines_now(view, user, month, &[]).filter(|_| user.plan.0.is_some())?.lines;
+    let lines = member::lines_now(view, user, month, &[]).filter(|_| user.plan.is_some())?.lines;
     let line = lines.into_iter().rfind(|it| it.item == Item::Plan)?;
     line.note.filter(|_| line.from.or(month.dates().next()) < Some(today))
 }

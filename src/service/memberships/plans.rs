@@ -155,8 +155,8 @@ fn resolve(
     let mut change = request.change.clone();
     // A client that sends a whole plan back needs no upgrade for the fields that it leaves off.
     if !gate::HAS_ALLOWANCES.is_enabled(view.format) {
-        change.allowances.0.take_if(|all| all.is_empty());
-        change.charges_guests.0.take_if(|on| !*on);
+        change.allowances.take_if(|all| all.is_empty());
+        change.charges_guests.take_if(|on| !*on);
     }
     if let Some(name) = &mut change.name {
         // `apply` compares bytes, so a name that equals another plan's gets that spelling.

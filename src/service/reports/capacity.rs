@@ -154,7 +154,7 @@ impl Layout {
         }
         let first = months.first().map(|(month, _)| *month);
         let archived = oldest.values().filter(|desk| {
-            let date = desk.archived.0.and_then(|it| schedule.date_of(it.at));
+            let date = desk.archived.and_then(|it| schedule.date_of(it.at));
             desk.active && date.is_some_and(|it| Some(Month::of(it)) >= first)
         });
         let booked = months.iter().flat_map(|(month, counts)| {

@@ -153,7 +153,7 @@ impl AvailabilityQuery {
                 && in_zones.as_ref().is_none_or(in_zone)
                 && self.features.iter().all(|feature| has_amenity(&desk.features, feature))
                 && self.kind.is_none_or(|kind| kind == desk.kind())
-                && self.capacity <= desk.capacity.0.or(Some(1))
+                && self.capacity <= desk.capacity.or(Some(1))
         }
     }
 }

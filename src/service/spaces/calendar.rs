@@ -357,7 +357,7 @@ fn booked(view: &ReadView<'_>, booking: &Booking) -> CalendarBooking {
         && booking.kind() == DeskKind::Room
         && query::is_invited(view.store, booking, caller.user);
     let can_open = is_own || is_staff;
-    let details = (booking.info.0.is_some() && (can_open || is_invited))
+    let details = (booking.info.is_some() && (can_open || is_invited))
         .then(|| view.details(booking, caller.actor()));
     let (title, guest) = details.map(|it| (it.title, it.guest)).unwrap_or_default();
     let user = (!is_own && !view.is_stranger)

@@ -1,6 +1,7 @@
 //! One room: reading it with its rules and its photo, and changing them.
 
 use bytes::Bytes;
+use mesto_booking::format::Added;
 use mesto_booking::{
     Command,
     branding::image::ImageOwner,
@@ -40,7 +41,7 @@ impl Service {
         let read = self.read(viewer, consistency, |view| {
             let desk = room_in_use(view, id)?;
             let mut plain = desk.clone();
-            plain.room.0 = None;
+            plain.room = Added(None);
             Some(ShownRoom {
                 hall: query::hall(view.store, desk.hall)?,
                 space: Space::clone(&*query::space_at_desk(view.store, &desk)?),

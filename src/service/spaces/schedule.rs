@@ -15,6 +15,7 @@ use jiff::{
     civil::{Date, Time, Weekday},
     tz::{AmbiguousOffset, TimeZone},
 };
+use mesto_booking::format::Added;
 use mesto_booking::spaces::calendar::ClockChange;
 use mesto_booking::{
     Instant, Interval, Placement,
@@ -169,7 +170,8 @@ impl<'a> Schedule<'a> {
                 .then_some(ClockChange { day: number - 1, minutes })
         };
         if gate::HAS_ALLOWANCES.is_enabled(format) {
-            local.clock_change.0 = (1..=LocalStart::MAX_DAYS).take_while(is_near).find_map(moved);
+            local.clock_change =
+                Added((1..=LocalStart::MAX_DAYS).take_while(is_near).find_map(moved));
         }
         local
     }

@@ -37,7 +37,7 @@ pub(super) async fn change(
         old.checked_in_at.is_some_and(|at| new.interval.starts().ms_since(at) <= 12 * HOUR_MS);
     // A change that is taken back also gets back the check-in from before it.
     let stays = new.space == old.space
-        && old.approved_as.0.is_none()
+        && old.approved_as.is_none()
         && !new.is_pending()
         && new.interval.overlaps(old.interval)
         && (new.interval.starts() <= old.interval.starts() || is_soon);
@@ -72,7 +72,7 @@ fn is_past_deadline(world: &World, who: Name, booking: &Booking) -> bool {
     let left_ms = booking.interval.starts().ms_since(world.now());
     world.has(Feature::CancelDeadline)
         && !world.manages(who, booking)
-        && booking.unavailable.0.is_none()
+        && booking.unavailable.is_none()
         && left_ms < CANCEL_NOTICE_MINUTES * MINUTE_MS
 }
 
@@ -171,7 +171,7 @@ pub(super) async fn cancel(world: &mut World) -> Checked {
     let is_unasked = group.is_some_and(|(group, _)| group.organiser != booking.user)
         && world.user(who).id == booking.user
         && booking.checked_in_at.is_none()
-        && booking.accepted.0.is_none()
+        && booking.accepted.is_none()
         && (booking.check_in.is_some()
             || world.now() < booking.interval.starts().plus_ms(30 * MINUTE_MS));
     let code = text(&response.body["code"]);

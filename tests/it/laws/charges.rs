@@ -193,7 +193,7 @@ fn parts(world: &World, all: &[Booking], user: UserId) -> Parts {
 
 /// The time of a booking that staff have not waived.
 pub(super) fn unwaived(booking: &Booking) -> Option<Interval> {
-    let waived_ms = u64::from(booking.waived_minutes.0.unwrap_or(0)) * MINUTE_MS;
+    let waived_ms = u64::from(booking.waived_minutes.unwrap_or(0)) * MINUTE_MS;
     Interval::new(booking.interval.starts().plus_ms(waived_ms), booking.interval.ends()).ok()
 }
 

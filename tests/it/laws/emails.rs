@@ -133,7 +133,7 @@ fn check_series(world: &World) -> Checked {
             let own = dates.iter().filter(|it| {
                 it.is_active() && (is_host || listed(it).is_some_and(|it| it.is_invited()))
             });
-            let is_tentative = |it: &Booking| it.is_pending() || it.unavailable.0.is_some();
+            let is_tentative = |it: &Booking| it.is_pending() || it.unavailable.is_some();
             let own = own.map(|it| {
                 (timestamp(it.interval.starts()), timestamp(it.interval.ends()), is_tentative(it))
             });
@@ -211,7 +211,7 @@ fn describes(world: &World, email: &Email, booking: &Booking) -> bool {
     !is_removal
         && (is_warned || booking.interval.starts() <= world.now())
         && (booking.hold.is_some()
-            || (booking.is_pending() || booking.unavailable.0.is_some())
+            || (booking.is_pending() || booking.unavailable.is_some())
                 == (property(email, "STATUS") == Some("TENTATIVE")))
         && has_time("DTSTART", booking.interval.starts())
         && has_time("DTEND", booking.interval.ends())

@@ -19,7 +19,7 @@ pub(super) struct Invitation {
 fn managed_team(world: &World, name: Name) -> Option<TeamId> {
     let user = world.user(name);
     let may = user.is_active() && !rights::is_unproven(world, name);
-    user.team.0.filter(|it| it.is_manager && may).map(|it| it.team)
+    user.team.filter(|it| it.is_manager && may).map(|it| it.team)
 }
 
 /// A member who is mostly a manager, another member, and whether the first manages the second.
@@ -97,7 +97,7 @@ async fn answer_invitation(world: &mut World) -> Checked {
 
 pub(super) async fn remove_member(world: &mut World) -> Checked {
     let (who, other, manages) = pick_pair(world);
-    let may = manages && world.user(other).team.0.is_some_and(|it| !it.is_manager);
+    let may = manages && world.user(other).team.is_some_and(|it| !it.is_manager);
     world.may_add_excess = true;
     let removed =
         world.call(who, format!("DELETE /me/team/members/{}", email(other)), Value::Null).await?;

@@ -47,14 +47,14 @@ pub(super) fn check_approvals(world: &mut World) -> Checked {
     for old in before {
         let new = bookings.iter().find(|it| it.id == old.id).expect("it stays");
         // A move may end at a desk that needs no approval.
-        let has_left = new.approval.0.is_none() && !needs_approval(world, new);
+        let has_left = new.approval.is_none() && !needs_approval(world, new);
         // A waiting change may return to what was approved.
         let approved = old.as_approved();
         let has_returned = approved
             .as_ref()
             .is_some_and(|it| it.desk == new.desk && it.interval.covers(new.interval));
         let is_lost = approved.is_some()
-            && matches!(new.approval.0, Some(Approval::Declined | Approval::Expired));
+            && matches!(new.approval.get(), Some(Approval::Declined | Approval::Expired));
         Law::GivingBack.require(!is_lost, "an approved booking is lost with its change", new)?;
         let holds = new.is_pending() || !new.is_active() || has_left || has_returned;
         Law::Rights.require(holds, "a request is approved by nobody", new)?;
@@ -265,7 +265,7 @@ pub(super) fn check_change(world: &World, who: &str, old: &Booking, new: &Bookin
         );
     }
     if new.desk == old.desk && old.interval.covers(new.interval) {
-        let holds = old.approval.0.map(Approval::name) == new.approval.0.map(Approval::name);
+        let holds = old.approval.map(Approval::name) == new.approval.map(Approval::name);
         return Law::GivingBack.require(holds, "giving back changes the approval", new);
     }
     let holds = new.is_pending() || !needs_approval(world, new) || world.manages(who, new);

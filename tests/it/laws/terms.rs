@@ -65,15 +65,17 @@ pub(super) fn follow(world: &mut World) {
                 if has_returned && month == current {
                     return settlement::terms(store, user.id, month);
                 }
-                let next = user.next_plan.0.filter(|next| next.from <= month);
-                let own = next.map_or(user.plan.0, |next| next.plan);
-                let id = own.or(query::settings(store).default_plan.0);
+                let next = user.next_plan.filter(|next| next.from <= month);
+                let own = next.map_or(user.plan.get(), |next| next.plan);
+                let id = own.or(query::settings(store).default_plan.get());
                 let plan = id.and_then(|id| query::membership_plan(store, id));
                 let team = user.team().and_then(|id| query::team(store, id));
                 Terms {
                     plan: id,
-                    charges_guests: plan.as_ref().is_some_and(|it| it.charges_guests.0.is_some()),
-                    plan_allowances: plan.and_then(|it| it.allowances.0).unwrap_or_default(),
+                    charges_guests: plan.as_ref().is_some_and(|it| it.charges_guests.is_some()),
+                    plan_allowances: plan
+                        .and_then(|it| it.allowances.into_inner())
+                        .unwrap_or_default(),
                     team: user.team(),
                     team_allowances: team.map(|it| it.allowances).unwrap_or_default(),
                 }

@@ -127,12 +127,12 @@ impl Charges {
         users: &BTreeMap<UserId, User>,
         timers: &BTreeSet<(u64, u8, u64)>,
     ) -> Result<(), String> {
-        let plans = users
-            .values()
-            .filter_map(|it| Some((it.next_plan.0?.starts_at.as_ms(), NEXT_PLAN, it.id.number())));
-        let teams = users
-            .values()
-            .filter_map(|it| Some((it.next_team.0?.starts_at.as_ms(), NEXT_TEAM, it.id.number())));
+        let plans = users.values().filter_map(|it| {
+            Some((it.next_plan.get()?.starts_at.as_ms(), NEXT_PLAN, it.id.number()))
+        });
+        let teams = users.values().filter_map(|it| {
+            Some((it.next_team.get()?.starts_at.as_ms(), NEXT_TEAM, it.id.number()))
+        });
         let invitations = self
             .invitations
             .iter()

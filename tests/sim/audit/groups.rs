@@ -43,7 +43,7 @@ impl GroupsAndSeries {
                 number,
                 series.size,
                 series.created_at,
-                series.added.0.clone().unwrap_or_default(),
+                series.added.cloned().unwrap_or_default(),
             )
         });
         for (name, number, size, created_at, added) in groups.chain(series) {

@@ -33,7 +33,7 @@ impl Guests {
         }
         let mut timers = BTreeSet::new();
         for (id, info) in &self.infos {
-            let booking = bookings.get(id).filter(|it| it.info.0.is_some());
+            let booking = bookings.get(id).filter(|it| it.info.is_some());
             let booking = booking.ok_or(format!("{id} does not know of its text"))?;
             let Some(guest) = &info.guest else {
                 continue;

@@ -51,7 +51,7 @@ pub(super) fn check_marks(
         |it: &Booking| query::is_history_indexed(store) && query::review(store, it.space).is_none();
     let upcoming = bookings.values().filter(|it| it.is_active() && it.interval.starts() > now);
     for booking in upcoming.filter(|it| is_reviewed(it)) {
-        let is_marked = booking.unavailable.0 == Some(Unavailable::OutOfService);
+        let is_marked = booking.unavailable.get() == Some(Unavailable::OutOfService);
         if query::desk(store, booking.desk).is_some_and(|it| it.active == is_marked) {
             return Err(format!("{booking:?} does not say whether its desk is in service"));
         }

@@ -88,7 +88,7 @@ impl Meetings {
             }
         }
         for (id, info) in &stored.guests.infos {
-            if let Some(token) = info.request_token.0 {
+            if let Some(token) = info.request_token.get() {
                 add(BOOKING_BY_REQUEST, &[token.expose(), &codec::encode(id)]);
             }
         }
@@ -139,7 +139,7 @@ impl Meetings {
                 && timers.any(|&(due_ms, kind, id)| (kind, id) == timer && due_ms <= latest_ms)
         };
         for (id, attendee) in &self.attendees {
-            let booking = stored.bookings.get(id).filter(|it| it.info.0.is_some());
+            let booking = stored.bookings.get(id).filter(|it| it.info.is_some());
             let booking = booking.ok_or(format!("{id} does not know of its attendees"))?;
             let over = booking.cancelled_at.unwrap_or(booking.interval.ends());
             if !is_sound(attendee.user, (ATTENDEES_EXPIRE, id.number()), over) {
@@ -186,7 +186,7 @@ fn check_approvals(stored: &Stored, now: Instant) -> Result<(), String> {
     }
     for (id, booking) in &stored.bookings {
         let starts = booking.interval.starts();
-        let is_possible = match booking.approval.0 {
+        let is_possible = match booking.approval.get() {
             Some(Approval::Pending | Approval::PendingAgain) => {
                 booking.is_active() && booking.checked_in_at.is_none() && now < starts
             }
@@ -204,7 +204,7 @@ fn check_approvals(stored: &Stored, now: Instant) -> Result<(), String> {
             return Err(format!("the approved time of {booking:?} is given twice"));
         }
         let told = replayed.get(id).copied();
-        if !is_possible || told != booking.approval.0 {
+        if !is_possible || told != booking.approval.get() {
             return Err(format!("the ledger says {told:?} at {now:?} of {booking:?}"));
         }
     }

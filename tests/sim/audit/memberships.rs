@@ -58,7 +58,7 @@ pub(crate) fn check(
             _ => {}
         }
     }
-    let members = users.values().filter(|user| user.plan.0.is_some());
+    let members = users.values().filter(|user| user.plan.is_some());
     let members: BTreeSet<UserId> = members.map(|user| user.id).collect();
     let counted: usize = plans.iter().map(|plan| plan.members as usize).sum();
     if members != replay.with_plan || counted != members.len() {

@@ -17,7 +17,7 @@ pub(super) fn check<'a>(
         let Some((space, desk)) = space(booking.space).zip(desk(booking.desk)) else {
             return Err(format!("the desk or space of {} is deleted", booking.id));
         };
-        let mut marks = [space.archived.0, desk.archived.0].into_iter().flatten();
+        let mut marks = [space.archived.get(), desk.archived.get()].into_iter().flatten();
         if marks.any(|archived| archived.at < booking.created_at) {
             return Err(format!("{} was made at an archived desk", booking.id));
         }

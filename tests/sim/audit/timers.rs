@@ -74,7 +74,7 @@ impl Timers {
             check_booking(booking, came_at_device.contains(&booking.id))?;
             if booking.is_pending() {
                 // A change that waits expires at the earlier of its two starts.
-                let approved = booking.approved_as.0.iter().map(|it| it.interval.starts());
+                let approved = booking.approved_as.iter().map(|it| it.interval.starts());
                 let starts_ms = approved.fold(booking.interval.starts(), Ord::min).as_ms();
                 wanted.insert((starts_ms, REQUEST_EXPIRES, booking.id.number()));
             }

@@ -382,7 +382,7 @@ impl UserBody {
     /// The account with its staff note.
     #[must_use]
     pub fn for_staff(user: &User) -> Self {
-        Self { note: user.note.0.as_ref().map(ToString::to_string), ..Self::show(user) }
+        Self { note: user.note.as_ref().map(ToString::to_string), ..Self::show(user) }
     }
 
     #[must_use]
@@ -397,22 +397,22 @@ impl UserBody {
             id: user.id.to_string(),
             email: user.email.as_ref().map(ToString::to_string),
             display_name: user.display_name.as_ref().map(ToString::to_string),
-            phone: user.phone.0.as_ref().map(ToString::to_string),
+            phone: user.phone.as_ref().map(ToString::to_string),
             note: None,
             role,
             space,
-            plan: user.plan.0.map(|plan| plan.to_string()),
-            next_plan: user.next_plan.0.map(|next| NextPlanBody {
+            plan: user.plan.map(|plan| plan.to_string()),
+            next_plan: user.next_plan.map(|next| NextPlanBody {
                 plan: next.plan.map(|plan| plan.to_string()),
                 from: format!("{}-01", next.from),
             }),
-            next_team: user.next_team.0.map(|next| NextTeamBody {
+            next_team: user.next_team.map(|next| NextTeamBody {
                 team: next.team.map(|team| team.to_string()),
                 manages_team: next.is_manager,
                 from: format!("{}-01", next.from),
             }),
             team: user.team().map(|team| team.to_string()),
-            manages_team: user.team.0.is_some_and(|it| it.is_manager),
+            manages_team: user.team.is_some_and(|it| it.is_manager),
             email_verified: user.email_verified_at.is_some(),
             show_on_plan: user.privacy().show_on_plan,
             bookable_by_others: user.privacy().bookable_by_others,

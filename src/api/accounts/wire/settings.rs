@@ -182,11 +182,11 @@ impl SettingsBody {
             verify_email: settings.verify_email,
             language: LanguageBody(settings.language),
             refuse_common_passwords: settings.refuses_common_passwords(),
-            front_desk_sees_members: settings.front_desk_sees_members.0.is_some(),
-            default_plan: settings.default_plan.0.map(|plan| plan.to_string()),
+            front_desk_sees_members: settings.front_desk_sees_members.is_some(),
+            default_plan: settings.default_plan.map(|plan| plan.to_string()),
             guest_retention_days: settings.guest_retention_days(),
-            anonymize_after_days: settings.anonymize_after_days.0,
-            invoice_names_days: settings.invoice_names_days.0.unwrap_or(0),
+            anonymize_after_days: settings.anonymize_after_days.get(),
+            invoice_names_days: settings.invoice_names_days.unwrap_or(0),
             version: settings.version,
         }
     }

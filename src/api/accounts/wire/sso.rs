@@ -396,7 +396,7 @@ impl IdentityProviderBody {
             role_claim: settings.role_claim,
             roles: roles.collect(),
             plan_claim: settings.plan_claim,
-            team_claim: settings.team_claim.0,
+            team_claim: settings.team_claim.into_inner(),
             plans: plans.collect(),
             session_hours: provider.settings.session_hours(),
             tokens_lapse: provider.settings.tokens_lapse(),
@@ -415,7 +415,7 @@ impl IdentityBody {
             subject: identity.subject.clone(),
             email: identity.email.to_string(),
             linked_at: show_utc(identity.linked_at),
-            signed_in_at: identity.signed_in_at.0.map(show_utc),
+            signed_in_at: identity.signed_in_at.map(show_utc),
         }
     }
 }

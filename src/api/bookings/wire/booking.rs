@@ -369,12 +369,12 @@ impl BookingBody {
             released_at: booking.released_at.map(|at| show_instant(at, zone)),
             waived: booking.is_waived(),
             waiver_reason: shown.details.waiver_reason.as_ref().map(ToString::to_string),
-            unavailable: booking.unavailable.0.map(|it| it.name().to_owned()),
-            approval: booking.approval.0.and_then(Approval::name).map(str::to_owned),
+            unavailable: booking.unavailable.map(|it| it.name().to_owned()),
+            approval: booking.approval.and_then(Approval::name).map(str::to_owned),
             answers: by_key(&shown.details.answers),
             approved_answers: shown.details.approved_answers.as_deref().map(by_key),
             description: shown.details.description.clone().map(String::from),
-            approved_as: booking.approved_as.0.as_ref().map(|it| ApprovedAsBody {
+            approved_as: booking.approved_as.as_ref().map(|it| ApprovedAsBody {
                 desk: it.desk.to_string(),
                 starts_at: show_instant(it.interval.starts(), zone),
                 ends_at: show_instant(it.interval.ends(), zone),

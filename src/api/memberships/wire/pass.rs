@@ -84,7 +84,7 @@ impl PassBody {
         Self {
             id: pass.id.to_string(),
             user: pass.user.to_string(),
-            name: pass.name.0.as_ref().map(ToString::to_string),
+            name: pass.name.as_ref().map(ToString::to_string),
             unit: unit.into(),
             amount,
             kinds: kind_names(kinds),

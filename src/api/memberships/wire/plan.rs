@@ -199,7 +199,7 @@ impl PlanTermsBody {
             kinds: plan.kinds.iter().map(|it| it.name().to_owned()).collect(),
             hours_per_month: plan.hours_per_month,
             allowances: plan.allowances().iter().map(AllowanceTermsBody::show).collect(),
-            charge_guests: plan.charges_guests.0.is_some(),
+            charge_guests: plan.charges_guests.is_some(),
         }
     }
 }

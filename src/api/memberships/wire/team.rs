@@ -230,7 +230,7 @@ impl TeamMemberBody {
             email: user.email.as_ref().map(ToString::to_string),
             name: user.display_name.as_ref().map(ToString::to_string),
             has_left: *has_left,
-            manages_team: !has_left && user.team.0.is_some_and(|it| it.is_manager),
+            manages_team: !has_left && user.team.is_some_and(|it| it.is_manager),
             minutes: MinutesByKindBody::show(|kind| used.booked_minutes(kind, false)),
             days: DaysByKindBody::show(used),
             charged: shares.collect(),

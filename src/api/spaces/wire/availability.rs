@@ -78,7 +78,7 @@ impl AvailabilityBody {
             zone: desk.zone.map(|zone| zone.to_string()),
             features: desk.features.iter().map(ToString::to_string).collect(),
             kind: desk.kind().name().to_owned(),
-            capacity: desk.capacity.0,
+            capacity: desk.capacity.get(),
             free: free.to_vec(),
         };
         Self {

@@ -33,7 +33,7 @@ impl SpaceDocument {
             closures: Some(details.closures.iter().map(ClosureBody::show).collect()),
             rules: Some(RulesBody::show(&details.rules, details.questions())),
             open: Some(details.open),
-            address: details.address.0.clone().map(|it| Some(it.into())),
+            address: details.address.cloned().map(|it| Some(it.into())),
             visibility: whole.space.is_private().then_some(super::VisibilityBody::Members),
             halls: halls.map(|(hall, desks)| HallDocument::show(whole, hall, desks)).collect(),
         }

@@ -51,7 +51,7 @@ pub struct PersonBody {
 impl VisibilityBody {
     #[must_use]
     pub fn show(details: &SpaceDetails) -> Self {
-        match details.visibility.0 {
+        match details.visibility.get() {
             None | Some(Visibility::Public) => Self::Public,
             Some(Visibility::Members) => Self::Members,
         }

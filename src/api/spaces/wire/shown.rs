@@ -115,7 +115,7 @@ impl SpaceSummary {
             slot_minutes: space.details.slot_minutes,
             open: space.details.open,
             visibility: VisibilityBody::show(&space.details),
-            address: space.details.address.0.clone().map(String::from),
+            address: space.details.address.cloned().map(String::from),
             archived: space.is_archived(),
         }
     }
@@ -153,7 +153,7 @@ impl HallBody {
             id: hall.id.to_string(),
             name: hall.name.to_string(),
             plan: PlanBody::show(&hall.plan),
-            image_url: hall.image.0.map(|image| hall_image_url(hall, image)),
+            image_url: hall.image.map(|image| hall_image_url(hall, image)),
             zones: hall.zones.iter().map(zone).collect(),
             desks: desks.iter().map(DeskBody::show).collect(),
             version: hall.version,

@@ -26,8 +26,8 @@ impl Applier<'_> {
                 registration,
                 verify_email,
                 language,
-                (refuse_common_passwords.0, front_desk_sees_members.0),
-                (retention.0.unwrap_or_default(), default_plan.0),
+                (refuse_common_passwords.get(), front_desk_sees_members.get()),
+                (retention.unwrap_or_default(), default_plan.get()),
                 expected_version,
             ),
             AccessCommand::CreateInvite { email, role, hash, ttl_ms, emailed } => {

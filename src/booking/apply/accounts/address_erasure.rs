@@ -80,7 +80,7 @@ impl Applier<'_> {
     fn erase_guest(&mut self, id: BookingId) {
         let booking = self.stored_booking(id);
         let mut info = keys::booking_info::get(self.store, &booking);
-        if info.request_token.0.is_some() {
+        if info.request_token.is_some() {
             self.erase_booking_info(&booking);
             if booking.is_active() && booking.interval.starts() > self.now() {
                 self.cancel(booking);

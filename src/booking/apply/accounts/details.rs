@@ -60,11 +60,11 @@ impl Applier<'_> {
                 keys::SECOND_FACTOR.put(self.store, id, &factor);
             }
         }
-        if let Some(phone) = details.phone.filter(|it| *it != user.phone.0) {
+        if let Some(phone) = details.phone.filter(|it| *it != *user.phone) {
             user.phone = Added(phone);
             self.note(AccountEvent::PhoneChanged { user: id });
         }
-        if let Some(note) = details.note.filter(|it| *it != user.note.0) {
+        if let Some(note) = details.note.filter(|it| *it != *user.note) {
             user.note = Added(note);
             self.note(AccountEvent::NoteChanged { user: id });
         }

@@ -56,7 +56,7 @@ impl Applier<'_> {
         let invite = Invite {
             id: InviteId::assigned(self.stamp.index, self.ordinal()),
             token_hash: hash,
-            emailed: Added(emailed.0.filter(|()| email.is_some())),
+            emailed: Added(emailed.filter(|()| email.is_some())),
             email,
             role,
             created_by,

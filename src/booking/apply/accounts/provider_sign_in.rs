@@ -179,7 +179,7 @@ impl Applier<'_> {
         {
             self.set_plan(&mut user, plan);
         }
-        if let Some(team) = assertion.team.0
+        if let Some(team) = assertion.team.get()
             && team.is_none_or(|team| self.team(team).is_ok())
         {
             self.set_team(&mut user, team, None);

@@ -61,7 +61,7 @@ impl Applier<'_> {
             is_current && event == SecurityEvent::PasswordReset && self.was_invited_as_staff(user)
         };
         if ends(effects.second_factor, Instant::MAX)
-            && factor.is_some_and(|it| it.confirmed_at.is_some() && it.is_owners.0.is_none())
+            && factor.is_some_and(|it| it.confirmed_at.is_some() && it.is_owners.is_none())
             && !is_invited_staff()
         {
             keys::SECOND_FACTOR.delete(self.store, user);

@@ -42,7 +42,7 @@ impl Applier<'_> {
         let Some(invite) = invite else {
             return Ok(Outcome::User(user));
         };
-        if invite.emailed.0.is_some() {
+        if invite.emailed.is_some() {
             self.mark_verified(user.id);
         }
         self.use_up(invite, user.id);

@@ -75,7 +75,7 @@ impl Applier<'_> {
         }
         // The reason for declining a change is not that of the cancellation.
         let may_have_reason =
-            || booking.info.0.is_some() && self.is_enabled(gate::ERASES_OLD_CANCEL_REASONS);
+            || booking.info.is_some() && self.is_enabled(gate::ERASES_OLD_CANCEL_REASONS);
         if (reason.is_some() || may_have_reason()) && self.keeps_info(&booking) {
             let mut info = keys::booking_info::get(self.store, &booking);
             (info.reason, booking.info) = (reason, Added(Some(())));

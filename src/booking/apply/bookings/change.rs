@@ -145,9 +145,9 @@ impl Applier<'_> {
     /// Staff are told if its user changes the answers of an approved booking.
     fn set_answers(&mut self, booking: &Booking, answers: Vec<Answer>) {
         let mut info = keys::booking_info::get(self.store, booking);
-        let old = info.answers.0.take().unwrap_or_default();
+        let old = info.answers.take().unwrap_or_default();
         let was_approved =
-            booking.approval.0 == Some(Approval::Approved) || booking.approved_as.0.is_some();
+            booking.approval.get() == Some(Approval::Approved) || booking.approved_as.is_some();
         if was_approved && old != answers && self.is_enabled(gate::REMEMBERS_APPROVALS) {
             let is_by_staff = self.require_staff_of(booking.space).is_ok();
             let approved = info.approved_answers.take().unwrap_or(old);
@@ -209,7 +209,7 @@ impl Applier<'_> {
             new.waived_minutes = Added(None);
         }
         // The time that a booking keeps is excused from the rules that would tell whether it can be used.
-        if old.unavailable.0.is_some() && old.desk == desk && old.interval.overlaps(interval) {
+        if old.unavailable.is_some() && old.desk == desk && old.interval.overlaps(interval) {
             let only_grows = interval.covers(old.interval);
             if only_shrinks {
                 new.unavailable = old.unavailable;
@@ -217,7 +217,7 @@ impl Applier<'_> {
             } else if only_grows {
                 new.unavailable = Added(Some(Unavailable::PartlyClosed));
             }
-            if new.unavailable.0.is_some() {
+            if new.unavailable.is_some() {
                 new.extend_check_in();
             }
             self.begin_review(old.space);
@@ -261,10 +261,10 @@ impl Applier<'_> {
             self.record(old.space, EventKind::Approved { booking: old.id });
         }
         let mut info = keys::booking_info::get(self.store, old);
-        let leaves_desk = (new.approved_as.0.as_ref())
-            .is_some_and(|it| it.desk == old.desk && it.desk != new.desk);
+        let leaves_desk =
+            (new.approved_as.as_ref()).is_some_and(|it| it.desk == old.desk && it.desk != new.desk);
         if leaves_desk {
-            info.former_answers.clone_from(&info.answers.0);
+            info.former_answers.clone_from(&info.answers);
         }
         // It was the reason for declining an earlier change.
         if remembers && (info.reason.take().is_some() || leaves_desk) {

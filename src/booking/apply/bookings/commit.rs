@@ -91,7 +91,7 @@ impl Applier<'_> {
         keys::BOOKING.save(self.store, new);
         self.reschedule_guest_erasure(new);
         // Replies are for the approved time until a change of it is approved.
-        let time = |it: &Booking| it.approved_as.0.as_ref().map_or(it.interval, |it| it.interval);
+        let time = |it: &Booking| it.approved_as.as_ref().map_or(it.interval, |it| it.interval);
         if time(old) != time(new) && new.is_active() && !old.is_running(self.now()) {
             self.ask_again(new);
         }
@@ -151,7 +151,7 @@ impl Applier<'_> {
             return;
         };
         let old = booking.as_approved().filter(|it| (it.space, it.interval.starts()) == start);
-        if let Some((old, approved)) = old.zip(booking.approved_as.0.as_mut()) {
+        if let Some((old, approved)) = old.zip(booking.approved_as.as_mut()) {
             approved.local = local;
             keys::BOOKING.save(self.store, &booking);
             self.mark_new_dates(&old, &Booking { local, ..old.clone() });

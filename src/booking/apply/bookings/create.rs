@@ -88,8 +88,8 @@ impl Applier<'_> {
         admitted: &Admitted,
         info: &NewInfo,
     ) -> Result<(), Refusal> {
-        let people = info.attendees.0.as_deref().unwrap_or_default();
-        check_answers(info.answers.0.as_deref())?;
+        let people = info.attendees.as_deref().unwrap_or_default();
+        check_answers(info.answers.as_deref())?;
         check_people(people)?;
         check_capacity(self.view(), admitted.desk.id, admitted.user, people)
     }
@@ -152,7 +152,7 @@ impl Applier<'_> {
             guest: guest.map(|guest| self.admit_guest(&booking, guest, policy.emails_guest)),
             answers,
             request_token: Added(draft.request_token),
-            description: description.0,
+            description: description.into_inner(),
             language: Added(draft.language),
             ..BookingInfo::default()
         };
@@ -162,7 +162,7 @@ impl Applier<'_> {
             keys::BOOKING_BY_REQUEST.put(self.store, token, &booking.id);
         }
         self.notify_invitees(&booking, Topic::Booked);
-        self.invite(&booking, attendees.0.unwrap_or_default());
+        self.invite(&booking, attendees.into_inner().unwrap_or_default());
         // A guest who is given a desk from now on has walked in.
         if admitted.is_guest && booking.interval.starts() <= self.now() && !policy.is_history {
             return self.mark_checked_in(booking);

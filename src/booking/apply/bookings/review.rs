@@ -82,7 +82,9 @@ impl Applier<'_> {
     }
 
     fn mark_place(&mut self, mut booking: Booking, unavailable: Option<Unavailable>) {
-        if booking.unavailable.0 == unavailable && !query::is_renamed_since(self.store, &booking) {
+        if booking.unavailable.get() == unavailable
+            && !query::is_renamed_since(self.store, &booking)
+        {
             return;
         }
         if unavailable.is_some() && booking.hold.is_some() {
@@ -90,7 +92,7 @@ impl Applier<'_> {
             self.cancel(booking);
             return;
         }
-        if booking.unavailable.0.is_some() {
+        if booking.unavailable.is_some() {
             self.restore_check_in(&mut booking);
         }
         // A place that cannot be used at all is charged only to a user who checks in, also where nobody else has to.

@@ -50,8 +50,8 @@ impl Applier<'_> {
         if hall.is_archived() && image.is_some() {
             return Err(Refusal::Archived(RecordKind::Hall));
         }
-        if hall.image.0 != image {
-            self.replace_image(ImageOwner::Hall(id), hall.image.0, image)?;
+        if hall.image.get() != image {
+            self.replace_image(ImageOwner::Hall(id), hall.image.get(), image)?;
             hall.image = Added(image);
             keys::HALL.save(self.store, &hall);
             self.record(hall.space, EventKind::HallChanged { hall: id });

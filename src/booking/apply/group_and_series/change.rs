@@ -45,11 +45,11 @@ impl Applier<'_> {
                 let booking = entry.stored_booking(*id);
                 booking.is_active() && booking.version != to.placed_from
             };
-            if series.first.0.is_some() && change.moves.iter().any(has_changed) {
-                series.changed_from = Added(series.changed_from.0.max(Some(change.from)));
+            if series.first.is_some() && change.moves.iter().any(has_changed) {
+                series.changed_from = Added(series.changed_from.get().max(Some(change.from)));
                 keys::SERIES.save(entry.store, &series);
             }
-            if let Some(dates) = &change.dates.0 {
+            if let Some(dates) = change.dates.as_ref() {
                 let added = entry.add_occurrences(&mut series, dates)?.into_iter();
                 let offset = u16::try_from(change.moves.len()).expect("a series is small");
                 conflicts.extend(added.map(|it| Conflict { part: it.part + offset, ..it }));
@@ -61,18 +61,18 @@ impl Applier<'_> {
     }
 
     fn change_occurrences(&mut self, change: &SeriesChange) -> Result<Vec<Conflict>, Refusal> {
-        let dropped = change.dates.0.as_ref().map_or(&[][..], |it| &it.dropped);
+        let dropped = change.dates.as_ref().map_or(&[][..], |it| &it.dropped);
         let mut all = Vec::from_iter(change.moves.iter().zip(0u16..));
         // The dates that go come first, so that the others can use their allowance.
         all.sort_by_key(|((id, _), _)| !dropped.contains(id));
         let mut conflicts = Vec::new();
         for ((id, to), part) in all {
             let answers =
-                change.answers.0.as_ref().and_then(|it| it.get(usize::from(part)).or(it.first()));
+                change.answers.as_ref().and_then(|it| it.get(usize::from(part)).or(it.first()));
             let details = Details {
                 answers: answers.cloned(),
                 attendees: self.attendees_after(change, *id),
-                description: change.description.0.clone(),
+                description: change.description.cloned(),
             };
             let has_details =
                 answers.is_some() || details.attendees.is_some() || details.description.is_some();
@@ -98,8 +98,8 @@ impl Applier<'_> {
     }
 
     fn attendees_after(&self, change: &SeriesChange, id: BookingId) -> Option<Vec<Person>> {
-        let mut new = change.attendees.0.clone()?;
-        let Some(former) = &change.former_attendees.0 else {
+        let mut new = change.attendees.cloned()?;
+        let Some(former) = change.former_attendees.as_ref() else {
             return Some(new);
         };
         let is_untouched = |it: &Person| match new.iter().find(|new| new.is(it)) {
@@ -121,7 +121,7 @@ impl Applier<'_> {
         else {
             return;
         };
-        let Some(former) = series.former_weekdays.0.take() else {
+        let Some(former) = series.former_weekdays.take() else {
             return;
         };
         let is_new = |it: &Booking| {
@@ -153,7 +153,7 @@ impl Applier<'_> {
         }
         let template = series.bookings().find(|it| *it == dates.template);
         let template = self.stored_booking(template.ok_or(Refusal::BadCommand)?);
-        if series.first.0.is_some() {
+        if series.first.is_some() {
             if series.rule.weekdays != dates.rule.weekdays {
                 let approved = Vec::from_iter(
                     series.bookings().filter_map(|id| self.stored_booking(id).as_approved()),
@@ -162,7 +162,7 @@ impl Applier<'_> {
                     approved.iter().any(|it| days.contains(it.local.date.weekday()))
                 };
                 series.former_weekdays = Added(
-                    series.former_weekdays.0.filter(still_waits).or(Some(series.rule.weekdays)),
+                    series.former_weekdays.filter(still_waits).or(Some(series.rule.weekdays)),
                 );
             }
             series.first = Added(Some(dates.first));
@@ -184,7 +184,7 @@ impl Applier<'_> {
                 attendees: Added(Some(people).filter(|it| !it.is_empty())),
                 description: Added(info.description),
             };
-            let people = info.attendees.0.iter().flatten();
+            let people = info.attendees.iter().flatten();
             super::check_capacity(self.view(), template.desk, series.user, people)?;
             let draft = Draft {
                 series: Some(series.id),
@@ -201,7 +201,6 @@ impl Applier<'_> {
             match self.book_parts(template.space, &parts, &draft) {
                 Ok(booked) => series
                     .added
-                    .0
                     .get_or_insert_default()
                     .extend(booked.iter().map(|it| it.booking.id)),
                 Err(Refusal::Conflicts(conflicts)) => return Ok(conflicts),

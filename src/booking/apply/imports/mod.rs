@@ -59,7 +59,7 @@ impl Applier<'_> {
     ) -> Result<RowOutcome, Refusal> {
         let verdict = judge::member(self.view(), self.actor, &row)?;
         let outcome = verdict.change.outcome();
-        let team = row.team.0.map(|name| self.team_named(name)).transpose()?;
+        let team = row.team.into_inner().map(|name| self.team_named(name)).transpose()?;
         let user = match verdict.change {
             RowChange::Create(()) => self.create_user(row.email, row.name, None).id,
             RowChange::Update(user) => {
@@ -74,9 +74,9 @@ impl Applier<'_> {
             let plan = row.plan.map(Some);
             self.change_user(user, row.role, None, plan, None).expect(JUDGED);
         }
-        if row.phone.0.is_some() || team.is_some() {
+        if row.phone.is_some() || team.is_some() {
             let details = AccountDetailsChange {
-                phone: row.phone.0.map(Some),
+                phone: row.phone.into_inner().map(Some),
                 membership: MembershipChange {
                     team: team.map(Some),
                     ..MembershipChange::default()
@@ -108,7 +108,7 @@ impl Applier<'_> {
             RowChange::Create(admitted) => {
                 let info = NewInfo {
                     title: row.title,
-                    guest: row.guest.0.flatten(),
+                    guest: row.guest.into_inner().flatten(),
                     ..NewInfo::default()
                 };
                 let info = Some(info).filter(|it| *it != NewInfo::default());

@@ -26,7 +26,7 @@ impl Applier<'_> {
         expected_version: Option<u32>,
     ) -> Result<Outcome, Refusal> {
         let mut booking = self.booking_to_decide(id)?;
-        if booking.approval.0 == Some(Approval::Approved) && booking.cancelled_at.is_none() {
+        if booking.approval.get() == Some(Approval::Approved) && booking.cancelled_at.is_none() {
             return Ok(Outcome::Booking(booking));
         }
         check_pending(&booking, expected_version)?;
@@ -49,7 +49,7 @@ impl Applier<'_> {
         reason: Option<Notice>,
     ) -> Result<Outcome, Refusal> {
         let booking = self.booking_to_decide(id)?;
-        if booking.approval.0 == Some(Approval::Declined) {
+        if booking.approval.get() == Some(Approval::Declined) {
             return Ok(Outcome::Booking(booking));
         }
         check_pending(&booking, expected_version)?;
@@ -97,7 +97,7 @@ impl Applier<'_> {
         });
         let wanted =
             if *decision == Decision::Approve { Approval::Approved } else { Approval::Declined };
-        if !chosen.iter().any(|it| it.is_pending() || it.approval.0 == Some(wanted)) {
+        if !chosen.iter().any(|it| it.is_pending() || it.approval.get() == Some(wanted)) {
             return Err(Refusal::NotPending);
         }
         chosen.retain(Booking::is_pending);
@@ -130,19 +130,16 @@ impl Applier<'_> {
         old: &Booking,
         needs_approval: bool,
     ) -> Result<Option<Approval>, Refusal> {
-        if old.approval.0 == Some(Approval::Approved) && self.is_enabled(gate::REMEMBERS_APPROVALS)
+        if old.approval.get() == Some(Approval::Approved)
+            && self.is_enabled(gate::REMEMBERS_APPROVALS)
         {
-            return Ok(old.approval.0);
+            return Ok(old.approval.get());
         }
         if !self.authority()?.manages(old.space) {
             return Ok(needs_approval.then_some(Approval::Pending));
         }
         let is_open = |it| it != Approval::Approved && old.interval.starts() > self.now();
-        Ok(old.approval.0.map(
-            |it| {
-                if is_open(it) { Approval::Pending } else { Approval::Approved }
-            },
-        ))
+        Ok(old.approval.map(|it| if is_open(it) { Approval::Pending } else { Approval::Approved }))
     }
 
     pub(in crate::apply) fn await_decision(&mut self, booking: &Booking) {

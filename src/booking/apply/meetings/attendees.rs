@@ -68,18 +68,18 @@ impl Applier<'_> {
             // A name alone does not bring back a picked member, who may have a namesake.
             let is_gone = |it: &Attendee| {
                 it.state == Attendance::Removed
-                    && it.person.is_picked.0.is_some()
+                    && it.person.is_picked.is_some()
                     && person.email.is_none()
             };
             let old = listed.iter().find(|it| it.person.is(&person) && !is_gone(it));
             // A picked member who is listed again keeps their address, and it stays hidden.
-            let picked = old.map(|it| &it.person).filter(|it| it.is_picked.0.is_some());
+            let picked = old.map(|it| &it.person).filter(|it| it.is_picked.is_some());
             let person = picked.cloned().unwrap_or(person);
             let is_listed = |it: &&Attendee| it.state != Attendance::Removed;
             // A visitor's name that turns out to be a member's gets an invitation.
             let has_address = |it: &&Attendee| it.person.email == person.email;
             if let Some(old) =
-                old.filter(has_address).filter(|it| is_listed(it) || it.had_declined.0.is_some())
+                old.filter(has_address).filter(|it| is_listed(it) || it.had_declined.is_some())
             {
                 let state = if is_listed(&old) { old.state } else { Attendance::Declined };
                 let new = Attendee { person, state, ..old.clone() };

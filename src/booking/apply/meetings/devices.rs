@@ -271,8 +271,8 @@ impl Applier<'_> {
         let desk =
             keys::DESK.get(self.store, desk).filter(|it| device.settings.desks.contains(&it.id));
         let desk = desk.ok_or(Refusal::NotFound(RecordKind::Desk))?;
-        if ZoneContext::of_desk(self.store, &desk).limits().approval.0.is_some()
-            || old.is_some_and(|it| it.approval.0.is_some())
+        if ZoneContext::of_desk(self.store, &desk).limits().approval.is_some()
+            || old.is_some_and(|it| it.approval.is_some())
         {
             return Err(Refusal::ApprovalRequired);
         }

@@ -41,7 +41,7 @@ impl Applier<'_> {
                     details: Some(Details {
                         answers: change.answers,
                         attendees: change.attendees,
-                        description: change.description.0,
+                        description: change.description.into_inner(),
                     }),
                 };
                 self.change_booking(booking, patch)
@@ -56,7 +56,7 @@ impl Applier<'_> {
             MeetingCommand::CheckInVisitor { visitor } => self.check_in_visitor(visitor),
             MeetingCommand::RemoveVisitor { visitor } => self.remove_visitor(visitor),
             MeetingCommand::ConfirmRequest { token, desk, placement, guest, answers, language } => {
-                self.confirm_request(token, desk, &placement, guest, answers, language.0)
+                self.confirm_request(token, desk, &placement, guest, answers, language.get())
             }
             MeetingCommand::WithdrawRequest { token } => self.withdraw_request(token),
             MeetingCommand::CreateDevice { settings, token } => self.create_device(settings, token),

@@ -101,7 +101,7 @@ impl Applier<'_> {
 
     /// Fills the index when the first rules that cause requests are saved. No command is decided until that is done.
     pub(in crate::apply) fn prepare_for_requests(&mut self, rules: Rules) {
-        if rules.approval.0.or(rules.public_requests.0).is_some()
+        if rules.approval.or(rules.public_requests.get()).is_some()
             && keys::IS_STAFF_INDEXED.get(self.store).is_none()
         {
             keys::IS_STAFF_INDEXED.put(self.store, &());

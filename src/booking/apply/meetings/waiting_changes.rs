@@ -89,7 +89,7 @@ impl Applier<'_> {
         self.restore_answers(&waiting, &approved);
         if self.keeps_info(&approved) {
             let mut info = keys::booking_info::get(self.store, &approved);
-            approved.info.0 = approved.info.0.or(reason.as_ref().map(drop));
+            approved.info = Added(approved.info.or(reason.as_ref().map(drop)));
             info.reason = reason;
             keys::booking_info::put(self.store, &approved, &info);
         }
@@ -105,7 +105,7 @@ impl Applier<'_> {
         if waiting.desk != approved.desk {
             let mut info = keys::booking_info::get(self.store, waiting);
             info.answers = Added(info.former_answers.take());
-            let answers = info.answers.0.as_deref().unwrap_or_default();
+            let answers = info.answers.as_deref().unwrap_or_default();
             info.approved_answers = info.approved_answers.take().filter(|it| it != answers);
             keys::booking_info::put(self.store, waiting, &info);
         }
@@ -119,7 +119,7 @@ impl Applier<'_> {
     ) -> bool {
         let booking = self.stored_booking(id);
         // A booking with a waiting change can be found several times.
-        if !booking.is_active() || !is_in_the_way(&booking) && booking.approved_as.0.is_none() {
+        if !booking.is_active() || !is_in_the_way(&booking) && booking.approved_as.is_none() {
             return false;
         }
         if let Some(approved) = booking.as_approved().filter(|it| !is_in_the_way(it)) {

@@ -87,7 +87,7 @@ impl Applier<'_> {
         };
         let former =
             keys::FORMER_ASSIGNMENT.get(self.store, desk.id).filter(|it| Some(it.owner) == next);
-        match desk.assignment.0.clone().and_then(ahead) {
+        match desk.assignment.cloned().and_then(ahead) {
             Some(present) => keys::FORMER_ASSIGNMENT.put(self.store, desk.id, &present),
             None if former.is_some() => keys::FORMER_ASSIGNMENT.delete(self.store, desk.id),
             None => {}
@@ -146,7 +146,7 @@ impl Applier<'_> {
         if !is_owner && !authority.manages(desk.space) {
             return Err(Refusal::Forbidden);
         }
-        let mut assignment = desk.assignment.0.clone().ok_or(Refusal::DeskNotAssigned)?;
+        let mut assignment = desk.assignment.cloned().ok_or(Refusal::DeskNotAssigned)?;
         if interval.ends() <= self.now() {
             return Err(Refusal::InThePast);
         }

@@ -151,7 +151,7 @@ impl Applier<'_> {
             AffectedUsers::Plan(plan) => {
                 let has = |own: Option<_>| own == plan || own.is_none() && defaults.contains(&plan);
                 user.status != UserStatus::Erased
-                    && (has(user.plan.0) || has(user.plan_in(Month::LAST)))
+                    && (has(user.plan.get()) || has(user.plan_in(Month::LAST)))
             }
         };
         loop {

@@ -50,7 +50,7 @@ impl Applier<'_> {
             }
             MembershipCommand::RemoveFromTeam { user, .. } => self.remove_from_team(user),
             MembershipCommand::GivePass { user, allowance, expires_on, details, .. } => {
-                self.give_pass(user, allowance, expires_on, details.0)
+                self.give_pass(user, allowance, expires_on, details.into_inner())
             }
             MembershipCommand::RemovePass { user, pass, .. } => self.remove_pass(user, pass),
         }
@@ -61,7 +61,7 @@ impl Applier<'_> {
         // This month is still to be invoiced by its terms.
         if self.is_enabled(gate::HAS_ALLOWANCES) {
             let month = self.month();
-            let last = (user.plan.0, user.team());
+            let last = (user.plan.get(), user.team());
             keys::FORMER_MEMBERSHIP.keep_before(self.store, user.id, month.next(), &last);
         }
         self.end_plan(user.id, self.today());

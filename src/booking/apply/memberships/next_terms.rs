@@ -48,7 +48,7 @@ impl Applier<'_> {
         };
         if let Some(plan) = plan.take() {
             change.next_plan =
-                Some((plan != user.plan.0).then_some(NextPlan { plan, from, starts_at }));
+                Some((plan != user.plan.get()).then_some(NextPlan { plan, from, starts_at }));
         }
         if let Some(team) = change.team.take() {
             let next = (team != user.team()).then(|| {
@@ -76,11 +76,11 @@ impl Applier<'_> {
                 in_utc(from).is_some_and(|utc| utc.starts().as_ms().abs_diff(at.as_ms()) <= DAY_MS);
             (from > self.month() && is_near).then_some(()).ok_or(Refusal::Invalid(why))
         };
-        if let Some(Some(next)) = change.next_plan.filter(|it| *it != user.next_plan.0) {
+        if let Some(Some(next)) = change.next_plan.filter(|it| *it != user.next_plan.get()) {
             next.plan.map(|plan| self.membership_plan(plan)).transpose()?;
             check_start(next.from, next.starts_at, Invalid::NextPlanFrom)?;
         }
-        if let Some(Some(next)) = change.next_team.0.filter(|it| *it != user.next_team.0) {
+        if let Some(Some(next)) = change.next_team.filter(|it| *it != user.next_team.get()) {
             next.team.map(|team| self.team(team)).transpose()?;
             check_start(next.from, next.starts_at, Invalid::NextTeamFrom)?;
             if next.is_manager && next.team.is_none() {
@@ -91,20 +91,20 @@ impl Applier<'_> {
     }
 
     pub(super) fn change_next_terms(&mut self, user: &mut User, change: &MembershipChange) {
-        if let Some(next) = change.next_plan.filter(|it| *it != user.next_plan.0) {
+        if let Some(next) = change.next_plan.filter(|it| *it != user.next_plan.get()) {
             self.mark_next_terms(
                 user,
-                user.next_plan.0.into_iter().chain(next).map(|it| it.from).min(),
+                user.next_plan.into_iter().chain(next).map(|it| it.from).min(),
             );
             self.store_next_plan(user, next);
             let plan = next.and_then(|it| it.plan);
             let from = next.map(|it| it.from);
             self.note(AccountEvent::NextPlanSet { user: user.id, plan, from });
         }
-        if let Some(next) = change.next_team.0.filter(|it| *it != user.next_team.0) {
+        if let Some(next) = change.next_team.filter(|it| *it != user.next_team.get()) {
             self.mark_next_terms(
                 user,
-                user.next_team.0.into_iter().chain(next).map(|it| it.from).min(),
+                user.next_team.into_iter().chain(next).map(|it| it.from).min(),
             );
             self.store_next_team(user, next);
             let team = next.and_then(|it| it.team);
@@ -123,23 +123,23 @@ impl Applier<'_> {
     fn store_next_plan(&mut self, user: &mut User, next: Option<NextPlan>) {
         let id = user.id.number();
         let timer = |next: NextPlan| Timer { due: next.starts_at, kind: TimerKind::NextPlan, id };
-        if let Some(old) = std::mem::replace(&mut user.next_plan.0, next) {
+        if let Some(old) = std::mem::replace(&mut *user.next_plan, next) {
             self.disarm(timer(old));
             self.change_plan(old.plan, |it| {
-                it.future_members.0 =
-                    it.future_members.0.map(|count| count - 1).filter(|count| *count > 0);
+                it.future_members =
+                    Added(it.future_members.map(|count| count - 1).filter(|count| *count > 0));
             });
         }
         if let Some(next) = next {
             self.arm(timer(next));
-            self.change_plan(next.plan, |it| *it.future_members.0.get_or_insert(0) += 1);
+            self.change_plan(next.plan, |it| *it.future_members.get_or_insert(0) += 1);
         }
     }
 
     fn store_next_team(&mut self, user: &mut User, next: Option<NextTeam>) {
         let id = user.id.number();
         let timer = |next: NextTeam| Timer { due: next.starts_at, kind: TimerKind::NextTeam, id };
-        if let Some(old) = std::mem::replace(&mut user.next_team.0, next) {
+        if let Some(old) = std::mem::replace(&mut *user.next_team, next) {
             self.disarm(timer(old));
             if let Some(team) = old.team {
                 keys::FUTURE_MEMBER.remove(self.store, (team, user.id));
@@ -156,7 +156,7 @@ impl Applier<'_> {
     /// Makes a user's next plan the present one.
     pub(in crate::apply) fn begin_next_plan(&mut self, id: UserId) {
         let mut user = keys::USER.get(self.store, id).expect("accounts are never removed");
-        let next = user.next_plan.0.expect("the timer is removed with the next plan");
+        let next = user.next_plan.expect("the timer is removed with the next plan");
         self.store_next_plan(&mut user, None);
         if self.set_plan_from(&mut user, next.plan, next.from)
             && let Some(last) = next.from.dates().next().and_then(LocalDate::previous)
@@ -169,7 +169,7 @@ impl Applier<'_> {
     /// Makes a user's next team the present one.
     pub(in crate::apply) fn begin_next_team(&mut self, id: UserId) {
         let mut user = keys::USER.get(self.store, id).expect("accounts are never removed");
-        let next = user.next_team.0.expect("the timer is removed with the next team");
+        let next = user.next_team.expect("the timer is removed with the next team");
         self.store_next_team(&mut user, None);
         self.set_team_from(&mut user, next.team, next.is_manager.then_some(true), next.from);
         self.save_user(&mut user);

@@ -21,7 +21,7 @@ impl Applier<'_> {
     fn require_pass_giver(&self) -> Result<(), Refusal> {
         let sees_members = keys::SETTINGS.get_or_default(self.store).front_desk_sees_members;
         match self.authority()? {
-            Authority::Space { .. } if sees_members.0.is_some() => Ok(()),
+            Authority::Space { .. } if sees_members.is_some() => Ok(()),
             _ => self.require_admin(),
         }
     }

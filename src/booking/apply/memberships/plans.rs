@@ -63,9 +63,8 @@ impl Applier<'_> {
             plan.version += 1;
             keys::MEMBERSHIP_PLAN.save(self.store, &plan);
             self.note(AccountEvent::PlanSaved { plan: plan.id });
-            let is_in_use = plan.members > 0
-                || plan.future_members.0.is_some()
-                || self.is_default_plan(plan.id);
+            let is_in_use =
+                plan.members > 0 || plan.future_members.is_some() || self.is_default_plan(plan.id);
             let [before, after] = [&old, &plan].map(|it| Grant::of_plan(it, self.stamp.format));
             let has_new_charges = id.is_some()
                 && self.is_enabled(gate::HAS_ALLOWANCES)
@@ -98,7 +97,7 @@ impl Applier<'_> {
     pub(super) fn delete_plan(&mut self, id: MembershipPlanId) -> Result<Outcome, Refusal> {
         self.require_admin()?;
         let plan = self.membership_plan(id)?;
-        let members = plan.members + plan.future_members.0.unwrap_or(0);
+        let members = plan.members + plan.future_members.unwrap_or(0);
         if members > 0 {
             return Err(Refusal::PlanInUse { members });
         }

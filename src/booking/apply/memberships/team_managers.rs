@@ -68,7 +68,7 @@ impl Applier<'_> {
         let invitation = keys::TEAM_INVITATION.get(self.store, id).filter(is_own);
         let invitation = invitation.ok_or(Refusal::NotFound(RecordKind::Invite))?;
         // A member who could change teams at will could leave their allowances behind.
-        let has_next_team = self.postponed().is_some() && user.next_team.0.is_some();
+        let has_next_team = self.postponed().is_some() && user.next_team.is_some();
         if has_next_team || user.team().is_some_and(|own| own != invitation.team) {
             return Err(Refusal::AlreadyInTeam);
         }
@@ -99,7 +99,7 @@ impl Applier<'_> {
         let team = managed_team(self.store, self.actor).ok_or(Refusal::Forbidden)?;
         let user = keys::USER.get(self.store, id).filter(|it| it.team() == Some(team));
         let mut user = user.ok_or(Refusal::NotFound(RecordKind::User))?;
-        if user.team.0.is_some_and(|it| it.is_manager) {
+        if user.team.is_some_and(|it| it.is_manager) {
             return Err(Refusal::Forbidden);
         }
         // Staff may have chosen the member's next team.

@@ -130,7 +130,7 @@ impl Applier<'_> {
         is_manager: Option<bool>,
         from: Month,
     ) {
-        let old = user.team.0;
+        let old = user.team.get();
         let is_by_date = self.is_enabled(gate::CHARGES_BY_DATE);
         let kept = old.filter(|it| Some(it.team) == team);
         let new = team.map(|team| TeamMembership {

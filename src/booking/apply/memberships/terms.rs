@@ -74,7 +74,7 @@ impl Applier<'_> {
     /// Call this before a user's plan or team changes from a month on.
     pub(super) fn begin_new_terms(&mut self, user: &User, from: Month) {
         if self.is_enabled(gate::HAS_ALLOWANCES) {
-            let former = (user.plan.0, user.team());
+            let former = (user.plan.get(), user.team());
             keys::FORMER_MEMBERSHIP.keep_before(self.store, user.id, from, &former);
         }
         // The last month of an erased account is still to be invoiced by its terms.
@@ -100,7 +100,7 @@ impl Applier<'_> {
         plan: Option<MembershipPlanId>,
         from: Month,
     ) -> bool {
-        let old = user.plan.0;
+        let old = user.plan.get();
         if old == plan {
             return false;
         }

@@ -54,7 +54,7 @@ impl Applier<'_> {
     pub(super) fn waive(&mut self, id: BookingId, reason: Notice) -> Result<Booking, Refusal> {
         let mut booking = self.booking_to_waive(id)?;
         let minutes = minutes_of(booking.interval);
-        if booking.waived_minutes.0 >= Some(minutes) {
+        if booking.waived_minutes.get() >= Some(minutes) {
             return Ok(booking);
         }
         if !booking.is_anonymous() {
@@ -100,7 +100,7 @@ impl Applier<'_> {
         (info.waiver_reason, booking.info) = (reason, Added(Some(())));
         keys::booking_info::put(self.store, booking, &info);
         booking.waived_minutes = Added(minutes);
-        if let Some(approved) = &mut booking.approved_as.0 {
+        if let Some(approved) = booking.approved_as.as_mut() {
             approved.waived_minutes = minutes.map(|_| minutes_of(approved.interval));
         }
         self.commit_waiver(booking);
@@ -162,7 +162,7 @@ impl Applier<'_> {
             self.check_visit(for_user, placement).map_err(Refusal::Invalid)?;
         }
         // Nobody is invited to a meeting that has happened.
-        if is_visit && info.as_ref().is_some_and(|it| it.attendees.0.is_some()) {
+        if is_visit && info.as_ref().is_some_and(|it| it.attendees.is_some()) {
             return Err(Refusal::AlreadyStarted);
         }
         let (origin, what) = if is_visit {

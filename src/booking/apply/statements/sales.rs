@@ -75,7 +75,7 @@ impl Applier<'_> {
                 dates.changes.pop();
             }
             Some(last) if last.date >= date => {}
-            _ => dates.changes.push(PlanChanged { date, at: self.now(), before: user.plan.0 }),
+            _ => dates.changes.push(PlanChanged { date, at: self.now(), before: user.plan.get() }),
         }
         keys::PLAN_DATES.put_unless_default(self.store, (from, user.id), &dates);
     }

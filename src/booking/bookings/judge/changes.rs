@@ -33,12 +33,12 @@ const DECLINE_MS: u64 = 30 * MINUTE_MS;
 pub fn may_decline(View { store, now, format }: View<'_>, actor: Actor, booking: &Booking) -> bool {
     let is_seat = || {
         let group = booking.group.and_then(|id| keys::GROUP.get(store, id));
-        booking.accepted.0.is_none() && group.is_some_and(|it| it.organiser != booking.user)
+        booking.accepted.is_none() && group.is_some_and(|it| it.organiser != booking.user)
     };
     let is_current = gate::LETS_LATE_PROMOTIONS_BE_DECLINED.is_enabled(format);
     let length_ms = booking.interval.length_ms();
     let slot_ms = length_ms / u64::from(booking.slots.max(1));
-    let period_ms = if booking.check_in.is_some() || booking.unavailable.0.is_some() {
+    let period_ms = if booking.check_in.is_some() || booking.unavailable.is_some() {
         length_ms
     } else if is_current {
         slot_ms.min(DECLINE_MS)
@@ -50,7 +50,7 @@ pub fn may_decline(View { store, now, format }: View<'_>, actor: Actor, booking:
         && booking.is_active()
         && booking.checked_in_at.is_none()
         && now.ms_since(booking.interval.starts()) < period_ms
-        && (booking.unavailable.0.is_some()
+        && (booking.unavailable.is_some()
             || is_seat()
             || is_current && was_promoted_late(store, booking))
 }

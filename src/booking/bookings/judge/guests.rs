@@ -43,7 +43,7 @@ impl Hosting {
             }
             let space = keys::SPACE.get(store, desk.space).expect("a desk's space exists");
             let rules = keys::zone_rules::limits_of_desk(store, &space, desk);
-            let max = rules.guests_per_member.0.filter(|max| *max > 0);
+            let max = rules.guests_per_member.filter(|max| *max > 0);
             let here = open.iter().filter(|stay| stay.space == desk.space);
             within(here.count(), max.ok_or(Refusal::GuestsNotAllowed)?)?;
         }
@@ -67,7 +67,7 @@ pub(crate) fn check_capacity<'a>(
         keys::USER.get(store, organiser).filter(|_| gate::SEATS_ORGANISERS_ONCE.is_enabled(format));
     let own = organiser.and_then(|it| it.email);
     let others = people.iter().filter(|it| own.is_none() || it.email != own);
-    match desk.capacity.0 {
+    match desk.capacity.get() {
         _ if desk.kind() != DeskKind::Room => Err(Refusal::Invalid(Invalid::AttendeesOutsideRoom)),
         Some(capacity) if others.count() >= usize::from(capacity) => {
             Err(Refusal::OverCapacity { capacity })

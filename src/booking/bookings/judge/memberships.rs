@@ -40,7 +40,7 @@ impl Case<'_> {
 
     /// The host whose allowances and assigned desk a guest may use.
     fn host(&self) -> Option<UserId> {
-        (self.candidate.host).filter(|_| gate::TREATS_GUESTS_AS_THEIR_HOSTS.is_enabled(self.format))
+        self.candidate.host.filter(|_| gate::TREATS_GUESTS_AS_THEIR_HOSTS.is_enabled(self.format))
     }
 
     /// The user whose allowances the candidate may use: its own, or a guest's host.
@@ -58,7 +58,7 @@ impl Case<'_> {
             });
             ids = [ids[0].or(defaults[0]), ids[1].or(defaults[1])];
         }
-        (ids != [None, None] || user.team().is_some() || user.next_team.0.is_some()).then(|| {
+        (ids != [None, None] || user.team().is_some() || user.next_team.is_some()).then(|| {
             let plans = [(ids[0], month), (ids[1], month.next())]
                 .map(|(id, month)| plan_in_force(self.store, id?, month, self.format));
             Box::new(Membership { plans })

@@ -359,8 +359,8 @@ pub(crate) fn may_give_up(
 #[must_use]
 pub fn cancel_notice_minutes(store: &dyn Store, booking: &Booking) -> u32 {
     // It is not certain yet, and others may be waiting.
-    let is_open = booking.hold.is_some() || booking.approval.0 == Some(Approval::Pending);
-    if is_open || booking.unavailable.0.is_some() {
+    let is_open = booking.hold.is_some() || booking.approval.get() == Some(Approval::Pending);
+    if is_open || booking.unavailable.is_some() {
         return 0;
     }
     let desk = keys::DESK.get(store, booking.desk).expect("a booked desk is never deleted");

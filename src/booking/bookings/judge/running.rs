@@ -82,7 +82,7 @@ impl<'a> Case<'a> {
     pub(crate) fn may_book_running_slot(&self) -> bool {
         gate::ALLOWS_RUNNING_BOOKINGS.is_enabled(self.format)
             && (self.candidate.policy.running_slot)
-                .holds(self.rules.book_running_slot.0 == Some(true))
+                .holds(self.rules.book_running_slot.get() == Some(true))
     }
 
     /// Staff give no notice for the running slot. Nor does a user who is here already, unless another zone asks for its own.
@@ -120,7 +120,7 @@ impl<'a> Case<'a> {
     /// Whether staff must approve the candidate. Giving time back needs no approval.
     pub(super) fn needs_approval(&self) -> bool {
         (self.candidate.policy.needs_approval)
-            .holds(self.rules.approval.0.is_some() && !self.only_shrinks())
+            .holds(self.rules.approval.is_some() && !self.only_shrinks())
     }
 
     fn always_has_running_slot(&self) -> bool {

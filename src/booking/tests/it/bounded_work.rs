@@ -137,7 +137,7 @@ fn newest_abandoned_emails_are_kept() {
         assert!(matches!(report(MAX_REPORTED), Ok(Outcome::Cursor(_))));
     }
     let outbox = query::mail_outbox(&world.store);
-    assert_eq!((outbox.dead, outbox.pushed_out.0), (MAX_FAILED, Some(64)));
+    assert_eq!((outbox.dead, outbox.pushed_out.get()), (MAX_FAILED, Some(64)));
     let oldest = query::failed_emails(&world.store, None, 1).items[0].email;
     assert_eq!(oldest, EmailId::assigned(2, 0));
     let found = query::failed_email(&world.store, oldest);

@@ -84,9 +84,9 @@ fn a_hall_with_wide_text_fits_the_store_or_is_refused() {
     assert_eq!(put("🏢", 47), Err(Refusal::Invalid(Invalid::HallText)));
     let mut hall = mesto_booking::query::halls(&world.store, space).remove(0);
     hall.version = u32::MAX;
-    hall.image.0 = Some(mesto_booking::branding::image::ImageId([255; 8]));
-    hall.archived.0 =
-        Some(mesto_booking::spaces::removal::Archived { at: world.now, with_hall: false });
+    hall.image = Added(Some(mesto_booking::branding::image::ImageId([255; 8])));
+    hall.archived =
+        Added(Some(mesto_booking::spaces::removal::Archived { at: world.now, with_hall: false }));
     assert!(mesto_booking::codec::encode(&hall).len() <= 7 * 1024);
 }
 

@@ -44,7 +44,7 @@ fn set(world: &mut World, hall: HallId, image: Option<ImageId>) -> Result<(), Re
 }
 
 fn shown(world: &World, hall: HallId) -> Vec<u8> {
-    let image = query::hall(&world.store, hall).unwrap().image.0.unwrap();
+    let image = query::hall(&world.store, hall).unwrap().image.unwrap();
     query::image_bytes(&world.store, image)
 }
 

@@ -214,7 +214,7 @@ async fn desk_page(
     let plan = &floor.hall.plan;
     let middle = (plan.width / 2, plan.height / 2);
     let (x, y) = desk.map_or(middle, |desk| (desk.at.x, desk.at.y));
-    let size = desk.and_then(|desk| desk.size.0);
+    let size = desk.and_then(|desk| desk.size.get());
     let features = desk.iter().flat_map(|desk| &desk.features);
     let features: Vec<String> = features.map(ToString::to_string).collect();
     let zones = floor.hall.zones.iter();
@@ -241,7 +241,7 @@ async fn desk_page(
             div.columns {
                 (line("width", locale.t("editor-width"), text_of(size.map(|it| it.width)), Some("editor-size-usual")))
                 (line("height", locale.t("editor-height"), text_of(size.map(|it| it.height)), None))
-                (line("capacity", locale.t("editor-capacity"), text_of(desk.and_then(|it| it.capacity.0)), None))
+                (line("capacity", locale.t("editor-capacity"), text_of(desk.and_then(|it| it.capacity.get())), None))
             }
             (line("features", locale.t("with-features"), features.join(", "), Some("editor-amenities-hint")))
             button.main { (locale.t("save")) }

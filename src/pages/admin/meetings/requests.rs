@@ -196,7 +196,7 @@ fn card(
             div {
                 h2 { a href={ "/bookings/" (booking.id) } { (what) } @if let Some(space) = space { " " small { (space) } } }
                 (who(ctx, listed))
-                @if booking.approval.0 == Some(Approval::PendingAgain) { span.tag { (locale.t("request-changed")) } }
+                @if booking.approval.get() == Some(Approval::PendingAgain) { span.tag { (locale.t("request-changed")) } }
                 @if booking.series.is_some() { span.tag { (locale.t("series")) } }
                 dl.facts { (crate::meetings::details::approved(ctx, details)) }
                 div.fine.user-text { (attendees::list(ctx, &details.attendees)) }

@@ -144,7 +144,7 @@ fn fields(
         places.iter().map(|(space, _)| (space.id.to_string(), space.details.name.to_string()));
     let zones = zones(places).into_iter().map(|(id, name)| (id.to_string(), name));
     let kinds = DeskKind::ALL.map(|kind| (kind.name().to_owned(), kind_name(locale, kind)));
-    let charges_guests = plan.is_some_and(|plan| plan.charges_guests.0.is_some());
+    let charges_guests = plan.is_some_and(|plan| plan.charges_guests.is_some());
     let own_spaces = texts(plan.iter().flat_map(|plan| &plan.spaces));
     let own_zones = texts(plan.iter().flat_map(|plan| &plan.zones));
     let own_kinds = texts(plan.iter().flat_map(|plan| &plan.kinds).map(|kind| kind.name()));

@@ -153,14 +153,14 @@ async fn team_page(
 /// Its buttons post to the member's own page, whose message has Undo.
 fn member_row(ctx: &PageContext, user: &User) -> Markup {
     let locale = &ctx.locale;
-    let is_manager = user.team.0.is_some_and(|it| it.is_manager);
+    let is_manager = user.team.is_some_and(|it| it.is_manager);
     let button = |name: &str, value: &str, label: &str| {
         html! { button.small name=(name) value=(value) aria-label={ (locale.t(label)) ": " (user.name()) } { (locale.t(label)) } }
     };
     html! {
         tr id=(user.id) {
             th scope="row" { (people::link(ctx, user)) @if is_manager { " " span.tag.mine { (locale.t("team-manager")) } }
-                @if let Some(next) = user.next_team.0 { " " span.tag { (locale.t_with("team-leaves", &[("month", month_name(locale, next.from).into())])) } }
+                @if let Some(next) = user.next_team.get() { " " span.tag { (locale.t_with("team-leaves", &[("month", month_name(locale, next.from).into())])) } }
             }
             td.do { form method="post" action=(people::path(user)) data-send {
                 (ctx.hidden_fields())
@@ -168,7 +168,7 @@ fn member_row(ctx: &PageContext, user: &User) -> Markup {
                 @if is_manager { (button("manages_team", "no", "team-unmake-manager")) } @else { (button("manages_team", "yes", "team-make-manager")) }
                 " " (button("team", "", "team-remove"))
             }
-            @if user.next_team.0.is_none() && ctx.service().is_enabled(gate::HAS_STATEMENTS) { form method="post" action=(people::path(user)) data-send {
+            @if user.next_team.is_none() && ctx.service().is_enabled(gate::HAS_STATEMENTS) { form method="post" action=(people::path(user)) data-send {
                 (ctx.hidden_fields())
                 input type="hidden" name="version" value=(user.version);
                 input type="hidden" name=(TERMS_FROM) value=(NEXT_MONTH);

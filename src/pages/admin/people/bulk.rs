@@ -103,7 +103,7 @@ fn changes(form: &Form) -> BTreeMap<&str, UserChange> {
 fn undo_plans(before: &[User], is_postponed: bool) -> Vec<(&'static str, String)> {
     let mut groups: BTreeMap<String, String> = BTreeMap::new();
     for user in before {
-        let key = match user.next_plan.0 {
+        let key = match user.next_plan.get() {
             _ if !is_postponed => plan_value(user),
             Some(next) => {
                 format!("{}:{}", next.from, next.plan.map(|it| it.to_string()).unwrap_or_default())

@@ -77,8 +77,8 @@ fn request(form: &Form, old: &User) -> UserChangeRequest {
         display_name: changed("display_name", old.display_name.clone().map(String::from)),
         email: changed("email", old.email.clone().map(String::from)).map(Option::unwrap_or_default),
         revoke_access: form.optional("revoke_access").map(|_| true),
-        phone: changed("phone", old.phone.0.clone().map(String::from)),
-        note: changed("note", old.note.0.clone().map(String::from)),
+        phone: changed("phone", old.phone.cloned().map(String::from)),
+        note: changed("note", old.note.cloned().map(String::from)),
     }
 }
 

@@ -250,8 +250,8 @@ fn table(
                         @if user.role != Role::Member { " " span.tag.mine { (super::role(ctx, user.role, spaces)) } }
                     }
                     td { @if let Some(email) = &user.email { (email) } }
-                    td.minor { @if let Some(phone) = &user.phone.0 { (phone) } }
-                    td { @if user.plan.0.is_some() { (super::plan_name(ctx, &super::plan_value(user), &directory.plans)) }
+                    td.minor { @if let Some(phone) = user.phone.as_ref() { (phone) } }
+                    td { @if user.plan.is_some() { (super::plan_name(ctx, &super::plan_value(user), &directory.plans)) }
                         @if user.team().is_some() { " " span.tag.user-text { (super::team_name(ctx, user.team(), &directory.teams)) } } }
                     td { (super::status(ctx, user, *needs_invitation)) }
                     td.minor { time datetime=(joined) { (joined) } }

@@ -184,8 +184,8 @@ fn details(ctx: &PageContext, user: &User) -> Markup {
             h2 { (locale.t("profile-you")) }
             dl.facts {
                 @if let Some(email) = &user.email { dt { (locale.t("email")) } dd.who.user-text { (email) } }
-                @if let Some(phone) = &user.phone.0 { dt { (locale.t("phone")) } dd.who.user-text { (phone) } }
-                @if let Some(note) = &user.note.0 { dt { (locale.t("person-note")) } dd.who.user-text { (note) } }
+                @if let Some(phone) = user.phone.as_ref() { dt { (locale.t("phone")) } dd.who.user-text { (phone) } }
+                @if let Some(note) = user.note.as_ref() { dt { (locale.t("person-note")) } dd.who.user-text { (note) } }
             }
         }
     }
@@ -218,14 +218,14 @@ fn details_form(ctx: &PageContext, member: &MemberDetails, sent: RefusedForm<'_>
             h2 { (locale.t("profile-you")) }
             div.columns {
                 (field("display_name", "name", "text", user.display_name.clone().map(String::from), None))
-                (field("phone", "phone", "tel", user.phone.0.clone().map(String::from), None))
+                (field("phone", "phone", "tel", user.phone.cloned().map(String::from), None))
             }
             @if user.role == Role::Admin {
                 p.user-text { @if let Some(email) = &user.email { (email) } br; span.fine { (locale.t("person-email-admin")) } }
             } @else { (field("email", "email", "email", user.email.clone().map(String::from), Some(email_hint)))
                 @if !needs_invitation { label.check { input type="checkbox" name="revoke_access" value="yes"; span { (locale.t("person-revoke")) } } }
             }
-            (field("note", "person-note", "textarea", user.note.0.clone().map(String::from), Some("person-note-hint")))
+            (field("note", "person-note", "textarea", user.note.cloned().map(String::from), Some("person-note-hint")))
             button { (locale.t("save")) }
         }
     }

@@ -51,7 +51,7 @@ pub(super) fn card(ctx: &PageContext, member: &MemberDetails, can_change: bool) 
     let months =
         months.take(MONTHS_AHEAD).map(|it: Month| (it.to_string(), month_name(locale, it)));
     let length = |ms| locale.length(ms).into();
-    let is_manager = user.team.0.is_some_and(|it| it.is_manager);
+    let is_manager = user.team.is_some_and(|it| it.is_manager);
     let mut balances = month.balances.clone();
     balances.retain(|it| !matches!(it.source, AllowanceSource::Pass(_)));
     html! {
@@ -64,7 +64,7 @@ pub(super) fn card(ctx: &PageContext, member: &MemberDetails, can_change: bool) 
                     button { (locale.t("membership-set")) }
                 }))
             } @else { p { strong { (plan_name(ctx, &plan_value(user), &member.plans)) } } }
-            @if let (None, Some(plan)) = (user.plan.0, &month.plan) { p.hint { (locale.t_with("default-plan-applies", &[("plan", plan.name.to_string().into())])) } }
+            @if let (None, Some(plan)) = (user.plan.get(), &month.plan) { p.hint { (locale.t_with("default-plan-applies", &[("plan", plan.name.to_string().into())])) } }
             @if let Some(next) = next_plan(locale, month) {
                 @if can_change {
                     (change_form(ctx, user, &html! { p { (next) } button.small name="next_plan/from" value="" { (locale.t("team-withdraw")) } }))
@@ -160,7 +160,7 @@ pub(super) fn passes(
             @if !member.passes.is_empty() { ul.rows { @for pass in member.passes.iter().rev() { li id=(pass.id) {
                 @let what = allowances::describe(locale, &pass.allowance);
                 span {
-                    strong.user-text { @if let Some(name) = &pass.name.0 { (name) " · " } (what) } br;
+                    strong.user-text { @if let Some(name) = pass.name.as_ref() { (name) " · " } (what) } br;
                     span.fine {
                         (locale.t_with("pass-used", &[("used", allowances::quantity(locale, pass.allowance.unit, pass.used).into())]))
                         @if let Some(last) = pass.expires_on { ", " (locale.t_with("pass-until", &[("date", last.to_string().into())])) }

@@ -64,7 +64,7 @@ fn role_value(role: Role) -> String {
 
 /// A user's plan in a form.
 fn plan_value(user: &User) -> String {
-    user.plan.0.map(|id| id.to_string()).unwrap_or_default()
+    user.plan.map(|id| id.to_string()).unwrap_or_default()
 }
 
 fn plan_name(ctx: &PageContext, value: &str, plans: &[MembershipPlan]) -> String {

@@ -32,15 +32,15 @@ fn undo(ctx: &PageContext, old: &User, new: &User) -> Vec<(&'static str, String)
     }
     if old.team != new.team {
         fields.push(("team", team_value(old)));
-        fields.push(("manages_team", yes_or_no(old.team.0.is_some_and(|it| it.is_manager))));
+        fields.push(("manages_team", yes_or_no(old.team.is_some_and(|it| it.is_manager))));
     }
     if old.next_plan != new.next_plan {
-        let next = old.next_plan.0;
+        let next = old.next_plan.get();
         fields.push(("next_plan/from", text_of(next.map(|it| it.from))));
         fields.push(("next_plan/plan", text_of(next.and_then(|it| it.plan))));
     }
     if old.next_team != new.next_team {
-        let next = old.next_team.0;
+        let next = old.next_team.get();
         fields.push(("next_team/from", text_of(next.map(|it| it.from))));
         fields.push(("next_team/team", text_of(next.and_then(|it| it.team))));
         fields.push(("next_team/manages_team", yes_or_no(next.is_some_and(|it| it.is_manager))));
@@ -58,7 +58,7 @@ pub(crate) async fn notice(
     let (id, value, from) = if subject == TermsField::Plan {
         let plans =
             read(|consistency| ctx.service().plans(admin, consistency)).await?.indexed.value;
-        match new.next_plan.0.filter(|_| new.next_plan != old.next_plan) {
+        match new.next_plan.filter(|_| new.next_plan != old.next_plan) {
             Some(next) => {
                 ("person-next-plan", plan_name(ctx, &text_of(next.plan), &plans), Some(next.from))
             }
@@ -67,9 +67,9 @@ pub(crate) async fn notice(
     } else {
         let teams =
             read(|consistency| ctx.service().teams(admin, consistency)).await?.indexed.value;
-        match new.next_team.0.filter(|_| new.next_team != old.next_team) {
+        match new.next_team.filter(|_| new.next_team != old.next_team) {
             Some(next) => ("person-next-team", team_name(ctx, next.team, &teams), Some(next.from)),
-            None if new.team.0.is_some_and(|it| it.is_manager) => {
+            None if new.team.is_some_and(|it| it.is_manager) => {
                 ("person-team-manager", team_name(ctx, new.team(), &teams), None)
             }
             None => ("person-team", team_name(ctx, new.team(), &teams), None),

@@ -120,7 +120,7 @@ fn made(ctx: &PageContext, slug: &str, hall: &Hall, desks: &[Desk], is_drawn: bo
             div { h2 { (hall.name) } p.fine { (locale.t_with("setup-hall-counts", &counts)) } }
             p.links { a href={ "/admin/spaces/" (slug) "/halls/" (hall.id) } aria-label={ (locale.t("hall-edit")) ": " (hall.name) } { (locale.t("hall-edit")) } }
             @if is_drawn { div.picture { (draw(&drawing())) } }
-            @if hall.image.0.is_none() {
+            @if hall.image.is_none() {
                 form.add-image method="post" action=(SetupStep::Halls.link("")) enctype="multipart/form-data" {
                     (ctx.hidden_fields())
                     input type="hidden" name="space" value=(slug);

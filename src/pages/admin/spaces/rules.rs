@@ -107,7 +107,7 @@ pub(super) const RULES: [Rule; 11] = [
         RuleUnit::Count(&[0, 1, 2, 3, 4, 5, 10]),
         None,
         "means-guests",
-        |it| Some(it.guests_per_member.0.unwrap_or(0).into()),
+        |it| Some(it.guests_per_member.unwrap_or(0).into()),
     ),
     rule(
         "check_in/release_minutes_after",
@@ -218,10 +218,10 @@ pub(super) fn space_fields(
         )
     };
     let switches = [
-        (RUNNING_SLOT, "rule-book-running-slot", rules.book_running_slot.0 == Some(true)),
-        (CHARGE_NO_SHOWS, "rule-charge-no-shows", rules.charge_no_shows.0.is_some()),
-        (APPROVAL, "rule-approval", rules.approval.0.is_some()),
-        (PUBLIC_REQUESTS, "rule-public-requests", rules.public_requests.0.is_some()),
+        (RUNNING_SLOT, "rule-book-running-slot", rules.book_running_slot.get() == Some(true)),
+        (CHARGE_NO_SHOWS, "rule-charge-no-shows", rules.charge_no_shows.is_some()),
+        (APPROVAL, "rule-approval", rules.approval.is_some()),
+        (PUBLIC_REQUESTS, "rule-public-requests", rules.public_requests.is_some()),
     ];
     let zones =
         whole.halls.iter().flat_map(|(hall, _)| hall.zones.iter().map(move |zone| (hall, zone)));

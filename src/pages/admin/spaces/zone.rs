@@ -54,7 +54,7 @@ fn own_value(own: &ZoneRules, name: &str) -> Option<Option<u32>> {
         "buffer_minutes" => wide(own.buffer_minutes).map(Some),
         "open_bookings_per_user" => own.open_bookings_per_user.map(wide),
         "hours_per_week" => own.hours_per_week.map(wide),
-        "guests_per_member" => wide(own.guests_per_member.0).map(Some),
+        "guests_per_member" => wide(own.guests_per_member.get()).map(Some),
         "check_in/release_minutes_after" => {
             own.check_in.map(|it| wide(it.map(|it| it.release_minutes_after)))
         }
@@ -131,9 +131,9 @@ async fn shown(
             (meaning(locale, &here.rules, here.slot_minutes))
             div.columns {
                 (draft.choice("slot_minutes", &locale.t("editor-zone-slot"), slot_options(locale, slot_minutes), &slot_minutes.map(|it| it.to_string()).unwrap_or_default()))
-                (switch(RUNNING_SLOT, "rule-book-running-slot", usual.rules.book_running_slot.0 == Some(true), own.own_running_slot()))
-                (switch(APPROVAL, "rule-approval", usual.rules.approval.0.is_some(), own.approval.0.flatten()))
-                (switch(PUBLIC_REQUESTS, "rule-public-requests", usual.rules.public_requests.0.is_some(), own.public_requests.0.flatten()))
+                (switch(RUNNING_SLOT, "rule-book-running-slot", usual.rules.book_running_slot.get() == Some(true), own.own_running_slot()))
+                (switch(APPROVAL, "rule-approval", usual.rules.approval.is_some(), own.approval.flatten()))
+                (switch(PUBLIC_REQUESTS, "rule-public-requests", usual.rules.public_requests.is_some(), own.public_requests.flatten()))
                 @for rule in &RULES {
                     @let value = own_value(&own, rule.name);
                     @let as_space = inherited(rule.word(locale, here.slot_minutes, (rule.value)(&usual.rules)));

@@ -100,7 +100,7 @@ pub(super) async fn fields(
     let cause = html! { @for error in errors.filter(|it| it.code == "discovery_failed") { p lang="en" { code { (error.detail) } } } };
     let is_open = problem.is_some()
         || settings.is_some_and(|it| {
-            it.role_claim.is_some() || it.plan_claim.is_some() || it.team_claim.0.is_some()
+            it.role_claim.is_some() || it.plan_claim.is_some() || it.team_claim.is_some()
         });
     Ok(html! {
         (ctx.hidden_fields())
@@ -135,7 +135,7 @@ pub(super) async fn fields(
                 (line("scopes", "sso-scopes", "sso-scopes-hint", Some(scopes)))
                 (line("role_claim", "sso-role-claim", "sso-role-claim-hint", settings.and_then(|it| it.role_claim.clone())))
                 (mappings(ctx, ("role", "user-role"), roles, &role_options))
-                (line("team_claim", "sso-team-claim", "sso-team-claim-hint", settings.and_then(|it| it.team_claim.0.clone())))
+                (line("team_claim", "sso-team-claim", "sso-team-claim-hint", settings.and_then(|it| it.team_claim.cloned())))
                 (line("plan_claim", "sso-plan-claim", "sso-plan-claim-hint", settings.and_then(|it| it.plan_claim.clone())))
                 (mappings(ctx, ("plan", "membership-plan"), plans, &plan_options))
             }

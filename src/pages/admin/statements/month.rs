@@ -64,7 +64,7 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
     let month = statement.month;
     let settings = service.settings(admin, Consistency::LOCAL).await?.value;
     let offers_names =
-        settings.invoice_names_days.0.is_none() && service.is_enabled(gate::HAS_STATEMENTS);
+        settings.invoice_names_days.is_none() && service.is_enabled(gate::HAS_STATEMENTS);
     let waiting = service.month_to_close(admin).await?.filter(|it| *it < month);
 
     let is_found = |it: &&PayerStatement| {

@@ -28,8 +28,11 @@ pub(super) struct IdentityClaims {
 impl IdentityClaims {
     /// Returns a claim that affects a decision and must be fetched from the userinfo endpoint.
     pub(super) fn lacking<'a>(&self, settings: &'a ProviderSettings) -> Option<&'a str> {
-        let mut mapped =
-            settings.role_claim.iter().chain(&settings.plan_claim).chain(&settings.team_claim.0);
+        let mut mapped = settings
+            .role_claim
+            .iter()
+            .chain(&settings.plan_claim)
+            .chain(settings.team_claim.as_ref());
         let mapped = mapped.find(|path| self.claim(path).is_none() && !self.is_withheld(path));
         self.lacks_for_address(settings.trusts_unverified_emails()).or(mapped.map(String::as_str))
     }

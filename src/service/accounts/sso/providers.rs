@@ -125,7 +125,7 @@ impl Service {
             let why = "a new issuer needs the client secret again, since the stored one is sent to no other issuer";
             return Err(Failure::field("/client_secret", "missing_field", why));
         }
-        if settings.trust_unverified_emails.0.is_some() && settings.domains.is_empty() {
+        if settings.trust_unverified_emails.is_some() && settings.domains.is_empty() {
             let why = "list at least one domain, or turn trust_unverified_emails off";
             return Err(Failure::field("/domains", "needs_domains", why));
         }

@@ -223,13 +223,13 @@ impl Service {
         {
             return Err(Stopped::OtherAccount(assertion.email));
         }
-        if let Some(path) = &settings.team_claim.0 {
+        if let Some(path) = settings.team_claim.as_ref() {
             let own = match &account {
                 Ok(SsoAccount::Linked(user) | SsoAccount::SameAddress { user, .. }) => user.team(),
                 _ => None,
             };
             let teams = self.read_local(|view| query::teams(view.store))?.value;
-            assertion.team.0 = claims.team(path, &teams, own);
+            assertion.team = Added(claims.team(path, &teams, own));
         }
         if !matches!(account, Ok(SsoAccount::New { .. })) {
             claims.keep_withheld(settings, &mut assertion);

@@ -35,7 +35,7 @@ fn the_new_fields_keep_their_bytes() {
         from: placement().bookable_from,
         moves: Vec::new(),
         title: None,
-        answers: Added(answers().0.map(|it| vec![it])),
+        answers: Added(answers().into_inner().map(|it| vec![it])),
         attendees: Default::default(),
         dates: Default::default(),
         description: Default::default(),

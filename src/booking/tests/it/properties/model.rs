@@ -2,6 +2,7 @@
 //!
 //! It is slow, and plain enough to be compared with the specification by eye.
 
+use mesto_booking::format::Added;
 use mesto_booking::{
     Actor, Instant, Interval, Placement, Refusal,
     accounts::account::Role,
@@ -454,7 +455,7 @@ impl Model {
                 Some(_) => {
                     in_first_slot && own.is_none_or(|own| own.own_running_slot() != Some(false))
                 }
-                None => in_first_slot && rules.book_running_slot.0 == Some(true),
+                None => in_first_slot && rules.book_running_slot.get() == Some(true),
             };
             if !may {
                 return Err(Refusal::InThePast);
@@ -602,7 +603,7 @@ impl Model {
         booking.check_in = if stays_checked_in { old.check_in } else { check_in };
         booking.checked_in_at = old.checked_in_at.filter(|_| has_started || is_same_visit);
         if !shrinks && old.group.is_some() && actor == Actor::Member(old.user) {
-            booking.accepted.0 = Some(());
+            booking.accepted = Added(Some(()));
         }
         booking.desk = desk;
         booking.space = placement.space;
@@ -631,7 +632,7 @@ impl Model {
             && groups.any(|(owner, _, ids)| ids.contains(&id) && *owner != seat.user)
             && is_active(seat)
             && seat.checked_in_at.is_none()
-            && seat.accepted.0.is_none()
+            && seat.accepted.is_none()
             && seat.interval.ends() > self.now
             && (seat.check_in.is_some() || self.now < seat.interval.starts().plus_ms(HOUR_MS));
         let now = self.now;

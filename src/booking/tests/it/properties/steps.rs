@@ -185,7 +185,7 @@ fn some_zone_rules() -> impl Strategy<Value = ZoneRules> {
             cancel_notice_minutes: own[7].then_some(rules.cancel_notice_minutes),
             check_in: own[8].then_some(rules.check_in),
             slot_minutes: Default::default(),
-            book_running_slot: Added(Some(own[9].then_some(rules.book_running_slot.0.is_some()))),
+            book_running_slot: Added(Some(own[9].then_some(rules.book_running_slot.is_some()))),
             guests_per_member: Default::default(),
             opening_hours: None,
             closures: None,

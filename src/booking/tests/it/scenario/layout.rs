@@ -1,5 +1,6 @@
 //! Scenario commands for spaces, halls, desks and blocks.
 
+use mesto_booking::format::Added;
 use mesto_booking::{
     Actor,
     command::Command,
@@ -167,7 +168,7 @@ fn set_details(details: &mut SpaceDetails, line: &Line<'_>) {
     rules.buffer_minutes = line.small("buffer").unwrap_or(rules.buffer_minutes);
     rules.cancel_notice_minutes = line.small("cancel").unwrap_or(rules.cancel_notice_minutes);
     if let Some(text) = line.options.get("running") {
-        rules.book_running_slot.0 = (*text == "yes").then_some(true);
+        rules.book_running_slot = Added((*text == "yes").then_some(true));
     }
     if let Some(text) = line.options.get("check_in") {
         rules.check_in = check_in(text);

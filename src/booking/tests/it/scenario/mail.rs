@@ -110,7 +110,7 @@ impl Story {
             writeln!(text, "failed: {about}, {tries} tries, {next}").unwrap();
         }
         let outbox = query::mail_outbox(&self.world.store);
-        if let Some(outage) = outbox.outage.0 {
+        if let Some(outage) = outbox.outage.get() {
             let since = show_time(outage.since);
             let code = outage.reason.code;
             writeln!(text, "outage since {since}: {code}").unwrap();
