@@ -111,11 +111,20 @@ fn anonymous_main(ctx: &PageContext, days: &[Day], erased: bool) -> Markup {
                 h1 { (locale.t("hero")) }
                 p.lead { (locale.t("hero-why")) }
                 div.actions {
-                    @if !is_by_invitation { a.button.main href="/register" { (locale.t("register")) } }
+                    @if !is_by_invitation {
+                        a.button.main href="/register" { (locale.t("register")) }
+                    }
                     a.button.main[is_by_invitation] href="/sign-in" { (locale.t("sign-in")) }
                 }
                 @for space in ctx.service().spaces_with_public_rooms() {
-                    p { a href={ "/spaces/" (space.details.slug) "/request" } { (locale.t_with("request-title", &[("space", space.details.name.to_string().into())])) } }
+                    p {
+                        a href={ "/spaces/" (space.details.slug) "/request" } {
+                            (locale.t_with(
+                                "request-title",
+                                &[("space", space.details.name.to_string().into())],
+                            ))
+                        }
+                    }
                 }
                 p { a href="/find" { (locale.t("just-look")) } }
             }
@@ -219,26 +228,46 @@ async fn member_main(
         h1.hello { (locale.t_with("hello", &[("name", member.name.clone().into())])) }
         div.home-top { (week) (membership) }
         @if caller.is_stranger { (crate::accounts::email_links::verification_notice(ctx)) }
-        @if days.is_empty() { @if !caller.is_stranger { (empty::no_spaces(ctx)) } }
+        @if days.is_empty() {
+            @if !caller.is_stranger { (empty::no_spaces(ctx)) }
+        }
         @else if let Some(day) = days.first().filter(|_| days.iter().all(|day| day.halls.is_empty())) {
             (empty::no_desks(ctx, day.space.details.slug.as_str()))
-        } @else { div.start {
-            section.next {
-                @if let Some(own) = own_desk.filter(|_| active.is_empty()) { h2 { (own) } } @else {
-                    h2 { (locale.t(if active.is_empty() { "nothing-next" } else { "next" })) }
-                    @if active.is_empty() { p { (locale.t("nothing-next-why")) } }
+        } @else {
+            div.start {
+                section.next {
+                    @if let Some(own) = own_desk.filter(|_| active.is_empty()) {
+                        h2 { (own) }
+                    } @else {
+                        h2 { (locale.t(if active.is_empty() { "nothing-next" } else { "next" })) }
+                        @if active.is_empty() { p { (locale.t("nothing-next-why")) } }
+                    }
+                    ol.bookings { @for (_, placed) in shown { (bookings::row(ctx, placed, now)) } }
+                    @if active.len() > NEXT {
+                        p {
+                            a href="/bookings" {
+                                (locale.t_with("all-upcoming", &[("count", active.len().into())]))
+                            }
+                        }
+                    }
+                    (groups)
+                    (invitations)
                 }
-                ol.bookings { @for (_, placed) in shown { (bookings::row(ctx, placed, now)) } }
-                @if active.len() > NEXT { p { a href="/bookings" { (locale.t_with("all-upcoming", &[("count", active.len().into())])) } } }
-                (groups)
-                (invitations)
+                div.offers-of #offers {
+                    (crate::spaces::kind_switch(locale, &kinds, kind, |kind| {
+                        format!("/?kind={}#offers", kind.name())
+                    }))
+                    @for day in days {
+                        @if kind == DeskKind::Room {
+                            (rooms::offer(ctx, day))
+                        } @else {
+                            (offer(ctx, day, &recent, &booked))
+                        }
+                    }
+                }
+                (right_now(ctx, days))
             }
-            div.offers-of #offers {
-                (crate::spaces::kind_switch(locale, &kinds, kind, |kind| format!("/?kind={}#offers", kind.name())))
-                @for day in days { @if kind == DeskKind::Room { (rooms::offer(ctx, day)) } @else { (offer(ctx, day, &recent, &booked)) } }
-            }
-            (right_now(ctx, days))
-        } }
+        }
     })
 }
 
@@ -270,7 +299,15 @@ fn offer(ctx: &PageContext, day: &Day, recent: &[BookingWithPlace], booked: &[In
     let meetings = html! { p { (visitors::link(ctx, &day.space)) } };
     let Some(chosen) = view.chosen else {
         let why = if day.slots.is_empty() { "shut-why" } else { "offer-booked" };
-        return html! { section.offer { h2 { (name) } p { (locale.t(why)) } (shortcuts) a.button href=(path) { (locale.t("to-plan")) } (meetings) } };
+        return html! {
+            section.offer {
+                h2 { (name) }
+                p { (locale.t(why)) }
+                (shortcuts)
+                a.button href=(path) { (locale.t("to-plan")) }
+                (meetings)
+            }
+        };
     };
     let left_ms = day.allowance_ms.get(&DeskKind::Desk);
     if left_ms.is_some_and(|it| *it < chosen.to.ms_since(chosen.from)) {
@@ -278,7 +315,14 @@ fn offer(ctx: &PageContext, day: &Day, recent: &[BookingWithPlace], booked: &[In
             ("kinds", kind_name(locale, DeskKind::Desk).into()),
             ("month", month_name(locale, Month::of(day.date)).into()),
         ];
-        return html! { section.offer { h2 { (name) } p { (locale.t_with("allowance-nothing-left", &args)) } a.button href=(path) { (locale.t("to-plan")) } (meetings) } };
+        return html! {
+            section.offer {
+                h2 { (name) }
+                p { (locale.t_with("allowance-nothing-left", &args)) }
+                a.button href=(path) { (locale.t("to-plan")) }
+                (meetings)
+            }
+        };
     }
     let rank = |desk: &Desk| {
         let before = here.clone().filter(|placed| placed.desk.id == desk.id);
@@ -312,26 +356,47 @@ fn offer(ctx: &PageContext, day: &Day, recent: &[BookingWithPlace], booked: &[In
         section.offer {
             div.offer-head {
                 h2 { (name) }
-                p { (when(ctx, day, chosen)) " · "
-                    (locale.t_with("free-count", &[("count", all.into())])) }
-            }
-            @if let Some(problem) = &refusal { p { (errors::title(locale, problem)) ". " (errors::explanation(locale, problem)) } }
-            ul.offers {
-                @for (desk, cells) in &offered {
-                    @let usual = here.clone().any(|placed| placed.desk.id == desk.id).then(|| locale.t("usual"));
-                    @let zone = view.zone_name(desk.zone).map(str::to_owned);
-                    @let description: Vec<String> = usual.into_iter().chain(zone).collect();
-                    li { a.offer-desk href=[view.book_link(desk, cells)] {
-                        strong { (desk.label) }
-                        span { (description.join(" · ")) }
-                        span.feature-icons { @for feature in &desk.features { (icon(feature.as_str())) } }
-                        em { (locale.t("book")) }
-                    } }
+                p {
+                    (when(ctx, day, chosen)) " · "
+                    (locale.t_with("free-count", &[("count", all.into())]))
                 }
             }
-            @if !offered.is_empty() { (crate::spaces::any_desk::button(ctx, &day.space, Some(&DayParams::at(chosen, &day.space.details.time_zone).link("")))) }
+            @if let Some(problem) = &refusal {
+                p { (errors::title(locale, problem)) ". " (errors::explanation(locale, problem)) }
+            }
+            ul.offers {
+                @for (desk, cells) in &offered {
+                    @let usual = here
+                        .clone()
+                        .any(|placed| placed.desk.id == desk.id)
+                        .then(|| locale.t("usual"));
+                    @let zone = view.zone_name(desk.zone).map(str::to_owned);
+                    @let description: Vec<String> = usual.into_iter().chain(zone).collect();
+                    li {
+                        a.offer-desk href=[view.book_link(desk, cells)] {
+                            strong { (desk.label) }
+                            span { (description.join(" · ")) }
+                            span.feature-icons {
+                                @for feature in &desk.features { (icon(feature.as_str())) }
+                            }
+                            em { (locale.t("book")) }
+                        }
+                    }
+                }
+            }
+            @if !offered.is_empty() {
+                (crate::spaces::any_desk::button(
+                    ctx,
+                    &day.space,
+                    Some(&DayParams::at(chosen, &day.space.details.time_zone).link("")),
+                ))
+            }
             (shortcuts)
-            p { a.button href=(links::with_query(&path, [])) { (icon("plan")) (locale.t("to-plan")) } }
+            p {
+                a.button href=(links::with_query(&path, [])) {
+                    (icon("plan")) (locale.t("to-plan"))
+                }
+            }
             (meetings)
         }
     }

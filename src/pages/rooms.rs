@@ -34,12 +34,21 @@ pub(crate) fn room_id(text: &str) -> Result<DeskId, Failure> {
 
 /// The photo and the description, as far as the room has them.
 pub(crate) fn about(ctx: &PageContext, room: &Desk) -> Markup {
-    html! { @if let Some(own) = room.room().filter(|it| it.photo.is_some() || it.description.is_some()) { div.about-room {
-        @if let Some(photo) = own.photo {
-            img src={ (path(room.id)) "/photo?v=" (photo) } alt=(ctx.locale.t_with("room-photo-of", &[("room", room.label.to_string().into())])) width="600" height="400";
+    html! {
+        @if let Some(own) = room.room().filter(|it| it.photo.is_some() || it.description.is_some())
+        {
+            div.about-room {
+                @if let Some(photo) = own.photo {
+                    img src={ (path(room.id)) "/photo?v=" (photo) }
+                        alt=(ctx.locale.t_with(
+                            "room-photo-of",
+                            &[("room", room.label.to_string().into())],
+                        )) width="600" height="400";
+                }
+                @if let Some(text) = &own.description { p.lines.user-text { (text) } }
+            }
         }
-        @if let Some(text) = &own.description { p.lines.user-text { (text) } }
-    } } }
+    }
 }
 
 pub(crate) async fn show(
@@ -64,22 +73,34 @@ pub(crate) async fn page(
     let mut week = RequestedCalendar::read(ctx, details.slug.as_str(), query, Some(id)).await?;
     week.request_link = (ctx.caller().is_none() && room.is_open_to_requests)
         .then(|| crate::meetings::public::link(&room.space, id));
-    let main = html! { div.room {
-        div.room-side {
-            section.card {
-                p.eyebrow { (details.name) ", " (room.hall.name) }
-                h1.user-text { (room.desk.label) }
-                p { (traits(ctx, &room.desk).join(", ")) }
-                (about(ctx, &room.desk))
-                @if !room.desk.active { p.alert { (locale.t("unavailable-out-of-service")) } }
-                @if details.rules.approval.is_some() { p.fine { (locale.t("approval-needed")) } }
-                @if ctx.caller().is_some() { (crate::meetings::room_feed::link(ctx, id)) }
-                @else if week.request_link.is_some() { p { a.button.main href=(week.new_booking_link()) { (locale.t("request-ask")) } } }
+    let main = html! {
+        div.room {
+            div.room-side {
+                section.card {
+                    p.eyebrow { (details.name) ", " (room.hall.name) }
+                    h1.user-text { (room.desk.label) }
+                    p { (traits(ctx, &room.desk).join(", ")) }
+                    (about(ctx, &room.desk))
+                    @if !room.desk.active { p.alert { (locale.t("unavailable-out-of-service")) } }
+                    @if details.rules.approval.is_some() {
+                        p.fine { (locale.t("approval-needed")) }
+                    }
+                    @if ctx.caller().is_some() {
+                        (crate::meetings::room_feed::link(ctx, id))
+                    }
+                    @else if week.request_link.is_some() {
+                        p {
+                            a.button.main href=(week.new_booking_link()) {
+                                (locale.t("request-ask"))
+                            }
+                        }
+                    }
+                }
+                @if ctx.admin().is_ok() { (crate::admin::room::settings(ctx, &room, sent)) }
             }
-            @if ctx.admin().is_ok() { (crate::admin::room::settings(ctx, &room, sent)) }
+            (week.show())
         }
-        (week.show())
-    } };
+    };
     let page = Page::new(room.desk.label.to_string(), NavItem::Calendar, main)
         .scripts(calendar::SCRIPTS)
         .wide();

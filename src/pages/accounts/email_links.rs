@@ -176,7 +176,10 @@ fn dead_verification(ctx: &PageContext, is_verified: bool) -> Markup {
             (alert(ctx, Some(&dead_link())))
             @if is_verified {
                 p role="status" { (locale.t("email-verified-already")) }
-                p.actions { a.button.main href="/" { (locale.t("to-start")) } a.button href="/profile" { (locale.t("nav-profile")) } }
+                p.actions {
+                    a.button.main href="/" { (locale.t("to-start")) }
+                    a.button href="/profile" { (locale.t("nav-profile")) }
+                }
             } @else if ctx.caller().is_some() {
                 (verification_notice(ctx))
             } @else {
@@ -190,14 +193,20 @@ fn dead_verification(ctx: &PageContext, is_verified: bool) -> Markup {
 /// Tells a member that their address is not verified, and offers a new link.
 pub(crate) fn verification_notice(ctx: &PageContext) -> Markup {
     let state = ctx.caller().and_then(|it| ctx.service().verification_of(it));
-    html! { @if let Some((email, is_sent)) = state {
-        form.card.stack #verify-to-see method="post" action="/profile/verify-email" {
-            (ctx.hidden_fields())
-            @let id = if is_sent { "verify-link-sent" } else { "verify-link-needed" };
-            p.lead.user-text { (ctx.locale.t_with(id, &[("email", email.to_string().into())])) }
-            p { button.main[!is_sent] { (ctx.locale.t(if is_sent { "letter-again" } else { "email-verify-ask" })) } }
+    html! {
+        @if let Some((email, is_sent)) = state {
+            form.card.stack #verify-to-see method="post" action="/profile/verify-email" {
+                (ctx.hidden_fields())
+                @let id = if is_sent { "verify-link-sent" } else { "verify-link-needed" };
+                p.lead.user-text { (ctx.locale.t_with(id, &[("email", email.to_string().into())])) }
+                p {
+                    button.main[!is_sent] {
+                        (ctx.locale.t(if is_sent { "letter-again" } else { "email-verify-ask" }))
+                    }
+                }
+            }
         }
-    } }
+    }
 }
 
 pub(crate) async fn address(
@@ -231,7 +240,9 @@ pub(crate) async fn ask_for_verification(ctx: PageContext, form: Form) -> PageRe
     let call = || service.request_email_verification(&caller, &keyed);
     let sent = write(call).await.0;
     let again = |ctx: &PageContext, problem: &Problem| {
-        html! { section.narrow { h1 { (ctx.locale.t("email-verify")) } (alert(ctx, Some(problem))) } }
+        html! {
+            section.narrow { h1 { (ctx.locale.t("email-verify")) } (alert(ctx, Some(problem))) }
+        }
     };
     result_page(&ctx, sent, "email-verification-sent", again)
 }
@@ -247,8 +258,13 @@ fn result_page(
             let main = html! {
                 @if done.ends_with("-sent") && !ctx.service().has_mail_server() {
                     (crate::admin::mail::not_set_up(ctx))
-                    section.narrow { h1 { (ctx.locale.t("problem-mail-off")) } p.alert { (ctx.locale.t("email-not-sent")) } }
-                } @else { (success_message(ctx, done)) }
+                    section.narrow {
+                        h1 { (ctx.locale.t("problem-mail-off")) }
+                        p.alert { (ctx.locale.t("email-not-sent")) }
+                    }
+                } @else {
+                    (success_message(ctx, done))
+                }
             };
             return Ok(shown(ctx, main, None));
         }
@@ -286,8 +302,12 @@ fn success_message(ctx: &PageContext, message: &str) -> Markup {
         section.narrow {
             h1 { (locale.t("letters-done")) }
             p role="status" { (locale.t(message)) }
-            @if ctx.caller().is_some() && message != "password-reset-done" { p { a.button href="/" { (locale.t("to-start")) } } }
-            @else { p { a.button href="/sign-in" { (locale.t("sign-in")) } } }
+            @if ctx.caller().is_some() && message != "password-reset-done" {
+                p { a.button href="/" { (locale.t("to-start")) } }
+            }
+            @else {
+                p { a.button href="/sign-in" { (locale.t("sign-in")) } }
+            }
         }
     }
 }
@@ -340,16 +360,23 @@ fn new_password(
     html! {
         section.narrow {
             @if let Some(user) = invitee {
-                h1.user-text { (welcome::greeting(ctx, user.display_name.as_ref().map(DisplayName::as_str))) }
+                h1.user-text {
+                    (welcome::greeting(ctx, user.display_name.as_ref().map(DisplayName::as_str)))
+                }
                 p { (locale.t("welcome-why")) }
-            } @else { h1 { (locale.t("password-new")) } }
+            } @else {
+                h1 { (locale.t("password-new")) }
+            }
             (alert(ctx, problem))
             form.stack method="post" action=(PASSWORD_RESET_PATH) {
                 (ctx.hidden_fields())
                 input type="hidden" name="token" value=(token);
                 @if let Some(email) = link.and_then(|it| it.user.email.as_ref()) {
                     // A password manager stores the password under this name.
-                    label.field { span { (locale.t("email")) } input type="text" autocomplete="username" readonly value=(email); }
+                    label.field {
+                        span { (locale.t("email")) }
+                        input type="text" autocomplete="username" readonly value=(email);
+                    }
                 }
                 (input.show(ctx, problem))
                 @if invitee.is_some() { (welcome::question(ctx, is_shown)) }

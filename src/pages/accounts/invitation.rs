@@ -40,7 +40,9 @@ pub(super) async fn obstacle(
         (Some((invite, false)), SignInState::Member(member)) => (
             "invitation-new-account",
             html! {
-                p.lead.user-text { (locale.t_with("invitation-signed-in", &[("name", member.name.clone().into())])) }
+                p.lead.user-text {
+                    (locale.t_with("invitation-signed-in", &[("name", member.name.clone().into())]))
+                }
                 @if invite.role != Role::Member { p { (locale.t("invitation-role-not-given")) } }
                 form.actions method="post" action="/sign-out" {
                     (ctx.hidden_fields())

@@ -20,27 +20,39 @@ pub(crate) fn card(ctx: &PageContext, now: &Preferences) -> Markup {
             h2 { (locale.t("notices")) }
             form.stack method="post" action="/profile/letters" data-send {
                 (ctx.hidden_fields())
-                fieldset { legend { (locale.t("notices-about")) }
+                fieldset {
+                    legend { (locale.t("notices-about")) }
                     @for topic in topics() {
                         label.check {
-                            input type="checkbox" name="topic" value=(topic.name()) checked[!now.silent.contains(&topic)];
+                            input type="checkbox" name="topic" value=(topic.name())
+                                checked[!now.silent.contains(&topic)];
                             span { (locale.t(&word(topic))) }
                         }
                     }
                 }
-                label.field { span { (locale.t("language")) }
+                label.field {
+                    span { (locale.t("language")) }
                     select name="language" {
                         option value="" selected[chosen.is_none()] { (locale.t("notices-usual")) }
                         @for language in Language::all() {
-                            option value=(language.tag()) lang=(language.tag()) selected[chosen == Some(language)] { (language.name()) }
+                            option value=(language.tag()) lang=(language.tag())
+                                selected[chosen == Some(language)]
+                            {
+                                (language.name())
+                            }
                         }
                     }
                 }
-                label.field { span { (locale.t("notices-remind")) }
+                label.field {
+                    span { (locale.t("notices-remind")) }
                     select name="reminder_minutes" {
-                        option value="" selected[now.reminder_minutes.is_none()] { (locale.t("notices-remind-never")) }
+                        option value="" selected[now.reminder_minutes.is_none()] {
+                            (locale.t("notices-remind-never"))
+                        }
                         @for minutes in times(now.reminder_minutes) {
-                            option value=(minutes) selected[now.reminder_minutes == Some(minutes)] { (ahead(ctx, minutes)) }
+                            option value=(minutes) selected[now.reminder_minutes == Some(minutes)] {
+                                (ahead(ctx, minutes))
+                            }
                         }
                     }
                 }

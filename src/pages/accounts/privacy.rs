@@ -19,12 +19,14 @@ pub(crate) fn card(ctx: &PageContext, user: &User) -> Markup {
             form.stack method="post" action="/profile/privacy" data-send {
                 (ctx.hidden_fields())
                 label.check {
-                    input type="checkbox" name="show_on_plan" value="yes" checked[privacy.show_on_plan] aria-describedby="about-shown";
+                    input type="checkbox" name="show_on_plan" value="yes"
+                        checked[privacy.show_on_plan] aria-describedby="about-shown";
                     span { (locale.t("privacy-shown")) }
                 }
                 p.hint #about-shown { (locale.t(shown_hint)) }
                 label.check {
-                    input type="checkbox" name="bookable_by_others" value="yes" checked[privacy.bookable_by_others] aria-describedby="about-bookable";
+                    input type="checkbox" name="bookable_by_others" value="yes"
+                        checked[privacy.bookable_by_others] aria-describedby="about-bookable";
                     span { (locale.t("privacy-bookable")) }
                 }
                 p.hint #about-bookable { (locale.t("privacy-bookable-hint")) }

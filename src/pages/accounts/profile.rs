@@ -73,7 +73,10 @@ async fn page(ctx: &PageContext, sent: FormResult<'_>, done: Option<&str>) -> Pa
                 } @else if has_password.indexed.value {
                     (password_form(ctx, sent.password))
                 } @else {
-                    p { (locale.t("sso-no-password")) " " a href=(PASSWORD_RESET_PATH) { (locale.t("sso-set-password")) } }
+                    p {
+                        (locale.t("sso-no-password")) " "
+                        a href=(PASSWORD_RESET_PATH) { (locale.t("sso-set-password")) }
+                    }
                 }
                 (sso::buttons(ctx, &methods, "/profile"))
                 p { a href="/profile/security" { (locale.t("security")) } }
@@ -121,7 +124,10 @@ fn name_card(ctx: &PageContext, user: &User, sent: Option<(&Problem, &str)>) -> 
                 (input.show(ctx, problem))
                 button { (locale.t("save")) }
             }
-            details #change-email { summary { (locale.t("email-change")) } (super::email_change::form(ctx, "", None)) }
+            details #change-email {
+                summary { (locale.t("email-change")) }
+                (super::email_change::form(ctx, "", None))
+            }
         }
     }
 }
@@ -142,7 +148,8 @@ fn password_form(ctx: &PageContext, problem: Option<&Problem>) -> Markup {
         (alert(ctx, problem))
         form.stack method="post" action="/profile/password" {
             (ctx.hidden_fields())
-            (input("current_password", "password-current", "current-password", None).show(ctx, problem))
+            (input("current_password", "password-current", "current-password", None)
+                .show(ctx, problem))
             (input("new_password", "password-new", "new-password", Some(hint)).show(ctx, problem))
             button { (locale.t("password-change")) }
         }
@@ -163,15 +170,30 @@ fn sessions_card(ctx: &PageContext, sessions: &Sessions) -> Markup {
             ul.sessions {
                 @for session in sessions.open.iter().rev().take(10) {
                     li {
-                        @if Some(session.id) == sessions.current { strong { (locale.t("session-this")) } }
-                        @else { span { (locale.t("session-other")) } }
-                        span.fine { (locale.t_with("session-since", &[("at", shown(session.created_at).into())])) }
+                        @if Some(session.id) == sessions.current {
+                            strong { (locale.t("session-this")) }
+                        }
+                        @else {
+                            span { (locale.t("session-other")) }
+                        }
+                        span.fine {
+                            (locale.t_with(
+                                "session-since",
+                                &[("at", shown(session.created_at).into())],
+                            ))
+                        }
                     }
                 }
             }
             div.actions {
-                form method="post" action="/sign-out" { (ctx.hidden_fields()) button { (locale.t("sign-out")) } }
-                form method="post" action="/profile/sign-out-everywhere" { (ctx.hidden_fields()) button.quiet { (locale.t("sign-out-everywhere")) } }
+                form method="post" action="/sign-out" {
+                    (ctx.hidden_fields())
+                    button { (locale.t("sign-out")) }
+                }
+                form method="post" action="/profile/sign-out-everywhere" {
+                    (ctx.hidden_fields())
+                    button.quiet { (locale.t("sign-out-everywhere")) }
+                }
             }
         }
     }
@@ -185,13 +207,22 @@ fn calendar_card(ctx: &PageContext, address: Option<&str>) -> Markup {
             p { (locale.t("calendar-why")) }
             @if let Some(address) = address {
                 div.banner.done role="status" {
-                    label.field { span { (locale.t("calendar-address")) } input type="text" readonly value=(address); }
+                    label.field {
+                        span { (locale.t("calendar-address")) }
+                        input type="text" readonly value=(address);
+                    }
                     p { (locale.t("calendar-secret")) }
                 }
             }
             div.actions {
-                form method="post" action="/profile/calendar" { (ctx.hidden_fields()) button { (locale.t("calendar-open")) } }
-                form method="post" action="/profile/calendar/close" { (ctx.hidden_fields()) button.quiet { (locale.t("calendar-close")) } }
+                form method="post" action="/profile/calendar" {
+                    (ctx.hidden_fields())
+                    button { (locale.t("calendar-open")) }
+                }
+                form method="post" action="/profile/calendar/close" {
+                    (ctx.hidden_fields())
+                    button.quiet { (locale.t("calendar-close")) }
+                }
             }
         }
     }
@@ -207,10 +238,18 @@ fn data_card(ctx: &PageContext, problem: Option<&Problem>, is_only_admin: bool) 
             details {
                 summary.grave { (locale.t("erase")) }
                 p { (locale.t("erase-why")) (crate::memberships::lines::names_kept(ctx)) }
-                @if is_only_admin { p.alert { (locale.t("only-admin")) " " a href="/admin/users" { (locale.t("only-admin-add")) } } }
+                @if is_only_admin {
+                    p.alert {
+                        (locale.t("only-admin")) " "
+                        a href="/admin/users" { (locale.t("only-admin-add")) }
+                    }
+                }
                 form.stack method="post" action="/profile/erase" {
                     (ctx.hidden_fields())
-                    label.check { input type="checkbox" name="sure" value="yes" required; span { (locale.t("erase-sure")) } }
+                    label.check {
+                        input type="checkbox" name="sure" value="yes" required;
+                        span { (locale.t("erase-sure")) }
+                    }
                     button.danger { (locale.t("erase")) }
                 }
             }

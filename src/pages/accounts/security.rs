@@ -86,13 +86,18 @@ fn factor_card(ctx: &PageContext, factor: &TotpBody, result: &FormResult<'_>) ->
             }
             @if factor.enabled {
                 p { (locale.t_with("factor-on", &[("count", factor.recovery_codes_left.into())])) }
-                form method="post" action="/profile/factor/remove" { (ctx.hidden_fields()) button.quiet { (locale.t("factor-remove")) } }
+                form method="post" action="/profile/factor/remove" {
+                    (ctx.hidden_fields())
+                    button.quiet { (locale.t("factor-remove")) }
+                }
             } @else {
                 p { (locale.t("factor-why")) }
                 @if let Some(new) = result.factor {
                     p { (locale.t("factor-secret")) }
                     div.factor-key {
-                        div.qr role="img" aria-label=(locale.t("factor-qr")) { (PreEscaped(qr_svg(new.uri.reveal()))) }
+                        div.qr role="img" aria-label=(locale.t("factor-qr")) {
+                            (PreEscaped(qr_svg(new.uri.reveal())))
+                        }
                         div {
                             p { code.secret { (in_fours(new.secret.reveal())) } }
                             p { a href=(new.uri.reveal()) { (locale.t("factor-open-app")) } }
@@ -106,8 +111,16 @@ fn factor_card(ctx: &PageContext, factor: &TotpBody, result: &FormResult<'_>) ->
                         button.main { (locale.t("factor-confirm")) }
                     }
                 }
-                form method="post" action="/profile/factor" { (ctx.hidden_fields())
-                    button { (locale.t(if result.factor.is_some() { "factor-anew" } else { "factor-set-up" })) } }
+                form method="post" action="/profile/factor" {
+                    (ctx.hidden_fields())
+                    button {
+                        (locale.t(if result.factor.is_some() {
+                            "factor-anew"
+                        } else {
+                            "factor-set-up"
+                        }))
+                    }
+                }
             }
         }
     }
@@ -160,7 +173,10 @@ fn tokens_card(ctx: &PageContext, tokens: &[ApiToken], result: &FormResult<'_>) 
             (alert(ctx, result.token_problem))
             @if let Some(token) = result.token {
                 div.banner.done role="status" {
-                    label.field { span { (locale.t("token-new")) } input type="text" readonly value=(token.reveal()); }
+                    label.field {
+                        span { (locale.t("token-new")) }
+                        input type="text" readonly value=(token.reveal());
+                    }
                     p { (locale.t("token-once")) }
                 }
             }
@@ -168,10 +184,24 @@ fn tokens_card(ctx: &PageContext, tokens: &[ApiToken], result: &FormResult<'_>) 
                 @for token in tokens {
                     li {
                         strong { (token.name) " …" (token.last_four.as_str()) }
-                        span.fine { (locale.t_with("token-until", &[("date", locale.short_date(dates::local_date(token.expires_at, &utc)).into())])) }
+                        span.fine {
+                            (locale.t_with(
+                                "token-until",
+                                &[(
+                                    "date",
+                                    locale
+                                        .short_date(dates::local_date(token.expires_at, &utc))
+                                        .into(),
+                                )],
+                            ))
+                        }
                         form method="post" action={ "/profile/tokens/" (token.id) "/revoke" } {
                             (ctx.hidden_fields())
-                            button.quiet.small aria-label={ (locale.t("token-revoke")) " " (token.name) } { (locale.t("token-revoke")) }
+                            button.quiet.small
+                                aria-label={ (locale.t("token-revoke")) " " (token.name) }
+                            {
+                                (locale.t("token-revoke"))
+                            }
                         }
                     }
                 }
@@ -179,9 +209,14 @@ fn tokens_card(ctx: &PageContext, tokens: &[ApiToken], result: &FormResult<'_>) 
             form.stack method="post" action="/profile/tokens" {
                 (ctx.hidden_fields())
                 (name.show(ctx, result.token_problem))
-                fieldset { legend { (locale.t("token-scopes")) }
+                fieldset {
+                    legend { (locale.t("token-scopes")) }
                     @for (scope, _) in SCOPES {
-                        label.check { input type="checkbox" name="scope" value=(scope) checked[is_ticked(scope)]; span { (locale.t(&format!("scope-{scope}"))) } }
+                        label.check {
+                            input type="checkbox" name="scope" value=(scope)
+                                checked[is_ticked(scope)];
+                            span { (locale.t(&format!("scope-{scope}"))) }
+                        }
                     }
                 }
                 button { (locale.t("token-make")) }

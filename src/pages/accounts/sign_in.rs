@@ -93,12 +93,20 @@ async fn sign_in_page(
                 input type="hidden" name="next" value=(next);
                 @if code_wanted { div.stack data-typed { (known) } } @else { (known) }
                 @if code_wanted {
-                    (Input { value: String::new(), hint: Some(locale.t("code-hint")), ..input("code", "code", "text", "one-time-code") }.show(ctx, problem))
+                    (Input {
+                        value: String::new(),
+                        hint: Some(locale.t("code-hint")),
+                        ..input("code", "code", "text", "one-time-code")
+                    }
+                    .show(ctx, problem))
                 }
                 button.main { (locale.t("sign-in")) }
             }
             p { a href=(PASSWORD_RESET_PATH) { (locale.t("password-forgotten")) } }
-            p { (locale.t("no-account")) " " a href={ "/register?next=" (links::encoded(next)) } { (locale.t("register")) } }
+            p {
+                (locale.t("no-account")) " "
+                a href={ "/register?next=" (links::encoded(next)) } { (locale.t("register")) }
+            }
         }
     };
     let status = problem.map_or(StatusCode::OK, |problem| problem.code().status());
@@ -245,7 +253,13 @@ async fn register_page(
     };
     let main = html! {
         section.narrow {
-            h1.user-text { @if invite.is_empty() { (locale.t("register")) } @else { (welcome::greeting(ctx, None)) } }
+            h1.user-text {
+                @if invite.is_empty() {
+                    (locale.t("register"))
+                } @else {
+                    (welcome::greeting(ctx, None))
+                }
+            }
             (alert(ctx, problem))
             (sso::buttons(ctx, &methods, next))
             form.stack method="post" action="/register" data-send {
@@ -255,13 +269,20 @@ async fn register_page(
                 (name.show(ctx, problem))
                 (password.show(ctx, problem))
                 (welcome::question(ctx, is_shown))
-                details open[!invite.is_empty() || problem.is_some_and(|problem| wants_invitation(problem.code()))] {
+                details
+                    open[!invite.is_empty()
+                        || problem.is_some_and(|problem| wants_invitation(problem.code()))]
+                {
                     summary { (locale.t("invite-have")) }
-                    (Input { required: false, ..input("invite", "invite", "text", "off", invite) }.show(ctx, problem))
+                    (Input { required: false, ..input("invite", "invite", "text", "off", invite) }
+                        .show(ctx, problem))
                 }
                 button.main { (locale.t("register")) }
             }
-            p { (locale.t("have-account")) " " a href={ "/sign-in?next=" (links::encoded(next)) } { (locale.t("sign-in")) } }
+            p {
+                (locale.t("have-account")) " "
+                a href={ "/sign-in?next=" (links::encoded(next)) } { (locale.t("sign-in")) }
+            }
         }
     };
     let status = problem.map_or(StatusCode::OK, |problem| problem.code().status());

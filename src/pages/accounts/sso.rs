@@ -51,8 +51,17 @@ pub(super) fn buttons(ctx: &PageContext, methods: &SignInMethods, next: &str) ->
         @if !methods.providers.is_empty() {
             div.stack.providers {
                 @for (number, name) in &methods.providers {
-                    a.button.main[!methods.passwords] href=(links::with_given(&sign_in_path(*number), [("next", next.to_owned()), ("invite", methods.invite.clone().unwrap_or_default())])) {
-                        (ctx.locale.t_with("sso-sign-in-with", &[("name", name.to_string().into())]))
+                    a.button.main[!methods.passwords]
+                        href=(links::with_given(
+                            &sign_in_path(*number),
+                            [
+                                ("next", next.to_owned()),
+                                ("invite", methods.invite.clone().unwrap_or_default()),
+                            ],
+                        ))
+                    {
+                        (ctx.locale
+                            .t_with("sso-sign-in-with", &[("name", name.to_string().into())]))
                     }
                 }
             }

@@ -20,7 +20,8 @@ pub(super) fn greeting(ctx: &PageContext, name: Option<&str>) -> String {
 pub(super) fn question(ctx: &PageContext, is_ticked: bool) -> Markup {
     html! {
         label.check {
-            input type="checkbox" name="show_on_plan" value="yes" checked[is_ticked] aria-describedby="about-shown";
+            input type="checkbox" name="show_on_plan" value="yes" checked[is_ticked]
+                aria-describedby="about-shown";
             span { (ctx.locale.t("welcome-shown")) }
         }
         p.hint #about-shown { (ctx.locale.t("privacy-shown-hint")) }

@@ -30,7 +30,9 @@ pub(crate) fn warning(
             (list(&lines(ctx, affected)))
             form.actions method="post" action=(form.path()) data-send {
                 input type="hidden" name="form" value=(ctx.csrf_token());
-                @for (name, value) in form.pairs() { input type="hidden" name=(name) value=(value); }
+                @for (name, value) in form.pairs() {
+                    input type="hidden" name=(name) value=(value);
+                }
                 input type="hidden" name=(EDIT_CONFIRMED) value="yes";
                 button.main { (locale.t("affected-save")) }
                 a.button data-back hidden href=(ctx.back()) { (locale.t("back")) }

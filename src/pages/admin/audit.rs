@@ -133,14 +133,24 @@ pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
     let main = html! {
         div.page-head {
             h1 { (locale.t("admin-audit")) }
-            @if !params.proof { a href=(links::replacing(&locale.here, "proof", Some("yes"))) { (locale.t("audit-proof")) } }
+            @if !params.proof {
+                a href=(links::replacing(&locale.here, "proof", Some("yes"))) {
+                    (locale.t("audit-proof"))
+                }
+            }
         }
         @if let Some(proof) = &proof { (chain(ctx, &proof.indexed.value)) }
         (filters(ctx, &params))
         (params.ignored.show(locale))
-        @if records.is_empty() { p.lead { (locale.t(if nobody { "user-unknown" } else { "empty-filtered" })) } }
-        @else { div.scroll { (table(ctx, &records, &spaces.indexed.value, params.proof)) } }
-        @if let Some(next) = next { p.actions { a.button href=(params.link(next)) { (locale.t("more")) } } }
+        @if records.is_empty() {
+            p.lead { (locale.t(if nobody { "user-unknown" } else { "empty-filtered" })) }
+        }
+        @else {
+            div.scroll { (table(ctx, &records, &spaces.indexed.value, params.proof)) }
+        }
+        @if let Some(next) = next {
+            p.actions { a.button href=(params.link(next)) { (locale.t("more")) } }
+        }
     };
     Ok(page(ctx, Section::Audit, locale.t("admin-audit"), &main)
         .at_index(spaces.indexed.index, spaces.stale)
@@ -172,9 +182,23 @@ fn filters(ctx: &PageContext, params: &ListParams) -> Markup {
     html! {
         form.filter method="get" action="/admin/audit" {
             (super::inputs::choice("kind", &locale.t("audit-what"), any.chain(kinds), &params.kind))
-            (Picker { name: "account", label: locale.t("audit-account"), value: &params.account, required: false }.show(ctx, None))
-            (Picker { name: "actor", label: locale.t("audit-who"), value: &params.actor, required: false }.show(ctx, None))
-            @if let Some(booking) = params.booking { input type="hidden" name="booking" value=(booking); }
+            (Picker {
+                name: "account",
+                label: locale.t("audit-account"),
+                value: &params.account,
+                required: false,
+            }
+            .show(ctx, None))
+            (Picker {
+                name: "actor",
+                label: locale.t("audit-who"),
+                value: &params.actor,
+                required: false,
+            }
+            .show(ctx, None))
+            @if let Some(booking) = params.booking {
+                input type="hidden" name="booking" value=(booking);
+            }
             @if params.proof { input type="hidden" name="proof" value="yes"; }
             button { (locale.t("show")) }
         }

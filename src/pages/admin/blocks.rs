@@ -75,15 +75,35 @@ async fn listed(
     let main = html! {
         (success_banner(ctx, Some(query)))
         div.page-head { h1 { (title) " " small { (place(staff_ctx, details)) } } }
-        @if shown.is_empty() { p.lead { (locale.t("blocks-none")) " " (locale.t("empty-blocks")) } }
+        @if shown.is_empty() {
+            p.lead { (locale.t("blocks-none")) " " (locale.t("empty-blocks")) }
+        }
         @else {
-            div.scroll { table.list {
-                thead { tr { th scope="col" { (locale.t("desk")) } th scope="col" { (locale.t("when")) } th scope="col" { (locale.t("reason")) } th scope="col" { (locale.t("action")) } } }
-                tbody { @for block in shown { (row(ctx, whole, block)) } }
-            } }
+            div.scroll {
+                table.list {
+                    thead {
+                        tr {
+                            th scope="col" { (locale.t("desk")) }
+                            th scope="col" { (locale.t("when")) }
+                            th scope="col" { (locale.t("reason")) }
+                            th scope="col" { (locale.t("action")) }
+                        }
+                    }
+                    tbody { @for block in shown { (row(ctx, whole, block)) } }
+                }
+            }
         }
         @if let Some(next) = blocks.indexed.value.next {
-            p.actions { a.button href=(with_query(&format!("/admin/spaces/{}/blocks", details.slug), [("after", Cursor(next).to_string())])) { (locale.t("more")) } }
+            p.actions {
+                a.button
+                    href=(with_query(
+                        &format!("/admin/spaces/{}/blocks", details.slug),
+                        [("after", Cursor(next).to_string())],
+                    ))
+                {
+                    (locale.t("more"))
+                }
+            }
         }
         (new_form(ctx, whole, sent))
     };
@@ -101,8 +121,12 @@ async fn listed(
 /// A space by its name; for administrators, the way to it.
 pub(super) fn place(staff_ctx: &StaffContext, details: &SpaceDetails) -> Markup {
     html! {
-        @if staff_ctx.caller.role == Role::Admin { a href={ "/admin/spaces/" (details.slug) } { (details.name) } }
-        @else { (details.name) }
+        @if staff_ctx.caller.role == Role::Admin {
+            a href={ "/admin/spaces/" (details.slug) } { (details.name) }
+        }
+        @else {
+            (details.name)
+        }
     }
 }
 
@@ -121,10 +145,16 @@ fn row(ctx: &PageContext, whole: &WholeSpace, block: &Block) -> Markup {
             th scope="row" { (labels) }
             td { (locale.short_interval(block.interval, zone)) }
             td { (block.reason.as_ref().map(ToString::to_string).unwrap_or_default()) }
-            td { form method="post" action={ "/admin/spaces/" (slug) "/blocks/" (block.id) "/remove" } data-send {
-                (ctx.hidden_fields())
-                button.small aria-label={ (locale.t("block-remove")) ": " (labels) } { (locale.t("block-remove")) }
-            } }
+            td {
+                form method="post"
+                    action={ "/admin/spaces/" (slug) "/blocks/" (block.id) "/remove" } data-send
+                {
+                    (ctx.hidden_fields())
+                    button.small aria-label={ (locale.t("block-remove")) ": " (labels) } {
+                        (locale.t("block-remove"))
+                    }
+                }
+            }
         }
     }
 }
@@ -147,28 +177,58 @@ fn new_form(ctx: &PageContext, whole: &WholeSpace, sent: Option<(&Form, &Problem
     let today = dates::local_date(now, &details.time_zone).to_string();
     let chosen = sent.map_or(&[][..], |(form, _)| form.all("desks"));
     html! {
-        form.card.stack method="post" action={ "/admin/spaces/" (details.slug) "/blocks" } data-send {
+        form.card.stack method="post" action={ "/admin/spaces/" (details.slug) "/blocks" }
+            data-send
+        {
             (ctx.hidden_fields())
             h2 { (locale.t("block-new")) }
             (error_summary_with(ctx, problem, &in_the_way(ctx, whole, problem)))
             (period(ctx, &today, sent.map(|(form, _)| form), problem))
             @if whole.halls.iter().map(|(_, desks)| desks.len()).sum::<usize>() > CHECKBOXES_MAX {
-                label.field { span { (locale.t("block-desks")) }
-                    select name="desks" multiple size="12" { @for (hall, desks) in &whole.halls {
-                        optgroup label=(hall.name) { @for desk in desks {
-                            option value=(desk.id) selected[chosen.contains(&desk.id.to_string())] { (desk.label) }
-                        } }
-                    } }
-                }
-            } @else { @for (hall, desks) in &whole.halls {
-                fieldset.chips { legend { (hall.name) }
-                    @for desk in desks {
-                        label.chip { input type="checkbox" name="desks" value=(desk.id) checked[chosen.contains(&desk.id.to_string())]; span { (desk.label) } }
+                label.field {
+                    span { (locale.t("block-desks")) }
+                    select name="desks" multiple size="12" {
+                        @for (hall, desks) in &whole.halls {
+                            optgroup label=(hall.name) {
+                                @for desk in desks {
+                                    option value=(desk.id)
+                                        selected[chosen.contains(&desk.id.to_string())]
+                                    {
+                                        (desk.label)
+                                    }
+                                }
+                            }
+                        }
                     }
                 }
-            } }
-            (FormField { name: "reason", label: locale.t("reason"), kind: "text", value: sent.map(|(form, _)| form.text("reason")).unwrap_or_default(), hint: Some(locale.t("block-reason-hint")), required: false }.show(ctx, problem))
-            label.check { input type="checkbox" name="cancel" value="yes" checked[sent.is_some_and(|(form, _)| form.optional("cancel").is_some())]; span { (locale.t("block-cancel")) } }
+            } @else {
+                @for (hall, desks) in &whole.halls {
+                    fieldset.chips {
+                        legend { (hall.name) }
+                        @for desk in desks {
+                            label.chip {
+                                input type="checkbox" name="desks" value=(desk.id)
+                                    checked[chosen.contains(&desk.id.to_string())];
+                                span { (desk.label) }
+                            }
+                        }
+                    }
+                }
+            }
+            (FormField {
+                name: "reason",
+                label: locale.t("reason"),
+                kind: "text",
+                value: sent.map(|(form, _)| form.text("reason")).unwrap_or_default(),
+                hint: Some(locale.t("block-reason-hint")),
+                required: false,
+            }
+            .show(ctx, problem))
+            label.check {
+                input type="checkbox" name="cancel" value="yes"
+                    checked[sent.is_some_and(|(form, _)| form.optional("cancel").is_some())];
+                span { (locale.t("block-cancel")) }
+            }
             button.main { (locale.t("block-make")) }
         }
     }
@@ -199,8 +259,12 @@ fn in_the_way(ctx: &PageContext, whole: &WholeSpace, problem: Option<&Problem>) 
         });
         Some(html! {
             li {
-                a href={ "/bookings/" (text(found, "booking")) } { (label(&text(found, "desk"))) ", " (locale.short_interval(interval, zone)) }
-                @if let Some(free) = free { ". " (locale.t_with("block-from", &[("at", free.into())])) }
+                a href={ "/bookings/" (text(found, "booking")) } {
+                    (label(&text(found, "desk"))) ", " (locale.short_interval(interval, zone))
+                }
+                @if let Some(free) = free {
+                    ". " (locale.t_with("block-from", &[("at", free.into())]))
+                }
             }
         })
     };

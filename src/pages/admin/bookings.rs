@@ -189,24 +189,51 @@ pub(crate) async fn list(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
             h1 { (locale.t("admin-bookings")) }
             @if !params.space.is_empty() {
                 nav.tabs aria-label=(locale.t("action")) {
-                    a href={ "/admin/spaces/" (links::encoded(&params.space)) "/book" } { (locale.t("book-for")) }
-                    @if staff_ctx.caller.role != Role::Admin { a href={ "/admin/spaces/" (links::encoded(&params.space)) "/blocks" } { (locale.t("blocks")) } }
-                    a href={ "/admin/spaces/" (links::encoded(&params.space)) "/clear" } { (locale.t("clear")) }
+                    a href={ "/admin/spaces/" (links::encoded(&params.space)) "/book" } {
+                        (locale.t("book-for"))
+                    }
+                    @if staff_ctx.caller.role != Role::Admin {
+                        a href={ "/admin/spaces/" (links::encoded(&params.space)) "/blocks" } {
+                            (locale.t("blocks"))
+                        }
+                    }
+                    a href={ "/admin/spaces/" (links::encoded(&params.space)) "/clear" } {
+                        (locale.t("clear"))
+                    }
                 }
             }
         }
-        @if staff_ctx.caller.role == Role::Admin { (imports::file_links(ctx, ExportKind::Bookings, &params.of_export())) }
+        @if staff_ctx.caller.role == Role::Admin {
+            (imports::file_links(ctx, ExportKind::Bookings, &params.of_export()))
+        }
         (filters(ctx, &params, spaces))
         (params.ignored.show(locale))
-        @if spaces.is_empty() { (empty::no_spaces(ctx)) }
-        @else if listed.is_empty() { p.lead { (locale.t(if nobody { "user-unknown" } else { "empty-bookings" })) } }
-        @else {
-            div.scroll { table.list.dense {
-                thead { tr { th scope="col" { (locale.t("desk")) } @if several.is_some() { th scope="col" { (locale.t("space")) } } th scope="col" { (locale.t("when")) } th scope="col" { (locale.t("who")) } th scope="col" { (locale.t("state")) } th scope="col" { (locale.t("action")) } } }
-                tbody { @for listed in &listed { (row(ctx, listed, now, several)) } }
-            } }
+        @if spaces.is_empty() {
+            (empty::no_spaces(ctx))
         }
-        @if let Some(next) = next { p.actions { a.button href=(params.link(next)) { (locale.t("more")) } } }
+        @else if listed.is_empty() {
+            p.lead { (locale.t(if nobody { "user-unknown" } else { "empty-bookings" })) }
+        }
+        @else {
+            div.scroll {
+                table.list.dense {
+                    thead {
+                        tr {
+                            th scope="col" { (locale.t("desk")) }
+                            @if several.is_some() { th scope="col" { (locale.t("space")) } }
+                            th scope="col" { (locale.t("when")) }
+                            th scope="col" { (locale.t("who")) }
+                            th scope="col" { (locale.t("state")) }
+                            th scope="col" { (locale.t("action")) }
+                        }
+                    }
+                    tbody { @for listed in &listed { (row(ctx, listed, now, several)) } }
+                }
+            }
+        }
+        @if let Some(next) = next {
+            p.actions { a.button href=(params.link(next)) { (locale.t("more")) } }
+        }
     };
     let page = page(ctx, Section::Bookings, locale.t("admin-bookings"), &main);
     Ok(page.at_index(index.unwrap_or_default(), stale).show(ctx))
@@ -243,11 +270,28 @@ fn filters(ctx: &PageContext, params: &ListParams, spaces: &[Space]) -> Markup {
     let orders = orders.into_iter().chain([newest]);
     html! {
         form.filter method="get" action="/admin/bookings" {
-            (choice("space", &locale.t("space"), std::iter::once(any()).chain(places), &params.space))
-            (Picker { name: "user", label: locale.t("who"), value: &params.user, required: false }.show(ctx, None))
-            (choice("status", &locale.t("state"), std::iter::once(any()).chain(states), &params.status))
-            label.field { span { (locale.t("from-day")) } input type="date" name="from" value=[params.from]; }
-            label.field { span { (locale.t("to-day")) } input type="date" name="to" value=[params.to]; }
+            (choice(
+                "space",
+                &locale.t("space"),
+                std::iter::once(any()).chain(places),
+                &params.space,
+            ))
+            (Picker { name: "user", label: locale.t("who"), value: &params.user, required: false }
+                .show(ctx, None))
+            (choice(
+                "status",
+                &locale.t("state"),
+                std::iter::once(any()).chain(states),
+                &params.status,
+            ))
+            label.field {
+                span { (locale.t("from-day")) }
+                input type="date" name="from" value=[params.from];
+            }
+            label.field {
+                span { (locale.t("to-day")) }
+                input type="date" name="to" value=[params.to];
+            }
             (choice("order", &locale.t("order"), orders, order))
             button { (locale.t("show")) }
         }
@@ -263,15 +307,27 @@ pub(super) fn who(ctx: &PageContext, listed: &ListedBooking) -> Markup {
         div.user-text {
             @if let Some(name) = guest_name(ctx, details) {
                 (name) " "
-                span.fine { @match user {
-                    Some(host) => (ctx.locale.t_with("guest-of", &[("host", people::name(ctx, host).into())])),
-                    None => (ctx.locale.t(if details.booking.approval.is_some() { "request-of-public" } else { "walk-in" })),
-                } }
-                @if let Some(email) = details.guest.as_ref().and_then(|guest| guest.person.email.as_ref()) { " " span.fine.email { (email) } }
+                span.fine {
+                    @match user {
+                        Some(host) => (ctx.locale.t_with("guest-of", &[("host", people::name(ctx, host).into())])),
+                        None => (ctx.locale.t(if details.booking.approval.is_some() { "request-of-public" } else { "walk-in" })),
+                    }
+                }
+                @if let Some(email) =
+                    details.guest.as_ref().and_then(|guest| guest.person.email.as_ref())
+                {
+                    " "
+                    span.fine.email { (email) }
+                }
             } @else if let Some(user) = user {
                 (people::link(ctx, user))
-                @if let (Some(_), Some(email)) = (&user.display_name, &user.email) { " " span.fine.email { (email) } }
-            } @else { "–" }
+                @if let (Some(_), Some(email)) = (&user.display_name, &user.email) {
+                    " "
+                    span.fine.email { (email) }
+                }
+            } @else {
+                "–"
+            }
             @if let Some(title) = &details.title { " " em { (title) } }
             (crate::meetings::questions::line(&ctx.locale, &details.answers))
         }
@@ -345,10 +401,16 @@ fn row(
             @if let Some(spaces) = spaces { td { (space(spaces).unwrap_or_default()) } }
             td { (locale.short_interval(booking.interval, zone)) }
             td { (who(ctx, listed)) }
-            td { span.tag.free[status == "active"].mine[status == "now"] { (locale.t(&format!("status-{status}"))) } }
-            td { @if status == "active" {
-                (cancel::link(ctx, listed, &locale.here))
-            } }
+            td {
+                span.tag.free[status == "active"].mine[status == "now"] {
+                    (locale.t(&format!("status-{status}")))
+                }
+            }
+            td {
+                @if status == "active" {
+                    (cancel::link(ctx, listed, &locale.here))
+                }
+            }
         }
     }
 }

@@ -83,7 +83,9 @@ async fn bulk_cancel_page(
         div.page-head { h1 { (title) " " small { (place(staff_ctx, details)) } } }
         @if let FormResult::Cancelled(form, cancelled, left) = result {
             (outcome(ctx, &path, form, cancelled))
-            @if cancelled.resume_at.is_none() && !left.is_empty() { div.card { (affected::list(left)) } }
+            @if cancelled.resume_at.is_none() && !left.is_empty() {
+                div.card { (affected::list(left)) }
+            }
         }
         form.card.stack method="post" action=(path) data-send {
             (ctx.hidden_fields())
@@ -91,15 +93,40 @@ async fn bulk_cancel_page(
             p { (locale.t("clear-why")) }
             (period(ctx, &day.unwrap_or(tomorrow).to_string(), sent, problem))
             (choice("hall", &locale.t("clear-hall"), halls, &hall))
-            (FormField { name: "notice", label: locale.t("clear-notice"), kind: "text", value: sent.map(|form| form.text("notice")).unwrap_or_default(), hint: Some(locale.t("clear-notice-hint")), required: false }.show(ctx, problem))
+            (FormField {
+                name: "notice",
+                label: locale.t("clear-notice"),
+                kind: "text",
+                value: sent.map(|form| form.text("notice")).unwrap_or_default(),
+                hint: Some(locale.t("clear-notice-hint")),
+                required: false,
+            }
+            .show(ctx, problem))
             @if service.is_enabled(gate::HAS_BLOCK_NOTICES) {
-                label.check { input type="checkbox" name="block" value="yes" checked[sent.is_none_or(|it| it.optional("block").is_some())]; span { (locale.t("clear-block")) } }
+                label.check {
+                    input type="checkbox" name="block" value="yes"
+                        checked[sent.is_none_or(|it| it.optional("block").is_some())];
+                    span { (locale.t("clear-block")) }
+                }
             }
-            p { button.small name="preview" value="yes" formnovalidate { (locale.t("clear-preview")) } }
+            p {
+                button.small name="preview" value="yes" formnovalidate {
+                    (locale.t("clear-preview"))
+                }
+            }
             @if let FormResult::Preview(_, lines) = result {
-                div #affected role="status" { @if lines.is_empty() { p { (locale.t("clear-nobody")) } } @else { (affected::list(lines)) } }
+                div #affected role="status" {
+                    @if lines.is_empty() {
+                        p { (locale.t("clear-nobody")) }
+                    } @else {
+                        (affected::list(lines))
+                    }
+                }
             }
-            label.check { input type="checkbox" name="sure" value="yes" required; span { (locale.t("clear-sure")) } }
+            label.check {
+                input type="checkbox" name="sure" value="yes" required;
+                span { (locale.t("clear-sure")) }
+            }
             button.danger { (locale.t("clear-do")) }
         }
     };
@@ -117,14 +144,23 @@ fn outcome(ctx: &PageContext, path: &str, form: &Form, cancelled: &BulkCancelled
     html! {
         div.banner.done role="status" {
             strong { (locale.t_with("cleared", &[("count", cancelled.cancelled.into())])) }
-            @if form.optional("block").is_some() { a href={ (path.trim_end_matches("clear")) "blocks" } { (locale.t("clear-blocked")) } }
+            @if form.optional("block").is_some() {
+                a href={ (path.trim_end_matches("clear")) "blocks" } { (locale.t("clear-blocked")) }
+            }
             @if let Some(at) = cancelled.resume_at {
                 form method="post" action=(path) data-send {
                     (ctx.hidden_fields())
-                    @for name in ["ends_at", "ends_time", "hall", "notice"] { input type="hidden" name=(name) value=(form.text(name)); }
+                    @for name in ["ends_at", "ends_time", "hall", "notice"] {
+                        input type="hidden" name=(name) value=(form.text(name));
+                    }
                     input type="hidden" name="sure" value="yes";
                     input type="hidden" name="resume_at" value=(links::instant(at));
-                    button.main { (locale.t_with("clear-on", &[("at", moment(ctx, at, &cancelled.time_zone).into())])) }
+                    button.main {
+                        (locale.t_with(
+                            "clear-on",
+                            &[("at", moment(ctx, at, &cancelled.time_zone).into())],
+                        ))
+                    }
                 }
             }
         }

@@ -32,7 +32,9 @@ pub(super) fn link(ctx: &PageContext, listed: &ListedBooking, back: &str) -> Mar
     let cancel = ctx.locale.t("cancel");
     html! {
         a.button.small.danger href=(links::with_query(&path, [("back", back.to_owned())]))
-            aria-label={ (cancel) ": " (details.desk_label) ", " (occupant_name(ctx, listed)) } { (cancel) }
+            aria-label={ (cancel) ": " (details.desk_label) ", " (occupant_name(ctx, listed)) } {
+            (cancel)
+        }
     }
 }
 
@@ -73,9 +75,12 @@ async fn question(
         section.narrow {
             h1 { (locale.t("cancel-question")) }
             dl.facts {
-                dt { (locale.t("today-who")) } dd { (who(ctx, &listed)) }
-                dt { (locale.t("desk")) } dd { (details.desk_label) }
-                dt { (locale.t("when")) } dd { (ctx.interval(details.booking.interval, &details.time_zone)) }
+                dt { (locale.t("today-who")) }
+                dd { (who(ctx, &listed)) }
+                dt { (locale.t("desk")) }
+                dd { (details.desk_label) }
+                dt { (locale.t("when")) }
+                dd { (ctx.interval(details.booking.interval, &details.time_zone)) }
             }
             (error_summary(ctx, problem))
             @if listed.shown.status == BookingStatus::Cancelled {

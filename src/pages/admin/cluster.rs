@@ -145,14 +145,19 @@ fn health(ctx: &PageContext, view: &ClusterView, diagnosis: &Diagnosis) -> Marku
     let tolerated = diagnosis.failures_tolerated;
     html! {
         ul.verdicts #cluster-problems data-polled {
-            @if is_healthy { li.verdict {
-                strong { (locale.t("verdict-well")) }
-                @if tolerated > 0 { p { (locale.t_with("verdict-well-why", &[("count", tolerated.into())])) } }
-            } }
+            @if is_healthy {
+                li.verdict {
+                    strong { (locale.t("verdict-well")) }
+                    @if tolerated > 0 {
+                        p { (locale.t_with("verdict-well-why", &[("count", tolerated.into())])) }
+                    }
+                }
+            }
             (findings::items(ctx, diagnosis, Severity::Problem))
             @for verdict in verdicts {
                 @let (id, with) = verdict.message();
-                @let with: Vec<_> = with.into_iter().map(|(name, value)| (name, value.into())).collect();
+                @let with: Vec<_> =
+                    with.into_iter().map(|(name, value)| (name, value.into())).collect();
                 li.verdict.bad[verdict.is_bad()] {
                     strong { (locale.t_with(id, &with)) }
                     p { (locale.t_with(&format!("{id}-why"), &with)) }
@@ -176,35 +181,82 @@ fn now(ctx: &PageContext, view: &ClusterView) -> Markup {
     let or_none =
         |value: Option<u64>| value.map_or_else(|| "–".to_owned(), |value| value.to_string());
     html! {
-        div #cluster-now data-leader=(or_none(view.leader)) data-term=(view.term) data-node=(view.node) {
+        div #cluster-now data-leader=(or_none(view.leader)) data-term=(view.term)
+            data-node=(view.node)
+        {
             dl.facts.strip {
-                (fact("cluster-leader", view.leader.map_or_else(|| "–".to_owned(), |leader| locale.t_with("cluster-node", &[("node", leader.to_string().into())]))))
+                (fact(
+                    "cluster-leader",
+                    view.leader.map_or_else(
+                        || "–".to_owned(),
+                        |leader| {
+                            locale.t_with("cluster-node", &[("node", leader.to_string().into())])
+                        },
+                    ),
+                ))
                 (fact("cluster-term", view.term.to_string()))
                 (fact("cluster-format", view.format.to_string()))
                 (fact("cluster-commit", view.commit.to_string()))
                 (fact("cluster-snapshot", or_none(view.snapshot)))
-                (fact("cluster-log", (view.last_log - view.purged.unwrap_or(0).min(view.last_log)).to_string()))
-                (fact("cluster-age", view.staleness_ms.map_or_else(|| "–".to_owned(), |age| format!("{age}\u{a0}{}", locale.t("unit-ms")))))
+                (fact(
+                    "cluster-log",
+                    (view.last_log - view.purged.unwrap_or(0).min(view.last_log)).to_string(),
+                ))
+                (fact(
+                    "cluster-age",
+                    view.staleness_ms.map_or_else(
+                        || "–".to_owned(),
+                        |age| format!("{age}\u{a0}{}", locale.t("unit-ms")),
+                    ),
+                ))
             }
-            div.scroll { table.list.nodes {
-                caption { (locale.t_with("cluster-seen-by", &[("node", view.node.to_string().into())])) }
-                thead { tr {
-                    th scope="col" { (locale.t("cluster-name")) } th scope="col" { (locale.t("state")) } th scope="col" { (locale.t("cluster-address")) }
-                    th scope="col" { (locale.t("cluster-applied")) } th scope="col" { (locale.t("cluster-lag")) } th scope="col" { (locale.t("cluster-digest")) }
-                    th scope="col" { (locale.t("cluster-version")) }
-                } }
-                tbody { @for node in &view.nodes {
-                    tr data-id=(node.id) data-lag=[node.lag] {
-                        th scope="row" { (locale.t_with("cluster-node", &[("node", node.id.to_string().into())])) }
-                        td { span.tag.free[node.up] { (state(ctx, node)) } }
-                        td { code { (node.http) } }
-                        td data-word=(locale.t("cluster-applied")) { (or_none(node.applied)) }
-                        td data-word=(locale.t("cluster-lag")) { (or_none(node.lag)) }
-                        td data-word=(locale.t("cluster-digest")) { code { (node.digest.as_deref().map_or("–", |digest| digest.get(..12).unwrap_or(digest))) } }
-                        td data-word=(locale.t("cluster-version")) { (node.version.as_deref().unwrap_or("–")) }
+            div.scroll {
+                table.list.nodes {
+                    caption {
+                        (locale
+                            .t_with("cluster-seen-by", &[("node", view.node.to_string().into())]))
                     }
-                } }
-            } }
+                    thead {
+                        tr {
+                            th scope="col" { (locale.t("cluster-name")) }
+                            th scope="col" { (locale.t("state")) }
+                            th scope="col" { (locale.t("cluster-address")) }
+                            th scope="col" { (locale.t("cluster-applied")) }
+                            th scope="col" { (locale.t("cluster-lag")) }
+                            th scope="col" { (locale.t("cluster-digest")) }
+                            th scope="col" { (locale.t("cluster-version")) }
+                        }
+                    }
+                    tbody {
+                        @for node in &view.nodes {
+                            tr data-id=(node.id) data-lag=[node.lag] {
+                                th scope="row" {
+                                    (locale.t_with(
+                                        "cluster-node",
+                                        &[("node", node.id.to_string().into())],
+                                    ))
+                                }
+                                td { span.tag.free[node.up] { (state(ctx, node)) } }
+                                td { code { (node.http) } }
+                                td data-word=(locale.t("cluster-applied")) {
+                                    (or_none(node.applied))
+                                }
+                                td data-word=(locale.t("cluster-lag")) { (or_none(node.lag)) }
+                                td data-word=(locale.t("cluster-digest")) {
+                                    code {
+                                        (node.digest.as_deref().map_or("–", |digest| {
+                                            digest.get(..12).unwrap_or(digest)
+                                        }))
+                                    }
+                                }
+                                td data-word=(locale.t("cluster-version")) {
+                                    (node.version.as_deref().unwrap_or("–"))
+                                }
+                            }
+                        }
+                    }
+                }
+            }
         }
     }
 }
@@ -224,19 +276,27 @@ fn charts(ctx: &PageContext) -> Markup {
     let locale = &ctx.locale;
     let chart = |id: &str, unit: &str| {
         html! {
-            figure.spark id={ "chart-" (id) } data-unit=[(!unit.is_empty()).then(|| locale.t(unit))] {
+            figure.spark id={ "chart-" (id) }
+                data-unit=[(!unit.is_empty()).then(|| locale.t(unit))]
+            {
                 figcaption { (locale.t(&format!("chart-{id}"))) }
                 strong { "–" }
-                svg viewBox="0 0 240 56" preserveAspectRatio="none" role="img" aria-label=(locale.t(&format!("chart-{id}"))) {}
+                svg viewBox="0 0 240 56" preserveAspectRatio="none" role="img"
+                    aria-label=(locale.t(&format!("chart-{id}")))
+                {}
             }
         }
     };
     html! {
-        section.sparks #sparks hidden data-elected=(locale.t("cluster-elected")) data-lost=(locale.t("cluster-lost")) data-live=(locale.t("js-live")) data-not-live=(locale.t("js-not-live")) {
+        section.sparks #sparks hidden data-elected=(locale.t("cluster-elected"))
+            data-lost=(locale.t("cluster-lost")) data-live=(locale.t("js-live"))
+            data-not-live=(locale.t("js-not-live"))
+        {
             h2 { (locale.t("cluster-charts")) }
             p.fine { (locale.t("cluster-charts-why")) }
             div.cards {
-                (chart("requests", "unit-per-second")) (chart("failures", "unit-per-second")) (chart("half", "unit-ms")) (chart("slow", "unit-ms"))
+                (chart("requests", "unit-per-second")) (chart("failures", "unit-per-second"))
+                (chart("half", "unit-ms")) (chart("slow", "unit-ms"))
                 (chart("commits", "unit-per-second")) (chart("lag", "")) (chart("disk", "unit-mb"))
             }
             h2 { (locale.t("cluster-history")) }
@@ -253,18 +313,31 @@ fn actions(ctx: &PageContext, view: &ClusterView) -> Markup {
             h2 { (locale.t("cluster-do")) }
             form.actions method="post" action="/admin/cluster/transfer" {
                 (ctx.hidden_fields())
-                label.field { span { (locale.t("cluster-transfer-to")) }
+                label.field {
+                    span { (locale.t("cluster-transfer-to")) }
                     select name="to" {
                         option value="" { (locale.t("cluster-transfer-any")) }
-                        @for node in view.nodes.iter().filter(|node| node.voter && Some(node.id) != view.leader) {
-                            option value=(node.id) { (locale.t_with("cluster-node", &[("node", node.id.to_string().into())])) }
+                        @for node in view
+                            .nodes
+                            .iter()
+                            .filter(|node| node.voter && Some(node.id) != view.leader)
+                        {
+                            option value=(node.id) {
+                                (locale.t_with(
+                                    "cluster-node",
+                                    &[("node", node.id.to_string().into())],
+                                ))
+                            }
                         }
                     }
                 }
                 button.main { (locale.t("cluster-transfer")) }
             }
             p.hint { (locale.t("cluster-transfer-why")) }
-            form.actions method="post" action="/admin/cluster/snapshot" { (ctx.hidden_fields()) button { (locale.t("cluster-take-snapshot")) } }
+            form.actions method="post" action="/admin/cluster/snapshot" {
+                (ctx.hidden_fields())
+                button { (locale.t("cluster-take-snapshot")) }
+            }
             p.hint { (locale.t("cluster-snapshot-why")) }
         }
     }

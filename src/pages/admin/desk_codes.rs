@@ -45,10 +45,18 @@ pub(crate) async fn show(
     let title = locale.t("codes");
     let main = html! {
         div.page-head {
-            h1 { (title) " " small { a href={ "/admin/spaces/" (details.slug) } { (details.name) } } }
+            h1 {
+                (title) " "
+                small { a href={ "/admin/spaces/" (details.slug) } { (details.name) } }
+            }
             nav.tabs aria-label=(locale.t("halls")) {
                 @for (other, _) in &whole.halls {
-                    a href={ "/admin/spaces/" (details.slug) "/codes?hall=" (other.id) } aria-current=[(hall.is_some_and(|(hall, _)| hall.id == other.id)).then_some("true")] { (other.name) }
+                    a href={ "/admin/spaces/" (details.slug) "/codes?hall=" (other.id) }
+                        aria-current=[(hall.is_some_and(|(hall, _)| hall.id == other.id))
+                            .then_some("true")]
+                    {
+                        (other.name)
+                    }
                 }
             }
         }

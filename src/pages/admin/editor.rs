@@ -271,13 +271,24 @@ fn head(ctx: &PageContext, whole: &WholeSpace, here: Option<&str>) -> Markup {
     let slug = &whole.space.details.slug;
     html! {
         div.page-head {
-            h1 { (here.map_or_else(|| locale.t("hall-new"), str::to_owned))
-                " " small { a href={ "/admin/spaces/" (slug) } { (whole.space.details.name) } } }
+            h1 {
+                (here.map_or_else(|| locale.t("hall-new"), str::to_owned))
+                " "
+                small { a href={ "/admin/spaces/" (slug) } { (whole.space.details.name) } }
+            }
             nav.tabs aria-label=(locale.t("halls")) {
                 @for (hall, _) in sorted_by_name(&whole.halls, |(hall, _)| hall.name.as_str()) {
-                    a href={ "/admin/spaces/" (slug) "/halls/" (hall.id) } aria-current=[(Some(hall.name.as_str()) == here).then_some("page")] { (hall.name) }
+                    a href={ "/admin/spaces/" (slug) "/halls/" (hall.id) }
+                        aria-current=[(Some(hall.name.as_str()) == here).then_some("page")]
+                    {
+                        (hall.name)
+                    }
                 }
-                a href={ "/admin/spaces/" (slug) "/new-hall" } aria-current=[here.is_none().then_some("page")] { "+ " (locale.t("hall-new")) }
+                a href={ "/admin/spaces/" (slug) "/new-hall" }
+                    aria-current=[here.is_none().then_some("page")]
+                {
+                    "+ " (locale.t("hall-new"))
+                }
             }
         }
     }
@@ -301,10 +312,12 @@ fn editor(
         .collect();
     html! {
         noscript { p.banner { (locale.t("editor-noscript")) } }
-        section.editor #editor hidden data-floor=(body.to_string()) data-save=(save) data-form=(ctx.csrf_token())
+        section.editor #editor hidden data-floor=(body.to_string()) data-save=(save)
+            data-form=(ctx.csrf_token())
             data-image=[floor.and_then(|floor| hall_image_url(&floor.hall))]
             data-halls={ "/admin/spaces/" (encoded(space)) "/halls/" }
-            data-say=(serde_json::Value::Object(messages).to_string()) {
+            data-say=(serde_json::Value::Object(messages).to_string())
+        {
             (editor_tools::bar(locale))
             (editor_tools::clash(locale))
             div.drawing {
@@ -331,25 +344,66 @@ fn table(ctx: &PageContext, space: &str, floor: &Floor) -> Markup {
             summary { (locale.t_with("editor-table", &[("count", floor.desks.len().into())])) }
             div.scroll tabindex="0" role="region" aria-label=(locale.t("editor-table-label")) {
                 table.list {
-                    thead { tr {
-                        th scope="col" { (locale.t("desk")) } th scope="col" { (locale.t("zone")) }
-                        th scope="col" { (locale.t("editor-at")) } th scope="col" { (locale.t("with-features")) }
-                        th scope="col" { (locale.t("state")) } th scope="col" colspan="2" { (locale.t("action")) }
-                    } }
-                    tbody { @for desk in sorted_by_name(&floor.desks, |desk| desk.label.as_str()) { tr {
-                        th scope="row" { a href={ (hall_path(space, &hall)) "/desks/" (desk.id) "/edit" } title=(locale.t("editor-desk-edit")) { (desk.label) } }
-                        td { (zone_of(desk)) }
-                        td { (desk.at.x) ", " (desk.at.y) @if desk.rotation_degrees > 0 { ", " (desk.rotation_degrees) "°" } }
-                        td { (traits(ctx, desk).join(", ")) }
-                        td { (locale.t(if desk.active { "desk-on" } else { "desk-off" })) }
-                        td { form method="post" action={ (hall_path(space, &hall)) "/desks/" (desk.id) } data-send {
-                            (ctx.hidden_fields())
-                            input type="hidden" name="active" value=(if desk.active { "no" } else { "yes" });
-                            button.small aria-label={ (locale.t(if desk.active { "desk-switch-off" } else { "desk-switch-on" })) " " (desk.label) } {
-                                (locale.t(if desk.active { "desk-switch-off" } else { "desk-switch-on" })) }
-                        } }
-                        td { a.button.small href={ (hall_path(space, &hall)) "/desks/" (desk.id) "/remove" } aria-label={ (locale.t("remove-desk")) " " (desk.label) } { (locale.t("remove-desk")) } }
-                    } } }
+                    thead {
+                        tr {
+                            th scope="col" { (locale.t("desk")) }
+                            th scope="col" { (locale.t("zone")) }
+                            th scope="col" { (locale.t("editor-at")) }
+                            th scope="col" { (locale.t("with-features")) }
+                            th scope="col" { (locale.t("state")) }
+                            th scope="col" colspan="2" { (locale.t("action")) }
+                        }
+                    }
+                    tbody {
+                        @for desk in sorted_by_name(&floor.desks, |desk| desk.label.as_str()) {
+                            tr {
+                                th scope="row" {
+                                    a
+                                        href={ (hall_path(space, &hall)) "/desks/" (desk.id) "/edit" }
+                                        title=(locale.t("editor-desk-edit"))
+                                    {
+                                        (desk.label)
+                                    }
+                                }
+                                td { (zone_of(desk)) }
+                                td {
+                                    (desk.at.x) ", " (desk.at.y)
+                                    @if desk.rotation_degrees > 0 {
+                                        ", " (desk.rotation_degrees) "°"
+                                    }
+                                }
+                                td { (traits(ctx, desk).join(", ")) }
+                                td { (locale.t(if desk.active { "desk-on" } else { "desk-off" })) }
+                                td {
+                                    form method="post"
+                                        action={ (hall_path(space, &hall)) "/desks/" (desk.id) }
+                                        data-send
+                                    {
+                                        (ctx.hidden_fields())
+                                        input type="hidden" name="active"
+                                            value=(if desk.active { "no" } else { "yes" });
+                                        button.small
+                                            aria-label={ (locale.t(if desk.active { "desk-switch-off" } else { "desk-switch-on" })) " " (desk.label) }
+                                        {
+                                            (locale.t(if desk.active {
+                                                "desk-switch-off"
+                                            } else {
+                                                "desk-switch-on"
+                                            }))
+                                        }
+                                    }
+                                }
+                                td {
+                                    a.button.small
+                                        href={ (hall_path(space, &hall)) "/desks/" (desk.id) "/remove" }
+                                        aria-label={ (locale.t("remove-desk")) " " (desk.label) }
+                                    {
+                                        (locale.t("remove-desk"))
+                                    }
+                                }
+                            }
+                        }
+                    }
                 }
             }
             (forms::below_table(ctx, space, floor))

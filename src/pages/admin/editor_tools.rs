@@ -24,28 +24,38 @@ use crate::{
 pub(super) fn bar(locale: &Locale) -> Markup {
     let tool = |name: &str, key: &str, picture: &str| {
         html! {
-            button type="button" data-tool=(name) aria-pressed="false" aria-keyshortcuts=(key) title=(format!("{} ({key})", locale.t(&format!("tool-{name}")))) {
-                (icon(picture)) span { (locale.t(&format!("tool-{name}"))) }
+            button type="button" data-tool=(name) aria-pressed="false" aria-keyshortcuts=(key)
+                title=(format!("{} ({key})", locale.t(&format!("tool-{name}"))))
+            {
+                (icon(picture))
+                span { (locale.t(&format!("tool-{name}"))) }
             }
         }
     };
     let act = |name: &str, keys: &str, picture: &str| {
         let label = locale.t(&format!("act-{name}"));
         html! {
-            button type="button" data-act=(name) aria-label=(label) title=(format!("{label} ({keys})")) { (icon(picture)) }
+            button type="button" data-act=(name) aria-label=(label)
+                title=(format!("{label} ({keys})"))
+            {
+                (icon(picture))
+            }
         }
     };
     html! {
         div.tools role="toolbar" aria-label=(locale.t("editor-tools")) {
             div.group {
-                (tool("select", "V", "arrow")) (tool("desk", "D", "desk")) (tool("wall", "W", "wall")) (tool("word", "T", "letter"))
+                (tool("select", "V", "arrow")) (tool("desk", "D", "desk"))
+                (tool("wall", "W", "wall")) (tool("word", "T", "letter"))
             }
             div.group { (act("undo", "Ctrl+Z", "undo")) (act("redo", "Ctrl+Y", "redo")) }
             div.group { (act("smaller", "-", "minus")) (act("larger", "+", "plus")) }
             label.check { input #several type="checkbox"; span { (locale.t("editor-several")) } }
             div.group.save {
                 span.fine #editor-state {}
-                button.main type="button" data-act="save" aria-keyshortcuts="Control+S" { (icon("check")) (locale.t("save")) }
+                button.main type="button" data-act="save" aria-keyshortcuts="Control+S" {
+                    (icon("check")) (locale.t("save"))
+                }
             }
         }
     }
@@ -74,7 +84,9 @@ pub(super) fn sheet(locale: &Locale) -> Markup {
     html! {
         div.plan.sheet tabindex="-1" {
             div.layers #layers {
-                svg #canvas .hall tabindex="0" role="application" aria-label=(locale.t("editor-canvas")) aria-describedby="editor-help" {}
+                svg #canvas .hall tabindex="0" role="application"
+                    aria-label=(locale.t("editor-canvas")) aria-describedby="editor-help"
+                {}
             }
         }
     }
@@ -94,7 +106,12 @@ pub(super) fn inspector(ctx: &PageContext, floor: Option<&Floor>, known: &[&str]
 }
 
 fn number(id: &str, label: &str, least: u16, most: u16) -> Markup {
-    html! { label.field { span { (label) } input id=(id) type="number" inputmode="numeric" min=(least) max=(most) step="1"; } }
+    html! {
+        label.field {
+            span { (label) }
+            input id=(id) type="number" inputmode="numeric" min=(least) max=(most) step="1";
+        }
+    }
 }
 
 fn button(act: &str, label: &str) -> Markup {
@@ -135,22 +152,41 @@ fn of_hall(locale: &Locale, floor: Option<&Floor>) -> Markup {
                 (number("hall-height", &locale.t("editor-height"), 1, 10_000))
             }
             div.pair {
-                label.field { span { (locale.t("editor-grid")) }
-                    select #grid { @for step in [5, 10, 20, 25, 50] { option value=(step) selected[step == 10] { (step) } } } }
-                label.check { input #snap type="checkbox" checked; span { (locale.t("editor-snap")) } }
+                label.field {
+                    span { (locale.t("editor-grid")) }
+                    select #grid {
+                        @for step in [5, 10, 20, 25, 50] {
+                            option value=(step) selected[step == 10] { (step) }
+                        }
+                    }
+                }
+                label.check {
+                    input #snap type="checkbox" checked;
+                    span { (locale.t("editor-snap")) }
+                }
             }
             h3 { (locale.t("editor-zones")) }
             ul.zones #zones {}
-            template #zone-line { li {
-                input.zone-name autocomplete="off" aria-label=(locale.t("editor-zone-name"));
-                input.zone-kind autocomplete="off" aria-label=(locale.t("editor-zone-kind"));
-                button.small type="button" aria-label=(locale.t("editor-zone-remove")) { (icon("cross")) }
-                select.zone-slot aria-label=(locale.t("editor-zone-slot")) { @for (value, word) in &slots { option value=(value) { (word) } } }
-            } }
+            template #zone-line {
+                li {
+                    input.zone-name autocomplete="off" aria-label=(locale.t("editor-zone-name"));
+                    input.zone-kind autocomplete="off" aria-label=(locale.t("editor-zone-kind"));
+                    button.small type="button" aria-label=(locale.t("editor-zone-remove")) {
+                        (icon("cross"))
+                    }
+                    select.zone-slot aria-label=(locale.t("editor-zone-slot")) {
+                        @for (value, word) in &slots { option value=(value) { (word) } }
+                    }
+                }
+            }
             (button("zone", &locale.t("editor-zone-add")))
             h3 { (locale.t("hall-image")) }
             p.hint { (locale.t("hall-image-why")) " " (image_limits(locale)) }
-            label.field { span { (locale.t("hall-image-file")) } input #picture type="file" accept=(IMAGE_TYPES) data-max-bytes=(IMAGE_FILE_BYTES) data-too-large=(locale.t("field-image-too-large")); }
+            label.field {
+                span { (locale.t("hall-image-file")) }
+                input #picture type="file" accept=(IMAGE_TYPES) data-max-bytes=(IMAGE_FILE_BYTES)
+                    data-too-large=(locale.t("field-image-too-large"));
+            }
             button.small #picture-off type="button" hidden { (locale.t("hall-image-remove")) }
         }
     }
@@ -166,7 +202,10 @@ fn of_desks(ctx: &PageContext, floor: Option<&Floor>, known: &[&str]) -> Markup 
         div data-of="desk" hidden {
             h2 #desk-title {}
             div #one-desk {
-                label.field { span { (locale.t("editor-label")) } input #desk-label autocomplete="off"; }
+                label.field {
+                    span { (locale.t("editor-label")) }
+                    input #desk-label autocomplete="off";
+                }
                 div.three {
                     (number("desk-x", "x", 0, 10_000)) (number("desk-y", "y", 0, 10_000))
                     (number("desk-turn", &locale.t("editor-turn"), 0, 359))
@@ -175,36 +214,55 @@ fn of_desks(ctx: &PageContext, floor: Option<&Floor>, known: &[&str]) -> Markup 
             fieldset.numbering #number-desks {
                 legend { (locale.t("editor-number")) }
                 div.pair {
-                    label.field { span { (locale.t("editor-number-first")) } input #number-first placeholder="A-1" autocomplete="off"; }
+                    label.field {
+                        span { (locale.t("editor-number-first")) }
+                        input #number-first placeholder="A-1" autocomplete="off";
+                    }
                     (button("number", &locale.t("editor-number-do")))
                 }
             }
             label.field { span { (locale.t("zone")) } select #desk-zone {} }
             div.pair {
-                label.field { span { (locale.t("desk-kind")) }
-                    select #desk-kind { @for (value, word) in kind_options(locale) { option value=(value) { (word) } } } }
+                label.field {
+                    span { (locale.t("desk-kind")) }
+                    select #desk-kind {
+                        @for (value, word) in kind_options(locale) {
+                            option value=(value) { (word) }
+                        }
+                    }
+                }
                 (number("desk-capacity", &locale.t("editor-capacity"), 1, MAX_CAPACITY))
             }
             div.pair {
                 (number("desk-width", &locale.t("editor-width"), MIN_DESK_SIDE, MAX_PLAN_SIDE))
                 (number("desk-height", &locale.t("editor-height"), MIN_DESK_SIDE, MAX_PLAN_SIDE))
             }
-            fieldset.chips #amenities { legend { (locale.t("with-features")) }
+            fieldset.chips #amenities {
+                legend { (locale.t("with-features")) }
                 @for feature in &features {
-                    label.chip { input type="checkbox" data-feature=(feature); span { (icon(feature.as_str())) (feature_name(ctx, feature)) } }
+                    label.chip {
+                        input type="checkbox" data-feature=(feature);
+                        span { (icon(feature.as_str())) (feature_name(ctx, feature)) }
+                    }
                 }
             }
             div.pair {
-                label.field { span { (locale.t("editor-amenity-new")) } input #amenity-new maxlength=(Amenity::MAX_CHARS) autocomplete="off"; }
+                label.field {
+                    span { (locale.t("editor-amenity-new")) }
+                    input #amenity-new maxlength=(Amenity::MAX_CHARS) autocomplete="off";
+                }
                 (button("amenity", &locale.t("editor-amenity-add")))
             }
             label.check { input #desk-active type="checkbox"; span { (locale.t("editor-active")) } }
             div.buttons {
-                (button("turn-left", &locale.t("act-turn-left"))) (button("turn-right", &locale.t("act-turn-right")))
-                (button("double", &locale.t("act-double"))) (button("remove", &locale.t("act-remove")))
+                (button("turn-left", &locale.t("act-turn-left")))
+                (button("turn-right", &locale.t("act-turn-right")))
+                (button("double", &locale.t("act-double")))
+                (button("remove", &locale.t("act-remove")))
             }
             div.buttons #line-up {
-                (button("row", &locale.t("act-row"))) (button("column", &locale.t("act-column"))) (button("spread", &locale.t("act-spread")))
+                (button("row", &locale.t("act-row"))) (button("column", &locale.t("act-column")))
+                (button("spread", &locale.t("act-spread")))
             }
         }
     }
@@ -243,9 +301,18 @@ pub(super) fn help(locale: &Locale) -> Markup {
             }
             dl.keys {
                 @for (keys, id) in [
-                    ("V D W T", "keys-tools"), ("← ↑ → ↓", "keys-move"), ("Shift + ← ↑ → ↓", "keys-fine"), ("[  ]", "keys-next"),
-                    ("Enter", "keys-enter"), ("R", "keys-turn"), ("Ctrl+D", "keys-double"), ("Delete", "keys-delete"),
-                    ("Ctrl+A", "keys-all"), ("Ctrl+Z, Ctrl+Y", "keys-undo"), ("Ctrl+S", "keys-save"), ("Esc", "keys-escape"),
+                    ("V D W T", "keys-tools"),
+                    ("← ↑ → ↓", "keys-move"),
+                    ("Shift + ← ↑ → ↓", "keys-fine"),
+                    ("[  ]", "keys-next"),
+                    ("Enter", "keys-enter"),
+                    ("R", "keys-turn"),
+                    ("Ctrl+D", "keys-double"),
+                    ("Delete", "keys-delete"),
+                    ("Ctrl+A", "keys-all"),
+                    ("Ctrl+Z, Ctrl+Y", "keys-undo"),
+                    ("Ctrl+S", "keys-save"),
+                    ("Esc", "keys-escape"),
                 ] {
                     div { dt { kbd { (keys) } } dd { (locale.t(id)) } }
                 }

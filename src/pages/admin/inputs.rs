@@ -44,20 +44,29 @@ impl FormField<'_> {
         let invalid = wrong.is_some().then_some("true");
         html! {
             div.line {
-                label.field { span { (self.label) }
+                label.field {
+                    span { (self.label) }
                     @if self.kind == "textarea" {
-                        textarea name=(self.name) rows="4" aria-invalid=[invalid] aria-describedby=[described] { (self.value) }
+                        textarea name=(self.name) rows="4" aria-invalid=[invalid]
+                            aria-describedby=[described]
+                        {
+                            (self.value)
+                        }
                     } @else {
-                        input type=(if is_email { "text" } else { self.kind }) inputmode=[is_email.then_some("email")]
-                            autocapitalize=[is_email.then_some("none")] spellcheck=[is_email.then_some("false")]
-                            name=(self.name) value=(self.value) required[self.required] autocomplete=(autocomplete)
+                        input type=(if is_email { "text" } else { self.kind })
+                            inputmode=[is_email.then_some("email")]
+                            autocapitalize=[is_email.then_some("none")]
+                            spellcheck=[is_email.then_some("false")] name=(self.name)
+                            value=(self.value) required[self.required] autocomplete=(autocomplete)
                             aria-invalid=[invalid] aria-describedby=[described];
                     }
                 }
-                @if described.is_some() { div id=(id) {
-                    @if let Some(wrong) = wrong { p.wrong { (wrong) } }
-                    @if let Some(hint) = &self.hint { p.hint { (hint) } }
-                } }
+                @if described.is_some() {
+                    div id=(id) {
+                        @if let Some(wrong) = wrong { p.wrong { (wrong) } }
+                        @if let Some(hint) = &self.hint { p.hint { (hint) } }
+                    }
+                }
             }
         }
     }
@@ -189,9 +198,21 @@ pub(super) fn error_summary_with(
         @if let Some(problem) = problem {
             div.alert role="alert" {
                 strong { (title(locale, problem)) }
-                p { (explanation(locale, problem)) @if problem.code() == Code::VersionMismatch { " " (locale.t("clash-kept")) } }
+                p {
+                    (explanation(locale, problem))
+                    @if problem.code() == Code::VersionMismatch { " " (locale.t("clash-kept")) }
+                }
                 @if problem.code() == Code::InvalidFields {
-                    ul { @for error in problem.errors() { li { @if let Some(name) = field_label(locale, &error.pointer) { (name) ": " } (error_text(locale, error)) } } }
+                    ul {
+                        @for error in problem.errors() {
+                            li {
+                                @if let Some(name) = field_label(locale, &error.pointer) {
+                                    (name) ": "
+                                }
+                                (error_text(locale, error))
+                            }
+                        }
+                    }
                 }
                 (more)
             }

@@ -73,24 +73,49 @@ async fn listed(
         (super::mail::not_set_up(ctx))
         @if let Some(token) = result.token {
             div.banner.done role="status" {
-                @if let Some(to) = result.emailed_to.filter(|_| service.has_mail_server()) { p { strong { (locale.t_with("invite-emailed", &[("email", to.to_string().into())])) } } }
-                label.field { span { (locale.t("invite-new")) } input type="text" readonly value=(token.reveal()); }
+                @if let Some(to) = result.emailed_to.filter(|_| service.has_mail_server()) {
+                    p {
+                        strong {
+                            (locale.t_with("invite-emailed", &[("email", to.to_string().into())]))
+                        }
+                    }
+                }
+                label.field {
+                    span { (locale.t("invite-new")) }
+                    input type="text" readonly value=(token.reveal());
+                }
                 p { (locale.t("invite-once")) }
             }
         }
         (new_form(ctx, &spaces, result.sent))
-        @if shown.items.is_empty() { p.lead { (locale.t("invites-none")) " " (locale.t("empty-invites")) " " a href="/admin/imports/members" { (locale.t("import-members")) } } }
+        @if shown.items.is_empty() {
+            p.lead {
+                (locale.t("invites-none")) " " (locale.t("empty-invites")) " "
+                a href="/admin/imports/members" { (locale.t("import-members")) }
+            }
+        }
         @else {
-            div.scroll { table.list {
-                thead { tr {
-                    th scope="col" { (locale.t("email")) } th scope="col" { (locale.t("user-role")) }
-                    th scope="col" { (locale.t("state")) } th scope="col" { (locale.t("invite-until")) } th scope="col" { (locale.t("action")) }
-                } }
-                tbody { @for invite in &shown.items { (row(ctx, invite, &spaces, now)) } }
-            } }
+            div.scroll {
+                table.list {
+                    thead {
+                        tr {
+                            th scope="col" { (locale.t("email")) }
+                            th scope="col" { (locale.t("user-role")) }
+                            th scope="col" { (locale.t("state")) }
+                            th scope="col" { (locale.t("invite-until")) }
+                            th scope="col" { (locale.t("action")) }
+                        }
+                    }
+                    tbody { @for invite in &shown.items { (row(ctx, invite, &spaces, now)) } }
+                }
+            }
         }
         @if let Some(next) = shown.next {
-            p.actions { a.button href=(links::with_query("/admin/invites", [("after", next.to_string())])) { (locale.t("more")) } }
+            p.actions {
+                a.button href=(links::with_query("/admin/invites", [("after", next.to_string())])) {
+                    (locale.t("more"))
+                }
+            }
         }
     };
     let status = result.sent.map(|(_, problem)| problem.code().status());
@@ -118,10 +143,14 @@ fn row(ctx: &PageContext, invite: &Invite, spaces: &[Space], now: Instant) -> Ma
             td { (role(ctx, invite.role, spaces)) }
             td { span.tag.free[state == "open"] { (locale.t(&format!("invite-{state}"))) } }
             td { time datetime=(until) { (locale.short_date(until)) } }
-            td { form method="post" action={ "/admin/invites/" (invite.id) "/remove" } data-send {
-                (ctx.hidden_fields())
-                button.small aria-label={ (locale.t("block-remove")) ": " (email) } { (locale.t("block-remove")) }
-            } }
+            td {
+                form method="post" action={ "/admin/invites/" (invite.id) "/remove" } data-send {
+                    (ctx.hidden_fields())
+                    button.small aria-label={ (locale.t("block-remove")) ": " (email) } {
+                        (locale.t("block-remove"))
+                    }
+                }
+            }
         }
     }
 }
@@ -153,9 +182,22 @@ fn new_form(ctx: &PageContext, spaces: &[Space], sent: Option<(&Form, &Problem)>
             h2 { (locale.t("invite-make-title")) }
             (error_summary(ctx, problem))
             div.columns {
-                (line("email", "email", "email", text("email", ""), "invite-email-hint").show(ctx, problem))
-                (choice("role", &locale.t("user-role"), plain.into_iter().chain(desks), &text("role", "member")))
-                (line("expires_in_days", "invite-days", "number", text("expires_in_days", &days), "invite-days-hint").show(ctx, problem))
+                (line("email", "email", "email", text("email", ""), "invite-email-hint")
+                    .show(ctx, problem))
+                (choice(
+                    "role",
+                    &locale.t("user-role"),
+                    plain.into_iter().chain(desks),
+                    &text("role", "member"),
+                ))
+                (line(
+                    "expires_in_days",
+                    "invite-days",
+                    "number",
+                    text("expires_in_days", &days),
+                    "invite-days-hint",
+                )
+                .show(ctx, problem))
             }
             button.main { (locale.t("invite-make")) }
         }

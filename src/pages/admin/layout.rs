@@ -110,20 +110,30 @@ fn menu(ctx: &PageContext, current: Section) -> Markup {
     html! {
         div.manage-menu {
             @if sees_members {
-                form.picker #find-member method="get" action="/admin/users" role="search" aria-label=(locale.t("people-find")) data-open="/admin/users/" {
-                    label { span.vh { (locale.t("people-find")) }
-                        input type="search" name="q" placeholder=(locale.t("people-find")) autocomplete="off" data-picker=(locale.t("picker-nobody"));
+                form.picker #find-member method="get" action="/admin/users" role="search"
+                    aria-label=(locale.t("people-find")) data-open="/admin/users/"
+                {
+                    label {
+                        span.vh { (locale.t("people-find")) }
+                        input type="search" name="q" placeholder=(locale.t("people-find"))
+                            autocomplete="off" data-picker=(locale.t("picker-nobody"));
                     }
                 }
             }
             details {
                 summary { (locale.t("menu")) }
                 nav.sections aria-label=(locale.t("nav-admin")) {
-                    @for (heading, items) in MENU.iter().filter(|(_, items)| items.iter().any(|it| is_open(&it))) {
+                    @for (heading, items) in
+                        MENU.iter().filter(|(_, items)| items.iter().any(|it| is_open(&it)))
+                    {
                         div role="group" aria-labelledby=(heading) {
                             p.eyebrow id=(heading) { (locale.t(heading)) }
                             @for (section, path, name) in items.iter().filter(is_open) {
-                                a href=(path) aria-current=[(*section == current).then_some("page")] { (locale.t(name)) }
+                                a href=(path)
+                                    aria-current=[(*section == current).then_some("page")]
+                                {
+                                    (locale.t(name))
+                                }
                             }
                         }
                     }
@@ -145,7 +155,11 @@ pub(super) fn space_tabs(
         @if in_use.len() > 1 {
             nav.tabs aria-label=(ctx.locale.t("admin-spaces")) {
                 @for space in in_use {
-                    a href=(path(space.details.slug.as_str())) aria-current=[(space.id == current).then_some("true")] { (space.details.name) }
+                    a href=(path(space.details.slug.as_str()))
+                        aria-current=[(space.id == current).then_some("true")]
+                    {
+                        (space.details.name)
+                    }
                 }
             }
         }
@@ -176,7 +190,9 @@ pub(super) fn success_banner(ctx: &PageContext, query: Option<&str>) -> Markup {
     let word = word.filter(|word| DONE.contains(&word.as_str()));
     html! {
         @if let Some(word) = word {
-            div.banner.done role="status" { strong { (ctx.locale.t(&format!("admin-done-{word}"))) } }
+            div.banner.done role="status" {
+                strong { (ctx.locale.t(&format!("admin-done-{word}"))) }
+            }
         }
     }
 }

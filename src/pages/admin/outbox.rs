@@ -39,29 +39,54 @@ pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
     let locale = &ctx.locale;
     let main = html! {
         (success_banner(ctx, query.as_deref()))
-        div.page-head { h1 { (locale.t("letters")) } a.button href=(mail::PATH) { (locale.t("mail-settings")) } }
+        div.page-head {
+            h1 { (locale.t("letters")) }
+            a.button href=(mail::PATH) { (locale.t("mail-settings")) }
+        }
         (mail::not_set_up(ctx))
         @if let Some(outage) = state.status.outage { (outage_banner(ctx, outage)) }
         p { (locale.t("outbox-why")) }
         dl.strip {
             div { dt { (locale.t("outbox-waiting")) } dd { (body.waiting) } }
             div { dt { (locale.t("outbox-dead")) } dd { (body.dead) } }
-            @if body.pushed_out > 0 { div { dt { (locale.t("outbox-pushed-out")) } dd { (body.pushed_out) } } }
-            @if body.token_emails_waiting > 0 { div { dt { (locale.t("outbox-tokens-waiting")) } dd { (body.token_emails_waiting) } } }
-            @if body.token_emails_failed > 0 { div { dt { (locale.t("outbox-tokens-failed")) } dd { (body.token_emails_failed) } } }
+            @if body.pushed_out > 0 {
+                div { dt { (locale.t("outbox-pushed-out")) } dd { (body.pushed_out) } }
+            }
+            @if body.token_emails_waiting > 0 {
+                div {
+                    dt { (locale.t("outbox-tokens-waiting")) }
+                    dd { (body.token_emails_waiting) }
+                }
+            }
+            @if body.token_emails_failed > 0 {
+                div { dt { (locale.t("outbox-tokens-failed")) } dd { (body.token_emails_failed) } }
+            }
         }
-        @if state.failed.items.is_empty() { @if body.token_emails_waiting == 0 { p.lead { (locale.t("outbox-none")) } } }
+        @if state.failed.items.is_empty() {
+            @if body.token_emails_waiting == 0 { p.lead { (locale.t("outbox-none")) } }
+        }
         @else {
-            div.scroll { table.list {
-                thead { tr {
-                    th scope="col" { (locale.t("outbox-about")) } th scope="col" { (locale.t("outbox-trouble")) }
-                    th scope="col" { (locale.t("outbox-tried")) } th scope="col" { (locale.t("outbox-again")) } th scope="col" { (locale.t("action")) }
-                } }
-                tbody { @for email in &state.failed.items { (row(ctx, email)) } }
-            } }
+            div.scroll {
+                table.list {
+                    thead {
+                        tr {
+                            th scope="col" { (locale.t("outbox-about")) }
+                            th scope="col" { (locale.t("outbox-trouble")) }
+                            th scope="col" { (locale.t("outbox-tried")) }
+                            th scope="col" { (locale.t("outbox-again")) }
+                            th scope="col" { (locale.t("action")) }
+                        }
+                    }
+                    tbody { @for email in &state.failed.items { (row(ctx, email)) } }
+                }
+            }
         }
         @if let Some(next) = state.failed.next {
-            p.actions { a.button href=(links::with_query("/admin/letters", [("after", next.to_string())])) { (locale.t("more")) } }
+            p.actions {
+                a.button href=(links::with_query("/admin/letters", [("after", next.to_string())])) {
+                    (locale.t("more"))
+                }
+            }
         }
     };
     Ok(page(ctx, Section::Emails, locale.t("letters"), &main)
@@ -113,13 +138,24 @@ fn row(ctx: &PageContext, shown: &ShownEmail) -> Markup {
     };
     html! {
         tr {
-            th scope="row" { (topic) @if let Some((_, Subject::Booking(booking))) = about { " " a.fine href={ "/bookings/" (booking) } { (booking) } } }
+            th scope="row" {
+                (topic)
+                @if let Some((_, Subject::Booking(booking))) = about {
+                    " "
+                    a.fine href={ "/bookings/" (booking) } { (booking) }
+                }
+            }
             td { (reason) }
-            td { (locale.t_with("outbox-times", &[("count", failed.attempts.into())])) ", " (moment(ctx, failed.tried_at, &utc)) " UTC" }
-            td { @match failed.retry_at {
-                Some(at) => { (moment(ctx, at, &utc)) " UTC" },
-                None => span.tag { (locale.t("outbox-given-up")) },
-            } }
+            td {
+                (locale.t_with("outbox-times", &[("count", failed.attempts.into())])) ", "
+                (moment(ctx, failed.tried_at, &utc)) " UTC"
+            }
+            td {
+                @match failed.retry_at {
+                    Some(at) => { (moment(ctx, at, &utc)) " UTC" },
+                    None => span.tag { (locale.t("outbox-given-up")) },
+                }
+            }
             td { div.row-do { (button("retry")) (button("drop")) } }
         }
     }

@@ -56,7 +56,9 @@ pub(super) async fn show(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
     let main = html! {
         div.page-head {
             h1 { (title) " " small { (space.details.name) ", " (locale.date(today.date)) } }
-            (space_tabs(ctx, &spaces, space.id, |slug| links::with_query("/admin", [("space", slug.to_owned())])))
+            (space_tabs(ctx, &spaces, space.id, |slug| {
+                links::with_query("/admin", [("space", slug.to_owned())])
+            }))
         }
         (ignored.show(locale))
         (figures(ctx, today))
@@ -95,8 +97,16 @@ fn figures(ctx: &PageContext, today: &Today) -> Markup {
     let with = [("share", share.into()), ("taken", taken.into()), ("all", desks.len().into())];
     html! {
         dl.strip {
-            div.wide { dt { (locale.t("overview-occupancy")) } dd #occupancy { (locale.t_with("overview-share", &with)) } }
-            @for (id, count) in counts { div { dt { (locale.t(id)) } dd { a href={ (day_url(today, today.date)) "#" (id) } { (count) } } } }
+            div.wide {
+                dt { (locale.t("overview-occupancy")) }
+                dd #occupancy { (locale.t_with("overview-share", &with)) }
+            }
+            @for (id, count) in counts {
+                div {
+                    dt { (locale.t(id)) }
+                    dd { a href={ (day_url(today, today.date)) "#" (id) } { (count) } }
+                }
+            }
         }
     }
 }
@@ -107,16 +117,26 @@ fn chart(ctx: &PageContext, today: &Today, trend: &[(LocalDate, usize)]) -> Mark
     html! {
         section.card {
             h2 { (locale.t("overview-trend")) }
-            ol.trend { @for (date, count) in trend {
-                @let height = 100 * count / most;
-                li.now[*date == today.date].ahead[*date > today.date] { a href=(day_url(today, *date)) {
-                    span.vh { (locale.date(*date)) ": " }
-                    b { (count) }
-                    svg viewBox="0 0 1 100" preserveAspectRatio="none" aria-hidden="true" { rect y=(100 - height) width="1" height=(height) {} }
-                    span aria-hidden="true" { (date.day()) }
-                } }
-            } }
-            p { a href={ "/admin/spaces/" (today.space.details.slug) "/statistics" } { (locale.t("statistics")) } }
+            ol.trend {
+                @for (date, count) in trend {
+                    @let height = 100 * count / most;
+                    li.now[*date == today.date].ahead[*date > today.date] {
+                        a href=(day_url(today, *date)) {
+                            span.vh { (locale.date(*date)) ": " }
+                            b { (count) }
+                            svg viewBox="0 0 1 100" preserveAspectRatio="none" aria-hidden="true" {
+                                rect y=(100 - height) width="1" height=(height) {}
+                            }
+                            span aria-hidden="true" { (date.day()) }
+                        }
+                    }
+                }
+            }
+            p {
+                a href={ "/admin/spaces/" (today.space.details.slug) "/statistics" } {
+                    (locale.t("statistics"))
+                }
+            }
         }
     }
 }
@@ -174,8 +194,12 @@ async fn attention(ctx: &PageContext, admin: &Admin) -> Result<Markup, Failure> 
         section.card #attention {
             h2 { (locale.t("overview-attention")) }
             (mail::not_set_up(ctx))
-            @if items.is_empty() && service.has_mail_server() { p { (locale.t("overview-nothing")) } }
-            @if !items.is_empty() { ul.shortcuts { @for (text, path) in items { li { a href=(path) { (text) } } } } }
+            @if items.is_empty() && service.has_mail_server() {
+                p { (locale.t("overview-nothing")) }
+            }
+            @if !items.is_empty() {
+                ul.shortcuts { @for (text, path) in items { li { a href=(path) { (text) } } } }
+            }
         }
     })
 }

@@ -114,9 +114,12 @@ async fn shown(
             ctx,
             &mesto_service::bookings::booking_list::ListedBooking { shown, user },
         );
-        lines.push(
-            html! { li { a href={ "/bookings/" (booking.booking) } { (label) ", " (when) } " · " (name) } },
-        );
+        lines.push(html! {
+            li {
+                a href={ "/bookings/" (booking.booking) } { (label) ", " (when) }
+                " · " (name)
+            }
+        });
     }
     let main = html! {
         div.page-head { h1 { (title) } }
@@ -124,14 +127,30 @@ async fn shown(
             (ctx.hidden_fields())
             (error_summary(ctx, problem))
             p { (locale.t("remove-why")) }
-            @if let Some(owner) = owner { p.alert.user-text { (locale.t_with("remove-assigned", &[("name", owner.name().to_owned().into())])) } }
+            @if let Some(owner) = owner {
+                p.alert.user-text {
+                    (locale.t_with("remove-assigned", &[("name", owner.name().to_owned().into())]))
+                }
+            }
             @if let Some(sent) = &sent {
-                @if !lines.is_empty() { ul { @for line in lines { (line) } @if sent.more { li { "…" } } } }
+                @if !lines.is_empty() {
+                    ul { @for line in lines { (line) } @if sent.more { li { "…" } } }
+                }
                 input type="hidden" name="cancel_bookings" value="yes";
-                (FormField { name: "notice", label: locale.t("clear-notice"), kind: "text", value: sent.form.text("notice"), hint: Some(locale.t("clear-notice-hint")), required: false }.show(ctx, problem))
+                (FormField {
+                    name: "notice",
+                    label: locale.t("clear-notice"),
+                    kind: "text",
+                    value: sent.form.text("notice"),
+                    hint: Some(locale.t("clear-notice-hint")),
+                    required: false,
+                }
+                .show(ctx, problem))
             }
             div.actions {
-                button.danger { (locale.t(if sent.is_some() { "remove-and-cancel" } else { "remove-do" })) }
+                button.danger {
+                    (locale.t(if sent.is_some() { "remove-and-cancel" } else { "remove-do" }))
+                }
                 a.button href=(names.back()) { (locale.t("remove-keep")) }
             }
         }
@@ -193,7 +212,10 @@ pub(crate) async fn restore(
 /// The banner of an archived space or hall, whose page is at `path`.
 pub(super) fn banner(ctx: &PageContext, path: &str, name: &str) -> Markup {
     html! {
-        div.banner #archived { p { (ctx.locale.t("archived-why")) } (restore_button(ctx, path, name)) }
+        div.banner #archived {
+            p { (ctx.locale.t("archived-why")) }
+            (restore_button(ctx, path, name))
+        }
     }
 }
 
@@ -215,9 +237,15 @@ pub(super) fn section(ctx: &PageContext, whole: &WholeSpace, parts: &ArchivedPar
     html! {
         @if !archived.is_empty() {
             h2.after-card { (locale.t("archived-parts")) }
-            ul.people #archived-parts { @for (path, name) in &archived { li.card { strong { (name) } (restore_button(ctx, path, name)) } } }
+            ul.people #archived-parts {
+                @for (path, name) in &archived {
+                    li.card { strong { (name) } (restore_button(ctx, path, name)) }
+                }
+            }
         }
-        @if !whole.space.is_archived() { p.actions { a.button href={ (home) "/remove" } { (locale.t("remove-space")) } } }
+        @if !whole.space.is_archived() {
+            p.actions { a.button href={ (home) "/remove" } { (locale.t("remove-space")) } }
+        }
     }
 }
 

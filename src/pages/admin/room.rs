@@ -35,37 +35,85 @@ pub(crate) fn settings(
     // Each field has a hidden copy, so that only an edit changes anything.
     let switch = |name: &str, label: &str, is_on: bool| {
         html! {
-            label.check { input type="checkbox" name=(name) value="yes" checked[sent.map_or(is_on, |(form, _)| form.has(name))]; span { (locale.t(label)) } }
+            label.check {
+                input type="checkbox" name=(name) value="yes"
+                    checked[sent.map_or(is_on, |(form, _)| form.has(name))];
+                span { (locale.t(label)) }
+            }
             @if is_on { input type="hidden" name={ "was_" (name) } value="yes"; }
         }
     };
-    html! { section.card #settings {
-        h2 { (locale.t("admin-settings")) }
-        @if ctx.service().is_enabled(gate::HAS_ROOM_DETAILS) {
-            form.stack method="post" action={ "/admin" (rooms::path(desk.id)) } enctype="multipart/form-data" {
+    html! {
+        section.card #settings {
+            h2 { (locale.t("admin-settings")) }
+            @if ctx.service().is_enabled(gate::HAS_ROOM_DETAILS) {
+                form.stack method="post" action={ "/admin" (rooms::path(desk.id)) }
+                    enctype="multipart/form-data"
+                {
+                    (ctx.hidden_fields())
+                    (alert(ctx, problem))
+                    @for error in problem.iter().flat_map(|it| it.errors()) {
+                        p.wrong { (errors::field(locale, error)) }
+                    }
+                    div {
+                        (switch(APPROVAL, "rule-approval", rules.approval.is_some()))
+                        (switch(
+                            PUBLIC_REQUESTS,
+                            "room-public-requests",
+                            rules.public_requests.is_some(),
+                        ))
+                    }
+                    @if room.is_open_to_requests {
+                        label.field {
+                            span { (locale.t("room-public-link")) }
+                            input #public-link type="text" readonly
+                                value={ (ctx.origin()) (public::link(&room.space, desk.id)) };
+                        }
+                        @if !ctx.service().has_mail_server() {
+                            p.alert {
+                                (locale.t("room-public-no-mail")) " "
+                                a href="/admin/letters" { (locale.t("letters")) }
+                            }
+                        }
+                    } @else if rules.public_requests.is_some() && desk.active {
+                        p.alert { (locale.t("room-public-teams")) }
+                    }
+                    label.field {
+                        span { (locale.t("description")) }
+                        textarea name="description" rows="3" {
+                            (sent.map_or(stored.clone(), |(form, _)| form.text("description")))
+                        }
+                    }
+                    input type="hidden" name="was_description" value=(stored);
+                    (image_input(locale, "image", "room-photo"))
+                    @if own.photo.is_some() {
+                        label.check {
+                            input type="checkbox" name="remove_photo" value="yes";
+                            span { (locale.t("room-photo-remove")) }
+                        }
+                    }
+                    button.main { (locale.t("save")) }
+                }
+            }
+            form method="post" action="/admin/devices" {
                 (ctx.hidden_fields())
-                (alert(ctx, problem))
-                @for error in problem.iter().flat_map(|it| it.errors()) { p.wrong { (errors::field(locale, error)) } }
-                div { (switch(APPROVAL, "rule-approval", rules.approval.is_some())) (switch(PUBLIC_REQUESTS, "room-public-requests", rules.public_requests.is_some())) }
-                @if room.is_open_to_requests {
-                    label.field { span { (locale.t("room-public-link")) } input #public-link type="text" readonly value={ (ctx.origin()) (public::link(&room.space, desk.id)) }; }
-                    @if !ctx.service().has_mail_server() { p.alert { (locale.t("room-public-no-mail")) " " a href="/admin/letters" { (locale.t("letters")) } } }
-                } @else if rules.public_requests.is_some() && desk.active { p.alert { (locale.t("room-public-teams")) } }
-                label.field { span { (locale.t("description")) } textarea name="description" rows="3" { (sent.map_or(stored.clone(), |(form, _)| form.text("description"))) } }
-                input type="hidden" name="was_description" value=(stored);
-                (image_input(locale, "image", "room-photo"))
-                @if own.photo.is_some() { label.check { input type="checkbox" name="remove_photo" value="yes"; span { (locale.t("room-photo-remove")) } } }
-                button.main { (locale.t("save")) }
+                input type="hidden" name="name" value=(desk.label);
+                input type="hidden" name="place" value={ "display " (desk.space) " " (desk.id) };
+                button.small { (locale.t("room-pair")) }
+            }
+            p.links {
+                a
+                    href=(super::editor::hall_path(
+                        room.space.details.slug.as_str(),
+                        &desk.hall.to_string(),
+                    ))
+                {
+                    (locale.t("room-edit"))
+                }
+                a href="/admin/devices" { (locale.t("devices")) }
             }
         }
-        form method="post" action="/admin/devices" {
-            (ctx.hidden_fields())
-            input type="hidden" name="name" value=(desk.label);
-            input type="hidden" name="place" value={ "display " (desk.space) " " (desk.id) };
-            button.small { (locale.t("room-pair")) }
-        }
-        p.links { a href=(super::editor::hall_path(room.space.details.slug.as_str(), &desk.hall.to_string())) { (locale.t("room-edit")) } a href="/admin/devices" { (locale.t("devices")) } }
-    } }
+    }
 }
 
 pub(super) async fn save(

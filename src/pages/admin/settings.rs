@@ -58,7 +58,10 @@ async fn shown(
     let locale = &ctx.locale;
     let main = html! {
         (success_banner(ctx, query))
-        div.page-head { h1 { (locale.t("admin-settings")) } a.button href=(mail::PATH) { (locale.t("mail-settings")) } }
+        div.page-head {
+            h1 { (locale.t("admin-settings")) }
+            a.button href=(mail::PATH) { (locale.t("mail-settings")) }
+        }
         (mail::not_set_up(ctx))
         (settings_form(ctx, &read.indexed.value, &plans, sent))
     };
@@ -121,25 +124,69 @@ fn settings_form(
             (draft.choice("policy", &locale.t("registration"), policies, policy))
             (domains.show(ctx, problem))
             (draft.shown("registration/domains", [named.as_str()]))
-            p.fine { (locale.t("registration-invited")) " " a href="/admin/invites" { (locale.t("invites")) } }
+            p.fine {
+                (locale.t("registration-invited")) " "
+                a href="/admin/invites" { (locale.t("invites")) }
+            }
             div #default-plan {
-                (draft.choice("default_plan", &locale.t("default-plan"), default_plans(ctx, plans), body.default_plan.as_deref().unwrap_or_default()))
+                (draft.choice(
+                    "default_plan",
+                    &locale.t("default-plan"),
+                    default_plans(ctx, plans),
+                    body.default_plan.as_deref().unwrap_or_default(),
+                ))
                 p.hint { (locale.t("default-plan-hint")) }
                 (new_terms::choice(ctx, sent.map(|(form, _)| form)))
-                @if let Some((last, _)) = now.former_default_plan.filter(|(last, _)| *last >= Month::in_utc_at(Instant::from_ms(ctx.service().now_ms()))) {
-                    p.hint { (locale.t_with("terms-hold-from", &[("month", month_name(locale, last.next()).into())])) }
+                @if let Some((last, _)) = now.former_default_plan.filter(|(last, _)| {
+                    *last >= Month::in_utc_at(Instant::from_ms(ctx.service().now_ms()))
+                }) {
+                    p.hint {
+                        (locale.t_with(
+                            "terms-hold-from",
+                            &[("month", month_name(locale, last.next()).into())],
+                        ))
+                    }
                 }
             }
-            label.check { input type="checkbox" name="verify_email" value="yes" checked[verify]; span { (locale.t("settings-verify")) } }
+            label.check {
+                input type="checkbox" name="verify_email" value="yes" checked[verify];
+                span { (locale.t("settings-verify")) }
+            }
             (draft.shown("verify_email", body.verify_email.then_some("yes")))
-            label.check { input type="checkbox" name="refuse_common_passwords" value="yes" checked[refuse]; span { (locale.t("settings-common-passwords")) } }
+            label.check {
+                input type="checkbox" name="refuse_common_passwords" value="yes" checked[refuse];
+                span { (locale.t("settings-common-passwords")) }
+            }
             (draft.shown("refuse_common_passwords", body.refuse_common_passwords.then_some("yes")))
-            label.check { input type="checkbox" name="front_desk_sees_members" value="yes" checked[draft.ticked("front_desk_sees_members", "yes", body.front_desk_sees_members)]; span { (locale.t("settings-front-desk")) } }
+            label.check {
+                input type="checkbox" name="front_desk_sees_members" value="yes"
+                    checked[draft.ticked(
+                        "front_desk_sees_members",
+                        "yes",
+                        body.front_desk_sees_members,
+                    )];
+                span { (locale.t("settings-front-desk")) }
+            }
             (draft.shown("front_desk_sees_members", body.front_desk_sees_members.then_some("yes")))
             (draft.choice("language", &locale.t("settings-language"), languages, language.tag()))
-            (days("guest_retention_days", "settings-guest-days", "settings-guest-days-hint", Some(body.guest_retention_days)))
-            (days("anonymize_after_days", "settings-anonymize", "settings-anonymize-hint", body.anonymize_after_days))
-            (days("invoice_names_days", "settings-invoice-names", "settings-invoice-names-hint", now.invoice_names_days.get()))
+            (days(
+                "guest_retention_days",
+                "settings-guest-days",
+                "settings-guest-days-hint",
+                Some(body.guest_retention_days),
+            ))
+            (days(
+                "anonymize_after_days",
+                "settings-anonymize",
+                "settings-anonymize-hint",
+                body.anonymize_after_days,
+            ))
+            (days(
+                "invoice_names_days",
+                "settings-invoice-names",
+                "settings-invoice-names-hint",
+                now.invoice_names_days.get(),
+            ))
             button.main { (locale.t("save")) }
         }
     }

@@ -80,10 +80,17 @@ async fn listed(
     };
     let main = html! {
         (success_banner(ctx, query))
-        div.page-head { h1 { (locale.t("admin-spaces")) } a.button.small href="/admin/setup" { (locale.t("setup-guide")) } }
+        div.page-head {
+            h1 { (locale.t("admin-spaces")) }
+            a.button.small href="/admin/setup" { (locale.t("setup-guide")) }
+        }
         div.cards.spaces { @for counts in &spaces { (card(ctx, counts)) } }
         @if let Some(next) = read.indexed.value.next {
-            p.actions { a.button href=(with_query("/admin/spaces", [("after", next.to_string())])) { (locale.t("more")) } }
+            p.actions {
+                a.button href=(with_query("/admin/spaces", [("after", next.to_string())])) {
+                    (locale.t("more"))
+                }
+            }
         }
         details.card.new open[spaces.is_empty() || sent.is_some()] {
             summary { (locale.t("space-new")) }
@@ -112,8 +119,14 @@ fn card(ctx: &PageContext, counts: &SpaceCounts) -> Markup {
             p { (locale.t_with("space-counts", &with)) }
             p.fine { (details.time_zone) }
             p {
-                @if counts.space.is_archived() { span.tag { (locale.t("space-archived")) } }
-                @else { span.tag.free[details.open] { (locale.t(if details.open { "space-open" } else { "space-shut" })) } }
+                @if counts.space.is_archived() {
+                    span.tag { (locale.t("space-archived")) }
+                }
+                @else {
+                    span.tag.free[details.open] {
+                        (locale.t(if details.open { "space-open" } else { "space-shut" }))
+                    }
+                }
                 @if counts.space.is_private() { " " span.tag { (locale.t("space-members-only")) } }
             }
         }
@@ -175,7 +188,9 @@ async fn shown(
                 a href={ "/admin/spaces/" (slug) "/clear" } { (locale.t("clear")) }
             }
         }
-        @if whole.space.is_archived() { (removal::banner(ctx, &format!("/admin/spaces/{slug}"), &name)) }
+        @if whole.space.is_archived() {
+            (removal::banner(ctx, &format!("/admin/spaces/{slug}"), &name))
+        }
         (outside_hours(ctx, slug, &left))
         (halls(ctx, whole))
         form.card.stack.settings method="post" action={ "/admin/spaces/" (slug) } data-send {
@@ -218,8 +233,17 @@ fn outside_hours(ctx: &PageContext, slug: &Slug, left: &OutsideHours) -> Markup 
                 ul {
                     @for (date, day) in left.days.iter().take(OUTSIDE_HOURS_DAYS) {
                         li {
-                            a href=(of_day(date)) { (locale.short_date(*date)) ": " (locale.t_with("stranded-of-day", &[("count", day.bookings.into())])) }
-                            @if day.closed { " · " a href={ "/admin/spaces/" (slug) "/clear?date=" (date) } { (locale.t("clear")) } }
+                            a href=(of_day(date)) {
+                                (locale.short_date(*date)) ": "
+                                (locale
+                                    .t_with("stranded-of-day", &[("count", day.bookings.into())]))
+                            }
+                            @if day.closed {
+                                " · "
+                                a href={ "/admin/spaces/" (slug) "/clear?date=" (date) } {
+                                    (locale.t("clear"))
+                                }
+                            }
                         }
                     }
                     @if left.days.len() > OUTSIDE_HOURS_DAYS { li { "…" } }
@@ -235,18 +259,37 @@ fn halls(ctx: &PageContext, whole: &WholeSpace) -> Markup {
     html! {
         h2 { (locale.t("halls")) }
         div.cards.spaces {
-            @for (hall, desks) in mesto_service::collation::sorted_by_floor(&whole.halls, |(hall, _)| hall.name.as_str()) {
+            @for (hall, desks) in
+                mesto_service::collation::sorted_by_floor(&whole.halls, |(hall, _)| {
+                    hall.name.as_str()
+                })
+            {
                 a.card.link href={ "/admin/spaces/" (slug) "/halls/" (hall.id) } {
                     h3 { (hall.name) }
                     p { (locale.t_with("hall-counts", &[("desks", desks.len().into())])) }
                     p.fine { (locale.t("hall-edit")) }
                 }
             }
-            a.card.link.add href={ "/admin/spaces/" (slug) "/new-hall" } { h3 { "+ " (locale.t("hall-new")) } p.fine { (locale.t("hall-new-why")) } }
-            a.card.link.add href={ "/admin/setup/halls?space=" (slug) } { h3 { "+ " (locale.t("hall-from-count")) } p.fine { (locale.t("hall-from-count-why")) } }
+            a.card.link.add href={ "/admin/spaces/" (slug) "/new-hall" } {
+                h3 { "+ " (locale.t("hall-new")) }
+                p.fine { (locale.t("hall-new-why")) }
+            }
+            a.card.link.add href={ "/admin/setup/halls?space=" (slug) } {
+                h3 { "+ " (locale.t("hall-from-count")) }
+                p.fine { (locale.t("hall-from-count-why")) }
+            }
         }
-        @let rooms = Vec::from_iter(whole.halls.iter().flat_map(|(_, desks)| desks).filter(|it| it.kind() == mesto_booking::spaces::layout::DeskKind::Room && !it.is_archived()));
-        @if !rooms.is_empty() { p.links { (locale.t("membership-rooms")) ":" @for room in rooms { a.user-text href=(crate::rooms::path(room.id)) { (room.label) } } } }
+        @let rooms = Vec::from_iter(whole.halls.iter().flat_map(|(_, desks)| desks).filter(|it| {
+            it.kind() == mesto_booking::spaces::layout::DeskKind::Room && !it.is_archived()
+        }));
+        @if !rooms.is_empty() {
+            p.links {
+                (locale.t("membership-rooms")) ":"
+                @for room in rooms {
+                    a.user-text href=(crate::rooms::path(room.id)) { (room.label) }
+                }
+            }
+        }
         (imports::file_links(ctx, ExportKind::Desks, &[("space", slug.to_string())]))
     }
 }
@@ -276,25 +319,67 @@ fn settings(ctx: &PageContext, body: &SpaceBody, sent: Option<(&Form, &Problem)>
         .map(|(value, id)| (value.to_owned(), locale.t(id)));
     html! {
         h2 { (locale.t("space-settings")) }
-        label.check { input type="checkbox" name="open" value="yes" checked[open]; span { (locale.t("space-takes-bookings")) } }
+        label.check {
+            input type="checkbox" name="open" value="yes" checked[open];
+            span { (locale.t("space-takes-bookings")) }
+        }
         (draft.shown("open", body.summary.open.then_some("yes")))
         div.columns {
             (line("name", locale.t("place-name"), "text", body.summary.name.clone(), None))
-            @if ctx.service().is_enabled(gate::HAS_SPACE_ADDRESSES) { (line("address", locale.t("space-address"), "text", body.summary.address.clone().unwrap_or_default(), None)) }
-            (line("slug", locale.t("space-slug"), "text", body.summary.slug.clone(), Some("space-slug-hint")))
-            (line("time_zone", locale.t("space-time-zone"), "text", body.summary.time_zone.clone(), Some("space-time-zone-hint")))
-            (line("slot_minutes", locale.t("space-slot"), "number", body.summary.slot_minutes.to_string(), Some("space-slot-hint")))
+            @if ctx.service().is_enabled(gate::HAS_SPACE_ADDRESSES) {
+                (line(
+                    "address",
+                    locale.t("space-address"),
+                    "text",
+                    body.summary.address.clone().unwrap_or_default(),
+                    None,
+                ))
+            }
+            (line(
+                "slug",
+                locale.t("space-slug"),
+                "text",
+                body.summary.slug.clone(),
+                Some("space-slug-hint"),
+            ))
+            (line(
+                "time_zone",
+                locale.t("space-time-zone"),
+                "text",
+                body.summary.time_zone.clone(),
+                Some("space-time-zone-hint"),
+            ))
+            (line(
+                "slot_minutes",
+                locale.t("space-slot"),
+                "number",
+                body.summary.slot_minutes.to_string(),
+                Some("space-slot-hint"),
+            ))
             (draft.choice("visibility", &locale.t("space-visibility"), audiences, visibility))
         }
-        fieldset { legend { h3 { (locale.t("space-hours")) } }
+        fieldset {
+            legend { h3 { (locale.t("space-hours")) } }
             p.hint { (locale.t("space-hours-hint")) }
             div.columns.hours {
                 @for (number, day) in DAYS.iter().enumerate() {
-                    (line(&format!("opening_hours/{day}"), locale.t(&format!("weekday-{}", number + 1)), "text", show_hours(body.opening_hours.get(*day)), None))
+                    (line(
+                        &format!("opening_hours/{day}"),
+                        locale.t(&format!("weekday-{}", number + 1)),
+                        "text",
+                        show_hours(body.opening_hours.get(*day)),
+                        None,
+                    ))
                 }
             }
         }
-        (line("closures", locale.t("space-closures"), "textarea", closures::show(&body.closures), Some("space-closures-hint")))
+        (line(
+            "closures",
+            locale.t("space-closures"),
+            "textarea",
+            closures::show(&body.closures),
+            Some("space-closures-hint"),
+        ))
     }
 }
 

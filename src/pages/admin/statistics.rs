@@ -111,18 +111,33 @@ pub(crate) async fn show(
     let path = format!("/admin/spaces/{}/statistics", details.slug);
     let main = html! {
         div.page-head {
-            h1 { (title) " " small { a href={ "/admin/spaces/" (details.slug) } { (details.name) } } }
-            (super::layout::space_tabs(ctx, &spaces, analytics.space.id, |slug| format!("/admin/spaces/{slug}/statistics")))
+            h1 {
+                (title) " "
+                small { a href={ "/admin/spaces/" (details.slug) } { (details.name) } }
+            }
+            (super::layout::space_tabs(ctx, &spaces, analytics.space.id, |slug| {
+                format!("/admin/spaces/{slug}/statistics")
+            }))
         }
         form.filter method="get" action=(path) {
-            label.field { span { (locale.t("month-from")) } input type="month" name="from" value=(wanted.from) required pattern="[0-9]{4}-[0-9]{2}"; }
-            label.field { span { (locale.t("month-to")) } input type="month" name="to" value=(wanted.to) required pattern="[0-9]{4}-[0-9]{2}"; }
+            label.field {
+                span { (locale.t("month-from")) }
+                input type="month" name="from" value=(wanted.from) required
+                    pattern="[0-9]{4}-[0-9]{2}";
+            }
+            label.field {
+                span { (locale.t("month-to")) }
+                input type="month" name="to" value=(wanted.to) required pattern="[0-9]{4}-[0-9]{2}";
+            }
             @if analytics.kinds.len() > 1 {
-                label.field { span { (locale.t("desk-kind")) }
+                label.field {
+                    span { (locale.t("desk-kind")) }
                     select name="kind" {
                         option value="" { (locale.t("desk-kinds-all")) }
                         @for kind in &analytics.kinds {
-                            option value=(kind.name()) selected[wanted.kind == Some(*kind)] { (locale.t_of("desk-kinds", *kind, &[])) }
+                            option value=(kind.name()) selected[wanted.kind == Some(*kind)] {
+                                (locale.t_of("desk-kinds", *kind, &[]))
+                            }
                         }
                     }
                 }
@@ -237,7 +252,12 @@ fn charts(locale: &Locale, analytics: &Analytics, path: &str) -> Markup {
             (chart(locale, "stat-by-lead", &leads.collect::<Vec<_>>(), &link("lead_times")))
         }
         (listed(locale, "stat-by-zone", &zones.collect::<Vec<_>>(), &link("zones")))
-        (listed(locale, "stat-by-desk", &desks(locale, analytics).collect::<Vec<_>>(), &link("desks")))
+        (listed(
+            locale,
+            "stat-by-desk",
+            &desks(locale, analytics).collect::<Vec<_>>(),
+            &link("desks"),
+        ))
     }
 }
 
@@ -276,16 +296,24 @@ fn chart(locale: &Locale, id: &str, bars: &[Bar], csv: &str) -> Markup {
         figure.card.chart {
             figcaption { h2 { (locale.t(id)) } }
             div.bars tabindex="0" {
-                svg width=(width) viewBox=(format!("0 0 {width} {}", TALL + 56)) role="img" aria-label={ (locale.t(id)) ". " (locale.t("stat-table-below")) } {
+                svg width=(width) viewBox=(format!("0 0 {width} {}", TALL + 56)) role="img"
+                    aria-label={ (locale.t(id)) ". " (locale.t("stat-table-below")) }
+                {
                     line x1="0" x2=(width) y1=(TALL + 20) y2=(TALL + 20) {}
                     @for (number, bar) in bars.iter().enumerate() {
                         @let tall = bar.value * TALL / tallest;
                         @let middle = number * STEP + STEP / 2;
                         rect x=(middle - 15) y=(TALL + 20 - tall) width="30" height=(tall) rx="4" {}
                         // A number on each empty place would be all that one sees.
-                        @if bar.value > 0 { text x=(middle) y=(TALL + 14 - tall) { (bar.formatted.trim_end_matches(['%', '\u{a0}'])) } }
+                        @if bar.value > 0 {
+                            text x=(middle) y=(TALL + 14 - tall) {
+                                (bar.formatted.trim_end_matches(['%', '\u{a0}']))
+                            }
+                        }
                         text x=(middle) y=(TALL + 37) { (bar.name) }
-                        @if let Some(under) = &bar.under { text.year x=(middle) y=(TALL + 52) { (under) } }
+                        @if let Some(under) = &bar.under {
+                            text.year x=(middle) y=(TALL + 52) { (under) }
+                        }
                     }
                 }
             }
@@ -300,7 +328,11 @@ fn listed(locale: &Locale, id: &str, bars: &[Bar], csv: &str) -> Markup {
     html! {
         section.card.lying {
             h2 { (locale.t(id)) }
-            @if bars.is_empty() { p { (locale.t("none-there")) } } @else { (rows(locale, id, bars)) }
+            @if bars.is_empty() {
+                p { (locale.t("none-there")) }
+            } @else {
+                (rows(locale, id, bars))
+            }
             p.actions { a.button.small href=(csv) download { "CSV" } }
         }
     }
@@ -309,15 +341,25 @@ fn listed(locale: &Locale, id: &str, bars: &[Bar], csv: &str) -> Markup {
 fn rows(locale: &Locale, id: &str, bars: &[Bar]) -> Markup {
     let tallest = bars.iter().map(|bar| bar.value).max().unwrap_or(0).max(1);
     html! {
-        table.list { caption.vh { (locale.t(id)) } tbody {
-            @for bar in bars {
-                tr {
-                    th scope="row" { (bar.name) @if let Some(under) = &bar.under { " " (under) } }
-                    td { (bar.formatted) }
-                    td aria-hidden="true" { svg.lie viewBox="0 0 100 8" preserveAspectRatio="none" { rect width=(bar.value * 100 / tallest) height="8" rx="2" {} } }
+        table.list {
+            caption.vh { (locale.t(id)) }
+            tbody {
+                @for bar in bars {
+                    tr {
+                        th scope="row" {
+                            (bar.name)
+                            @if let Some(under) = &bar.under { " " (under) }
+                        }
+                        td { (bar.formatted) }
+                        td aria-hidden="true" {
+                            svg.lie viewBox="0 0 100 8" preserveAspectRatio="none" {
+                                rect width=(bar.value * 100 / tallest) height="8" rx="2" {}
+                            }
+                        }
+                    }
                 }
             }
-        } }
+        }
     }
 }
 

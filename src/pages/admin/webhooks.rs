@@ -137,13 +137,19 @@ async fn listed(
         div.page-head { h1 { (locale.t("webhooks")) } }
         p.lead { (locale.t("webhooks-why")) }
         @if !shown.is_empty() {
-            div.scroll { table.list {
-                thead { tr {
-                    th scope="col" { (locale.t("webhook-url")) } th scope="col" { (locale.t("state")) }
-                    th scope="col" { (locale.t("webhook-of")) } th scope="col" { (locale.t("webhook-last")) }
-                } }
-                tbody { @for hook in shown { (row(ctx, hook, &spaces)) } }
-            } }
+            div.scroll {
+                table.list {
+                    thead {
+                        tr {
+                            th scope="col" { (locale.t("webhook-url")) }
+                            th scope="col" { (locale.t("state")) }
+                            th scope="col" { (locale.t("webhook-of")) }
+                            th scope="col" { (locale.t("webhook-last")) }
+                        }
+                    }
+                    tbody { @for hook in shown { (row(ctx, hook, &spaces)) } }
+                }
+            }
         }
         details.card.new open[shown.is_empty() || result.sent.is_some()] {
             summary { (locale.t("webhook-new")) }
@@ -241,14 +247,21 @@ fn fields(
             (address.show(ctx, problem))
             (draft.shown("url", [now]))
             @if hook.is_none() {
-                (choice("space", &locale.t("space"), std::iter::once(everywhere).chain(named), &draft.value("space", "")))
+                (choice(
+                    "space",
+                    &locale.t("space"),
+                    std::iter::once(everywhere).chain(named),
+                    &draft.value("space", ""),
+                ))
             }
             (draft.choice("which", &locale.t("webhook-of"), all, which))
         }
-        fieldset.chips.kinds { legend { (locale.t("webhook-which")) }
+        fieldset.chips.kinds {
+            legend { (locale.t("webhook-which")) }
             @for name in EventKinds::NAMES {
                 label.chip {
-                    input type="checkbox" name="events" value=(name) checked[draft.ticked("events", name, chosen(name))];
+                    input type="checkbox" name="events" value=(name)
+                        checked[draft.ticked("events", name, chosen(name))];
                     span { (locale.t(&format!("kind-{}", name.replace('_', "-")))) }
                 }
             }
@@ -324,7 +337,10 @@ async fn shown(
         (success_banner(ctx, query))
         @if let Some(secret) = result.secret {
             div.banner.done role="status" {
-                label.field { span { (locale.t("webhook-secret")) } input type="text" readonly value=(secret); }
+                label.field {
+                    span { (locale.t("webhook-secret")) }
+                    input type="text" readonly value=(secret);
+                }
                 p { (locale.t("webhook-secret-once")) }
             }
         }
@@ -363,8 +379,16 @@ fn health(ctx: &PageContext, hook: &Webhook, spaces: &Spaces) -> Markup {
             @if let Some(failing) = &hook.failing {
                 p {
                     (failure_reason(ctx, failing.trouble)) " · "
-                    (locale.t_with("webhook-tries", &[("count", failing.attempts.into()), ("at", utc(ctx, failing.tried_at).into())]))
-                    @if let Some(at) = failing.retry_at.filter(|_| hook.state == WebhookState::Active) {
+                    (locale.t_with(
+                        "webhook-tries",
+                        &[
+                            ("count", failing.attempts.into()),
+                            ("at", utc(ctx, failing.tried_at).into()),
+                        ],
+                    ))
+                    @if let Some(at) =
+                        failing.retry_at.filter(|_| hook.state == WebhookState::Active)
+                    {
                         " · " (locale.t_with("webhook-next", &[("at", utc(ctx, at).into())]))
                     }
                 }
@@ -372,7 +396,10 @@ fn health(ctx: &PageContext, hook: &Webhook, spaces: &Spaces) -> Markup {
         }
         dl.strip {
             div { dt { (locale.t("webhook-delivered")) } dd { (hook.delivered) } }
-            div { dt { (locale.t("webhook-worked-off")) } dd { (mesto_booking::ids::MessageId::from_number(hook.cursor).origin().0) } }
+            div {
+                dt { (locale.t("webhook-worked-off")) }
+                dd { (mesto_booking::ids::MessageId::from_number(hook.cursor).origin().0) }
+            }
             div { dt { (locale.t("space")) } dd { (space_name(ctx, hook.space, spaces)) } }
             @if let Some(until) = hook.old_secret_until {
                 div { dt { (locale.t("webhook-old-secret")) } dd { (utc(ctx, until)) } }
@@ -440,14 +467,29 @@ fn actions(ctx: &PageContext, hook: &Webhook, result: FormResult<'_>) -> Markup 
             } @else {
                 (press("on", "webhook-on", "main"))
             }
-            details.sure { summary.grave { (locale.t("webhook-remove")) }
+            details.sure {
+                summary.grave { (locale.t("webhook-remove")) }
                 p.hint { (locale.t("webhook-remove-why")) }
                 (press("remove", "webhook-remove-sure", "danger"))
             }
         }
         div.cards {
-            (number_form("rotate", "overlap_hours", "webhook-overlap", hours, "webhook-overlap-hint", "webhook-rotate-do"))
-            (number_form("replay", "from_index", "webhook-from", index.to_string(), "webhook-from-hint", "webhook-replay-do"))
+            (number_form(
+                "rotate",
+                "overlap_hours",
+                "webhook-overlap",
+                hours,
+                "webhook-overlap-hint",
+                "webhook-rotate-do",
+            ))
+            (number_form(
+                "replay",
+                "from_index",
+                "webhook-from",
+                index.to_string(),
+                "webhook-from-hint",
+                "webhook-replay-do",
+            ))
         }
     }
 }

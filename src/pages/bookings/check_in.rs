@@ -88,10 +88,19 @@ pub(crate) async fn at_desk(
             h1 { (desk.label) }
             @if is_refused {
                 p { (locale.t("scan-refused")) }
-                p { a.button.main href={ "/spaces/" (space.details.slug) } { (locale.t("nav-find")) } }
+                p {
+                    a.button.main href={ "/spaces/" (space.details.slug) } {
+                        (locale.t("nav-find"))
+                    }
+                }
             } @else if let Some(placed) = elsewhere {
                 @let booking = &placed.shown.details.booking;
-                p { (locale.t_with("scan-elsewhere", &[("desk", placed.desk.label.to_string().into())])) }
+                p {
+                    (locale.t_with(
+                        "scan-elsewhere",
+                        &[("desk", placed.desk.label.to_string().into())],
+                    ))
+                }
                 (move_form(&ctx, booking, (desk.id, booking.interval.ends()), &html! {
                     input type="hidden" name="arrived" value="yes";
                     button.main { (icon("check")) (locale.t("move-here")) }
@@ -101,7 +110,10 @@ pub(crate) async fn at_desk(
                     (ctx.hidden_fields())
                     input type="hidden" name="code" value=(code);
                     @if !ends.is_empty() { (until(&ctx, &ends, now, &space.details.time_zone)) }
-                    button.main { (icon("check")) (locale.t(if ends.is_empty() { "check-in-here" } else { "scan-book" })) }
+                    button.main {
+                        (icon("check"))
+                        (locale.t(if ends.is_empty() { "check-in-here" } else { "scan-book" }))
+                    }
                 }
             }
         }
@@ -115,9 +127,14 @@ fn until(ctx: &PageContext, ends: &[Instant], now: Instant, zone: &TimeZoneName)
     let offered = ends.iter().rfind(|at| at.ms_since(now) <= OFFERED_MS);
     html! {
         p { (locale.t("scan-free")) }
-        label.field { span { (locale.t("scan-until")) }
+        label.field {
+            span { (locale.t("scan-until")) }
             select name="ends_at" {
-                @for at in ends { option value=(links::instant(*at)) selected[Some(at) == offered] { (locale.time(*at, zone)) } }
+                @for at in ends {
+                    option value=(links::instant(*at)) selected[Some(at) == offered] {
+                        (locale.time(*at, zone))
+                    }
+                }
             }
         }
     }

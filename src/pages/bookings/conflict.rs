@@ -86,7 +86,13 @@ pub(crate) async fn conflict_page(
                     input type="hidden" name="desk" value=(free);
                     input type="hidden" name="starts_at" value=(from);
                     input type="hidden" name="ends_at" value=(to);
-                    button.main { (icon("check")) span { (locale.t("book")) @if let Some((desk, _)) = &place { " " (desk.label) } } }
+                    button.main {
+                        (icon("check"))
+                        span {
+                            (locale.t("book"))
+                            @if let Some((desk, _)) = &place { " " (desk.label) }
+                        }
+                    }
                 }
             }
             @if !alternatives.is_empty() {
@@ -100,28 +106,61 @@ pub(crate) async fn conflict_page(
                                 input type="hidden" name="starts_at" value=(from);
                                 input type="hidden" name="ends_at" value=(to);
                                 (sheet::typed_fields(form))
-                            button { (icon("check")) span { (locale.t_with(if moving.is_some() { "move-instead" } else { "book-instead" }, &[("desk", label.clone().into())])) } }
+                                button {
+                                    (icon("check"))
+                                    span {
+                                        (locale.t_with(
+                                            if moving.is_some() {
+                                                "move-instead"
+                                            } else {
+                                                "book-instead"
+                                            },
+                                            &[("desk", label.clone().into())],
+                                        ))
+                                    }
+                                }
                             }
                         }
                     }
                 }
             }
             div.actions {
-                @if let Some(stay) = stay { a.button.main href={ "/bookings/" (stay) } { (locale.t("see-that-booking")) } }
-                @if problem.code() == Code::VersionMismatch { a.button.main href="/bookings" { (locale.t("nav-bookings")) } }
-                @if problem.code() == Code::AlreadyWaiting { a.button.main href="/waitlist" { (locale.t("waitlist")) } }
-                @if let (Some((_, space)), None) = (&place, moving) { (waitlist_button(ctx, &space.details.slug, &problem, wanted)) }
-                @if let (Some((desk, space)), Code::UserAlreadyBooked, None) = (&place, problem.code(), moving) { (sheet::guest_link(ctx, space, Some(desk), time)) }
+                @if let Some(stay) = stay {
+                    a.button.main href={ "/bookings/" (stay) } { (locale.t("see-that-booking")) }
+                }
+                @if problem.code() == Code::VersionMismatch {
+                    a.button.main href="/bookings" { (locale.t("nav-bookings")) }
+                }
+                @if problem.code() == Code::AlreadyWaiting {
+                    a.button.main href="/waitlist" { (locale.t("waitlist")) }
+                }
+                @if let (Some((_, space)), None) = (&place, moving) {
+                    (waitlist_button(ctx, &space.details.slug, &problem, wanted))
+                }
+                @if let (Some((desk, space)), Code::UserAlreadyBooked, None) =
+                    (&place, problem.code(), moving)
+                {
+                    (sheet::guest_link(ctx, space, Some(desk), time))
+                }
                 @if let Some(fitting) = fitting { (fitting) }
                 @if sheet::has_typed_text(form) {
                     form method="post" action=(form.path()) data-send {
                         (ctx.hidden_fields()) (sheet::typed_fields(form))
-                        @for (name, value) in [("desk", desk), ("starts_at", from), ("ends_at", to)] { input type="hidden" name=(name) value=(value); }
-                        button name="apply" value=(sheet::CHANGE_PLACE) { (locale.t("sheet-change-place")) }
+                        @for (name, value) in [("desk", desk), ("starts_at", from), ("ends_at", to)]
+                        {
+                            input type="hidden" name=(name) value=(value);
+                        }
+                        button name="apply" value=(sheet::CHANGE_PLACE) {
+                            (locale.t("sheet-change-place"))
+                        }
                     }
                 }
-                @if is_over_limit { a.button href="/bookings" { (locale.t("nav-bookings")) } }
-                @else { a.button href=(others) { (locale.t_of("another-desk", kind, &[])) } }
+                @if is_over_limit {
+                    a.button href="/bookings" { (locale.t("nav-bookings")) }
+                }
+                @else {
+                    a.button href=(others) { (locale.t_of("another-desk", kind, &[])) }
+                }
             }
         }
     };
@@ -157,7 +196,11 @@ pub(super) fn waitlist_button(
             Code::SlotTaken | Code::BufferRequired | Code::DeskBlocked | Code::DeskAssigned
         );
     html! {
-        @if helps { a.button href=(waitlist::wait_link(slug, desk, from, to)) { (icon("clock")) (ctx.locale.t("wait-title")) } }
+        @if helps {
+            a.button href=(waitlist::wait_link(slug, desk, from, to)) {
+                (icon("clock")) (ctx.locale.t("wait-title"))
+            }
+        }
     }
 }
 
@@ -181,7 +224,9 @@ pub(super) fn what_fits(
         ("ends_at", links::instant(part.ends())),
     ];
     let text = ctx.locale.t_with("book-what-fits", &[("when", ctx.locale.span(part, zone).into())]);
-    Some(
-        html! { a.button.main href=(links::with_query(&format!("/spaces/{slug}/book"), pairs)) { (text) } },
-    )
+    Some(html! {
+        a.button.main href=(links::with_query(&format!("/spaces/{slug}/book"), pairs)) {
+            (text)
+        }
+    })
 }

@@ -22,13 +22,25 @@ use crate::{
 /// The upcoming groups in which their organiser has no seat, and which are therefore not among their bookings.
 pub(crate) async fn for_others(ctx: &PageContext, caller: &Caller) -> Result<Markup, Failure> {
     let groups = ctx.service().groups_for_others(caller).await?;
-    Ok(html! { @if !groups.is_empty() { section #groups {
-        h2 { (ctx.locale.t("groups-for-others")) }
-        ul.meetings { @for it in &groups { li { div.user-text {
-            a href={ "/groups/" (it.group.id) } { strong { (ctx.interval(it.interval, &it.time_zone)) } }
-            div.fine { (it.desks.join(", ")) " · " (it.space) }
-        } } } }
-    } } })
+    Ok(html! {
+        @if !groups.is_empty() {
+            section #groups {
+                h2 { (ctx.locale.t("groups-for-others")) }
+                ul.meetings {
+                    @for it in &groups {
+                        li {
+                            div.user-text {
+                                a href={ "/groups/" (it.group.id) } {
+                                    strong { (ctx.interval(it.interval, &it.time_zone)) }
+                                }
+                                div.fine { (it.desks.join(", ")) " · " (it.space) }
+                            }
+                        }
+                    }
+                }
+            }
+        }
+    })
 }
 
 /// A group that the visitor made.
@@ -67,9 +79,14 @@ pub(crate) async fn group(
     let note = note.filter(|what| *what == "cancelled" || (*what == "booked" && open > 0));
     let main = html! {
         @if let Some(note) = note {
-            div.banner.done role="status" { (icon("check")) strong { (locale.t(&format!("done-group-{note}"))) }
+            div.banner.done role="status" {
+                (icon("check"))
+                strong { (locale.t(&format!("done-group-{note}"))) }
                 @if note == "cancelled" { (super::promoted_after(&ctx, &caller, &placed)) }
-                @if let Some(first) = placed.first().filter(|_| note == "booked") { (super::undo::button(&ctx, &first.shown.details.booking)) } }
+                @if let Some(first) = placed.first().filter(|_| note == "booked") {
+                    (super::undo::button(&ctx, &first.shown.details.booking))
+                }
+            }
         }
         @if let Some(first) = placed.first() {
             @let details = &first.shown.details;
@@ -77,12 +94,16 @@ pub(crate) async fn group(
             h1 { (ctx.interval(time.unwrap_or(details.booking.interval), &details.time_zone)) }
             p.lead { (locale.t_with("group-size", &[("count", seats.len().into())])) }
         }
-        ol.bookings { @for placed in &placed { (seat_row(&ctx, placed, now, &whose(placed), time)) } }
+        ol.bookings {
+            @for placed in &placed { (seat_row(&ctx, placed, now, &whose(placed), time)) }
+        }
         div.actions {
             @if cancellable > 0 {
                 form method="post" action={ "/groups/" (group.id) "/cancel" } data-send {
                     (ctx.hidden_fields())
-                    button.danger { (locale.t_with("group-cancel", &[("count", cancellable.into())])) }
+                    button.danger {
+                        (locale.t_with("group-cancel", &[("count", cancellable.into())]))
+                    }
                 }
             }
             a.button href="/bookings" { (locale.t("all-bookings")) }
@@ -112,15 +133,28 @@ fn seat_row(
         li.booking.gone[placed.shown.status == BookingStatus::Cancelled] {
             div.booking-what {
                 h2 { (placed.desk.label) }
-                p { (placed.hall.name) " · " (whose)
+                p {
+                    (placed.hall.name) " · " (whose)
                     @if !is_open(placed, now) { " · " (status_label(ctx, placed, now)) }
-                    @if let Some(why) = booking.unavailable.get() { " · " strong { (locale.t(super::unavailable_id(why))) } } }
+                    @if let Some(why) = booking.unavailable.get() {
+                        " · "
+                        strong { (locale.t(super::unavailable_id(why))) }
+                    }
+                }
                 @if let Some(time) = group_time.filter(|it| *it != booking.interval) {
-                    p { (ctx.interval(booking.interval, &placed.shown.details.time_zone))
-                        @if !time.overlaps(booking.interval) { " · " (locale.t("seat-moved")) } }
+                    p {
+                        (ctx.interval(booking.interval, &placed.shown.details.time_zone))
+                        @if !time.overlaps(booking.interval) { " · " (locale.t("seat-moved")) }
+                    }
                 }
             }
-            @if is_own { div.booking-do { a.button.small href={ "/bookings/" (booking.id) } { (locale.t("see-that-booking")) } } }
+            @if is_own {
+                div.booking-do {
+                    a.button.small href={ "/bookings/" (booking.id) } {
+                        (locale.t("see-that-booking"))
+                    }
+                }
+            }
         }
     }
 }

@@ -135,8 +135,10 @@ fn suggestions(
     let day = &when.day;
     let count = |seats: usize| [("count", seats.into())];
     html! {
-        div.find-head { h1 { (locale.t("together")) " " small { (day.space.details.name) } }
-            strong { (when.time.dated(locale, day)) } }
+        div.find-head {
+            h1 { (locale.t("together")) " " small { (day.space.details.name) } }
+            strong { (when.time.dated(locale, day)) }
+        }
         (when.params.ignored.show(locale))
         (wanted_form(ctx, when, seats))
         @if found.is_empty() {
@@ -145,14 +147,21 @@ fn suggestions(
             h2 { (locale.t("together-near")) }
             ol.bookings {
                 @for suggestion in found {
-                    @let labels = sorted_by_name(suggestion.desks.iter().map(|desk| desk.label.as_str()), |label| label);
+                    @let labels = sorted_by_name(
+                        suggestion.desks.iter().map(|desk| desk.label.as_str()),
+                        |label| label,
+                    );
                     @let labels = labels.join(", ");
                     li.booking {
                         div.booking-what { h3 { (labels) } p { (suggestion.hall) } }
                         div.booking-do {
-                            @let ids: Vec<_> = suggestion.desks.iter().map(|desk| desk.id.to_string()).collect();
-                            button form="wanted" name="desk" value=(ids.join(" ")) aria-label={ (locale.t("together-take")) ": " (labels) } {
-                                (icon("check")) (locale.t("together-take")) }
+                            @let ids: Vec<_> =
+                                suggestion.desks.iter().map(|desk| desk.id.to_string()).collect();
+                            button form="wanted" name="desk" value=(ids.join(" "))
+                                aria-label={ (locale.t("together-take")) ": " (labels) }
+                            {
+                                (icon("check")) (locale.t("together-take"))
+                            }
                         }
                     }
                 }
@@ -170,11 +179,16 @@ fn wanted_form(ctx: &PageContext, when: &SelectedTime, seats: usize) -> Markup {
     let view = DayView { ctx, day, params, chosen: Some(when.time), moving: None };
     html! {
         form.filter #wanted method="get" action=(path(when)) {
-            label.field { span { (locale.t("date")) }
-                input type="date" name="date" value=(day.date) min=(day.today) max=(day.last) required; }
+            label.field {
+                span { (locale.t("date")) }
+                input type="date" name="date" value=(day.date) min=(day.today) max=(day.last)
+                    required;
+            }
             (view.times())
-            label.field.time { span { (locale.t("together-seats")) }
-                input type="number" name="seats" value=(seats) min="1" max=(MAX_SEATS) required; }
+            label.field.time {
+                span { (locale.t("together-seats")) }
+                input type="number" name="seats" value=(seats) min="1" max=(MAX_SEATS) required;
+            }
             @for (name, value) in [("hall", &params.hall), ("zone", &params.zone)] {
                 @if let Some(value) = value { input type="hidden" name=(name) value=(value); }
             }
@@ -193,12 +207,17 @@ fn pick_form(ctx: &PageContext, when: &SelectedTime) -> Markup {
     let free: Vec<&Desk> = free.map(|(desk, _)| desk).collect();
     html! {
         @if !free.is_empty() {
-            details.card { summary { (ctx.locale.t("together-pick")) }
+            details.card {
+                summary { (ctx.locale.t("together-pick")) }
                 div.stack {
                     @for hall in &day.halls {
-                        fieldset.chips { legend { (hall.name) }
+                        fieldset.chips {
+                            legend { (hall.name) }
                             @for desk in free.iter().filter(|desk| desk.hall == hall.id) {
-                                label.chip { input type="checkbox" form="wanted" name="desk" value=(desk.id); span { (desk.label) } }
+                                label.chip {
+                                    input type="checkbox" form="wanted" name="desk" value=(desk.id);
+                                    span { (desk.label) }
+                                }
                             }
                         }
                     }
@@ -236,12 +255,20 @@ fn seats_page(
                     input type="hidden" name="space" value=(day.space.details.slug);
                     input type="hidden" name="starts_at" value=(links::instant(when.time.from));
                     input type="hidden" name="ends_at" value=(links::instant(when.time.to));
-                    @for (number, seat) in seats.iter().enumerate() { (seat_line(ctx, number, seat)) }
-                    @for (key, value) in answers { input type="hidden" name={ (ANSWER_PREFIX) (key) } value=[value.as_str()]; }
+                    @for (number, seat) in seats.iter().enumerate() {
+                        (seat_line(ctx, number, seat))
+                    }
+                    @for (key, value) in answers {
+                        input type="hidden" name={ (ANSWER_PREFIX) (key) } value=[value.as_str()];
+                    }
                     (super::terms::before_booking(ctx, day.space.id, &ids, Some(when.time.from)))
                     button.main { (icon("check")) (locale.t_with("together-book", &count)) }
                 }
-                p { a href={ (others) "&seats=" (seats.len()) } { (locale.t_of("another-desk", DeskKind::Desk, &[])) } }
+                p {
+                    a href={ (others) "&seats=" (seats.len()) } {
+                        (locale.t_of("another-desk", DeskKind::Desk, &[]))
+                    }
+                }
             }
             @if let Some(hall) = hall { (picture(ctx, day, hall, &ids, when.time)) }
         }
@@ -263,14 +290,24 @@ fn seat_line(ctx: &PageContext, number: usize, seat: &SeatLine) -> Markup {
                 input type="hidden" name="desk" value=(id);
                 strong { (label) }
             } @else {
-                select name="desk" aria-label=(locale.t_with("together-instead", &[("desk", label.clone().into())])) {
+                select name="desk"
+                    aria-label=(locale
+                        .t_with("together-instead", &[("desk", label.clone().into())]))
+                {
                     option value=(id) selected { (label) }
                     @for (id, label) in &seat.others { option value=(id) { (label) } }
                 }
             }
-            div.picker { label.field { span.vh { (locale.t_with("together-email", &[("desk", label.clone().into())])) }
-                input type="text" data-picker=(locale.t("picker-nobody")) autocapitalize="none" spellcheck="false" name="email" value=(seat.email) autocomplete="off" placeholder=(locale.t("together-self"))
-                    aria-invalid=[seat.wrong.is_some().then_some("true")] aria-describedby=[seat.wrong.is_some().then_some(wrong_id.as_str())]; } }
+            div.picker {
+                label.field {
+                    span.vh { (locale.t_with("together-email", &[("desk", label.clone().into())])) }
+                    input type="text" data-picker=(locale.t("picker-nobody")) autocapitalize="none"
+                        spellcheck="false" name="email" value=(seat.email) autocomplete="off"
+                        placeholder=(locale.t("together-self"))
+                        aria-invalid=[seat.wrong.is_some().then_some("true")]
+                        aria-describedby=[seat.wrong.is_some().then_some(wrong_id.as_str())];
+                }
+            }
             @if let Some(wrong) = &seat.wrong { p.wrong id=(wrong_id) { (wrong) } }
         }
     }

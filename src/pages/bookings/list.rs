@@ -115,7 +115,10 @@ impl ListParams {
             form.filter #period method="get" action="/bookings" {
                 input type="hidden" name="show" value=(self.name());
                 @for (name, date) in [("from", self.from), ("to", self.to)] {
-                    label.field { span { (ctx.locale.t(name)) } input type="date" name=(name) value=[date]; }
+                    label.field {
+                        span { (ctx.locale.t(name)) }
+                        input type="date" name=(name) value=[date];
+                    }
                 }
                 button { (ctx.locale.t("show")) }
             }
@@ -199,22 +202,43 @@ pub(crate) async fn list(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
         @if params.history.is_some() { (params.period_form(&ctx)) }
         @if placed.is_empty() {
             section.empty {
-                p.lead { @if let Some(own) = own_desk.filter(|_| params.history.is_none()) { (own) } @else { (locale.t(if params.history.is_none() { "none-upcoming" } else { "empty-history" })) } }
+                p.lead {
+                    @if let Some(own) = own_desk.filter(|_| params.history.is_none()) {
+                        (own)
+                    } @else {
+                        (locale.t(if params.history.is_none() {
+                            "none-upcoming"
+                        } else {
+                            "empty-history"
+                        }))
+                    }
+                }
                 a.button.main href="/find" { (locale.t("nav-find")) }
             }
         }
         ol.bookings {
             @for placed in shown {
                 (row(&ctx, placed, now))
-                @if let Some((series, more)) = folded.iter().find(|(series, _)| placed.shown.details.booking.series == Some(*series)) {
-                    li.more { a href={ "/series/" (series) } { (icon("repeat")) (locale.t_with("series-more", &[("count", (*more).into())])) } }
+                @if let Some((series, more)) = folded
+                    .iter()
+                    .find(|(series, _)| placed.shown.details.booking.series == Some(*series))
+                {
+                    li.more {
+                        a href={ "/series/" (series) } {
+                            (icon("repeat"))
+                            (locale.t_with("series-more", &[("count", (*more).into())]))
+                        }
+                    }
                 }
             }
         }
         @if params.history.is_none() { (groups) (invitations) }
         @if let Some(next) = next {
-            p { a.button href=(params.link(next)) {
-                (locale.t("more")) } }
+            p {
+                a.button href=(params.link(next)) {
+                    (locale.t("more"))
+                }
+            }
         }
     };
     let page = Page::new(locale.t("nav-bookings"), NavItem::Bookings, main);
@@ -232,7 +256,9 @@ pub(crate) fn tabs(ctx: &PageContext, here: &str) -> Markup {
     html! {
         nav.tabs aria-label=(locale.t("nav-bookings")) {
             @for name in ["upcoming", "waiting", "past", "cancelled", "all"] {
-                a href=(link(name)) aria-current=[(name == here).then_some("true")] { (locale.t(&format!("show-{name}"))) }
+                a href=(link(name)) aria-current=[(name == here).then_some("true")] {
+                    (locale.t(&format!("show-{name}")))
+                }
             }
         }
     }
@@ -272,29 +298,55 @@ pub(crate) fn row(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) ->
     html! {
         li.booking.now[started].gone[placed.shown.status == BookingStatus::Cancelled] {
             div.booking-date aria-hidden="true" {
-                b { (date.day()) } span { (locale.t(&format!("month-{}-short", date.month()))) }
+                b { (date.day()) }
+                span { (locale.t(&format!("month-{}-short", date.month()))) }
             }
             div.booking-what {
-                h2 { a href={ "/bookings/" (booking.id) } {
-                    (ctx.interval(booking.interval, zone)) } }
-                p { @if let Some(kind) = placed.desk.kind.map(|kind| locale.t_of("desk-kind-name", kind, &[])) {
-                        @if !placed.desk.label.as_str().to_lowercase().contains(&kind.to_lowercase()) { (kind) " " }
+                h2 {
+                    a href={ "/bookings/" (booking.id) } {
+                        (ctx.interval(booking.interval, zone))
                     }
-                    strong { (placed.desk.label) } " · " (placed.hall.name)
+                }
+                p {
+                    @if let Some(kind) =
+                        placed.desk.kind.map(|kind| locale.t_of("desk-kind-name", kind, &[]))
+                    {
+                        @if !placed
+                            .desk
+                            .label
+                            .as_str()
+                            .to_lowercase()
+                            .contains(&kind.to_lowercase())
+                        {
+                            (kind) " "
+                        }
+                    }
+                    strong { (placed.desk.label) }
+                    " · " (placed.hall.name)
                     @if let Some(name) = placed.zone_name() { " · " (name) }
-                    " · " (placed.space.details.name) }
+                    " · " (placed.space.details.name)
+                }
                 (super::title::lines(ctx, &placed.shown.details))
                 @if let Some(notice) = &placed.shown.details.notice { p.user-text { (notice) } }
-                @if let (Some(hold), true) = (booking.hold, open) { p { (held_until(ctx, placed, hold.until)) } }
+                @if let (Some(hold), true) = (booking.hold, open) {
+                    p { (held_until(ctx, placed, hold.until)) }
+                }
                 @if booking.is_pending() { p { span.tag.partly { (locale.t("status-pending")) } } }
                 @if booking.unavailable.is_some() { p { (super::unavailable_tag(ctx, booking)) } }
-                @if open && super::terms::is_past_deadline(ctx, placed) { (super::terms::deadline(ctx, placed)) }
+                @if open && super::terms::is_past_deadline(ctx, placed) {
+                    (super::terms::deadline(ctx, placed))
+                }
                 @if !open { p.fine { (status_label(ctx, placed, now)) } }
             }
             @if open {
                 div.booking-do { (actions(ctx, placed)) }
             }
-            @if booking.series.is_none() && booking.group.is_none() && (started || open && super::terms::is_past_deadline(ctx, placed)) { (super::undo::button(ctx, booking)) }
+            @if booking.series.is_none()
+                && booking.group.is_none()
+                && (started || open && super::terms::is_past_deadline(ctx, placed))
+            {
+                (super::undo::button(ctx, booking))
+            }
             (running::check_in(ctx, placed, now))
             (running::actions(ctx, placed, now))
         }

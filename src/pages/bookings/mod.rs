@@ -117,9 +117,14 @@ async fn related_links(ctx: &PageContext, caller: &Caller, placed: &BookingWithP
         None => None,
     };
     html! {
-        @if let Some(series) = booking.series { p { (icon("repeat")) " " a href={ "/series/" (series) } { (locale.t("series")) } } }
+        @if let Some(series) = booking.series {
+            p { (icon("repeat")) " " a href={ "/series/" (series) } { (locale.t("series")) } }
+        }
         @match group {
-            Some((group, true)) => p { (icon("people")) " " a href={ "/groups/" (group) } { (locale.t("group")) } },
+            Some((group, true)) => p {
+                (icon("people")) " "
+                a href={ "/groups/" (group) } { (locale.t("group")) }
+            },
             Some((_, false)) => p { (icon("people")) " " (locale.t("group")) },
             None => {},
         }
@@ -181,12 +186,18 @@ fn booking_main(
             div.banner.done role="status" {
                 (icon(if note == "cancelled" { "cross" } else { "check" }))
                 div {
-                    @if booking.is_pending() && matches!(note, "booked" | "moved" | "back") { strong { (locale.t("done-requested")) } }
-                    @else { strong { (say(&format!("done-{note}"))) } }
+                    @if booking.is_pending() && matches!(note, "booked" | "moved" | "back") {
+                        strong { (locale.t("done-requested")) }
+                    }
+                    @else {
+                        strong { (say(&format!("done-{note}"))) }
+                    }
                     @if waited { p { (locale.t("done-waited")) } }
                     (around.promoted)
                 }
-                @if booking.series.is_none() && booking.group.is_none() { (undo::button(ctx, booking)) }
+                @if booking.series.is_none() && booking.group.is_none() {
+                    (undo::button(ctx, booking))
+                }
                 @if around.can_undo && !is_archived && booking.interval.starts() > day.now {
                     form method="post" action={ "/bookings/" (booking.id) "/undo" } data-send {
                         (ctx.hidden_fields())
@@ -198,16 +209,30 @@ fn booking_main(
         div.confirm {
             section.ticket {
                 p.eyebrow { (status_label(ctx, placed, day.now)) }
-                h1 { @if asked.is_room && !is_archived && !is_hidden { a href=(crate::rooms::path(booking.desk)) { (placed.desk.label) } } @else { (placed.desk.label) } }
+                h1 {
+                    @if asked.is_room && !is_archived && !is_hidden {
+                        a href=(crate::rooms::path(booking.desk)) { (placed.desk.label) }
+                    } @else {
+                        (placed.desk.label)
+                    }
+                }
                 dl.facts {
                     (title::facts(ctx, &placed.shown.details))
-                    @if is_anothers { dt { (locale.t(if booking.is_guest() { "host" } else { "who" })) } dd.who { (whose(holder)) } }
+                    @if is_anothers {
+                        dt { (locale.t(if booking.is_guest() { "host" } else { "who" })) }
+                        dd.who { (whose(holder)) }
+                    }
                     dt { (locale.t("when")) }
-                    dd { strong { (ctx.interval(booking.interval, zone)) }
-                        br; (locale.length(booking.interval.length_ms())) }
+                    dd {
+                        strong { (ctx.interval(booking.interval, zone)) }
+                        br;
+                        (locale.length(booking.interval.length_ms()))
+                    }
                     dt { (locale.t("where")) }
-                    dd { (placed.space.details.name) ", " (placed.hall.name)
-                        @if let Some(name) = placed.zone_name() { ", " (name) } }
+                    dd {
+                        (placed.space.details.name) ", " (placed.hall.name)
+                        @if let Some(name) = placed.zone_name() { ", " (name) }
+                    }
                     @let traits = traits(ctx, &placed.desk);
                     @if !traits.is_empty() {
                         dt { (locale.t("has")) }
@@ -216,40 +241,93 @@ fn booking_main(
                     (details::facts(ctx, &placed.shown.details))
                 }
                 @if booking.is_pending() {
-                    p { (locale.t("pending-why")) @if is_anothers { " " a href="/admin/requests" { (locale.t("requests")) } } }
+                    p {
+                        (locale.t("pending-why"))
+                        @if is_anothers { " " a href="/admin/requests" { (locale.t("requests")) } }
+                    }
                     (details::take_back(ctx, booking))
                 }
                 @if let Some(why) = booking.unavailable.filter(|_| status != BookingStatus::Past) {
-                    p.alert { strong { (locale.t(unavailable_id(why))) ". " } @if booking.is_active() && booking.checked_in_at.is_none() { (locale.t("unavailable-why")) } }
+                    p.alert {
+                        strong { (locale.t(unavailable_id(why))) ". " }
+                        @if booking.is_active() && booking.checked_in_at.is_none() {
+                            (locale.t("unavailable-why"))
+                        }
+                    }
                 }
                 (running::check_in(ctx, placed, day.now))
                 (running::check_in_ahead(ctx, placed, day.now))
-                @if booking.checked_in_at.is_some() { p.fine { (icon("check")) " " (say("checked-in")) } }
-                @if booking.released_at.is_some() { p.fine { (locale.t_of("released", placed.desk.kind(), &[])) } }
-                @if let Some(notice) = &placed.shown.details.notice { p.alert.user-text { (notice) } }
+                @if booking.checked_in_at.is_some() {
+                    p.fine { (icon("check")) " " (say("checked-in")) }
+                }
+                @if booking.released_at.is_some() {
+                    p.fine { (locale.t_of("released", placed.desk.kind(), &[])) }
+                }
+                @if let Some(notice) = &placed.shown.details.notice {
+                    p.alert.user-text { (notice) }
+                }
                 (crate::admin::statements::waive::on_booking_page(ctx, &placed.shown.details))
                 (related_links)
                 (running::actions(ctx, placed, day.now))
-                @if note.is_none() && booking.series.is_none() && booking.group.is_none() { (undo::button(ctx, booking)) }
+                @if note.is_none() && booking.series.is_none() && booking.group.is_none() {
+                    (undo::button(ctx, booking))
+                }
                 @if status == BookingStatus::Active {
                     @if !is_archived && !is_hidden {
-                        @let id = if asked.is_missing(&placed.shown.details) { "details-answer" } else if asked.is_room { "sheet-edit-meeting" } else { "sheet-edit" };
+                        @let id = if asked.is_missing(&placed.shown.details) {
+                            "details-answer"
+                        } else if asked.is_room {
+                            "sheet-edit-meeting"
+                        } else {
+                            "sheet-edit"
+                        };
                         p { a #edit href={ "/bookings/" (booking.id) "/edit" } { (locale.t(id)) } }
                     }
-                    p { a href={ "/bookings/" (booking.id) "/calendar.ics" } download { (locale.t("add-to-calendar")) } }
-                    @if asked.is_room && !is_hidden && !is_archived { (crate::meetings::room_feed::link(ctx, booking.desk)) }
+                    p {
+                        a href={ "/bookings/" (booking.id) "/calendar.ics" } download {
+                            (locale.t("add-to-calendar"))
+                        }
+                    }
+                    @if asked.is_room && !is_hidden && !is_archived {
+                        (crate::meetings::room_feed::link(ctx, booking.desk))
+                    }
                 }
-                @if upcoming && !is_anothers { p.links { (sheet::guest_link(ctx, &placed.space, None, Some(time))) } }
+                @if upcoming && !is_anothers {
+                    p.links { (sheet::guest_link(ctx, &placed.space, None, Some(time))) }
+                }
                 @if upcoming {
-                    @if let Some(hold) = booking.hold { p { (waitlist::held_until(ctx, placed, hold.until)) } }
+                    @if let Some(hold) = booking.hold {
+                        p { (waitlist::held_until(ctx, placed, hold.until)) }
+                    }
                     (terms::deadline(ctx, placed))
-                    div.actions { (actions(ctx, placed))
-                        @if let Some(id) = booking.series.filter(|_| !terms::is_past_deadline(ctx, placed)) { (series_page::cancel_form(ctx, id, Some(booking.interval.starts()), &locale.t("series-cancel-from"))) } }
+                    div.actions {
+                        (actions(ctx, placed))
+                        @if let Some(id) =
+                            booking.series.filter(|_| !terms::is_past_deadline(ctx, placed))
+                        {
+                            (series_page::cancel_form(
+                                ctx,
+                                id,
+                                Some(booking.interval.starts()),
+                                &locale.t("series-cancel-from"),
+                            ))
+                        }
+                    }
                 }
-                @if is_anothers { p { a href={ "/admin/bookings?space=" (placed.space.details.slug) } { (locale.t("admin-bookings")) } } }
-                @else { p { a href="/bookings" { (locale.t("all-bookings")) } } }
+                @if is_anothers {
+                    p {
+                        a href={ "/admin/bookings?space=" (placed.space.details.slug) } {
+                            (locale.t("admin-bookings"))
+                        }
+                    }
+                }
+                @else {
+                    p { a href="/bookings" { (locale.t("all-bookings")) } }
+                }
             }
-            @if !is_archived && !is_hidden { (picture(ctx, day, &placed.hall, &[placed.desk.id], time)) }
+            @if !is_archived && !is_hidden {
+                (picture(ctx, day, &placed.hall, &[placed.desk.id], time))
+            }
         }
     }
 }
@@ -266,9 +344,15 @@ fn actions(ctx: &PageContext, placed: &BookingWithPlace) -> Markup {
             (waitlist::leave_form(ctx, hold.wait, "wait-give-back"))
         } @else {
             a.button.small href={ "/bookings/" (booking.id) "/move" }
-                aria-label={ (change) " " (placed.desk.label) } { (icon("clock")) (change) }
+                aria-label={ (change) " " (placed.desk.label) } {
+                (icon("clock")) (change)
+            }
             @if is_anothers(ctx, placed) {
-                a.button.quiet href={ "/admin/bookings/" (booking.id) "/cancel?back=/bookings/" (booking.id) } { (locale.t("cancel")) }
+                a.button.quiet
+                    href={ "/admin/bookings/" (booking.id) "/cancel?back=/bookings/" (booking.id) }
+                {
+                    (locale.t("cancel"))
+                }
             } @else if !is_bound || placed.is_declinable {
                 (cancel_form(ctx, booking.id, booking.version))
             }
@@ -290,14 +374,22 @@ fn cancel_form(ctx: &PageContext, id: BookingId, version: u32) -> Markup {
 /// Tells of the desks that the waitlist gave the visitor because this booking of theirs had changed.
 fn promoted(ctx: &PageContext, caller: &Caller, changed: &Booking) -> Markup {
     let given = ctx.service().promoted_with(caller, changed).unwrap_or_default();
-    html! { @for placed in given {
-        @let details = &placed.shown.details;
-        @let booking = &placed.shown.details.booking;
-        @let id = if booking.hold.is_some() { "done-held" } else { "done-promoted" };
-        @let when = ctx.interval(booking.interval, &details.time_zone);
-        p.promoted { a href={ "/bookings/" (booking.id) } {
-            (ctx.locale.t_with(id, &[("desk", details.desk_label.to_string().into()), ("when", when.into())])) } }
-    } }
+    html! {
+        @for placed in given {
+            @let details = &placed.shown.details;
+            @let booking = &placed.shown.details.booking;
+            @let id = if booking.hold.is_some() { "done-held" } else { "done-promoted" };
+            @let when = ctx.interval(booking.interval, &details.time_zone);
+            p.promoted {
+                a href={ "/bookings/" (booking.id) } {
+                    (ctx.locale.t_with(
+                        id,
+                        &[("desk", details.desk_label.to_string().into()), ("when", when.into())],
+                    ))
+                }
+            }
+        }
+    }
 }
 
 /// As [`promoted`], after the last cancellation among these bookings.

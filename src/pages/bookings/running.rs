@@ -26,9 +26,14 @@ pub(super) fn check_in(ctx: &PageContext, placed: &BookingWithPlace, now: Instan
     let booking = &placed.shown.details.booking;
     html! {
         @if let Some(deadline) = check_in_due(booking, now) {
-            form.check-in-due method="post" action={ "/bookings/" (booking.id) "/check-in" } data-send {
+            form.check-in-due method="post" action={ "/bookings/" (booking.id) "/check-in" }
+                data-send
+            {
                 (ctx.hidden_fields())
-                button.main { (icon("check")) span { (locale.t_for("check-in-here", is_anothers(ctx, placed))) } }
+                button.main {
+                    (icon("check"))
+                    span { (locale.t_for("check-in-here", is_anothers(ctx, placed))) }
+                }
                 p { (with_time(ctx, placed, "check-in-by", deadline, now)) }
             }
         }
@@ -69,8 +74,12 @@ pub(super) fn actions(ctx: &PageContext, placed: &BookingWithPlace, now: Instant
                         button.small { (with_time(ctx, placed, leave, at, now)) }
                     }
                 }
-                a.button.small href={ "/bookings/" (booking.id) "/move" } { (ctx.locale.t_of("change-desk", placed.desk.kind(), &[])) }
-                @if placed.is_declinable && !is_anothers(ctx, placed) { (super::cancel_form(ctx, booking.id, booking.version)) }
+                a.button.small href={ "/bookings/" (booking.id) "/move" } {
+                    (ctx.locale.t_of("change-desk", placed.desk.kind(), &[]))
+                }
+                @if placed.is_declinable && !is_anothers(ctx, placed) {
+                    (super::cancel_form(ctx, booking.id, booking.version))
+                }
             }
         }
     }

@@ -36,14 +36,18 @@ pub(crate) fn before_booking(
 /// The terms of each zone of these desks, hidden. The plan's script shows those of the chosen desk and time.
 pub(crate) fn for_plan<'a>(ctx: &PageContext, desks: impl Iterator<Item = &'a Desk>) -> Markup {
     let zones = BTreeMap::from_iter(desks.map(|it| (it.zone, it)));
-    html! { @for (zone, desk) in zones {
-        @let notice_ms = ctx.service().terms(desk.space, &[desk.id]).cancel_notice_ms;
-        @for (is_binding, starts) in [(true, Some(Instant::EPOCH)), (false, None)] {
-            div hidden data-terms=(zone.map(|it| it.to_string()).unwrap_or_default()) data-notice-ms=(notice_ms) data-binding[is_binding] {
-                (before_booking(ctx, desk.space, &[desk.id], starts))
+    html! {
+        @for (zone, desk) in zones {
+            @let notice_ms = ctx.service().terms(desk.space, &[desk.id]).cancel_notice_ms;
+            @for (is_binding, starts) in [(true, Some(Instant::EPOCH)), (false, None)] {
+                div hidden data-terms=(zone.map(|it| it.to_string()).unwrap_or_default())
+                    data-notice-ms=(notice_ms) data-binding[is_binding]
+                {
+                    (before_booking(ctx, desk.space, &[desk.id], starts))
+                }
             }
         }
-    } }
+    }
 }
 
 /// Whether a booking that is made now would be past its cancellation deadline at once.
@@ -69,7 +73,11 @@ pub(super) fn deadline(ctx: &PageContext, placed: &BookingWithPlace) -> Markup {
     let binds = !placed.is_declinable && !is_staff(ctx, placed.space.id);
     html! {
         @if let Some(at) = placed.cancel_deadline.filter(|_| binds) {
-            @let time = format!("{}, {}", locale.short_date(dates::local_date(at, zone)), locale.time(at, zone));
+            @let time = format!(
+                "{}, {}",
+                locale.short_date(dates::local_date(at, zone)),
+                locale.time(at, zone)
+            );
             @let id = if at < now(ctx) { "deadline-passed" } else { "deadline-ahead" };
             p.fine.terms { (locale.t_with(id, &[("time", time.into())])) }
         }

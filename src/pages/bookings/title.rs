@@ -41,9 +41,15 @@ pub(super) fn facts(ctx: &PageContext, details: &BookingDetails) -> Markup {
             dt { (locale.t("guest")) }
             dd.user-text {
                 (name)
-                @if let Some(guest) = &details.guest { @if let Some(email) = &guest.person.email {
-                    br; span.fine { (email) @if !guest.is_informed() { ". " (locale.t("guest-not-emailed")) } }
-                } }
+                @if let Some(guest) = &details.guest {
+                    @if let Some(email) = &guest.person.email {
+                        br;
+                        span.fine {
+                            (email)
+                            @if !guest.is_informed() { ". " (locale.t("guest-not-emailed")) }
+                        }
+                    }
+                }
             }
         }
     }
@@ -53,6 +59,8 @@ pub(super) fn facts(ctx: &PageContext, details: &BookingDetails) -> Markup {
 pub(crate) fn lines(ctx: &PageContext, details: &BookingDetails) -> Markup {
     html! {
         @if let Some(title) = &details.title { p.user-text { (title) } }
-        @if let Some(name) = guest_name(ctx, details) { p.user-text { span.tag { (ctx.locale.t("guest")) } " " (name) } }
+        @if let Some(name) = guest_name(ctx, details) {
+            p.user-text { span.tag { (ctx.locale.t("guest")) } " " (name) }
+        }
     }
 }

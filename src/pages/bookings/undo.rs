@@ -20,12 +20,16 @@ fn deadline(ctx: &PageContext, booking: &Booking) -> Option<Instant> {
 
 /// Nothing if the visitor cannot undo the booking. A script removes the button when its time is over.
 pub(crate) fn button(ctx: &PageContext, booking: &Booking) -> Markup {
-    html! { @if let Some(deadline) = deadline(ctx, booking) {
-        form.undo method="post" action=(path(booking)) data-send data-expires-in-ms=(deadline.as_ms().saturating_sub(ctx.service().now_ms())) {
-            (ctx.hidden_fields())
-            button.small { (ctx.locale.t("notice-undo")) }
+    html! {
+        @if let Some(deadline) = deadline(ctx, booking) {
+            form.undo method="post" action=(path(booking)) data-send
+                data-expires-in-ms=(deadline.as_ms().saturating_sub(ctx.service().now_ms()))
+            {
+                (ctx.hidden_fields())
+                button.small { (ctx.locale.t("notice-undo")) }
+            }
         }
-    } }
+    }
 }
 
 /// Adds the button to a message.

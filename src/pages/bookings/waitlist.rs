@@ -89,23 +89,46 @@ fn join_main(ctx: &PageContext, when: &SelectedTime, desk: Option<&Desk>) -> Mar
                 input type="hidden" name="starts_at" value=(links::instant(when.time.from));
                 input type="hidden" name="ends_at" value=(links::instant(when.time.to));
                 input type="hidden" name="kind" value=(kind.name());
-                label.field { span { (locale.t("wait-which")) }
+                label.field {
+                    span { (locale.t("wait-which")) }
                     select name="where" {
                         @if let Some(desk) = desk {
-                            option value={ "desk:" (desk.id) } selected { (locale.t_of("wait-desk", kind, &[("desk", desk.label.to_string().into())])) }
+                            option value={ "desk:" (desk.id) } selected {
+                                (locale.t_of(
+                                    "wait-desk",
+                                    kind,
+                                    &[("desk", desk.label.to_string().into())],
+                                ))
+                            }
                         }
                         @for hall in &day.halls { (places(ctx, when, hall, kind)) }
                     }
                 }
                 (with_features(ctx, when, desk, kind))
-                fieldset { legend { (locale.t("wait-how")) }
-                    label.check { input type="radio" name="how" value="book" checked; span { (locale.t("wait-book")) } }
-                    label.check { input type="radio" name="how" value="hold"; span { (locale.t("wait-hold")) } }
+                fieldset {
+                    legend { (locale.t("wait-how")) }
+                    label.check {
+                        input type="radio" name="how" value="book" checked;
+                        span { (locale.t("wait-book")) }
+                    }
+                    label.check {
+                        input type="radio" name="how" value="hold";
+                        span { (locale.t("wait-hold")) }
+                    }
                 }
-                (super::terms::before_booking(ctx, day.space.id, &Vec::from_iter(desk.map(|it| it.id)), None))
+                (super::terms::before_booking(
+                    ctx,
+                    day.space.id,
+                    &Vec::from_iter(desk.map(|it| it.id)),
+                    None,
+                ))
                 button.main { (icon("clock")) (locale.t("wait-join")) }
             }
-            p { a href=(another_desk(&day.space, when.time, hall, None)) { (locale.t_of("another-desk", kind, &[])) } }
+            p {
+                a href=(another_desk(&day.space, when.time, hall, None)) {
+                    (locale.t_of("another-desk", kind, &[]))
+                }
+            }
         }
     }
 }
@@ -123,9 +146,15 @@ fn places(ctx: &PageContext, when: &SelectedTime, hall: &Hall, kind: DeskKind) -
     let is_asked = |asked: &Option<String>, id: String| asked.as_deref() == Some(id.as_str());
     let any = |place: &str| locale.t_of("wait-any", kind, &[("place", place.to_owned().into())]);
     html! {
-        option value={ "hall:" (hall.id) } selected[is_asked(&when.params.hall, hall.id.to_string())] { (any(hall.name.as_str())) }
+        option value={ "hall:" (hall.id) }
+            selected[is_asked(&when.params.hall, hall.id.to_string())]
+        {
+            (any(hall.name.as_str()))
+        }
         @for zone in sorted_by_name(own, |zone| zone.name.as_str()) {
-            option value={ "zone:" (zone.id) } selected[is_asked(&when.params.zone, zone.id.to_string())] {
+            option value={ "zone:" (zone.id) }
+                selected[is_asked(&when.params.zone, zone.id.to_string())]
+            {
                 (any(&format!("{}, {}", zone.name, hall.name)))
             }
         }
@@ -144,10 +173,12 @@ fn with_features(
     let all: BTreeSet<&Amenity> = desks.flat_map(|desk| &desk.features).collect();
     html! {
         @if desk.is_none() && !all.is_empty() {
-            fieldset.chips { legend { (ctx.locale.t("features")) }
+            fieldset.chips {
+                legend { (ctx.locale.t("features")) }
                 @for feature in sorted_by_name(all, |feature| feature.as_str()) {
                     label.chip {
-                        input type="checkbox" name="feature" value=(feature) checked[when.params.features.contains(&feature.to_string())];
+                        input type="checkbox" name="feature" value=(feature)
+                            checked[when.params.features.contains(&feature.to_string())];
                         span { (icon(feature.as_str())) (feature_name(ctx, feature)) }
                     }
                 }
@@ -210,7 +241,10 @@ pub(crate) async fn list(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
     let note = note.filter(|what| matches!(*what, "joined" | "left"));
     let main = html! {
         @if let Some(note) = note {
-            div.banner.done role="status" { (icon("check")) strong { (locale.t(&format!("done-{note}"))) } }
+            div.banner.done role="status" {
+                (icon("check"))
+                strong { (locale.t(&format!("done-{note}"))) }
+            }
         }
         div.page-head { h1 { (locale.t("waitlist")) } (tabs(&ctx, "waiting")) }
         @if waits.is_empty() {
@@ -235,21 +269,32 @@ fn row(ctx: &PageContext, placed: &WaitWithPlace) -> Markup {
     html! {
         li.booking.now[placed.held.is_some()] {
             div.booking-date aria-hidden="true" {
-                b { (date.day()) } span { (locale.t(&format!("month-{}-short", date.month()))) }
+                b { (date.day()) }
+                span { (locale.t(&format!("month-{}-short", date.month()))) }
             }
             div.booking-what {
                 h2 { (ctx.interval(interval, zone)) }
-                p { strong { (place(ctx, placed)) } " · " (placed.space.details.name)
-                    @if !wanted.is_empty() { " · " (features(ctx, &wanted).join(", ")) } }
+                p {
+                    strong { (place(ctx, placed)) }
+                    " · " (placed.space.details.name)
+                    @if !wanted.is_empty() { " · " (features(ctx, &wanted).join(", ")) }
+                }
                 @match (&placed.held, wait.held) {
                     (Some(held), Some(until)) => p { (held_until(ctx, held, until.until)) },
-                    _ => p.fine { (locale.t_with("wait-place", &[("count", placed.waiting.position.into())]))
-                        " · " (locale.t(if wait.hold { "wait-will-hold" } else { "wait-will-book" })) },
+                    _ => p.fine {
+                        (locale.t_with("wait-place", &[("count", placed.waiting.position.into())]))
+                        " · "
+                        (locale.t(if wait.hold { "wait-will-hold" } else { "wait-will-book" }))
+                    },
                 }
             }
             div.booking-do {
                 @if placed.held.is_some() { (confirm_form(ctx, wait.id)) }
-                (leave_form(ctx, wait.id, if placed.held.is_some() { "wait-give-back" } else { "wait-leave" }))
+                (leave_form(
+                    ctx,
+                    wait.id,
+                    if placed.held.is_some() { "wait-give-back" } else { "wait-leave" },
+                ))
             }
         }
     }

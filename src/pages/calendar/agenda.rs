@@ -68,7 +68,11 @@ pub(super) fn label(
 impl Label {
     fn show(&self) -> Markup {
         let words = html! { b { (self.time) } " " span.user-text { (self.text) } };
-        html! { li class={ "entry " (self.class) } { @if let Some(link) = &self.link { a href=(link) { (words) } } @else { (words) } } }
+        html! {
+            li class={ "entry " (self.class) } {
+                @if let Some(link) = &self.link { a href=(link) { (words) } } @else { (words) }
+            }
+        }
     }
 }
 
@@ -95,29 +99,64 @@ pub(super) fn show(shown: &RequestedCalendar<'_>) -> Markup {
         return month(shown, &days);
     }
     let cells = |desk: Option<(DeskId, &str)>| {
-        html! { @for (date, entries) in calendar.dates.iter().zip(&days) { td {
-            @let own = Vec::from_iter(entries.iter().filter(|it| desk.is_none_or(|(id, _)| id == it.desk)));
-            @if !own.is_empty() { ul { @for entry in own { (label(ctx, calendar, entry, desk.is_none()).show()) } } }
-            @if *date >= calendar.today {
-                a.add rel="nofollow" href=(shown.sheet_link(desk.map(|(id, _)| id), Some(*date))) {
-                    (locale.t("book")) span.vh { " " (desk.map(|(_, label)| label).unwrap_or_default()) " " (date) }
+        html! {
+            @for (date, entries) in calendar.dates.iter().zip(&days) {
+                td {
+                    @let own = Vec::from_iter(
+                        entries.iter().filter(|it| desk.is_none_or(|(id, _)| id == it.desk)),
+                    );
+                    @if !own.is_empty() {
+                        ul {
+                            @for entry in own {
+                                (label(ctx, calendar, entry, desk.is_none()).show())
+                            }
+                        }
+                    }
+                    @if *date >= calendar.today {
+                        a.add rel="nofollow"
+                            href=(shown.sheet_link(desk.map(|(id, _)| id), Some(*date)))
+                        {
+                            (locale.t("book"))
+                            span.vh {
+                                " " (desk.map(|(_, label)| label).unwrap_or_default()) " " (date)
+                            }
+                        }
+                    }
                 }
             }
-        } } }
-    };
-    html! { div.scroll tabindex="0" role="region" aria-label=(locale.t("calendar")) { table.agenda {
-        thead { tr {
-            @if shown.view != CalendarMode::Mine { th scope="col" { (locale.t_of("desk-kind-name", calendar.kind, &[])) } }
-            @for date in &calendar.dates { th scope="col" { (locale.short_date(*date)) } }
-        } }
-        tbody {
-            @if shown.view == CalendarMode::Mine { tr { (cells(None)) } }
-            @for desk in &calendar.desks { tr data-desk=(desk.id) {
-                th scope="row" { a href=(shown.desk_link(desk.id)) { (desk.label) } @if let Some(capacity) = crate::spaces::capacity(locale, desk) { " " small { (capacity) } } }
-                (cells(Some((desk.id, desk.label.as_str()))))
-            } }
         }
-    } } }
+    };
+    html! {
+        div.scroll tabindex="0" role="region" aria-label=(locale.t("calendar")) {
+            table.agenda {
+                thead {
+                    tr {
+                        @if shown.view != CalendarMode::Mine {
+                            th scope="col" { (locale.t_of("desk-kind-name", calendar.kind, &[])) }
+                        }
+                        @for date in &calendar.dates {
+                            th scope="col" { (locale.short_date(*date)) }
+                        }
+                    }
+                }
+                tbody {
+                    @if shown.view == CalendarMode::Mine { tr { (cells(None)) } }
+                    @for desk in &calendar.desks {
+                        tr data-desk=(desk.id) {
+                            th scope="row" {
+                                a href=(shown.desk_link(desk.id)) { (desk.label) }
+                                @if let Some(capacity) = crate::spaces::capacity(locale, desk) {
+                                    " "
+                                    small { (capacity) }
+                                }
+                            }
+                            (cells(Some((desk.id, desk.label.as_str()))))
+                        }
+                    }
+                }
+            }
+        }
+    }
 }
 
 /// Each day says how many bookings it has and how full it is. It names those of one desk, or else the visitor's own.
@@ -145,19 +184,58 @@ fn month(shown: &RequestedCalendar<'_>, days: &[Vec<&CalendarItem>]) -> Markup {
             .filter_map(|it| it.interval.intersection(open?))
             .map(Interval::length_ms)
             .sum();
-        html! { td.other[date.month() != calendar.date.month()].closed[open_ms == 0] aria-current=[(date == calendar.today).then_some("date")] {
-            a.day href=(shown.link(CalendarMode::Day, date)) {
-                b { (date.day()) } span.vh { " " (locale.date(date)) }
-                @if !bookings.is_empty() { " " span.count { (locale.t_with("calendar-count", &[("count", bookings.len().into())])) } i aria-hidden="true" { (bookings.len()) } }
+        html! {
+            td.other[date.month() != calendar.date.month()].closed[open_ms == 0]
+                aria-current=[(date == calendar.today).then_some("date")]
+            {
+                a.day href=(shown.link(CalendarMode::Day, date)) {
+                    b { (date.day()) }
+                    span.vh { " " (locale.date(date)) }
+                    @if !bookings.is_empty() {
+                        " "
+                        span.count {
+                            (locale.t_with("calendar-count", &[("count", bookings.len().into())]))
+                        }
+                        i aria-hidden="true" { (bookings.len()) }
+                    }
+                }
+                @if booked_ms > 0 {
+                    meter max=(open_ms / 60_000) value=(booked_ms / 60_000)
+                        aria-label=(locale.t("calendar-key-taken"))
+                    {}
+                }
+                @if named.clone().next().is_some() {
+                    ul {
+                        @for entry in named.take(NAMED_MAX) {
+                            (label(ctx, calendar, entry, !is_one).show())
+                        }
+                    }
+                }
             }
-            @if booked_ms > 0 { meter max=(open_ms / 60_000) value=(booked_ms / 60_000) aria-label=(locale.t("calendar-key-taken")) {} }
-            @if named.clone().next().is_some() { ul { @for entry in named.take(NAMED_MAX) { (label(ctx, calendar, entry, !is_one).show()) } } }
-        } }
+        }
     };
-    html! { div.scroll { table.agenda.month {
-        thead { tr { @for weekday in 1..=7 { th scope="col" { (locale.t(&format!("weekday-{weekday}-short"))) } } } }
-        tbody { @for (week, dates) in calendar.dates.chunks(7).enumerate() { tr { @for (weekday, date) in dates.iter().enumerate() { (day(7 * week + weekday, *date)) } } } }
-    } } }
+    html! {
+        div.scroll {
+            table.agenda.month {
+                thead {
+                    tr {
+                        @for weekday in 1..=7 {
+                            th scope="col" { (locale.t(&format!("weekday-{weekday}-short"))) }
+                        }
+                    }
+                }
+                tbody {
+                    @for (week, dates) in calendar.dates.chunks(7).enumerate() {
+                        tr {
+                            @for (weekday, date) in dates.iter().enumerate() {
+                                (day(7 * week + weekday, *date))
+                            }
+                        }
+                    }
+                }
+            }
+        }
+    }
 }
 
 /// The visitor's coming days, each with its first booking. A day with one leads to their week, and any other to `free`.
@@ -175,10 +253,23 @@ pub(crate) fn coming_days(
             [("view", CalendarMode::Mine.name().to_owned()), ("date", date.to_string())],
         )
     };
-    html! { nav.my-week aria-label=(locale.t("calendar-mine")) { @for (date, entries) in calendar.dates.iter().zip(&days) {
-        a.mine[!entries.is_empty()] href=(if entries.is_empty() { free(*date) } else { week(*date) }) aria-current=[(*date == calendar.today).then_some("date")] {
-            span { (locale.t(&format!("weekday-{}-short", date.weekday() + 1))) } " " b { (date.day()) } " "
-            small.user-text { @if let Some(first) = entries.first() { (first.label) } @if entries.len() > 1 { " +" (entries.len() - 1) } }
+    html! {
+        nav.my-week aria-label=(locale.t("calendar-mine")) {
+            @for (date, entries) in calendar.dates.iter().zip(&days) {
+                a.mine[!entries.is_empty()]
+                    href=(if entries.is_empty() { free(*date) } else { week(*date) })
+                    aria-current=[(*date == calendar.today).then_some("date")]
+                {
+                    span { (locale.t(&format!("weekday-{}-short", date.weekday() + 1))) }
+                    " "
+                    b { (date.day()) }
+                    " "
+                    small.user-text {
+                        @if let Some(first) = entries.first() { (first.label) }
+                        @if entries.len() > 1 { " +" (entries.len() - 1) }
+                    }
+                }
+            }
         }
-    } } }
+    }
 }

@@ -227,28 +227,62 @@ impl<'a> RequestedCalendar<'a> {
         let room = self.desk.filter(|_| self.is_embedded).map(|it| it.to_string());
         let query = links::replacing(&self.here(), "room", room.as_deref());
         html! {
-            div.find.calendar.has-grid[grid.is_some()] data-space=(details.slug) data-index=(self.read.indexed.index)
-                data-path={ (self.space_path()) "/calendar" } data-query=(query.split_once('?').unwrap_or_default().1) {
+            div.find.calendar.has-grid[grid.is_some()] data-space=(details.slug)
+                data-index=(self.read.indexed.index) data-path={ (self.space_path()) "/calendar" }
+                data-query=(query.split_once('?').unwrap_or_default().1)
+            {
                 div.find-head {
-                    @if self.is_embedded { h2 { (locale.t("calendar")) } } @else { h1 { (locale.t("calendar")) " " small { (details.name) } } }
+                    @if self.is_embedded {
+                        h2 { (locale.t("calendar")) }
+                    } @else {
+                        h1 { (locale.t("calendar")) " " small { (details.name) } }
+                    }
                     (self.steps())
                 }
                 (self.bar())
                 (self.params.ignored.show(locale))
-                @for closure in details.closures.iter().filter(|it| calendar.dates.contains(&it.date)) { @if let Some(reason) = &closure.reason {
-                    span.tag.user-text { (locale.short_date(closure.date)) ": " (reason) } " "
-                } }
-                @if calendar.kinds.is_empty() { (crate::shared::empty::no_desks(ctx, details.slug.as_str())) }
-                @else if calendar.desks.is_empty() && self.view != CalendarMode::Mine { p.lead { (locale.t_of("desk-kind-none", calendar.kind, &[])) } }
+                @for closure in
+                    details.closures.iter().filter(|it| calendar.dates.contains(&it.date))
+                {
+                    @if let Some(reason) = &closure.reason {
+                        span.tag.user-text { (locale.short_date(closure.date)) ": " (reason) }
+                        " "
+                    }
+                }
+                @if calendar.kinds.is_empty() {
+                    (crate::shared::empty::no_desks(ctx, details.slug.as_str()))
+                }
+                @else if calendar.desks.is_empty() && self.view != CalendarMode::Mine {
+                    p.lead { (locale.t_of("desk-kind-none", calendar.kind, &[])) }
+                }
                 @if let Some(grid) = &grid {
                     div #grid data-grid=(grid) {}
-                    @if ctx.caller().is_some() { form #drag method="post" action="/bookings" hidden { (ctx.hidden_fields()) input type="hidden" name=(BACK) value=(self.here()); } }
+                    @if ctx.caller().is_some() {
+                        form #drag method="post" action="/bookings" hidden {
+                            (ctx.hidden_fields())
+                            input type="hidden" name=(BACK) value=(self.here());
+                        }
+                    }
                 }
                 div #agenda { (agenda::show(self)) }
-                @if calendar.more > 0 { p.hint { (locale.t_with("timeline-more", &[("count", calendar.more.into())])) } }
+                @if calendar.more > 0 {
+                    p.hint { (locale.t_with("timeline-more", &[("count", calendar.more.into())])) }
+                }
                 p.fine.calendar-key {
-                    @for (class, id) in [("mine", "calendar-key-mine"), ("taken", "calendar-key-taken"), ("pending", "status-pending"), ("closed", "state-shut")] { span class=(class) { (locale.t(id)) } }
-                    span { (locale.t_with("calendar-times-of", &[("city", locale.city(&details.time_zone).into())])) }
+                    @for (class, id) in [
+                        ("mine", "calendar-key-mine"),
+                        ("taken", "calendar-key-taken"),
+                        ("pending", "status-pending"),
+                        ("closed", "state-shut"),
+                    ] {
+                        span class=(class) { (locale.t(id)) }
+                    }
+                    span {
+                        (locale.t_with(
+                            "calendar-times-of",
+                            &[("city", locale.city(&details.time_zone).into())],
+                        ))
+                    }
                     @if grid.is_some() { span.how { (locale.t("calendar-how")) } }
                 }
             }
@@ -271,15 +305,28 @@ impl<'a> RequestedCalendar<'a> {
             CalendarMode::Month => (-day, 32 - day, month_name(locale, Month::of(date))),
         };
         let step = |days, id, picture| {
-            html! { @if let Some(date) = dates::plus_days(date, days) {
-                a.step rel="nofollow" href=(self.link(self.view, date)) aria-label=(locale.t(id)) { (icon(picture)) }
-            } }
+            html! {
+                @if let Some(date) = dates::plus_days(date, days) {
+                    a.step rel="nofollow" href=(self.link(self.view, date))
+                        aria-label=(locale.t(id))
+                    {
+                        (icon(picture))
+                    }
+                }
+            }
         };
-        html! { div.days {
-            (step(back, "calendar-earlier", "left"))
-            strong #date { span { (name) } @if self.view == CalendarMode::Day && name != locale.date(date) { small { (locale.date(date)) } } }
-            (step(on, "calendar-later", "right"))
-        } }
+        html! {
+            div.days {
+                (step(back, "calendar-earlier", "left"))
+                strong #date {
+                    span { (name) }
+                    @if self.view == CalendarMode::Day && name != locale.date(date) {
+                        small { (locale.date(date)) }
+                    }
+                }
+                (step(on, "calendar-later", "right"))
+            }
+        }
     }
 
     fn bar(&self) -> Markup {
@@ -295,33 +342,81 @@ impl<'a> RequestedCalendar<'a> {
             ..DayParams::default()
         };
         let is_of_space = self.view != CalendarMode::Mine && !self.is_embedded;
-        html! { div.find-bar {
-            nav.tabs aria-label=(locale.t("shapes")) { @for view in CalendarMode::ALL.into_iter().filter(has_view) {
-                a href=(self.link(view, calendar.date)) aria-current=[(view == self.view).then_some("true")] { (locale.t(view.message())) }
-            } }
-            @if is_of_space {
-                (kind_switch(locale, &calendar.kinds, calendar.kind, |kind| links::replacing(&of_kind(kind).link(&self.path()), "view", Some(self.view.name()))))
-            }
-            form.filter #filter method="get" action=(self.path()) {
-                input type="hidden" name="view" value=(self.view.name());
-                @if is_of_space {
-                    input type="hidden" name="kind" value=(calendar.kind.name());
-                    @for (name, value) in [("hall", &self.params.hall), ("zone", &self.params.zone)] { @if let Some(value) = value { input type="hidden" name=(name) value=(value); } }
-                    @let all = calendar.choices.iter().map(|(id, label)| (id.to_string(), label.to_string()));
-                    (choice("desk", &locale.t_of("desk-kind-name", calendar.kind, &[]), [(String::new(), locale.t("desk-kinds-all"))].into_iter().chain(all), &self.desk.map(|it| it.to_string()).unwrap_or_default()))
+        html! {
+            div.find-bar {
+                nav.tabs aria-label=(locale.t("shapes")) {
+                    @for view in CalendarMode::ALL.into_iter().filter(has_view) {
+                        a href=(self.link(view, calendar.date))
+                            aria-current=[(view == self.view).then_some("true")]
+                        {
+                            (locale.t(view.message()))
+                        }
+                    }
                 }
-                label.field.date { span { (locale.t("date")) } input type="date" name="date" value=(calendar.date) required; }
-                button.small.show { (locale.t("show")) }
-            }
-            div.links {
-                @if !calendar.dates.contains(&calendar.today) { a href=(self.link(self.view, calendar.today)) { (locale.t("date-today")) } }
                 @if is_of_space {
-                    @let plan = DayParams { shape: ViewMode::Plan, names_shape: true, hall: self.params.hall.clone(), moving: self.params.moving, ..of_kind(calendar.kind) };
-                    a href=(plan.on(calendar.date.max(calendar.today)).link(&self.space_path())) { (locale.t("shape-plan")) }
+                    (kind_switch(locale, &calendar.kinds, calendar.kind, |kind| {
+                        links::replacing(
+                            &of_kind(kind).link(&self.path()),
+                            "view",
+                            Some(self.view.name()),
+                        )
+                    }))
                 }
-                @if !calendar.kinds.is_empty() { a.button.small.main #new-booking href=(self.new_booking_link()) { (icon("plus")) (locale.t("calendar-new")) } }
+                form.filter #filter method="get" action=(self.path()) {
+                    input type="hidden" name="view" value=(self.view.name());
+                    @if is_of_space {
+                        input type="hidden" name="kind" value=(calendar.kind.name());
+                        @for (name, value) in
+                            [("hall", &self.params.hall), ("zone", &self.params.zone)]
+                        {
+                            @if let Some(value) = value {
+                                input type="hidden" name=(name) value=(value);
+                            }
+                        }
+                        @let all = calendar
+                            .choices
+                            .iter()
+                            .map(|(id, label)| (id.to_string(), label.to_string()));
+                        (choice(
+                            "desk",
+                            &locale.t_of("desk-kind-name", calendar.kind, &[]),
+                            [(String::new(), locale.t("desk-kinds-all"))].into_iter().chain(all),
+                            &self.desk.map(|it| it.to_string()).unwrap_or_default(),
+                        ))
+                    }
+                    label.field.date {
+                        span { (locale.t("date")) }
+                        input type="date" name="date" value=(calendar.date) required;
+                    }
+                    button.small.show { (locale.t("show")) }
+                }
+                div.links {
+                    @if !calendar.dates.contains(&calendar.today) {
+                        a href=(self.link(self.view, calendar.today)) { (locale.t("date-today")) }
+                    }
+                    @if is_of_space {
+                        @let plan = DayParams {
+                            shape: ViewMode::Plan,
+                            names_shape: true,
+                            hall: self.params.hall.clone(),
+                            moving: self.params.moving,
+                            ..of_kind(calendar.kind)
+                        };
+                        a
+                            href=(plan.on(calendar.date.max(calendar.today))
+                                .link(&self.space_path()))
+                        {
+                            (locale.t("shape-plan"))
+                        }
+                    }
+                    @if !calendar.kinds.is_empty() {
+                        a.button.small.main #new-booking href=(self.new_booking_link()) {
+                            (icon("plus")) (locale.t("calendar-new"))
+                        }
+                    }
+                }
             }
-        } }
+        }
     }
 
     /// The page of a room, or else the week of a desk.

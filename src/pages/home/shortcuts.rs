@@ -67,13 +67,31 @@ pub(super) fn show(
     html! {
         ul.shortcuts {
             @if let Some((link, label, when)) = again {
-                li { a href=(link) { strong { (locale.t("same-as-last")) } " " span { (label) " · " (when) } } }
+                li {
+                    a href=(link) {
+                        strong { (locale.t("same-as-last")) }
+                        " "
+                        span { (label) " · " (when) }
+                    }
+                }
             }
             @if let Some(date) = next {
-                li { a href=(all_day(*date).link(&path)) { strong { (locale.t("all-day")) } " " span { (locale.near_date(*date, day.today)) } } }
+                li {
+                    a href=(all_day(*date).link(&path)) {
+                        strong { (locale.t("all-day")) }
+                        " "
+                        span { (locale.near_date(*date, day.today)) }
+                    }
+                }
             }
             @if let Some(date) = monday {
-                li { a href=(week(*date)) { strong { (locale.t("working-week")) } " " span { (locale.t("next-week")) } } }
+                li {
+                    a href=(week(*date)) {
+                        strong { (locale.t("working-week")) }
+                        " "
+                        span { (locale.t("next-week")) }
+                    }
+                }
             }
         }
     }

@@ -60,14 +60,19 @@ async fn page(ctx: &PageContext, token: &str, refused: Option<Failure>) -> PageR
         Ok(shown) => {
             let link = InvitationPage { ctx, token, shown: &shown.value };
             html! {
-                @if let Some(problem) = problem.filter(|_| shown.value.ending.is_none()) { p.alert role="alert" { (errors::title(locale, &problem)) } }
+                @if let Some(problem) = problem.filter(|_| shown.value.ending.is_none()) {
+                    p.alert role="alert" { (errors::title(locale, &problem)) }
+                }
                 (link.meeting())
                 (link.emails())
             }
         }
         Err(Failure::Refused(_)) => {
             status = StatusCode::UNPROCESSABLE_ENTITY;
-            html! { h1 { (locale.t("attendance-invalid")) } p { (locale.t("attendance-invalid-why")) } }
+            html! {
+                h1 { (locale.t("attendance-invalid")) }
+                p { (locale.t("attendance-invalid-why")) }
+            }
         }
         Err(failure) => return Err(failure.into()),
     };
@@ -110,27 +115,50 @@ impl InvitationPage<'_> {
         let is_series = shown.dates.len() > 1;
         let zone = &details.time_zone;
         let button = |response: Response, [one, all]: [&str; 2]| {
-            html! { @if !all_have(response) {
-                button.main[response == Response::Accepted] name="do" value=(response.name()) { (locale.t(if is_series { all } else { one })) }
-            } }
+            html! {
+                @if !all_have(response) {
+                    button.main[response == Response::Accepted] name="do" value=(response.name()) {
+                        (locale.t(if is_series { all } else { one }))
+                    }
+                }
+            }
         };
         html! {
-            h1.user-text { (details.title.as_ref().map_or(details.desk_label.as_str(), |it| it.as_str())) }
-            @if all_have(Response::Accepted) { p.banner.done role="status" { (icon("check")) (locale.t("invitation-accepted")) } }
-            @if all_have(Response::Declined) { p.banner.moving role="status" { (locale.t("invitation-declined")) } }
+            h1.user-text {
+                (details.title.as_ref().map_or(details.desk_label.as_str(), |it| it.as_str()))
+            }
+            @if all_have(Response::Accepted) {
+                p.banner.done role="status" { (icon("check")) (locale.t("invitation-accepted")) }
+            }
+            @if all_have(Response::Declined) {
+                p.banner.moving role="status" { (locale.t("invitation-declined")) }
+            }
             dl.facts {
                 dt { (locale.t("when")) }
-                dd { strong { (locale.interval(next.booking.interval, zone, None)) } " (" (locale.city(zone)) ")" }
+                dd {
+                    strong { (locale.interval(next.booking.interval, zone, None)) }
+                    " (" (locale.city(zone)) ")"
+                }
                 dt { (locale.t("where")) }
-                dd.user-text { (details.desk_label) @if let Some(space) = &shown.space {
-                    ", " (space.name) @if let Some(address) = space.address.as_ref() { br; (address) }
-                } }
-                @if let Some(host) = &shown.host { dt { (locale.t("host")) } dd.who.user-text { (host) } }
+                dd.user-text {
+                    (details.desk_label)
+                    @if let Some(space) = &shown.space {
+                        ", " (space.name)
+                        @if let Some(address) = space.address.as_ref() { br; (address) }
+                    }
+                }
+                @if let Some(host) = &shown.host {
+                    dt { (locale.t("host")) }
+                    dd.who.user-text { (host) }
+                }
                 (super::details::description(self.ctx, details))
             }
             @if next.booking.is_pending() { p { span.tag.partly { (locale.t("status-pending")) } } }
             (self.check_in())
-            (self.form(None, &html! { (button(Response::Accepted, ["accept", "accept-all"])) (button(Response::Declined, ["decline", "decline-all"])) }))
+            (self.form(None, &html! {
+                (button(Response::Accepted, ["accept", "accept-all"]))
+                (button(Response::Declined, ["decline", "decline-all"]))
+            }))
             @if is_series {
                 h2 { (locale.t("attendance-dates")) }
                 ul.meetings { @for (date, details) in &shown.dates { (self.date(date, details)) } }
@@ -144,11 +172,17 @@ impl InvitationPage<'_> {
         let due = invited
             .next()
             .filter(|it| !it.booking.is_pending() && it.check_in_opens_at() <= self.shown.now);
-        html! { @match due.map(|it| it.attendee.arrived_at) {
-            Some(Some(_)) => p.banner.done role="status" { (icon("check")) (self.ctx.locale.t("attendance-arrived")) },
-            Some(None) => (self.form(None, &html! { button.main name="do" value="check-in" { (self.ctx.locale.t("check-in")) } })),
-            None => {},
-        } }
+        html! {
+            @match due.map(|it| it.attendee.arrived_at) {
+                Some(Some(_)) => p.banner.done role="status" {
+                    (icon("check")) (self.ctx.locale.t("attendance-arrived"))
+                },
+                Some(None) => (self.form(None, &html! {
+                    button.main name="do" value="check-in" { (self.ctx.locale.t("check-in")) }
+                })),
+                None => {},
+            }
+        }
     }
 
     fn date(&self, date: &InvitedDate, details: &BookingDetails) -> Markup {
@@ -160,26 +194,42 @@ impl InvitationPage<'_> {
         } else {
             (Response::Declined, "decline")
         };
-        html! { li {
-            div.user-text {
-                strong { (when) } " · " (details.desk_label)
-                @if let Some(it) = response { " " span.fine { "(" (locale.t(&format!("attendee-{}", it.name()))) ")" } }
+        html! {
+            li {
+                div.user-text {
+                    strong { (when) }
+                    " · " (details.desk_label)
+                    @if let Some(it) = response {
+                        " "
+                        span.fine { "(" (locale.t(&format!("attendee-{}", it.name()))) ")" }
+                    }
+                }
+                (self.form(Some(date.booking.id), &html! {
+                    button.quiet name="do" value=(other.name())
+                        aria-label={ (locale.t(id)) ": " (when) }
+                    {
+                        (locale.t(id))
+                    }
+                }))
             }
-            (self.form(Some(date.booking.id), &html! {
-                button.quiet name="do" value=(other.name()) aria-label={ (locale.t(id)) ": " (when) } { (locale.t(id)) }
-            }))
-        } }
+        }
     }
 
     fn emails(&self) -> Markup {
         let locale = &self.ctx.locale;
-        html! { @match self.shown.gets_emails {
-            Some(true) => (self.form(None, &html! { button.quiet name="do" value="stop" { (locale.t("attendance-stop")) } })),
-            Some(false) => {
-                p role="status" { (locale.t("attendance-stopped")) }
-                (self.form(None, &html! { button.quiet name="do" value="resume" { (locale.t("attendance-resume")) } }))
-            },
-            None => {},
-        } }
+        html! {
+            @match self.shown.gets_emails {
+                Some(true) => (self.form(None, &html! {
+                    button.quiet name="do" value="stop" { (locale.t("attendance-stop")) }
+                })),
+                Some(false) => {
+                    p role="status" { (locale.t("attendance-stopped")) }
+                    (self.form(None, &html! {
+                        button.quiet name="do" value="resume" { (locale.t("attendance-resume")) }
+                    }))
+                },
+                None => {},
+            }
+        }
     }
 }

@@ -99,15 +99,33 @@ pub(crate) fn input(
     );
     html! {
         div.picker data-adds-to="attendees" {
-            label.field { span { (locale.t("attendees-add")) } (picker::input(ctx, "colleague", picking, false, None)) }
+            label.field {
+                span { (locale.t("attendees-add")) }
+                (picker::input(ctx, "colleague", picking, false, None))
+            }
         }
         div.attendees {
-            label.field { span { (locale.t("attendees-optional")) }
-                textarea name="attendees" rows="3" autocapitalize="none" spellcheck="false" aria-describedby="attendees-hint" aria-invalid=[wrong.first().map(|_| "true")] { (typed) }
+            label.field {
+                span { (locale.t("attendees-optional")) }
+                textarea name="attendees" rows="3" autocapitalize="none" spellcheck="false"
+                    aria-describedby="attendees-hint" aria-invalid=[wrong.first().map(|_| "true")]
+                {
+                    (typed)
+                }
             }
             @for error in &wrong {
-                @let entry = error.pointer.split('/').nth(2).and_then(|it| entries.get(it.parse::<usize>().ok()?));
-                p.wrong.user-text { @if let Some(text) = entry.and_then(|it| it.email.as_ref().or(it.name.as_ref())) { (text) ": " } (errors::field(locale, error)) }
+                @let entry = error
+                    .pointer
+                    .split('/')
+                    .nth(2)
+                    .and_then(|it| entries.get(it.parse::<usize>().ok()?));
+                p.wrong.user-text {
+                    @if let Some(text) = entry.and_then(|it| it.email.as_ref().or(it.name.as_ref()))
+                    {
+                        (text) ": "
+                    }
+                    (errors::field(locale, error))
+                }
             }
             p.hint #attendees-hint { (locale.t("attendees-hint")) }
         }
@@ -126,9 +144,14 @@ pub(crate) fn list(ctx: &PageContext, attendees: &[Attendee]) -> Markup {
         _ if it.person.is_picked.is_some() => Some("attendee-member"),
         _ => None,
     };
-    html! { @for attendee in attendees {
-        div { (line(&attendee.person)) @if let Some(id) = note(attendee) { " " span.fine { "(" (ctx.locale.t(id)) ")" } } }
-    } }
+    html! {
+        @for attendee in attendees {
+            div {
+                (line(&attendee.person))
+                @if let Some(id) = note(attendee) { " " span.fine { "(" (ctx.locale.t(id)) ")" } }
+            }
+        }
+    }
 }
 
 /// The upcoming meetings that the visitor is invited to.
@@ -149,39 +172,87 @@ pub(crate) async fn invitations(ctx: &PageContext) -> Result<Markup, Failure> {
     let next = all
         .iter()
         .filter(|it| it.shown.details.booking.recurring_event().is_none_or(|id| seen.insert(id)));
-    Ok(html! { @if !all.is_empty() { section #invitations {
-        h2 { (locale.t("invitations")) }
-        ul.meetings { @for invitation in next {
-            @let details = &invitation.shown.details;
-            @let booking = &invitation.shown.details.booking;
-            @let when = ctx.interval(booking.interval, &details.time_zone);
-            @let series = booking.recurring_event().map(|id| (id, dates(id))).filter(|(_, count)| *count > 1);
-            li {
-                div.user-text {
-                    strong { (when) } " · " (details.desk_label) @if booking.is_pending() { " " span.tag.partly { (locale.t("status-pending")) } }
-                    (crate::bookings::unavailable_tag(ctx, booking))
-                    div.fine { (Vec::from_iter(details.title.iter().map(ToString::to_string).chain(invitation.organiser.clone())).join(" · ")) }
-                    @if let Some((_, count)) = series { div.fine { (locale.t_with("invitation-dates", &[("count", count.into())])) } }
-                    @if invitation.has_accepted { div.fine { (locale.t("invitation-accepted")) } }
-                    a.fine href={ "/bookings/" (booking.id) "/calendar.ics" } download { (locale.t("add-to-calendar")) }
-                }
-                div.actions {
-                    @let button = |action: &str, id: &str, series: Option<SeriesId>| html! {
-                        form method="post" action={ "/bookings/" (booking.id) "/" (action) } data-send {
-                            (ctx.hidden_fields())
-                            @if let Some(series) = series { input type="hidden" name="series" value=(series); }
-                            button.quiet aria-label={ (locale.t(id)) ": " (when) } { (locale.t(id)) }
+    Ok(html! {
+        @if !all.is_empty() {
+            section #invitations {
+                h2 { (locale.t("invitations")) }
+                ul.meetings {
+                    @for invitation in next {
+                        @let details = &invitation.shown.details;
+                        @let booking = &invitation.shown.details.booking;
+                        @let when = ctx.interval(booking.interval, &details.time_zone);
+                        @let series = booking
+                            .recurring_event()
+                            .map(|id| (id, dates(id)))
+                            .filter(|(_, count)| *count > 1);
+                        li {
+                            div.user-text {
+                                strong { (when) }
+                                " · " (details.desk_label)
+                                @if booking.is_pending() {
+                                    " "
+                                    span.tag.partly { (locale.t("status-pending")) }
+                                }
+                                (crate::bookings::unavailable_tag(ctx, booking))
+                                div.fine {
+                                    (Vec::from_iter(
+                                        details
+                                            .title
+                                            .iter()
+                                            .map(ToString::to_string)
+                                            .chain(invitation.organiser.clone()),
+                                    )
+                                    .join(" · "))
+                                }
+                                @if let Some((_, count)) = series {
+                                    div.fine {
+                                        (locale.t_with(
+                                            "invitation-dates",
+                                            &[("count", count.into())],
+                                        ))
+                                    }
+                                }
+                                @if invitation.has_accepted {
+                                    div.fine { (locale.t("invitation-accepted")) }
+                                }
+                                a.fine href={ "/bookings/" (booking.id) "/calendar.ics" } download {
+                                    (locale.t("add-to-calendar"))
+                                }
+                            }
+                            div.actions {
+                                @let button = |action: &str, id: &str, series: Option<SeriesId>| html! {
+                                    form method="post"
+                                        action={ "/bookings/" (booking.id) "/" (action) } data-send
+                                    {
+                                        (ctx.hidden_fields())
+                                        @if let Some(series) = series {
+                                            input type="hidden" name="series" value=(series);
+                                        }
+                                        button.quiet aria-label={ (locale.t(id)) ": " (when) } {
+                                            (locale.t(id))
+                                        }
+                                    }
+                                };
+                                @if !invitation.has_accepted
+                                    && ctx.service().is_enabled(gate::HAS_ATTENDEE_REPLIES)
+                                {
+                                    (button(
+                                        "accept",
+                                        if series.is_some() { "accept-all" } else { "accept" },
+                                        series.map(|(id, _)| id),
+                                    ))
+                                }
+                                (button("decline", "decline", None))
+                                @if let Some((id, _)) = series {
+                                    (button("decline", "decline-all", Some(id)))
+                                }
+                            }
                         }
-                    };
-                    @if !invitation.has_accepted && ctx.service().is_enabled(gate::HAS_ATTENDEE_REPLIES) {
-                        (button("accept", if series.is_some() { "accept-all" } else { "accept" }, series.map(|(id, _)| id)))
                     }
-                    (button("decline", "decline", None))
-                    @if let Some((id, _)) = series { (button("decline", "decline-all", Some(id))) }
                 }
             }
-        } }
-    } } })
+        }
+    })
 }
 
 pub(crate) async fn accept(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {

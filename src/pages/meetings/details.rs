@@ -69,17 +69,31 @@ pub(crate) fn description_input(
     problem: Option<&Problem>,
 ) -> Markup {
     let wrong = problem.iter().flat_map(|it| it.errors()).find(|it| it.pointer == "/description");
-    html! { @if ctx.service().is_enabled(gate::HAS_DESCRIPTIONS) { div {
-        label.field { span { (ctx.locale.t("description-optional")) }
-            textarea name="description" rows="2" aria-invalid=[wrong.map(|_| "true")] { (typed) }
+    html! {
+        @if ctx.service().is_enabled(gate::HAS_DESCRIPTIONS) {
+            div {
+                label.field {
+                    span { (ctx.locale.t("description-optional")) }
+                    textarea name="description" rows="2" aria-invalid=[wrong.map(|_| "true")] {
+                        (typed)
+                    }
+                }
+                @if let Some(error) = wrong {
+                    p.wrong { (crate::shared::errors::field(&ctx.locale, error)) }
+                }
+            }
         }
-        @if let Some(error) = wrong { p.wrong { (crate::shared::errors::field(&ctx.locale, error)) } }
-    } } }
+    }
 }
 
 /// A booking's description, as a row of a description list.
 pub(crate) fn description(ctx: &PageContext, details: &BookingDetails) -> Markup {
-    html! { @if let Some(text) = &details.description { dt { (ctx.locale.t("description")) } dd.who.lines.user-text { (text) } } }
+    html! {
+        @if let Some(text) = &details.description {
+            dt { (ctx.locale.t("description")) }
+            dd.who.lines.user-text { (text) }
+        }
+    }
 }
 
 /// The approved place and answers of a booking that differs from them.
@@ -95,13 +109,17 @@ pub(crate) fn approved(ctx: &PageContext, details: &BookingDetails) -> Markup {
     let answers = Vec::from_iter(
         answers.chain(details.answers.iter().filter(is_new).map(|it| format!("{}: –", it.label))),
     );
-    html! { @if place.is_some() || !answers.is_empty() {
-        dt { (locale.t("approved-as")) }
-        dd.who.user-text {
-            @if let Some((label, it)) = place { div { (label) ", " (ctx.interval(it.interval, &details.time_zone)) } }
-            @for answer in &answers { div { (answer) } }
+    html! {
+        @if place.is_some() || !answers.is_empty() {
+            dt { (locale.t("approved-as")) }
+            dd.who.user-text {
+                @if let Some((label, it)) = place {
+                    div { (label) ", " (ctx.interval(it.interval, &details.time_zone)) }
+                }
+                @for answer in &answers { div { (answer) } }
+            }
         }
-    } }
+    }
 }
 
 /// The button that takes a waiting change back.
@@ -122,9 +140,15 @@ pub(crate) fn take_back(ctx: &PageContext, booking: &Booking) -> Markup {
 pub(crate) fn facts(ctx: &PageContext, details: &BookingDetails) -> Markup {
     html! {
         (description(ctx, details))
-        @for answer in &details.answers { dt.user-text { (answer.label) } dd.who.user-text { (questions::value(&ctx.locale, answer)) } }
+        @for answer in &details.answers {
+            dt.user-text { (answer.label) }
+            dd.who.user-text { (questions::value(&ctx.locale, answer)) }
+        }
         (approved(ctx, details))
-        @if !details.attendees.is_empty() { dt { (ctx.locale.t("attendees")) } dd.who.user-text { (attendees::list(ctx, &details.attendees)) } }
+        @if !details.attendees.is_empty() {
+            dt { (ctx.locale.t("attendees")) }
+            dd.who.user-text { (attendees::list(ctx, &details.attendees)) }
+        }
     }
 }
 

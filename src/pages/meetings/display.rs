@@ -48,8 +48,16 @@ pub(crate) async fn show(ctx: PageContext, headers: HeaderMap) -> PageResult {
     };
     let main = html! {
         div #display {
-            p.banner.stale #display-stale role="alert" hidden[screen.is_some()] { (ctx.locale.t("display-stale")) }
-            div #display-live { @if let Some(screen) = &screen { (live(&ctx, screen)) } @else { h1 { (ctx.locale.t("display")) } } }
+            p.banner.stale #display-stale role="alert" hidden[screen.is_some()] {
+                (ctx.locale.t("display-stale"))
+            }
+            div #display-live {
+                @if let Some(screen) = &screen {
+                    (live(&ctx, screen))
+                } @else {
+                    h1 { (ctx.locale.t("display")) }
+                }
+            }
         }
     };
     let mut response = Page::new(ctx.locale.t("display"), NavItem::Elsewhere, main)
@@ -86,8 +94,13 @@ fn live(ctx: &PageContext, screen: &Screen) -> Markup {
         _ => screen.space.to_string(),
     };
     html! {
-        div.page-head { h1 { (title) } p.clock { (ctx.locale.time(screen.now, &screen.time_zone)) } }
-        div.display-rooms.single[screen.rooms.len() == 1] { @for one in &screen.rooms { (room(ctx, screen, one)) } }
+        div.page-head {
+            h1 { (title) }
+            p.clock { (ctx.locale.time(screen.now, &screen.time_zone)) }
+        }
+        div.display-rooms.single[screen.rooms.len() == 1] {
+            @for one in &screen.rooms { (room(ctx, screen, one)) }
+        }
     }
 }
 
@@ -105,7 +118,8 @@ fn room(ctx: &PageContext, screen: &Screen, room: &RoomNow) -> Markup {
     };
     let about = |it: &DisplayedMeeting| {
         html! {
-            strong { (locale.span(it.interval, zone)) } @if let Some(title) = &it.title { " " span.user-text { (title) } }
+            strong { (locale.span(it.interval, zone)) }
+            @if let Some(title) = &it.title { " " span.user-text { (title) } }
             @if it.is_checked_in { " " span.tag.free { (locale.t("today-arrived")) } }
         }
     };
@@ -125,26 +139,54 @@ fn room(ctx: &PageContext, screen: &Screen, room: &RoomNow) -> Markup {
         section class={ "card " (class) } {
             h2 { @if screen.rooms.len() > 1 { span { (room.desk.label) } } (state) }
             @if let Some(meeting) = running { p { (about(meeting)) } }
-            div.actions { @for action in offered(&room.actions, screen.now) {
-                @let (name, id, at, label) = match action {
-                    DisplayAction::CheckIn(id) => ("check-in", id.to_string(), screen.now, check_in(id)),
-                    DisplayAction::Book(id, at) => ("book", id.to_string(), at, with_time("display-book", at)),
-                    DisplayAction::Extend(id, at) => ("extend", id.to_string(), at, with_time("extend-to", at)),
-                    DisplayAction::End(id, at) => ("end", id.to_string(), at, with_time("display-end", at)),
-                    DisplayAction::Undo(id) => ("undo", id.to_string(), screen.now, locale.t("notice-undo")),
-                };
-                form method="post" action={ (PATH) "/press" } data-send {
-                    (ctx.hidden_fields())
-                    input type="hidden" name="action" value=(name);
-                    input type="hidden" name="id" value=(id);
-                    input type="hidden" name="at" value=(links::instant(at));
-                    button.user-text.main[matches!(name, "check-in" | "book")] { (label) }
+            div.actions {
+                @for action in offered(&room.actions, screen.now) {
+                    @let (name, id, at, label) = match action {
+                        DisplayAction::CheckIn(id) => {
+                            ("check-in", id.to_string(), screen.now, check_in(id))
+                        }
+                        DisplayAction::Book(id, at) => {
+                            ("book", id.to_string(), at, with_time("display-book", at))
+                        }
+                        DisplayAction::Extend(id, at) => {
+                            ("extend", id.to_string(), at, with_time("extend-to", at))
+                        }
+                        DisplayAction::End(id, at) => {
+                            ("end", id.to_string(), at, with_time("display-end", at))
+                        }
+                        DisplayAction::Undo(id) => {
+                            ("undo", id.to_string(), screen.now, locale.t("notice-undo"))
+                        }
+                    };
+                    form method="post" action={ (PATH) "/press" } data-send {
+                        (ctx.hidden_fields())
+                        input type="hidden" name="action" value=(name);
+                        input type="hidden" name="id" value=(id);
+                        input type="hidden" name="at" value=(links::instant(at));
+                        button.user-text.main[matches!(name, "check-in" | "book")] { (label) }
+                    }
                 }
-            } }
-            @if let Some(open) = room.open { (day_bar::show(locale, zone, open, room.meetings.iter().map(|it| it.interval), Some(screen.now))) }
+            }
+            @if let Some(open) = room.open {
+                (day_bar::show(
+                    locale,
+                    zone,
+                    open,
+                    room.meetings.iter().map(|it| it.interval),
+                    Some(screen.now),
+                ))
+            }
             @if !later.is_empty() {
                 h3 { (locale.t("display-next")) }
-                ul { @for meeting in later.iter().take(if room.actions.is_empty() { usize::MAX } else { NEXT_MAX }) { li { (about(meeting)) } } }
+                ul {
+                    @for meeting in later.iter().take(if room.actions.is_empty() {
+                        usize::MAX
+                    } else {
+                        NEXT_MAX
+                    }) {
+                        li { (about(meeting)) }
+                    }
+                }
             }
         }
     }

@@ -106,23 +106,36 @@ async fn page(
                 p { a href=(link(None, String::new())) { (locale.t("back")) } }
             }
         } @else {
-            p.lead { (locale.t_with("request-why", &[("city", locale.city(&all.time_zone).into())])) }
+            p.lead {
+                (locale.t_with("request-why", &[("city", locale.city(&all.time_zone).into())]))
+            }
             form.find-room #request-date method="get" action=(path(space)) {
-                label.field { span { (locale.t("date")) } input type="date" name="date" value=(all.date) min=(all.today) required; }
+                label.field {
+                    span { (locale.t("date")) }
+                    input type="date" name="date" value=(all.date) min=(all.today) required;
+                }
                 button.small { (locale.t("show")) }
-                a.button.small href=(link(dates::plus_days(all.date, 1), String::new())) { (locale.t("day-after")) }
+                a.button.small href=(link(dates::plus_days(all.date, 1), String::new())) {
+                    (locale.t("day-after"))
+                }
             }
             h2 { (locale.date(all.date)) }
-            div.cards { @for room in &all.rooms {
-                section.card {
-                    h3 { (room.desk.label) }
-                    (about(ctx, room, &all.time_zone))
-                    // The button sends the date that the field shows, applied or not.
-                    @if !free_times(room).is_empty() {
-                        button.main form="request-date" name="desk" value=(room.desk.id) aria-label={ (locale.t("request-ask")) ": " (room.desk.label) } { (locale.t("request-ask")) }
+            div.cards {
+                @for room in &all.rooms {
+                    section.card {
+                        h3 { (room.desk.label) }
+                        (about(ctx, room, &all.time_zone))
+                        // The button sends the date that the field shows, applied or not.
+                        @if !free_times(room).is_empty() {
+                            button.main form="request-date" name="desk" value=(room.desk.id)
+                                aria-label={ (locale.t("request-ask")) ": " (room.desk.label) }
+                            {
+                                (locale.t("request-ask"))
+                            }
+                        }
                     }
                 }
-            } }
+            }
         }
     };
     let status = sent.and_then(|(_, problem)| Some(problem?.code().status())).unwrap_or_default();
@@ -176,11 +189,25 @@ fn request_form(
             div #request-day data-part {
                 (about(ctx, room, &all.time_zone))
                 div.day-choices {
-                    (choice("starts_at", &locale.t("from"), free.clone().map(|it| time(it.starts())), &chosen("starts_at", from)))
-                    (choice("ends_at", &locale.t("to"), free.map(|it| time(it.ends())), &chosen("ends_at", to)))
+                    (choice(
+                        "starts_at",
+                        &locale.t("from"),
+                        free.clone().map(|it| time(it.starts())),
+                        &chosen("starts_at", from),
+                    ))
+                    (choice(
+                        "ends_at",
+                        &locale.t("to"),
+                        free.map(|it| time(it.ends())),
+                        &chosen("ends_at", to),
+                    ))
                 }
             }
-            @if problem.is_some_and(|it| it.errors().iter().any(|error| error.pointer == "/ends_at")) { p.wrong { (locale.t("request-end-first")) } }
+            @if problem
+                .is_some_and(|it| it.errors().iter().any(|error| error.pointer == "/ends_at"))
+            {
+                p.wrong { (locale.t("request-end-first")) }
+            }
             (input("name", "text"))
             (input("email", "email"))
             (questions::inputs(ctx, &room.questions, true, &given, problem))
@@ -261,7 +288,12 @@ pub(crate) async fn state(ctx: PageContext, RawQuery(query): RawQuery) -> PageRe
             }
         }
     };
-    let when = |interval, zone: &TimeZoneName| html! { dt { (locale.t("when")) } dd { strong { (locale.interval(interval, zone, None)) } " (" (locale.city(zone)) ")" } };
+    let when = |interval, zone: &TimeZoneName| {
+        html! {
+            dt { (locale.t("when")) }
+            dd { strong { (locale.interval(interval, zone, None)) } " (" (locale.city(zone)) ")" }
+        }
+    };
     let (title, main) = match ctx.service().request_state(&token).await? {
         RequestState::Unconfirmed { room, interval, time_zone } => (
             "request-confirm",
@@ -284,11 +316,17 @@ pub(crate) async fn state(ctx: PageContext, RawQuery(query): RawQuery) -> PageRe
                 status_id(booking.approval.get(), shown.status),
                 html! {
                     h1 { (all.desk_label) }
-                    dl.facts { (when(booking.interval, &all.time_zone)) (details::facts(&ctx, all)) }
+                    dl.facts {
+                        (when(booking.interval, &all.time_zone)) (details::facts(&ctx, all))
+                    }
                     @if booking.is_pending() { p { (locale.t("pending-why")) } }
                     @if let Some(notice) = &all.notice { p.alert.user-text { (notice) } }
-                    @if booking.checked_in_at.is_some() { p.banner.done role="status" { (locale.t("attendance-arrived")) } }
-                    @else if may_check_in { (button("/requests/check-in", "check-in")) }
+                    @if booking.checked_in_at.is_some() {
+                        p.banner.done role="status" { (locale.t("attendance-arrived")) }
+                    }
+                    @else if may_check_in {
+                        (button("/requests/check-in", "check-in"))
+                    }
                     @if is_upcoming { (button("/requests/withdraw", "request-withdraw")) }
                 },
             )

@@ -114,7 +114,13 @@ pub(crate) fn inputs(
     given: &GivenAnswers,
     problem: Option<&Problem>,
 ) -> Markup {
-    html! { @for question in questions { div.user-text { (input(ctx, question, is_strict, given.get(question.key.as_str()), problem)) } } }
+    html! {
+        @for question in questions {
+            div.user-text {
+                (input(ctx, question, is_strict, given.get(question.key.as_str()), problem))
+            }
+        }
+    }
 }
 
 fn input(
@@ -138,14 +144,21 @@ fn input(
         html! { @if let Some(error) = wrong { p.wrong { (errors::field(&ctx.locale, error)) } } };
     match question.kind {
         QuestionKind::Checkbox => html! {
-            label.check { input type="checkbox" name=(name) value="yes" required[required] checked[!value.is_empty()]; span { (question.label) } }
+            label.check {
+                input type="checkbox" name=(name) value="yes" required[required]
+                    checked[!value.is_empty()];
+                span { (question.label) }
+            }
             (wrong)
         },
         QuestionKind::Choice => html! {
-            label.field { span { (label) }
+            label.field {
+                span { (label) }
                 select name=(name) required[required] {
                     option value="" { "–" }
-                    @for option in &question.options { option selected[option.as_str() == value] { (option) } }
+                    @for option in &question.options {
+                        option selected[option.as_str() == value] { (option) }
+                    }
                 }
             }
             (wrong)
@@ -169,7 +182,14 @@ pub(crate) fn value(locale: &Locale, answer: &Answer) -> String {
 
 /// The answers in one line of a staff's list.
 pub(crate) fn line(locale: &Locale, answers: &[Answer]) -> Markup {
-    html! { @if !answers.is_empty() {
-        div.fine { (Vec::from_iter(answers.iter().map(|it| format!("{}: {}", it.label, value(locale, it)))).join(" · ")) }
-    } }
+    html! {
+        @if !answers.is_empty() {
+            div.fine {
+                (Vec::from_iter(
+                    answers.iter().map(|it| format!("{}: {}", it.label, value(locale, it))),
+                )
+                .join(" · "))
+            }
+        }
+    }
 }

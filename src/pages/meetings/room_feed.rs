@@ -27,7 +27,11 @@ fn desk_id(text: &str) -> Result<DeskId, Failure> {
 }
 
 pub(crate) fn link(ctx: &PageContext, desk: DeskId) -> Markup {
-    html! { @if ctx.service().is_enabled(gate::HAS_ROOM_FEEDS) { p { a href=(path(desk)) { (ctx.locale.t("room-feed")) } } } }
+    html! {
+        @if ctx.service().is_enabled(gate::HAS_ROOM_FEEDS) {
+            p { a href=(path(desk)) { (ctx.locale.t("room-feed")) } }
+        }
+    }
 }
 
 /// Links to the rooms that the visitor has subscribed to.
@@ -53,21 +57,32 @@ async fn page(ctx: &PageContext, id: DeskId, address: Option<&str>) -> PageResul
         ctx.service().desk_with_space(ctx.viewer(), id).await?.ok_or(Failure::NotFound("desk"))?;
     let rooms =
         read(|consistency| ctx.service().room_feeds(&caller, consistency)).await?.indexed.value;
-    let main = html! { section.narrow {
-        p.eyebrow { (locale.t("calendar")) }
-        h1.user-text { (desk.label) }
-        p { (locale.t("room-feed-why")) }
-        @if let Some(address) = address {
-            label.field { span { (locale.t("calendar-address")) } input type="text" readonly value=(address); }
-            p { (locale.t("room-feed-secret")) }
-        }
-        div.actions {
-            form method="post" action=(path(id)) { (ctx.hidden_fields()) button { (locale.t("calendar-open")) } }
-            @if rooms.iter().any(|it| it.id == id) {
-                form method="post" action={ (path(id)) "/close" } { (ctx.hidden_fields()) button.quiet { (locale.t("calendar-close")) } }
+    let main = html! {
+        section.narrow {
+            p.eyebrow { (locale.t("calendar")) }
+            h1.user-text { (desk.label) }
+            p { (locale.t("room-feed-why")) }
+            @if let Some(address) = address {
+                label.field {
+                    span { (locale.t("calendar-address")) }
+                    input type="text" readonly value=(address);
+                }
+                p { (locale.t("room-feed-secret")) }
+            }
+            div.actions {
+                form method="post" action=(path(id)) {
+                    (ctx.hidden_fields())
+                    button { (locale.t("calendar-open")) }
+                }
+                @if rooms.iter().any(|it| it.id == id) {
+                    form method="post" action={ (path(id)) "/close" } {
+                        (ctx.hidden_fields())
+                        button.quiet { (locale.t("calendar-close")) }
+                    }
+                }
             }
         }
-    } };
+    };
     Ok(Page::new(locale.t("calendar"), NavItem::Bookings, main).once(address.is_some()).show(ctx))
 }
 

@@ -92,27 +92,51 @@ pub(crate) fn offer(ctx: &PageContext, day: &Day) -> Markup {
     let sizes = (1..=largest)
         .filter(|it| *it <= 12 || it.is_multiple_of(5) || *it == largest)
         .map(|it| (it.to_string(), it.to_string()));
-    html! { @if rooms(day).next().is_some() { section.offer {
-        div.offer-head { h2 { (details.name) } }
-        ul.offers { @for (room, time) in free.iter().take(TRIED).filter(can_book).take(OFFERED) {
-            li { a.offer-desk.of-room href=(sheet(day, room, *time)) {
-                strong.user-text { (room.label) }
-                span { (ctx.interval(*time, &details.time_zone)) @if let Some(capacity) = crate::spaces::capacity(locale, room) { " · " (capacity) } }
-                em { (locale.t("book")) }
-            } }
-        } }
-        div.find-room {
-            @if !starts.is_empty() {
-                form method="get" action={ "/spaces/" (details.slug) "/room" } aria-label={ (locale.t("room-find")) ": " (details.name) } {
-                    (choice("people", &locale.t("room-for"), sizes, &USUAL_PEOPLE.to_string()))
-                    label.field { span { (locale.t("date")) } input type="date" name="date" value=(day.date) min=(day.today) required; }
-                    (choice("at", &locale.t("from"), times, ""))
-                    button.small { (locale.t("room-find")) }
+    html! {
+        @if rooms(day).next().is_some() {
+            section.offer {
+                div.offer-head { h2 { (details.name) } }
+                ul.offers {
+                    @for (room, time) in free.iter().take(TRIED).filter(can_book).take(OFFERED) {
+                        li {
+                            a.offer-desk.of-room href=(sheet(day, room, *time)) {
+                                strong.user-text { (room.label) }
+                                span {
+                                    (ctx.interval(*time, &details.time_zone))
+                                    @if let Some(capacity) = crate::spaces::capacity(locale, room) {
+                                        " · " (capacity)
+                                    }
+                                }
+                                em { (locale.t("book")) }
+                            }
+                        }
+                    }
                 }
+                div.find-room {
+                    @if !starts.is_empty() {
+                        form method="get" action={ "/spaces/" (details.slug) "/room" }
+                            aria-label={ (locale.t("room-find")) ": " (details.name) }
+                        {
+                            (choice(
+                                "people",
+                                &locale.t("room-for"),
+                                sizes,
+                                &USUAL_PEOPLE.to_string(),
+                            ))
+                            label.field {
+                                span { (locale.t("date")) }
+                                input type="date" name="date" value=(day.date) min=(day.today)
+                                    required;
+                            }
+                            (choice("at", &locale.t("from"), times, ""))
+                            button.small { (locale.t("room-find")) }
+                        }
+                    }
+                }
+                p { a.button href=(calendar(day)) { (icon("calendar")) (locale.t("calendar")) } }
             }
         }
-        p { a.button href=(calendar(day)) { (icon("calendar")) (locale.t("calendar")) } }
-    } } }
+    }
 }
 
 /// The time from the slot of `at` on that a room is free, up to the usual length or the shortest that its rules allow.

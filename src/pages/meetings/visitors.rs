@@ -61,40 +61,82 @@ async fn page(ctx: &PageContext, space: &Space, sent: Option<(&Form, &Problem)>)
     let typed = |name: &str| sent.map(|(form, _)| form.text(name));
     let input = |name, label, kind, usual: String| {
         let value = typed(name).unwrap_or(usual);
-        html! { div { (Input { name, label: locale.t(label), kind, complete: "off", value, hint: None, required: name != "email" }.show(ctx, problem)) } }
-    };
-    let main = html! { section.narrow {
-        p.eyebrow { (space.details.name) }
-        h1 { (locale.t("visitor-expect")) }
-        p.lead { (locale.t("visitor-why")) }
-        (alert(ctx, problem))
-        form.stack method="post" action=(path(space)) data-send {
-            (ctx.hidden_fields())
-            (input("name", "name", "text", String::new()))
-            (input("email", "visitor-email", "email", String::new()))
-            div.day-choices { (input("date", "date", "date", today.to_string())) (input("expected_at", "visitor-time", "time", String::new())) }
-            @if caller.manages(space.id) {
-                (Picker { name: "host", label: locale.t("host"), value: &typed("host").unwrap_or_default(), required: false }.show(ctx, problem))
+        html! {
+            div {
+                (Input {
+                    name,
+                    label: locale.t(label),
+                    kind,
+                    complete: "off",
+                    value,
+                    hint: None,
+                    required: name != "email",
+                }
+                .show(ctx, problem))
             }
-            button.main { (locale.t("visitor-add")) }
         }
-        @if !found.indexed.value.is_empty() {
-            h2 { (locale.t("visitors")) }
-            ul.meetings { @for shown in found.indexed.value.iter().take(LISTED_MAX) {
-                @let visitor = &shown.visitor;
-                li {
-                    div.user-text {
-                        strong { (visitor.person.name) } @if visitor.arrived_at.is_some() { " " span.tag.free { (locale.t("today-arrived")) } }
-                        div.fine { (locale.near_date(dates::local_date(visitor.expected_at, zone), today)) ", " (locale.time(visitor.expected_at, zone)) }
+    };
+    let main = html! {
+        section.narrow {
+            p.eyebrow { (space.details.name) }
+            h1 { (locale.t("visitor-expect")) }
+            p.lead { (locale.t("visitor-why")) }
+            (alert(ctx, problem))
+            form.stack method="post" action=(path(space)) data-send {
+                (ctx.hidden_fields())
+                (input("name", "name", "text", String::new()))
+                (input("email", "visitor-email", "email", String::new()))
+                div.day-choices {
+                    (input("date", "date", "date", today.to_string()))
+                    (input("expected_at", "visitor-time", "time", String::new()))
+                }
+                @if caller.manages(space.id) {
+                    (Picker {
+                        name: "host",
+                        label: locale.t("host"),
+                        value: &typed("host").unwrap_or_default(),
+                        required: false,
                     }
-                    form method="post" action={ "/visitors/" (visitor.id) "/remove" } data-send {
-                        (ctx.hidden_fields())
-                        button.quiet aria-label={ (locale.t("remove-do")) ": " (visitor.person.name) } { (locale.t("remove-do")) }
+                    .show(ctx, problem))
+                }
+                button.main { (locale.t("visitor-add")) }
+            }
+            @if !found.indexed.value.is_empty() {
+                h2 { (locale.t("visitors")) }
+                ul.meetings {
+                    @for shown in found.indexed.value.iter().take(LISTED_MAX) {
+                        @let visitor = &shown.visitor;
+                        li {
+                            div.user-text {
+                                strong { (visitor.person.name) }
+                                @if visitor.arrived_at.is_some() {
+                                    " "
+                                    span.tag.free { (locale.t("today-arrived")) }
+                                }
+                                div.fine {
+                                    (locale.near_date(
+                                        dates::local_date(visitor.expected_at, zone),
+                                        today,
+                                    ))
+                                    ", " (locale.time(visitor.expected_at, zone))
+                                }
+                            }
+                            form method="post" action={ "/visitors/" (visitor.id) "/remove" }
+                                data-send
+                            {
+                                (ctx.hidden_fields())
+                                button.quiet
+                                    aria-label={ (locale.t("remove-do")) ": " (visitor.person.name) }
+                                {
+                                    (locale.t("remove-do"))
+                                }
+                            }
+                        }
                     }
                 }
-            } }
+            }
         }
-    } };
+    };
     let status = problem.map(|it| it.code().status()).unwrap_or_default();
     ctx.set_return_page(&path(space));
     Ok(Page::new(locale.t("visitor-expect"), NavItem::Bookings, main)

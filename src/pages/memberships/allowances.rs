@@ -66,7 +66,12 @@ pub(crate) fn overage_tag(locale: &Locale, unit: Unit, overage: impl Into<u64>) 
     let overage = overage.into();
     html! {
         @if overage > 0 {
-            span.tag.bad { (locale.t_with("allowance-over", &[("amount", quantity(locale, unit, overage).into())])) }
+            span.tag.bad {
+                (locale.t_with(
+                    "allowance-over",
+                    &[("amount", quantity(locale, unit, overage).into())],
+                ))
+            }
         }
     }
 }
@@ -74,20 +79,39 @@ pub(crate) fn overage_tag(locale: &Locale, unit: Unit, overage: impl Into<u64>) 
 /// Each allowance with a bar of what is left.
 pub(crate) fn balances(locale: &Locale, balances: &[Balance]) -> Markup {
     html! {
-        @if !balances.is_empty() { ul.balances { @for balance in balances {
-            @let allowance = &balance.allowance;
-            @let name = kinds(locale, balance.allowance.kinds);
-            li data-source=(balance.source.name()) {
-                span {
-                    strong { (name) } " " span.fine { (locale.t(&format!("allowance-of-{}", balance.source.name())))
-                    @if let Some(last) = balance.expires_on { ", " (locale.t_with("pass-until", &[("date", locale.short_date(last).into())])) } }
-                }
-                span { (left(locale, balance)) " " (overage_tag(locale, allowance.unit, balance.overage)) }
-                @if let (Some(left), Some(all @ 1..)) = (balance.left(), allowance.quantity()) {
-                    meter max=(all) value=(left) aria-label=(name) {}
+        @if !balances.is_empty() {
+            ul.balances {
+                @for balance in balances {
+                    @let allowance = &balance.allowance;
+                    @let name = kinds(locale, balance.allowance.kinds);
+                    li data-source=(balance.source.name()) {
+                        span {
+                            strong { (name) }
+                            " "
+                            span.fine {
+                                (locale.t(&format!("allowance-of-{}", balance.source.name())))
+                                @if let Some(last) = balance.expires_on {
+                                    ", "
+                                    (locale.t_with(
+                                        "pass-until",
+                                        &[("date", locale.short_date(last).into())],
+                                    ))
+                                }
+                            }
+                        }
+                        span {
+                            (left(locale, balance)) " "
+                            (overage_tag(locale, allowance.unit, balance.overage))
+                        }
+                        @if let (Some(left), Some(all @ 1..)) =
+                            (balance.left(), allowance.quantity())
+                        {
+                            meter max=(all) value=(left) aria-label=(name) {}
+                        }
+                    }
                 }
             }
-        } } }
+        }
     }
 }
 
@@ -117,7 +141,9 @@ pub(crate) fn uses(locale: &Locale, uses: &[AllowanceUse]) -> Markup {
     };
     html! {
         @if !uses.is_empty() {
-            div.banner.uses.overage[has_overage(uses)] #uses { div { @for used in uses { p { (sentence(used)) } } } }
+            div.banner.uses.overage[has_overage(uses)] #uses {
+                div { @for used in uses { p { (sentence(used)) } } }
+            }
         }
     }
 }

@@ -71,10 +71,23 @@ pub(super) fn card(
             @if let Some((taken, name)) = refused.and_then(|refused| refused.in_the_way.clone()) {
                 @let name = name.unwrap_or_else(|| locale.t("take-back-somebody"));
                 div.alert.user-text role="alert" {
-                    strong { (locale.t_with("take-back-booked", &[("name", name.into()), ("when", ctx.interval(taken, &own.space.details.time_zone).into())])) }
+                    strong {
+                        (locale.t_with(
+                            "take-back-booked",
+                            &[
+                                ("name", name.into()),
+                                (
+                                    "when",
+                                    ctx.interval(taken, &own.space.details.time_zone).into(),
+                                ),
+                            ],
+                        ))
+                    }
                     p { (locale.t("take-back-others")) }
                 }
-            } @else { (alert(ctx, problem.filter(|problem| problem.code() != Code::InvalidFields))) }
+            } @else {
+                (alert(ctx, problem.filter(|problem| problem.code() != Code::InvalidFields)))
+            }
             @for release in &own.releases { (release_row(ctx, own, *release)) }
             form.stack method="post" action={ "/desks/" (desk) "/release" } data-send {
                 (ctx.hidden_fields())
@@ -110,7 +123,9 @@ fn release_row(ctx: &PageContext, own: &AssignedDesk, release: Interval) -> Mark
             input type="hidden" name="from" value=(show_utc(release.starts()));
             input type="hidden" name="until" value=(show_utc(release.ends()));
             span { span.tag.free { (locale.t("release-tag")) } " " (when) }
-            button.small aria-label={ (locale.t("take-back")) ": " (when) } { (locale.t("take-back")) }
+            button.small aria-label={ (locale.t("take-back")) ": " (when) } {
+                (locale.t("take-back"))
+            }
         }
     }
 }

@@ -26,7 +26,12 @@ pub(crate) fn names_kept(ctx: &PageContext) -> Markup {
 
 pub(crate) fn overage(locale: &Locale, overage: Overage) -> Markup {
     let parts = [(Unit::Days, overage.days), (Unit::Hours, overage.minutes)];
-    html! { @for (unit, over) in parts.into_iter().filter(|(_, over)| *over > 0) { span.tag.bad { "+" (quantity(locale, unit, over)) } " " } }
+    html! {
+        @for (unit, over) in parts.into_iter().filter(|(_, over)| *over > 0) {
+            span.tag.bad { "+" (quantity(locale, unit, over)) }
+            " "
+        }
+    }
 }
 
 fn amount(locale: &Locale, line: &Line, of: i64) -> String {
@@ -79,13 +84,21 @@ pub(crate) fn own<'a>(locale: &Locale, lines: impl IntoIterator<Item = &'a Line>
             && (!matches!(it.item, Item::Plan | Item::Team) || it.from.or(it.until).is_some())
     };
     html! {
-        @for line in lines.into_iter().filter(is_shown) { div.user-text data-item=(line.item.name()) {
-            (subject(locale, line))
-            @if line.unit.is_some() && !matches!(line.item, Item::PassGiven(_)) { ": " (amount(locale, line, line.used)) }
-            @if matches!(line.item, Item::PlanAllowance | Item::TeamAllowance) { " / " (limit(locale, line)) }
-            @if matches!(line.item, Item::TeamShare(_)) { " " (overage(locale, Overage::of([line]))) }
-            (dates(locale, line))
-        } }
+        @for line in lines.into_iter().filter(is_shown) {
+            div.user-text data-item=(line.item.name()) {
+                (subject(locale, line))
+                @if line.unit.is_some() && !matches!(line.item, Item::PassGiven(_)) {
+                    ": " (amount(locale, line, line.used))
+                }
+                @if matches!(line.item, Item::PlanAllowance | Item::TeamAllowance) {
+                    " / " (limit(locale, line))
+                }
+                @if matches!(line.item, Item::TeamShare(_)) {
+                    " " (overage(locale, Overage::of([line])))
+                }
+                (dates(locale, line))
+            }
+        }
     }
 }
 
@@ -106,24 +119,46 @@ pub(crate) fn corrections<'a>(
     };
     let title = locale.t("statement-corrections");
     html! {
-        @if !all.is_empty() { section #corrections {
-            h2 { (title) }
-            div.scroll tabindex="0" role="region" aria-label=(title) { table.dense.statement {
-                thead { tr { @for id in ["statement-payer", "usage-month", "statement-item", "statement-used", "statement-overage"] { th scope="col" { (locale.t(id)) } } } }
-                tbody { @for (entry, month, line) in all { tr {
-                    th scope="row" { (payer(entry)) }
-                    td { (month_name(locale, month)) }
-                    td.user-text { (subject(locale, line)) }
-                    td { (signed(line, line.used)) }
-                    td { (signed(line, line.overage)) }
-                } } }
-            } }
-        } }
+        @if !all.is_empty() {
+            section #corrections {
+                h2 { (title) }
+                div.scroll tabindex="0" role="region" aria-label=(title) {
+                    table.dense.statement {
+                        thead {
+                            tr {
+                                @for id in [
+                                    "statement-payer",
+                                    "usage-month",
+                                    "statement-item",
+                                    "statement-used",
+                                    "statement-overage",
+                                ] {
+                                    th scope="col" { (locale.t(id)) }
+                                }
+                            }
+                        }
+                        tbody {
+                            @for (entry, month, line) in all {
+                                tr {
+                                    th scope="row" { (payer(entry)) }
+                                    td { (month_name(locale, month)) }
+                                    td.user-text { (subject(locale, line)) }
+                                    td { (signed(line, line.used)) }
+                                    td { (signed(line, line.overage)) }
+                                }
+                            }
+                        }
+                    }
+                }
+            }
+        }
     }
 }
 
 pub(crate) fn closed_tag(locale: &Locale, statement: &Statement) -> Markup {
-    html! { @if statement.closed_at.is_some() { span.tag #closed { (locale.t("statement-closed")) } } }
+    html! {
+        @if statement.closed_at.is_some() { span.tag #closed { (locale.t("statement-closed")) } }
+    }
 }
 
 /// One payer's part of a statement, with its corrections.
@@ -134,16 +169,27 @@ pub(crate) fn card(
 ) -> Markup {
     html! {
         section.card.stack #statement {
-            h2 { (locale.t("statement-own")) ": " (month_name(locale, statement.month)) " " (closed_tag(locale, statement)) }
-            @if let Some(PayerStatement { figures, .. }) = entry.filter(|it| !it.figures.lines.is_empty()) {
+            h2 {
+                (locale.t("statement-own")) ": " (month_name(locale, statement.month)) " "
+                (closed_tag(locale, statement))
+            }
+            @if let Some(PayerStatement { figures, .. }) =
+                entry.filter(|it| !it.figures.lines.is_empty())
+            {
                 div {
                     @if let Some(plan) = &figures.plan { p.user-text { strong { (plan) } } }
                     (own(locale, &figures.lines))
                     @let over = Overage::of(figures.invoiced());
-                    @if !over.is_none() { p { (locale.t("statement-overage")) ": " (overage(locale, over)) } }
+                    @if !over.is_none() {
+                        p { (locale.t("statement-overage")) ": " (overage(locale, over)) }
+                    }
                 }
-            } @else { p { (locale.t("statement-nothing")) } }
+            } @else {
+                p { (locale.t("statement-nothing")) }
+            }
         }
-        (corrections(locale, entry.into_iter(), |it| html! { span.user-text { (name_or_erased(locale, it.name())) } }))
+        (corrections(locale, entry.into_iter(), |it| html! {
+            span.user-text { (name_or_erased(locale, it.name())) }
+        }))
     }
 }

@@ -72,7 +72,10 @@ async fn page(
         h1 { (locale.t("membership")) }
         @if let Some(done) = done { div.banner.done role="status" { strong { (locale.t(done)) } } }
         div.cards {
-            @for month in [allowance, &next].into_iter().filter(|it| !it.balances.is_empty() || it.left_ms().is_some()) {
+            @for month in [allowance, &next]
+                .into_iter()
+                .filter(|it| !it.balances.is_empty() || it.left_ms().is_some())
+            {
                 section.card data-month=(month.month) {
                     h2 { (month_name(locale, month.month)) }
                     (allowances::balances(locale, &month.balances))
@@ -89,7 +92,9 @@ async fn page(
                 }
                 @if let Some(next) = next_plan(locale, allowance) { p { (next) } }
                 @if let Some(next) = next_team(locale, allowance) { p.user-text { (next) } }
-                @if let Some(team) = &allowance.team { p { (locale.t("team")) ": " a.user-text href=(team::PATH) { (team) } } }
+                @if let Some(team) = &allowance.team {
+                    p { (locale.t("team")) ": " a.user-text href=(team::PATH) { (team) } }
+                }
             }
             @for desk in &desks { (desks::card(ctx, desk, refused)) }
         }
@@ -124,23 +129,46 @@ pub(crate) async fn summary(ctx: &PageContext, month: Option<Month>) -> Result<M
     let balances = Vec::from_iter(balances.cloned());
     Ok(html! {
         @for (_, team) in invitations.iter().take(1).filter(|_| allowance.team.is_none()) {
-            div.banner { p.user-text { (locale.t_with("team-invited", &[("team", team.to_string().into())])) } a.button.small href=(team::PATH) { (locale.t("team-answer")) } }
+            div.banner {
+                p.user-text {
+                    (locale.t_with("team-invited", &[("team", team.to_string().into())]))
+                }
+                a.button.small href=(team::PATH) { (locale.t("team-answer")) }
+            }
         }
-        @if allowance.plan.is_some() || allowance.team.is_some() || !allowance.balances.is_empty() || !desks.is_empty() {
+        @if allowance.plan.is_some()
+            || allowance.team.is_some()
+            || !allowance.balances.is_empty()
+            || !desks.is_empty()
+        {
             div.banner.meters data-membership {
                 div {
                     @if let Some(plan) = &allowance.plan { p { strong.user-text { (plan.name) } } }
-                    @if let (Some(left), Some(hours)) = (allowance.left_ms(), allowance.plan.as_ref().and_then(|it| it.hours_per_month)) {
-                        ul.balances { li {
-                            span { (hours_left(locale, &allowance).unwrap_or_default()) }
-                            meter max=(u64::from(hours) * 60) value=(left / 60_000) aria-label=(locale.t("membership-hours")) {}
-                        } }
+                    @if let (Some(left), Some(hours)) = (
+                        allowance.left_ms(),
+                        allowance.plan.as_ref().and_then(|it| it.hours_per_month),
+                    ) {
+                        ul.balances {
+                            li {
+                                span { (hours_left(locale, &allowance).unwrap_or_default()) }
+                                meter max=(u64::from(hours) * 60) value=(left / 60_000)
+                                    aria-label=(locale.t("membership-hours"))
+                                {}
+                            }
+                        }
                     }
-                    @if !balances.is_empty() { @if allowance.left_ms().is_none() { p.fine { (month_name(locale, allowance.month)) } } (allowances::balances(locale, &balances)) }
+                    @if !balances.is_empty() {
+                        @if allowance.left_ms().is_none() {
+                            p.fine { (month_name(locale, allowance.month)) }
+                        }
+                        (allowances::balances(locale, &balances))
+                    }
                     @for own in &desks { p { (desks::title(locale, own)) } }
                 }
                 a.button.small href="/membership" { (locale.t("membership")) }
-                @if allowance.team.is_some() { a.button.small href=(team::PATH) { (locale.t("team")) } }
+                @if allowance.team.is_some() {
+                    a.button.small href=(team::PATH) { (locale.t("team")) }
+                }
             }
         }
     })
@@ -181,7 +209,11 @@ pub(crate) fn month_links(locale: &Locale, url: &str, month: Month) -> Markup {
     html! {
         nav.tabs aria-label=(locale.t("usage-month")) {
             @for other in month.previous().into_iter().chain([month, month.next()]) {
-                a href=(links::replacing(url, "month", Some(&other.to_string()))) aria-current=[(other == month).then_some("true")] { (month_name(locale, other)) }
+                a href=(links::replacing(url, "month", Some(&other.to_string())))
+                    aria-current=[(other == month).then_some("true")]
+                {
+                    (month_name(locale, other))
+                }
             }
         }
     }
@@ -254,16 +286,27 @@ pub(crate) fn terms(locale: &Locale, plan: &MembershipPlan, places: &[SpaceWithH
     let hours = plan.hours_per_month.map(|hours| hours.to_string());
     html! {
         dl.facts {
-            dt { (locale.t("membership-spaces")) } dd { (list(plan.spaces.is_empty(), spaces.collect())) }
-            dt { (locale.t("membership-zones")) } dd { (list(plan.zones.is_empty(), zones.collect())) }
-            dt { (locale.t("membership-kinds")) } dd { (list(plan.kinds.is_empty(), kinds.collect())) }
+            dt { (locale.t("membership-spaces")) }
+            dd { (list(plan.spaces.is_empty(), spaces.collect())) }
+            dt { (locale.t("membership-zones")) }
+            dd { (list(plan.zones.is_empty(), zones.collect())) }
+            dt { (locale.t("membership-kinds")) }
+            dd { (list(plan.kinds.is_empty(), kinds.collect())) }
             @if !plan.allowances().is_empty() {
                 dt { (locale.t("allowances-monthly")) }
-                dd { @for allowance in plan.allowances() { div { (allowances::describe(locale, allowance)) } } }
+                dd {
+                    @for allowance in plan.allowances() {
+                        div { (allowances::describe(locale, allowance)) }
+                    }
+                }
             }
-            @if plan.charges_guests.is_some() { dt { (locale.t("usage-guests")) } dd { (locale.t("allowance-guests-charged")) } }
+            @if plan.charges_guests.is_some() {
+                dt { (locale.t("usage-guests")) }
+                dd { (locale.t("allowance-guests-charged")) }
+            }
             @if hours.is_some() || plan.allowances().is_empty() {
-                dt { (locale.t("membership-hours")) } dd { (hours.unwrap_or_else(|| locale.t("membership-unlimited"))) }
+                dt { (locale.t("membership-hours")) }
+                dd { (hours.unwrap_or_else(|| locale.t("membership-unlimited"))) }
             }
         }
     }

@@ -37,13 +37,25 @@ pub(crate) fn undo_field(ctx: &PageContext) -> (&'static str, String) {
 
 fn past(locale: &Locale, past: &Past, other: &Past) -> Markup {
     html! {
-        @if past.plan != other.plan { div.user-text { strong { (past.plan.clone().unwrap_or_else(|| locale.t("membership-no-plan"))) } } }
-        @for ((key, is_overage), amount) in &past.charges { div {
-            @let source = locale.t(&format!("allowance-of-{}", key.source.name()));
-            (kinds(locale, key.kinds)) ": " (quantity(locale, key.unit, *amount)) " "
-            @if *is_overage { span.tag.bad { (locale.t("statement-overage")) " (" (source) ")" } } @else { span.tag.free { (source) } }
-        } }
-        @if past.charges.is_empty() && !other.charges.is_empty() { div { (locale.t("terms-not-charged")) } }
+        @if past.plan != other.plan {
+            div.user-text {
+                strong { (past.plan.clone().unwrap_or_else(|| locale.t("membership-no-plan"))) }
+            }
+        }
+        @for ((key, is_overage), amount) in &past.charges {
+            div {
+                @let source = locale.t(&format!("allowance-of-{}", key.source.name()));
+                (kinds(locale, key.kinds)) ": " (quantity(locale, key.unit, *amount)) " "
+                @if *is_overage {
+                    span.tag.bad { (locale.t("statement-overage")) " (" (source) ")" }
+                } @else {
+                    span.tag.free { (source) }
+                }
+            }
+        }
+        @if past.charges.is_empty() && !other.charges.is_empty() {
+            div { (locale.t("terms-not-charged")) }
+        }
     }
 }
 
@@ -56,20 +68,42 @@ pub(crate) fn warning(ctx: &PageContext, form: &Form, effects: &Effects) -> Resp
         section.narrow #new-terms {
             h1 { (title) }
             p { (with_month("terms-why", effects.month)) }
-            @if !effects.members.is_empty() { div.scroll tabindex="0" role="region" aria-label=(title) { table.dense {
-                thead { tr { @for id in ["role-member", "terms-before", "terms-after"] { th scope="col" { (locale.t(id)) } } } }
-                tbody { @for it in &effects.members { tr {
-                    th.user-text scope="row" { (it.user.name()) }
-                    td { (past(locale, &it.before, &it.after)) }
-                    td { (past(locale, &it.after, &it.before)) }
-                } } }
-            } } }
+            @if !effects.members.is_empty() {
+                div.scroll tabindex="0" role="region" aria-label=(title) {
+                    table.dense {
+                        thead {
+                            tr {
+                                @for id in ["role-member", "terms-before", "terms-after"] {
+                                    th scope="col" { (locale.t(id)) }
+                                }
+                            }
+                        }
+                        tbody {
+                            @for it in &effects.members {
+                                tr {
+                                    th.user-text scope="row" { (it.user.name()) }
+                                    td { (past(locale, &it.before, &it.after)) }
+                                    td { (past(locale, &it.after, &it.before)) }
+                                }
+                            }
+                        }
+                    }
+                }
+            }
             @if effects.has_more { p { (locale.t("terms-more")) } }
             form.actions method="post" action=(form.path()) data-send {
                 input type="hidden" name="form" value=(ctx.csrf_token());
-                @for (name, value) in form.pairs().filter(|(name, _)| *name != TERMS_FROM) { input type="hidden" name=(name) value=(value); }
-                @if ctx.service().is_enabled(gate::HAS_STATEMENTS) { button.main name=(TERMS_FROM) value=(NEXT_MONTH) { (with_month("terms-begin-next", effects.month.next())) } }
-                button name=(TERMS_FROM) value=(THIS_MONTH) { (with_month("terms-begin-this", effects.month)) }
+                @for (name, value) in form.pairs().filter(|(name, _)| *name != TERMS_FROM) {
+                    input type="hidden" name=(name) value=(value);
+                }
+                @if ctx.service().is_enabled(gate::HAS_STATEMENTS) {
+                    button.main name=(TERMS_FROM) value=(NEXT_MONTH) {
+                        (with_month("terms-begin-next", effects.month.next()))
+                    }
+                }
+                button name=(TERMS_FROM) value=(THIS_MONTH) {
+                    (with_month("terms-begin-this", effects.month))
+                }
                 a.button data-back hidden href=(ctx.back()) { (locale.t("back")) }
             }
         }

@@ -13,7 +13,11 @@ use crate::shared::{
 
 /// The field that consents, for a form that shows these uses.
 pub(crate) fn accepted(uses: &[AllowanceUse]) -> Markup {
-    html! { @if allowances::has_overage(uses) { input type="hidden" name=(OVERAGE_ACCEPTED) value="yes"; } }
+    html! {
+        @if allowances::has_overage(uses) {
+            input type="hidden" name=(OVERAGE_ACCEPTED) value="yes";
+        }
+    }
 }
 
 /// The page that asks first, for a form that would book overage and has not said so.
@@ -25,7 +29,9 @@ pub(crate) fn warning(ctx: &PageContext, form: &Form, uses: &[AllowanceUse]) -> 
             (allowances::uses(locale, uses))
             form.actions method="post" action=(form.path()) data-send {
                 input type="hidden" name="form" value=(ctx.csrf_token());
-                @for (name, value) in form.pairs().filter(|(name, _)| *name != OVERAGE_ACCEPTED) { input type="hidden" name=(name) value=(value); }
+                @for (name, value) in form.pairs().filter(|(name, _)| *name != OVERAGE_ACCEPTED) {
+                    input type="hidden" name=(name) value=(value);
+                }
                 (accepted(uses))
                 button.main { (locale.t("overage-book")) }
                 a.button data-back hidden href=(ctx.back()) { (locale.t("back")) }

@@ -56,7 +56,10 @@ async fn page(ctx: &PageContext, query: &str, sent: Option<(&Form, &Problem)>) -
     };
     let title = mine.map_or_else(|| locale.t("team"), |it| it.team.name.to_string());
     let main = html! {
-        div.page-head { h1.user-text { (title) } @if let Some(mine) = mine { (month_links(locale, PATH, mine.month)) } }
+        div.page-head {
+            h1.user-text { (title) }
+            @if let Some(mine) = mine { (month_links(locale, PATH, mine.month)) }
+        }
         (alert(ctx, sent.map(|(_, problem)| problem).filter(|it| it.code() != Code::InvalidFields)))
         div.team {
             @for (invitation, team) in &invitations { (invitation_card(ctx, invitation, team)) }
@@ -66,7 +69,9 @@ async fn page(ctx: &PageContext, query: &str, sent: Option<(&Form, &Problem)>) -
                     @if mine.balances.is_empty() { p { (locale.t("team-no-allowances")) } }
                     (allowances::balances(locale, &mine.balances))
                 }
-            } @else if invitations.is_empty() { p.lead { (locale.t("team-none")) } }
+            } @else if invitations.is_empty() {
+                p.lead { (locale.t("team-none")) }
+            }
             @if let Some(managed) = managed { (managed) }
         }
     };
@@ -81,11 +86,15 @@ fn invitation_card(ctx: &PageContext, invitation: &TeamInvitation, team: &Name) 
         section.card.invitation {
             h2.user-text { (locale.t_with("team-invited", &[("team", team.to_string().into())])) }
             p { (locale.t("team-invited-why")) }
-            form.actions method="post" action={ (PATH) "/invitations/" (invitation.id) "/accept" } data-send {
+            form.actions method="post" action={ (PATH) "/invitations/" (invitation.id) "/accept" }
+                data-send
+            {
                 (ctx.hidden_fields())
                 (new_terms::choice(ctx, None))
                 button.main { (locale.t("team-accept")) }
-                button formaction={ (PATH) "/invitations/" (invitation.id) "/delete" } { (locale.t("team-decline")) }
+                button formaction={ (PATH) "/invitations/" (invitation.id) "/delete" } {
+                    (locale.t("team-decline"))
+                }
             }
         }
     }
@@ -123,23 +132,42 @@ async fn managed(
         section.card #members {
             div.page-head {
                 h2 { (locale.t("team-members")) }
-                p.links { @for space in &spaces {
-                    a.button.small href={ "/spaces/" (space.details.slug) "/for-team" } {
-                        (locale.t("book-for")) @if spaces.len() > 1 { ": " (space.details.name) }
+                p.links {
+                    @for space in &spaces {
+                        a.button.small href={ "/spaces/" (space.details.slug) "/for-team" } {
+                            (locale.t("book-for"))
+                            @if spaces.len() > 1 { ": " (space.details.name) }
+                        }
                     }
-                } }
+                }
             }
             ul.rows { @for member in &mine.members { (member_row(ctx, member)) } }
         }
         section.card #invite {
             h2 { (locale.t("team-invite")) }
-            @if !mine.invitations.is_empty() { ul.rows { @for invitation in &mine.invitations { li {
-                span.user-text { (invitation.email) " " span.tag { (locale.t("team-invitation-open")) } }
-                form method="post" action={ (PATH) "/invitations/" (invitation.id) "/delete" } data-send {
-                    (ctx.hidden_fields())
-                    button.small aria-label={ (locale.t("team-withdraw")) ": " (invitation.email) } { (locale.t("team-withdraw")) }
+            @if !mine.invitations.is_empty() {
+                ul.rows {
+                    @for invitation in &mine.invitations {
+                        li {
+                            span.user-text {
+                                (invitation.email) " "
+                                span.tag { (locale.t("team-invitation-open")) }
+                            }
+                            form method="post"
+                                action={ (PATH) "/invitations/" (invitation.id) "/delete" }
+                                data-send
+                            {
+                                (ctx.hidden_fields())
+                                button.small
+                                    aria-label={ (locale.t("team-withdraw")) ": " (invitation.email) }
+                                {
+                                    (locale.t("team-withdraw"))
+                                }
+                            }
+                        }
+                    }
                 }
-            } } } }
+            }
             form.stack method="post" action={ (PATH) "/invitations" } data-send {
                 (ctx.hidden_fields())
                 (email.show_at(ctx, sent.map(|(_, problem)| problem), false))
@@ -148,8 +176,14 @@ async fn managed(
         }
         section.card #bookings {
             h2 { (locale.t("admin-bookings")) }
-            @if bookings.is_empty() { p { (locale.t("usage-none")) } } @else {
-                ul.rows { @for (user, shown) in bookings.iter().skip(offset).take(BOOKINGS_PER_PAGE) { (booking_row(ctx, user, shown)) } }
+            @if bookings.is_empty() {
+                p { (locale.t("usage-none")) }
+            } @else {
+                ul.rows {
+                    @for (user, shown) in bookings.iter().skip(offset).take(BOOKINGS_PER_PAGE) {
+                        (booking_row(ctx, user, shown))
+                    }
+                }
                 (pager(ctx, &url, offset, BOOKINGS_PER_PAGE, bookings.len()))
             }
         }
@@ -165,25 +199,50 @@ fn member_row(
     html! {
         li id=(user.id) {
             span {
-                strong.user-text { (lines::name_or_erased(locale, user.name())) } @if is_manager { " " span.tag.mine { (locale.t("team-manager")) } }
-                @if *has_left { " " span.tag { (locale.t("team-has-left")) } }
-                @else if let Some(next) = user.next_team.get() { " " span.tag { (locale.t_with("team-leaves", &[("month", month_name(locale, next.from).into())])) } }
-                br; span.fine { (booked_kinds(locale, used)) }
-            }
-            span { @for line in charged { div {
-                @let unit = line.unit.unwrap_or(Unit::Hours);
-                (allowances::kinds(locale, line.kinds)) ": " (allowances::quantity(locale, unit, line.used.unsigned_abs()))
-                " " (allowances::overage_tag(locale, unit, line.overage.unsigned_abs()))
-            } } }
-            @if !is_manager && !has_left { details {
-                summary.grave { (locale.t("team-remove")) "…" }
-                form method="post" action={ (PATH) "/members/" (user.id) "/remove" } data-send {
-                    (ctx.hidden_fields())
-                    p.hint { (locale.t("team-remove-why")) }
-                    (new_terms::choice(ctx, None))
-                    button.small.danger { (locale.t_with("team-remove-name", &[("name", user.name().to_owned().into())])) }
+                strong.user-text { (lines::name_or_erased(locale, user.name())) }
+                @if is_manager { " " span.tag.mine { (locale.t("team-manager")) } }
+                @if *has_left {
+                    " "
+                    span.tag { (locale.t("team-has-left")) }
                 }
-            } }
+                @else if let Some(next) = user.next_team.get() {
+                    " "
+                    span.tag {
+                        (locale.t_with(
+                            "team-leaves",
+                            &[("month", month_name(locale, next.from).into())],
+                        ))
+                    }
+                }
+                br;
+                span.fine { (booked_kinds(locale, used)) }
+            }
+            span {
+                @for line in charged {
+                    div {
+                        @let unit = line.unit.unwrap_or(Unit::Hours);
+                        (allowances::kinds(locale, line.kinds)) ": "
+                        (allowances::quantity(locale, unit, line.used.unsigned_abs()))
+                        " " (allowances::overage_tag(locale, unit, line.overage.unsigned_abs()))
+                    }
+                }
+            }
+            @if !is_manager && !has_left {
+                details {
+                    summary.grave { (locale.t("team-remove")) "…" }
+                    form method="post" action={ (PATH) "/members/" (user.id) "/remove" } data-send {
+                        (ctx.hidden_fields())
+                        p.hint { (locale.t("team-remove-why")) }
+                        (new_terms::choice(ctx, None))
+                        button.small.danger {
+                            (locale.t_with(
+                                "team-remove-name",
+                                &[("name", user.name().to_owned().into())],
+                            ))
+                        }
+                    }
+                }
+            }
         }
     }
 }
@@ -193,9 +252,14 @@ fn booking_row(ctx: &PageContext, user: &User, shown: &ShownBooking) -> Markup {
     let booking = &shown.details.booking;
     html! {
         li {
-            span { strong.user-text { (user.name()) } ", " (details.desk_label)
+            span {
+                strong.user-text { (user.name()) }
+                ", " (details.desk_label)
                 @if booking.is_guest() { " " span.tag { (ctx.locale.t("guest")) } }
-                @if booking.released_at.is_some() { " " span.tag.bad { (ctx.locale.t("kind-no-show")) } }
+                @if booking.released_at.is_some() {
+                    " "
+                    span.tag.bad { (ctx.locale.t("kind-no-show")) }
+                }
                 @if booking.is_waived() { " " span.tag.free { (ctx.locale.t("waived")) } }
             }
             span { (ctx.interval(booking.interval, &details.time_zone)) }

@@ -35,12 +35,19 @@ pub(crate) fn show(
         // Enter in a field presses the first button, which must be the one that books.
         button.vh tabindex="-1" aria-hidden="true" {}
         div.date-bar {
-            @if has_days { div.day-buttons #day-buttons data-part role="group" aria-label=(locale.t("date")) {
-                @for day in days {
-                    button name="day" value=(day) formnovalidate aria-pressed=(day == date) { (near(ctx, day, today)) }
+            @if has_days {
+                div.day-buttons #day-buttons data-part role="group" aria-label=(locale.t("date")) {
+                    @for day in days {
+                        button name="day" value=(day) formnovalidate aria-pressed=(day == date) {
+                            (near(ctx, day, today))
+                        }
+                    }
                 }
-            } }
-            label.field { span { (locale.t("date")) } input type="date" name="date" value=(date) min=(today.min(date)) required; }
+            }
+            label.field {
+                span { (locale.t("date")) }
+                input type="date" name="date" value=(date) min=(today.min(date)) required;
+            }
             (more)
             button name="apply" value="yes" formnovalidate { (locale.t("show")) }
         }

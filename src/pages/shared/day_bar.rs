@@ -28,10 +28,19 @@ pub(crate) fn show(
     let ticks = (0..LABELS_MAX)
         .map(|it| first.plus_ms(it * step_ms))
         .filter(|it| it.plus_ms(step_ms / 2) < open.ends());
-    html! { svg.day-bar aria-hidden="true" {
-        rect.track width="100%" height="55%" {}
-        @for time in taken.filter_map(|it| it.intersection(open)) { rect x=(x(time.starts())) width=(percent(time.length_ms())) height="55%" {} }
-        @for at in ticks { line x1=(x(at)) x2=(x(at)) y1="55%" y2="100%" {} text x=(x(at)) dx="4" y="92%" { (locale.time(at, zone)) } }
-        @if let Some(now) = now.filter(|it| open.contains(*it)) { line.now x1=(x(now)) x2=(x(now)) y2="62%" {} }
-    } }
+    html! {
+        svg.day-bar aria-hidden="true" {
+            rect.track width="100%" height="55%" {}
+            @for time in taken.filter_map(|it| it.intersection(open)) {
+                rect x=(x(time.starts())) width=(percent(time.length_ms())) height="55%" {}
+            }
+            @for at in ticks {
+                line x1=(x(at)) x2=(x(at)) y1="55%" y2="100%" {}
+                text x=(x(at)) dx="4" y="92%" { (locale.time(at, zone)) }
+            }
+            @if let Some(now) = now.filter(|it| open.contains(*it)) {
+                line.now x1=(x(now)) x2=(x(now)) y2="62%" {}
+            }
+        }
+    }
 }

@@ -11,7 +11,11 @@ pub(crate) fn empty_state(ctx: &PageContext, message: &str, links: &[(&str, &str
         section.empty {
             p.lead { (locale.t(message)) }
             @if !links.is_empty() {
-                p.actions { @for (number, (path, id)) in links.iter().enumerate() { a.button.main[number == 0] href=(path) { (locale.t(id)) } } }
+                p.actions {
+                    @for (number, (path, id)) in links.iter().enumerate() {
+                        a.button.main[number == 0] href=(path) { (locale.t(id)) }
+                    }
+                }
             }
         }
     }

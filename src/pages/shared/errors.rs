@@ -150,22 +150,36 @@ fn page(
                 h1 { (title) }
                 p.lead { (explanation(locale, problem)) }
                 // A private space looks like one that does not exist, so every such page offers to sign in.
-                @if let (Code::NotFound, Some(ctx)) = (code, ctx.filter(|ctx| ctx.is_stranger())) { (sign_in_hint(ctx)) }
-                @if !is_read {
-                    p { (locale.t(if unknown { "outcome-unknown" } else { "outcome-not-applied" })) }
+                @if let (Code::NotFound, Some(ctx)) = (code, ctx.filter(|ctx| ctx.is_stranger())) {
+                    (sign_in_hint(ctx))
                 }
-                @if let (Code::FormRefused, Some(ctx), Some(again)) = (code, ctx, again) { (kept_input(ctx, again)) }
+                @if !is_read {
+                    p {
+                        (locale.t(if unknown { "outcome-unknown" } else { "outcome-not-applied" }))
+                    }
+                }
+                @if let (Code::FormRefused, Some(ctx), Some(again)) = (code, ctx, again) {
+                    (kept_input(ctx, again))
+                }
                 div.actions {
                     @if let (Some(again), true) = (again, code.retryable()) {
-                        form method="post" action=(again.path) data-send data-again[!is_account_limit(problem)] {
+                        form method="post" action=(again.path) data-send
+                            data-again[!is_account_limit(problem)]
+                        {
                             (again.fields())
                             button.main { (locale.t("again")) }
                         }
                     } @else if code.retryable() && is_read {
-                        a.button.main href=(links::own(&locale.here).unwrap_or("/")) { (locale.t("again")) }
+                        a.button.main href=(links::own(&locale.here).unwrap_or("/")) {
+                            (locale.t("again"))
+                        }
                     }
                     @if let Some(ctx) = ctx { (next_step(ctx, problem)) }
-                    @if let (Code::FormRefused, Some(ctx)) = (code, ctx.filter(|_| again.is_none_or(|it| !it.token.is_empty()))) { (back_link(ctx)) }
+                    @if let (Code::FormRefused, Some(ctx)) =
+                        (code, ctx.filter(|_| again.is_none_or(|it| !it.token.is_empty())))
+                    {
+                        (back_link(ctx))
+                    }
                     a.button href="/" { (locale.t("to-start")) }
                 }
                 p.fine { (locale.t("request-id")) " " code { (request_id) } }
@@ -218,10 +232,14 @@ fn kept_input(ctx: &PageContext, again: &RetryForm) -> Markup {
         form.stack #kept-input method="post" action=(again.path) {
             (again.fields())
             @match &ctx.visitor {
-                SignInState::Member(member) => p.user-text { (locale.t_with("input-kept-as", &[("name", member.name.clone().into())])) },
+                SignInState::Member(member) => p.user-text {
+                    (locale.t_with("input-kept-as", &[("name", member.name.clone().into())]))
+                },
                 _ if again.token.is_empty() => {
                     p { (locale.t("input-kept-sign-in")) }
-                    p { a.button.main href=(ctx.sign_in()) target="_blank" { (locale.t("sign-in")) } }
+                    p {
+                        a.button.main href=(ctx.sign_in()) target="_blank" { (locale.t("sign-in")) }
+                    }
                 },
                 _ => {},
             }

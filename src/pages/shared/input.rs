@@ -46,12 +46,16 @@ impl Input<'_> {
         let described = described.into_iter().filter(|(is_there, _)| *is_there);
         let described: Vec<&str> = described.map(|(_, id)| id.as_str()).collect();
         html! {
-            label.field { span { (self.label) }
-                input type=(if is_email { "text" } else { self.kind }) inputmode=[is_email.then_some("email")]
-                    autocapitalize=[is_email.then_some("none")] spellcheck=[is_email.then_some("false")]
-                    name=(self.name) value=[(!is_password).then_some(&self.value)]
-                    autocomplete=(self.complete) required[self.required] autofocus[first]
-                    aria-invalid=[wrong.is_some().then_some("true")] aria-describedby=[(!described.is_empty()).then(|| described.join(" "))]
+            label.field {
+                span { (self.label) }
+                input type=(if is_email { "text" } else { self.kind })
+                    inputmode=[is_email.then_some("email")]
+                    autocapitalize=[is_email.then_some("none")]
+                    spellcheck=[is_email.then_some("false")] name=(self.name)
+                    value=[(!is_password).then_some(&self.value)] autocomplete=(self.complete)
+                    required[self.required] autofocus[first]
+                    aria-invalid=[wrong.is_some().then_some("true")]
+                    aria-describedby=[(!described.is_empty()).then(|| described.join(" "))]
                     maxlength=[is_cut.then_some(PASSWORD_CHARS_MAX)];
             }
             @if let Some(wrong) = wrong { p.wrong id=(wrong_id) { (wrong) } }

@@ -182,31 +182,48 @@ pub(crate) fn document(locale: &Locale, ctx: Option<&PageContext>, page: &Page) 
             head {
                 meta charset="utf-8";
                 title { (page.title) " · " (branding.display_name()) }
-                meta name="viewport" content="width=device-width, initial-scale=1, viewport-fit=cover";
+                meta name="viewport"
+                    content="width=device-width, initial-scale=1, viewport-fit=cover";
                 meta name="description" content=(locale.t("about"));
                 meta name="theme-color" content="#f4f5f1" media="(prefers-color-scheme: light)";
                 meta name="theme-color" content="#131917" media="(prefers-color-scheme: dark)";
                 // Block rendering until the whole page has arrived, or centred and edge-aligned elements would move.
                 link rel="expect" href="#say" blocking="render";
-                link rel="preload" href=(assets::address("onest-latin.woff2")) as="font" type="font/woff2" crossorigin;
+                link rel="preload" href=(assets::address("onest-latin.woff2")) as="font"
+                    type="font/woff2" crossorigin;
                 @if locale.language.is_cyrillic() {
-                    link rel="preload" href=(assets::address("onest-cyrillic.woff2")) as="font" type="font/woff2" crossorigin;
+                    link rel="preload" href=(assets::address("onest-cyrillic.woff2")) as="font"
+                        type="font/woff2" crossorigin;
                 }
                 link rel="stylesheet" href=(assets::address("mesto.css"));
-                @if page.place == NavItem::Admin { link rel="stylesheet" href=(assets::address("admin.css")); }
+                @if page.place == NavItem::Admin {
+                    link rel="stylesheet" href=(assets::address("admin.css"));
+                }
                 @if page.scripts.contains(&"calendar.js") {
-                    @for name in ["event-calendar.css", "calendar.css"] { link rel="stylesheet" href=(assets::address(name)); }
+                    @for name in ["event-calendar.css", "calendar.css"] {
+                        link rel="stylesheet" href=(assets::address(name));
+                    }
                     script defer src=(assets::address("event-calendar.js")) {}
                 }
-                @if page.scripts.contains(&"display.js") { link rel="stylesheet" href=(assets::address("display.css")); }
-                @if let Some(accent) = branding.accent { link rel="stylesheet" href=(accent_url(accent)); }
-                link rel="icon" href=(logo.as_deref().unwrap_or("/icon.svg")) type=[logo.is_none().then_some("image/svg+xml")];
-                link rel="apple-touch-icon" href=(logo.as_deref().unwrap_or("/apple-touch-icon.png"));
+                @if page.scripts.contains(&"display.js") {
+                    link rel="stylesheet" href=(assets::address("display.css"));
+                }
+                @if let Some(accent) = branding.accent {
+                    link rel="stylesheet" href=(accent_url(accent));
+                }
+                link rel="icon" href=(logo.as_deref().unwrap_or("/icon.svg"))
+                    type=[logo.is_none().then_some("image/svg+xml")];
+                link rel="apple-touch-icon"
+                    href=(logo.as_deref().unwrap_or("/apple-touch-icon.png"));
                 link rel="manifest" href="/manifest.webmanifest";
                 script type="module" src=(assets::address("app.js")) {}
-                @if page.place == NavItem::Admin { script type="module" src=(assets::address("staff.js")) {} }
+                @if page.place == NavItem::Admin {
+                    script type="module" src=(assets::address("staff.js")) {}
+                }
                 @for name in page.scripts {
-                    script type="module" src=(assets::address(name)) blocking=[RENDER_BLOCKING_SCRIPTS.contains(name).then_some("render")] {}
+                    script type="module" src=(assets::address(name))
+                        blocking=[RENDER_BLOCKING_SCRIPTS.contains(name).then_some("render")]
+                    {}
                 }
             }
             body data-words=(script_messages(locale)) {
@@ -216,13 +233,18 @@ pub(crate) fn document(locale: &Locale, ctx: Option<&PageContext>, page: &Page) 
                     p.banner.stale role="status" { (locale.t("stale")) }
                 }
                 main #main .wide[page.wide] tabindex="-1" {
-                    @if page.place == NavItem::SignIn && (logo.is_some() || branding.name.is_some()) {
+                    @if page.place == NavItem::SignIn && (logo.is_some() || branding.name.is_some())
+                    {
                         p.sign-in-brand {
                             @if let Some(logo) = &logo { img.logo.large src=(logo) alt=""; }
                             @if let Some(name) = &branding.name { span.user-text { (name) } }
                         }
                     }
-                    @if let Some((ctx, notice)) = ctx.and_then(|ctx| Some((ctx, ctx.notice.as_ref()?))) { (notice.show(ctx)) }
+                    @if let Some((ctx, notice)) =
+                        ctx.and_then(|ctx| Some((ctx, ctx.notice.as_ref()?)))
+                    {
+                        (notice.show(ctx))
+                    }
                     (page.main)
                 }
                 (foot(locale, ctx.filter(|_| !page.once)))
@@ -246,8 +268,14 @@ fn head(locale: &Locale, ctx: Option<&PageContext>, place: NavItem, branding: &B
     };
     html! {
         header.top {
-            a.brand.named[branding.name.is_some()] href="/" aria-label=[branding.name.is_none().then(|| locale.t("brand-label"))] {
-                @if let Some(logo) = branding.logo { img.logo src=(logo_url(logo)) alt=""; } @else { (mark()) }
+            a.brand.named[branding.name.is_some()] href="/"
+                aria-label=[branding.name.is_none().then(|| locale.t("brand-label"))]
+            {
+                @if let Some(logo) = branding.logo {
+                    img.logo src=(logo_url(logo)) alt="";
+                } @else {
+                    (mark())
+                }
                 span { (branding.display_name()) }
             }
             @if ctx.is_some() {
@@ -263,8 +291,14 @@ fn head(locale: &Locale, ctx: Option<&PageContext>, place: NavItem, branding: &B
                         }
                     } @else {
                         (item(NavItem::Find, "/find", "nav-find", "plan"))
-                        @let back = ctx.filter(|_| place != NavItem::SignIn).map(PageContext::sign_in);
-                        (item(NavItem::SignIn, back.as_deref().unwrap_or("/sign-in"), "nav-sign-in", "key"))
+                        @let back =
+                            ctx.filter(|_| place != NavItem::SignIn).map(PageContext::sign_in);
+                        (item(
+                            NavItem::SignIn,
+                            back.as_deref().unwrap_or("/sign-in"),
+                            "nav-sign-in",
+                            "key",
+                        ))
                     }
                 }
             }
@@ -283,13 +317,17 @@ fn foot(locale: &Locale, ctx: Option<&PageContext>) -> Markup {
                         legend { (locale.t("language")) }
                         @for language in Language::all() {
                             button name="language" value=(language.tag()) lang=(language.tag())
-                                aria-pressed=(language == locale.language) { (language.name()) }
+                                aria-pressed=(language == locale.language) {
+                                (language.name())
+                            }
                         }
                     }
                     fieldset {
                         legend { (locale.t("theme")) }
                         @for theme in Theme::ALL {
-                            button name="theme" value=(theme.name()) aria-pressed=(theme == locale.theme) {
+                            button name="theme" value=(theme.name())
+                                aria-pressed=(theme == locale.theme)
+                            {
                                 (locale.t(&format!("theme-{}", theme.name())))
                             }
                         }

@@ -89,16 +89,24 @@ impl Notice {
     pub(super) fn show(&self, ctx: &PageContext) -> Markup {
         let locale = &ctx.locale;
         html! {
-            div.banner.done.toast.refusal[self.is_refusal] role=(if self.is_refusal { "alert" } else { "status" }) {
+            div.banner.done.toast.refusal[self.is_refusal]
+                role=(if self.is_refusal { "alert" } else { "status" })
+            {
                 strong.user-text { (self.text) }
                 @if let Some((path, fields)) = &self.undo {
                     form method="post" action=(path) data-send {
                         (ctx.hidden_fields())
-                        @for (name, value) in fields { input type="hidden" name=(name) value=(value); }
+                        @for (name, value) in fields {
+                            input type="hidden" name=(name) value=(value);
+                        }
                         button.small { (locale.t("notice-undo")) }
                     }
                 }
-                a.close href=(links::replacing(ctx.back(), "done", None)) aria-label=(locale.t("notice-close")) { (icon("cross")) }
+                a.close href=(links::replacing(ctx.back(), "done", None))
+                    aria-label=(locale.t("notice-close"))
+                {
+                    (icon("cross"))
+                }
             }
         }
     }

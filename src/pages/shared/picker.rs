@@ -35,10 +35,13 @@ impl Picker<'_> {
         let id = format!("wrong-{}", self.name.replace('/', "-"));
         html! {
             div.picker {
-                label.field { span { (self.label) }
+                label.field {
+                    span { (self.label) }
                     (input(ctx, self.name, self.value, self.required, wrong.map(|_| id.as_str())))
                 }
-                @if let Some(error) = wrong { p.wrong id=(id) { (errors::field(&ctx.locale, error)) } }
+                @if let Some(error) = wrong {
+                    p.wrong id=(id) { (errors::field(&ctx.locale, error)) }
+                }
             }
         }
     }
@@ -56,9 +59,12 @@ pub(crate) fn input(
     let by_name =
         ctx.staff().is_err() || ctx.caller().is_some_and(|it| ctx.service().shows_members_to(it));
     html! {
-        input type="text" name=(name) value=(value) required[required] maxlength=(PersonSearch::MAX_CHARS)
-            placeholder=(ctx.locale.t(if by_name { "picker-placeholder" } else { "email" })) autocomplete="off" autocapitalize="none" spellcheck="false"
-            data-picker=(ctx.locale.t("picker-nobody")) aria-invalid=[error.map(|_| "true")] aria-describedby=[error];
+        input type="text" name=(name) value=(value) required[required]
+            maxlength=(PersonSearch::MAX_CHARS)
+            placeholder=(ctx.locale.t(if by_name { "picker-placeholder" } else { "email" }))
+            autocomplete="off" autocapitalize="none" spellcheck="false"
+            data-picker=(ctx.locale.t("picker-nobody")) aria-invalid=[error.map(|_| "true")]
+            aria-describedby=[error];
     }
 }
 

@@ -20,7 +20,9 @@ impl Sorting<'_> {
         let next =
             if is_current && !self.descending { format!("-{column}") } else { column.to_owned() };
         html! {
-            th scope="col" aria-sort=[order] { a href=(links::replacing(self.url, "sort", Some(&next))) { (label) } }
+            th scope="col" aria-sort=[order] {
+                a href=(links::replacing(self.url, "sort", Some(&next))) { (label) }
+            }
         }
     }
 }
@@ -41,8 +43,14 @@ pub(crate) fn pager(
     html! {
         p.pager {
             span { (locale.t_with("table-range", &range)) }
-            @if offset > 0 { a.button.small rel="prev" href=(link(offset.min(total).saturating_sub(size))) { (locale.t("table-previous")) } }
-            @if end < total { a.button.small rel="next" href=(link(end)) { (locale.t("table-next")) } }
+            @if offset > 0 {
+                a.button.small rel="prev" href=(link(offset.min(total).saturating_sub(size))) {
+                    (locale.t("table-previous"))
+                }
+            }
+            @if end < total {
+                a.button.small rel="next" href=(link(end)) { (locale.t("table-next")) }
+            }
         }
     }
 }

@@ -19,7 +19,9 @@ use crate::{
 pub(crate) fn button(ctx: &PageContext, space: &Space, query: Option<&str>) -> Markup {
     html! {
         @if ctx.caller().is_some() {
-            form.any-desk method="post" action={ "/spaces/" (space.details.slug) "/any-desk" } data-send {
+            form.any-desk method="post" action={ "/spaces/" (space.details.slug) "/any-desk" }
+                data-send
+            {
                 (ctx.hidden_fields())
                 @if let Some(query) = query { input type="hidden" name="query" value=(query); }
                 button.small.main { (ctx.locale.t("any-desk")) }

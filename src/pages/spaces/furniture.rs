@@ -51,23 +51,38 @@ impl Shape {
         let is_desk = self.kind == DeskKind::Desk;
         html! {
             g transform=[turn] {
-                rect.ring x=(Units(-x - 8.0)) y=(Units(-y - 8.0)) width=(Units(2.0 * x + 16.0)) height=(Units(2.0 * y + 16.0)) rx="16" {}
+                rect.ring x=(Units(-x - 8.0)) y=(Units(-y - 8.0)) width=(Units(2.0 * x + 16.0))
+                    height=(Units(2.0 * y + 16.0)) rx="16"
+                {}
                 @if is_desk {
-                    path.chair d={ "M-24" (Units(-y - 14.0)) "h48v-12a16 16 0 0 0-16-16h-16a16 16 0 0 0-16 16z" } {}
+                    path.chair
+                        d={ "M-24" (Units(-y - 14.0)) "h48v-12a16 16 0 0 0-16-16h-16a16 16 0 0 0-16 16z" }
+                    {}
                     @if has_occupant {
-                        g.sitting { ellipse cx="0" cy=(Units(-y - 26.0)) rx="30" ry="15" {} circle cx="0" cy=(Units(-y - 20.0)) r="13.5" {} }
+                        g.sitting {
+                            ellipse cx="0" cy=(Units(-y - 26.0)) rx="30" ry="15" {}
+                            circle cx="0" cy=(Units(-y - 20.0)) r="13.5" {}
+                        }
                     }
                 }
-                rect.top x=(Units(-x)) y=(Units(-y)) width=(Units(2.0 * x)) height=(Units(2.0 * y)) rx="10" {}
-                @if is_desk && features.contains(&"monitor") { path.thing d={ "M-22 " (Units(y - 10.0)) "h44" } {} }
-                @if is_desk && features.contains(&"lamp") { circle.thing cx=(Units(x - 14.0)) cy=(Units(y - 14.0)) r="5" {} }
+                rect.top x=(Units(-x)) y=(Units(-y)) width=(Units(2.0 * x)) height=(Units(2.0 * y))
+                    rx="10"
+                {}
+                @if is_desk && features.contains(&"monitor") {
+                    path.thing d={ "M-22 " (Units(y - 10.0)) "h44" } {}
+                }
+                @if is_desk && features.contains(&"lamp") {
+                    circle.thing cx=(Units(x - 14.0)) cy=(Units(y - 14.0)) r="5" {}
+                }
                 @if has_sign {
-                    g.sign transform={ "translate(" (Units(x - 14.0)) " " (Units(12.0 - y)) ")" } { g transform=[back] {
-                        circle r="15" {}
-                        path.tick d="M-6.5 .5l4.5 4.5L7-5" {}
-                        path.cross d="M-5.5-5.5l11 11M5.5-5.5l-11 11" {}
-                        path.clock d="M0-7.5V0l5 3.5" {}
-                    } }
+                    g.sign transform={ "translate(" (Units(x - 14.0)) " " (Units(12.0 - y)) ")" } {
+                        g transform=[back] {
+                            circle r="15" {}
+                            path.tick d="M-6.5 .5l4.5 4.5L7-5" {}
+                            path.cross d="M-5.5-5.5l11 11M5.5-5.5l-11 11" {}
+                            path.clock d="M0-7.5V0l5 3.5" {}
+                        }
+                    }
                 }
             }
         }
@@ -155,7 +170,10 @@ pub(super) fn label(desk: &Desk) -> Markup {
         text.label transform=[scaled(scale)] {
             @match lines {
                 (line, "") => (line),
-                (first, second) => { tspan x="0" y="-15" { (first) } tspan x="0" y="15" { (second) } },
+                (first, second) => {
+                    tspan x="0" y="-15" { (first) }
+                    tspan x="0" y="15" { (second) }
+                },
             }
         }
         @if let Some(capacity) = capacity {

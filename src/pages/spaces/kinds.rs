@@ -54,9 +54,17 @@ pub(crate) fn kind_switch(
     chosen: DeskKind,
     link: impl Fn(DeskKind) -> String,
 ) -> Markup {
-    html! { @if kinds.len() > 1 { nav.tabs.kind-switch aria-label=(locale.t("desk-kind")) {
-        @for kind in kinds { a href=(link(*kind)) aria-current=[(*kind == chosen).then_some("true")] { (locale.t_of("desk-kinds", *kind, &[])) } }
-    } } }
+    html! {
+        @if kinds.len() > 1 {
+            nav.tabs.kind-switch aria-label=(locale.t("desk-kind")) {
+                @for kind in kinds {
+                    a href=(link(*kind)) aria-current=[(*kind == chosen).then_some("true")] {
+                        (locale.t_of("desk-kinds", *kind, &[]))
+                    }
+                }
+            }
+        }
+    }
 }
 
 impl DayView<'_> {
@@ -77,7 +85,13 @@ impl DayView<'_> {
         let tab = |kind: Option<DeskKind>, name: String| {
             let mut params = self.params.clone();
             params.kind = kind;
-            html! { a href=(params.link(&self.path())) data-own="kind" aria-current=[(kind == self.params.kind).then_some("true")] { (name) } }
+            html! {
+                a href=(params.link(&self.path())) data-own="kind"
+                    aria-current=[(kind == self.params.kind).then_some("true")]
+                {
+                    (name)
+                }
+            }
         };
         html! {
             @if kinds.len() > 1 {

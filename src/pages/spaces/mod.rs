@@ -83,14 +83,20 @@ pub(super) async fn choose_space_for(ctx: PageContext, rest: &str, place: NavIte
     let main = html! {
         h1 { (title) }
         @if spaces.is_empty() {
-            @if !ctx.is_stranger() { (crate::shared::empty::no_spaces(&ctx)) } @else { (crate::shared::errors::sign_in_hint(&ctx)) }
+            @if !ctx.is_stranger() {
+                (crate::shared::empty::no_spaces(&ctx))
+            } @else {
+                (crate::shared::errors::sign_in_hint(&ctx))
+            }
         }
         ul.spaces {
             @for space in &spaces {
-                li { a.card.link href={ "/spaces/" (space.details.slug) (rest) } {
-                    strong { (space.details.name) }
-                    span { (locale.city(&space.details.time_zone)) }
-                } }
+                li {
+                    a.card.link href={ "/spaces/" (space.details.slug) (rest) } {
+                        strong { (space.details.name) }
+                        span { (locale.city(&space.details.time_zone)) }
+                    }
+                }
             }
         }
     };
@@ -438,14 +444,18 @@ impl<'a> DayView<'a> {
         let name = self.day.space.details.name.as_str();
         html! {
             @if let Some(moving) = self.moving { (self.moving_banner(moving)) }
-            div.find data-space=(self.day.space.details.slug) data-index=(index) data-path=(self.path()) {
+            div.find data-space=(self.day.space.details.slug) data-index=(index)
+                data-path=(self.path())
+            {
                 div.find-head {
                     h1 { (locale.t_of("desk-kind-find", self.kind(), &[])) " " small { (name) } }
                     (self.days())
                 }
                 (self.filter())
                 (self.params.ignored.show(locale))
-                @if let (Some(description), Some(_)) = (self.not_yet(), self.chosen) { p.alert { (description) } }
+                @if let (Some(description), Some(_)) = (self.not_yet(), self.chosen) {
+                    p.alert { (description) }
+                }
                 @if self.day.halls.is_empty() {
                     (crate::shared::empty::no_desks(self.ctx, self.day.space.details.slug.as_str()))
                 } @else if self.chosen.is_none() {
@@ -456,9 +466,16 @@ impl<'a> DayView<'a> {
                         (self.kind_tabs())
                         p.summary #summary role="status" { (self.summary()) }
                         (self.shapes())
-                        @if self.moving.is_none() && self.kind() == DeskKind::Desk { (any_desk::button(self.ctx, &self.day.space, None)) }
+                        @if self.moving.is_none() && self.kind() == DeskKind::Desk {
+                            (any_desk::button(self.ctx, &self.day.space, None))
+                        }
                     }
-                    @if self.hall().is_some_and(|hall| self.day.halls_outside_plan.contains(&hall.id)) { p.alert { (locale.t("hall-outside-plan")) } }
+                    @if self
+                        .hall()
+                        .is_some_and(|hall| self.day.halls_outside_plan.contains(&hall.id))
+                    {
+                        p.alert { (locale.t("hall-outside-plan")) }
+                    }
                     @match self.params.shape {
                         ViewMode::Plan | ViewMode::Timeline => (plan::show(self)),
                         ViewMode::Table => (table::show(self)),
@@ -495,7 +512,9 @@ impl<'a> DayView<'a> {
                 .filter(|date| *date >= day.today && *date <= day.last);
             html! {
                 @match to {
-                    Some(date) => a.step rel="nofollow" data-own="date" href=(self.params.on(date).link(&self.path())) aria-label=(locale.t(id)) { (icon(picture)) },
+                    Some(date) => a.step rel="nofollow" data-own="date" href=(self.params.on(date).link(&self.path())) aria-label=(locale.t(id)) {
+                        (icon(picture))
+                    },
                     None => span.step.off { (icon(picture)) },
                 }
             }
@@ -503,12 +522,17 @@ impl<'a> DayView<'a> {
         html! {
             div.days {
                 (step(-1, "day-before", "left"))
-                strong #date { span { (locale.near_date(day.date, day.today)) }
-                    @if dates::days_between(day.today, day.date).is_some_and(|days| (0..2).contains(&days)) {
+                strong #date {
+                    span { (locale.near_date(day.date, day.today)) }
+                    @if dates::days_between(day.today, day.date)
+                        .is_some_and(|days| (0..2).contains(&days))
+                    {
                         small { (locale.date(day.date)) }
                     }
                     // On paper there is no filter to say for which time this is.
-                    @if let Some(chosen) = self.chosen { small.paper #paper-when { (chosen.span(locale, day)) } }
+                    @if let Some(chosen) = self.chosen {
+                        small.paper #paper-when { (chosen.span(locale, day)) }
+                    }
                 }
                 (step(1, "day-after", "right"))
             }
@@ -528,33 +552,55 @@ impl<'a> DayView<'a> {
         let features = sorted_by_name(features, |feature| feature.as_str());
         html! {
             form.filter #filter method="get" action=(self.path()) {
-                @if let Some(moving) = params.moving { input type="hidden" name="moving" value=(moving); }
-                @if let Some(kind) = params.kind { input type="hidden" name="kind" value=(kind.name()); }
-                @if params.names_shape { input type="hidden" name="view" value=(params.shape.name()); }
+                @if let Some(moving) = params.moving {
+                    input type="hidden" name="moving" value=(moving);
+                }
+                @if let Some(kind) = params.kind {
+                    input type="hidden" name="kind" value=(kind.name());
+                }
+                @if params.names_shape {
+                    input type="hidden" name="view" value=(params.shape.name());
+                }
                 @if let Some(hall) = &params.hall { input type="hidden" name="hall" value=(hall); }
-                label.field.date { span { (locale.t("date")) }
-                    input type="date" name="date" value=(day.date) min=(day.today) max=(day.last) required; }
+                label.field.date {
+                    span { (locale.t("date")) }
+                    input type="date" name="date" value=(day.date) min=(day.today) max=(day.last)
+                        required;
+                }
                 (self.times())
                 @if !zones.is_empty() || !features.is_empty() {
                     details.more-filters open[params.zone.is_some() || !params.features.is_empty()] {
                         summary { (locale.t("more-filters")) }
                         div {
                             @if !zones.is_empty() {
-                                label.field { span { (locale.t("zone")) }
+                                label.field {
+                                    span { (locale.t("zone")) }
                                     select name="zone" {
                                         option value="" { (locale.t("zone-any")) }
                                         @for zone in zones {
-                                            option value=(zone.id) selected[params.zone.as_deref() == Some(zone.id.to_string().as_str())] { (zone.name) }
+                                            option value=(zone.id)
+                                                selected[params.zone.as_deref()
+                                                    == Some(zone.id.to_string().as_str())]
+                                            {
+                                                (zone.name)
+                                            }
                                         }
                                     }
                                 }
                             }
                             @if !features.is_empty() {
-                                fieldset.chips { legend { (locale.t("features")) }
+                                fieldset.chips {
+                                    legend { (locale.t("features")) }
                                     @for feature in features {
                                         label.chip {
-                                            input type="checkbox" name="feature" value=(feature) checked[params.features.contains(&feature.to_string())];
-                                            span { (icon(feature.as_str())) (feature_name(self.ctx, feature)) }
+                                            input type="checkbox" name="feature" value=(feature)
+                                                checked[params
+                                                    .features
+                                                    .contains(&feature.to_string())];
+                                            span {
+                                                (icon(feature.as_str()))
+                                                (feature_name(self.ctx, feature))
+                                            }
                                         }
                                     }
                                 }
@@ -590,9 +636,12 @@ impl<'a> DayView<'a> {
         };
         html! {
             @if choices.len() > 1 {
-                label.field.end-day { span { (locale.t("end-day")) }
+                label.field.end-day {
+                    span { (locale.t("end-day")) }
                     select name="end_day" {
-                        @for days in choices { option value=(days) selected[*days == now] { (name(*days)) } }
+                        @for days in choices {
+                            option value=(days) selected[*days == now] { (name(*days)) }
+                        }
                     }
                 }
             }
@@ -607,11 +656,17 @@ impl<'a> DayView<'a> {
             @if self.moving.is_none() {
                 div.ways {
                     @if self.kind() == DeskKind::Desk {
-                        button.small form="filter" formaction={ (path) "/together" } { (icon("people")) (locale.t("together")) }
+                        button.small form="filter" formaction={ (path) "/together" } {
+                            (icon("people")) (locale.t("together"))
+                        }
                     }
-                    button.small form="filter" formaction={ (path) "/wait" } { (icon("clock")) (locale.t("wait-title")) }
+                    button.small form="filter" formaction={ (path) "/wait" } {
+                        (icon("clock")) (locale.t("wait-title"))
+                    }
                     @if self.ctx.caller().is_some() {
-                        button.small form="filter" formaction={ (path) "/people" } { (icon("people")) (locale.t("people")) }
+                        button.small form="filter" formaction={ (path) "/people" } {
+                            (icon("people")) (locale.t("people"))
+                        }
                     }
                 }
             }
@@ -621,10 +676,13 @@ impl<'a> DayView<'a> {
     fn time(&self, name: &str, minutes: &BTreeSet<u16>, now: Option<u16>) -> Markup {
         let locale = &self.ctx.locale;
         html! {
-            label.field.time { span { (locale.t(name)) }
+            label.field.time {
+                span { (locale.t(name)) }
                 select name=(name) {
                     @for minute in minutes {
-                        option value=(choice::clock(*minute)) selected[Some(*minute) == now] { (locale.minute(*minute)) }
+                        option value=(choice::clock(*minute)) selected[Some(*minute) == now] {
+                            (locale.minute(*minute))
+                        }
                     }
                 }
             }
@@ -643,7 +701,11 @@ impl<'a> DayView<'a> {
             @if self.day.halls.len() > 1 {
                 nav.tabs aria-label=(self.ctx.locale.t("halls")) {
                     @for hall in &self.day.halls {
-                        a href=(named(hall)) data-own="hall" aria-current=[(Some(hall.id) == here).then_some("true")] { (hall.name) }
+                        a href=(named(hall)) data-own="hall"
+                            aria-current=[(Some(hall.id) == here).then_some("true")]
+                        {
+                            (hall.name)
+                        }
                     }
                 }
             } @else if let Some(hall) = self.hall() {
@@ -663,8 +725,14 @@ impl<'a> DayView<'a> {
         html! {
             nav.tabs.shapes aria-label=(locale.t("shapes")) {
                 @for shape in ViewMode::ALL {
-                    a href=(to(shape)) data-own="view" aria-current=[(shape == self.params.shape).then_some("true")] {
-                        (icon(match shape { ViewMode::Plan => "plan", ViewMode::Table => "list", ViewMode::Timeline => "grid" }))
+                    a href=(to(shape)) data-own="view"
+                        aria-current=[(shape == self.params.shape).then_some("true")]
+                    {
+                        (icon(match shape {
+                            ViewMode::Plan => "plan",
+                            ViewMode::Table => "list",
+                            ViewMode::Timeline => "grid",
+                        }))
                         span { (locale.t(&format!("shape-{}", shape.name()))) }
                     }
                 }

@@ -55,8 +55,14 @@ pub(crate) async fn show(
     let main = html! {
         h1 { (locale.t("people")) " " small { a href=(plan) { (details.name) } } }
         form.filter method="get" action=(path) {
-            label.field { span { (locale.t("date")) } input type="date" name="date" value=(date) required; }
-            label.field { span { (locale.t("people-name")) } input type="search" name="name" value=(name) autocomplete="off"; }
+            label.field {
+                span { (locale.t("date")) }
+                input type="date" name="date" value=(date) required;
+            }
+            label.field {
+                span { (locale.t("people-name")) }
+                input type="search" name="name" value=(name) autocomplete="off";
+            }
             button { (locale.t("show")) }
         }
         (params.ignored.show(locale))
@@ -85,10 +91,17 @@ fn row(ctx: &PageContext, space: &Space, colleague: &Colleague) -> Markup {
         li.card {
             div {
                 strong { (presence.name) }
-                p.fine { (desk.label) " · " (hall) " · " (locale.span(interval, &space.details.time_zone)) }
+                p.fine {
+                    (desk.label) " · " (hall) " · "
+                    (locale.span(interval, &space.details.time_zone))
+                }
             }
             @if interval.ends() > Instant::from_ms(ctx.service().now_ms()) {
-                a.button.small href=(near) aria-label={ (locale.t("sit-near")) ": " (presence.name) } { (locale.t("sit-near")) }
+                a.button.small href=(near)
+                    aria-label={ (locale.t("sit-near")) ": " (presence.name) }
+                {
+                    (locale.t("sit-near"))
+                }
             }
         }
     }

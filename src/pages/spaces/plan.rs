@@ -110,7 +110,10 @@ pub(super) fn show(view: &DayView<'_>) -> Markup {
         div.plan-and-desk {
             div.plan-frame.large[width > FITS_PX.0 || height > FITS_PX.1] {
                 div.plan #plan data-zoom data-slots=(names.to_string()) { (draw(&drawing)) }
-                label.check.zoom { input #zoom type="checkbox" checked; span { (locale.t("plan-zoom")) } }
+                label.check.zoom {
+                    input #zoom type="checkbox" checked;
+                    span { (locale.t("plan-zoom")) }
+                }
             }
             aside.desk-card #desk aria-label=(locale.t("desk-card")) {
                 div #desk-none {
@@ -132,7 +135,11 @@ fn legend(view: &DayView<'_>) -> Markup {
         ul.legend {
             @for state in states {
                 li {
-                    svg viewBox="-78 -98 156 148" aria-hidden="true" class={ "desk " (state.name()) } { (Shape::usual(DeskKind::Desk).draw(&[], 0, Some(state))) }
+                    svg viewBox="-78 -98 156 148" aria-hidden="true"
+                        class={ "desk " (state.name()) }
+                    {
+                        (Shape::usual(DeskKind::Desk).draw(&[], 0, Some(state)))
+                    }
                     span { (view.state_label(state)) }
                 }
             }
@@ -151,14 +158,26 @@ fn card(view: &DayView<'_>) -> Markup {
         None => ("/bookings".to_owned(), "book"),
     };
     html! {
-        div #desk-some hidden data-from=(links::instant(chosen.from)) data-to=(links::instant(chosen.to)) {
+        div #desk-some hidden data-from=(links::instant(chosen.from))
+            data-to=(links::instant(chosen.to))
+        {
             p.eyebrow #desk-state {}
             h2 { span #desk-label {} }
             p #desk-why {}
             p.fine #desk-place {}
             ul.feature-list #desk-features {}
             div.daybar #desk-bar aria-hidden="true" {}
-            p.fine { span #desk-times-word { (locale.t("free-times")) } " " span #desk-times data-none=(if view.day.opens.is_some() { locale.t("free-not-yet") } else { locale.t("free-never") }) {} }
+            p.fine {
+                span #desk-times-word { (locale.t("free-times")) }
+                " "
+                span #desk-times
+                    data-none=(if view.day.opens.is_some() {
+                        locale.t("free-not-yet")
+                    } else {
+                        locale.t("free-never")
+                    })
+                {}
+            }
             @if view.ctx.caller().is_some() {
                 form #desk-form method="post" action=(action) data-send {
                     (view.ctx.hidden_fields())
@@ -166,16 +185,25 @@ fn card(view: &DayView<'_>) -> Markup {
                     input type="hidden" name="starts_at" value=(links::instant(chosen.from));
                     input type="hidden" name="ends_at" value=(links::instant(chosen.to));
                     @if let Some(moving) = view.moving {
-                        input type="hidden" name="version" value=(moving.shown.details.booking.version);
+                        input type="hidden" name="version"
+                            value=(moving.shown.details.booking.version);
                     }
-                    @if view.moving.is_none_or(|it| it.running.is_none()) { (crate::bookings::terms::for_plan(view.ctx, view.desks().map(|(desk, _)| desk))) }
+                    @if view.moving.is_none_or(|it| it.running.is_none()) {
+                        (crate::bookings::terms::for_plan(
+                            view.ctx,
+                            view.desks().map(|(desk, _)| desk),
+                        ))
+                    }
                     button.main { (icon("check")) span { (locale.t(verb)) " " b #desk-when {} } }
                 }
             } @else {
                 p { a.button.main #desk-link href="/sign-in" { (locale.t("sign-in-to-book")) } }
             }
             @if view.moving.is_none() {
-                p.links { a #desk-wait href="#" { (locale.t("wait-title")) } a #desk-again href="#" { (locale.t("series-title")) } }
+                p.links {
+                    a #desk-wait href="#" { (locale.t("wait-title")) }
+                    a #desk-again href="#" { (locale.t("series-title")) }
+                }
             }
         }
     }
@@ -211,9 +239,13 @@ pub(crate) fn draw_names(drawing: &Drawing<'_>) -> Markup {
             (width / 4.6).min(height / 2.6).min(48.0).max(LABEL_UNITS * scale.max(0.3)).ceil();
         let [x, y] = [f64::midpoint(left, right), f64::midpoint(top, bottom)].map(f64::round);
         html! {
-            g class={ "box " (spot.state.name()) @if spot.dim { " dim" } } data-desk=(spot.desk.id) transform={ "translate(" (x) " " (y) ")" } font-size=(size) {
+            g class={ "box " (spot.state.name()) @if spot.dim { " dim" } } data-desk=(spot.desk.id)
+                transform={ "translate(" (x) " " (y) ")" } font-size=(size)
+            {
                 @if !spot.description.is_empty() { title { (spot.description) } }
-                rect x=((-width / 2.0).round()) y=((-height / 2.0).round()) width=(width.round()) height=(height.round()) {}
+                rect x=((-width / 2.0).round()) y=((-height / 2.0).round()) width=(width.round())
+                    height=(height.round())
+                {}
                 text.label dy=[spot.person.as_ref().map(|_| "-.6em")] { (spot.desk.label) }
                 @if let Some(person) = &spot.person { text.person dy=".6em" { (person) } }
             }
@@ -237,14 +269,23 @@ fn draw_with(drawing: &Drawing<'_>, desk: impl Fn(&DrawnDesk<'_>, f64) -> Markup
             (definitions())
             rect.floor x="0" y="0" width=(width) height=(height) rx="10" {}
             @if let Some(url) = &image {
-                g.floor-image { rect width=(width) height=(height) rx="10" {} image href=(url) width=(width) height=(height) {} }
+                g.floor-image {
+                    rect width=(width) height=(height) rx="10" {}
+                    image href=(url) width=(width) height=(height) {}
+                }
             } @else {
                 rect.grid x="0" y="0" width=(width) height=(height) rx="10" {}
             }
             (zones(drawing, scale))
             @for wall in &plan.walls { (line(wall)) }
             @for label in &plan.labels {
-                (words_at(i32::from(label.at.x), i32::from(label.at.y), width, label.text.as_str(), "place"))
+                (words_at(
+                    i32::from(label.at.x),
+                    i32::from(label.at.y),
+                    width,
+                    label.text.as_str(),
+                    "place",
+                ))
             }
             @for spot in &drawing.spots { (desk(spot, scale)) }
         }
@@ -262,9 +303,14 @@ fn words_at(x: i32, y: i32, width: i32, text: &str, class: &str) -> Markup {
 fn definitions() -> Markup {
     html! {
         defs {
-            pattern #dots width="50" height="50" patternUnits="userSpaceOnUse" { circle cx="25" cy="25" r="2" {} }
-            pattern #hatch width="12" height="12" patternUnits="userSpaceOnUse" patternTransform="rotate(45)" {
-                rect width="12" height="12" {} path d="M0 0V12" {}
+            pattern #dots width="50" height="50" patternUnits="userSpaceOnUse" {
+                circle cx="25" cy="25" r="2" {}
+            }
+            pattern #hatch width="12" height="12" patternUnits="userSpaceOnUse"
+                patternTransform="rotate(45)"
+            {
+                rect width="12" height="12" {}
+                path d="M0 0V12" {}
             }
         }
     }
@@ -336,9 +382,12 @@ fn desk(drawing: &Drawing<'_>, spot: &DrawnDesk<'_>, scale: f64) -> Markup {
     let link = spot.link.as_deref().filter(|_| !spot.dim);
     let role = link.is_none().then_some("img");
     html! {
-        a class=(class) transform=(place) id=(desk.id) href=[link] role=[role] aria-label=(spot.description)
-            data-kind=[desk.kind.map(DeskKind::name)] data-zone=[desk.zone.map(|zone| zone.to_string())] data-features=(features.join(","))
-            data-cells=(spot.cells) data-times=(spot.times) data-link=[spot.link.as_deref()] data-when=[spot.when.as_deref()] {
+        a class=(class) transform=(place) id=(desk.id) href=[link] role=[role]
+            aria-label=(spot.description) data-kind=[desk.kind.map(DeskKind::name)]
+            data-zone=[desk.zone.map(|zone| zone.to_string())] data-features=(features.join(","))
+            data-cells=(spot.cells) data-times=(spot.times) data-link=[spot.link.as_deref()]
+            data-when=[spot.when.as_deref()]
+        {
             (inner)
         }
     }

@@ -20,23 +20,31 @@ pub(super) fn show(view: &DayView<'_>) -> Markup {
     });
     html! {
         div.scroll {
-            table.desks data-book=(locale.t(verb(view))) data-part=(locale.t("book-part")) data-wait=[wait] {
+            table.desks data-book=(locale.t(verb(view))) data-part=(locale.t("book-part"))
+                data-wait=[wait]
+            {
                 caption { (caption) }
-                thead { tr {
-                    th scope="col" { (locale.t_of("desk-kind-name", view.kind(), &[])) }
-                    th scope="col" { (locale.t("state")) }
-                    th scope="col" { (locale.t("zone")) }
-                    th scope="col" { (locale.t("features")) }
-                    th scope="col" { (locale.t("free-times")) }
-                    th scope="col" { span.vh { (locale.t("action")) } }
-                } }
+                thead {
+                    tr {
+                        th scope="col" { (locale.t_of("desk-kind-name", view.kind(), &[])) }
+                        th scope="col" { (locale.t("state")) }
+                        th scope="col" { (locale.t("zone")) }
+                        th scope="col" { (locale.t("features")) }
+                        th scope="col" { (locale.t("free-times")) }
+                        th scope="col" { span.vh { (locale.t("action")) } }
+                    }
+                }
                 tbody {
                     @for (desk, cells) in desks {
                         @let state = view.state(desk, cells);
                         tr id=(desk.id) class={ "row " (state.name()) } {
                             th scope="row" { (desk.label) }
-                            td { span class={ "tag " (state.name()) } data-state { (view.state_label(state)) }
-                                span.fine data-why { (view.note(desk, state).unwrap_or_default()) } }
+                            td {
+                                span class={ "tag " (state.name()) } data-state {
+                                    (view.state_label(state))
+                                }
+                                span.fine data-why { (view.note(desk, state).unwrap_or_default()) }
+                            }
                             td { (view.zone_name(desk.zone).unwrap_or("")) }
                             td { (traits(view.ctx, desk).join(", ")) }
                             td data-times { (view.free_times(cells)) }

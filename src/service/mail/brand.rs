@@ -52,11 +52,17 @@ impl Brand {
                     title { (title) }
                 }
                 body style="margin:0;padding:16px;background:#f4f5f1" {
-                    table role="presentation" align="center" width="100%" style="max-width:560px;background:#ffffff;border-radius:8px" {
-                        tr { td style={ "border-top:4px solid " (accent) ";padding:12px 24px;color:#18221f;font:16px/1.5 sans-serif" } {
-                            (self.header())
-                            (body)
-                        } }
+                    table role="presentation" align="center" width="100%"
+                        style="max-width:560px;background:#ffffff;border-radius:8px"
+                    {
+                        tr {
+                            td
+                                style={ "border-top:4px solid " (accent) ";padding:12px 24px;color:#18221f;font:16px/1.5 sans-serif" }
+                            {
+                                (self.header())
+                                (body)
+                            }
+                        }
                     }
                 }
             }
@@ -67,9 +73,15 @@ impl Brand {
         let (accent, text) = self.colours();
         html! {
             table role="presentation" style="margin:16px 0" {
-                tr { td style={ "background:" (accent) ";border-radius:8px;padding:12px 20px" } {
-                    a href=(link) style={ "color:" (text) ";font-weight:bold;text-decoration:none" } { (label) }
-                } }
+                tr {
+                    td style={ "background:" (accent) ";border-radius:8px;padding:12px 20px" } {
+                        a href=(link)
+                            style={ "color:" (text) ";font-weight:bold;text-decoration:none" }
+                        {
+                            (label)
+                        }
+                    }
+                }
             }
         }
     }
@@ -82,7 +94,9 @@ impl Brand {
                 @let width = (info.width * height).div_ceil(info.height.max(1));
                 p { img src={ "cid:" (LOGO_ID) } alt="" width=(width) height=(height); }
             }
-            @if let Some(name) = &self.branding.name { p style="font-size:20px;font-weight:bold" { (name) } }
+            @if let Some(name) = &self.branding.name {
+                p style="font-size:20px;font-weight:bold" { (name) }
+            }
         }
     }
 

@@ -117,7 +117,12 @@ impl BookingEmail {
             p { (summary) }
             table role="presentation" {
                 @for (name, value) in &rows {
-                    tr { td style="padding:2px 16px 2px 0;color:#52605a;vertical-align:top" { (name) } td style="white-space:pre-line" { strong { (value) } } }
+                    tr {
+                        td style="padding:2px 16px 2px 0;color:#52605a;vertical-align:top" {
+                            (name)
+                        }
+                        td style="white-space:pre-line" { strong { (value) } }
+                    }
                 }
             }
             @if let Some(link) = &self.link { (brand.button(link, &open)) }

@@ -33,30 +33,50 @@ pub(in crate::admin) fn table(
     let now = mesto_booking::Instant::from_ms(ctx.service().now_ms());
     html! {
         table.list.dense.audit {
-            thead { tr {
-                @for id in ["when", "audit-what", "audit-who"] { th scope="col" { (locale.t(id)) } }
-                @if with_proof { th scope="col" { (locale.t("audit-place")) } th scope="col" { (locale.t("audit-chain")) } }
-            } }
-            tbody { @for shown in records {
-                @let event = &shown.record.event;
-                @let zone = shown.time_zone.as_ref().unwrap_or(usual);
+            thead {
                 tr {
-                    td { time {
-                        (date_bar::near(ctx, dates::local_date(event.at, zone), dates::local_date(now, zone))) ", " (locale.time(event.at, zone))
-                        @if has_zones { " (" (locale.city(zone)) ")" }
-                    } }
-                    th.user-text scope="row" {
-                        @let text = sentence(ctx, shown, spaces, zone);
-                        @if let Some(to) = link(shown) { a href=(to) { (text) } } @else { (text) }
+                    @for id in ["when", "audit-what", "audit-who"] {
+                        th scope="col" { (locale.t(id)) }
                     }
-                    td { (actor(ctx, shown)) }
                     @if with_proof {
-                        @let chain = shown.record.chain.to_string();
-                        td { (event.index) "." (event.ordinal) }
-                        td { code title=(chain) { (chain.get(..10).unwrap_or(&chain)) } }
+                        th scope="col" { (locale.t("audit-place")) }
+                        th scope="col" { (locale.t("audit-chain")) }
                     }
                 }
-            } }
+            }
+            tbody {
+                @for shown in records {
+                    @let event = &shown.record.event;
+                    @let zone = shown.time_zone.as_ref().unwrap_or(usual);
+                    tr {
+                        td {
+                            time {
+                                (date_bar::near(
+                                    ctx,
+                                    dates::local_date(event.at, zone),
+                                    dates::local_date(now, zone),
+                                ))
+                                ", " (locale.time(event.at, zone))
+                                @if has_zones { " (" (locale.city(zone)) ")" }
+                            }
+                        }
+                        th.user-text scope="row" {
+                            @let text = sentence(ctx, shown, spaces, zone);
+                            @if let Some(to) = link(shown) {
+                                a href=(to) { (text) }
+                            } @else {
+                                (text)
+                            }
+                        }
+                        td { (actor(ctx, shown)) }
+                        @if with_proof {
+                            @let chain = shown.record.chain.to_string();
+                            td { (event.index) "." (event.ordinal) }
+                            td { code title=(chain) { (chain.get(..10).unwrap_or(&chain)) } }
+                        }
+                    }
+                }
+            }
         }
     }
 }

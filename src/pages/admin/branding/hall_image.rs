@@ -53,7 +53,9 @@ async fn shown(
     let main = html! {
         (success_banner(ctx, query))
         div.page-head { h1 { (title) " " small { a href=(path) { (hall.name) } } } }
-        form.card.stack.settings method="post" action={ (path) "/image" } enctype="multipart/form-data" {
+        form.card.stack.settings method="post" action={ (path) "/image" }
+            enctype="multipart/form-data"
+        {
             (ctx.hidden_fields())
             (error_summary(ctx, problem))
             p { (locale.t("hall-image-why")) }
@@ -61,7 +63,9 @@ async fn shown(
             (image_input(locale, "image", "hall-image-file"))
             div.links {
                 button.main { (locale.t("hall-image-upload")) }
-                @if url.is_some() { button name="remove" value="yes" { (locale.t("hall-image-remove")) } }
+                @if url.is_some() {
+                    button name="remove" value="yes" { (locale.t("hall-image-remove")) }
+                }
             }
         }
     };

@@ -75,10 +75,17 @@ fn branding_form(ctx: &PageContext, now: &Branding, sent: Option<(&Form, &Proble
     let accent = now.accent.map_or(DEFAULT_ACCENT.to_owned(), |it| it.to_string());
     let remove = |name: &str, label: &str| {
         let is_ticked = sent.is_some_and(|(form, _)| form.optional(name).is_some());
-        html! { label.check { input type="checkbox" name=(name) value="yes" checked[is_ticked]; span { (locale.t(label)) } } }
+        html! {
+            label.check {
+                input type="checkbox" name=(name) value="yes" checked[is_ticked];
+                span { (locale.t(label)) }
+            }
+        }
     };
     html! {
-        form.card.stack.settings method="post" action="/admin/branding" enctype="multipart/form-data" {
+        form.card.stack.settings method="post" action="/admin/branding"
+            enctype="multipart/form-data"
+        {
             (ctx.hidden_fields())
             (draft.version("version", now.version))
             (error_summary(ctx, problem))
@@ -100,7 +107,10 @@ pub(super) fn image_input(locale: &Locale, name: &str, label: &str) -> Markup {
     let hint = format!("about-{name}");
     html! {
         div.line {
-            label.field { span { (locale.t(label)) } input type="file" name=(name) accept=(IMAGE_TYPES) aria-describedby=(hint); }
+            label.field {
+                span { (locale.t(label)) }
+                input type="file" name=(name) accept=(IMAGE_TYPES) aria-describedby=(hint);
+            }
             p.hint id=(hint) { (image_limits(locale)) }
         }
     }

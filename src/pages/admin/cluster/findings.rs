@@ -27,10 +27,16 @@ pub(super) fn summary(ctx: &PageContext, diagnosis: &Diagnosis) -> Markup {
     let base = diagnosis.backup.map(|backup| backup.base_time_ms);
     html! {
         dl.strip.outlook {
-            div { dt { (locale.t("doctor-tolerated")) } dd #tolerated { (diagnosis.failures_tolerated) } }
+            div {
+                dt { (locale.t("doctor-tolerated")) }
+                dd #tolerated { (diagnosis.failures_tolerated) }
+            }
             div { dt { (locale.t("doctor-backup")) } dd #backup-age { (age) } }
             @if let Some(at) = base.filter(|at| *at > 0) {
-                div { dt { (locale.t("doctor-backup-base")) } dd { (moment(ctx, Instant::from_ms(at), &utc)) " UTC" } }
+                div {
+                    dt { (locale.t("doctor-backup-base")) }
+                    dd { (moment(ctx, Instant::from_ms(at), &utc)) " UTC" }
+                }
             }
         }
     }
@@ -57,10 +63,15 @@ fn item(ctx: &PageContext, finding: &Finding) -> Markup {
         li.verdict.bad[is_problem].advice[!is_problem] data-kind=(finding.kind) {
             strong { (title.unwrap_or_else(|| locale.t("finding-other"))) }
             @if let Some(node) = finding.node {
-                " " span.tag { (locale.t_with("cluster-node", &[("node", node.to_string().into())])) }
+                " "
+                span.tag { (locale.t_with("cluster-node", &[("node", node.to_string().into())])) }
             }
             p.detail lang="en" { (with_commands(&finding.detail)) }
-            p { b { (locale.t("doctor-remedy")) } " " span lang="en" { (with_commands(finding.remedy)) } }
+            p {
+                b { (locale.t("doctor-remedy")) }
+                " "
+                span lang="en" { (with_commands(finding.remedy)) }
+            }
             @if let Some(link) = link { p { a href=(mail::PATH) { (locale.t(link)) } } }
         }
     }

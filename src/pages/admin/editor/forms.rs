@@ -230,20 +230,50 @@ async fn desk_page(
             (draft.version("version", floor.hall.version))
             div.columns {
                 (line("label", locale.t("editor-label"), text_of(desk.map(|it| &it.label)), None))
-                (draft.choice("kind", &locale.t("desk-kind"), kind_options(locale), desk.map(Desk::kind).unwrap_or_default().name()))
-                (draft.choice("zone", &locale.t("zone"), zones, &text_of(desk.and_then(|it| it.zone))))
+                (draft.choice(
+                    "kind",
+                    &locale.t("desk-kind"),
+                    kind_options(locale),
+                    desk.map(Desk::kind).unwrap_or_default().name(),
+                ))
+                (draft.choice(
+                    "zone",
+                    &locale.t("zone"),
+                    zones,
+                    &text_of(desk.and_then(|it| it.zone)),
+                ))
             }
             div.columns {
                 (line("x", "x".to_owned(), x.to_string(), None))
                 (line("y", "y".to_owned(), y.to_string(), None))
-                (line("rotation", locale.t("editor-turn"), text_of(desk.map(|it| it.rotation_degrees)), None))
+                (line(
+                    "rotation",
+                    locale.t("editor-turn"),
+                    text_of(desk.map(|it| it.rotation_degrees)),
+                    None,
+                ))
             }
             div.columns {
-                (line("width", locale.t("editor-width"), text_of(size.map(|it| it.width)), Some("editor-size-usual")))
+                (line(
+                    "width",
+                    locale.t("editor-width"),
+                    text_of(size.map(|it| it.width)),
+                    Some("editor-size-usual"),
+                ))
                 (line("height", locale.t("editor-height"), text_of(size.map(|it| it.height)), None))
-                (line("capacity", locale.t("editor-capacity"), text_of(desk.and_then(|it| it.capacity.get())), None))
+                (line(
+                    "capacity",
+                    locale.t("editor-capacity"),
+                    text_of(desk.and_then(|it| it.capacity.get())),
+                    None,
+                ))
             }
-            (line("features", locale.t("with-features"), features.join(", "), Some("editor-amenities-hint")))
+            (line(
+                "features",
+                locale.t("with-features"),
+                features.join(", "),
+                Some("editor-amenities-hint"),
+            ))
             button.main { (locale.t("save")) }
         }
     };

@@ -45,9 +45,17 @@ pub(in crate::admin) fn file_links(
     };
     html! {
         p.links.files {
-            @if !matches!(subject, ExportKind::Usage | ExportKind::Statement) { a href=(links::with_query(&import, space.cloned())) { (locale.t(&format!("import-{}", subject.name()))) } }
+            @if !matches!(subject, ExportKind::Usage | ExportKind::Statement) {
+                a href=(links::with_query(&import, space.cloned())) {
+                    (locale.t(&format!("import-{}", subject.name())))
+                }
+            }
             @for (format, id) in [("xlsx", "export-xlsx"), ("csv", "export-csv")] {
-                a href=(export(format)) aria-label={ (locale.t(id)) ": " (locale.t(name_of(subject))) } { (locale.t(id)) }
+                a href=(export(format))
+                    aria-label={ (locale.t(id)) ": " (locale.t(name_of(subject))) }
+                {
+                    (locale.t(id))
+                }
             }
         }
     }

@@ -110,13 +110,19 @@ pub(crate) async fn overview(admin_ctx: AdminContext) -> PageResult {
     let ctx = &admin_ctx.ctx;
     let locale = &ctx.locale;
     let main = html! {
-        div.page-head { h1 { (locale.t("imports")) } a.button.small href="/admin/setup" { (locale.t("setup-guide")) } }
+        div.page-head {
+            h1 { (locale.t("imports")) }
+            a.button.small href="/admin/setup" { (locale.t("setup-guide")) }
+        }
         p.lead { (locale.t("imports-why")) }
         div.cards.subjects {
             @for subject in ExportKind::ALL {
                 section.card {
                     h2 { (locale.t(exports::name_of(subject))) }
-                    p.fine { (locale.t(FileKind::from_name(subject.name()).map_or("export-usage-why", columns_message))) }
+                    p.fine {
+                        (locale.t(FileKind::from_name(subject.name())
+                            .map_or("export-usage-why", columns_message)))
+                    }
                     (file_links(ctx, subject, &[]))
                 }
             }
@@ -161,7 +167,9 @@ pub(super) async fn choose_file(
         None => StatusCode::OK,
     };
     let main = html! {
-        @if needs_space && spaces.is_empty() { (empty::no_spaces(ctx)) } @else {
+        @if needs_space && spaces.is_empty() {
+            (empty::no_spaces(ctx))
+        } @else {
             p.lead { (locale.t(columns_message(target.kind))) }
             @if target.kind == FileKind::Members { (super::mail::not_set_up(ctx)) }
             form.card.stack method="post" action=(target.path()) enctype="multipart/form-data" {
@@ -173,13 +181,22 @@ pub(super) async fn choose_file(
                     [only] => input type="hidden" name="space" value=(only.details.slug);,
                     _ => (choice("space", &locale.t("space"), names, &target.space)),
                 }
-                label.field { span { (locale.t(if target.kind == FileKind::Bookings { "import-file-or-calendar" } else { "import-file" })) }
+                label.field {
+                    span {
+                        (locale.t(if target.kind == FileKind::Bookings {
+                            "import-file-or-calendar"
+                        } else {
+                            "import-file"
+                        }))
+                    }
                     input type="file" name="file" required aria-describedby="about-file";
                 }
                 p.hint #about-file { (locale.t_with("import-file-hint", &limits)) }
                 button.main { (locale.t("import-preview")) }
             }
-            @if target.kind == FileKind::Members { p.links { a href="/admin/invites" { (locale.t("setup-invite")) } } }
+            @if target.kind == FileKind::Members {
+                p.links { a href="/admin/invites" { (locale.t("setup-invite")) } }
+            }
         }
         @if target.in_setup { (target.step().skip_link(ctx, &target.space)) }
     };
@@ -293,7 +310,9 @@ pub(crate) async fn submit(
 fn refusal(ctx: &PageContext, failure: &ImportFailure) -> Markup {
     match failure {
         ImportFailure::File(error) => html! {
-            div.alert role="alert" data-code=(error.code()) { (messages::of_file(&ctx.locale, error)) }
+            div.alert role="alert" data-code=(error.code()) {
+                (messages::of_file(&ctx.locale, error))
+            }
         },
         ImportFailure::Other(failure) => error_summary(ctx, Some(&failure.clone().into())),
     }

@@ -72,8 +72,12 @@ pub(super) fn offer(ctx: &PageContext, names: &[Name]) -> Markup {
     html! {
         @if !names.is_empty() {
             div.banner.moving #missing-plans {
-                p.user-text { (ctx.locale.t_with("import-plans-missing", &[("list", list.join(", ").into())])) }
-                button.small name="create_plans" value="yes" { (ctx.locale.t("import-plans-create")) }
+                p.user-text {
+                    (ctx.locale.t_with("import-plans-missing", &[("list", list.join(", ").into())]))
+                }
+                button.small name="create_plans" value="yes" {
+                    (ctx.locale.t("import-plans-create"))
+                }
             }
         }
     }

@@ -110,11 +110,19 @@ impl PreviewPage<'_> {
             (stored::table(locale, self.target.kind, &report.preview))
             @if has_work {
                 @if can_invite {
-                    label.check { input type="checkbox" name="invite" value="yes" checked[self.import.invite] aria-describedby="about-invite"; span { (locale.t("import-invite")) } }
+                    label.check {
+                        input type="checkbox" name="invite" value="yes" checked[self.import.invite]
+                            aria-describedby="about-invite";
+                        span { (locale.t("import-invite")) }
+                    }
                     p.hint #about-invite { (locale.t("import-invite-hint")) }
-                } @else if is_members { p.fine { (locale.t("import-no-mail")) } }
+                } @else if is_members {
+                    p.fine { (locale.t("import-no-mail")) }
+                }
                 @if is_members { (crate::admin::mail::not_set_up(ctx)) }
-                @if self.target.kind == FileKind::Bookings { p.fine { (locale.t("import-bookings-silent")) } }
+                @if self.target.kind == FileKind::Bookings {
+                    p.fine { (locale.t("import-bookings-silent")) }
+                }
                 button.main name="confirm" value="yes" { (locale.t("import-confirm")) }
             }
         }
@@ -129,7 +137,14 @@ impl PreviewPage<'_> {
                 p { (locale.t("import-interrupted")) }
                 @if self.import.invite { input type="hidden" name="invite" value="yes"; }
             }
-            @if self.asks_for_date_order() || matches!(failure, ImportFailure::Other(_) | ImportFailure::File(FileError::SeveralSheets(_))) { button.main { (locale.t("import-update")) } }
+            @if self.asks_for_date_order()
+                || matches!(
+                    failure,
+                    ImportFailure::Other(_) | ImportFailure::File(FileError::SeveralSheets(_))
+                )
+            {
+                button.main { (locale.t("import-update")) }
+            }
         }
     }
 
@@ -149,9 +164,14 @@ impl PreviewPage<'_> {
             (DateOrder::MonthFirst, "import-month-first"),
         ];
         html! {
-            fieldset { legend { (locale.t("import-date-order")) }
+            fieldset {
+                legend { (locale.t("import-date-order")) }
                 @for (order, id) in orders {
-                    label.check { input type="radio" name="date_order" value=(order.name()) required checked[self.options.date_order == Some(order)]; span { (locale.t(id)) } }
+                    label.check {
+                        input type="radio" name="date_order" value=(order.name()) required
+                            checked[self.options.date_order == Some(order)];
+                        span { (locale.t(id)) }
+                    }
                 }
             }
         }
@@ -172,23 +192,40 @@ impl PreviewPage<'_> {
                 div.columns.assigned {
                     @for (index, column) in self.table.columns().iter().enumerate() {
                         @let header = match column.header.as_str() {
-                            "" => locale.t_with("import-column-number", &[("number", (index + 1).into())]),
+                            "" => locale
+                                .t_with("import-column-number", &[("number", (index + 1).into())]),
                             header => shortened(header),
                         };
                         div.line {
-                            @if column.is_secret { p.fine { strong { (header) } br; (locale.t("import-secret")) } } @else {
-                                (choice(&column_field(index), &header, options.clone(), chosen(column)))
-                                ul.samples { @for cell in rows.iter().filter_map(|row| row.cells.get(index)) { li { (shortened(cell)) } } }
+                            @if column.is_secret {
+                                p.fine { strong { (header) } br; (locale.t("import-secret")) }
+                            } @else {
+                                (choice(
+                                    &column_field(index),
+                                    &header,
+                                    options.clone(),
+                                    chosen(column),
+                                ))
+                                ul.samples {
+                                    @for cell in rows.iter().filter_map(|row| row.cells.get(index))
+                                    {
+                                        li { (shortened(cell)) }
+                                    }
+                                }
                             }
                         }
                     }
                 }
-                @if self.options.date_order.is_some() && !self.asks_for_date_order() { (self.date_order(ctx)) }
+                @if self.options.date_order.is_some() && !self.asks_for_date_order() {
+                    (self.date_order(ctx))
+                }
                 @if self.target.kind == FileKind::Bookings {
                     details open[self.options.email.is_some()] {
                         summary { (locale.t("import-one-member")) }
-                        label.field { span { (locale.t("import-one-member-email")) }
-                            input type="text" inputmode="email" autocapitalize="none" autocomplete="off" name="email" value=[&self.options.email];
+                        label.field {
+                            span { (locale.t("import-one-member-email")) }
+                            input type="text" inputmode="email" autocapitalize="none"
+                                autocomplete="off" name="email" value=[&self.options.email];
                         }
                     }
                 }

@@ -49,17 +49,31 @@ impl ImportOutcome {
         ];
         let invited = (report.invited > 0).then_some(("import-invited", report.invited));
         html! {
-            @if let Some(sheet) = &report.sheet { p.fine { (locale.t_with("import-sheet-read", &[("sheet", sheet.as_str().into())])) } }
+            @if let Some(sheet) = &report.sheet {
+                p.fine { (locale.t_with("import-sheet-read", &[("sheet", sheet.as_str().into())])) }
+            }
             dl.counts {
                 @for (id, count) in numbers.into_iter().chain(invited) {
-                    div.bad[id == "import-refused" && count > 0] { dt { (locale.t(id)) } dd id=(id) { (count) } }
+                    div.bad[id == "import-refused" && count > 0] {
+                        dt { (locale.t(id)) }
+                        dd id=(id) { (count) }
+                    }
                 }
             }
-            @for (code, id) in WARNINGS.into_iter().zip(["import-unverified", "import-possible-duplicate"]) {
-                @let all = Vec::from_iter(report.warnings.iter().filter(|it| it.code == code).filter_map(|it| it.row));
+            @for (code, id) in
+                WARNINGS.into_iter().zip(["import-unverified", "import-possible-duplicate"])
+            {
+                @let all = Vec::from_iter(
+                    report.warnings.iter().filter(|it| it.code == code).filter_map(|it| it.row),
+                );
                 @let more = (all.len() > PROBLEMS_SHOWN).then(|| "…".to_owned());
-                @let rows = Vec::from_iter(all.iter().take(PROBLEMS_SHOWN).map(ToString::to_string).chain(more)).join(", ");
-                @if !all.is_empty() { p.alert id=(id) { (locale.t_with(id, &[("rows", rows.into())])) } }
+                @let rows = Vec::from_iter(
+                    all.iter().take(PROBLEMS_SHOWN).map(ToString::to_string).chain(more),
+                )
+                .join(", ");
+                @if !all.is_empty() {
+                    p.alert id=(id) { (locale.t_with(id, &[("rows", rows.into())])) }
+                }
             }
         }
     }
@@ -75,20 +89,38 @@ impl ImportOutcome {
             section.card.stack {
                 h2 { (locale.t("import-refused-rows")) }
                 p { (locale.t("import-refused-why")) }
-                form method="post" action={ (target.path()) "/refused" } enctype="multipart/form-data" {
+                form method="post" action={ (target.path()) "/refused" }
+                    enctype="multipart/form-data"
+                {
                     (ctx.hidden_fields())
                     input type="hidden" name=(carried::FIELD) value=(refused);
                     button { (locale.t("import-refused-download")) }
                 }
                 table.list.refused {
-                    thead { tr { th scope="col" { (locale.t("import-line")) } th scope="col" { (locale.t("import-column")) } th scope="col" { (locale.t("reason")) } } }
-                    tbody { @for problem in &report.problems { tr {
-                        th scope="row" { (problem.row.unwrap_or_default()) }
-                        td { @if let Some(column) = &problem.column { (column) } }
-                        td { (messages::of_row(locale, problem.code)) br; span.fine lang="en" { (problem.detail) } }
-                    } } }
+                    thead {
+                        tr {
+                            th scope="col" { (locale.t("import-line")) }
+                            th scope="col" { (locale.t("import-column")) }
+                            th scope="col" { (locale.t("reason")) }
+                        }
+                    }
+                    tbody {
+                        @for problem in &report.problems {
+                            tr {
+                                th scope="row" { (problem.row.unwrap_or_default()) }
+                                td { @if let Some(column) = &problem.column { (column) } }
+                                td {
+                                    (messages::of_row(locale, problem.code))
+                                    br;
+                                    span.fine lang="en" { (problem.detail) }
+                                }
+                            }
+                        }
+                    }
                 }
-                @if report.refused > report.problems.len() { p.fine { (locale.t_with("import-refused-more", &shown)) } }
+                @if report.refused > report.problems.len() {
+                    p.fine { (locale.t_with("import-refused-more", &shown)) }
+                }
             }
         }
     }

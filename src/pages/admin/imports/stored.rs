@@ -33,13 +33,28 @@ pub(super) fn table(locale: &Locale, kind: FileKind, rows: &[StoredRow]) -> Mark
         @if !rows.is_empty() {
             h3 { (locale.t("import-stored")) }
             table.list.stored {
-                thead { tr { th scope="col" { (locale.t("import-line")) } @for field in &fields { th scope="col" { (field_name(locale, *field)) } } } }
-                tbody { @for row in rows { tr {
-                    th scope="row" { (row.row) }
-                    @for field in &fields {
-                        td { @if let Some((_, value)) = row.values.iter().find(|it| it.0 == *field) { (shown(locale, *field, value)) } }
+                thead {
+                    tr {
+                        th scope="col" { (locale.t("import-line")) }
+                        @for field in &fields { th scope="col" { (field_name(locale, *field)) } }
                     }
-                } } }
+                }
+                tbody {
+                    @for row in rows {
+                        tr {
+                            th scope="row" { (row.row) }
+                            @for field in &fields {
+                                td {
+                                    @if let Some((_, value)) =
+                                        row.values.iter().find(|it| it.0 == *field)
+                                    {
+                                        (shown(locale, *field, value))
+                                    }
+                                }
+                            }
+                        }
+                    }
+                }
             }
         }
     }

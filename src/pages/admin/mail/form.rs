@@ -102,11 +102,22 @@ pub(super) fn show(
     let tls_is_locked = is_locked(view, "smtp_tls");
     let tls_draft = Draft::new(ctx, sent.filter(|_| !tls_is_locked));
     let server = html! {
-        (line("smtp_host", "text", "mail-host", (provider == MailProvider::Smtp).then_some("mail-host-hint"), true))
+        (line(
+            "smtp_host",
+            "text",
+            "mail-host",
+            (provider == MailProvider::Smtp).then_some("mail-host-hint"),
+            true,
+        ))
         div.columns {
             (line("smtp_port", "number", "mail-port", None, true))
             fieldset disabled[tls_is_locked] {
-                (tls_draft.choice("smtp_tls", &locale.t("mail-tls"), modes, &provider.initial(view, "smtp_tls")))
+                (tls_draft.choice(
+                    "smtp_tls",
+                    &locale.t("mail-tls"),
+                    modes,
+                    &provider.initial(view, "smtp_tls"),
+                ))
             }
         }
     };
@@ -115,48 +126,58 @@ pub(super) fn show(
         _ => "mail-from-hint-mailbox",
     };
     html! {
-        form method="post" action=(PATH) { fieldset.stack disabled[is_blocked(view)] {
-            (ctx.hidden_fields())
-            input type="hidden" name="provider" value=(provider.name());
-            (draft.version("version", version(view)))
-            @if let Some(problem) = problem { (alert(ctx, "mail-not-saved", problem)) }
-            @match provider {
-                MailProvider::Smtp => {
-                    p { (locale.t("mail-smtp-how")) }
-                    (server)
-                    div.columns {
-                        (line("smtp_user", "text", "mail-user", Some("mail-user-hint"), false))
-                        (secret(PASSWORD, "password", "mail-secret-hint"))
+        form method="post" action=(PATH) {
+            fieldset.stack disabled[is_blocked(view)] {
+                (ctx.hidden_fields())
+                input type="hidden" name="provider" value=(provider.name());
+                (draft.version("version", version(view)))
+                @if let Some(problem) = problem { (alert(ctx, "mail-not-saved", problem)) }
+                @match provider {
+                    MailProvider::Smtp => {
+                        p { (locale.t("mail-smtp-how")) }
+                        (server)
+                        div.columns {
+                            (line("smtp_user", "text", "mail-user", Some("mail-user-hint"), false))
+                            (secret(PASSWORD, "password", "mail-secret-hint"))
+                        }
                     }
-                }
-                MailProvider::Gmail => {
-                    p { (locale.t("mail-gmail-how")) " " a href="https://myaccount.google.com/apppasswords" rel="noreferrer" { "myaccount.google.com/apppasswords" } }
-                    div.columns {
+                    MailProvider::Gmail => {
+                        p {
+                            (locale.t("mail-gmail-how")) " "
+                            a href="https://myaccount.google.com/apppasswords" rel="noreferrer" {
+                                "myaccount.google.com/apppasswords"
+                            }
+                        }
+                        div.columns {
+                            (line("smtp_user", "email", "mail-mailbox", None, true))
+                            (secret(PASSWORD, "mail-app-password", "mail-secret-hint"))
+                        }
+                    }
+                    MailProvider::Microsoft => {
+                        p { (locale.t("mail-microsoft-how")) }
+                        (microsoft_steps(ctx))
                         (line("smtp_user", "email", "mail-mailbox", None, true))
-                        (secret(PASSWORD, "mail-app-password", "mail-secret-hint"))
+                        div.columns {
+                            (line(TOKEN_URL, "text", "mail-tenant", Some("mail-id-hint"), true))
+                            (line(CLIENT_ID, "text", "mail-client-id", Some("mail-id-hint"), true))
+                        }
+                        (secret(CLIENT_SECRET, "sso-client-secret", "mail-client-secret-hint"))
                     }
                 }
-                MailProvider::Microsoft => {
-                    p { (locale.t("mail-microsoft-how")) }
-                    (microsoft_steps(ctx))
-                    (line("smtp_user", "email", "mail-mailbox", None, true))
-                    div.columns {
-                        (line(TOKEN_URL, "text", "mail-tenant", Some("mail-id-hint"), true))
-                        (line(CLIENT_ID, "text", "mail-client-id", Some("mail-id-hint"), true))
+                (line("from", "text", "mail-from", Some(from_hint), provider == MailProvider::Smtp))
+                (line("public_url", "text", "mail-public-url", Some("mail-public-url-hint"), false))
+                @if provider != MailProvider::Smtp {
+                    details open[problem.is_some() || is_locked(view, "smtp_host")] {
+                        summary { (locale.t("mail-advanced")) }
+                        div.stack { (server) }
                     }
-                    (secret(CLIENT_SECRET, "sso-client-secret", "mail-client-secret-hint"))
+                }
+                p.actions {
+                    button.main { (locale.t("mail-save")) }
+                    span.fine { (locale.t("mail-save-hint")) }
                 }
             }
-            (line("from", "text", "mail-from", Some(from_hint), provider == MailProvider::Smtp))
-            (line("public_url", "text", "mail-public-url", Some("mail-public-url-hint"), false))
-            @if provider != MailProvider::Smtp {
-                details open[problem.is_some() || is_locked(view, "smtp_host")] {
-                    summary { (locale.t("mail-advanced")) }
-                    div.stack { (server) }
-                }
-            }
-            p.actions { button.main { (locale.t("mail-save")) } span.fine { (locale.t("mail-save-hint")) } }
-        } }
+        }
     }
 }
 
@@ -171,8 +192,12 @@ fn microsoft_steps(ctx: &PageContext) -> Markup {
                 li {
                     (locale.t("mail-microsoft-powershell"))
                     code { "New-ServicePrincipal -AppId CLIENT_ID -ObjectId OBJECT_ID" }
-                    code { "Add-MailboxPermission -Identity MAILBOX -User OBJECT_ID -AccessRights FullAccess" }
-                    code { "Set-CASMailbox -Identity MAILBOX -SmtpClientAuthenticationDisabled $false" }
+                    code {
+                        "Add-MailboxPermission -Identity MAILBOX -User OBJECT_ID -AccessRights FullAccess"
+                    }
+                    code {
+                        "Set-CASMailbox -Identity MAILBOX -SmtpClientAuthenticationDisabled $false"
+                    }
                 }
             }
         }

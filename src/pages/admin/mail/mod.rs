@@ -48,7 +48,10 @@ pub(crate) fn not_set_up(ctx: &PageContext) -> Markup {
     html! {
         @if is_admin && !ctx.service().has_mail_server() {
             div.banner.moving #no-mail {
-                p { strong { (ctx.locale.t("mail-not-set-up")) } " " (ctx.locale.t("mail-not-set-up-why")) }
+                p {
+                    strong { (ctx.locale.t("mail-not-set-up")) }
+                    " " (ctx.locale.t("mail-not-set-up-why"))
+                }
                 a.button.small href=(PATH) { (ctx.locale.t("mail-set-up")) }
             }
         }
@@ -131,10 +134,20 @@ async fn render(admin_ctx: &AdminContext, after: After<'_>) -> PageResult {
     let shows_test = matches!(after, After::Test(..)) || (has_server && sent.is_none());
     let main = html! {
         div.mail {
-            @if is_saved && has_server { div.banner.done role="status" { strong { (locale.t("mail-saved")) } } }
+            @if is_saved && has_server {
+                div.banner.done role="status" { strong { (locale.t("mail-saved")) } }
+            }
             div.page-head { h1 { (locale.t("mail-settings")) } }
             @if has_server {
-                p.lead { (locale.t_with("mail-in-use", &[("host", value(view, "smtp_host").into()), ("from", value(view, "from").into())])) }
+                p.lead {
+                    (locale.t_with(
+                        "mail-in-use",
+                        &[
+                            ("host", value(view, "smtp_host").into()),
+                            ("from", value(view, "from").into()),
+                        ],
+                    ))
+                }
             } @else {
                 p.lead { (locale.t("mail-why")) }
             }
@@ -144,7 +157,11 @@ async fn render(admin_ctx: &AdminContext, after: After<'_>) -> PageResult {
                 h2 { (locale.t("mail-server")) }
                 nav.tabs aria-label=(locale.t("mail-server")) {
                     @for other in MailProvider::ALL {
-                        a href={ (PATH) "?provider=" (other.name()) } aria-current=[(other == provider).then_some("true")] { (other.title()) }
+                        a href={ (PATH) "?provider=" (other.name()) }
+                            aria-current=[(other == provider).then_some("true")]
+                        {
+                            (other.title())
+                        }
                     }
                 }
                 (form::show(ctx, view, provider, sent))
@@ -164,7 +181,11 @@ async fn render(admin_ctx: &AdminContext, after: After<'_>) -> PageResult {
 /// The things that only the operator can put right.
 fn obstacles(ctx: &PageContext, view: &ConfigView) -> Markup {
     let locale = &ctx.locale;
-    let notice = |id: &str, detail: Markup| html! { div.banner.moving { p { (locale.t(id)) " " (detail) } } };
+    let notice = |id: &str, detail: Markup| {
+        html! {
+            div.banner.moving { p { (locale.t(id)) " " (detail) } }
+        }
+    };
     let overridden = view.settings.iter().filter_map(|setting| {
         let name = setting.key.strip_prefix("mail.")?;
         let nodes = overriding_nodes(view, name).filter(|_| form::NAMES.contains(&name))?;
@@ -181,12 +202,19 @@ fn obstacles(ctx: &PageContext, view: &ConfigView) -> Markup {
             (notice("mail-kept-off", html! { code { "mail.transport" } }))
         }
         @if !overridden.is_empty() {
-            div.banner.moving #overridden { div {
-                p { (locale.t("mail-overridden")) }
-                ul { @for (key, nodes) in overridden {
-                    li { code { (key) } " " (locale.t_with("mail-on-servers", &[("nodes", nodes.into())])) }
-                } }
-            } }
+            div.banner.moving #overridden {
+                div {
+                    p { (locale.t("mail-overridden")) }
+                    ul {
+                        @for (key, nodes) in overridden {
+                            li {
+                                code { (key) }
+                                " " (locale.t_with("mail-on-servers", &[("nodes", nodes.into())]))
+                            }
+                        }
+                    }
+                }
+            }
         }
     }
 }
@@ -211,10 +239,15 @@ fn test_form(ctx: &PageContext, own_address: String, after: After<'_>) -> Markup
             (ctx.hidden_fields())
             h2 { (locale.t("mail-test")) }
             @if let Some(Ok(reply)) = result {
-                div.banner.done role="status" { div {
-                    p { strong { (locale.t_with("mail-test-sent", &[("to", to.into())])) } " " (locale.t("mail-test-look")) }
-                    p.fine lang="en" { samp { (reply) } }
-                } }
+                div.banner.done role="status" {
+                    div {
+                        p {
+                            strong { (locale.t_with("mail-test-sent", &[("to", to.into())])) }
+                            " " (locale.t("mail-test-look"))
+                        }
+                        p.fine lang="en" { samp { (reply) } }
+                    }
+                }
             }
             @if let Some(problem) = problem { (alert(ctx, "mail-test-failed", problem)) }
             (field.show(ctx, problem))
@@ -243,7 +276,9 @@ fn alert(ctx: &PageContext, title: &str, problem: &Problem) -> Markup {
         div.alert role="alert" {
             strong { (locale.t(title)) }
             @if let Some(advice) = advice { p { (locale.t(advice)) } }
-            @for error in errors.iter().filter(is_unplaced) { p.report lang="en" { samp { (error.detail) } } }
+            @for error in errors.iter().filter(is_unplaced) {
+                p.report lang="en" { samp { (error.detail) } }
+            }
         }
     }
 }

@@ -74,26 +74,62 @@ async fn shown(
     let problem = sent.map(|(_, problem)| problem);
     let devices = read(|consistency| ctx.service().devices(admin, consistency)).await?;
     let typed = |name| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
-    let option = |value: String, word: String| html! { option value=(value) selected[value == typed("place")] { (word) } };
+    let option = |value: String, word: String| {
+        html! {
+            option value=(value) selected[value == typed("place")] { (word) }
+        }
+    };
     let main = html! {
         h1 { (locale.t("devices")) }
-        @if let Some(secret) = &secret { section.card role="status" { (secret) } } @else { p.lead { (locale.t("devices-why")) } }
+        @if let Some(secret) = &secret {
+            section.card role="status" { (secret) }
+        } @else {
+            p.lead { (locale.t("devices-why")) }
+        }
         div.cards { @for device in &devices.indexed.value { (card(ctx, device, &places)) } }
         form.card.stack method="post" action=(PATH) data-send {
             (ctx.hidden_fields())
             h2 { (locale.t("device-add")) }
             (error_summary(ctx, problem))
             div.columns {
-                (FormField { name: "name", label: locale.t("name"), kind: "text", value: typed("name"), hint: None, required: true }.show(ctx, problem))
-                label.field { span { (locale.t("where")) }
-                    select name="place" { @for (space, rooms) in &places { optgroup label=(space.details.name) {
-                        @for room in rooms { (option(format!("display {} {}", space.id, room.id), locale.t_with("device-at-room", &[("room", room.label.to_string().into())]))) }
-                        (option(format!("display {}", space.id), locale.t("device-in-lobby")))
-                        (option(format!("door {}", space.id), locale.t("device-door")))
-                    } } }
+                (FormField {
+                    name: "name",
+                    label: locale.t("name"),
+                    kind: "text",
+                    value: typed("name"),
+                    hint: None,
+                    required: true,
+                }
+                .show(ctx, problem))
+                label.field {
+                    span { (locale.t("where")) }
+                    select name="place" {
+                        @for (space, rooms) in &places {
+                            optgroup label=(space.details.name) {
+                                @for room in rooms {
+                                    (option(
+                                        format!("display {} {}", space.id, room.id),
+                                        locale.t_with(
+                                            "device-at-room",
+                                            &[("room", room.label.to_string().into())],
+                                        ),
+                                    ))
+                                }
+                                (option(
+                                    format!("display {}", space.id),
+                                    locale.t("device-in-lobby"),
+                                ))
+                                (option(format!("door {}", space.id), locale.t("device-door")))
+                            }
+                        }
+                    }
                 }
             }
-            label.check { input type="checkbox" name="show_titles" value="yes" checked[!typed("show_titles").is_empty()]; span { (locale.t("device-show-titles")) } }
+            label.check {
+                input type="checkbox" name="show_titles" value="yes"
+                    checked[!typed("show_titles").is_empty()];
+                span { (locale.t("device-show-titles")) }
+            }
             button.main { (locale.t("device-add")) }
         }
     };
@@ -131,23 +167,38 @@ fn card(
         html! {
             form method="post" action={ (PATH) "/" (device.id) "/" (action) } data-send {
                 (ctx.hidden_fields())
-                @if action == "titles" && !settings.shows_titles { input type="hidden" name="show_titles" value="yes"; }
-                button.small.danger[action == "delete"] aria-label={ (locale.t(id)) ": " (settings.name) } { (locale.t(id)) }
+                @if action == "titles" && !settings.shows_titles {
+                    input type="hidden" name="show_titles" value="yes";
+                }
+                button.small.danger[action == "delete"]
+                    aria-label={ (locale.t(id)) ": " (settings.name) }
+                {
+                    (locale.t(id))
+                }
             }
         }
     };
-    html! { section.card {
-        h2.user-text { (settings.name) }
-        p { (what) @if let Some((space, _)) = place { " · " (space.details.name) } }
-        @if !is_active { p.alert { (locale.t("device-inactive")) } }
-        div.actions {
-            @if settings.kind == DeviceKind::Display {
-                (button("pairing", "device-pair"))
-                (button("titles", if settings.shows_titles { "device-hide-titles" } else { "device-show-titles" }))
+    html! {
+        section.card {
+            h2.user-text { (settings.name) }
+            p { (what) @if let Some((space, _)) = place { " · " (space.details.name) } }
+            @if !is_active { p.alert { (locale.t("device-inactive")) } }
+            div.actions {
+                @if settings.kind == DeviceKind::Display {
+                    (button("pairing", "device-pair"))
+                    (button(
+                        "titles",
+                        if settings.shows_titles {
+                            "device-hide-titles"
+                        } else {
+                            "device-show-titles"
+                        },
+                    ))
+                }
+                (button("delete", "device-revoke"))
             }
-            (button("delete", "device-revoke"))
         }
-    } }
+    }
 }
 
 pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
@@ -184,7 +235,9 @@ fn door_token(ctx: &PageContext, door: &Device, token: &str) -> Markup {
     html! {
         p { (ctx.locale.t("device-token")) }
         p { code.secret { (token) } }
-        p.fine { code { "POST " (ctx.origin()) "/api/v1/spaces/" (door.settings.space) "/entries" } }
+        p.fine {
+            code { "POST " (ctx.origin()) "/api/v1/spaces/" (door.settings.space) "/entries" }
+        }
     }
 }
 
@@ -195,7 +248,10 @@ async fn code(
 ) -> Result<Markup, Failure> {
     let code = write(|| ctx.service().offer_pairing(admin, keyed, device)).await.0?.value.code;
     Ok(html! {
-        p { (ctx.locale.t_with("device-code", &[("link", format!("{}/display", ctx.origin()).into())])) }
+        p {
+            (ctx.locale
+                .t_with("device-code", &[("link", format!("{}/display", ctx.origin()).into())]))
+        }
         p { code.pairing-code { (code.reveal()) } }
     })
 }

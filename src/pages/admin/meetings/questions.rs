@@ -29,7 +29,15 @@ pub(in crate::admin) fn fields(
         .is_some_and(|it| it.errors().iter().any(|error| error.pointer.contains("questions")));
     let text = |name: String, label: &str, kind, now: String| {
         html! {
-            (FormField { name: &name, label: locale.t(label), kind, value: draft.value(&name, &now), hint: None, required: false }.show(ctx, problem))
+            (FormField {
+                name: &name,
+                label: locale.t(label),
+                kind,
+                value: draft.value(&name, &now),
+                hint: None,
+                required: false,
+            }
+            .show(ctx, problem))
             (draft.shown(&name, [now.as_str()]))
         }
     };
@@ -41,21 +49,42 @@ pub(in crate::admin) fn fields(
                 .join("\n");
         let required = name(number, "required");
         let is_required = question.is_some_and(|it| it.is_required);
-        html! { fieldset.question {
-            legend { (locale.t_with("question-number", &[("number", (number + 1).into())])) }
-            input type="hidden" name=(name(number, "key")) value=[question.map(|it| &it.key)];
-            div.columns {
-                (text(name(number, "label"), "question-label", "text", question.map(|it| it.label.to_string()).unwrap_or_default()))
-                (draft.choice(&name(number, "type"), &locale.t("question-type"), kinds, question.map_or("text", |it| it.kind.name())))
-                div.options { (text(name(number, "options"), "question-options", "textarea", options)) }
+        html! {
+            fieldset.question {
+                legend { (locale.t_with("question-number", &[("number", (number + 1).into())])) }
+                input type="hidden" name=(name(number, "key")) value=[question.map(|it| &it.key)];
+                div.columns {
+                    (text(
+                        name(number, "label"),
+                        "question-label",
+                        "text",
+                        question.map(|it| it.label.to_string()).unwrap_or_default(),
+                    ))
+                    (draft.choice(
+                        &name(number, "type"),
+                        &locale.t("question-type"),
+                        kinds,
+                        question.map_or("text", |it| it.kind.name()),
+                    ))
+                    div.options {
+                        (text(name(number, "options"), "question-options", "textarea", options))
+                    }
+                }
+                label.check {
+                    input type="checkbox" name=(required) value="yes"
+                        checked[draft.ticked(&required, "yes", is_required)];
+                    span { (locale.t("question-required")) }
+                }
+                (draft.shown(&required, is_required.then_some("yes")))
             }
-            label.check { input type="checkbox" name=(required) value="yes" checked[draft.ticked(&required, "yes", is_required)]; span { (locale.t("question-required")) } }
-            (draft.shown(&required, is_required.then_some("yes")))
-        } }
+        }
     };
     html! {
         details #questions open[is_wrong] {
-            summary { (locale.t("questions")) @if !questions.is_empty() { " (" (questions.len()) ")" } }
+            summary {
+                (locale.t("questions"))
+                @if !questions.is_empty() { " (" (questions.len()) ")" }
+            }
             p.hint { (locale.t("questions-hint")) }
             (first)
             @for number in 0..MAX_QUESTIONS { (row(number, questions.get(number))) }

@@ -105,8 +105,12 @@ pub(crate) async fn list(staff_ctx: StaffContext) -> PageResult {
         h1 { (locale.t("requests")) }
         p.lead { (locale.t(if all.is_empty() { "requests-none" } else { "requests-why" })) }
         @for listed in all.iter().take(SHOWN_MAX) { (card(ctx, (listed, &all), space_of(listed))) }
-        @if all.len() > SHOWN_MAX { p { (locale.t_with("requests-more", &[("count", (all.len() - SHOWN_MAX).into())])) } }
-        @for link in &public { p.hint { (locale.t("requests-public")) " " a href=(link) { (link) } } }
+        @if all.len() > SHOWN_MAX {
+            p { (locale.t_with("requests-more", &[("count", (all.len() - SHOWN_MAX).into())])) }
+        }
+        @for link in &public {
+            p.hint { (locale.t("requests-public")) " " a href=(link) { (link) } }
+        }
     };
     Ok(page(ctx, Section::Requests, locale.t("requests"), &main).show(ctx))
 }
@@ -119,23 +123,34 @@ fn series_form(ctx: &PageContext, booking: &Booking, all: &[ListedBooking]) -> M
         .filter(|it| it.series.is_some() && it.series == booking.series);
     let dates = Vec::from_iter(dates.map(|it| format!("{}:{}", it.id, it.version)));
     let series = booking.series.filter(|_| ctx.service().is_enabled(gate::HAS_SERIES_DETAILS));
-    html! { @if dates.len() > 1 {
-        @let hidden = html! {
-            (ctx.hidden_fields())
-            input type="hidden" name="bookings" value=(dates.join(" "));
-            @if let Some(series) = series { input type="hidden" name="series" value=(series); }
-        };
-        form method="post" action=(PATH) data-send {
-            (hidden)
-            button.small { (ctx.locale.t_with("approve-series", &[("count", dates.len().into())])) }
+    html! {
+        @if dates.len() > 1 {
+            @let hidden = html! {
+                (ctx.hidden_fields())
+                input type="hidden" name="bookings" value=(dates.join(" "));
+                @if let Some(series) = series { input type="hidden" name="series" value=(series); }
+            };
+            form method="post" action=(PATH) data-send {
+                (hidden)
+                button.small {
+                    (ctx.locale.t_with("approve-series", &[("count", dates.len().into())]))
+                }
+            }
+            @if series.is_some() {
+                details {
+                    summary { (ctx.locale.t("decline-all")) }
+                    form.actions method="post" action=(PATH) data-send {
+                        (hidden)
+                        input type="hidden" name="decline" value="yes";
+                        input type="text" name="reason" maxlength=(Reason::MAX_CHARS)
+                            autocomplete="off" placeholder=(ctx.locale.t("decline-reason"))
+                            aria-label=(ctx.locale.t("decline-reason"));
+                        button.danger.small { (ctx.locale.t("decline-all")) }
+                    }
+                }
+            }
         }
-        @if series.is_some() { details { summary { (ctx.locale.t("decline-all")) } form.actions method="post" action=(PATH) data-send {
-            (hidden)
-            input type="hidden" name="decline" value="yes";
-            input type="text" name="reason" maxlength=(Reason::MAX_CHARS) autocomplete="off" placeholder=(ctx.locale.t("decline-reason")) aria-label=(ctx.locale.t("decline-reason"));
-            button.danger.small { (ctx.locale.t("decline-all")) }
-        } } }
-    } }
+    }
 }
 
 /// Approves or declines the requests of a series. One that has changed since it was shown stays in the queue.
@@ -190,13 +205,23 @@ fn card(
     let booking = &listed.shown.details.booking;
     let what =
         format!("{}, {}", details.desk_label, ctx.interval(booking.interval, &details.time_zone));
-    let hidden = || html! { (ctx.hidden_fields()) input type="hidden" name="version" value=(booking.version); };
+    let hidden = || {
+        html! {
+            (ctx.hidden_fields())
+            input type="hidden" name="version" value=(booking.version);
+        }
+    };
     html! {
         section.card.request id=(booking.id) {
             div {
-                h2 { a href={ "/bookings/" (booking.id) } { (what) } @if let Some(space) = space { " " small { (space) } } }
+                h2 {
+                    a href={ "/bookings/" (booking.id) } { (what) }
+                    @if let Some(space) = space { " " small { (space) } }
+                }
                 (who(ctx, listed))
-                @if booking.approval.get() == Some(Approval::PendingAgain) { span.tag { (locale.t("request-changed")) } }
+                @if booking.approval.get() == Some(Approval::PendingAgain) {
+                    span.tag { (locale.t("request-changed")) }
+                }
                 @if booking.series.is_some() { span.tag { (locale.t("series")) } }
                 dl.facts { (crate::meetings::details::approved(ctx, details)) }
                 div.fine.user-text { (attendees::list(ctx, &details.attendees)) }
@@ -204,12 +229,20 @@ fn card(
             }
             form method="post" action={ "/admin/bookings/" (booking.id) "/approve" } data-send {
                 (hidden())
-                button.main.small aria-label={ (locale.t("approve")) ": " (what) } { (locale.t("approve")) }
+                button.main.small aria-label={ (locale.t("approve")) ": " (what) } {
+                    (locale.t("approve"))
+                }
             }
-            form.decline method="post" action={ "/admin/bookings/" (booking.id) "/decline" } data-send {
+            form.decline method="post" action={ "/admin/bookings/" (booking.id) "/decline" }
+                data-send
+            {
                 (hidden())
-                input type="text" name="reason" maxlength=(Reason::MAX_CHARS) autocomplete="off" placeholder=(locale.t("decline-reason")) aria-label=(locale.t("decline-reason"));
-                button.danger.small aria-label={ (locale.t("decline")) ": " (what) } { (locale.t("decline")) }
+                input type="text" name="reason" maxlength=(Reason::MAX_CHARS) autocomplete="off"
+                    placeholder=(locale.t("decline-reason"))
+                    aria-label=(locale.t("decline-reason"));
+                button.danger.small aria-label={ (locale.t("decline")) ": " (what) } {
+                    (locale.t("decline"))
+                }
             }
         }
     }

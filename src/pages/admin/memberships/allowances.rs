@@ -56,10 +56,22 @@ pub(in crate::admin) fn terms(
         required: false,
     };
     html! {
-        (draft.choice(&format!("{prefix}kinds"), &locale.t("allowance-for"), none.into_iter().chain(choices), &now.map(|it| kinds_value(it.kinds)).unwrap_or_default()))
+        (draft.choice(
+            &format!("{prefix}kinds"),
+            &locale.t("allowance-for"),
+            none.into_iter().chain(choices),
+            &now.map(|it| kinds_value(it.kinds)).unwrap_or_default(),
+        ))
         (field.show(ctx, sent.map(|(_, problem)| problem)))
         (draft.shown(&name, [amount.as_str()]))
-        div data-is-new[(now.is_none() || prefix.is_empty()) && sent.is_none()] { (draft.choice(&format!("{prefix}unit"), &locale.t("allowance-unit"), units, now.map_or(Unit::Days, |it| it.unit).name())) }
+        div data-is-new[(now.is_none() || prefix.is_empty()) && sent.is_none()] {
+            (draft.choice(
+                &format!("{prefix}unit"),
+                &locale.t("allowance-unit"),
+                units,
+                now.map_or(Unit::Days, |it| it.unit).name(),
+            ))
+        }
     }
 }
 
@@ -80,7 +92,11 @@ pub(super) fn rows(
                 @let permits = now.get(row).is_some_and(|it| it.overage);
                 div.allowance role="group" aria-label={ (locale.t("allowances")) " " (row + 1) } {
                     (terms(ctx, sent, &format!("allowances/{row}/"), (now.get(row), true)))
-                    label.check { input type="checkbox" name=(name) value="yes" checked[draft.ticked(&name, "yes", permits)]; span { (locale.t("allowance-permit-overage")) } }
+                    label.check {
+                        input type="checkbox" name=(name) value="yes"
+                            checked[draft.ticked(&name, "yes", permits)];
+                        span { (locale.t("allowance-permit-overage")) }
+                    }
                     (draft.shown(&name, permits.then_some("yes")))
                 }
             }
@@ -137,8 +153,15 @@ pub(super) fn start(
     html! {
         @if let Some((month, allowances)) = pending {
             @let words = Vec::from_iter(allowances.iter().map(|it| describe(locale, it)));
-            @let until = if words.is_empty() { locale.t("allowance-no-limit") } else { words.join(" · ") };
-            p.banner #pending { (locale.t_with("terms-hold-from", &[("month", month_name(locale, month.next()).into())])) " " (month_name(locale, month)) ": " (until) }
+            @let until =
+                if words.is_empty() { locale.t("allowance-no-limit") } else { words.join(" · ") };
+            p.banner #pending {
+                (locale.t_with(
+                    "terms-hold-from",
+                    &[("month", month_name(locale, month.next()).into())],
+                ))
+                " " (month_name(locale, month)) ": " (until)
+            }
         }
         (new_terms::choice(ctx, sent.map(|(form, _)| form)))
         p.hint { (locale.t("allowances-change-hint")) }

@@ -60,23 +60,41 @@ async fn list_page(
         (success_banner(ctx, query))
         div.page-head {
             h1 { (locale.t("assignments")) }
-            a.button.small href={ "/admin/spaces/" (whole.space.details.slug) } { (whole.space.details.name) }
+            a.button.small href={ "/admin/spaces/" (whole.space.details.slug) } {
+                (whole.space.details.name)
+            }
         }
         @if !assigned.is_empty() {
-            div.scroll { table.list {
-                thead { tr {
-                    th scope="col" { (locale.t("desk")) } th scope="col" { (locale.t("who")) } th scope="col" { (locale.t("action")) }
-                } }
-                tbody { @for ((desk, name), owner) in assigned.iter().zip(&owners.indexed.value) { tr {
-                    th scope="row" { (name) }
-                    td { @if let Some(owner) = owner { (people::link(ctx, owner)) } }
-                    td { form method="post" action=(action) data-send {
-                        (ctx.hidden_fields())
-                        input type="hidden" name="desk" value=(desk.id);
-                        button.small aria-label={ (locale.t("assignment-end")) ": " (name) } { (locale.t("assignment-end")) }
-                    } }
-                } } }
-            } }
+            div.scroll {
+                table.list {
+                    thead {
+                        tr {
+                            th scope="col" { (locale.t("desk")) }
+                            th scope="col" { (locale.t("who")) }
+                            th scope="col" { (locale.t("action")) }
+                        }
+                    }
+                    tbody {
+                        @for ((desk, name), owner) in assigned.iter().zip(&owners.indexed.value) {
+                            tr {
+                                th scope="row" { (name) }
+                                td { @if let Some(owner) = owner { (people::link(ctx, owner)) } }
+                                td {
+                                    form method="post" action=(action) data-send {
+                                        (ctx.hidden_fields())
+                                        input type="hidden" name="desk" value=(desk.id);
+                                        button.small
+                                            aria-label={ (locale.t("assignment-end")) ": " (name) }
+                                        {
+                                            (locale.t("assignment-end"))
+                                        }
+                                    }
+                                }
+                            }
+                        }
+                    }
+                }
+            }
         }
         form.card.stack method="post" action=(action) data-send {
             (ctx.hidden_fields())
@@ -84,7 +102,13 @@ async fn list_page(
             (error_summary(ctx, problem))
             div.columns {
                 (choice("desk", &locale.t("desk"), options, &typed("desk")))
-                (Picker { name: "assigned_to", label: locale.t("who"), value: &typed("assigned_to"), required: true }.show(ctx, problem))
+                (Picker {
+                    name: "assigned_to",
+                    label: locale.t("who"),
+                    value: &typed("assigned_to"),
+                    required: true,
+                }
+                .show(ctx, problem))
             }
             p.hint { (locale.t("assignment-hint")) }
             button.main { (locale.t("assignment-new")) }

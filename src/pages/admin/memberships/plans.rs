@@ -53,14 +53,22 @@ async fn list_page(
     let places = &places.indexed.value;
     let main = html! {
         (success_banner(ctx, query))
-        div.page-head { h1 { (locale.t("membership-plans")) } a.button.small href="/admin/statement" { (locale.t("statement")) } }
-        p.lead { (locale.t("membership-plans-why")) " " a href="/admin/settings#default-plan" { (locale.t("default-plan")) } }
+        div.page-head {
+            h1 { (locale.t("membership-plans")) }
+            a.button.small href="/admin/statement" { (locale.t("statement")) }
+        }
+        p.lead {
+            (locale.t("membership-plans-why")) " "
+            a href="/admin/settings#default-plan" { (locale.t("default-plan")) }
+        }
         div.cards {
             @for plan in sorted_by_name(&plans.indexed.value, |plan| plan.name.as_str()) {
                 section.card {
                     h2 { a href={ "/admin/plans/" (plan.id) } { (plan.name) } }
                     (terms(locale, plan, places))
-                    p.fine { (locale.t_with("membership-members", &[("count", plan.members.into())])) }
+                    p.fine {
+                        (locale.t_with("membership-members", &[("count", plan.members.into())]))
+                    }
                 }
             }
         }
@@ -153,10 +161,20 @@ fn fields(
         (error_summary(ctx, problem))
         div.columns {
             (line("name", "place-name", "text", name, None))
-            (line("hours_per_month", "membership-hours", "number", hours, Some(locale.t("membership-hours-hint"))))
+            (line(
+                "hours_per_month",
+                "membership-hours",
+                "number",
+                hours,
+                Some(locale.t("membership-hours-hint")),
+            ))
         }
         (allowances::rows(ctx, sent, plan.map_or(&[], MembershipPlan::allowances)))
-        label.check { input type="checkbox" name="charge_guests" value="yes" checked[draft.ticked("charge_guests", "yes", charges_guests)]; span { (locale.t("allowance-charge-guests")) } }
+        label.check {
+            input type="checkbox" name="charge_guests" value="yes"
+                checked[draft.ticked("charge_guests", "yes", charges_guests)];
+            span { (locale.t("allowance-charge-guests")) }
+        }
         (draft.shown("charge_guests", charges_guests.then_some("yes")))
         p.hint { (locale.t("membership-lists-hint")) }
         div.columns {
@@ -190,7 +208,8 @@ pub(super) fn checkboxes(
                 legend { (ctx.locale.t(legend)) }
                 @for (value, word) in &options {
                     label.check {
-                        input type="checkbox" name=(name) value=(value) checked[draft.ticked(name, value, chosen.contains(value))];
+                        input type="checkbox" name=(name) value=(value)
+                            checked[draft.ticked(name, value, chosen.contains(value))];
                         span { (word) }
                     }
                 }

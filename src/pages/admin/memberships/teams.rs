@@ -60,17 +60,39 @@ async fn list_page(admin_ctx: &AdminContext, query: &str, sent: RefusedForm<'_>)
     let offset = offset.map_or(0, |it| it as usize);
     let main = html! {
         (success_banner(ctx, Some(query)))
-        div.page-head { h1 { (locale.t("teams")) } a.button.small href="/admin/statement?by=team" { (locale.t("statement")) } }
+        div.page-head {
+            h1 { (locale.t("teams")) }
+            a.button.small href="/admin/statement?by=team" { (locale.t("statement")) }
+        }
         p.lead { (locale.t("teams-why")) }
         @if !teams.is_empty() {
-            div.scroll { table.dense {
-                thead { tr { @for id in ["team", "team-members", "allowances-monthly"] { th scope="col" { (locale.t(id)) } } } }
-                tbody { @for team in teams.iter().skip(offset).take(PAGE) { tr {
-                    th scope="row" { a.user-text href={ (PATH) "/" (team.id) } { (team.name) } }
-                    td { (team.members) }
-                    td { (Vec::from_iter(team.allowances.iter().map(|it| describe(locale, it))).join(" · ")) }
-                } } }
-            } }
+            div.scroll {
+                table.dense {
+                    thead {
+                        tr {
+                            @for id in ["team", "team-members", "allowances-monthly"] {
+                                th scope="col" { (locale.t(id)) }
+                            }
+                        }
+                    }
+                    tbody {
+                        @for team in teams.iter().skip(offset).take(PAGE) {
+                            tr {
+                                th scope="row" {
+                                    a.user-text href={ (PATH) "/" (team.id) } { (team.name) }
+                                }
+                                td { (team.members) }
+                                td {
+                                    (Vec::from_iter(
+                                        team.allowances.iter().map(|it| describe(locale, it)),
+                                    )
+                                    .join(" · "))
+                                }
+                            }
+                        }
+                    }
+                }
+            }
             (pager(ctx, PATH, offset, PAGE, teams.len()))
         }
         form.card.stack method="post" action=(PATH) data-send {
@@ -124,11 +146,20 @@ async fn team_page(
         (error_summary(ctx, problem.filter(|_| own.is_none())))
         section.card #members {
             h2 { (locale.t_with("membership-members", &[("count", team.members.into())])) }
-            @if team.members > 0 { table.dense { tbody { @for (user, _) in &members.indexed.value.rows { (member_row(ctx, user)) } } } }
-            @if members.indexed.value.found > PAGE { p { a href={ "/admin/users?team=" (team.id) } { (locale.t("team-all-members")) } } }
+            @if team.members > 0 {
+                table.dense {
+                    tbody {
+                        @for (user, _) in &members.indexed.value.rows { (member_row(ctx, user)) }
+                    }
+                }
+            }
+            @if members.indexed.value.found > PAGE {
+                p { a href={ "/admin/users?team=" (team.id) } { (locale.t("team-all-members")) } }
+            }
             form.inline method="post" action={ (path) "/members" } data-send {
                 (ctx.hidden_fields())
-                (Picker { name: "user", label: locale.t("who"), value: &typed, required: true }.show(ctx, problem))
+                (Picker { name: "user", label: locale.t("who"), value: &typed, required: true }
+                    .show(ctx, problem))
                 (new_terms::choice(ctx, sent.map(|(form, _)| form)))
                 button { (locale.t("team-add")) }
             }
@@ -155,25 +186,49 @@ fn member_row(ctx: &PageContext, user: &User) -> Markup {
     let locale = &ctx.locale;
     let is_manager = user.team.is_some_and(|it| it.is_manager);
     let button = |name: &str, value: &str, label: &str| {
-        html! { button.small name=(name) value=(value) aria-label={ (locale.t(label)) ": " (user.name()) } { (locale.t(label)) } }
+        html! {
+            button.small name=(name) value=(value)
+                aria-label={ (locale.t(label)) ": " (user.name()) }
+            {
+                (locale.t(label))
+            }
+        }
     };
     html! {
         tr id=(user.id) {
-            th scope="row" { (people::link(ctx, user)) @if is_manager { " " span.tag.mine { (locale.t("team-manager")) } }
-                @if let Some(next) = user.next_team.get() { " " span.tag { (locale.t_with("team-leaves", &[("month", month_name(locale, next.from).into())])) } }
+            th scope="row" {
+                (people::link(ctx, user))
+                @if is_manager { " " span.tag.mine { (locale.t("team-manager")) } }
+                @if let Some(next) = user.next_team.get() {
+                    " "
+                    span.tag {
+                        (locale.t_with(
+                            "team-leaves",
+                            &[("month", month_name(locale, next.from).into())],
+                        ))
+                    }
+                }
             }
-            td.do { form method="post" action=(people::path(user)) data-send {
-                (ctx.hidden_fields())
-                input type="hidden" name="version" value=(user.version);
-                @if is_manager { (button("manages_team", "no", "team-unmake-manager")) } @else { (button("manages_team", "yes", "team-make-manager")) }
-                " " (button("team", "", "team-remove"))
+            td.do {
+                form method="post" action=(people::path(user)) data-send {
+                    (ctx.hidden_fields())
+                    input type="hidden" name="version" value=(user.version);
+                    @if is_manager {
+                        (button("manages_team", "no", "team-unmake-manager"))
+                    } @else {
+                        (button("manages_team", "yes", "team-make-manager"))
+                    }
+                    " " (button("team", "", "team-remove"))
+                }
+                @if user.next_team.is_none() && ctx.service().is_enabled(gate::HAS_STATEMENTS) {
+                    form method="post" action=(people::path(user)) data-send {
+                        (ctx.hidden_fields())
+                        input type="hidden" name="version" value=(user.version);
+                        input type="hidden" name=(TERMS_FROM) value=(NEXT_MONTH);
+                        (button("team", "", "team-remove-next-month"))
+                    }
+                }
             }
-            @if user.next_team.is_none() && ctx.service().is_enabled(gate::HAS_STATEMENTS) { form method="post" action=(people::path(user)) data-send {
-                (ctx.hidden_fields())
-                input type="hidden" name="version" value=(user.version);
-                input type="hidden" name=(TERMS_FROM) value=(NEXT_MONTH);
-                (button("team", "", "team-remove-next-month"))
-            } } }
         }
     }
 }
@@ -203,7 +258,13 @@ fn fields(
         (name.show(ctx, problem))
         (draft.shown("name", [now.as_str()]))
         (allowances::rows(ctx, sent, team.map_or(&[], |team| &team.allowances)))
-        (checkboxes(ctx, draft, ("zones", "team-zones"), zones.collect(), &texts(team.iter().flat_map(|team| &team.zones))))
+        (checkboxes(
+            ctx,
+            draft,
+            ("zones", "team-zones"),
+            zones.collect(),
+            &texts(team.iter().flat_map(|team| &team.zones)),
+        ))
     }
 }
 

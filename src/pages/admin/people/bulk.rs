@@ -48,8 +48,13 @@ pub(super) fn bar(ctx: &PageContext, plans: &[MembershipPlan]) -> Markup {
             button.small name="status" value="active" { (locale.t("user-admit")) }
             details {
                 summary.grave { (locale.t("user-bar")) "…" }
-                label.check { input type="checkbox" name="cancel_bookings" value="yes"; span { (locale.t("people-cancel-bookings")) } }
-                button.small.danger name="status" value="disabled" { (locale.t("people-suspend-selected")) }
+                label.check {
+                    input type="checkbox" name="cancel_bookings" value="yes";
+                    span { (locale.t("people-cancel-bookings")) }
+                }
+                button.small.danger name="status" value="disabled" {
+                    (locale.t("people-suspend-selected"))
+                }
             }
         }
     }

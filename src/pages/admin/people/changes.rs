@@ -201,7 +201,10 @@ pub(crate) async fn show_invitation(
     let main = html! {
         h1 { (title) }
         div.banner.done role="status" {
-            label.field { span { @if let Some(email) = &user.email { (email) } } input type="text" readonly value={ (ctx.origin()) (path.reveal()) }; }
+            label.field {
+                span { @if let Some(email) = &user.email { (email) } }
+                input type="text" readonly value={ (ctx.origin()) (path.reveal()) };
+            }
             p { (locale.t_with("imported-link-why", &[("days", INVITATION_DAYS.into())])) }
             p.fine { (locale.t("imported-link-ends")) }
         }

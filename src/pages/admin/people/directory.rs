@@ -147,7 +147,9 @@ pub(crate) async fn show(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
         div.page-head {
             h1 { (locale.t("admin-users")) }
             (totals(ctx, directory))
-            @if is_admin { a.button.small.main href="/admin/invites" { (locale.t("invite-make-title")) } }
+            @if is_admin {
+                a.button.small.main href="/admin/invites" { (locale.t("invite-make-title")) }
+            }
         }
         (filters(ctx, &params, directory))
         div #results {
@@ -165,7 +167,14 @@ pub(crate) async fn show(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
             }
         }
         @if is_admin && directory.totals.all == 1 {
-            (empty_state(ctx, "empty-members", &[("/admin/imports/members", "import-members"), ("/admin/invites", "setup-invite")]))
+            (empty_state(
+                ctx,
+                "empty-members",
+                &[
+                    ("/admin/imports/members", "import-members"),
+                    ("/admin/invites", "setup-invite"),
+                ],
+            ))
         }
         @if is_admin { (imports::file_links(ctx, ExportKind::Members, &[])) }
     };
@@ -205,11 +214,29 @@ fn filters(ctx: &PageContext, params: &Params, directory: &MemberDirectory) -> M
     let typed = if params.q.is_empty() { &params.email } else { &params.q };
     html! {
         form.filter.compact method="get" action=(PATH) data-updates="results" {
-            label.field.search { span { (locale.t("picker-placeholder")) } input type="search" name="q" value=(typed) maxlength=(PersonSearch::MAX_CHARS) autocomplete="off"; }
-            @if !directory.plans.is_empty() { (choice("plan", &locale.t("membership-plan"), plans, &params.plan)) }
-            @if !directory.teams.is_empty() { (choice("team", &locale.t("team"), teams, &params.team)) }
-            (choice("role", &locale.t("user-role"), options("role", ["member", "front_desk", "admin"]), &params.role))
-            (choice("status", &locale.t("state"), options("account", ["active", "disabled", "erased"]), &params.status))
+            label.field.search {
+                span { (locale.t("picker-placeholder")) }
+                input type="search" name="q" value=(typed) maxlength=(PersonSearch::MAX_CHARS)
+                    autocomplete="off";
+            }
+            @if !directory.plans.is_empty() {
+                (choice("plan", &locale.t("membership-plan"), plans, &params.plan))
+            }
+            @if !directory.teams.is_empty() {
+                (choice("team", &locale.t("team"), teams, &params.team))
+            }
+            (choice(
+                "role",
+                &locale.t("user-role"),
+                options("role", ["member", "front_desk", "admin"]),
+                &params.role,
+            ))
+            (choice(
+                "status",
+                &locale.t("state"),
+                options("account", ["active", "disabled", "erased"]),
+                &params.status,
+            ))
             @if !params.sort.is_empty() { input type="hidden" name="sort" value=(params.sort); }
             button.show { (locale.t("show")) }
         }
@@ -230,33 +257,67 @@ fn table(
     let all = directory.rows.iter().filter(|(user, _)| is_selectable(user));
     let all: Vec<String> = all.map(|(user, _)| user.id.to_string()).collect();
     html! {
-        div.scroll { table.dense.directory {
-            thead { tr {
-                @if can_select { td.select { input type="checkbox" name="users" value=(all.join(" ")) data-select-all aria-label=(locale.t("people-select-all")); } }
-                (sorting.heading("name", &locale.t("name")))
-                (sorting.heading("email", &locale.t("email")))
-                th scope="col" { (locale.t("phone")) }
-                (sorting.heading("plan", &locale.t("membership-plan")))
-                th scope="col" { (locale.t("state")) }
-                (sorting.heading("joined", &locale.t("user-since")))
-            } }
-            tbody { @for (user, needs_invitation) in &directory.rows {
-                @let name = super::name(ctx, user);
-                @let joined = dates::local_date(user.created_at, zone);
-                tr id=(user.id) {
-                    @if can_select { td.select { @if is_selectable(user) { input type="checkbox" name="users" value=(user.id) aria-label=(name); } } }
-                    th scope="row" {
-                        a.user-text href=(super::path(user)) { (name) }
-                        @if user.role != Role::Member { " " span.tag.mine { (super::role(ctx, user.role, spaces)) } }
+        div.scroll {
+            table.dense.directory {
+                thead {
+                    tr {
+                        @if can_select {
+                            td.select {
+                                input type="checkbox" name="users" value=(all.join(" "))
+                                    data-select-all aria-label=(locale.t("people-select-all"));
+                            }
+                        }
+                        (sorting.heading("name", &locale.t("name")))
+                        (sorting.heading("email", &locale.t("email")))
+                        th scope="col" { (locale.t("phone")) }
+                        (sorting.heading("plan", &locale.t("membership-plan")))
+                        th scope="col" { (locale.t("state")) }
+                        (sorting.heading("joined", &locale.t("user-since")))
                     }
-                    td { @if let Some(email) = &user.email { (email) } }
-                    td.minor { @if let Some(phone) = user.phone.as_ref() { (phone) } }
-                    td { @if user.plan.is_some() { (super::plan_name(ctx, &super::plan_value(user), &directory.plans)) }
-                        @if user.team().is_some() { " " span.tag.user-text { (super::team_name(ctx, user.team(), &directory.teams)) } } }
-                    td { (super::status(ctx, user, *needs_invitation)) }
-                    td.minor { time datetime=(joined) { (joined) } }
                 }
-            } }
-        } }
+                tbody {
+                    @for (user, needs_invitation) in &directory.rows {
+                        @let name = super::name(ctx, user);
+                        @let joined = dates::local_date(user.created_at, zone);
+                        tr id=(user.id) {
+                            @if can_select {
+                                td.select {
+                                    @if is_selectable(user) {
+                                        input type="checkbox" name="users" value=(user.id)
+                                            aria-label=(name);
+                                    }
+                                }
+                            }
+                            th scope="row" {
+                                a.user-text href=(super::path(user)) { (name) }
+                                @if user.role != Role::Member {
+                                    " "
+                                    span.tag.mine { (super::role(ctx, user.role, spaces)) }
+                                }
+                            }
+                            td { @if let Some(email) = &user.email { (email) } }
+                            td.minor { @if let Some(phone) = user.phone.as_ref() { (phone) } }
+                            td {
+                                @if user.plan.is_some() {
+                                    (super::plan_name(
+                                        ctx,
+                                        &super::plan_value(user),
+                                        &directory.plans,
+                                    ))
+                                }
+                                @if user.team().is_some() {
+                                    " "
+                                    span.tag.user-text {
+                                        (super::team_name(ctx, user.team(), &directory.teams))
+                                    }
+                                }
+                            }
+                            td { (super::status(ctx, user, *needs_invitation)) }
+                            td.minor { time datetime=(joined) { (joined) } }
+                        }
+                    }
+                }
+            }
+        }
     }
 }

@@ -63,24 +63,51 @@ pub(super) async fn page_of(
     let who = user.email.as_ref().map_or_else(|| user.id.to_string(), ToString::to_string);
     let main = html! {
         div.page-head {
-            h1.user-text { (name(ctx, user)) " " (super::status(ctx, user, member.needs_invitation)) }
-            @if user.is_active() { p.links {
-                @for space in &in_use {
-                    a.button.main href=(links::with_query(&format!("/admin/spaces/{}/book", space.details.slug), [("user", who.clone())])) {
-                        @if in_use.len() == 1 { (locale.t("person-book")) }
-                        @else { (locale.t_with("person-book-in", &[("space", space.details.name.to_string().into())])) }
+            h1.user-text {
+                (name(ctx, user)) " " (super::status(ctx, user, member.needs_invitation))
+            }
+            @if user.is_active() {
+                p.links {
+                    @for space in &in_use {
+                        a.button.main
+                            href=(links::with_query(
+                                &format!("/admin/spaces/{}/book", space.details.slug),
+                                [("user", who.clone())],
+                            ))
+                        {
+                            @if in_use.len() == 1 {
+                                (locale.t("person-book"))
+                            }
+                            @else {
+                                (locale.t_with(
+                                    "person-book-in",
+                                    &[("space", space.details.name.to_string().into())],
+                                ))
+                            }
+                        }
                     }
                 }
-            } }
+            }
         }
         (error_summary(ctx, sent.map(|(_, problem)| problem)))
         div.member {
             div {
                 section.card #bookings {
                     h2 { (locale.t("next")) }
-                    @if upcoming.is_empty() { p.fine { (locale.t("person-no-bookings")) } } @else { (booking_table(ctx, &upcoming)) }
-                    @if !past.is_empty() { h2 { (locale.t("person-past")) } (booking_table(ctx, &past)) }
-                    p { a href=(links::with_query("/admin/bookings", [("user", who.clone())])) { (locale.t("person-all-bookings")) } }
+                    @if upcoming.is_empty() {
+                        p.fine { (locale.t("person-no-bookings")) }
+                    } @else {
+                        (booking_table(ctx, &upcoming))
+                    }
+                    @if !past.is_empty() {
+                        h2 { (locale.t("person-past")) }
+                        (booking_table(ctx, &past))
+                    }
+                    p {
+                        a href=(links::with_query("/admin/bookings", [("user", who.clone())])) {
+                            (locale.t("person-all-bookings"))
+                        }
+                    }
                 }
                 @if let Some(history) = history { (history) }
             }
@@ -88,7 +115,9 @@ pub(super) async fn page_of(
                 (membership::card(ctx, member, can_change))
                 @if user.status != UserStatus::Erased  { (membership::passes(ctx, member, sent)) }
                 @if can_change { (details_form(ctx, member, sent)) } @else { (details(ctx, user)) }
-                @if can_change && user.id != caller.user { (access(ctx, member, &spaces, &upcoming)) }
+                @if can_change && user.id != caller.user {
+                    (access(ctx, member, &spaces, &upcoming))
+                }
             }
         }
     };
@@ -129,20 +158,33 @@ fn booking_table(ctx: &PageContext, bookings: &[ListedBooking]) -> Markup {
     let locale = &ctx.locale;
     let now_ms = ctx.service().now_ms();
     html! {
-        table.dense { tbody { @for listed in bookings.iter().take(SHOWN) {
-            @let details = &listed.shown.details;
-            @let booking = &listed.shown.details.booking;
-            tr id=(booking.id) {
-                th scope="row" { a href={ "/bookings/" (booking.id) } { (details.desk_label) } }
-                td {
-                    (ctx.interval(booking.interval, &details.time_zone))
-                    @if booking.is_guest() { " " span.tag { (locale.t("guest")) } }
-                    @if booking.released_at.is_some() { " " span.tag.bad { (locale.t("kind-no-show")) } }
-                    (crate::bookings::unavailable_tag(ctx, booking))
+        table.dense {
+            tbody {
+                @for listed in bookings.iter().take(SHOWN) {
+                    @let details = &listed.shown.details;
+                    @let booking = &listed.shown.details.booking;
+                    tr id=(booking.id) {
+                        th scope="row" {
+                            a href={ "/bookings/" (booking.id) } { (details.desk_label) }
+                        }
+                        td {
+                            (ctx.interval(booking.interval, &details.time_zone))
+                            @if booking.is_guest() { " " span.tag { (locale.t("guest")) } }
+                            @if booking.released_at.is_some() {
+                                " "
+                                span.tag.bad { (locale.t("kind-no-show")) }
+                            }
+                            (crate::bookings::unavailable_tag(ctx, booking))
+                        }
+                        td.do {
+                            @if booking.interval.starts().as_ms() > now_ms {
+                                (cancel::link(ctx, listed, ctx.back()))
+                            }
+                        }
+                    }
                 }
-                td.do { @if booking.interval.starts().as_ms() > now_ms { (cancel::link(ctx, listed, ctx.back())) } }
             }
-        } } }
+        }
     }
 }
 
@@ -161,7 +203,11 @@ async fn history(
         section.card #history {
             h2 { (ctx.locale.t("person-history")) }
             @if !records.is_empty() { (audit::table(ctx, &records, spaces, false)) }
-            p { a href=(links::with_query("/admin/audit", [("account", user.id.to_string())])) { (ctx.locale.t("person-all-history")) } }
+            p {
+                a href=(links::with_query("/admin/audit", [("account", user.id.to_string())])) {
+                    (ctx.locale.t("person-all-history"))
+                }
+            }
         }
     })
 }
@@ -183,9 +229,18 @@ fn details(ctx: &PageContext, user: &User) -> Markup {
         section.card #details {
             h2 { (locale.t("profile-you")) }
             dl.facts {
-                @if let Some(email) = &user.email { dt { (locale.t("email")) } dd.who.user-text { (email) } }
-                @if let Some(phone) = user.phone.as_ref() { dt { (locale.t("phone")) } dd.who.user-text { (phone) } }
-                @if let Some(note) = user.note.as_ref() { dt { (locale.t("person-note")) } dd.who.user-text { (note) } }
+                @if let Some(email) = &user.email {
+                    dt { (locale.t("email")) }
+                    dd.who.user-text { (email) }
+                }
+                @if let Some(phone) = user.phone.as_ref() {
+                    dt { (locale.t("phone")) }
+                    dd.who.user-text { (phone) }
+                }
+                @if let Some(note) = user.note.as_ref() {
+                    dt { (locale.t("person-note")) }
+                    dd.who.user-text { (note) }
+                }
             }
         }
     }
@@ -207,7 +262,9 @@ fn details_form(ctx: &PageContext, member: &MemberDetails, sent: RefusedForm<'_>
             hint: draft.clash(name, &now, &now).or(hint.map(|id| locale.t(id))),
             required: kind == "email",
         };
-        html! { (field.show(ctx, sent.map(|(_, problem)| problem))) (draft.shown(name, [now.as_str()])) }
+        html! {
+            (field.show(ctx, sent.map(|(_, problem)| problem))) (draft.shown(name, [now.as_str()]))
+        }
     };
     let email_hint =
         if user.email_verified_at.is_some() { "person-email-hint" } else { "user-unproven" };
@@ -217,15 +274,43 @@ fn details_form(ctx: &PageContext, member: &MemberDetails, sent: RefusedForm<'_>
             (draft.version("version", user.version))
             h2 { (locale.t("profile-you")) }
             div.columns {
-                (field("display_name", "name", "text", user.display_name.clone().map(String::from), None))
+                (field(
+                    "display_name",
+                    "name",
+                    "text",
+                    user.display_name.clone().map(String::from),
+                    None,
+                ))
                 (field("phone", "phone", "tel", user.phone.cloned().map(String::from), None))
             }
             @if user.role == Role::Admin {
-                p.user-text { @if let Some(email) = &user.email { (email) } br; span.fine { (locale.t("person-email-admin")) } }
-            } @else { (field("email", "email", "email", user.email.clone().map(String::from), Some(email_hint)))
-                @if !needs_invitation { label.check { input type="checkbox" name="revoke_access" value="yes"; span { (locale.t("person-revoke")) } } }
+                p.user-text {
+                    @if let Some(email) = &user.email { (email) }
+                    br;
+                    span.fine { (locale.t("person-email-admin")) }
+                }
+            } @else {
+                (field(
+                    "email",
+                    "email",
+                    "email",
+                    user.email.clone().map(String::from),
+                    Some(email_hint),
+                ))
+                @if !needs_invitation {
+                    label.check {
+                        input type="checkbox" name="revoke_access" value="yes";
+                        span { (locale.t("person-revoke")) }
+                    }
+                }
             }
-            (field("note", "person-note", "textarea", user.note.cloned().map(String::from), Some("person-note-hint")))
+            (field(
+                "note",
+                "person-note",
+                "textarea",
+                user.note.cloned().map(String::from),
+                Some("person-note-hint"),
+            ))
             button { (locale.t("save")) }
         }
     }
@@ -251,7 +336,9 @@ fn access(
     let cancellable = upcoming.len() - upcoming.iter().filter(has_started).count();
     let post = |action: &str, fields: Markup| {
         html! {
-            form.stack method="post" action={ (path(user)) "/" (action) } data-send { (ctx.hidden_fields()) (fields) }
+            form.stack method="post" action={ (path(user)) "/" (action) } data-send {
+                (ctx.hidden_fields()) (fields)
+            }
         }
     };
     html! {
@@ -261,31 +348,54 @@ fn access(
                 (choice("role", &locale.t("user-role"), roles, &role_value(user.role)))
                 button { (locale.t("user-give-role")) }
             }))
-            @if member.needs_invitation && !user.is_admin() { (post("invitation", html! { button.small { (locale.t("imported-link")) } })) }
-            @if member.has_second_factor { details.sure {
-                summary.grave { (locale.t("user-factor-off")) "…" }
-                p.hint { (locale.t("user-factor-why")) }
-                (post("second-factor", html! { button.small.danger { (locale.t("user-factor-sure")) } }))
-            } }
-            @if user.is_active() { details.sure #suspend {
-                summary.grave { (locale.t("user-bar")) "…" }
-                p.hint { (locale.t("person-suspend-why")) }
+            @if member.needs_invitation && !user.is_admin() {
+                (post("invitation", html! { button.small { (locale.t("imported-link")) } }))
+            }
+            @if member.has_second_factor {
+                details.sure {
+                    summary.grave { (locale.t("user-factor-off")) "…" }
+                    p.hint { (locale.t("user-factor-why")) }
+                    (post("second-factor", html! {
+                        button.small.danger { (locale.t("user-factor-sure")) }
+                    }))
+                }
+            }
+            @if user.is_active() {
+                details.sure #suspend {
+                    summary.grave { (locale.t("user-bar")) "…" }
+                    p.hint { (locale.t("person-suspend-why")) }
+                    (change_form(ctx, user, &html! {
+                        input type="hidden" name="status" value="disabled";
+                        @if cancellable > 0 {
+                            label.check {
+                                input type="checkbox" name="cancel_bookings" value="yes";
+                                span {
+                                    (locale.t_with(
+                                        "person-cancel-bookings",
+                                        &[("count", cancellable.into())],
+                                    ))
+                                }
+                            }
+                        }
+                        button.small.danger { (locale.t("user-bar")) }
+                    }))
+                }
+            } @else {
                 (change_form(ctx, user, &html! {
-                    input type="hidden" name="status" value="disabled";
-                    @if cancellable > 0 { label.check {
-                        input type="checkbox" name="cancel_bookings" value="yes";
-                        span { (locale.t_with("person-cancel-bookings", &[("count", cancellable.into())])) }
-                    } }
-                    button.small.danger { (locale.t("user-bar")) }
+                    input type="hidden" name="status" value="active";
+                    button { (locale.t("user-admit")) }
                 }))
-            } } @else {
-                (change_form(ctx, user, &html! { input type="hidden" name="status" value="active"; button { (locale.t("user-admit")) } }))
             }
             details.sure #erase {
                 summary.grave { (locale.t("erase")) "…" }
-                p.hint { (locale.t("person-erase-why")) (crate::memberships::lines::names_kept(ctx)) }
+                p.hint {
+                    (locale.t("person-erase-why")) (crate::memberships::lines::names_kept(ctx))
+                }
                 (post("erase", html! {
-                    label.check { input type="checkbox" name="sure" value="yes" required; span { (locale.t("person-erase-sure")) } }
+                    label.check {
+                        input type="checkbox" name="sure" value="yes" required;
+                        span { (locale.t("person-erase-sure")) }
+                    }
                     button.small.danger { (locale.t("erase")) }
                 }))
             }

@@ -63,20 +63,39 @@ pub(super) fn card(ctx: &PageContext, member: &MemberDetails, can_change: bool) 
                     (new_terms::choice(ctx, None))
                     button { (locale.t("membership-set")) }
                 }))
-            } @else { p { strong { (plan_name(ctx, &plan_value(user), &member.plans)) } } }
-            @if let (None, Some(plan)) = (user.plan.get(), &month.plan) { p.hint { (locale.t_with("default-plan-applies", &[("plan", plan.name.to_string().into())])) } }
+            } @else {
+                p { strong { (plan_name(ctx, &plan_value(user), &member.plans)) } }
+            }
+            @if let (None, Some(plan)) = (user.plan.get(), &month.plan) {
+                p.hint {
+                    (locale
+                        .t_with("default-plan-applies", &[("plan", plan.name.to_string().into())]))
+                }
+            }
             @if let Some(next) = next_plan(locale, month) {
                 @if can_change {
-                    (change_form(ctx, user, &html! { p { (next) } button.small name="next_plan/from" value="" { (locale.t("team-withdraw")) } }))
-                } @else { p { (next) } }
-            } @else if can_change && !member.plans.is_empty() { details #next-plan {
-                summary { (locale.t("next-plan")) "…" }
-                (change_form(ctx, user, &html! {
-                    (choice("next_plan/plan", &locale.t("next-plan-which"), plans, &plan_value(user)))
-                    (choice("next_plan/from", &locale.t("next-plan-from"), months, ""))
-                    button { (locale.t("next-plan-set")) }
-                }))
-            } }
+                    (change_form(ctx, user, &html! {
+                        p { (next) }
+                        button.small name="next_plan/from" value="" { (locale.t("team-withdraw")) }
+                    }))
+                } @else {
+                    p { (next) }
+                }
+            } @else if can_change && !member.plans.is_empty() {
+                details #next-plan {
+                    summary { (locale.t("next-plan")) "…" }
+                    (change_form(ctx, user, &html! {
+                        (choice(
+                            "next_plan/plan",
+                            &locale.t("next-plan-which"),
+                            plans,
+                            &plan_value(user),
+                        ))
+                        (choice("next_plan/from", &locale.t("next-plan-from"), months, ""))
+                        button { (locale.t("next-plan-set")) }
+                    }))
+                }
+            }
             @if can_change && !member.teams.is_empty() {
                 (change_form(ctx, user, &html! {
                     (choice("team", &locale.t("team"), teams, &team_value(user)))
@@ -84,21 +103,41 @@ pub(super) fn card(ctx: &PageContext, member: &MemberDetails, can_change: bool) 
                     button { (locale.t("team-set")) }
                     input type="hidden" name="manages_team" value="no";
                     @if is_manager { input type="hidden" name="was_manager" value="yes"; }
-                    label.check { input type="checkbox" name="manages_team" value="yes" checked[is_manager]; span { (locale.t("team-manages")) } }
+                    label.check {
+                        input type="checkbox" name="manages_team" value="yes" checked[is_manager];
+                        span { (locale.t("team-manages")) }
+                    }
                 }))
-            } @else if user.team().is_some() { p.user-text { (locale.t("team")) ": " (team_name(ctx, user.team(), &member.teams)) } }
+            } @else if user.team().is_some() {
+                p.user-text { (locale.t("team")) ": " (team_name(ctx, user.team(), &member.teams)) }
+            }
             @if let Some(next) = next_team(locale, month) {
                 @if can_change {
-                    (change_form(ctx, user, &html! { p.user-text { (next) } button.small name="next_team/from" value="" { (locale.t("team-withdraw")) } }))
-                } @else { p.user-text { (next) } }
+                    (change_form(ctx, user, &html! {
+                        p.user-text { (next) }
+                        button.small name="next_team/from" value="" { (locale.t("team-withdraw")) }
+                    }))
+                } @else {
+                    p.user-text { (next) }
+                }
             }
             (allowances::balances(locale, &balances))
             dl.facts {
                 dt { (locale.t("person-this-month")) }
                 dd.who {
-                    @if let Some(left) = month.left_ms() { (locale.t_with("person-booked-and-left", &[("booked", length(month.booked_ms)), ("left", length(left))])) }
-                    @else { (locale.t_with("person-booked", &[("booked", length(month.booked_ms))])) }
-                    @if can_change { " · " a href={ "/admin/statement/" (user.id) } { (locale.t("statement")) } }
+                    @if let Some(left) = month.left_ms() {
+                        (locale.t_with(
+                            "person-booked-and-left",
+                            &[("booked", length(month.booked_ms)), ("left", length(left))],
+                        ))
+                    }
+                    @else {
+                        (locale.t_with("person-booked", &[("booked", length(month.booked_ms))]))
+                    }
+                    @if can_change {
+                        " · "
+                        a href={ "/admin/statement/" (user.id) } { (locale.t("statement")) }
+                    }
                 }
                 @for assigned in &member.desks {
                     dt { (locale.t("person-desk")) }
@@ -157,31 +196,67 @@ pub(super) fn passes(
     html! {
         section.card #passes {
             h2 { (locale.t("passes")) }
-            @if !member.passes.is_empty() { ul.rows { @for pass in member.passes.iter().rev() { li id=(pass.id) {
-                @let what = allowances::describe(locale, &pass.allowance);
-                span {
-                    strong.user-text { @if let Some(name) = pass.name.as_ref() { (name) " · " } (what) } br;
-                    span.fine {
-                        (locale.t_with("pass-used", &[("used", allowances::quantity(locale, pass.allowance.unit, pass.used).into())]))
-                        @if let Some(last) = pass.expires_on { ", " (locale.t_with("pass-until", &[("date", last.to_string().into())])) }
-                        @if pass.used == 0 && is_idle(member, pass) { ". " (locale.t("pass-idle")) }
+            @if !member.passes.is_empty() {
+                ul.rows {
+                    @for pass in member.passes.iter().rev() {
+                        li id=(pass.id) {
+                            @let what = allowances::describe(locale, &pass.allowance);
+                            span {
+                                strong.user-text {
+                                    @if let Some(name) = pass.name.as_ref() { (name) " · " }
+                                    (what)
+                                }
+                                br;
+                                span.fine {
+                                    (locale.t_with(
+                                        "pass-used",
+                                        &[(
+                                            "used",
+                                            allowances::quantity(
+                                                locale,
+                                                pass.allowance.unit,
+                                                pass.used,
+                                            )
+                                            .into(),
+                                        )],
+                                    ))
+                                    @if let Some(last) = pass.expires_on {
+                                        ", "
+                                        (locale.t_with(
+                                            "pass-until",
+                                            &[("date", last.to_string().into())],
+                                        ))
+                                    }
+                                    @if pass.used == 0 && is_idle(member, pass) {
+                                        ". " (locale.t("pass-idle"))
+                                    }
+                                }
+                            }
+                            details {
+                                summary.grave { (locale.t("team-remove")) "…" }
+                                form method="post" action={ (action) "/" (pass.id) "/delete" }
+                                    data-send
+                                {
+                                    (ctx.hidden_fields())
+                                    p.hint { (locale.t("pass-remove-why")) }
+                                    button.small.danger { (locale.t("pass-remove")) }
+                                }
+                            }
+                        }
                     }
                 }
-                details {
-                    summary.grave { (locale.t("team-remove")) "…" }
-                    form method="post" action={ (action) "/" (pass.id) "/delete" } data-send {
-                        (ctx.hidden_fields())
-                        p.hint { (locale.t("pass-remove-why")) }
-                        button.small.danger { (locale.t("pass-remove")) }
-                    }
-                }
-            } } } }
+            }
             details open[sent.is_some()] {
                 summary { (locale.t("pass-give")) "…" }
                 form.stack method="post" action=(action) data-send {
                     (ctx.hidden_fields())
-                    div.allowance { (fields::terms(ctx, sent, "", (Some(&usual), false))) (expiry.show(ctx, sent.map(|(_, problem)| problem))) }
-                    @if ctx.service().is_enabled(gate::HAS_STATEMENTS) { (name.show(ctx, sent.map(|(_, problem)| problem))) }
+                    div.allowance {
+                        (fields::terms(ctx, sent, "", (Some(&usual), false)))
+                        (expiry.show(ctx, sent.map(|(_, problem)| problem)))
+                    }
+                    @if ctx.service().is_enabled(gate::HAS_STATEMENTS) {
+                        (name.show(ctx, sent.map(|(_, problem)| problem)))
+                    }
                     p.hint { (locale.t("pass-hint")) }
                     button { (locale.t("pass-give")) }
                 }

@@ -36,7 +36,11 @@ pub(super) fn name(ctx: &PageContext, user: &User) -> String {
 /// A user's name, as a link for those who may open the user's page.
 pub(super) fn link(ctx: &PageContext, user: &User) -> Markup {
     html! {
-        @if sees_members(ctx) { a.user-text href=(path(user)) { (name(ctx, user)) } } @else { (name(ctx, user)) }
+        @if sees_members(ctx) {
+            a.user-text href=(path(user)) { (name(ctx, user)) }
+        } @else {
+            (name(ctx, user))
+        }
     }
 }
 
@@ -89,7 +93,11 @@ fn status(ctx: &PageContext, user: &User, needs_invitation: bool) -> Markup {
         UserStatus::Disabled => "account-disabled",
         UserStatus::Erased => "account-erased",
     };
-    html! { span.tag.free[id == "account-active"].bad[user.status == UserStatus::Disabled] { (ctx.locale.t(id)) } }
+    html! {
+        span.tag.free[id == "account-active"].bad[user.status == UserStatus::Disabled] {
+            (ctx.locale.t(id))
+        }
+    }
 }
 
 /// To a front desk that may not see members, these pages do not exist.

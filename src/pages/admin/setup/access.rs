@@ -76,14 +76,23 @@ async fn shown(
             (ctx.hidden_fields())
             input type="hidden" name="space" value=(space);
             (error_summary(ctx, problem))
-            fieldset { legend { (locale.t("registration")) }
-                @for (name, _) in POLICIES { label.check { input type="radio" name="policy" value=(name) checked[policy == name]; span { (locale.t(&format!("registration-{name}"))) } } }
+            fieldset {
+                legend { (locale.t("registration")) }
+                @for (name, _) in POLICIES {
+                    label.check {
+                        input type="radio" name="policy" value=(name) checked[policy == name];
+                        span { (locale.t(&format!("registration-{name}"))) }
+                    }
+                }
             }
             p.hint { (locale.t("setup-access-hint")) }
             (domains.show(ctx, problem))
             (choice("default_plan", &locale.t("default-plan"), plans, &default_plan))
             p.hint { (locale.t("default-plan-hint")) }
-            label.check { input type="checkbox" name="front_desk_sees_members" value="yes" checked[sees]; span { (locale.t("settings-front-desk")) } }
+            label.check {
+                input type="checkbox" name="front_desk_sees_members" value="yes" checked[sees];
+                span { (locale.t("settings-front-desk")) }
+            }
             button.main { (locale.t("save")) }
         }
     };

@@ -41,14 +41,24 @@ async fn shown(admin_ctx: &AdminContext, sent: Option<(&Form, &Problem)>) -> Pag
     };
     let main = html! {
         p.lead { (locale.t("setup-brand-why")) }
-        form.card.stack method="post" action=(SetupStep::Brand.link("")) enctype="multipart/form-data" {
+        form.card.stack method="post" action=(SetupStep::Brand.link(""))
+            enctype="multipart/form-data"
+        {
             (ctx.hidden_fields())
             (error_summary(ctx, problem))
-            label.field { span { (locale.t("setup-brand-name")) }
-                input type="text" name="name" value=(name) autocomplete="organization" autofocus[name.is_empty() && sent.is_none()];
+            label.field {
+                span { (locale.t("setup-brand-name")) }
+                input type="text" name="name" value=(name) autocomplete="organization"
+                    autofocus[name.is_empty() && sent.is_none()];
             }
-            label.field { span { (locale.t("setup-brand-logo")) } input type="file" name="logo" accept=(IMAGE_TYPES) aria-describedby="about-logo"; }
-            p.hint #about-logo { (locale.t("setup-image-hint")) " " a href="/admin/branding" target="_blank" { (locale.t("setup-brand-colour")) } }
+            label.field {
+                span { (locale.t("setup-brand-logo")) }
+                input type="file" name="logo" accept=(IMAGE_TYPES) aria-describedby="about-logo";
+            }
+            p.hint #about-logo {
+                (locale.t("setup-image-hint")) " "
+                a href="/admin/branding" target="_blank" { (locale.t("setup-brand-colour")) }
+            }
             button.main { (locale.t("setup-save")) }
         }
         (SetupStep::Brand.skip_link(ctx, ""))

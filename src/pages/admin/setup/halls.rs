@@ -77,19 +77,35 @@ async fn shown(
     let main = html! {
         p.lead { (locale.t("setup-halls-why")) }
         @if spaces.len() > 1 {
-            nav.tabs.sections aria-label=(locale.t("admin-spaces")) { @for other in &spaces {
-                a href=(SetupStep::Halls.link(other.details.slug.as_str())) aria-current=[(other.id == space.id).then_some("true")] { (other.details.name) }
-            } }
+            nav.tabs.sections aria-label=(locale.t("admin-spaces")) {
+                @for other in &spaces {
+                    a href=(SetupStep::Halls.link(other.details.slug.as_str()))
+                        aria-current=[(other.id == space.id).then_some("true")]
+                    {
+                        (other.details.name)
+                    }
+                }
+            }
         }
         (error_summary(ctx, problem))
         @if !whole.halls.is_empty() {
-            ul.made { @for (hall, desks) in &whole.halls { (made(ctx, slug, hall, desks, Some(hall.id) == drawn)) } }
+            ul.made {
+                @for (hall, desks) in &whole.halls {
+                    (made(ctx, slug, hall, desks, Some(hall.id) == drawn))
+                }
+            }
         }
         (new_form(ctx, &whole, sent.filter(|(form, _)| form.optional("hall").is_none())))
         p.links.onward {
             a href=(from_file.link()) { (locale.t("setup-halls-file")) }
-            @if whole.halls.is_empty() { a href=(SetupStep::Halls.next_link(slug)) { (locale.t("setup-skip")) } }
-            @else { button.main form="new-hall" name="then" value="continue" formnovalidate { (locale.t("setup-continue")) } }
+            @if whole.halls.is_empty() {
+                a href=(SetupStep::Halls.next_link(slug)) { (locale.t("setup-skip")) }
+            }
+            @else {
+                button.main form="new-hall" name="then" value="continue" formnovalidate {
+                    (locale.t("setup-continue"))
+                }
+            }
         }
     };
     let page = page(admin_ctx, SetupStep::Halls, slug, title, &main).await?;
@@ -118,14 +134,25 @@ fn made(ctx: &PageContext, slug: &str, hall: &Hall, desks: &[Desk], is_drawn: bo
     html! {
         li.card {
             div { h2 { (hall.name) } p.fine { (locale.t_with("setup-hall-counts", &counts)) } }
-            p.links { a href={ "/admin/spaces/" (slug) "/halls/" (hall.id) } aria-label={ (locale.t("hall-edit")) ": " (hall.name) } { (locale.t("hall-edit")) } }
+            p.links {
+                a href={ "/admin/spaces/" (slug) "/halls/" (hall.id) }
+                    aria-label={ (locale.t("hall-edit")) ": " (hall.name) }
+                {
+                    (locale.t("hall-edit"))
+                }
+            }
             @if is_drawn { div.picture { (draw(&drawing())) } }
             @if hall.image.is_none() {
-                form.add-image method="post" action=(SetupStep::Halls.link("")) enctype="multipart/form-data" {
+                form.add-image method="post" action=(SetupStep::Halls.link(""))
+                    enctype="multipart/form-data"
+                {
                     (ctx.hidden_fields())
                     input type="hidden" name="space" value=(slug);
                     input type="hidden" name="hall" value=(hall.id);
-                    label.field { span { (locale.t("setup-hall-image")) } input type="file" name="image" accept=(IMAGE_TYPES) required; }
+                    label.field {
+                        span { (locale.t("setup-hall-image")) }
+                        input type="file" name="image" accept=(IMAGE_TYPES) required;
+                    }
                     button { (locale.t("setup-hall-upload")) }
                 }
             }
@@ -175,7 +202,9 @@ fn new_form(ctx: &PageContext, whole: &WholeSpace, sent: RefusedForm<'_>) -> Mar
     };
     let number = [("number", (whole.halls.len() + 1).into())];
     html! {
-        form.card.stack #new-hall method="post" action=(SetupStep::Halls.link("")) enctype="multipart/form-data" {
+        form.card.stack #new-hall method="post" action=(SetupStep::Halls.link(""))
+            enctype="multipart/form-data"
+        {
             (ctx.hidden_fields())
             input type="hidden" name="space" value=(whole.space.details.slug);
             h2 { (locale.t(if is_first { "setup-hall-first" } else { "setup-hall-another" })) }
@@ -184,9 +213,24 @@ fn new_form(ctx: &PageContext, whole: &WholeSpace, sent: RefusedForm<'_>) -> Mar
                 (field("desk_count", "setup-hall-desks", "number", String::new(), None))
                 (field("room_count", "setup-hall-rooms", "number", String::new(), None))
             }
-            (field("room_capacity", "setup-room-capacity", "number", USUAL_CAPACITY.to_string(), None))
-            (field("prefix", "setup-hall-prefix", "text", free_prefix(whole), Some("setup-hall-prefix-hint")))
-            label.field { span { (locale.t("setup-hall-image")) } input type="file" name="image" accept=(IMAGE_TYPES) aria-describedby="about-image"; }
+            (field(
+                "room_capacity",
+                "setup-room-capacity",
+                "number",
+                USUAL_CAPACITY.to_string(),
+                None,
+            ))
+            (field(
+                "prefix",
+                "setup-hall-prefix",
+                "text",
+                free_prefix(whole),
+                Some("setup-hall-prefix-hint"),
+            ))
+            label.field {
+                span { (locale.t("setup-hall-image")) }
+                input type="file" name="image" accept=(IMAGE_TYPES) aria-describedby="about-image";
+            }
             p.hint #about-image { (locale.t("setup-image-hint")) }
             button.main[is_first] { (locale.t("setup-hall-add")) }
         }

@@ -133,7 +133,12 @@ impl SetupProgress {
 fn badge(ctx: &PageContext, number: impl maud::Render, is_done: bool) -> Markup {
     html! {
         span.badge.ticked[is_done] {
-            @if is_done { (icon("check")) span.vh { (ctx.locale.t("setup-step-done")) } } @else { (number) }
+            @if is_done {
+                (icon("check"))
+                span.vh { (ctx.locale.t("setup-step-done")) }
+            } @else {
+                (number)
+            }
         }
     }
 }
@@ -153,11 +158,18 @@ pub(super) async fn page(
         div.guide {
             nav.stepper aria-label=(locale.t("setup-guide")) {
                 p.eyebrow { a href=(with_space(PATH, space)) { (locale.t("setup-guide")) } }
-                ol { @for (other, number) in SetupStep::ALL.into_iter().zip(1..) { li {
-                    a href=(other.link(space)) aria-current=[(other == step).then_some("step")] {
-                        (badge(ctx, number, progress.is_done(other))) span.name { (locale.t(other.names().1)) }
+                ol {
+                    @for (other, number) in SetupStep::ALL.into_iter().zip(1..) {
+                        li {
+                            a href=(other.link(space))
+                                aria-current=[(other == step).then_some("step")]
+                            {
+                                (badge(ctx, number, progress.is_done(other)))
+                                span.name { (locale.t(other.names().1)) }
+                            }
+                        }
                     }
-                } } }
+                }
             }
             h1 { (title) }
             (main)
@@ -203,27 +215,38 @@ pub(crate) async fn overview(admin_ctx: AdminContext, RawQuery(query): RawQuery)
             h1 { (locale.t(title)) }
             p.lead { (locale.t(lead)) }
             p.actions {
-                @if is_ready { a.button.main href=(plan) { (icon("plan")) (locale.t("setup-see-plan")) } }
-                @if let Some(next) = next { a.button.main[!is_ready] href=(next.link(&space)) { (locale.t(start)) } }
+                @if is_ready {
+                    a.button.main href=(plan) { (icon("plan")) (locale.t("setup-see-plan")) }
+                }
+                @if let Some(next) = next {
+                    a.button.main[!is_ready] href=(next.link(&space)) { (locale.t(start)) }
+                }
                 a.button href="/admin/spaces" { (locale.t("setup-leave")) }
             }
-            ol.checklist { @for (step, number) in SetupStep::ALL.into_iter().zip(1..) {
-                // Not a step: an operator may have done it, and its page is also the one for later changes. Invitations need it.
-                @if step == SetupStep::Members { (mail_item) }
-                li {
-                    @let (_, title, summary) = step.names();
-                    a href=(step.link(&space)) {
-                        (badge(ctx, number, progress.is_done(step)))
-                        span { strong { (locale.t(title)) } span.fine { (locale.t(summary)) } }
-                        (icon("right"))
+            ol.checklist {
+                @for (step, number) in SetupStep::ALL.into_iter().zip(1..) {
+                    // Not a step: an operator may have done it, and its page is also the one for later changes. Invitations need it.
+                    @if step == SetupStep::Members { (mail_item) }
+                    li {
+                        @let (_, title, summary) = step.names();
+                        a href=(step.link(&space)) {
+                            (badge(ctx, number, progress.is_done(step)))
+                            span { strong { (locale.t(title)) } span.fine { (locale.t(summary)) } }
+                            (icon("right"))
+                        }
                     }
                 }
-            } }
+            }
             @if is_ready {
                 h2 { (locale.t("setup-further")) }
-                div.cards.spaces { @for (path, title, why) in FURTHER {
-                    a.card.link href=(path) { h3 { (locale.t(title)) } p.fine { (locale.t(why)) } }
-                } }
+                div.cards.spaces {
+                    @for (path, title, why) in FURTHER {
+                        a.card.link href=(path) {
+                            h3 { (locale.t(title)) }
+                            p.fine { (locale.t(why)) }
+                        }
+                    }
+                }
             }
         }
     };

@@ -36,13 +36,21 @@ async fn shown(admin_ctx: &AdminContext, sent: Option<(&Form, &Problem)>) -> Pag
             form.card.stack method="post" action=(SetupStep::Space.link("")) data-send { (form) }
             (SetupStep::Space.skip_link(ctx, ""))
         } @else {
-            ul.made { @for space in &spaces { li.card {
-                div { h2 { (space.details.name) } p.fine { (space.details.time_zone) } }
-                p.links {
-                    a href={ "/admin/spaces/" (space.details.slug) } { (locale.t("space-settings")) }
-                    a.button.main href=(SetupStep::Halls.link(space.details.slug.as_str())) { (locale.t("setup-continue")) }
+            ul.made {
+                @for space in &spaces {
+                    li.card {
+                        div { h2 { (space.details.name) } p.fine { (space.details.time_zone) } }
+                        p.links {
+                            a href={ "/admin/spaces/" (space.details.slug) } {
+                                (locale.t("space-settings"))
+                            }
+                            a.button.main href=(SetupStep::Halls.link(space.details.slug.as_str())) {
+                                (locale.t("setup-continue"))
+                            }
+                        }
+                    }
                 }
-            } } }
+            }
             details.card.new open[sent.is_some()] {
                 summary { (locale.t("space-new")) }
                 form.stack method="post" action=(SetupStep::Space.link("")) data-send { (form) }

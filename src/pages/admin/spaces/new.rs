@@ -109,26 +109,51 @@ pub(in crate::admin) fn fields(
         }
         div.columns {
             div.line {
-                label.field { span { (locale.t("space-time-zone")) }
-                    input type="text" name="time_zone" value=(time_zone) list="time-zones" required autocomplete="off"
-                        aria-invalid=[is_wrong_zone.then_some("true")] aria-describedby="about-time_zone"
+                label.field {
+                    span { (locale.t("space-time-zone")) }
+                    input type="text" name="time_zone" value=(time_zone) list="time-zones" required
+                        autocomplete="off" aria-invalid=[is_wrong_zone.then_some("true")]
+                        aria-describedby="about-time_zone"
                         data-browser-zone[sent.is_none() && suggested.time_zone.is_none()];
                 }
                 p.hint #about-time_zone { (locale.t("space-time-zone-hint")) }
                 datalist #time-zones { @for zone in TIME_ZONES.iter() { option value=(zone) {} } }
             }
-            (choice("slot_minutes", &locale.t("space-slot-shortest"), slots.into_iter().chain([whole_day]), &value("slot_minutes", "60")))
+            (choice(
+                "slot_minutes",
+                &locale.t("space-slot-shortest"),
+                slots.into_iter().chain([whole_day]),
+                &value("slot_minutes", "60"),
+            ))
         }
-        fieldset.stack.new-hours { legend { (locale.t("space-hours")) }
-            label.check { input type="checkbox" name="always_open" value="yes" checked[!value("always_open", "").is_empty()]; span { (locale.t("space-always-open")) } }
+        fieldset.stack.new-hours {
+            legend { (locale.t("space-hours")) }
+            label.check {
+                input type="checkbox" name="always_open" value="yes"
+                    checked[!value("always_open", "").is_empty()];
+                span { (locale.t("space-always-open")) }
+            }
             div.chips {
                 @for (number, day) in DAYS.iter().enumerate() {
-                    label.chip { input type="checkbox" name="days" value=(day) checked[is_ticked(number)]; span { (locale.t(&format!("weekday-{}-short", number + 1))) } }
+                    label.chip {
+                        input type="checkbox" name="days" value=(day) checked[is_ticked(number)];
+                        span { (locale.t(&format!("weekday-{}-short", number + 1))) }
+                    }
                 }
             }
             div.pair {
-                (choice("opens", &locale.t("space-opens"), times(0..=DAY_MINUTES - 30), &value("opens", OPENS)))
-                (choice("closes", &locale.t("space-closes"), times(30..=DAY_MINUTES), &value("closes", CLOSES)))
+                (choice(
+                    "opens",
+                    &locale.t("space-opens"),
+                    times(0..=DAY_MINUTES - 30),
+                    &value("opens", OPENS),
+                ))
+                (choice(
+                    "closes",
+                    &locale.t("space-closes"),
+                    times(30..=DAY_MINUTES),
+                    &value("closes", CLOSES),
+                ))
             }
         }
         p.fine { (locale.t("space-new-private")) }

@@ -179,7 +179,11 @@ pub(super) fn meaning(locale: &Locale, rules: &Rules, slot_minutes: u16) -> Mark
         ];
         Some(locale.t_with(rule.meaning, &with))
     };
-    html! { ul.rules-meaning { @for sentence in RULES.iter().filter_map(sentence) { li { (sentence) } } } }
+    html! {
+        ul.rules-meaning {
+            @for sentence in RULES.iter().filter_map(sentence) { li { (sentence) } }
+        }
+    }
 }
 
 pub(super) fn space_fields(
@@ -206,7 +210,10 @@ pub(super) fn space_fields(
                 hint,
                 required: false,
             };
-            return html! { (field.show(ctx, sent.map(|(_, problem)| problem))) (draft.shown(&name, [now.as_str()])) };
+            return html! {
+                (field.show(ctx, sent.map(|(_, problem)| problem)))
+                (draft.shown(&name, [now.as_str()]))
+            };
         }
         let off = rule.off.map(|id| (String::new(), locale.t(id)));
         let also = value.into_iter().chain(draft.value(&name, &now).parse().ok());
@@ -226,19 +233,30 @@ pub(super) fn space_fields(
     let zones =
         whole.halls.iter().flat_map(|(hall, _)| hall.zones.iter().map(move |zone| (hall, zone)));
     html! {
-        fieldset #rules { legend { h3 { (locale.t("space-rules")) } }
+        fieldset #rules {
+            legend { h3 { (locale.t("space-rules")) } }
             (meaning(locale, rules, slot_minutes))
             @for (name, label, is_on) in switches {
-                label.check { input type="checkbox" name=(name) value="yes" checked[draft.ticked(name, "yes", is_on)]; span { (locale.t(label)) } }
+                label.check {
+                    input type="checkbox" name=(name) value="yes"
+                        checked[draft.ticked(name, "yes", is_on)];
+                    span { (locale.t(label)) }
+                }
                 (draft.shown(name, is_on.then_some("yes")))
             }
             div.columns { @for rule in &RULES { (field(rule)) } }
             (questions::fields(ctx, details.questions(), sent, &html! {}))
             @if zones.clone().next().is_some() {
                 h3.zones-title { (locale.t("zone-rules")) }
-                p.links { @for (hall, zone) in zones {
-                    a href={ "/admin/spaces/" (details.slug) "/halls/" (hall.id) "/zones/" (zone.id) } { (zone.name) ", " (hall.name) }
-                } }
+                p.links {
+                    @for (hall, zone) in zones {
+                        a
+                            href={ "/admin/spaces/" (details.slug) "/halls/" (hall.id) "/zones/" (zone.id) }
+                        {
+                            (zone.name) ", " (hall.name)
+                        }
+                    }
+                }
             }
         }
     }

@@ -65,7 +65,12 @@ pub(super) async fn warning(
                 strong { (locale.t_with("time-zone-change", &[("zone", new.to_string().into())])) }
                 p { (locale.t("time-zone-change-why")) }
                 @if let Some([before, after]) = example {
-                    p { (locale.t_with("time-zone-change-example", &[("before", before.into()), ("after", after.into())])) }
+                    p {
+                        (locale.t_with(
+                            "time-zone-change-example",
+                            &[("before", before.into()), ("after", after.into())],
+                        ))
+                    }
                 }
                 input type="hidden" name=(CONFIRMED) value=(new);
                 p { button.small { (locale.t("time-zone-change-confirm")) } }

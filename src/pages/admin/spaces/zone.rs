@@ -115,7 +115,11 @@ async fn shown(
     };
     let has_questions = own.own_questions().is_some();
     let own_questions = html! {
-        label.check { input type="checkbox" name=(OWN_QUESTIONS) value="yes" checked[draft.ticked(OWN_QUESTIONS, "yes", has_questions)]; span { (locale.t("questions-of-zone")) } }
+        label.check {
+            input type="checkbox" name=(OWN_QUESTIONS) value="yes"
+                checked[draft.ticked(OWN_QUESTIONS, "yes", has_questions)];
+            span { (locale.t("questions-of-zone")) }
+        }
         (draft.shown(OWN_QUESTIONS, has_questions.then_some("yes")))
     };
     let slot_minutes = own.own_slot_minutes();
@@ -123,36 +127,101 @@ async fn shown(
     let home = format!("/admin/spaces/{}", usual.slug);
     let main = html! {
         (success_banner(ctx, query))
-        div.page-head { h1 { (title) " " small { a href={ (home) "#rules" } { (usual.name) } ", " (floor.hall.name) } } }
-        form.card.stack method="post" action={ (home) "/halls/" (floor.hall.id) "/zones/" (zone.id) } data-send {
+        div.page-head {
+            h1 {
+                (title) " "
+                small { a href={ (home) "#rules" } { (usual.name) } ", " (floor.hall.name) }
+            }
+        }
+        form.card.stack method="post"
+            action={ (home) "/halls/" (floor.hall.id) "/zones/" (zone.id) } data-send
+        {
             (ctx.hidden_fields())
             (draft.version("version", floor.hall.version))
             (error_summary(ctx, sent.map(|(_, problem)| problem)))
             (meaning(locale, &here.rules, here.slot_minutes))
             div.columns {
-                (draft.choice("slot_minutes", &locale.t("editor-zone-slot"), slot_options(locale, slot_minutes), &slot_minutes.map(|it| it.to_string()).unwrap_or_default()))
-                (switch(RUNNING_SLOT, "rule-book-running-slot", usual.rules.book_running_slot.get() == Some(true), own.own_running_slot()))
-                (switch(APPROVAL, "rule-approval", usual.rules.approval.is_some(), own.approval.flatten()))
-                (switch(PUBLIC_REQUESTS, "rule-public-requests", usual.rules.public_requests.is_some(), own.public_requests.flatten()))
+                (draft.choice(
+                    "slot_minutes",
+                    &locale.t("editor-zone-slot"),
+                    slot_options(locale, slot_minutes),
+                    &slot_minutes.map(|it| it.to_string()).unwrap_or_default(),
+                ))
+                (switch(
+                    RUNNING_SLOT,
+                    "rule-book-running-slot",
+                    usual.rules.book_running_slot.get() == Some(true),
+                    own.own_running_slot(),
+                ))
+                (switch(
+                    APPROVAL,
+                    "rule-approval",
+                    usual.rules.approval.is_some(),
+                    own.approval.flatten(),
+                ))
+                (switch(
+                    PUBLIC_REQUESTS,
+                    "rule-public-requests",
+                    usual.rules.public_requests.is_some(),
+                    own.public_requests.flatten(),
+                ))
                 @for rule in &RULES {
                     @let value = own_value(&own, rule.name);
-                    @let as_space = inherited(rule.word(locale, here.slot_minutes, (rule.value)(&usual.rules)));
-                    @let off = rule.off.filter(|id| *id != "rule-usual").map(|id| (OFF.to_owned(), locale.t(id)));
-                    @let options = [as_space].into_iter().chain(off).chain(rule.options(locale, here.slot_minutes, value.flatten()));
-                    @let now = value.map(|it| it.map_or(OFF.to_owned(), |it| it.to_string())).unwrap_or_default();
+                    @let as_space = inherited(rule.word(
+                        locale,
+                        here.slot_minutes,
+                        (rule.value)(&usual.rules),
+                    ));
+                    @let off = rule
+                        .off
+                        .filter(|id| *id != "rule-usual")
+                        .map(|id| (OFF.to_owned(), locale.t(id)));
+                    @let options = [as_space].into_iter().chain(off).chain(rule.options(
+                        locale,
+                        here.slot_minutes,
+                        value.flatten(),
+                    ));
+                    @let now = value
+                        .map(|it| it.map_or(OFF.to_owned(), |it| it.to_string()))
+                        .unwrap_or_default();
                     (draft.choice(&rule.field(), &rule.label(locale), options, &now))
                 }
             }
-            fieldset.own-hours { legend { h3 { (locale.t("space-hours")) } }
-                (draft.choice(OWN_HOURS, &locale.t("space-hours"), [(String::new(), locale.t("zone-hours-of-space")), ("yes".to_owned(), locale.t("zone-hours-own"))], if own.opening_hours.is_some() { "yes" } else { "" }))
-                div.columns.hours { @let hours = show_hours(&here.opening_hours); @for (number, day) in DAYS.iter().enumerate() {
-                    @let name = format!("opening_hours/{day}");
-                    @let now = super::show_hours(hours.get(*day));
-                    (FormField { name: &name, label: locale.t(&format!("weekday-{}", number + 1)), kind: "text", value: draft.value(&name, &now), hint: draft.clash(&name, &now, &now), required: false }.show(ctx, sent.map(|(_, problem)| problem)))
-                    (draft.shown(&name, [now.as_str()]))
-                } }
+            fieldset.own-hours {
+                legend { h3 { (locale.t("space-hours")) } }
+                (draft.choice(
+                    OWN_HOURS,
+                    &locale.t("space-hours"),
+                    [
+                        (String::new(), locale.t("zone-hours-of-space")),
+                        ("yes".to_owned(), locale.t("zone-hours-own")),
+                    ],
+                    if own.opening_hours.is_some() { "yes" } else { "" },
+                ))
+                div.columns.hours {
+                    @let hours = show_hours(&here.opening_hours);
+                    @for (number, day) in DAYS.iter().enumerate() {
+                        @let name = format!("opening_hours/{day}");
+                        @let now = super::show_hours(hours.get(*day));
+                        (FormField {
+                            name: &name,
+                            label: locale.t(&format!("weekday-{}", number + 1)),
+                            kind: "text",
+                            value: draft.value(&name, &now),
+                            hint: draft.clash(&name, &now, &now),
+                            required: false,
+                        }
+                        .show(ctx, sent.map(|(_, problem)| problem)))
+                        (draft.shown(&name, [now.as_str()]))
+                    }
+                }
             }
-            (questions::fields(ctx, own.own_questions().map_or(&[], Vec::as_slice), sent, &own_questions))
+            (questions::fields(
+                ctx,
+                own.own_questions().map_or(&[], Vec::as_slice),
+                sent,
+                &own_questions,
+            ))
             button.main { (locale.t("save")) }
         }
     };

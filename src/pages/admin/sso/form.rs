@@ -79,7 +79,8 @@ pub(super) async fn fields(
     let tick = |name: &str, label: &str, now: bool| {
         html! {
             label.check {
-                input type="checkbox" name=(name) value="yes" checked[draft.ticked(name, "yes", now)];
+                input type="checkbox" name=(name) value="yes"
+                    checked[draft.ticked(name, "yes", now)];
                 span { (locale.t(label)) }
             }
             (draft.shown(name, now.then_some("yes")))
@@ -97,7 +98,11 @@ pub(super) async fn fields(
         None => provider.map(stored_rows).unwrap_or_default(),
     };
     let errors = problem.into_iter().flat_map(Problem::errors);
-    let cause = html! { @for error in errors.filter(|it| it.code == "discovery_failed") { p lang="en" { code { (error.detail) } } } };
+    let cause = html! {
+        @for error in errors.filter(|it| it.code == "discovery_failed") {
+            p lang="en" { code { (error.detail) } }
+        }
+    };
     let is_open = problem.is_some()
         || settings.is_some_and(|it| {
             it.role_claim.is_some() || it.plan_claim.is_some() || it.team_claim.is_some()
@@ -107,14 +112,21 @@ pub(super) async fn fields(
         @if let Some(provider) = provider { (draft.version("version", provider.version)) }
         (error_summary_with(ctx, problem, &cause))
         div.line {
-            label.field { span { (locale.t("sso-redirect-uri")) }
-                input #redirect-uri type="text" readonly value={ (ctx.origin()) (callback_path(number)) };
+            label.field {
+                span { (locale.t("sso-redirect-uri")) }
+                input #redirect-uri type="text" readonly
+                    value={ (ctx.origin()) (callback_path(number)) };
             }
             p.hint { (locale.t("sso-redirect-uri-hint")) }
         }
         (line("name", "place-name", "sso-name-hint", settings.map(|it| it.name.to_string())))
         (line("issuer", "sso-issuer", "sso-issuer-hint", settings.map(|it| it.issuer.clone())))
-        (line("client_id", "sso-client-id", "sso-client-id-hint", settings.map(|it| it.client_id.clone())))
+        (line(
+            "client_id",
+            "sso-client-id",
+            "sso-client-id-hint",
+            settings.map(|it| it.client_id.clone()),
+        ))
         (secret.show(ctx, problem))
         (line("domains", "sso-domains", "sso-domains-hint", domains))
         @if is_confirmed {
@@ -124,19 +136,47 @@ pub(super) async fn fields(
         }
         (tick("create_accounts", "sso-create-accounts", creates))
         div.line {
-            (tick("trust_unverified_emails", "sso-trust", settings.is_some_and(ProviderSettings::trusts_unverified_emails)))
+            (tick(
+                "trust_unverified_emails",
+                "sso-trust",
+                settings.is_some_and(ProviderSettings::trusts_unverified_emails),
+            ))
             p.hint { (locale.t("sso-trust-hint")) }
         }
-        (line("session_hours", "sso-session-hours", "sso-session-hours-hint", Some(hours.to_string())))
-        (tick("tokens_lapse", "sso-tokens-lapse", settings.is_some_and(ProviderSettings::tokens_lapse)))
+        (line(
+            "session_hours",
+            "sso-session-hours",
+            "sso-session-hours-hint",
+            Some(hours.to_string()),
+        ))
+        (tick(
+            "tokens_lapse",
+            "sso-tokens-lapse",
+            settings.is_some_and(ProviderSettings::tokens_lapse),
+        ))
         details open[is_open] {
             summary { (locale.t("sso-claims")) }
             div.stack {
                 (line("scopes", "sso-scopes", "sso-scopes-hint", Some(scopes)))
-                (line("role_claim", "sso-role-claim", "sso-role-claim-hint", settings.and_then(|it| it.role_claim.clone())))
+                (line(
+                    "role_claim",
+                    "sso-role-claim",
+                    "sso-role-claim-hint",
+                    settings.and_then(|it| it.role_claim.clone()),
+                ))
                 (mappings(ctx, ("role", "user-role"), roles, &role_options))
-                (line("team_claim", "sso-team-claim", "sso-team-claim-hint", settings.and_then(|it| it.team_claim.cloned())))
-                (line("plan_claim", "sso-plan-claim", "sso-plan-claim-hint", settings.and_then(|it| it.plan_claim.clone())))
+                (line(
+                    "team_claim",
+                    "sso-team-claim",
+                    "sso-team-claim-hint",
+                    settings.and_then(|it| it.team_claim.cloned()),
+                ))
+                (line(
+                    "plan_claim",
+                    "sso-plan-claim",
+                    "sso-plan-claim-hint",
+                    settings.and_then(|it| it.plan_claim.clone()),
+                ))
                 (mappings(ctx, ("plan", "membership-plan"), plans, &plan_options))
             }
         }

@@ -58,10 +58,25 @@ async fn list_page(
             div.cards {
                 @for provider in providers {
                     section.card.provider {
-                        h2 { a href={ "/admin/identity-providers/" (provider.id) } { (provider.settings.name) } }
+                        h2 {
+                            a href={ "/admin/identity-providers/" (provider.id) } {
+                                (provider.settings.name)
+                            }
+                        }
                         p.fine { (provider.settings.issuer) }
-                        @if provider.settings.domains.is_empty() { p { (locale.t("sso-no-domains")) } }
-                        p { a.button.small href=(links::with_query(&sign_in_path(provider.number), [("next", "/profile".to_owned())])) { (locale.t("sso-test")) } }
+                        @if provider.settings.domains.is_empty() {
+                            p { (locale.t("sso-no-domains")) }
+                        }
+                        p {
+                            a.button.small
+                                href=(links::with_query(
+                                    &sign_in_path(provider.number),
+                                    [("next", "/profile".to_owned())],
+                                ))
+                            {
+                                (locale.t("sso-test"))
+                            }
+                        }
                     }
                 }
                 form.card.stack method="post" action="/admin/password-sign-in" data-send {
@@ -69,8 +84,13 @@ async fn list_page(
                     h2 { (locale.t("sso-passwords")) }
                     input type="hidden" name="enabled" value=(!passwords);
                     p { (locale.t(if passwords { "sso-passwords-are-on" } else { "sso-only" })) }
-                    p.fine { (locale.t("sso-passwords-way-back")) " " code { "mesto admin passwords on" } }
-                    button { (locale.t(if passwords { "sso-passwords-off" } else { "sso-passwords-on" })) }
+                    p.fine {
+                        (locale.t("sso-passwords-way-back")) " "
+                        code { "mesto admin passwords on" }
+                    }
+                    button {
+                        (locale.t(if passwords { "sso-passwords-off" } else { "sso-passwords-on" }))
+                    }
                 }
             }
         }
@@ -114,7 +134,9 @@ async fn provider_page(
             (fields)
             button.main { (locale.t("save")) }
         }
-        form.card.stack.settings method="post" action={ "/admin/identity-providers/" (id) "/delete" } data-send {
+        form.card.stack.settings method="post"
+            action={ "/admin/identity-providers/" (id) "/delete" } data-send
+        {
             (ctx.hidden_fields())
             p { (locale.t("sso-delete-hint")) }
             button.danger { (locale.t("sso-delete")) }

@@ -50,20 +50,43 @@ pub(crate) async fn show(
     let kept_name =
         entry.map(PayerStatement::name).filter(|it| user.email.is_none() && !it.is_empty());
     let main = html! {
-        div.page-head { h1.user-text { @if let Some(name) = kept_name { (name) } @else { (people::link(ctx, user)) } } (month_links(locale, &path, month)) }
+        div.page-head {
+            h1.user-text {
+                @if let Some(name) = kept_name { (name) } @else { (people::link(ctx, user)) }
+            }
+            (month_links(locale, &path, month))
+        }
         (lines::card(locale, statement, entry))
         @if dates.is_empty() {
-            @if entry.is_none_or(|it| it.figures.used.is_empty()) { p.lead { (locale.t("usage-none")) } }
+            @if entry.is_none_or(|it| it.figures.used.is_empty()) {
+                p.lead { (locale.t("usage-none")) }
+            }
         } @else {
             @if statement.closed_at.is_some() { p.hint { (locale.t("statement-dates-now")) } }
-            div.scroll tabindex="0" role="region" aria-label=(locale.t("admin-bookings")) { table.dense.statement {
-                thead { tr { @for id in ["date", "admin-bookings", "statement-charged"] { th scope="col" { (locale.t(id)) } } } }
-                tbody { @for date in dates { tr {
-                    th scope="row" { (locale.short_date(date)) }
-                    td { (bookings_on(ctx, member, date, &here)) }
-                    td { @for day in days.iter().filter(|day| day.date == date) { (charges(locale, day)) } }
-                } } }
-            } }
+            div.scroll tabindex="0" role="region" aria-label=(locale.t("admin-bookings")) {
+                table.dense.statement {
+                    thead {
+                        tr {
+                            @for id in ["date", "admin-bookings", "statement-charged"] {
+                                th scope="col" { (locale.t(id)) }
+                            }
+                        }
+                    }
+                    tbody {
+                        @for date in dates {
+                            tr {
+                                th scope="row" { (locale.short_date(date)) }
+                                td { (bookings_on(ctx, member, date, &here)) }
+                                td {
+                                    @for day in days.iter().filter(|day| day.date == date) {
+                                        (charges(locale, day))
+                                    }
+                                }
+                            }
+                        }
+                    }
+                }
+            }
         }
         p { a href={ (PATH) "?month=" (month) } { (locale.t("statement")) } }
     };
@@ -77,12 +100,26 @@ fn bookings_on(ctx: &PageContext, member: &MemberBookings, date: LocalDate, back
     html! {
         @for details in member.bookings.iter().map(|it| &it.details) {
             @let booking = &details.booking;
-            @for (_, part) in CountedBooking::from(booking).days_in(member.statement.month).filter(|(own, _)| *own == date) { div {
-                a href={ "/bookings/" (booking.id) } { (details.desk_label) } " " (locale.span(part, &details.time_zone))
-                @if booking.is_guest() { " " span.tag { (locale.t("guest")) } }
-                @if booking.released_at.is_some() { " " span.tag.bad { (locale.t("kind-no-show")) } }
-                @if booking.is_waived() { " " span.tag.free { (locale.t("waived")) } } @else { " " (waive::link(ctx, details, back)) }
-            } }
+            @for (_, part) in CountedBooking::from(booking)
+                .days_in(member.statement.month)
+                .filter(|(own, _)| *own == date)
+            {
+                div {
+                    a href={ "/bookings/" (booking.id) } { (details.desk_label) }
+                    " " (locale.span(part, &details.time_zone))
+                    @if booking.is_guest() { " " span.tag { (locale.t("guest")) } }
+                    @if booking.released_at.is_some() {
+                        " "
+                        span.tag.bad { (locale.t("kind-no-show")) }
+                    }
+                    @if booking.is_waived() {
+                        " "
+                        span.tag.free { (locale.t("waived")) }
+                    } @else {
+                        " " (waive::link(ctx, details, back))
+                    }
+                }
+            }
         }
     }
 }
@@ -95,13 +132,27 @@ fn charges(locale: &Locale, day: &DayCharges) -> Markup {
     let mut all = day.charges.clone();
     all.sort_by_key(|it| (it.allowance, it.cover, it.kind));
     html! {
-        @for shared in all.chunk_by(is_same_day) { div {
-            @let Charge { allowance, cover, minutes, .. } = shared[0];
-            (Vec::from_iter(shared.iter().map(|it| kind_name(locale, it.kind))).join(" + ")) ": "
-            (quantity(locale, allowance.unit, if allowance.unit == Unit::Days { 1 } else { minutes })) " "
-            @if cover == Cover::Included { span.tag.free { (locale.t(&format!("allowance-of-{}", allowance.source.name()))) } }
-            @else { span.tag.bad { (locale.t("statement-overage")) } }
-            @if day.person > 0 { " " span.tag { (locale.t("guest")) } }
-        } }
+        @for shared in all.chunk_by(is_same_day) {
+            div {
+                @let Charge { allowance, cover, minutes, .. } = shared[0];
+                (Vec::from_iter(shared.iter().map(|it| kind_name(locale, it.kind))).join(" + "))
+                ": "
+                (quantity(
+                    locale,
+                    allowance.unit,
+                    if allowance.unit == Unit::Days { 1 } else { minutes },
+                ))
+                " "
+                @if cover == Cover::Included {
+                    span.tag.free {
+                        (locale.t(&format!("allowance-of-{}", allowance.source.name())))
+                    }
+                }
+                @else {
+                    span.tag.bad { (locale.t("statement-overage")) }
+                }
+                @if day.person > 0 { " " span.tag { (locale.t("guest")) } }
+            }
+        }
     }
 }

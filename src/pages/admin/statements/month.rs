@@ -88,17 +88,35 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
     let title = format!("{}: {}", locale.t("statement"), month_name(locale, month));
     let main = html! {
         div.page-head {
-            h1 { (title) @if let Some(team) = named { " " small.user-text { (team.name()) } } " " (lines::closed_tag(locale, statement)) }
+            h1 {
+                (title)
+                @if let Some(team) = named { " " small.user-text { (team.name()) } }
+                " " (lines::closed_tag(locale, statement))
+            }
             (month_links(locale, &url, month))
         }
         form.filter.compact method="get" action=(PATH) data-updates="results" {
             nav.tabs aria-label=(locale.t("statement")) {
-                a href=(path_of(month)) aria-current=[(!by_team && team.is_none()).then_some("true")] { (locale.t("statement-by-member")) }
-                a href={ (path_of(month)) "&by=team" } aria-current=[by_team.then_some("true")] { (locale.t("statement-by-team")) }
+                a href=(path_of(month))
+                    aria-current=[(!by_team && team.is_none()).then_some("true")]
+                {
+                    (locale.t("statement-by-member"))
+                }
+                a href={ (path_of(month)) "&by=team" } aria-current=[by_team.then_some("true")] {
+                    (locale.t("statement-by-team"))
+                }
             }
-            label.field.search { span { (locale.t("picker-placeholder")) } input type="search" name="q" value=(typed) autocomplete="off"; }
-            label.field { span { (locale.t("usage-month")) } input type="month" name="month" value=(month) required pattern="[0-9]{4}-[0-9]{2}"; }
-            @for (name, value) in filters.iter().filter(|(_, value)| !value.is_empty()) { input type="hidden" name=(name) value=(value); }
+            label.field.search {
+                span { (locale.t("picker-placeholder")) }
+                input type="search" name="q" value=(typed) autocomplete="off";
+            }
+            label.field {
+                span { (locale.t("usage-month")) }
+                input type="month" name="month" value=(month) required pattern="[0-9]{4}-[0-9]{2}";
+            }
+            @for (name, value) in filters.iter().filter(|(_, value)| !value.is_empty()) {
+                input type="hidden" name=(name) value=(value);
+            }
             button.show { (locale.t("show")) }
         }
         div #results {
@@ -106,13 +124,26 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
             @if offers_names { (names_offer(ctx)) }
             (status(ctx, statement, waiting))
             (imports::file_links(ctx, ExportKind::Statement, &[("month", month.to_string())]))
-            @if let Some(team) = named { div.banner { div { (lines::own(locale, &team.figures.lines)) } (lines::overage(locale, Overage::of(&team.figures.lines))) } }
-            @if offset == 0 { (lines::corrections(locale, statement.entries.iter().filter(is_found), |it| payer(locale, month, it))) }
-            @if rows.is_empty() { p.lead { (locale.t("empty-filtered")) } } @else {
+            @if let Some(team) = named {
+                div.banner {
+                    div { (lines::own(locale, &team.figures.lines)) }
+                    (lines::overage(locale, Overage::of(&team.figures.lines)))
+                }
+            }
+            @if offset == 0 {
+                (lines::corrections(locale, statement.entries.iter().filter(is_found), |it| {
+                    payer(locale, month, it)
+                }))
+            }
+            @if rows.is_empty() {
+                p.lead { (locale.t("empty-filtered")) }
+            } @else {
                 (table(locale, &title, (statement, team), &rows, offset))
                 (pager(ctx, &url, offset, PAGE, rows.len()))
             }
-            @if offset == 0 && !by_team && !customers.is_empty() { (customer_table(locale, month, &customers)) }
+            @if offset == 0 && !by_team && !customers.is_empty() {
+                (customer_table(locale, month, &customers))
+            }
         }
     };
     Ok(page(ctx, Section::Statement, locale.t("statement"), &main)
@@ -137,13 +168,26 @@ fn status(ctx: &PageContext, statement: &Statement, waiting: Option<Month>) -> M
     let locale = &ctx.locale;
     let with_month = |id, month| locale.t_with(id, &[("month", month_name(locale, month).into())]);
     html! {
-        @if statement.closed_at.is_some() { p.hint { (locale.t("statement-closed-why")) } }
+        @if statement.closed_at.is_some() {
+            p.hint { (locale.t("statement-closed-why")) }
+        }
         @else if !statement.has_ended {
-            p.hint { (locale.t("statement-hint")) @if ctx.service().is_enabled(gate::HAS_STATEMENTS) { " " (locale.t("problem-month-not-ended-why")) } @if let Some(month) = waiting { " " a href=(path_of(month)) { (with_month("statement-waits", month)) } } }
+            p.hint {
+                (locale.t("statement-hint"))
+                @if ctx.service().is_enabled(gate::HAS_STATEMENTS) {
+                    " " (locale.t("problem-month-not-ended-why"))
+                }
+                @if let Some(month) = waiting {
+                    " "
+                    a href=(path_of(month)) { (with_month("statement-waits", month)) }
+                }
+            }
         } @else if ctx.service().is_enabled(gate::HAS_STATEMENTS) {
             details.card #close {
                 summary { (with_month("statement-close", statement.month)) "…" }
-                form.stack method="post" action={ "/admin/statements/" (statement.month) "/close" } data-send {
+                form.stack method="post" action={ "/admin/statements/" (statement.month) "/close" }
+                    data-send
+                {
                     (ctx.hidden_fields())
                     p { (locale.t("statement-close-why")) }
                     button.main { (with_month("statement-close", statement.month)) }
@@ -161,8 +205,12 @@ fn names_offer(ctx: &PageContext) -> Markup {
         form.banner #names-offer method="post" action=(PATH) data-send {
             (ctx.hidden_fields())
             p { (locale.t("statement-names-offer")) }
-            button.small name="invoice_names_days" value=(USUAL_INVOICE_NAMES_DAYS) { (locale.t_with("statement-names-keep", &days)) }
-            button.small name="invoice_names_days" value="0" { (locale.t("statement-names-decline")) }
+            button.small name="invoice_names_days" value=(USUAL_INVOICE_NAMES_DAYS) {
+                (locale.t_with("statement-names-keep", &days))
+            }
+            button.small name="invoice_names_days" value="0" {
+                (locale.t("statement-names-decline"))
+            }
         }
     }
 }
@@ -208,23 +256,55 @@ fn table(
         ["role-member", "statement-terms"]
     };
     html! {
-        div.scroll tabindex="0" role="region" aria-label=(title) { table.dense.statement {
-            thead { tr { @for id in headings.into_iter().chain(["statement-overage", "statement-use", "statement-booked"]) { th scope="col" { (locale.t(id)) } } } }
-            tbody {
-                tr.total { th scope="row" { (locale.t("statement-total")) " (" (rows.len()) ")" } td {} td { (lines::overage(locale, overage)) } td {} td { (booked_kinds(locale, &total)) } }
-                @for entry in rows.iter().skip(offset).take(PAGE) { tr id=(entry.figures.payer) {
-                    @let figures = &entry.figures;
-                    th scope="row" { (payer(locale, statement.month, entry)) }
-                    @if let Some((members, _)) = of_team(entry) { td { (members) } } @else {
-                        @let names = figures.plan.iter().chain(figures.team.iter().map(|(_, name)| name));
-                        td.user-text { (Vec::from_iter(names.map(Name::as_str)).join(" · ")) }
+        div.scroll tabindex="0" role="region" aria-label=(title) {
+            table.dense.statement {
+                thead {
+                    tr {
+                        @for id in headings.into_iter().chain([
+                            "statement-overage",
+                            "statement-use",
+                            "statement-booked",
+                        ]) {
+                            th scope="col" { (locale.t(id)) }
+                        }
                     }
-                    td { (lines::overage(locale, Overage::of(figures.lines.iter().filter(counts)))) }
-                    td { (lines::own(locale, figures.lines.iter().filter(is_shown))) }
-                    td { (booked_kinds(locale, &used(entry))) }
-                } }
+                }
+                tbody {
+                    tr.total {
+                        th scope="row" { (locale.t("statement-total")) " (" (rows.len()) ")" }
+                        td {}
+                        td { (lines::overage(locale, overage)) }
+                        td {}
+                        td { (booked_kinds(locale, &total)) }
+                    }
+                    @for entry in rows.iter().skip(offset).take(PAGE) {
+                        tr id=(entry.figures.payer) {
+                            @let figures = &entry.figures;
+                            th scope="row" { (payer(locale, statement.month, entry)) }
+                            @if let Some((members, _)) = of_team(entry) {
+                                td { (members) }
+                            } @else {
+                                @let names = figures
+                                    .plan
+                                    .iter()
+                                    .chain(figures.team.iter().map(|(_, name)| name));
+                                td.user-text {
+                                    (Vec::from_iter(names.map(Name::as_str)).join(" · "))
+                                }
+                            }
+                            td {
+                                (lines::overage(
+                                    locale,
+                                    Overage::of(figures.lines.iter().filter(counts)),
+                                ))
+                            }
+                            td { (lines::own(locale, figures.lines.iter().filter(is_shown))) }
+                            td { (booked_kinds(locale, &used(entry))) }
+                        }
+                    }
+                }
             }
-        } }
+        }
     }
 }
 
@@ -233,14 +313,26 @@ fn customer_table(locale: &Locale, month: Month, customers: &[&PayerStatement]) 
     html! {
         section #customers {
             h2 { (title) }
-            div.scroll tabindex="0" role="region" aria-label=(title) { table.dense.statement {
-                thead { tr { @for id in ["statement-payer", "email", "statement-booked"] { th scope="col" { (locale.t(id)) } } } }
-                tbody { @for entry in customers { tr id=(entry.figures.payer) {
-                    th scope="row" { (payer(locale, month, entry)) }
-                    td.user-text { (entry.email()) }
-                    td { (lines::own(locale, &entry.figures.lines)) }
-                } } }
-            } }
+            div.scroll tabindex="0" role="region" aria-label=(title) {
+                table.dense.statement {
+                    thead {
+                        tr {
+                            @for id in ["statement-payer", "email", "statement-booked"] {
+                                th scope="col" { (locale.t(id)) }
+                            }
+                        }
+                    }
+                    tbody {
+                        @for entry in customers {
+                            tr id=(entry.figures.payer) {
+                                th scope="row" { (payer(locale, month, entry)) }
+                                td.user-text { (entry.email()) }
+                                td { (lines::own(locale, &entry.figures.lines)) }
+                            }
+                        }
+                    }
+                }
+            }
         }
     }
 }

@@ -79,26 +79,50 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
     let main = html! {
         div.page-head {
             h1 { (title) }
-            a.button.small href={ (super::PATH) "?month=" (usage.statement.month) } { (locale.t("statement")) }
+            a.button.small href={ (super::PATH) "?month=" (usage.statement.month) } {
+                (locale.t("statement"))
+            }
         }
         (imports::file_links(ctx, ExportKind::Usage, &pairs))
         form.filter method="get" action="/admin/usage" {
-            label.field { span { (locale.t("usage-month")) } input type="month" name="month" value=(usage.statement.month) required pattern="[0-9]{4}-[0-9]{2}"; }
+            label.field {
+                span { (locale.t("usage-month")) }
+                input type="month" name="month" value=(usage.statement.month) required
+                    pattern="[0-9]{4}-[0-9]{2}";
+            }
             (choice("space", &locale.t("space"), spaces, space))
-            label.field { span { (locale.t("picker-placeholder")) } input type="search" name="q" value=(params.q) autocomplete="off"; }
+            label.field {
+                span { (locale.t("picker-placeholder")) }
+                input type="search" name="q" value=(params.q) autocomplete="off";
+            }
             button { (locale.t("show")) }
         }
         (params.ignored.show(locale))
-        @if usage.members.is_empty() { p.lead { (locale.t("usage-none")) " " (locale.t("empty-usage")) } }
+        @if usage.members.is_empty() {
+            p.lead { (locale.t("usage-none")) " " (locale.t("empty-usage")) }
+        }
         @else {
-            div.scroll tabindex="0" role="region" aria-label=(title) { table.dense.usage {
-                thead { tr {
-                    th scope="col" { (locale.t("role-member")) } th scope="col" { (locale.t("membership-plan")) }
-                    @for kind in DeskKind::ALL { th scope="col" { (kind_name(locale, kind)) } }
-                    th scope="col" { (locale.t("usage-guests")) } th scope="col" { (locale.t("usage-upcoming")) } th scope="col" { (locale.t("statement-overage")) }
-                } }
-                tbody { @for member in members.iter().skip(params.offset).take(PAGE) { (row(ctx, member)) } }
-            } }
+            div.scroll tabindex="0" role="region" aria-label=(title) {
+                table.dense.usage {
+                    thead {
+                        tr {
+                            th scope="col" { (locale.t("role-member")) }
+                            th scope="col" { (locale.t("membership-plan")) }
+                            @for kind in DeskKind::ALL {
+                                th scope="col" { (kind_name(locale, kind)) }
+                            }
+                            th scope="col" { (locale.t("usage-guests")) }
+                            th scope="col" { (locale.t("usage-upcoming")) }
+                            th scope="col" { (locale.t("statement-overage")) }
+                        }
+                    }
+                    tbody {
+                        @for member in members.iter().skip(params.offset).take(PAGE) {
+                            (row(ctx, member))
+                        }
+                    }
+                }
+            }
             (pager(ctx, &url, params.offset, PAGE, members.len()))
         }
         p.hint { (locale.t("usage-hint")) }
@@ -118,9 +142,21 @@ fn row(ctx: &PageContext, member: &MemberUsage) -> Markup {
     html! {
         tr {
             th scope="row" {
-                @if member.id == UserId::NOBODY { (locale.t("usage-no-member")) }
-                @else { a.user-text href={ "/admin/users/" (member.id) } { (lines::name_or_erased(locale, if member.name().is_empty() { member.email() } else { member.name() })) } }
-                @if !member.name().is_empty() && member.name() != member.email() { " " span.fine { (member.email()) } }
+                @if member.id == UserId::NOBODY {
+                    (locale.t("usage-no-member"))
+                }
+                @else {
+                    a.user-text href={ "/admin/users/" (member.id) } {
+                        (lines::name_or_erased(
+                            locale,
+                            if member.name().is_empty() { member.email() } else { member.name() },
+                        ))
+                    }
+                }
+                @if !member.name().is_empty() && member.name() != member.email() {
+                    " "
+                    span.fine { (member.email()) }
+                }
             }
             td { (member.plan.as_ref().map_or("–", |plan| plan.as_str())) }
             @for kind in DeskKind::ALL { td { (time(used.own_minutes(kind))) } }

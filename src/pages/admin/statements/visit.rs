@@ -80,14 +80,25 @@ async fn show(
     let details = &today.space.details;
     let main = html! {
         div.page-head { h1 { (title) " " small { (place(staff_ctx, details)) } } }
-        form.card.stack.book-for method="post" action={ "/admin/spaces/" (details.slug) "/visit" } data-send {
+        form.card.stack.book-for method="post" action={ "/admin/spaces/" (details.slug) "/visit" }
+            data-send
+        {
             (ctx.hidden_fields())
             p.hint { (locale.t("visit-why")) }
             (error_summary(ctx, problem))
-            (Picker { name: "user", label: locale.t("who"), value: &value("user"), required: false }.show(ctx, problem))
+            (Picker {
+                name: "user",
+                label: locale.t("who"),
+                value: &value("user"),
+                required: false,
+            }
+            .show(ctx, problem))
             details open[!value(GUEST_NAME).is_empty()] {
                 summary { (locale.t("visit-of-guest")) }
-                div.columns { (guest(GUEST_NAME, "guest-name", "text")) (guest("guest/email", "guest-email", "email")) }
+                div.columns {
+                    (guest(GUEST_NAME, "guest-name", "text"))
+                    (guest("guest/email", "guest-email", "email"))
+                }
             }
             (choice("desk", &locale.t("desk"), desks, &value("desk")))
             div.columns {

@@ -40,7 +40,11 @@ pub(crate) fn link(ctx: &PageContext, details: &BookingDetails, back: &str) -> M
     );
     html! {
         @if may && has_payer && booking.cancelled_at.is_none() && !booking.is_pending() {
-            a href=(href) aria-label={ (word) ": " (details.desk_label) ", " (ctx.interval(booking.interval, &details.time_zone)) } { (word) "…" }
+            a href=(href)
+                aria-label={ (word) ": " (details.desk_label) ", " (ctx.interval(booking.interval, &details.time_zone)) }
+            {
+                (word) "…"
+            }
         }
     }
 }
@@ -52,11 +56,21 @@ pub(crate) fn on_booking_page(ctx: &PageContext, details: &BookingDetails) -> Ma
     let is_staff = ctx.caller().is_some_and(|it| it.manages(booking.space));
     html! {
         @if booking.is_waived() {
-            p #waived { span.tag.free { (locale.t("waived")) } @if let Some(reason) = &details.waiver_reason { " " span.user-text { (reason) } } }
-            @if is_staff && booking.cancelled_at.is_none() {
-                form method="post" action={ "/admin/bookings/" (booking.id) "/waive/delete" } data-send { (ctx.hidden_fields()) button.small { (locale.t("waive-remove")) } }
+            p #waived {
+                span.tag.free { (locale.t("waived")) }
+                @if let Some(reason) = &details.waiver_reason { " " span.user-text { (reason) } }
             }
-        } @else if is_staff { p { (link(ctx, details, &format!("/bookings/{}", booking.id))) } }
+            @if is_staff && booking.cancelled_at.is_none() {
+                form method="post" action={ "/admin/bookings/" (booking.id) "/waive/delete" }
+                    data-send
+                {
+                    (ctx.hidden_fields())
+                    button.small { (locale.t("waive-remove")) }
+                }
+            }
+        } @else if is_staff {
+            p { (link(ctx, details, &format!("/bookings/{}", booking.id))) }
+        }
     }
 }
 
@@ -97,9 +111,12 @@ async fn question(
             h1 { (locale.t("waive-question")) }
             p { (locale.t("waive-why")) }
             dl.facts {
-                dt { (locale.t("today-who")) } dd { (who(ctx, &listed)) }
-                dt { (locale.t("desk")) } dd { (details.desk_label) }
-                dt { (locale.t("when")) } dd { (ctx.interval(details.booking.interval, &details.time_zone)) }
+                dt { (locale.t("today-who")) }
+                dd { (who(ctx, &listed)) }
+                dt { (locale.t("desk")) }
+                dd { (details.desk_label) }
+                dt { (locale.t("when")) }
+                dd { (ctx.interval(details.booking.interval, &details.time_zone)) }
             }
             (error_summary(ctx, problem))
             form.stack method="post" action={ "/admin/bookings/" (id) "/waive" } data-send {

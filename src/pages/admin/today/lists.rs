@@ -76,25 +76,68 @@ pub(super) fn show(screen: &TodayView<'_>) -> Markup {
     let visitors = super::visitors::show(screen);
     let lists: Vec<_> = lists.iter().filter(|(.., list)| !list.is_empty()).collect();
     html! {
-        p.today-counts { @for (group, id, list) in &lists { a.bad[*group == Group::Late] href={ "#" (id) } { b { (list.len()) } " " (locale.t(id)) } } }
-        div.scroll #today-rows data-keep-scroll tabindex="0" role="region" aria-label=(locale.t("admin-bookings")) {
+        p.today-counts {
+            @for (group, id, list) in &lists {
+                a.bad[*group == Group::Late] href={ "#" (id) } {
+                    b { (list.len()) }
+                    " " (locale.t(id))
+                }
+            }
+        }
+        div.scroll #today-rows data-keep-scroll tabindex="0" role="region"
+            aria-label=(locale.t("admin-bookings"))
+        {
             @if !screen.today.complete { p.alert { (locale.t("today-incomplete")) } }
             (visitors)
-            @if found.is_empty() && assigned.is_empty() && visitors.0.is_empty() { p.lead { (locale.t(if screen.params.q.is_empty() { "today-nobody" } else { "today-no-match" })) } }
+            @if found.is_empty() && assigned.is_empty() && visitors.0.is_empty() {
+                p.lead {
+                    (locale.t(if screen.params.q.is_empty() {
+                        "today-nobody"
+                    } else {
+                        "today-no-match"
+                    }))
+                }
+            }
             @for (group, id, list) in lists {
-                @let shown = if screen.params.list == *id { list.len() } else if group.is_due() { DUE_ROWS } else { OTHER_ROWS };
+                @let shown = if screen.params.list == *id {
+                    list.len()
+                } else if group.is_due() {
+                    DUE_ROWS
+                } else {
+                    OTHER_ROWS
+                };
                 section id=(id) {
                     h2 { (locale.t(id)) }
-                    table.dense { tbody { @for listed in list.iter().take(shown) { (row(screen, listed, group.is_due())) } } }
+                    table.dense {
+                        tbody {
+                            @for listed in list.iter().take(shown) {
+                                (row(screen, listed, group.is_due()))
+                            }
+                        }
+                    }
                     @if list.len() > shown {
-                        p { a href={ (screen.link(|params| params.list = (*id).to_owned())) "#" (id) } { (locale.t_with("today-show-all", &[("count", list.len().into())])) } }
+                        p {
+                            a
+                                href={ (screen.link(|params| params.list = (*id).to_owned())) "#" (id) }
+                            {
+                                (locale.t_with("today-show-all", &[("count", list.len().into())]))
+                            }
+                        }
                     }
                 }
             }
-            @if !assigned.is_empty() { section #today-assigned {
-                h2 { (locale.t("assignments")) }
-                table.dense { tbody { @for (name, desk) in &assigned { tr { th.user-text scope="row" { (name) } td { (desk) } } } } }
-            } }
+            @if !assigned.is_empty() {
+                section #today-assigned {
+                    h2 { (locale.t("assignments")) }
+                    table.dense {
+                        tbody {
+                            @for (name, desk) in &assigned {
+                                tr { th.user-text scope="row" { (name) } td { (desk) } }
+                            }
+                        }
+                    }
+                }
+            }
             (others(screen, &assigned))
         }
     }
@@ -117,18 +160,38 @@ fn row(screen: &TodayView<'_>, listed: &ListedBooking, is_due: bool) -> Markup {
     html! {
         tr id=(booking.id) {
             th scope="row" { (who(ctx, listed)) }
-            td { a href={ "/bookings/" (booking.id) } { (details.desk_label) } (crate::bookings::unavailable_tag(ctx, booking)) }
-            td.when { (locale.span(booking.interval, zone)) @if let Some(note) = note { span.fine { (note) } } }
-            td.do { div.row-do {
-                @if is_due && today.date == today.today {
-                    form method="post" action={ "/admin/bookings/" (booking.id) "/arrival" } data-send {
-                        (ctx.hidden_fields())
-                        button.small.main aria-label={ (locale.t("today-check-in")) ": " (occupant_name(ctx, listed)) } { (locale.t("today-check-in")) }
+            td {
+                a href={ "/bookings/" (booking.id) } { (details.desk_label) }
+                (crate::bookings::unavailable_tag(ctx, booking))
+            }
+            td.when {
+                (locale.span(booking.interval, zone))
+                @if let Some(note) = note { span.fine { (note) } }
+            }
+            td.do {
+                div.row-do {
+                    @if is_due && today.date == today.today {
+                        form method="post" action={ "/admin/bookings/" (booking.id) "/arrival" }
+                            data-send
+                        {
+                            (ctx.hidden_fields())
+                            button.small.main
+                                aria-label={ (locale.t("today-check-in")) ": " (occupant_name(ctx, listed)) }
+                            {
+                                (locale.t("today-check-in"))
+                            }
+                        }
+                    }
+                    @if booking.is_pending() {
+                        a.button.small href={ "/admin/requests#" (booking.id) } {
+                            (locale.t("request-decide"))
+                        }
+                    }
+                    @else if booking.interval.starts() > today.now {
+                        (cancel::link(ctx, listed, ctx.back()))
                     }
                 }
-                @if booking.is_pending() { a.button.small href={ "/admin/requests#" (booking.id) } { (locale.t("request-decide")) } }
-                @else if booking.interval.starts() > today.now { (cancel::link(ctx, listed, ctx.back())) }
-            } }
+            }
         }
     }
 }
@@ -149,15 +212,33 @@ fn others(screen: &TodayView<'_>, assigned: &[(&str, &str)]) -> Markup {
     let others: Vec<_> =
         others.filter(|it| assigned.iter().all(|(name, _)| *name != it.name)).collect();
     html! {
-        @if !others.is_empty() { section #today-others {
-            h2 { (locale.t("today-others")) }
-            table.dense { tbody { @for person in others {
-                @let email = person.email.as_ref().map(ToString::to_string);
-                tr id=(person.id) {
-                    th scope="row" { a.user-text href={ "/admin/users/" (person.id) } { (person.name) } " " span.fine { (email.as_deref().unwrap_or_default()) } }
-                    td.do { a.button.small href=(screen.book_url(email)) aria-label={ (locale.t("book")) ": " (person.name) } { (locale.t("book")) } }
+        @if !others.is_empty() {
+            section #today-others {
+                h2 { (locale.t("today-others")) }
+                table.dense {
+                    tbody {
+                        @for person in others {
+                            @let email = person.email.as_ref().map(ToString::to_string);
+                            tr id=(person.id) {
+                                th scope="row" {
+                                    a.user-text href={ "/admin/users/" (person.id) } {
+                                        (person.name)
+                                    }
+                                    " "
+                                    span.fine { (email.as_deref().unwrap_or_default()) }
+                                }
+                                td.do {
+                                    a.button.small href=(screen.book_url(email))
+                                        aria-label={ (locale.t("book")) ": " (person.name) }
+                                    {
+                                        (locale.t("book"))
+                                    }
+                                }
+                            }
+                        }
+                    }
                 }
-            } } }
-        } }
+            }
+        }
     }
 }

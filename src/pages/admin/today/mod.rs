@@ -171,9 +171,15 @@ async fn whole_page(
         div.find.today data-space=(slug) data-index=(indexed.index) data-path=(PATH) {
             div.page-head {
                 h1 { (title) " " small { (space.details.name) ", " (locale.date(today.date)) } }
-                (space_tabs(ctx, &spaces, space.id, |slug| links::with_query(PATH, [("space", slug.to_owned())])))
+                (space_tabs(ctx, &spaces, space.id, |slug| {
+                    links::with_query(PATH, [("space", slug.to_owned())])
+                }))
                 p.links {
-                    @if requests > 0 { a.tag.partly #today-requests href=(super::meetings::requests::PATH) { (locale.t("requests")) ": " (requests) } }
+                    @if requests > 0 {
+                        a.tag.partly #today-requests href=(super::meetings::requests::PATH) {
+                            (locale.t("requests")) ": " (requests)
+                        }
+                    }
                     a href=(screen.book_url(None)) { (locale.t("book-for")) }
                     (guest_link(ctx, space, None, None))
                     (crate::meetings::visitors::link(ctx, space))
@@ -181,8 +187,12 @@ async fn whole_page(
             }
             (ignored.show(locale))
             div.today-bar { (screen.search_form()) (screen.days()) (screen.date_form()) }
-            @if today.halls.is_empty() { (empty::no_desks(ctx, slug)) }
-            @else if today.date == today.today { (walk_in::form(screen, sent)) }
+            @if today.halls.is_empty() {
+                (empty::no_desks(ctx, slug))
+            }
+            @else if today.date == today.today {
+                (walk_in::form(screen, sent))
+            }
             div #today-live { (screen.live()) }
         }
     };
@@ -245,13 +255,18 @@ impl TodayView<'_> {
         let locale = &self.ctx.locale;
         let params = &self.params;
         html! {
-            form.filter.compact #today-search method="get" action=(PATH) role="search" aria-label=(locale.t("today-search")) {
+            form.filter.compact #today-search method="get" action=(PATH) role="search"
+                aria-label=(locale.t("today-search"))
+            {
                 input type="hidden" name="space" value=(params.space);
                 @if let Some(date) = params.date { input type="hidden" name="date" value=(date); }
                 @if !params.hall.is_empty() { input type="hidden" name="hall" value=(params.hall); }
                 @if !params.list.is_empty() { input type="hidden" name="list" value=(params.list); }
-                label.field.search { span.vh { (locale.t("today-search")) }
-                    input type="search" name="q" value=(params.q) placeholder=(locale.t("today-search")) maxlength=(PersonSearch::MAX_CHARS) autocomplete="off";
+                label.field.search {
+                    span.vh { (locale.t("today-search")) }
+                    input type="search" name="q" value=(params.q)
+                        placeholder=(locale.t("today-search")) maxlength=(PersonSearch::MAX_CHARS)
+                        autocomplete="off";
                 }
                 button.show { (locale.t("show")) }
             }
@@ -268,7 +283,12 @@ impl TodayView<'_> {
             nav.tabs aria-label=(ctx.locale.t("date")) {
                 a href=(on(*date, -1)) aria-label=(ctx.locale.t("day-before")) { (icon("left")) }
                 @for (days, id) in [(0, "date-today"), (1, "date-tomorrow")] {
-                    a href=(on(*today, days)) aria-current=[(dates::days_between(*today, *date) == Some(days)).then_some("date")] { (ctx.locale.t(id)) }
+                    a href=(on(*today, days))
+                        aria-current=[(dates::days_between(*today, *date) == Some(days))
+                            .then_some("date")]
+                    {
+                        (ctx.locale.t(id))
+                    }
                 }
                 a href=(on(*date, 1)) aria-label=(ctx.locale.t("day-after")) { (icon("right")) }
             }
@@ -277,11 +297,14 @@ impl TodayView<'_> {
 
     fn date_form(&self) -> Markup {
         let locale = &self.ctx.locale;
-        html! { form.today-date method="get" action=(PATH) {
-            input type="hidden" name="space" value=(self.params.space);
-            input type="date" name="date" value=(self.today.date) aria-label=(locale.t("date")) required;
-            button.small { (locale.t("show")) }
-        } }
+        html! {
+            form.today-date method="get" action=(PATH) {
+                input type="hidden" name="space" value=(self.params.space);
+                input type="date" name="date" value=(self.today.date) aria-label=(locale.t("date"))
+                    required;
+                button.small { (locale.t("show")) }
+            }
+        }
     }
 
     fn live(&self) -> Markup {

@@ -46,13 +46,33 @@ pub(super) fn show(screen: &TodayView<'_>) -> Markup {
         div.today-plan-head {
             nav.tabs aria-label=(locale.t("halls")) {
                 @for (other, _) in halls {
-                    a href=(screen.link(|params| params.hall = other.id.to_string())) aria-current=[(other.id == hall.id).then_some("true")] { (other.name) }
+                    a href=(screen.link(|params| params.hall = other.id.to_string()))
+                        aria-current=[(other.id == hall.id).then_some("true")]
+                    {
+                        (other.name)
+                    }
                 }
             }
-            ul.key { @for (state, id) in [("free", "state-free"), ("partly", "today-expected"), ("taken", "today-arrived"), ("mine", "today-assigned")] { li class=(state) { (locale.t(id)) } } }
+            ul.key {
+                @for (state, id) in [
+                    ("free", "state-free"),
+                    ("partly", "today-expected"),
+                    ("taken", "today-arrived"),
+                    ("mine", "today-assigned"),
+                ] {
+                    li class=(state) { (locale.t(id)) }
+                }
+            }
         }
-        div.plan id=(hall.id) data-keep-scroll data-zoom tabindex="0" role="region" aria-label=(label) {
-            (draw_names(&Drawing { hall, spots: spots.collect(), label: label.clone(), live: false }))
+        div.plan id=(hall.id) data-keep-scroll data-zoom tabindex="0" role="region"
+            aria-label=(label)
+        {
+            (draw_names(&Drawing {
+                hall,
+                spots: spots.collect(),
+                label: label.clone(),
+                live: false,
+            }))
         }
     }
 }

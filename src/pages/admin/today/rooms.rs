@@ -19,21 +19,34 @@ pub(super) fn show(screen: &TodayView<'_>) -> Markup {
         &format!("/spaces/{}/calendar", screen.params.space),
         [("date", today.date.to_string())],
     );
-    html! { @if !rooms.is_empty() {
-        div.scroll #today-rooms data-keep-scroll tabindex="0" role="region" aria-label=(locale.t("membership-rooms")) {
-            p.room-line { a href=(calendar) { (locale.t("calendar")) } }
-            @for room in rooms {
-                @let own = today.bookings.iter().filter(|it| it.shown.details.booking.desk == room.id && it.is_found_by(&screen.search));
-                div.room-line {
-                    strong.user-text { (room.label) }
-                    div { @for listed in own.filter(|it| !matches!(screen.attendance(it), Arrival::NoShow | Arrival::Ended)) {
-                        @let details = &listed.shown.details;
-                        a.tag.meeting.partly[screen.attendance(listed) != Arrival::Arrived] href={ "/bookings/" (details.booking.id) } {
-                            (locale.span(details.booking.interval, &details.time_zone)) " " span.user-text { (occupant_name(screen.ctx, listed)) }
+    html! {
+        @if !rooms.is_empty() {
+            div.scroll #today-rooms data-keep-scroll tabindex="0" role="region"
+                aria-label=(locale.t("membership-rooms"))
+            {
+                p.room-line { a href=(calendar) { (locale.t("calendar")) } }
+                @for room in rooms {
+                    @let own = today.bookings.iter().filter(|it| {
+                        it.shown.details.booking.desk == room.id && it.is_found_by(&screen.search)
+                    });
+                    div.room-line {
+                        strong.user-text { (room.label) }
+                        div {
+                            @for listed in own.filter(|it| {
+                                !matches!(screen.attendance(it), Arrival::NoShow | Arrival::Ended)
+                            }) {
+                                @let details = &listed.shown.details;
+                                a.tag.meeting.partly[screen.attendance(listed) != Arrival::Arrived]
+                                    href={ "/bookings/" (details.booking.id) }
+                                {
+                                    (locale.span(details.booking.interval, &details.time_zone)) " "
+                                    span.user-text { (occupant_name(screen.ctx, listed)) }
+                                }
+                            }
                         }
-                    } }
+                    }
                 }
             }
         }
-    } }
+    }
 }

@@ -73,21 +73,63 @@ pub(super) fn show(screen: &TodayView<'_>) -> Markup {
     let today = &screen.today;
     let rows = rows(screen);
     let time = |at| locale.time(at, &today.space.details.time_zone);
-    html! { @if !rows.is_empty() { section #today-visitors {
-        h2 { (locale.t("visitors")) }
-        table.dense { tbody { @for row in rows.iter().take(ROWS_MAX) { tr {
-            th.user-text scope="row" { (row.name) @if let Some(host) = row.host { " " span.fine { (locale.t_with("guest-of", &[("host", people::name(ctx, host).into())])) } } }
-            td { (row.room) }
-            td.when { (time(row.expected_at)) @if let Some(at) = row.arrived_at { span.fine { (locale.t_with("today-arrived-at", &[("time", time(at).into())])) } } }
-            td.do { @if row.arrived_at.is_none() && today.date == today.today {
-                form method="post" action=(row.action) data-send {
-                    (ctx.hidden_fields())
-                    button.small.main aria-label={ (locale.t("today-check-in")) ": " (row.name) } { (locale.t("today-check-in")) }
+    html! {
+        @if !rows.is_empty() {
+            section #today-visitors {
+                h2 { (locale.t("visitors")) }
+                table.dense {
+                    tbody {
+                        @for row in rows.iter().take(ROWS_MAX) {
+                            tr {
+                                th.user-text scope="row" {
+                                    (row.name)
+                                    @if let Some(host) = row.host {
+                                        " "
+                                        span.fine {
+                                            (locale.t_with(
+                                                "guest-of",
+                                                &[("host", people::name(ctx, host).into())],
+                                            ))
+                                        }
+                                    }
+                                }
+                                td { (row.room) }
+                                td.when {
+                                    (time(row.expected_at))
+                                    @if let Some(at) = row.arrived_at {
+                                        span.fine {
+                                            (locale.t_with(
+                                                "today-arrived-at",
+                                                &[("time", time(at).into())],
+                                            ))
+                                        }
+                                    }
+                                }
+                                td.do {
+                                    @if row.arrived_at.is_none() && today.date == today.today {
+                                        form method="post" action=(row.action) data-send {
+                                            (ctx.hidden_fields())
+                                            button.small.main
+                                                aria-label={ (locale.t("today-check-in")) ": " (row.name) }
+                                            {
+                                                (locale.t("today-check-in"))
+                                            }
+                                        }
+                                    }
+                                }
+                            }
+                        }
+                    }
                 }
-            } }
-        } } } }
-        @if rows.len() > ROWS_MAX { p.hint { (locale.t_with("visitors-more", &[("count", (rows.len() - ROWS_MAX).into())])) } }
-    } } }
+                @if rows.len() > ROWS_MAX {
+                    p.hint {
+                        (locale
+                            .t_with("visitors-more", &[("count", (rows.len() - ROWS_MAX).into())]))
+                    }
+                }
+            }
+        }
+    }
 }
 
 pub(crate) async fn check_in(

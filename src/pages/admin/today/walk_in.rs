@@ -37,7 +37,13 @@ pub(super) fn form(screen: &TodayView<'_>, sent: Option<(&Form, &Problem)>) -> M
             (error_summary(ctx, problem))
             div.walk-in {
                 (guest_inputs(ctx, &value, true, problem))
-                (Picker { name: "host", label: locale.t("walk-in-host"), value: &value("host"), required: false }.show(ctx, problem))
+                (Picker {
+                    name: "host",
+                    label: locale.t("walk-in-host"),
+                    value: &value("host"),
+                    required: false,
+                }
+                .show(ctx, problem))
                 div #walk-in-places { (places(screen, &value)) }
             }
         }
