@@ -9,7 +9,7 @@ use futures_util::future::join_all;
 use mesto_api::MetricsToken;
 use mesto_raft::Node;
 use mesto_service::clock::{Clock as _, SystemClock};
-use mesto_service::doctor::BackupReport;
+use mesto_service::doctor::{BackupReport, NodeReport};
 use mesto_service::{Service, data_keys::DataKeys, mail::MailQueue, replica::Replica};
 use tokio::sync::watch;
 use tokio::task::JoinHandle;
@@ -31,8 +31,11 @@ pub(super) struct Outbound {
     /// Tasks that may end at any point.
     watchers: Vec<JoinHandle<()>>,
     /// The mailer and the dispatcher.
-    senders: (watch::Sender<bool>, Vec<JoinHandle<()>>),
-    shipper: (watch::Sender<bool>, JoinHandle<()>),
+    senders: Vec<JoinHandle<()>>,
+    stop_senders: watch::Sender<bool>,
+    stop_shipper: watch::Sender<bool>,
+    /// The task of continuous backup.
+    shipper: JoinHandle<()>,
 }
 
 impl Outbound {
@@ -41,7 +44,8 @@ impl Outbound {
         config: &Config,
         own: &NodeSettings,
         data_dir: &Path,
-        (node, replica): (&Node, Arc<dyn Replica>),
+        node: &Node,
+        replica: Arc<dyn Replica>,
         keys: Arc<DataKeys>,
         metrics_token: MetricsToken,
     ) -> anyhow::Result<Self> {
@@ -54,37 +58,23 @@ impl Outbound {
             metrics: BackupMetrics::default(),
             differs: Arc::new(AtomicBool::new(true)),
         };
-        let metrics = backup.metrics.clone();
-        let noted = Arc::clone(&notes);
-        let replacement = Replacement::read(data_dir);
-        let address = own.http.to_string();
-        let http = own.http.clone();
-        let folder = data_dir.to_owned();
-        let reporter = node.clone();
-        let settings = LiveSettings::new(config, http, folder, Arc::clone(&replica), keys)
-            .with_drill(Arc::clone(&drill))
-            .with_report(move |report| {
-                if reporter.has_lost_directory() {
-                    // Continuous backup has stopped.
-                    report.backup = None;
-                }
-                let summary = metrics.summary();
-                if let Some(backup) = &mut report.backup {
-                    *backup = BackupReport {
-                        age_s: summary.age.as_secs(),
-                        base_time_ms: summary.base_written_ms.unwrap_or(0),
-                    };
-                }
-                report.repaired = replacement
-                    .as_ref()
-                    .and_then(|replacement| describe_repair(replacement, &address));
-                report.has_open_metrics = !metrics_token.is_set();
-                report.alerts.clone_from(&noted.lock().alerts);
-            });
+
+        let details =
+            report_details(&backup, Arc::clone(&notes), own.http.to_string(), metrics_token);
+        let settings = LiveSettings::new(
+            config,
+            own.http.clone(),
+            data_dir.to_owned(),
+            Arc::clone(&replica),
+            keys,
+        )
+        .with_drill(Arc::clone(&drill))
+        .with_report(details);
         settings.check_start()?;
         let settings = Arc::new(settings);
-        let (stop, stopped) = watch::channel(false);
-        let shipping =
+
+        let (stop_shipper, stopped) = watch::channel(false);
+        let shipper =
             tokio::spawn(backup.clone().run(Arc::clone(&settings), Arc::clone(&drill), stopped));
         Ok(Self {
             mail: Mail::start(Arc::clone(&settings), replica, Arc::clone(&notes)),
@@ -93,8 +83,10 @@ impl Outbound {
             drill,
             backup,
             watchers: Vec::new(),
-            senders: (watch::Sender::new(false), Vec::new()),
-            shipper: (stop, shipping),
+            senders: Vec::new(),
+            stop_senders: watch::Sender::new(false),
+            stop_shipper,
+            shipper,
         })
     }
 
@@ -117,6 +109,7 @@ impl Outbound {
         let service = || Arc::clone(service);
         let notes = || Arc::clone(&self.notes);
         let node = || self.backup.node.clone();
+
         service().set_configurator(settings());
         self.watchers = vec![
             tokio::spawn(Arc::clone(&self.drill).watch(settings())),
@@ -126,21 +119,23 @@ impl Outbound {
             tokio::spawn(alerts::publish_report(node(), service(), notes(), self.backup_metrics())),
             tokio::spawn(alerts::email_alerts(service(), settings(), mail(), notes())),
         ];
-        let stop = &self.senders.0;
-        self.senders.1 = vec![
+
+        let stop = &self.stop_senders;
+        self.senders = vec![
             tokio::spawn(mail().run_mailer(service(), stop.subscribe())),
             tokio::spawn(webhooks::run(settings(), service(), stop.subscribe())),
         ];
     }
 
-    /// Only this node knows what it has sent, so it must record that before it hands over.
+    /// Stops mail and webhooks. Only this node knows what it has sent, so it must record that before it hands over.
     pub(super) async fn stop_sending(&mut self) {
         self.watchers.iter().for_each(JoinHandle::abort);
-        self.senders.0.send_replace(true);
-        let sending = join_all(self.senders.1.drain(..));
+        self.stop_senders.send_replace(true);
+        let sending = join_all(self.senders.drain(..));
         if tokio::time::timeout(STOP_TIMEOUT, sending).await.is_err() {
             tracing::warn!("outgoing emails and webhooks did not finish in time");
         }
+
         if let emails @ 1.. = self.mail.queue.status().waiting {
             tracing::warn!(emails, "unsent password reset and verification emails are lost");
         }
@@ -149,10 +144,41 @@ impl Outbound {
 
     /// Ships the remaining entries.
     pub(super) async fn stop_backup(&mut self) {
-        self.shipper.0.send_replace(true);
-        if let Err(error) = (&mut self.shipper.1).await {
+        self.stop_shipper.send_replace(true);
+        if let Err(error) = (&mut self.shipper).await {
             tracing::error!(%error, "continuous backup ended badly");
         }
+    }
+}
+
+/// Returns the function that completes a node's report with what its settings cannot tell. `address` is the node's HTTP address.
+fn report_details(
+    backup: &Backup,
+    notes: Arc<NotesFile>,
+    address: String,
+    metrics_token: MetricsToken,
+) -> impl Fn(&mut NodeReport) + use<> {
+    let node = backup.node.clone();
+    let metrics = backup.metrics.clone();
+    let replacement = Replacement::read(&backup.data_dir);
+
+    move |report| {
+        if node.has_lost_directory() {
+            // Continuous backup has stopped.
+            report.backup = None;
+        }
+        let summary = metrics.summary();
+        if let Some(backup) = &mut report.backup {
+            *backup = BackupReport {
+                age_s: summary.age.as_secs(),
+                base_time_ms: summary.base_written_ms.unwrap_or(0),
+            };
+        }
+
+        report.repaired =
+            replacement.as_ref().and_then(|replacement| describe_repair(replacement, &address));
+        report.has_open_metrics = !metrics_token.is_set();
+        report.alerts.clone_from(&notes.lock().alerts);
     }
 }
 
@@ -178,7 +204,7 @@ fn describe_repair(replacement: &Replacement, address: &str) -> Option<String> {
 
 impl Drop for Outbound {
     fn drop(&mut self) {
-        let tasks = self.watchers.iter().chain(&self.senders.1);
-        tasks.chain([&self.shipper.1]).for_each(JoinHandle::abort);
+        let tasks = self.watchers.iter().chain(&self.senders);
+        tasks.chain([&self.shipper]).for_each(JoinHandle::abort);
     }
 }
