@@ -51,8 +51,8 @@ impl Certificate {
         key: PrivateKeyDer<'static>,
     ) -> anyhow::Result<Self> {
         let fields = Fields::of(chain.first().context("there is no certificate")?)?;
-        let key = super::provider().key_provider.load_private_key(key);
-        let key = key.map_err(|_| {
+
+        let key = super::provider().key_provider.load_private_key(key).map_err(|_| {
             anyhow!("the key is not RSA of 2048 to 4096 bits, ECDSA P-256 or P-384, or Ed25519")
         })?;
         let key = CertifiedKey::new(chain, key);
@@ -62,19 +62,22 @@ impl Certificate {
             ),
             error => anyhow!("the first certificate is not valid X.509 version 3 ({error})"),
         })?;
-        let key = Arc::new(key);
-        Ok(Self { key, fields })
+        Ok(Self { key: Arc::new(key), fields })
     }
 
     /// Reads `tls.cert_file` and `tls.key_file`.
     pub(crate) fn load(cert_file: &Path, key_file: &Path) -> anyhow::Result<Self> {
         let chain = read_chain("tls.cert_file", cert_file)?;
+
         let cert_name = cert_file.display();
         let key_name = key_file.display();
-        let key = PrivateKeyDer::from_pem_slice(&read("tls.key_file", key_file)?);
-        let key = key.map_err(|_| {
-            anyhow!("tls.key_file {key_name} holds no private key in PEM form without a passphrase")
-        })?;
+        let key =
+            PrivateKeyDer::from_pem_slice(&read("tls.key_file", key_file)?).map_err(|_| {
+                anyhow!(
+                    "tls.key_file {key_name} holds no private key in PEM form without a passphrase"
+                )
+            })?;
+
         Self::new(chain, key).map_err(|error| {
             anyhow!("cannot use tls.key_file {key_name} with tls.cert_file {cert_name}: {error}")
         })
@@ -128,9 +131,12 @@ impl Fields {
     }
 }
 
+/// Reads the part of a certificate that its issuer has signed (`TBSCertificate`).
 fn signed_part(reader: BERReader<'_, '_>) -> ASN1Result<Fields> {
     reader.read_sequence(|parts| {
-        parts.read_optional(|version| version.read_tagged(Tag::context(0), |it| it.read_u8()))?;
+        parts.read_optional(|version| {
+            version.read_tagged(Tag::context(0), |number| number.read_u8())
+        })?;
         let serial = parts.next().read_tagged_der()?.value().to_vec();
         // The algorithm and the issuer.
         for _ in 0..2 {
@@ -138,12 +144,14 @@ fn signed_part(reader: BERReader<'_, '_>) -> ASN1Result<Fields> {
         }
         let (not_before, not_after) =
             parts.next().read_sequence(|dates| Ok((time(dates.next())?, time(dates.next())?)))?;
+
         let mut extensions = Vec::new();
         while let Some(part) = parts.read_optional(|part| part.read_tagged_der())? {
             if part.tag() == Tag::context(3) {
                 extensions = yasna::parse_der(part.value(), read_extensions)?;
             }
         }
+
         let extension = |wanted: &[u64]| {
             let found = extensions.iter().find(|(id, _)| id.components() == wanted);
             found.map(|(_, value)| value.as_slice())

@@ -35,10 +35,15 @@ impl Trust {
         authorities.extend(rustls_native_certs::load_native_certs().certs);
         let mut roots = RootCertStore::empty();
         roots.add_parsable_certificates(authorities.iter().cloned());
+
         // Any label can replace a wildcard.
         let names = self.names.iter().map(|name| name.replacen('*', "node", 1));
-        let key = self.operator_token.as_deref().map(operator_key);
-        let key = key.transpose().context("cannot derive a TLS key")?;
+        let key = self
+            .operator_token
+            .as_deref()
+            .map(operator_key)
+            .transpose()
+            .context("cannot derive a TLS key")?;
         let alpn = key.is_some().then_some(OPERATOR_ALPN);
         let verifier = Verifier {
             roots,
@@ -48,6 +53,7 @@ impl Trust {
             operator_key: key.map(|key| rcgen::PublicKeyData::subject_public_key_info(&key)),
             algorithms: provider.signature_verification_algorithms,
         };
+
         let mut config = ClientConfig::builder_with_provider(provider)
             .with_safe_default_protocol_versions()?
             .dangerous()
@@ -79,26 +85,28 @@ impl ServerCertVerifier for Verifier {
         now: UnixTime,
     ) -> Result<ServerCertVerified, Error> {
         let parsed = ParsedCertificate::try_from(presented)?;
+
+        // The nodes' own certificate and the operator key need no authority, date or name.
         let is_presented = |known: &CertificateDer<'_>| known[..] == presented[..];
         if self.own.as_ref().is_some_and(is_presented)
             || self.operator_key.as_deref() == Some(&parsed.subject_public_key_info()[..])
         {
             return Ok(ServerCertVerified::assertion());
         }
+
         if self.authorities.iter().any(is_presented) {
             // `openssl req -x509` marks a self-signed certificate as an authority, which the check below refuses for a server.
             check_dates(presented, now)?;
         } else {
-            let roots = &self.roots;
-            let algorithms = self.algorithms.all;
             verify_server_cert_signed_by_trust_anchor(
                 &parsed,
-                roots,
+                &self.roots,
                 intermediates,
                 now,
-                algorithms,
+                self.algorithms.all,
             )?;
         }
+
         let is_named = |name| verify_server_name(&parsed, name).is_ok();
         if !self.names.iter().any(is_named) {
             verify_server_name(&parsed, connected_to)?;

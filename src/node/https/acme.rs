@@ -47,6 +47,7 @@ impl Acme {
         if !tls.uses_acme() {
             return Ok(None);
         }
+
         let settings = (tls.acme_directory(), &tls.acme_email, &tls.acme_domains);
         let acme = Self {
             https: Arc::clone(https),
@@ -54,6 +55,7 @@ impl Acme {
             service: Arc::clone(service),
             settings: blake3::hash(&serde_json::to_vec(&settings)?).into(),
         };
+
         let mut seen = None;
         acme.follow_state(&mut seen);
         Ok(Some(tokio::spawn(async move {
@@ -67,7 +69,7 @@ impl Acme {
         })))
     }
 
-    /// Takes a new certificate and the latest error from this node's state.
+    /// Takes a new certificate and the latest error from this node's state. `seen` is the certificate that was last taken.
     fn follow_state(&self, seen: &mut Option<acme::Certificate>) {
         if let Ok(Some(stored)) = self.read(query::acme_certificate)
             && seen.as_ref() != Some(&stored)
@@ -83,6 +85,7 @@ impl Acme {
             }
             *seen = Some(stored);
         }
+
         let replica = self.service.replica();
         let error = if !gate::HAS_ACME.is_enabled(replica.format()) && replica.staleness().is_some()
         {
@@ -90,8 +93,11 @@ impl Acme {
         } else {
             self.attempt().and_then(|attempt| attempt.error)
         };
+
         let old = std::mem::replace(&mut *self.https.acme_error.lock(), error.clone());
-        if let Some(error) = error.filter(|error| old.as_ref() != Some(error)) {
+        if let Some(error) = error
+            && old.as_ref() != Some(&error)
+        {
             tracing::warn!(error, "cannot get a certificate by ACME");
         }
     }
@@ -115,6 +121,7 @@ impl Acme {
         }
     }
 
+    /// Lets the next attempt begin at once, if one has failed.
     async fn end_backoff(&self) -> anyhow::Result<()> {
         let Some(attempt) = self.attempt().filter(|attempt| attempt.count > 0) else {
             return Ok(());
@@ -129,21 +136,31 @@ impl Acme {
         if !replica.leads() || !gate::HAS_ACME.is_enabled(replica.format()) {
             return Ok(());
         }
+
         if self.has_certificate(renewal).await? {
             return self.note_success().await;
         }
         if self.is_backing_off() {
             return Ok(());
         }
+
         // A new leader may not have applied its predecessor's certificate yet.
-        let barrier = self.service.read(None, Consistency::Linearizable, |_| ());
-        barrier.await.map_err(|failure| unavailable(&failure))?;
+        self.service
+            .read(None, Consistency::Linearizable, |_| ())
+            .await
+            .map_err(|failure| unavailable(&failure))?;
         if self.has_certificate(renewal).await? || self.is_backing_off() {
             return Ok(());
         }
 
-        let (count, error) = self.attempt().map_or((0, None), |it| (it.count, it.error));
-        let count = count.saturating_add(1);
+        self.attempt_order(renewal.as_ref()).await
+    }
+
+    /// Records an attempt, orders a certificate, and records the error if that fails.
+    async fn attempt_order(&self, renewal: Option<&RenewalInfo>) -> anyhow::Result<()> {
+        let (earlier_count, earlier_error) =
+            self.attempt().map_or((0, None), |attempt| (attempt.count, attempt.error));
+        let count = earlier_count.saturating_add(1);
         let http = self.http.for_one_exchange();
         let retry_at = || {
             let wait_ms = wait_s(count, http.retry_after()) * 1_000;
@@ -152,13 +169,14 @@ impl Acme {
         let attempt = |retry_at, error| {
             AcmeRecord::Attempt(Attempt { settings: self.settings, count, retry_at, error })
         };
-        self.put(attempt(retry_at(), error)).await?;
+
+        self.put(attempt(retry_at(), earlier_error)).await?;
         let domains = self.https.settings.acme_domains.join(", ");
         tracing::info!(domains, attempt = count, "ordering a certificate by ACME");
 
         // Only the first attempt names the old certificate: an authority refuses that for one which an earlier order has named.
-        let replaced = renewal.as_ref().filter(|it| count == 1 && it.renew_at.is_some());
-        let order = self.order(&http, replaced.map(|it| it.certificate.clone()));
+        let replaced = renewal.filter(|info| count == 1 && info.renew_at.is_some());
+        let order = self.order(&http, replaced.map(|info| info.certificate.clone()));
         // The ACME client panics on some malformed directories.
         let ordering = AssertUnwindSafe(Box::pin(order)).catch_unwind();
         let ordered = tokio::select! {
@@ -169,6 +187,7 @@ impl Acme {
             },
             () = self.deposed() => return Ok(()),
         };
+
         let error = match ordered {
             Ok(fields) if self.suffices(&fields) => return Ok(()),
             Ok(_) => "the new certificate lacks a name, or is due for renewal already".to_owned(),
@@ -207,15 +226,20 @@ impl Acme {
     /// A new certificate counts as a success only after this, so the backoff also applies to an authority that wants each one renewed
     /// at once.
     async fn has_certificate(&self, renewal: &mut Option<RenewalInfo>) -> anyhow::Result<bool> {
-        let stored = self.read(query::acme_certificate)?;
         let directory = self.https.settings.acme_directory();
-        let stored = stored.filter(|it| it.directory == directory);
-        let fields = stored.and_then(|it| Fields::of(it.chain.first()?).ok());
+        let fields = self
+            .read(query::acme_certificate)?
+            .filter(|stored| stored.directory == directory)
+            .and_then(|stored| Fields::of(stored.chain.first()?).ok());
+
+        // Renewal information is about one certificate, so it begins anew with another.
         let current = fields.as_ref().and_then(RenewalInfo::unknown);
-        let [known, stored] = [&*renewal, &current].map(|it| it.as_ref().map(|it| &it.certificate));
-        if known != stored {
+        let known_id = renewal.as_ref().map(|info| &info.certificate);
+        let stored_id = current.as_ref().map(|info| &info.certificate);
+        if known_id != stored_id {
             *renewal = current;
         }
+
         if !fields.is_some_and(|fields| self.suffices(&fields)) {
             return Ok(false);
         }
@@ -226,6 +250,8 @@ impl Acme {
         Ok(renewal.renew_at.is_none_or(|at| now() < at))
     }
 
+    /// Whether a certificate has all configured names, and is not due for renewal by its own
+    /// dates.
     fn suffices(&self, fields: &Fields) -> bool {
         let mut domains = self.https.settings.acme_domains.iter();
         now() < fields.renew_at() && domains.all(|domain| fields.names.contains(domain))
@@ -237,6 +263,7 @@ impl Acme {
         (attempt.settings == self.settings).then_some(attempt)
     }
 
+    /// Returns when this node no longer leads.
     async fn deposed(&self) {
         while self.service.replica().leads() {
             tokio::time::sleep(POLL).await;
@@ -249,13 +276,11 @@ impl Acme {
     }
 
     pub(super) fn open(&self, key: &Wrappable<PrivateKey>) -> anyhow::Result<PrivateKey> {
-        let opened = self.service.data_keys().open(key);
-        opened.map_err(|failure| unavailable(&failure))
+        self.service.data_keys().open(key).map_err(|failure| unavailable(&failure))
     }
 
     pub(super) async fn put(&self, record: AcmeRecord) -> anyhow::Result<()> {
-        let stored = self.service.put_acme_record(record).await;
-        stored.map_err(|failure| match failure {
+        self.service.put_acme_record(record).await.map_err(|failure| match failure {
             Failure::Refused(_) => anyhow!("what the authority sent is too large for the state"),
             failure => unavailable(&failure),
         })
@@ -279,7 +304,7 @@ fn unavailable(failure: &Failure) -> anyhow::Error {
     anyhow!("the cluster is unavailable ({failure:?})")
 }
 
-/// The text comes from another server, and goes into the state and onto terminals.
+/// Makes an error short and free of control characters: the text comes from another server, and goes into the state and onto terminals.
 pub(super) fn one_line(error: &anyhow::Error) -> String {
     let text = format!("{error:#}").replace(char::is_control, " ");
     text.chars().take(MAX_ERROR_CHARS).collect()

@@ -32,6 +32,7 @@ impl AcmeHttp {
         if let Some(file) = &settings.acme_ca_file {
             trust.authorities = read_chain("tls.acme_ca_file", file)?;
         }
+
         let builder = mesto_raft::http_client_builder()
             .tls_backend_preconfigured(trust.client_config()?)
             .https_only(true)
@@ -69,6 +70,7 @@ impl AcmeHttp {
         let mut response = self.client.execute(request).await?;
         let longest = self.retry_after().max(retry_after(response.headers()));
         *self.retry_after.lock() = longest;
+
         let mut body = Vec::new();
         while let Some(chunk) = response.chunk().await? {
             body.extend_from_slice(&chunk);

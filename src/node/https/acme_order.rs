@@ -18,6 +18,8 @@ use crate::tls::Fields;
 const POLLING: RetryPolicy = RetryPolicy::new().backoff(1.5).timeout(Duration::from_secs(120));
 
 impl Acme {
+    /// Orders a certificate, stores it, and returns its fields.
+    ///
     /// `replaces` tells the authority that this is a renewal, which it may exempt from its rate limits.
     pub(super) async fn order(
         &self,
@@ -34,6 +36,7 @@ impl Acme {
         let request = params.serialize_request(&key)?;
         order.finalize_csr(request.der()).await?;
         let pem = order.poll_certificate(&POLLING).await?;
+
         let chain = CertificateDer::pem_slice_iter(pem.as_bytes()).map(|der| Ok(der?.to_vec()));
         let chain: anyhow::Result<_> = chain.collect();
         let key = PrivateKey::new(key.serialize_der());
@@ -42,6 +45,8 @@ impl Acme {
             key: key.clone().into(),
             chain: chain.context("the authority sent a damaged certificate")?,
         };
+
+        // Only a certificate that the nodes can serve is stored.
         let parsed = parse(&certificate.chain, &key)
             .context("the authority sent an unusable certificate")?;
         self.put(AcmeRecord::Certificate(certificate)).await?;
@@ -62,21 +67,25 @@ impl Acme {
         let builder = || Account::builder_with_http(Box::new(http.clone()));
         let unusable = || format!("cannot use the ACME directory {directory}");
 
-        let stored = self.read(query::acme_account)?;
-        let stored = stored.filter(|it| it.directory == directory && it.email == *email);
-        let stored = stored.map(|it| self.open(&it.credentials)).transpose()?;
-        let stored = stored.and_then(|it| serde_json::from_slice(it.expose()).ok());
+        let stored = self
+            .read(query::acme_account)?
+            .filter(|account| account.directory == directory && account.email == *email)
+            .map(|account| self.open(&account.credentials))
+            .transpose()?
+            .and_then(|json| serde_json::from_slice(json.expose()).ok());
         if let Some(credentials) = stored {
             let mut wanted = NewOrder::new(&identifiers);
             if let Some(certificate) = replaces {
                 wanted = wanted.replaces(certificate);
             }
-            let account = builder().from_credentials(credentials).await;
-            match account.with_context(unusable)?.new_order(&wanted).await {
+            let account = builder().from_credentials(credentials).await.with_context(unusable)?;
+            match account.new_order(&wanted).await {
                 Err(Error::Api(problem)) if is_account_gone(&problem) => {}
                 order => return Ok(order?),
             }
         }
+
+        // No usable account is stored, so create one.
         let contact = email.as_ref().map(|email| format!("mailto:{email}"));
         let contact = contact.as_deref();
         let new = NewAccount {
@@ -84,8 +93,9 @@ impl Acme {
             terms_of_service_agreed: true,
             only_return_existing: false,
         };
-        let created = builder().create(&new, directory.to_owned(), None).await;
-        let (account, credentials) = created.with_context(unusable)?;
+        let (account, credentials) =
+            builder().create(&new, directory.to_owned(), None).await.with_context(unusable)?;
+
         self.put(AcmeRecord::Account(acme::Account {
             directory: directory.to_owned(),
             email: email.clone(),
@@ -104,8 +114,10 @@ impl Acme {
             if authorization.status != AuthorizationStatus::Pending {
                 continue;
             }
-            let challenge = authorization.challenge(ChallengeType::TlsAlpn01);
-            let mut challenge = challenge.context("the authority does not offer TLS-ALPN-01")?;
+
+            let mut challenge = authorization
+                .challenge(ChallengeType::TlsAlpn01)
+                .context("the authority does not offer TLS-ALPN-01")?;
             published.push(Challenge {
                 domain: challenge.identifier().to_string(),
                 digest: challenge.key_authorization().digest().as_ref().try_into()?,
@@ -116,18 +128,22 @@ impl Acme {
                 challenge.set_ready().await?;
             }
         }
+
         let failure = match order.poll_ready(&POLLING).await {
             Ok(OrderStatus::Ready) => return Ok(()),
             Ok(_) => anyhow!("the authority found the order invalid"),
             Err(error) => error.into(),
         };
+
         // The challenge knows the cause better than the order does.
         let mut authorizations = order.authorizations();
         while let Some(Ok(mut authorization)) = authorizations.next().await {
             let Ok(state) = authorization.refresh().await else {
                 break;
             };
-            if let Some(problem) = state.challenges.iter().find_map(|it| it.error.as_ref()) {
+            if let Some(problem) =
+                state.challenges.iter().find_map(|challenge| challenge.error.as_ref())
+            {
                 bail!(
                     "the authority could not validate {}, which must lead to the nodes at port 443: {}",
                     state.identifier(),

@@ -25,7 +25,7 @@ pub(super) struct RenewalInfo {
 }
 
 impl RenewalInfo {
-    /// `None` for a certificate that does not name its issuer's key.
+    /// The information before the authority has been asked. `None` for a certificate that does not name its issuer's key.
     pub(super) fn unknown(fields: &Fields) -> Option<Self> {
         let key = fields.authority_key_id.as_deref()?;
         Some(Self {
@@ -40,11 +40,17 @@ impl RenewalInfo {
         if Instant::now() < self.ask_at {
             return;
         }
+
         let http = http.for_one_exchange();
         match self.ask(&http, directory).await {
             Ok(renew_at) => {
-                if let Some(renew_at) = renew_at.filter(|at| self.renew_at != Some(*at)) {
-                    tracing::info!(%renew_at, "the authority suggests when to renew the certificate");
+                if let Some(renew_at) = renew_at
+                    && self.renew_at != Some(renew_at)
+                {
+                    tracing::info!(
+                        %renew_at,
+                        "the authority suggests when to renew the certificate"
+                    );
                 }
                 self.renew_at = renew_at;
             }
@@ -53,6 +59,7 @@ impl RenewalInfo {
                 tracing::warn!(error, "cannot get the certificate's renewal information");
             }
         }
+
         let wait = http.retry_after().unwrap_or(INTERVAL);
         self.ask_at = Instant::now() + wait.clamp(MIN_INTERVAL, MAX_INTERVAL);
     }
@@ -74,6 +81,7 @@ impl RenewalInfo {
         let times = time("start").zip(time("end"));
         let (start, end) = times.context("the suggested window is malformed")?;
         ensure!(start < end, "the suggested window is empty");
+
         let hash = blake3::hash(self.certificate.to_string().as_bytes());
         Ok(start + end.duration_since(start) / 256 * i32::from(hash.as_bytes()[0]))
     }

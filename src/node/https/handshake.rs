@@ -40,24 +40,29 @@ impl Acceptor {
         Ok(Self { https, service, placeholder })
     }
 
+    /// Returns the stream for HTTP, or `None` after a challenge, which ends with the handshake.
     async fn handshake(&self, stream: TcpStream) -> anyhow::Result<Option<Box<dyn Stream>>> {
         let begun = LazyConfigAcceptor::new(rustls::server::Acceptor::default(), stream).await?;
-        let (is_challenge, is_operator, name) = {
-            let hello = begun.client_hello();
-            let offers = |wanted| hello.alpn().into_iter().flatten().any(|it| it == wanted);
-            let name = hello.server_name().map(str::to_ascii_lowercase);
-            (offers(ACME_ALPN), offers(OPERATOR_ALPN), name)
-        };
+        let hello = begun.client_hello();
+        let offers = |wanted| hello.alpn().into_iter().flatten().any(|protocol| protocol == wanted);
+        let is_challenge = offers(ACME_ALPN);
+        let is_operator = offers(OPERATOR_ALPN);
+        let name = hello.server_name().map(str::to_ascii_lowercase);
+
         if is_challenge {
             let config = self.challenge(name.unwrap_or_default()).await?;
             begun.into_stream(config).await?.shutdown().await?;
             return Ok(None);
         }
+
         let for_operators = self.https.for_operators.read().clone();
-        let config = for_operators.filter(|_| is_operator).unwrap_or_else(|| {
-            let served = self.https.served.read();
-            Arc::clone(served.as_ref().map_or(&self.placeholder, |it| &it.config))
-        });
+        let config = match for_operators {
+            Some(config) if is_operator => config,
+            _ => {
+                let served = self.https.served.read();
+                Arc::clone(served.as_ref().map_or(&self.placeholder, |served| &served.config))
+            }
+        };
         Ok(Some(Box::new(begun.into_stream(config).await?)))
     }
 
@@ -65,13 +70,19 @@ impl Acceptor {
     async fn challenge(&self, domain: String) -> anyhow::Result<Arc<ServerConfig>> {
         anyhow::ensure!(self.https.settings.uses_acme(), "a challenge came, but ACME is off");
         let service = self.service.as_ref().context("no node runs")?;
+
+        // The authority may be quicker than replication, so a linearizable read comes first.
         let read = |view: &ReadView<'_>| query::acme_challenges(view.store);
-        // The authority may be quicker than replication.
-        let fresh = service.read(None, Consistency::Linearizable, read);
-        let challenges = fresh.await.or_else(|_| service.read_local(read));
-        let mut challenges = challenges.into_iter().flat_map(|indexed| indexed.value);
-        let challenge = challenges.find(|challenge| challenge.domain == domain);
-        let challenge = challenge.context("no challenge is pending for the name")?;
+        let challenges = service
+            .read(None, Consistency::Linearizable, read)
+            .await
+            .or_else(|_| service.read_local(read));
+        let challenge = challenges
+            .into_iter()
+            .flat_map(|indexed| indexed.value)
+            .find(|challenge| challenge.domain == domain)
+            .context("no challenge is pending for the name")?;
+
         let mut params = CertificateParams::new([domain])?;
         params.custom_extensions = vec![CustomExtension::new_acme_identifier(&challenge.digest)];
         let mut config = Arc::unwrap_or_clone(self_signed(&params, &KeyPair::generate()?)?);
@@ -85,8 +96,7 @@ impl Tls for Acceptor {
     fn accept(&self, stream: TcpStream) -> BoxFuture<'_, Option<Box<dyn Stream>>> {
         // Scanners fail handshakes all day, so this is no warning.
         let log = |error| tracing::debug!(%error, "a TLS handshake failed");
-        let handshake = self.handshake(stream);
-        handshake.map(move |it| it.map_err(log).ok()?).boxed()
+        self.handshake(stream).map(move |result| result.map_err(log).ok()?).boxed()
     }
 }
 

@@ -23,6 +23,7 @@ impl Collector for CertificateMetrics {
             .0
             .fields()
             .map_or((0, 0), |fields| (fields.not_before.as_second(), fields.not_after.as_second()));
+
         for (name, help, value) in [
             (
                 "mesto_tls_certificate_start_timestamp_seconds",

@@ -62,6 +62,7 @@ impl Https {
         if !config.tls.is_on() {
             return Ok(None);
         }
+
         let https = Self {
             settings: config.tls.clone(),
             served: RwLock::default(),
@@ -86,10 +87,13 @@ impl Https {
 
     /// Reads the part of a configuration that can change without a restart.
     pub(super) fn prepare(&self, config: &Config) -> anyhow::Result<Update> {
-        let Some((cert_file, key_file)) = config.tls.files().filter(|_| !self.settings.uses_acme())
-        else {
+        if self.settings.uses_acme() {
+            return Ok(Update::Nothing);
+        }
+        let Some((cert_file, key_file)) = config.tls.files() else {
             return Ok(Update::Nothing);
         };
+
         let certificate = Certificate::load(cert_file, key_file)?;
         let is_valid = |fields: &Fields| (fields.not_before..fields.not_after).contains(&now());
         // A node starts with an expired certificate, because its vote may be needed, but gives no valid one up for it.
@@ -100,6 +104,7 @@ impl Https {
             certificate.fields.not_before,
             certificate.fields.not_after
         );
+
         let config = handshake::server_config(Arc::clone(&certificate.key))?;
         Ok(Update::Files(certificate, config))
     }
@@ -121,12 +126,14 @@ impl Https {
         self.retry.notify_one();
     }
 
+    /// Uses the certificate for new connections. Returns whether it differs from the one in use.
     fn serve(&self, certificate: Certificate, config: Arc<ServerConfig>) -> bool {
         let mut served = self.served.write();
         let is_same = |old: &Served| old.certificate.key.cert == certificate.key.cert;
         if served.as_ref().is_some_and(is_same) {
             return false;
         }
+
         let Fields { names, not_after, .. } = &certificate.fields;
         if *not_after < now() {
             tracing::warn!(names = names.join(", "), %not_after, "the certificate has expired");
@@ -139,10 +146,12 @@ impl Https {
 
     fn fields(&self) -> Option<Fields> {
         let served = self.served.read();
-        served.as_ref().map(|it| it.certificate.fields.clone())
+        served.as_ref().map(|served| served.certificate.fields.clone())
     }
 
-    /// The problem does not make the node unready: a load balancer must keep sending the authority's challenge here.
+    /// Returns the problem of a certificate that is missing, has expired or cannot be renewed.
+    ///
+    /// It does not make the node unready: a load balancer must keep sending the authority's challenge here.
     pub(super) fn problem(&self) -> Option<NodeProblem> {
         let error = self.acme_error.lock().clone();
         let state = match self.fields().map(|fields| fields.not_after) {
@@ -156,6 +165,7 @@ impl Https {
             None if self.settings.uses_acme() => "the leader orders one".to_owned(),
             None => "replace tls.cert_file and tls.key_file, and send SIGHUP".to_owned(),
         };
+
         Some(NodeProblem {
             kind: "certificate",
             blocking: false,
@@ -169,11 +179,10 @@ pub(super) fn secure(router: Router) -> Router {
     async fn mark(mut request: Request, next: Next) -> axum::response::Response {
         let scheme = HeaderValue::from_static("https");
         request.headers_mut().insert("x-forwarded-proto", scheme);
+
         let mut response = next.run(request).await;
-        let name = header::STRICT_TRANSPORT_SECURITY;
-        let value = HSTS;
-        let headers = response.headers_mut();
-        headers.insert(name, HeaderValue::from_static(value));
+        let hsts = HeaderValue::from_static(HSTS);
+        response.headers_mut().insert(header::STRICT_TRANSPORT_SECURITY, hsts);
         response
     }
     router.layer(axum::middleware::from_fn(mark))

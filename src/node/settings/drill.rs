@@ -12,7 +12,7 @@ use mesto_service::clock::{Clock as _, SystemClock};
 use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
 
-use super::{LiveSettings, Pause};
+use super::{Effective, LiveSettings, Pause};
 use crate::archive::{self, Location};
 use crate::node::{notes::NotesFile, supervisor::CHECK_INTERVAL};
 
@@ -25,7 +25,7 @@ const SKEW_MS: u64 = 2_000;
 /// A longer time between two checks is a step of the clock, or a pause in which the node looked for nothing.
 const CLOCK_STEP_MS: u64 = 60 * MINUTE_MS;
 const LOOK_INTERVAL: Duration = Duration::from_secs(2);
-/// The interval doubles up to this for a bucket, where each request costs money.
+/// The interval grows fourfold up to this for a bucket, where each request costs money.
 const BUCKET_INTERVAL_MAX: Duration = Duration::from_secs(3_600);
 const BUCKET_INTERVAL_MIN: Duration = Duration::from_secs(15);
 
@@ -50,18 +50,20 @@ impl AncestorSigns {
         (1..=DAY_MS).contains(&self.alive_until_ms.saturating_sub(now_ms))
     }
 
+    /// Counts the old cluster as alive until `until_ms`, unless an earlier sign lasts longer.
     fn note_life(&mut self, until_ms: u64, now_ms: u64) {
         if !self.is_alive(now_ms) || until_ms > self.alive_until_ms {
             self.alive_until_ms = until_ms;
         }
     }
 
-    /// It counts for a minute, because the old nodes may be restarting. The notes are written whenever they change, so the time moves
-    /// in steps.
+    /// Notes that the old cluster serves. That counts for a minute, because its nodes may be restarting. The notes are written whenever they change, so the time moves in steps.
     fn note_serving(&mut self, now_ms: u64) {
         self.note_life(now_ms.next_multiple_of(MINUTE_MS / 4) + MINUTE_MS, now_ms);
     }
 
+    /// Notes where the old cluster's archive ends, and when that was written. An archive that grows is a sign of life.
+    ///
     /// `next_look` is the time until the next call. Only the first call relies on the other cluster's clock.
     fn note_archive(
         &mut self,
@@ -76,6 +78,7 @@ impl AncestorSigns {
             Ok(next_ms) if self.was_reachable => MINUTE_MS + 2 * next_ms,
             _ => DAY_MS,
         };
+
         match self.archive_end.replace(index) {
             Some(known) if index > known => self.note_life(now_ms + lasts_ms, now_ms),
             None if index > ancestor.index && since_restore.contains(&written_ms) => {
@@ -85,16 +88,37 @@ impl AncestorSigns {
         }
     }
 
+    /// Counts how long the old cluster has been quiet, and takes it for gone after a day.
+    ///
     /// `checked_ms` is the time of the previous call, if this process made one. A step of the clock begins the quiet day again.
     fn note_time(&mut self, checked_ms: Option<u64>, now_ms: u64) {
-        let has_stepped = checked_ms.is_some_and(|it| it.abs_diff(now_ms) > CLOCK_STEP_MS);
-        let since_ms = self.quiet_since_ms.filter(|_| !has_stepped);
-        let since_ms = since_ms.unwrap_or(now_ms);
-        self.quiet_since_ms = (!self.is_alive(now_ms)).then_some(since_ms);
+        let has_stepped =
+            checked_ms.is_some_and(|checked_ms| checked_ms.abs_diff(now_ms) > CLOCK_STEP_MS);
+        let since_ms = if has_stepped { now_ms } else { self.quiet_since_ms.unwrap_or(now_ms) };
+
+        self.quiet_since_ms = if self.is_alive(now_ms) { None } else { Some(since_ms) };
         self.is_gone |= self.quiet_since_ms.is_some() && now_ms.saturating_sub(since_ms) >= DAY_MS;
     }
 }
 
+/// When the old cluster's archive is read next.
+struct ArchiveSchedule {
+    look_at: Instant,
+    /// The additional wait if the archive is in a bucket.
+    bucket_interval: Duration,
+}
+
+impl ArchiveSchedule {
+    fn advance(&mut self, location: &Location) {
+        self.look_at = Instant::now() + LOOK_INTERVAL;
+        if matches!(location, Location::S3 { .. }) {
+            self.look_at += self.bucket_interval;
+            self.bucket_interval = (4 * self.bucket_interval).min(BUCKET_INTERVAL_MAX);
+        }
+    }
+}
+
+/// Watches the cluster that this one was restored from, and decides which settings stay off.
 pub(in crate::node) struct Drill {
     node: Node,
     notes: Arc<NotesFile>,
@@ -109,8 +133,8 @@ impl Drill {
 
     /// The id of the old cluster, while it serves.
     pub(super) fn serving_ancestor(&self) -> Option<String> {
-        let ancestor = self.node.ancestor().filter(|_| self.node.ancestor_serves());
-        ancestor.map(|ancestor| ancestor.cluster)
+        let ancestor = self.node.ancestor()?;
+        if self.node.ancestor_serves() { Some(ancestor.cluster) } else { None }
     }
 
     /// Whether this node does not serve because of another cluster at its addresses, or because it is a clone.
@@ -127,59 +151,50 @@ impl Drill {
         !is_gone && !self.has_looked.load(Ordering::Relaxed) && self.node.ancestor().is_some()
     }
 
+    /// Returns which settings must stay off at this moment.
     pub(super) fn pause(&self) -> Pause {
         let Some(ancestor) = self.node.ancestor() else {
             return Pause::None;
         };
+
         let signs = self.notes.lock().ancestor.clone();
         let may_be_alive = !signs.is_gone
             && (!self.has_looked.load(Ordering::Relaxed)
                 || self.node.ancestor_serves()
                 || signs.is_alive(SystemClock.now_ms()));
-        match ancestor.index {
-            _ if ancestor.is_copy => Pause::Copy,
-            index if may_be_alive => Pause::Restored { index },
-            _ => Pause::None,
+
+        if ancestor.is_copy {
+            Pause::Copy
+        } else if may_be_alive {
+            Pause::Restored { index: ancestor.index }
+        } else {
+            Pause::None
         }
     }
 
     /// Keeps looking for signs of life. To be started once the node has asked the old cluster's addresses.
     pub(in crate::node) async fn watch(self: Arc<Self>, settings: Arc<LiveSettings>) {
-        let mut look_at = Instant::now();
-        let mut bucket_interval = BUCKET_INTERVAL_MIN;
+        let mut schedule =
+            ArchiveSchedule { look_at: Instant::now(), bucket_interval: BUCKET_INTERVAL_MIN };
         let mut was_paused = false;
         let mut checked_ms = None;
+
         loop {
             let current = settings.current();
             let is_gone = self.notes.lock().ancestor.is_gone;
-            if let Some(ancestor) = self.node.ancestor().filter(|it| !it.is_copy && !is_gone) {
-                self.notes.lock().ancestor.was_reachable |= self.node.has_heard_ancestor();
-                if self.node.ancestor_serves() && !self.gives_way() {
-                    self.notes.lock().ancestor.note_serving(SystemClock.now_ms());
-                }
-                let has_restored = current.oldest_index.is_some_and(|it| it <= ancestor.index);
-                let backup = current.config.backup.for_shipper().ok().flatten();
-                if let Some(backup) = backup.filter(|_| has_restored && look_at <= Instant::now()) {
-                    look_at = Instant::now() + LOOK_INTERVAL;
-                    if matches!(backup.location, Location::S3 { .. }) {
-                        look_at += bucket_interval;
-                        bucket_interval = (4 * bucket_interval).min(BUCKET_INTERVAL_MAX);
-                    }
-                    let cluster = ancestor.cluster.clone();
-                    let end =
-                        tokio::task::spawn_blocking(move || archive::end_of(&backup, &cluster));
-                    // An archive that cannot be read is no sign of life.
-                    if let Ok(Ok(Some(end))) = end.await {
-                        let signs = &mut self.notes.lock().ancestor;
-                        let next_look = look_at.saturating_duration_since(Instant::now());
-                        signs.note_archive(&ancestor, end, SystemClock.now_ms(), next_look);
-                    }
-                }
+            if let Some(ancestor) = self.node.ancestor()
+                && !ancestor.is_copy
+                && !is_gone
+            {
+                self.look_at_addresses();
+                self.look_at_archive(&ancestor, &current, &mut schedule).await;
+
                 let now_ms = SystemClock.now_ms();
                 let before_ms = checked_ms.replace(now_ms);
                 self.notes.lock().ancestor.note_time(before_ms, now_ms);
                 self.has_looked.store(true, Ordering::Relaxed);
             }
+
             let current = settings.current();
             let is_paused = !current.paused.is_empty();
             match (std::mem::replace(&mut was_paused, is_paused), current.why_paused()) {
@@ -188,6 +203,40 @@ impl Drill {
                 _ => {}
             }
             tokio::time::sleep(CHECK_INTERVAL).await;
+        }
+    }
+
+    /// Notes whether the old cluster responds and serves at its addresses.
+    fn look_at_addresses(&self) {
+        self.notes.lock().ancestor.was_reachable |= self.node.has_heard_ancestor();
+        if self.node.ancestor_serves() && !self.gives_way() {
+            self.notes.lock().ancestor.note_serving(SystemClock.now_ms());
+        }
+    }
+
+    /// Notes where the old cluster's archive ends, if a stored setting came with the restore and a look is due.
+    async fn look_at_archive(
+        &self,
+        ancestor: &Ancestor,
+        current: &Effective,
+        schedule: &mut ArchiveSchedule,
+    ) {
+        let has_restored = current.oldest_index.is_some_and(|index| index <= ancestor.index);
+        let Ok(Some(backup)) = current.config.backup.for_shipper() else {
+            return;
+        };
+        if !has_restored || Instant::now() < schedule.look_at {
+            return;
+        }
+        schedule.advance(&backup.location);
+
+        let cluster = ancestor.cluster.clone();
+        let end = tokio::task::spawn_blocking(move || archive::end_of(&backup, &cluster)).await;
+        // An archive that cannot be read is no sign of life.
+        if let Ok(Ok(Some(end))) = end {
+            let signs = &mut self.notes.lock().ancestor;
+            let next_look = schedule.look_at.saturating_duration_since(Instant::now());
+            signs.note_archive(ancestor, end, SystemClock.now_ms(), next_look);
         }
     }
 }

@@ -25,7 +25,7 @@ const SERVER_KEYS: [&str; 3] = ["mail.smtp_host", "mail.smtp_port", "mail.smtp_o
 /// Nodes may rightly differ in this key.
 const OWN_NAME_KEY: &str = "mail.smtp_helo_name";
 
-/// The settings that a node brings itself.
+/// The settings from a node's own file and environment.
 #[derive(Clone)]
 pub(super) struct Local {
     pub(super) config: Config,
@@ -69,12 +69,15 @@ pub(in crate::node) enum Route {
     Broken(FieldError),
 }
 
+/// The settings in effect on a node, and what follows from them.
 pub(in crate::node) struct Effective {
     pub(in crate::node) version: u32,
     pub(super) settings: Vec<Setting>,
     /// With the tables that are in effect.
     pub(in crate::node) config: Config,
     pub(super) problems: Vec<ConfigProblem>,
+    /// The keys whose value on this node differs from the cluster's, each with a digest of that
+    /// value.
     pub(super) deviations: BTreeMap<String, String>,
     pub(in crate::node) route: Route,
     pub(in crate::node) origin: StatedOrigin,
@@ -94,60 +97,29 @@ struct Layers<'a> {
 impl Effective {
     pub(super) fn new(local: &Local, stored: &StoredConfig, pause: Pause) -> Arc<Self> {
         let layers = Layers { local, stored };
-        let mut settings = Vec::new();
-        let mut deviations = BTreeMap::new();
-        for (key, default) in default_values() {
-            let in_cluster = layers.stored_value(&key);
-            let shared = in_cluster.clone().unwrap_or(default);
-            let own = local.environment.get(&key).or(local.file.get(&key));
-            if let Some(own) = own.filter(|own| **own != shared && key != OWN_NAME_KEY) {
-                let digest = blake3::hash(own.to_string().as_bytes()).to_hex();
-                deviations.insert(key.clone(), digest[..12].to_owned());
-            }
-            settings.push(Setting {
-                is_secret: false,
-                value: own.cloned().unwrap_or(shared),
-                source: layers.source(&key),
-                stored: in_cluster,
-                overridden_on: Vec::new(),
-                key,
-            });
-        }
-        settings.extend(ConfigSecret::ALL.map(|secret| Setting {
-            key: secret.key().to_owned(),
-            is_secret: true,
-            value: Value::Null,
-            source: layers.secret_source(secret),
-            stored: stored.secrets.contains_key(&secret).then_some(Value::Null),
-            overridden_on: Vec::new(),
-        }));
-        settings.sort_by(|one, other| one.key.cmp(&other.key));
-
-        // The archive reads the `AWS_*` variables itself.
-        let values = stored.config.values.keys();
-        let values = values.filter_map(|key| Some((key.clone(), layers.stored_value(key)?)));
-        let values = values.chain(local.file.clone()).collect();
-        let (mut config, problems) = local.config.with_values(&values);
-        let s3_secret = |secret| Some(Secret::unchecked(stored.secrets.get(&secret)?.as_ref()?));
-        config.backup.s3_access_key_id = s3_secret(ConfigSecret::S3AccessKeyId);
-        config.backup.s3_secret_access_key = s3_secret(ConfigSecret::S3SecretAccessKey);
-
+        let (settings, deviations) = layers.settings();
+        let (config, problems) = layers.config();
         let paused = layers.paused_tables(&config, pause);
+
         let from: Option<Sender> = config.mail.from.parse().ok();
         let origin = StatedOrigin {
-            sender: from.as_ref().map(|it| it.email.to_string()).unwrap_or_default(),
+            sender: from.as_ref().map(|sender| sender.email.to_string()).unwrap_or_default(),
             public_url: config.public_url(&local.http),
         };
-        let mistake = problems.iter().find(|it| it.key.starts_with("mail."));
-        let route = match (mistake, from) {
-            _ if pause == Pause::Copy => Route::Off,
-            _ if paused.contains(&"mail") => Route::Paused,
-            (None, Some(from)) => layers.route(&config, from).unwrap_or_else(Route::Broken),
-            (mistake, _) => Route::Broken(mistake.map_or_else(
-                || error("mail.from", "malformed", "is not an email address"),
-                |it| error(&it.key, "malformed", &it.message),
-            )),
+
+        let mistake = problems.iter().find(|problem| problem.key.starts_with("mail."));
+        let route = if pause == Pause::Copy {
+            Route::Off
+        } else if paused.contains(&"mail") {
+            Route::Paused
+        } else if let Some(mistake) = mistake {
+            Route::Broken(error(&mistake.key, "malformed", &mistake.message))
+        } else if let Some(from) = from {
+            layers.route(&config, from).unwrap_or_else(Route::Broken)
+        } else {
+            Route::Broken(error("mail.from", "malformed", "is not an email address"))
         };
+
         Arc::new(Self {
             version: stored.config.version,
             settings,
@@ -158,7 +130,7 @@ impl Effective {
             origin,
             paused,
             pause,
-            oldest_index: stored.config.values.values().map(|it| it.index).min(),
+            oldest_index: stored.config.values.values().map(|value| value.index).min(),
         })
     }
 
@@ -171,15 +143,18 @@ impl Effective {
                 "the cluster that this one was restored from may still be running",
             ),
         };
+
         let tables = self.paused.join(", ");
-        (!tables.is_empty())
-            .then(|| (kind.to_owned(), format!("{cause}, so these are off: {tables}")))
+        if tables.is_empty() {
+            return None;
+        }
+        Some((kind.to_owned(), format!("{cause}, so these are off: {tables}")))
     }
 
     /// Whether the cluster's own settings name a mail server, whatever this node's file says.
     pub(in crate::node) fn stores_mail_server(&self) -> bool {
-        let transport = self.settings.iter().find(|it| it.key == "mail.transport");
-        transport.is_some_and(|it| it.stored == Some("smtp".into()))
+        let transport = self.settings.iter().find(|setting| setting.key == "mail.transport");
+        transport.is_some_and(|setting| setting.stored == Some("smtp".into()))
     }
 
     /// The settings of continuous backup, if it is to run.
@@ -190,11 +165,11 @@ impl Effective {
     }
 
     pub(super) fn backup_mistake(&self) -> Option<&ConfigProblem> {
-        self.problems.iter().find(|it| it.key.starts_with("backup."))
+        self.problems.iter().find(|problem| problem.key.starts_with("backup."))
     }
 
     pub(in crate::node) fn delivers_webhooks(&self) -> bool {
-        let is_sound = !self.problems.iter().any(|it| it.key.starts_with("webhooks."));
+        let is_sound = !self.problems.iter().any(|problem| problem.key.starts_with("webhooks."));
         self.config.webhooks.enabled && is_sound && !self.paused.contains(&"webhooks")
     }
 }
@@ -204,6 +179,62 @@ pub(super) fn error(key: &str, code: &'static str, detail: impl Into<String>) ->
 }
 
 impl Layers<'_> {
+    /// Lists every key with its value and source, in the order of the keys. Also returns [`Effective::deviations`].
+    fn settings(&self) -> (Vec<Setting>, BTreeMap<String, String>) {
+        let mut settings = Vec::new();
+        let mut deviations = BTreeMap::new();
+        for (key, default) in default_values() {
+            let in_cluster = self.stored_value(&key);
+            let shared = in_cluster.clone().unwrap_or(default);
+            let own = self.local.environment.get(&key).or(self.local.file.get(&key));
+            if let Some(own) = own
+                && *own != shared
+                && key != OWN_NAME_KEY
+            {
+                let digest = blake3::hash(own.to_string().as_bytes()).to_hex();
+                deviations.insert(key.clone(), digest[..12].to_owned());
+            }
+
+            settings.push(Setting {
+                is_secret: false,
+                value: own.cloned().unwrap_or(shared),
+                source: self.source(&key),
+                stored: in_cluster,
+                overridden_on: Vec::new(),
+                key,
+            });
+        }
+
+        // A secret is listed without its value.
+        settings.extend(ConfigSecret::ALL.map(|secret| Setting {
+            key: secret.key().to_owned(),
+            is_secret: true,
+            value: Value::Null,
+            source: self.secret_source(secret),
+            stored: self.stored.secrets.contains_key(&secret).then_some(Value::Null),
+            overridden_on: Vec::new(),
+        }));
+        settings.sort_by(|one, other| one.key.cmp(&other.key));
+        (settings, deviations)
+    }
+
+    /// Returns the node's configuration with the stored values under those of its file, and the problems with it.
+    fn config(&self) -> (Config, Vec<ConfigProblem>) {
+        // The archive reads the `AWS_*` variables itself.
+        let stored_keys = self.stored.config.values.keys();
+        let values = stored_keys
+            .filter_map(|key| Some((key.clone(), self.stored_value(key)?)))
+            .chain(self.local.file.clone())
+            .collect();
+        let (mut config, problems) = self.local.config.with_values(&values);
+
+        let s3_secret =
+            |secret| Some(Secret::unchecked(self.stored.secrets.get(&secret)?.as_ref()?));
+        config.backup.s3_access_key_id = s3_secret(ConfigSecret::S3AccessKeyId);
+        config.backup.s3_secret_access_key = s3_secret(ConfigSecret::S3SecretAccessKey);
+        (config, problems)
+    }
+
     fn stored_value(&self, key: &str) -> Option<Value> {
         serde_json::from_str(&self.stored.config.values.get(key)?.json).ok()
     }
@@ -222,17 +253,20 @@ impl Layers<'_> {
 
     /// The stored value, if it is the one in effect.
     fn of_cluster(&self, key: &str) -> Option<&ConfigValue> {
-        let stored = self.stored.config.values.get(key);
-        stored.filter(|_| self.source(key) == SettingSource::Cluster)
+        if self.source(key) != SettingSource::Cluster {
+            return None;
+        }
+        self.stored.config.values.get(key)
     }
 
-    fn is_admins(&self, key: &str) -> bool {
+    /// Whether the value in effect was stored by an administrator, and not by the operator.
+    fn is_set_by_admin(&self, key: &str) -> bool {
         self.of_cluster(key).is_some_and(|value| value.by_admin)
     }
 
     /// The operator's secret never goes to a server that an administrator has named.
     fn secret_source(&self, secret: ConfigSecret) -> SettingSource {
-        let is_redirected = secret.recipients().iter().any(|key| self.is_admins(key));
+        let is_redirected = secret.recipients().iter().any(|key| self.is_set_by_admin(key));
         if self.local.environment.contains_key(secret.key()) && !is_redirected {
             SettingSource::Environment
         } else if self.stored.secrets.contains_key(&secret) {
@@ -258,13 +292,17 @@ impl Layers<'_> {
         }
     }
 
+    /// Returns the tables that `pause` turns off. After a restore, these are the ones that a
+    /// restored value turns on.
     fn paused_tables(&self, config: &Config, pause: Pause) -> Vec<&'static str> {
         let restored_index = match pause {
             Pause::None => return Vec::new(),
             Pause::Copy => return vec!["mail", "backup", "webhooks"],
             Pause::Restored { index } => index,
         };
-        let is_restored = |key| self.of_cluster(key).is_some_and(|it| it.index <= restored_index);
+
+        let is_restored =
+            |key| self.of_cluster(key).is_some_and(|value| value.index <= restored_index);
         let mail = config.mail.transport == MailTransport::Smtp && is_restored("mail.transport");
         let backup = is_restored("backup.to");
         // Webhooks are on by default. A cluster whose settings are all in files runs as those say.
@@ -274,52 +312,54 @@ impl Layers<'_> {
                 SettingSource::Default => keys.any(|key| is_restored(key)),
                 _ => is_restored("webhooks.enabled"),
             };
+
         let tables = [("mail", mail), ("backup", backup), ("webhooks", webhooks)];
-        tables.into_iter().filter(|it| it.1).map(|it| it.0).collect()
+        tables.into_iter().filter(|(_, is_paused)| *is_paused).map(|(table, _)| table).collect()
     }
 
     fn route(&self, config: &Config, from: Sender) -> Result<Route, FieldError> {
-        let mail = &config.mail;
-        match mail.transport {
+        match config.mail.transport {
             MailTransport::Off => Ok(Route::Off),
-            MailTransport::File => {
-                let folder = mail.spool.clone();
-                let folder = folder.unwrap_or_else(|| self.local.data_dir.join("mail"));
-                let open = |path: PathBuf, kind| {
-                    FileTransport::open(&path, kind, from.clone(), MAIL_FOLDER_EMAILS).map_err(
-                        |why| {
-                            error(
-                                "mail.spool",
-                                "unreachable",
-                                format!("cannot open the folder for emails: {why}"),
-                            )
-                        },
-                    )
-                };
-                Ok(Route::Files {
-                    tokens: open(folder.clone(), FolderKind::Tokens)?,
-                    bookings: open(folder.join("bookings"), FolderKind::Bookings)?,
-                })
-            }
-            MailTransport::Smtp => {
-                let is_default_host = self.source("mail.smtp_host") == SettingSource::Default;
-                let is_guarded = SERVER_KEYS.iter().any(|key| self.is_admins(key))
-                    || (is_default_host && self.is_admins("mail.transport"));
-                let default_name = || helo_name(mail.public_url.as_deref(), &from);
-                let options = SmtpOptions {
-                    host: mail.smtp_host.clone(),
-                    port: mail.smtp_port,
-                    tls: mail.smtp_tls,
-                    login: self.login(config)?,
-                    helo_name: mail.smtp_helo_name.clone().unwrap_or_else(default_name),
-                    allowed_networks: is_guarded.then(|| config.webhooks.allowed_networks.clone()),
-                };
-                let server = SmtpTransport::new(options, from);
-                let server =
-                    server.map_err(|why| error("mail.smtp_host", "malformed", why.to_string()));
-                Ok(Route::Server(Box::new(server?)))
-            }
+            MailTransport::File => self.file_route(config, &from),
+            MailTransport::Smtp => self.server_route(config, from),
         }
+    }
+
+    fn file_route(&self, config: &Config, from: &Sender) -> Result<Route, FieldError> {
+        let folder = config.mail.spool.clone().unwrap_or_else(|| self.local.data_dir.join("mail"));
+        let open = |path: PathBuf, kind| {
+            FileTransport::open(&path, kind, from.clone(), MAIL_FOLDER_EMAILS).map_err(|why| {
+                let detail = format!("cannot open the folder for emails: {why}");
+                error("mail.spool", "unreachable", detail)
+            })
+        };
+
+        Ok(Route::Files {
+            tokens: open(folder.clone(), FolderKind::Tokens)?,
+            bookings: open(folder.join("bookings"), FolderKind::Bookings)?,
+        })
+    }
+
+    fn server_route(&self, config: &Config, from: Sender) -> Result<Route, FieldError> {
+        // A server that an administrator has chosen is restricted to the same networks as webhooks.
+        let is_default_host = self.source("mail.smtp_host") == SettingSource::Default;
+        let is_guarded = SERVER_KEYS.iter().any(|key| self.is_set_by_admin(key))
+            || (is_default_host && self.is_set_by_admin("mail.transport"));
+
+        let mail = &config.mail;
+        let default_name = || helo_name(mail.public_url.as_deref(), &from);
+        let options = SmtpOptions {
+            host: mail.smtp_host.clone(),
+            port: mail.smtp_port,
+            tls: mail.smtp_tls,
+            login: self.login(config)?,
+            helo_name: mail.smtp_helo_name.clone().unwrap_or_else(default_name),
+            allowed_networks: is_guarded.then(|| config.webhooks.allowed_networks.clone()),
+        };
+
+        let server = SmtpTransport::new(options, from)
+            .map_err(|why| error("mail.smtp_host", "malformed", why.to_string()))?;
+        Ok(Route::Server(Box::new(server)))
     }
 
     fn login(&self, config: &Config) -> Result<Option<SmtpLogin>, FieldError> {
@@ -328,6 +368,7 @@ impl Layers<'_> {
             let missing = || error(key, "malformed", "is needed for XOAUTH2");
             value.clone().ok_or_else(missing)
         };
+
         if let Some(token_url) = mail.smtp_oauth_token_url.clone() {
             return Ok(Some(SmtpLogin::OAuth2 {
                 user: needed("mail.smtp_user", &mail.smtp_user)?,
@@ -337,6 +378,7 @@ impl Layers<'_> {
                 scope: mail.smtp_oauth_scope.clone(),
             }));
         }
+
         let Some(user) = mail.smtp_user.clone() else {
             return Ok(None);
         };

@@ -50,6 +50,8 @@ pub(super) enum Pause {
 
 type ReportDetails = Box<dyn Fn(&mut NodeReport) + Send + Sync>;
 
+/// The source of a node's current settings, which it recomputes when the stored ones or the pause
+/// change.
 pub struct LiveSettings {
     local: Local,
     replica: Arc<dyn Replica>,
@@ -92,27 +94,34 @@ impl LiveSettings {
         Self { details, ..self }
     }
 
+    /// Reads the cluster's stored settings. `None` if the state cannot be read.
     fn stored(&self) -> Option<StoredConfig> {
         let mut stored = None;
         let mut read = |store: &dyn mesto_booking::Store, _| {
             stored = Some(StoredConfig::read(store, &self.keys));
         };
-        self.replica.view(&mut read).ok().and(stored)
+        self.replica.view(&mut read).ok()?;
+        stored
     }
 
+    /// Returns the settings in effect now.
     pub(super) fn current(&self) -> Arc<Effective> {
         let mut cached = self.cached.lock();
         let stored = self.stored();
         let pause = self.drill.as_deref().map_or(Pause::None, Drill::pause);
+
         // A node whose state cannot be read is about to end, and keeps its settings until then.
         if let Some((known, paused, effective)) = &*cached
             && stored.as_ref().is_none_or(|stored| (stored, pause) == (known, *paused))
         {
             return Arc::clone(effective);
         }
+
         let stored = stored.unwrap_or_default();
         let effective = Effective::new(&self.local, &stored, pause);
-        if let Some((known, ..)) = cached.as_ref().filter(|it| it.0.config != stored.config) {
+        if let Some((known, ..)) = cached.as_ref()
+            && known.config != stored.config
+        {
             let from = known.config.version;
             let to = stored.config.version;
             tracing::info!(from, to, "applied a new version of the cluster's settings");
@@ -120,6 +129,7 @@ impl LiveSettings {
         if let Route::Broken(why) = &effective.route {
             tracing::warn!("emails wait: {}", describe(why));
         }
+
         *cached = Some((stored, pause, Arc::clone(&effective)));
         effective
     }
@@ -131,16 +141,52 @@ impl LiveSettings {
             _ => Ok(()),
         }
     }
+
+    /// Tries the mail server and the archive, each only if one of the `changed` keys bears on reaching it.
+    async fn try_changes(&self, new: &Effective, changed: &BTreeSet<String>) -> Vec<FieldError> {
+        let tries = |table: &str| {
+            changed
+                .iter()
+                .any(|key| key.starts_with(table) && !UNTRIED_KEYS.contains(&key.as_str()))
+        };
+        let ancestor = self.drill.as_deref().and_then(Drill::serving_ancestor);
+
+        let (mail, archive) = tokio::join!(
+            try_mail(new, tries("mail.")),
+            try_archive(new, tries("backup."), ancestor)
+        );
+        mail.into_iter().chain(archive).collect()
+    }
 }
 
 fn describe(error: &FieldError) -> String {
     format!("{}: {}", error.pointer.trim_start_matches('/'), error.detail)
 }
 
-async fn try_mail(new: &Effective, tries_server: bool) -> Option<FieldError> {
+/// Returns the problems of the `new` settings in the tables that have a `changed` key. Those of other tables do not block a change.
+fn malformed_values(new: &Effective, changed: &BTreeSet<String>) -> Vec<FieldError> {
+    let is_in_changed_table = |key: &str| {
+        let table =
+            ["mail.", "backup.", "webhooks."].into_iter().find(|table| key.starts_with(table));
+        table.is_some_and(|table| changed.iter().any(|other| other.starts_with(table)))
+    };
+
+    new.problems
+        .iter()
+        .filter(|problem| is_in_changed_table(&problem.key))
+        .map(|problem| error(&problem.key, "malformed", &problem.message))
+        .collect()
+}
+
+/// Returns why mail cannot work with the `new` settings. Unless `tries_mail` is set, nothing is checked.
+async fn try_mail(new: &Effective, tries_mail: bool) -> Option<FieldError> {
+    if !tries_mail {
+        return None;
+    }
+
     match &new.route {
         Route::Broken(why) => Some(why.clone()),
-        Route::Server(server) if tries_server => {
+        Route::Server(server) => {
             let report = server.check().await.err()?;
             Some(error("mail.smtp_host", "unreachable", report.to_string()))
         }
@@ -148,13 +194,19 @@ async fn try_mail(new: &Effective, tries_server: bool) -> Option<FieldError> {
     }
 }
 
+/// Returns why the archive of the `new` settings cannot be used.
+///
 /// `ancestor` is the cluster that this one was restored from, if that still serves.
 async fn try_archive(
     new: &Effective,
     tries_archive: bool,
     ancestor: Option<String>,
 ) -> Option<FieldError> {
-    let backup = new.backup().filter(|_| tries_archive)?.clone();
+    if !tries_archive {
+        return None;
+    }
+    let backup = new.backup()?.clone();
+
     let check = move || {
         let Some(settings) = backup.for_shipper()? else {
             return Ok(());
@@ -167,6 +219,7 @@ async fn try_archive(
         );
         archive::check(&settings)
     };
+
     let checked = tokio::task::spawn_blocking(check).await;
     let why = checked.unwrap_or_else(|panic| Err(panic.into())).err()?;
     Some(error("backup.to", "unreachable", format!("{why:#}")))
@@ -181,15 +234,20 @@ impl Configurator for LiveSettings {
         let current = self.current();
         let mail = &current.config.mail;
         let to = current.config.backup.to.as_deref();
+
         // The environment may have variables for other programs, and a secret that is not in effect must not be stored.
         let is_used = |key: &str| {
-            let is_own = current.settings.iter().any(|it| it.key == key && it.source.is_local());
+            let is_own = current
+                .settings
+                .iter()
+                .any(|setting| setting.key == key && setting.source.is_local());
             let has_use = match key.split_once('.') {
                 Some(("backup", _)) => to.is_some_and(Location::is_url),
                 _ => mail.smtp_user.is_some(),
             };
             is_own && has_use
         };
+
         let mut values = self.local.environment.clone();
         values.retain(|key, _| is_used(key));
         self.local.file.clone().into_iter().chain(values).collect()
@@ -201,9 +259,11 @@ impl Configurator for LiveSettings {
                 "the cluster stores no such key; `mesto config show` lists those that it does";
             return Err(error(key, "unknown", detail));
         }
+
         if value.is_null() {
             return Ok(Value::Null);
         }
+
         let parsed = self.local.config.parse_value(key, value);
         parsed.map_err(|why| error(key, "malformed", why))
     }
@@ -222,30 +282,14 @@ impl Configurator for LiveSettings {
             // A key that is removed from the cluster falls back to the file.
             let mut set = changed.clone();
             set.retain(|key| {
-                new.config.values.contains_key(key) || new.secrets.keys().any(|it| it.key() == key)
+                new.config.values.contains_key(key)
+                    || new.secrets.keys().any(|secret| secret.key() == key)
             });
-            let new = Effective::new(&self.local.without(&set), new, Pause::None);
-            let in_table =
-                |table: &'static str| changed.iter().filter(move |key| key.starts_with(table));
-            let is_changed = |key: &str| {
-                let table =
-                    ["mail.", "backup.", "webhooks."].into_iter().find(|it| key.starts_with(it));
-                table.is_some_and(|table| in_table(table).next().is_some())
-            };
-            let problems = new.problems.iter().filter(|it| is_changed(&it.key));
-            let mut errors: Vec<_> =
-                problems.map(|it| error(&it.key, "malformed", &it.message)).collect();
+            let effective = Effective::new(&self.local.without(&set), new, Pause::None);
+
+            let mut errors = malformed_values(&effective, changed);
             if errors.is_empty() {
-                let tries = |table| in_table(table).any(|key| !UNTRIED_KEYS.contains(&&**key));
-                let (mail, archive) = tokio::join!(
-                    try_mail(&new, tries("mail.")),
-                    try_archive(
-                        &new,
-                        tries("backup."),
-                        self.drill.as_deref().and_then(Drill::serving_ancestor)
-                    )
-                );
-                errors.extend(mail.filter(|_| tries("mail.")).into_iter().chain(archive));
+                errors = self.try_changes(&effective, changed).await;
             }
             if errors.is_empty() { Ok(()) } else { Err(errors) }
         }
@@ -264,6 +308,7 @@ impl Configurator for LiveSettings {
         async move {
             let current = self.current();
             let node = self.replica.cluster().node;
+
             let why = match &current.route {
                 Route::Server(server) => {
                     return server.send_reporting(email).await.map_err(|why| why.to_string());
@@ -276,6 +321,7 @@ impl Configurator for LiveSettings {
                 _ if current.paused.contains(&"mail") => current.why_paused().unwrap_or_default().1,
                 Route::Off | Route::Paused => "mail.transport is \"off\"".to_owned(),
             };
+
             Err(format!("node {node} sends no email: {why}"))
         }
         .boxed()
@@ -283,18 +329,21 @@ impl Configurator for LiveSettings {
 
     fn report(&self) -> NodeReport {
         let current = self.current();
-        let overrides = current.settings.iter().filter(|it| it.source.is_local());
+        // A cluster that gives way to another has that problem, and no other.
+        let paused = match current.why_paused() {
+            Some(_) if self.drill.as_deref().is_some_and(Drill::gives_way) => None,
+            paused => paused,
+        };
+        let overrides = current.settings.iter().filter(|setting| setting.source.is_local());
         let mut report = NodeReport {
             config_version: current.version,
-            overrides: overrides.map(|it| it.key.clone()).collect(),
+            overrides: overrides.map(|setting| setting.key.clone()).collect(),
             deviations: current.deviations.clone(),
             backup: current.backup().map(|_| BackupReport::default()),
-            // A cluster that gives way to another has that problem, and no other.
-            paused: current
-                .why_paused()
-                .filter(|_| !self.drill.as_deref().is_some_and(Drill::gives_way)),
+            paused,
             ..NodeReport::default()
         };
+
         match &current.route {
             Route::Server(_) => report.mail = MailRoute::Smtp,
             Route::Files { .. } => report.mail = MailRoute::File,
@@ -304,10 +353,12 @@ impl Configurator for LiveSettings {
             }
             Route::Off | Route::Paused => {}
         }
+
         if let Some(mistake) = current.backup_mistake() {
             let detail = format!("{}: {}", mistake.key, mistake.message);
             report.problems.push(("backup".to_owned(), detail));
         }
+
         (self.details)(&mut report);
         report
     }
