@@ -14,6 +14,7 @@ fn checked_out_commit() -> Option<String> {
     if !Path::new(".git").exists() {
         return None;
     }
+
     // The reflog grows with every commit and checkout. Cargo would take a missing file for a change, each time.
     let reflog = git(&["rev-parse", "--git-path", "logs/HEAD"])?;
     if Path::new(&reflog).exists() {

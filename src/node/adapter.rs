@@ -70,7 +70,7 @@ fn order(order: Order) -> mesto_storage::Order {
     }
 }
 
-/// A transaction latches its own failures.
+/// The domain's store over a transaction, which latches its own failures.
 struct Writing<'a>(&'a mut Transaction);
 
 impl Writing<'_> {

@@ -18,6 +18,7 @@ use crate::archive::BackupMetrics;
 /// How long an alert may take to be sent.
 const SEND_TIMEOUT: Duration = Duration::from_secs(20);
 
+/// Keeps this node's report up to date for the other members, and saves its notes.
 pub(super) async fn publish_report(
     node: Node,
     service: Arc<Service>,
@@ -29,6 +30,7 @@ pub(super) async fn publish_report(
         let others = service.replica().member_reports().into_iter();
         let heard = others.filter_map(|(id, report)| Some((id, report.archive_note?)));
         report.archive_note = backup.exchange_notes(heard.collect());
+
         node.set_notes(serde_json::to_string(&report).expect("a report is plain data"));
         notes.save(&node);
         tokio::time::sleep(CHECK_INTERVAL).await;
@@ -47,13 +49,18 @@ pub(super) async fn email_alerts(
     loop {
         notes.lock().alerts.clone_from(alerts.counters());
         tokio::time::sleep(2 * CHECK_INTERVAL).await;
+
         let current = settings.current();
         let view = service.replica().cluster();
         let reports = service.node_reports();
-        reports.values().for_each(|it| alerts.merge(&it.alerts));
-        let has_server = reports.values().any(|it| it.mail == MailRoute::Smtp);
+        for report in reports.values() {
+            alerts.merge(&report.alerts);
+        }
+
+        // The senders are the nodes with a mail server or, if there is none, those that write files.
+        let has_server = reports.values().any(|report| report.mail == MailRoute::Smtp);
         let route = if has_server { MailRoute::Smtp } else { MailRoute::File };
-        let mut senders = reports.iter().filter(|(_, it)| it.mail == route);
+        let mut senders = reports.iter().filter(|(_, report)| report.mail == route);
         let position = senders.position(|(id, _)| *id == view.node);
 
         let delay = Duration::from_secs(current.config.mail.alert_after_s);
@@ -61,15 +68,20 @@ pub(super) async fn email_alerts(
         let findings = service.diagnosis(&Admin::Operator).findings;
         let due = alerts.observe(&findings, &view, delay, turn);
         let may_send = position.is_some() && !delay.is_zero() && retry_at <= Instant::now();
-        let Some(due) = due.filter(|_| may_send) else {
+        if !may_send {
+            continue;
+        }
+        let Some(due) = due else {
             continue;
         };
+
         let emails = service.alert_emails(&due, &current.origin).unwrap_or_default();
         let sending = emails.iter().map(|email| {
             tokio::time::timeout(SEND_TIMEOUT, mail.send(email, FolderKind::Bookings))
         });
         let results = join_all(sending).await;
-        let sent = results.iter().filter(|it| matches!(it, Ok(Ok(())))).count();
+        let sent = results.iter().filter(|result| matches!(result, Ok(Ok(())))).count();
+
         if sent > 0 {
             let began = due.began.len();
             let ended = due.ended.len();

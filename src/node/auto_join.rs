@@ -48,7 +48,7 @@ pub(super) struct AutoJoin<'a> {
 }
 
 impl<'a> AutoJoin<'a> {
-    /// `None` if it is off, or a cluster has admitted this node already.
+    /// `None` if `auto_join` is off, or a cluster has admitted this node already.
     pub(super) fn new(
         config: &'a Config,
         own: &'a NodeSettings,
@@ -57,21 +57,25 @@ impl<'a> AutoJoin<'a> {
     ) -> Option<Self> {
         let is_admitted =
             Replacement::read(&config.data_dir(own)).is_some() || own.join_marker().exists();
-        let others = config.nodes.iter().filter(|it| it.id != own.id);
-        (config.cluster.auto_join && !is_admitted).then(|| Self {
+        if !config.cluster.auto_join || is_admitted {
+            return None;
+        }
+
+        let others = config.nodes.iter().filter(|node| node.id != own.id);
+        Some(Self {
             config,
             own,
             configured,
             storage,
-            others: others.map(|it| it.peer.to_string()).collect(),
-            is_first: config.nodes.first().is_some_and(|it| it.id == own.id),
+            others: others.map(|node| node.peer.to_string()).collect(),
+            is_first: config.nodes.first().is_some_and(|node| node.id == own.id),
         })
     }
 
     /// Ends when the node has a cluster, and returns whether it has bootstrapped that.
     pub(super) async fn run(&self, node: &Node) -> Result<bool, MustJoin> {
         let mut serving_since = None;
-        let mut said = String::new();
+        let mut logged_cause = String::new();
         loop {
             let is_empty = node.status().cluster.is_none();
             let is_misplaced = is_empty && foreign_data_owner(self.config, self.own).is_some();
@@ -80,27 +84,38 @@ impl<'a> AutoJoin<'a> {
             }
 
             let serves = is_empty && self.finds_a_cluster().await;
-            serving_since = serves.then(|| serving_since.unwrap_or_else(Instant::now));
+            if serves {
+                serving_since.get_or_insert_with(Instant::now);
+            } else {
+                serving_since = None;
+            }
+
             let cause = match serving_since {
-                Some(since) if since.elapsed() >= CALL_TIME && node.status().cluster.is_none() => return Err(MustJoin::Empty { storage: self.storage }),
+                Some(since) if since.elapsed() >= CALL_TIME && node.status().cluster.is_none() => {
+                    return Err(MustJoin::Empty { storage: self.storage });
+                }
                 Some(_) => "a cluster serves, and may be about to call this node".to_owned(),
                 None if self.is_first => match self.bootstrap(node, is_empty).await {
                     Ok(has_bootstrapped) => return Ok(has_bootstrapped),
                     Err(cause) => cause,
                 },
-                None if is_empty => "no cluster with a majority answers, and only the first listed node bootstraps one".to_owned(),
+                None if is_empty => {
+                    "no cluster with a majority answers, and only the first listed node bootstraps one"
+                        .to_owned()
+                }
                 None => return Ok(false),
             };
-            if cause != said {
+
+            if cause != logged_cause {
                 tracing::warn!("this node is empty, and waits: {cause}");
-                said = cause;
+                logged_cause = cause;
             }
             tokio::time::sleep(POLL).await;
         }
     }
 
     async fn finds_a_cluster(&self) -> bool {
-        let answers = join_all(self.others.iter().map(|it| serving_cluster(it))).await;
+        let answers = join_all(self.others.iter().map(|peer| serving_cluster(peer))).await;
         answers.iter().any(Option::is_some)
     }
 
@@ -109,6 +124,7 @@ impl<'a> AutoJoin<'a> {
         if is_empty {
             tokio::task::block_in_place(|| self.check_archive())?;
         }
+
         match node.initialize(self.configured.clone()).await {
             Ok(_) => Ok(true),
             Err(ControlError::AlreadyInitialized) if node.status().cluster.is_some() => Ok(false),
@@ -118,12 +134,14 @@ impl<'a> AutoJoin<'a> {
         }
     }
 
+    /// Refuses a bootstrap while `backup.to` holds, or may hold, the backup of an earlier cluster.
     fn check_archive(&self) -> Result<(), String> {
         let Some(to) = &self.config.backup.to else {
             return Ok(());
         };
-        let found =
-            Location::parse(to).and_then(|it| Archive::find(&it, &self.config.backup.s3_options()));
+
+        let found = Location::parse(to)
+            .and_then(|location| Archive::find(&location, &self.config.backup.s3_options()));
         match found.as_deref() {
             Ok([]) => Ok(()),
             Ok([archive, ..]) => Err(format!(

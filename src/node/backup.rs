@@ -26,6 +26,7 @@ pub(super) struct Backup {
 }
 
 impl Backup {
+    /// Runs continuous backup whenever the settings ask for it, until `stop` is set.
     pub(super) async fn run(
         self,
         settings: Arc<LiveSettings>,
@@ -39,23 +40,37 @@ impl Backup {
             if self.node.has_lost_directory() {
                 return None;
             }
-            settings.current().backup().filter(|_| is_in_place()).cloned()
+            let current = settings.current();
+            let backup = current.backup()?;
+            if is_in_place() { Some(backup.clone()) } else { None }
         };
-        supervise(wanted, |it, stop| self.clone().run_with(it, stop), stop).await;
+
+        supervise(wanted, |backup, stop| self.clone().run_with(backup, stop), stop).await;
     }
 
+    /// Runs continuous backup with fixed settings, until `stop` is set. A failed start is the
+    /// node's problem for that time.
     async fn run_with(self, settings: BackupSettings, mut stop: watch::Receiver<bool>) {
         let node = &self.node;
-        let id = self.id;
         let differs = Arc::clone(&self.differs);
-        let start =
-            |it| ContinuousBackup::start(node, id, &self.data_dir, it, &self.metrics, differs);
-        let started = settings.for_shipper().and_then(|it| it.map(start).transpose());
+        let start = |shipper_settings| {
+            ContinuousBackup::start(
+                node,
+                self.id,
+                &self.data_dir,
+                shipper_settings,
+                &self.metrics,
+                differs,
+            )
+        };
+        let started = settings.for_shipper().and_then(|wanted| wanted.map(start).transpose());
         if let Err(error) = &started {
             node.set_backup_problem(Some(format!("continuous backup cannot start: {error:#}")));
         }
+
         // A sender that is gone means the same.
         let _ = stop.wait_for(|stop| *stop).await;
+
         match started {
             Ok(Some(backup)) => backup.stop().await,
             _ => node.set_backup_problem(None),
@@ -65,24 +80,32 @@ impl Backup {
     /// Keeps [`Backup::differs`] up to date.
     pub(super) async fn compare_settings(self, service: Arc<Service>) {
         loop {
-            let view = service.replica().cluster();
-            let reports = service.node_reports();
-            let mut voters = view.nodes.iter().filter(|node| node.voter && node.up);
-            let mut settings = BTreeSet::new();
-            let is_known = voters.all(|node| {
-                let Some(report) = reports.get(&node.id) else {
-                    // Earlier releases never send a report.
-                    return node
-                        .formats
-                        .is_some_and(|[_, highest]| !gate::SENDS_NODE_REPORTS.is_enabled(highest));
-                };
-                let values = report.deviations.iter();
-                settings
-                    .insert(Vec::from_iter(values.filter(|(key, _)| key.starts_with("backup."))));
-                true
-            });
-            self.differs.store(!is_known || settings.len() > 1, Ordering::Relaxed);
+            self.differs.store(voters_may_differ(&service), Ordering::Relaxed);
             tokio::time::sleep(CHECK_INTERVAL).await;
         }
     }
+}
+
+/// Whether the running voters have different backup settings, or one of them has not reported its own yet.
+fn voters_may_differ(service: &Service) -> bool {
+    let view = service.replica().cluster();
+    let reports = service.node_reports();
+
+    let mut variants = BTreeSet::new();
+    for voter in view.nodes.iter().filter(|node| node.voter && node.up) {
+        if let Some(report) = reports.get(&voter.id) {
+            let deviations: Vec<_> =
+                report.deviations.iter().filter(|(key, _)| key.starts_with("backup.")).collect();
+            variants.insert(deviations);
+        } else {
+            // Earlier releases never send a report.
+            let never_reports = voter
+                .formats
+                .is_some_and(|[_, highest]| !gate::SENDS_NODE_REPORTS.is_enabled(highest));
+            if !never_reports {
+                return true;
+            }
+        }
+    }
+    variants.len() > 1
 }

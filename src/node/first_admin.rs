@@ -42,13 +42,16 @@ pub(super) async fn print_link(service: Arc<Service>, site: String) {
     }
 }
 
+/// Creates an invitation for an administrator and returns its token, or `None` if an account
+/// exists.
 async fn invite(service: &Service) -> Result<Option<String>, Failure> {
-    let operator = Admin::Operator;
     let everybody = UserSearch::default();
-    let users = service.users(&Staff::Operator, Consistency::Linearizable, &everybody, None, 1);
-    if !users.await?.value.items.is_empty() {
+    let users =
+        service.users(&Staff::Operator, Consistency::Linearizable, &everybody, None, 1).await?;
+    if !users.value.items.is_empty() {
         return Ok(None);
     }
+
     // An attempt whose outcome is unknown may leave an invitation whose token nobody has.
     let write = Write {
         terms_start: Default::default(),
@@ -57,6 +60,6 @@ async fn invite(service: &Service) -> Result<Option<String>, Failure> {
         fingerprint: Fingerprint::of(&[b"first administrator"]),
     };
     let wanted = NewInvite { send_email: false, email: None, role: RequestedRole::Admin, days: 1 };
-    let (_, token) = service.create_invite(&operator, &write, wanted).await?.value;
+    let (_, token) = service.create_invite(&Admin::Operator, &write, wanted).await?.value;
     Ok(Some(token.reveal().to_owned()))
 }

@@ -21,6 +21,8 @@ const FAILURE_TIME: Duration = Duration::from_secs(20);
 /// The least time between two hand-overs of one node, while the other leaders fail too. In a real outage each voter tries once, and then the leader stays.
 const REPEAT_PAUSE: Duration = Duration::from_secs(60 * 60);
 
+/// Hands over to the next voter whenever mail or backup has failed under this leader for
+/// [`FAILURE_TIME`].
 pub(super) async fn watch(node: Node, service: Arc<Service>, backup: BackupMetrics) {
     let mut worked_at = Instant::now();
     loop {
@@ -68,7 +70,7 @@ fn leader_fails(service: &Service) -> bool {
     report.is_none_or(|report| report.problems.iter().any(is_failure))
 }
 
-/// A server that refuses the login or the emails would refuse them from any node.
+/// Whether emails wait because this node cannot reach the mail server. A server that refuses the login or the emails would refuse them from any node.
 fn is_mail_unreachable(service: &Service) -> bool {
     let Ok(status) = service.read_local(|view| service.mail_status(view)) else {
         return false;

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::Context as _;
-use mesto_raft::{Address, ControlError, Node};
+use mesto_raft::{Address, ControlError, MemberList, Node};
 
 use super::rotation::Secrets;
 use crate::archive::SEEN_FILE;
@@ -30,6 +30,7 @@ pub(super) async fn bootstrap_once(
     if !marker.exists() {
         return Ok(false);
     }
+
     // A file that has been extended to several nodes is for `mesto cluster init`.
     let has_cluster = configured.len() == 1
         && match node.initialize(configured).await {
@@ -40,6 +41,7 @@ pub(super) async fn bootstrap_once(
             }
             Err(error) => return Err(error).context("cannot bootstrap the cluster"),
         };
+
     remove_marker(&marker)?;
     Ok(has_cluster)
 }
@@ -49,6 +51,7 @@ pub(super) fn mark_used(folder: &Path) -> anyhow::Result<()> {
     remove_marker(&folder.join(UNUSED_STORE_FILE))
 }
 
+/// Removes a marker file, if it exists, and syncs its folder.
 fn remove_marker(marker: &Path) -> anyhow::Result<()> {
     if !marker.exists() {
         return Ok(());
@@ -69,12 +72,15 @@ pub(super) fn setup(
     let settings = shared_settings(text)?;
     let secrets = Arc::clone(secrets);
     let seen_file = folder.join(SEEN_FILE);
+
     Ok(move || {
-        let (secret, token) = (secrets.cluster.lock().clone(), secrets.operator.lock().clone());
-        let texts = |values: &[Secret]| values.iter().map(|it| it.expose().to_owned()).collect();
+        let (secret, token) = secrets.current();
+        let texts =
+            |values: &[Secret]| values.iter().map(|value| value.expose().to_owned()).collect();
         let metrics_token = config.metrics_token().map_err(|error| error.to_string())?;
         let data_keys =
             read_data_keys(&config.data_key_file()).map_err(|error| format!("{error:#}"))?;
+
         let setup = Setup {
             cluster_secret: secret.in_use.expose().to_owned(),
             operator_token: token.in_use.expose().to_owned(),
@@ -97,17 +103,9 @@ pub(super) async fn note_members(node: Node, settings: NodeSettings, folder: Pat
         if let Some(list) = node.member_list().filter(|list| noted.as_ref() != Some(list)) {
             match tokio::task::block_in_place(|| write_members(&folder, &list)) {
                 Ok(()) => {
-                    // The folder may be read-only, so this is not tried again.
-                    if let Err(error) =
-                        tokio::task::block_in_place(|| settings.write_member_list(&list))
-                    {
-                        let error = format!("{error:#}");
-                        tracing::info!(
-                            error,
-                            "the member list will not outlive the data directory"
-                        );
-                    }
-                    (noted, has_warned) = (Some(list), false);
+                    write_outside_copy(&settings, &list);
+                    noted = Some(list);
+                    has_warned = false;
                 }
                 Err(_) if has_warned => {}
                 Err(error) => {
@@ -120,5 +118,13 @@ pub(super) async fn note_members(node: Node, settings: NodeSettings, folder: Pat
             }
         }
         tokio::time::sleep(MEMBERS_INTERVAL).await;
+    }
+}
+
+/// Writes the member list beside the data directory. The folder may be read-only, so a failure is only logged, and not tried again.
+fn write_outside_copy(settings: &NodeSettings, list: &MemberList) {
+    if let Err(error) = tokio::task::block_in_place(|| settings.write_member_list(list)) {
+        let error = format!("{error:#}");
+        tracing::info!(error, "the member list will not outlive the data directory");
     }
 }

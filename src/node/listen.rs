@@ -29,8 +29,7 @@ pub(super) async fn listen(address: &Address) -> anyhow::Result<TcpListener> {
         dns::await_lookup(&address).await;
     }
 
-    let bound = bind_name(&address).await;
-    bound.with_context(|| format!("cannot listen on {address}"))
+    bind_name(&address).await.with_context(|| format!("cannot listen on {address}"))
 }
 
 /// Binds the first address of that name that it can.

@@ -47,12 +47,15 @@ impl Mail {
             notes,
             is_holding: AtomicBool::new(false),
         });
+
         mail.size_queue();
-        let own = Arc::clone(&mail);
+
+        // While there is no public URL, new emails stay in the queue.
+        let shared = Arc::clone(&mail);
         let public_url = move || {
-            let current = own.settings.current();
-            let waits = matches!(current.route, Route::Paused) || own.defers(&current);
-            (!waits).then(|| current.origin.public_url.clone())
+            let current = shared.settings.current();
+            let waits = matches!(current.route, Route::Paused) || shared.defers(&current);
+            if waits { None } else { Some(current.origin.public_url.clone()) }
         };
         let transport = mail.transport(FolderKind::Tokens);
         tokio::spawn(Arc::clone(&mail.queue).run(transport, public_url));
@@ -68,16 +71,20 @@ impl Mail {
         if matches!(current.route, Route::Server(_)) || current.paused.contains(&"mail") {
             return false;
         }
+
         self.note_servers();
         let notes = self.notes.lock();
         let mut servers = notes.mail_servers.values();
         servers.any(|is_in_file| *is_in_file || current.stores_mail_server())
     }
 
+    /// Updates the notes on which other members have a mail server. A member without a report
+    /// keeps its note.
     fn note_servers(&self) {
         let members = self.replica.cluster().nodes;
         let reports = self.replica.member_reports();
         let servers = &mut self.notes.lock().mail_servers;
+
         for (id, report) in reports {
             if matches!(report.mail, MailRoute::Smtp | MailRoute::Incomplete) {
                 servers.insert(id, report.overrides.contains("mail.transport"));
@@ -85,9 +92,11 @@ impl Mail {
                 servers.remove(&id);
             }
         }
-        servers.retain(|id, _| members.iter().any(|it| it.id == *id && !it.read_only));
+
+        servers.retain(|id, _| members.iter().any(|member| member.id == *id && !member.read_only));
     }
 
+    /// Whether mail is off here, and no other member sends it for this node.
     fn is_off(&self, current: &Effective) -> bool {
         matches!(current.route, Route::Off) && !self.defers(current)
     }
@@ -130,6 +139,7 @@ impl Mail {
             let runs = !self.is_off(&current) && !matches!(current.route, Route::Paused);
             runs.then(|| (current.origin.clone(), current.config.mail.max_emails_per_second))
         };
+
         let run = |(origin, emails_per_second), stop| {
             let mailer = Mailer {
                 service: Arc::clone(&service),
@@ -140,6 +150,7 @@ impl Mail {
             };
             mailer.run(stop)
         };
+
         supervise(wanted, run, stop).await;
     }
 
@@ -150,37 +161,38 @@ impl Mail {
         node.handle_messages(move |message| {
             let current = settings.upgrade().map(|settings| settings.current());
             current.is_some_and(|current| matches!(current.route, Route::Server(_)))
-                && receiver.upgrade().is_some_and(|it| it.queue_forwarded_email(message))
+                && receiver.upgrade().is_some_and(|service| service.queue_forwarded_email(message))
         });
+
         loop {
             tokio::time::sleep(CHECK_INTERVAL).await;
             self.size_queue();
             self.note_servers();
+
             let is_holding = self.is_holding.load(Ordering::Relaxed);
             let defers = self.defers(&self.settings.current());
             if !defers || !self.replica.leads() {
                 self.is_holding.store(false, Ordering::Relaxed);
             }
-            let Some(sender) = self.sender().filter(|_| defers) else {
-                continue;
-            };
-            while let Some(email) = self.queue.take() {
-                if !node.send_message(sender, email.to_forward().into()).await {
-                    if self.queue.push(email).is_err() {
-                        tracing::warn!("dropped an email: the mail queue is full");
-                    }
-                    break;
+
+            let sender = self.sender();
+            if defers && let Some(sender) = sender {
+                self.forward_queue(&node, sender).await;
+                if is_holding && self.replica.leads() {
+                    hand_over(&node, sender).await;
                 }
             }
-            if is_holding && self.replica.leads() {
-                tracing::warn!(
-                    to = sender,
-                    "this node has no mail server, so it hands over to one that has"
-                );
-                if let Err(error) = node.transfer_leader(Some(sender)).await {
-                    tracing::warn!(%error, "cannot hand over; emails wait");
-                    tokio::time::sleep(HANDOVER_RETRY).await;
+        }
+    }
+
+    /// Sends the queued emails to the member `sender`. The first one that it does not take goes back into the queue.
+    async fn forward_queue(&self, node: &Node, sender: u64) {
+        while let Some(email) = self.queue.take() {
+            if !node.send_message(sender, email.to_forward().into()).await {
+                if self.queue.push(email).is_err() {
+                    tracing::warn!("dropped an email: the mail queue is full");
                 }
+                break;
             }
         }
     }
@@ -188,13 +200,24 @@ impl Mail {
     /// A voter that is ready and has a mail server.
     fn sender(&self) -> Option<u64> {
         let reports = self.replica.member_reports();
-        let has_server = |id| reports.get(&id).is_some_and(|it| it.mail == MailRoute::Smtp);
+        let has_server = |id| reports.get(&id).is_some_and(|report| report.mail == MailRoute::Smtp);
         let mut members = self.replica.cluster().nodes.into_iter();
-        let found = members.find(|it| it.voter && it.problem.is_none() && has_server(it.id));
+        let found = members
+            .find(|member| member.voter && member.problem.is_none() && has_server(member.id));
         found.map(|member| member.id)
     }
 }
 
+/// Transfers leadership to the member `sender`, because only the leader sends booking emails.
+async fn hand_over(node: &Node, sender: u64) {
+    tracing::warn!(to = sender, "this node has no mail server, so it hands over to one that has");
+    if let Err(error) = node.transfer_leader(Some(sender)).await {
+        tracing::warn!(%error, "cannot hand over; emails wait");
+        tokio::time::sleep(HANDOVER_RETRY).await;
+    }
+}
+
+/// A transport that sends each email by the route in effect at that moment.
 struct LiveTransport(Arc<Mail>, FolderKind);
 
 impl std::fmt::Debug for LiveTransport {

@@ -19,7 +19,7 @@ use super::disk::DiskSpace;
 use super::rotation::data_key::{self, DataKeyFile};
 use crate::build_info::{COMMIT, OPT_LEVEL};
 
-/// Reads everything at the moment it is asked.
+/// The collector of a node's metrics. It reads all values anew for each scrape.
 pub(super) struct NodeMetrics {
     node: Node,
     engine: Arc<dyn Engine>,
@@ -44,12 +44,13 @@ impl NodeMetrics {
         let mut family =
             encoder.encode_descriptor("mesto_problem", help, None, MetricType::Gauge)?;
         let problems = self.node.problems();
-        let kinds =
-            ProblemKind::ALL.map(|(kind, name)| (name, problems.iter().any(|it| it.kind == kind)));
+        let kinds = ProblemKind::ALL
+            .map(|(kind, name)| (name, problems.iter().any(|problem| problem.kind == kind)));
         let missing_key = (data_key::PROBLEM, self.data_keys.problem().is_some());
         for (name, is_present) in kinds.into_iter().chain([missing_key]) {
             family.encode_family(&[("kind", name)])?.encode_gauge(&i64::from(is_present))?;
         }
+
         let help = "Always 1; the labels describe this node's build";
         let mut family =
             encoder.encode_descriptor("mesto_build_info", help, None, MetricType::Gauge)?;
@@ -62,6 +63,7 @@ impl NodeMetrics {
             ("opt_level", OPT_LEVEL),
         ];
         family.encode_family(&labels)?.encode_gauge(&1_i64)?;
+
         let help = "How far this node's clock is ahead of the voters' median";
         let mut skew =
             encoder.encode_descriptor("mesto_clock_skew_seconds", help, None, MetricType::Gauge)?;
@@ -78,15 +80,19 @@ impl fmt::Debug for NodeMetrics {
 impl Collector for NodeMetrics {
     fn encode(&self, mut encoder: DescriptorEncoder<'_>) -> Result<(), fmt::Error> {
         self.encode_health(&mut encoder)?;
+
         let status = self.node.status();
         let log = self.node.log_stats();
         let state = self.node.state_stats();
         let store = self.engine.stats();
         let up = status.members.iter().filter(|member| member.seen.is_some()).count();
+
         let mut gauge = |name: &str, help: &str, value: u64| {
             let metric = ConstGauge::new(i64::try_from(value).unwrap_or(i64::MAX));
             metric.encode(encoder.encode_descriptor(name, help, None, metric.metric_type())?)
         };
+
+        // Gauges of the process and its disk.
         let ready = u64::from(self.node.is_ready() && self.data_keys.problem().is_none());
         gauge("mesto_ready", "1 where this node can serve a booking", ready)?;
         let worst = self.node.problem(Severity::Refusing);
@@ -109,6 +115,8 @@ impl Collector for NodeMetrics {
             )?;
             gauge("mesto_disk_size_bytes", "The size of that disk", disk.size_bytes)?;
         }
+
+        // Gauges of consensus.
         gauge("mesto_raft_term", "Current term", status.term)?;
         gauge(
             "mesto_raft_is_leader",
@@ -130,6 +138,8 @@ impl Collector for NodeMetrics {
         )?;
         gauge("mesto_raft_members", "Members of the cluster", status.members.len() as u64)?;
         gauge("mesto_raft_members_up", "Members that responded recently", up as u64)?;
+
+        // Gauges of the log, the state and the store.
         gauge(
             "mesto_log_queued_bytes",
             "Bytes that wait to be written to the log",
@@ -156,6 +166,8 @@ impl Collector for NodeMetrics {
             state.tables as u64,
         )?;
         gauge("mesto_store_disk_bytes", "Bytes of the store on disk", store.bytes_on_disk)?;
+
+        // Counters of the log, the state and the store.
         let mut counter = |name: &str, help: &str, value: u64| {
             let metric = ConstCounter::new(value);
             metric.encode(encoder.encode_descriptor(name, help, None, metric.metric_type())?)
@@ -183,6 +195,7 @@ impl Collector for NodeMetrics {
             state.flush_us,
         )?;
         counter("mesto_store_flushes", "Times that the store was made durable", store.flushes)?;
+
         let syncs = encoder.encode_descriptor(
             "mesto_log_sync_duration_seconds",
             "How long the disk took to make a group of records durable",

@@ -34,6 +34,8 @@ pub(super) struct NotesFile {
 }
 
 impl NotesFile {
+    /// Reads the notes, and gives the known addresses to the DNS cache. A missing or damaged file
+    /// counts as empty.
     pub(super) fn open(data_dir: &Path) -> Arc<Self> {
         let path = data_dir.join(FILE);
         let bytes = fs::read(&path).unwrap_or_default();
@@ -54,6 +56,7 @@ impl NotesFile {
         if *saved == notes || node.has_lost_directory() {
             return;
         }
+
         let write = || -> io::Result<()> {
             let partial = self.path.with_added_extension("partial");
             fs::write(&partial, serde_json::to_vec(&notes)?)?;
@@ -62,6 +65,8 @@ impl NotesFile {
         if let Err(error) = tokio::task::block_in_place(write) {
             tracing::warn!(%error, "cannot write {}", self.path.display());
         }
+
+        // A failed write is tried again only when the notes next change.
         *saved = notes;
     }
 }

@@ -67,12 +67,14 @@ impl Reloader {
         }
     }
 
+    /// Reads the configuration again, and applies the keys that need no restart.
     fn reload(
         &mut self,
         secrets: &Secrets,
         metrics_token: &MetricsToken,
         https: Option<&Https>,
     ) -> anyhow::Result<ChangedKeys> {
+        // Read and check all files before anything is applied.
         let (config, text) = Config::load_with_text(&self.path)?;
         config.operator_tokens()?;
         let new_metrics_token = config.metrics_token()?;
@@ -103,7 +105,9 @@ impl Reloader {
         if metrics_token.set(new_metrics_token.as_ref().map(Secret::expose)) {
             applied.push(METRICS_TOKEN);
         }
-        if let Some((https, update)) = https.zip(update) {
+        if let Some(https) = https
+            && let Some(update) = update
+        {
             if https.apply(update) {
                 applied.extend(CERTIFICATE);
             }
@@ -115,7 +119,9 @@ impl Reloader {
         let handled = [LOG_LEVEL, OPERATOR_TOKEN, METRICS_TOKEN, CLUSTER_SECRET];
         need_restart.retain(|key| !handled.contains(&&**key));
         need_restart.retain(|key| !(reads_files && CERTIFICATE.contains(&&**key)));
-        need_restart.extend(secret_changed.then(|| CLUSTER_SECRET.to_owned()));
+        if secret_changed {
+            need_restart.push(CLUSTER_SECRET.to_owned());
+        }
         Ok(ChangedKeys { applied, need_restart })
     }
 }
@@ -142,6 +148,7 @@ pub(crate) fn describe_config_error(error: &anyhow::Error) -> String {
         let rest = line.trim_start_matches(|c: char| c.is_ascii_digit() || c == ' ');
         is_syntax && rest.starts_with('|')
     };
+
     let text = error.to_string();
     let lines = text.lines().filter(|line| !is_quote(line));
     lines.map(str::trim).collect::<Vec<_>>().join(" ")

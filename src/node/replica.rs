@@ -9,7 +9,7 @@ use bytes::Bytes;
 use futures_util::future::BoxFuture;
 use futures_util::{FutureExt, StreamExt, stream};
 use mesto_booking::{Store, data_key::DataKeyId, gate};
-use mesto_raft::{Address, MemberFault, Node, Severity};
+use mesto_raft::{Address, MemberFault, MemberStatus, Node, Severity};
 use mesto_service::doctor::NodeReport;
 use mesto_service::replica::{
     BackupStream, ClusterView, Control, ControlError, Decided, FORMATS, NewNode, NodeProblem,
@@ -28,7 +28,7 @@ use crate::config::Secret;
 const _: () = assert!(mesto_service::limits::SNAPSHOT_S == mesto_raft::SNAPSHOT_TIMEOUT.as_secs());
 const _: () = assert!(gate::HAS_ADMISSIONS.format() == mesto_raft::gate::HAS_ADMISSIONS.format());
 
-/// A replica that is one of many.
+/// The service's interface to one node of a Raft cluster.
 #[derive(Clone)]
 pub struct ClusterReplica {
     node: Node,
@@ -71,25 +71,16 @@ impl Replica for ClusterReplica {
         request_id: &'a str,
     ) -> BoxFuture<'a, Result<Decided, ProposeError>> {
         async move {
-            let decided = self.node.propose(command, deadline, request_id).await;
-            decided.map(|decided| Decided { index: decided.index, reply: decided.reply }).map_err(
-                |error| match error {
-                    mesto_raft::ProposeError::NoLeader => ProposeError::NoLeader,
-                    mesto_raft::ProposeError::NoCluster => ProposeError::NotInitialized,
-                    mesto_raft::ProposeError::Overloaded => ProposeError::Overloaded,
-                    mesto_raft::ProposeError::TooLarge => ProposeError::TooLarge,
-                    mesto_raft::ProposeError::DirectoryLost => ProposeError::DirectoryLost,
-                    mesto_raft::ProposeError::Unknown => ProposeError::Unknown,
-                },
-            )
+            let decided =
+                self.node.propose(command, deadline, request_id).await.map_err(propose_error)?;
+            Ok(Decided { index: decided.index, reply: decided.reply })
         }
         .boxed()
     }
 
     fn read_barrier(&self, deadline: Duration) -> BoxFuture<'_, Result<u64, ReadError>> {
         async move {
-            let reached = self.node.read_barrier(deadline).await;
-            reached.map_err(|error| match read_error(error) {
+            self.node.read_barrier(deadline).await.map_err(|error| match read_error(error) {
                 ReadError::NoLeader if self.node.is_removed() => ReadError::Removed,
                 error => error,
             })
@@ -149,40 +140,17 @@ impl Replica for ClusterReplica {
 
     fn member_reports(&self) -> BTreeMap<u64, NodeReport> {
         let status = self.node.status();
-        let others = status.members.into_iter().filter(|it| it.id != status.node);
-        let reports =
-            others.filter_map(|it| Some((it.id, serde_json::from_str(&it.seen?.notes).ok()?)));
+        let others = status.members.into_iter().filter(|member| member.id != status.node);
+        let reports = others.filter_map(|member| {
+            Some((member.id, serde_json::from_str(&member.seen?.notes).ok()?))
+        });
         reports.collect()
     }
 
     fn cluster(&self) -> ClusterView {
         let status = self.node.status();
-        let nodes = status.members.into_iter().map(|member| {
-            let seen = member.seen;
-            let build = seen.as_ref().map(|seen| &seen.build);
-            NodeView {
-                id: member.id,
-                http: member.member.http,
-                peer: member.member.peer,
-                state: seen
-                    .as_ref()
-                    .map_or_else(|| "unknown".to_owned(), |seen| seen.state.clone()),
-                voter: member.voter,
-                read_only: member.read_only,
-                up: seen.is_some(),
-                applied: seen.as_ref().map(|seen| seen.applied),
-                lag: seen.as_ref().map(|seen| status.commit.saturating_sub(seen.applied)),
-                version: build.map(|build| build.version.clone()),
-                formats: build.map(|build| [*build.formats.start(), *build.formats.end()]),
-                problem: seen.as_ref().and_then(|seen| seen.problem.clone()),
-                digest: seen.map(|seen| seen.digest),
-                fault: member.fault.map(|fault| match fault {
-                    MemberFault::Problem(problem) => (problem.kind.name(), problem.message),
-                    MemberFault::Restarting(message) => ("restarting", message),
-                    MemberFault::Down(cause) => ("member_down", cause),
-                }),
-            }
-        });
+        let nodes = status.members.into_iter().map(|member| node_view(member, status.commit));
+
         let problems = self.node.problems().into_iter().map(|problem| NodeProblem {
             kind: problem.kind.name(),
             blocking: problem.severity >= Severity::NotReady,
@@ -191,7 +159,8 @@ impl Replica for ClusterReplica {
         let problems = problems
             .chain(self.data_keys.as_deref().and_then(DataKeyFile::problem))
             .chain(self.https.as_deref().and_then(Https::problem))
-            .chain(self.rotations.as_ref().and_then(|it| it.problem(self)));
+            .chain(self.rotations.as_ref().and_then(|rotations| rotations.problem(self)));
+
         ClusterView {
             format: status.format,
             version: VERSION,
@@ -306,18 +275,51 @@ impl Control for ClusterReplica {
     fn rotate_secret(&self) -> BoxFuture<'_, Result<(), ControlError>> {
         async move {
             let new = Secret::random();
-            let rotated = rotate(&self.node, Which::ClusterSecret, new.expose());
-            rotated.await.map_err(control_error)
+            rotate(&self.node, Which::ClusterSecret, new.expose()).await.map_err(control_error)
         }
         .boxed()
     }
 
     fn rotate_operator_token(&self, token: String) -> BoxFuture<'_, Result<(), ControlError>> {
-        async move {
-            let rotated = rotate(&self.node, Which::OperatorToken, &token);
-            rotated.await.map_err(control_error)
-        }
-        .boxed()
+        async move { rotate(&self.node, Which::OperatorToken, &token).await.map_err(control_error) }
+            .boxed()
+    }
+}
+
+/// Describes a member. Its lag is counted from `commit`, this node's commit index.
+fn node_view(member: MemberStatus, commit: u64) -> NodeView {
+    let seen = member.seen;
+    let build = seen.as_ref().map(|seen| &seen.build);
+    NodeView {
+        id: member.id,
+        http: member.member.http,
+        peer: member.member.peer,
+        state: seen.as_ref().map_or_else(|| "unknown".to_owned(), |seen| seen.state.clone()),
+        voter: member.voter,
+        read_only: member.read_only,
+        up: seen.is_some(),
+        applied: seen.as_ref().map(|seen| seen.applied),
+        lag: seen.as_ref().map(|seen| commit.saturating_sub(seen.applied)),
+        version: build.map(|build| build.version.clone()),
+        formats: build.map(|build| [*build.formats.start(), *build.formats.end()]),
+        problem: seen.as_ref().and_then(|seen| seen.problem.clone()),
+        digest: seen.map(|seen| seen.digest),
+        fault: member.fault.map(|fault| match fault {
+            MemberFault::Problem(problem) => (problem.kind.name(), problem.message),
+            MemberFault::Restarting(message) => ("restarting", message),
+            MemberFault::Down(cause) => ("member_down", cause),
+        }),
+    }
+}
+
+fn propose_error(error: mesto_raft::ProposeError) -> ProposeError {
+    match error {
+        mesto_raft::ProposeError::NoLeader => ProposeError::NoLeader,
+        mesto_raft::ProposeError::NoCluster => ProposeError::NotInitialized,
+        mesto_raft::ProposeError::Overloaded => ProposeError::Overloaded,
+        mesto_raft::ProposeError::TooLarge => ProposeError::TooLarge,
+        mesto_raft::ProposeError::DirectoryLost => ProposeError::DirectoryLost,
+        mesto_raft::ProposeError::Unknown => ProposeError::Unknown,
     }
 }
 

@@ -22,11 +22,14 @@ pub(super) async fn supervise<S, F>(
     while !is_stopping {
         let settings = wanted();
         let (end, ended) = watch::channel(false);
-        let task = settings.clone().map(|it| tokio::spawn(run(it, ended)));
+        let task = settings.clone().map(|settings| tokio::spawn(run(settings, ended)));
+
+        // Wait for a change or the stop. The timeout is the polling interval.
         while !is_stopping && wanted() == settings {
             let stopped = tokio::time::timeout(CHECK_INTERVAL, stop.wait_for(|stop| *stop));
             is_stopping = stopped.await.is_ok();
         }
+
         end.send_replace(true);
         if let Some(mut task) = task
             && tokio::time::timeout(FINISH_TIMEOUT, &mut task).await.is_err()

@@ -43,6 +43,7 @@ pub(super) async fn report_status(node: Node) {
     if std::env::var_os("NOTIFY_SOCKET").is_none() {
         return;
     }
+
     let mut reported = String::new();
     loop {
         let line = status_of(&node);

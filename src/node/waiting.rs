@@ -25,6 +25,7 @@ impl StartProgress {
         let (sender, steps) = mpsc::channel();
         let began = Instant::now();
         let mut due = began + REPORT_INTERVAL;
+
         let report = move || {
             loop {
                 match steps.recv_timeout(due.saturating_duration_since(Instant::now())) {
@@ -41,6 +42,7 @@ impl StartProgress {
                 }
             }
         };
+
         // Without the thread, the start is only silent.
         let _ = thread::Builder::new().name("start".to_owned()).spawn(report);
         Self(sender)
@@ -61,10 +63,12 @@ pub async fn answer_probes<T>(
     work: LocalBoxFuture<'_, T>,
 ) -> T {
     let (done, stop) = oneshot::channel::<()>();
+
     let serve = async {
         let acceptor = Https::new(config)?.map(|https| Acceptor::new(https, None));
-        let tls = acceptor.transpose()?.map(|it| Arc::new(it) as _);
+        let tls = acceptor.transpose()?.map(|acceptor| Arc::new(acceptor) as _);
         let listener = listen(node.http_listen()).await?;
+
         systemd::ready();
         systemd::status(&cause.borrow());
         let router = waiting_router(kind, cause);
@@ -73,10 +77,13 @@ pub async fn answer_probes<T>(
             .await;
         anyhow::Ok(())
     };
+
     let serve = serve.map(|served| {
         if let Err(error) = served {
             tracing::warn!(error = format!("{error:#}"), "probes get no response");
         }
     });
+
+    // Dropping `done` stops the server when the work ends.
     tokio::join!(work.inspect(|_| drop(done)), serve).0
 }

@@ -9,6 +9,7 @@ use tokio::sync::watch;
 
 use super::{settings::LiveSettings, supervisor::supervise};
 
+/// Runs the dispatcher while webhooks are on, and restarts it when the allowed networks change.
 pub(super) async fn run(
     settings: Arc<LiveSettings>,
     service: Arc<Service>,
@@ -19,6 +20,7 @@ pub(super) async fn run(
         let networks = &current.config.webhooks.allowed_networks;
         current.delivers_webhooks().then(|| networks.clone())
     };
+
     let run = |networks: Vec<IpNetwork>, stop| {
         let dispatcher = Dispatcher {
             service: Arc::clone(&service),
@@ -26,5 +28,6 @@ pub(super) async fn run(
         };
         dispatcher.run(stop)
     };
+
     supervise(wanted, run, stop).await;
 }

@@ -64,12 +64,15 @@ impl DataKeyFile {
         Ok(texts.clone())
     }
 
+    /// Loads the file's keys, and updates `texts` to hold them, followed by the keys that the file
+    /// has lost.
     fn load_into(&self, texts: &mut Vec<String>) -> anyhow::Result<()> {
         let keys = read_data_keys(&self.path)?;
         let mut stored: Vec<String> = keys.iter().map(|key| key.expose().to_owned()).collect();
         for key in &stored {
             self.keys.add(key);
         }
+
         // The operator may remove the first lines of a full file. Any other key that is gone was lost.
         let removed = texts.iter().position(|key| stored.contains(key));
         texts.drain(..removed.unwrap_or(0));
@@ -87,6 +90,7 @@ impl DataKeyFile {
             "{} is inside the data directory; set security.data_key_file to a path outside it, and restart the node",
             self.path.display()
         );
+
         let mut texts = self.texts.lock();
         self.load_into(&mut texts)?;
         add_data_keys(&self.path, &[&texts[..], keys].concat())?;
@@ -98,6 +102,7 @@ impl DataKeyFile {
     fn is_deleted(&self) -> bool {
         let folder = std::fs::metadata(self.path.with_file_name(".")).ok();
         let inode = folder.map(|folder| (folder.dev(), folder.ino()));
+
         let mut known = self.folder_inode.lock();
         if self.path.exists() {
             *known = inode;
@@ -117,19 +122,25 @@ impl DataKeyFile {
                 tracing::warn!(%file, "the data key file was deleted, and has been written again");
             }
             Err(error) => {
-                tracing::error!(%file, error = format!("{error:#}"), "the data key file was deleted; copy it from another member or from your own copy");
+                tracing::error!(
+                    %file,
+                    error = format!("{error:#}"),
+                    "the data key file was deleted; copy it from another member or from your own copy"
+                );
             }
         }
         stored.is_ok()
     }
 
+    /// Notes that another member lacks the key `id`. If this node has it, [`Self::watch`] sends
+    /// its keys.
     pub(super) fn note_request(&self, id: DataKeyId) {
         if self.keys.contains(id) {
             self.is_requested.store(true, Ordering::Relaxed);
         }
     }
 
-    /// Anybody can read the message in `/readyz`, so only the log names the file.
+    /// Returns the problem of a missing key or a lost file. Anybody can read the message in `/readyz`, so only the log names the file.
     pub(in crate::node) fn problem(&self) -> Option<NodeProblem> {
         let missing = (*self.missing.lock()).filter(|id| !self.keys.contains(*id));
         let Some(id) = missing else {
@@ -152,7 +163,7 @@ impl DataKeyFile {
 
     /// Keeps checking that this node has the active key. A node that was added by hand, or during a rotation, gets it from the others.
     pub(in crate::node) async fn watch(self: Arc<Self>, node: Node, service: Arc<Service>) {
-        let mut logged = None;
+        let mut logged_cause = None;
         // Only a file that the node starts with counts: a rotation stores its key before it uses it.
         let mut may_warn = self.keys.newest().is_some();
         let mut cannot_rewrite = false;
@@ -160,17 +171,26 @@ impl DataKeyFile {
             // After a failure, the node waits for the file to come back.
             cannot_rewrite = self.is_deleted() && (cannot_rewrite || !self.rewrite());
             self.is_lost.store(cannot_rewrite, Ordering::Relaxed);
+
             if self.is_requested.swap(false, Ordering::Relaxed)
                 && let Err(error) = self.share(&node).await
             {
                 tracing::warn!(%error, "cannot send the data keys to a member that lacks one");
             }
-            let active = service.read_local(|view| query::data_key(view.store));
-            let active = active.ok().and_then(|active| Some(active.value?.id));
+
+            let active = service
+                .read_local(|view| query::data_key(view.store))
+                .ok()
+                .and_then(|read| Some(read.value?.id));
+
             if may_warn && service.has_clear_keys() {
                 may_warn = false;
-                tracing::warn!(file = %self.path.display(), "the keys in the state are not encrypted with this file's data key, as after the restore of an older backup: run `mesto cluster rotate data-key`");
+                tracing::warn!(
+                    file = %self.path.display(),
+                    "the keys in the state are not encrypted with this file's data key, as after the restore of an older backup: run `mesto cluster rotate data-key`"
+                );
             }
+
             let missing = active.filter(|id| !self.keys.contains(*id));
             *self.missing.lock() = missing;
             if let Some(id) = missing {
@@ -178,14 +198,20 @@ impl DataKeyFile {
                     Ok(()) => "waiting for a member that has it".to_owned(),
                     Err(error) => format!("{error:#}"),
                 };
-                if !self.keys.contains(id) && logged.as_ref() != Some(&cause) {
-                    tracing::error!(key = %id, file = %self.path.display(), cause, "the data key is missing");
-                    logged = Some(cause);
+                if !self.keys.contains(id) && logged_cause.as_ref() != Some(&cause) {
+                    tracing::error!(
+                        key = %id,
+                        file = %self.path.display(),
+                        cause,
+                        "the data key is missing"
+                    );
+                    logged_cause = Some(cause);
                 }
                 tokio::time::sleep(RETRY_INTERVAL).await;
-            } else if logged.take().is_some() {
+            } else if logged_cause.take().is_some() {
                 tracing::info!("the missing data key is back");
             }
+
             tokio::time::sleep(CHECK_INTERVAL).await;
         }
     }

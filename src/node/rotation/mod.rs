@@ -19,7 +19,7 @@ use self::data_key::DataKeyFile;
 use super::https::Https;
 use crate::config::{Config, RotatingSecret, Secret};
 
-/// A secret that is rotated in the same steps as the others.
+/// Which secret is rotated. Both go through the same steps.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 pub(super) enum Which {
     ClusterSecret,
@@ -39,7 +39,7 @@ pub(super) enum RotationStep {
     RequestDataKey(DataKeyId),
 }
 
-/// Has every member do these steps.
+/// Has every member perform these steps, in order.
 pub(super) async fn run(node: &Node, steps: &[RotationStep]) -> Result<(), ControlError> {
     let encode = |step| serde_json::to_vec(step).expect("a step is plain data");
     node.run_on_members(steps.iter().map(encode).collect()).await
@@ -67,6 +67,7 @@ pub(super) struct Secrets {
     users: OnceLock<(Node, Weak<Service>)>,
 }
 
+/// Returns the key of the secret in use, and those of the other accepted secrets.
 fn cluster_keys(secret: &RotatingSecret) -> (ClusterKey, Vec<ClusterKey>) {
     let key = |secret: &Secret| ClusterKey::from_secret(secret.expose().as_bytes());
     (key(&secret.in_use), secret.accepted.iter().map(key).collect())
@@ -87,10 +88,12 @@ impl Secrets {
                 );
             }
         }
+
         let (own, others) = cluster_keys(&cluster);
         let transport = HttpTransport::new(own.clone())
             .and_then(|transport| transport.set_keys(&own, &others).map(|()| transport))
             .context("cannot set up connections to peers")?;
+
         Ok(Arc::new(Self {
             cluster: Mutex::new(cluster),
             operator: Mutex::new(operator),
@@ -106,26 +109,36 @@ impl Secrets {
         cluster_keys(&self.cluster.lock())
     }
 
+    /// Returns copies of the cluster secret and the operator token, taken under both locks.
+    pub(super) fn current(&self) -> (RotatingSecret, RotatingSecret) {
+        (self.cluster.lock().clone(), self.operator.lock().clone())
+    }
+
     /// Lets this node take part in rotations.
     pub(super) fn serve(self: &Arc<Self>, node: &Node, service: &Arc<Service>) {
         service.set_operator_tokens(self.operator.lock().all());
         self.users.get_or_init(|| (node.clone(), Arc::downgrade(service)));
+
         // The node holds the handler, so the handler must not hold the node.
         let secrets = Arc::downgrade(self);
         node.handle_steps(move |step| {
             // A parser's message could quote a secret.
             let step = serde_json::from_slice(step).map_err(|_| "its build cannot do this")?;
             let secrets = secrets.upgrade().ok_or("it is stopping")?;
-            secrets.take(step).map_err(|error| format!("{error:#}"))
+            secrets.perform(step).map_err(|error| format!("{error:#}"))
         });
     }
 
-    fn take(&self, step: RotationStep) -> anyhow::Result<()> {
+    fn perform(&self, step: RotationStep) -> anyhow::Result<()> {
         let value = |text: String| Secret::new(&text, "the request");
         match step {
-            RotationStep::Check(which) => self.change(which, |it| it.check_writable()),
-            RotationStep::Accept(which, new) => self.change(which, |it| it.accept(&value(new)?)),
-            RotationStep::Switch(which, new) => self.change(which, |it| it.switch_to(&value(new)?)),
+            RotationStep::Check(which) => self.change(which, |secret| secret.check_writable()),
+            RotationStep::Accept(which, new) => {
+                self.change(which, |secret| secret.accept(&value(new)?))
+            }
+            RotationStep::Switch(which, new) => {
+                self.change(which, |secret| secret.switch_to(&value(new)?))
+            }
             RotationStep::StoreDataKeys(keys) => self.data_keys.store(&keys),
             RotationStep::RequestDataKey(id) => {
                 self.data_keys.note_request(id);

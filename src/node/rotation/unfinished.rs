@@ -22,19 +22,27 @@ impl UnfinishedRotations {
         Self { secrets: Arc::downgrade(secrets), checked: Mutex::default() }
     }
 
+    /// Returns a problem that names the commands to run again, if any rotation is unfinished.
     pub(in crate::node) fn problem(&self, replica: &dyn Replica) -> Option<NodeProblem> {
         let secrets = self.secrets.upgrade()?;
         let has_old_secret = !secrets.cluster.lock().accepted.is_empty();
         let has_old_token = !secrets.operator.lock().accepted.is_empty();
-        let verbs = [
+        let rotations = [
             ("secret", has_old_secret),
             ("operator-token", has_old_token),
             ("data-key", self.has_old_data_key(replica)),
         ];
-        let verbs = verbs.into_iter().filter(|(_, is_unfinished)| *is_unfinished);
-        let commands: Vec<_> =
-            verbs.map(|(verb, _)| format!("`mesto cluster rotate {verb}`")).collect();
-        (!commands.is_empty()).then(|| NodeProblem {
+
+        let commands: Vec<_> = rotations
+            .into_iter()
+            .filter(|(_, is_unfinished)| *is_unfinished)
+            .map(|(verb, _)| format!("`mesto cluster rotate {verb}`"))
+            .collect();
+        if commands.is_empty() {
+            return None;
+        }
+
+        Some(NodeProblem {
             kind: "unfinished_rotation",
             blocking: false,
             message: format!(
@@ -44,12 +52,15 @@ impl UnfinishedRotations {
         })
     }
 
+    /// Whether the next page of stored keys has one that the active data key does not wrap.
     fn has_old_data_key(&self, replica: &dyn Replica) -> bool {
-        let (mut checked, mut has_old) = (*self.checked.lock(), false);
+        let mut checked = *self.checked.lock();
+        let mut has_old = false;
         let viewed = replica.view(&mut |store, _| {
             let Some(active) = query::data_key(store).map(|active| active.id) else {
                 return;
             };
+
             let after = checked.filter(|(id, _)| *id == active).map(|(_, place)| place);
             for (place, value) in query::stored_keys(store, after, MAX_REWRAPPED) {
                 has_old = value.data_key() != Some(active);
@@ -59,6 +70,7 @@ impl UnfinishedRotations {
                 checked = Some((active, place));
             }
         });
+
         *self.checked.lock() = checked;
         viewed.is_ok() && has_old
     }
