@@ -55,10 +55,12 @@ pub(super) struct Branch {
 }
 
 impl Branch {
+    /// Reads the stored branch of `cluster`. Without one, it is the first: the folder with the
+    /// cluster's id as its name.
     pub(super) fn load(data_dir: &Path, cluster: &str) -> Self {
         let bytes = fs::read(data_dir.join(FILE)).unwrap_or_default();
-        let stored = serde_json::from_slice(&bytes).ok();
-        let stored = stored.filter(|it: &Self| it.belongs_to(cluster));
+        let stored =
+            serde_json::from_slice::<Self>(&bytes).ok().filter(|branch| branch.belongs_to(cluster));
         stored.unwrap_or_else(|| Self {
             changes: 0,
             folder: cluster.to_owned(),
@@ -81,13 +83,14 @@ impl Branch {
     }
 
     pub(super) fn belongs_to(&self, cluster: &str) -> bool {
-        FolderName::parse(&self.folder).is_some_and(|it| it.cluster == cluster)
+        FolderName::parse(&self.folder).is_some_and(|name| name.cluster == cluster)
     }
 
     pub(super) fn moved_at(&self) -> Option<u64> {
         FolderName::parse(&self.folder)?.moved_at
     }
 
+    /// The branch after this one, in a new folder with a random tag.
     fn next(&self, kind: &str, origin: Option<String>) -> Self {
         let cluster = &self.folder[..CLUSTER_ID_CHARS];
         let tag = random_u64() >> 32;

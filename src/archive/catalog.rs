@@ -152,6 +152,7 @@ impl Archive {
         if folders.iter().any(|name| name == BASES || name == LOG) {
             return Ok(vec![root]);
         }
+
         folders.retain(|name| FolderName::parse(name).is_some());
         folders.sort();
         let open = |name: &String| Self::open(location.join(name), s3);
@@ -161,7 +162,8 @@ impl Archive {
     /// The folders of one cluster, if this is the place that holds them.
     pub(super) fn folders_of(&self, cluster: &str) -> anyhow::Result<Vec<String>> {
         let mut folders = self.store.folders("")?;
-        folders.retain(|name| FolderName::parse(name).is_some_and(|it| it.cluster == cluster));
+        folders
+            .retain(|name| FolderName::parse(name).is_some_and(|folder| folder.cluster == cluster));
         folders.sort();
         Ok(folders)
     }
@@ -169,14 +171,17 @@ impl Archive {
     /// The last index, and when the newest file was written. `None` if there is no file.
     pub(super) fn end(&self) -> anyhow::Result<Option<(u64, u64)>> {
         let bases = self.bases()?;
-        let mut ends: Vec<_> = bases.iter().map(|it| (it.index, it.written_ms)).collect();
+        let mut ends: Vec<_> = bases.iter().map(|base| (base.index, base.written_ms)).collect();
+
+        // Only the newest folder that has segments is listed.
         for folder in self.hour_folders()?.iter().rev() {
             let segments = self.segments_in(folder, "")?;
-            ends.extend(segments.iter().map(|it| (it.last, it.time_ms)));
+            ends.extend(segments.iter().map(|segment| (segment.last, segment.time_ms)));
             if !segments.is_empty() {
                 break;
             }
         }
+
         Ok(ends.into_iter().reduce(|a, b| (a.0.max(b.0), a.1.max(b.1))))
     }
 
@@ -234,6 +239,7 @@ impl Archive {
         }
     }
 
+    /// Writes the file `name` with `fill`, encrypted if there is a `recipient`.
     fn write(
         &self,
         name: String,
@@ -242,17 +248,19 @@ impl Archive {
     ) -> anyhow::Result<Object> {
         let name = name + &recipient.map(AgeRecipient::suffix).unwrap_or_default();
         let mut upload = self.store.create(&name)?;
+
         let mut file = Counting { inner: &mut upload, bytes: 0 };
         match recipient {
             Some(recipient) => recipient.encrypt(&mut file, fill)?,
             None => fill(&mut file)?,
         }
+
         let bytes = file.bytes;
         upload.finish()?;
         Ok(Object { name, bytes })
     }
 
-    /// `numbers` are `INDEX`, `TIME` and `WRITTEN`.
+    /// The three numbers are `INDEX`, `TIME` and `WRITTEN` of the file's name.
     pub(super) fn write_base(
         &self,
         [index, time_ms, written_ms]: [u64; 3],
@@ -273,9 +281,10 @@ impl Archive {
         let folder = hour_folder(time_ms);
         let first = segment.first();
         let last = segment.last();
-        let hashes = link.map(|it| format!(".{:016x}-{:016x}", it.previous, it.hash));
+        let hashes = link.map(|link| format!(".{:016x}-{:016x}", link.previous, link.hash));
         let hashes = hashes.unwrap_or_default();
         let name = format!("{folder}/{first:020}-{last:020}-{time_ms}{hashes}.log");
+
         let fill = |file: &mut dyn Write| Ok(file.write_all(&segment.encode())?);
         Ok(Segment { object: self.write(name, recipient, fill)?, first, last, time_ms, link })
     }
@@ -295,6 +304,7 @@ impl Archive {
             // Bases go first, so that an interruption leaves no base without its segments.
             let old = old.iter().map(|base| &*base.object.name);
             self.store.remove(&old.collect::<Vec<_>>())?;
+
             let mut folders = self.hour_folders()?;
             folders.retain(|folder| *folder <= kept.log_start());
             for folder in folders {
@@ -369,8 +379,10 @@ impl Catalog {
 
     /// The end of the first file that has the cluster's last write. The entries after it are only those of elections.
     pub(crate) fn last_write_index(&self) -> u64 {
-        let bases = self.bases.iter().map(|it| (it.index, it.time_ms));
-        let files = bases.chain(self.segments.iter().map(|it| (it.last, it.time_ms)));
+        let bases = self.bases.iter().map(|base| (base.index, base.time_ms));
+        let files =
+            bases.chain(self.segments.iter().map(|segment| (segment.last, segment.time_ms)));
+
         let last_ms = self.last_time_ms().saturating_sub(NAME_OFFSETS_MS);
         let latest = files.filter(|(_, time_ms)| *time_ms >= last_ms);
         latest.map(|(index, _)| index).min().unwrap_or(0)
@@ -381,17 +393,22 @@ impl Catalog {
         let mut segments = Vec::new();
         let mut last = base.index;
         let mut rest = &self.segments[..];
+
         while last < target {
-            let reachable;
-            (reachable, rest) = rest.split_at(rest.partition_point(|next| next.first <= last + 1));
+            let (reachable, later) =
+                rest.split_at(rest.partition_point(|next| next.first <= last + 1));
+            rest = later;
+
             // Of two files with the same end, the smaller may be a damaged one that the other replaces.
-            let longest = reachable.iter().max_by_key(|it| (it.last, it.object.bytes));
+            let longest =
+                reachable.iter().max_by_key(|segment| (segment.last, segment.object.bytes));
             let Some(next) = longest.filter(|segment| segment.last > last) else {
                 break;
             };
             last = next.last.min(target);
             segments.push(next);
         }
+
         let resumes = rest.first().map_or(target, |next| next.first - 1);
         Replay { segments, last, gap: (last < target).then(|| last + 1..=resumes.min(target)) }
     }

@@ -47,12 +47,15 @@ impl ContinuousBackup {
     ) -> anyhow::Result<Self> {
         let run = Run::begin(node, metrics);
         tokio::spawn(run.clone().watch(node.clone(), id, settings.ship_every));
+
+        // Built before the thread starts, so that a failure to start it ends the run.
         let (stop, stopped) = mpsc::channel();
         let backup = Self { node: node.clone(), run: run.clone(), stop };
+
         let node = node.clone();
         let data_dir = data_dir.to_owned();
         let ship = move || {
-            shipper::run((node, id), &data_dir, settings, (run, settings_differ), &stopped);
+            shipper::run(node, id, &data_dir, settings, run, settings_differ, &stopped);
         };
         let thread = thread::Builder::new().name("backup".to_owned());
         thread.spawn(ship).context("cannot start the thread for backups")?;

@@ -27,7 +27,7 @@ pub(crate) struct S3Options {
 }
 
 impl S3Options {
-    /// `variable` looks up an environment variable.
+    /// The server's URL, from the environment or else the settings. `variable` looks up an environment variable.
     pub(super) fn endpoint_in_effect(
         &self,
         variable: impl Fn(&str) -> Option<String>,
@@ -56,6 +56,7 @@ impl fmt::Debug for S3Options {
     }
 }
 
+/// Everything that is needed to reach a bucket's server.
 pub(super) struct S3Access {
     pub(super) credentials: S3Credentials,
     pub(super) region: String,
@@ -70,40 +71,21 @@ impl S3Access {
         variable: impl Fn(&str) -> Option<String>,
     ) -> anyhow::Result<Self> {
         let variable = |name: &str| variable(name).filter(|value| !value.is_empty());
-        let first = |names: &[&str]| names.iter().find_map(|name| variable(name));
-        let has_keys = first(&["AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"]).is_some();
-        let file = variable(FILE_VARIABLE).filter(|_| !has_keys);
-        let profile = file.map(|file| Profile {
-            file,
-            name: variable("AWS_PROFILE").unwrap_or_else(|| "default".to_owned()),
-        });
-        let stored = |name: &str| match name {
-            "AWS_ACCESS_KEY_ID" => options.access_key_id.clone(),
-            "AWS_SECRET_ACCESS_KEY" => options.secret_access_key.clone(),
-            _ => None,
-        };
-        let found = match &profile {
-            Some(profile) => Some(profile.read()?),
-            None if has_keys => credential(variable),
-            None => credential(stored),
-        };
-        let found = found.with_context(|| {
-            format!(
-                "there are no credentials for S3: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or {FILE_VARIABLE}. Nodes also \
-                 take backup.s3_access_key_id and backup.s3_secret_access_key from `mesto config set`"
-            )
-        })?;
-        let last = Mutex::new(checked(found)?);
-        let region = first(&["AWS_REGION", "AWS_DEFAULT_REGION"]).or(options.region.clone());
-        let region = region.unwrap_or_else(|| "us-east-1".to_owned());
+        let credentials = S3Credentials::read(options, variable)?;
+
+        let region = variable("AWS_REGION")
+            .or_else(|| variable("AWS_DEFAULT_REGION"))
+            .or(options.region.clone())
+            .unwrap_or_else(|| "us-east-1".to_owned());
         check_region(&region).context("AWS_REGION or backup.s3_region")?;
-        let endpoint = options.endpoint_in_effect(variable);
-        let endpoint = endpoint.as_deref().map(parse_endpoint).transpose();
-        Ok(Self {
-            credentials: S3Credentials { profile, last },
-            region,
-            endpoint: endpoint.context("AWS_ENDPOINT_URL or backup.s3_endpoint")?,
-        })
+
+        let endpoint = options
+            .endpoint_in_effect(variable)
+            .as_deref()
+            .map(parse_endpoint)
+            .transpose()
+            .context("AWS_ENDPOINT_URL or backup.s3_endpoint")?;
+        Ok(Self { credentials, region, endpoint })
     }
 }
 
@@ -132,8 +114,43 @@ pub(super) struct S3Credentials {
 }
 
 impl S3Credentials {
+    /// Takes the keys from the environment, or else from the file that it names, or else from `options`.
+    fn read(
+        options: &S3Options,
+        variable: impl Fn(&str) -> Option<String>,
+    ) -> anyhow::Result<Self> {
+        let has_keys =
+            variable("AWS_ACCESS_KEY_ID").is_some() || variable("AWS_SECRET_ACCESS_KEY").is_some();
+        let profile = match variable(FILE_VARIABLE) {
+            Some(file) if !has_keys => Some(Profile {
+                file,
+                name: variable("AWS_PROFILE").unwrap_or_else(|| "default".to_owned()),
+            }),
+            _ => None,
+        };
+
+        let stored = |name: &str| match name {
+            "AWS_ACCESS_KEY_ID" => options.access_key_id.clone(),
+            "AWS_SECRET_ACCESS_KEY" => options.secret_access_key.clone(),
+            _ => None,
+        };
+        let found = match &profile {
+            Some(profile) => Some(profile.read()?),
+            None if has_keys => credential(variable),
+            None => credential(stored),
+        };
+
+        let found = found.with_context(|| {
+            format!(
+                "there are no credentials for S3: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or {FILE_VARIABLE}. Nodes also \
+                 take backup.s3_access_key_id and backup.s3_secret_access_key from `mesto config set`"
+            )
+        })?;
+        Ok(Self { profile, last: Mutex::new(checked(found)?) })
+    }
+
     fn current(&self) -> Arc<AwsCredential> {
-        let renewed = self.profile.as_ref().map(|it| it.read().and_then(checked));
+        let renewed = self.profile.as_ref().map(|profile| profile.read().and_then(checked));
         let mut last = self.last.lock();
         if let Some(Ok(renewed)) = renewed {
             *last = renewed;
@@ -170,6 +187,8 @@ fn checked(credential: AwsCredential) -> anyhow::Result<Arc<AwsCredential>> {
     Ok(Arc::new(credential))
 }
 
+/// Builds a credential from `value`, which looks up its parts by the names of their environment
+/// variables.
 fn credential(value: impl Fn(&str) -> Option<String>) -> Option<AwsCredential> {
     Some(AwsCredential {
         key_id: value("AWS_ACCESS_KEY_ID")?,

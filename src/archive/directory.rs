@@ -17,16 +17,16 @@ const PARTIAL_PREFIX: &str = ".partial-";
 /// A partial file that has not been written for this long is abandoned.
 const PARTIAL_MAX_AGE: Duration = Duration::from_secs(24 * 3_600);
 
-/// It never creates its root: that would hide a volume that is not mounted.
+/// The store at a root directory. It never creates the root: that would hide a volume that is not mounted.
 pub(super) struct DirectoryStore(pub(super) PathBuf);
 
 /// Creates a folder and its parents, durably and for this user only.
 pub(super) fn create_folder(path: &Path) -> io::Result<()> {
-    match path.parent() {
-        Some(parent) if !parent.as_os_str().is_empty() && !parent.exists() => {
-            create_folder(parent)?;
-        }
-        _ => {}
+    if let Some(parent) = path.parent()
+        && !parent.as_os_str().is_empty()
+        && !parent.exists()
+    {
+        create_folder(parent)?;
     }
     create_in_parent(path)
 }
@@ -52,9 +52,13 @@ fn if_present<T>(result: io::Result<T>) -> io::Result<Option<T>> {
 }
 
 impl DirectoryStore {
+    /// Adds to `found` the files at any depth below `folder` whose names sort after `after`.
     fn walk(&self, folder: &str, after: &str, found: &mut Vec<Object>) -> io::Result<()> {
-        let entries = if_present(fs::read_dir(self.0.join(folder)))?;
-        for entry in entries.into_iter().flatten() {
+        let Some(entries) = if_present(fs::read_dir(self.0.join(folder)))? else {
+            return Ok(());
+        };
+
+        for entry in entries {
             let entry = entry?;
             let name = format!("{folder}/{}", entry.file_name().to_string_lossy());
             if entry.file_type()?.is_dir() {
@@ -64,23 +68,27 @@ impl DirectoryStore {
             } else if *name > *after
                 && let Some(metadata) = if_present(fs::metadata(entry.path()))?
             {
-                let bytes = metadata.len();
-                found.push(Object { name, bytes });
+                found.push(Object { name, bytes: metadata.len() });
             }
         }
         Ok(())
     }
 
+    /// Creates the folders of `name`, and a partial file in the root that gets that name when it
+    /// is finished.
     fn begin(&self, name: &str) -> io::Result<PartialFile> {
-        let mut target = self.0.clone();
-        for part in Path::new(name).parent().into_iter().flatten() {
-            target.push(part);
-            create_in_parent(&target)?;
+        let mut folder = self.0.clone();
+        if let Some(parent) = Path::new(name).parent() {
+            for part in parent {
+                folder.push(part);
+                create_in_parent(&folder)?;
+            }
         }
+
         let mut builder = tempfile::Builder::new();
         Ok(PartialFile {
             file: builder.prefix(PARTIAL_PREFIX).tempfile_in(&self.0)?,
-            folder: target,
+            folder,
             target: self.0.join(name),
             unsynced_bytes: 0,
         })
@@ -93,6 +101,7 @@ impl ArchiveStore for DirectoryStore {
         if self.0.is_dir() && !path.exists() {
             return Ok(Vec::new());
         }
+
         let entries = entries(&path)?.into_iter();
         let folders = entries.filter(|entry| entry.path().is_dir());
         Ok(folders.filter_map(|entry| entry.file_name().into_string().ok()).collect())
@@ -100,8 +109,8 @@ impl ArchiveStore for DirectoryStore {
 
     fn list(&self, folder: &str, after: &str) -> anyhow::Result<Vec<Object>> {
         let mut found = Vec::new();
-        let walked = self.walk(folder, after, &mut found);
-        walked
+        // A missing folder is an empty one, but a missing root is an error.
+        self.walk(folder, after, &mut found)
             .and_then(|()| fs::metadata(&self.0))
             .with_context(|| format!("cannot list {}", self.0.join(folder).display()))?;
         Ok(found)
@@ -117,8 +126,8 @@ impl ArchiveStore for DirectoryStore {
     }
 
     fn create(&self, name: &str) -> anyhow::Result<Box<dyn Upload>> {
-        let partial = self.begin(name);
-        let partial = partial.with_context(|| format!("cannot write to {}", self.0.display()))?;
+        let partial =
+            self.begin(name).with_context(|| format!("cannot write to {}", self.0.display()))?;
         Ok(Box::new(partial))
     }
 
@@ -150,7 +159,7 @@ impl ArchiveStore for DirectoryStore {
     }
 }
 
-/// Dropped unfinished, it removes its file.
+/// A file that is being written. Dropped unfinished, it removes its file.
 struct PartialFile {
     file: NamedTempFile,
     folder: PathBuf,

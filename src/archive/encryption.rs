@@ -60,9 +60,11 @@ impl Identities {
             !path.to_string_lossy().starts_with("AGE-SECRET-KEY-"),
             "--identity takes the name of a file that holds the key, not the key itself"
         );
+
         let name = path.display();
         let text = fs::read_to_string(path)
             .with_context(|| format!("cannot read the identity file {name}"))?;
+
         let lines = text.trim_start_matches('\u{feff}').lines().map(str::trim);
         let mut keys = Vec::new();
         for (line, number) in lines.zip(1..) {
@@ -72,6 +74,7 @@ impl Identities {
                 })?);
             }
         }
+
         ensure!(!keys.is_empty(), "{name} has no secret key of age");
         Ok(Self(keys))
     }
@@ -91,6 +94,7 @@ impl Identities {
             !self.0.is_empty(),
             "it is encrypted{recipient}: give the secret key with --identity FILE"
         );
+
         let keys = self.0.iter().map(|key| key as &dyn age::Identity);
         match Decryptor::new(input).and_then(|decryptor| decryptor.decrypt(keys)) {
             Ok(reader) => Ok(reader),

@@ -7,9 +7,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Catalog, Segment};
 
-/// Gives the entries of a segment, or `None` if it cannot be read. A replay reports that.
+/// Returns the entries of a segment, or `None` if it cannot be read. A replay reports that.
 pub(crate) type Fetch<'a> = &'a dyn Fn(&Segment) -> Option<Vec<Vec<u8>>>;
 
+/// The entry at the log `index`, among the `entries` of `segment`.
 fn entry<'a>(segment: &Segment, entries: &'a [Vec<u8>], index: u64) -> Option<&'a Vec<u8>> {
     entries.get(usize::try_from(index.checked_sub(segment.first)?).ok()?)
 }
@@ -18,20 +19,26 @@ impl Catalog {
     /// The first index at which two segments differ. Only those that overlap are fetched.
     pub(crate) fn first_fork(&self, fetch: Fetch<'_>) -> Option<u64> {
         let mut fork = None;
+        // The earlier segments that may overlap the next, each with its entries once they are fetched.
         let mut open: Vec<(&Segment, Option<Vec<Vec<u8>>>)> = Vec::new();
-        for segment in self.segments.iter().filter(|it| it.link.is_some()) {
+        for segment in self.segments.iter().filter(|segment| segment.link.is_some()) {
             if fork.is_some_and(|index| index <= segment.first) {
                 break;
             }
+
             open.retain(|(earlier, _)| earlier.last >= segment.first);
             let own = (!open.is_empty()).then(|| fetch(segment).unwrap_or_default());
             for (earlier, theirs) in &mut open {
                 let theirs = theirs.get_or_insert_with(|| fetch(earlier).unwrap_or_default());
                 let mut entries = (segment.first..).zip(own.iter().flatten());
                 let differing = entries.find(|(index, ours)| {
-                    entry(earlier, theirs, *index).is_some_and(|it| it != *ours)
+                    entry(earlier, theirs, *index).is_some_and(|their_entry| their_entry != *ours)
                 });
-                fork = fork.into_iter().chain(differing.map(|(index, _)| index)).min();
+                if let Some((index, _)) = differing
+                    && fork.is_none_or(|known| index < known)
+                {
+                    fork = Some(index);
+                }
             }
             open.push((segment, own));
         }
@@ -43,32 +50,41 @@ impl Catalog {
         let Some(fork) = self.first_fork(fetch) else {
             return vec![self];
         };
+
+        // For each version of the entry at the fork, the hashes of the segments that have it.
         let mut variants = BTreeMap::<Vec<u8>, BTreeSet<u64>>::new();
         for segment in &self.segments {
-            if let Some(link) =
-                segment.link.filter(|_| (segment.first..=segment.last).contains(&fork))
+            if let Some(link) = segment.link
+                && (segment.first..=segment.last).contains(&fork)
                 && let Some(entries) = fetch(segment)
                 && let Some(entry) = entry(segment, &entries, fork)
             {
                 variants.entry(entry.clone()).or_default().insert(link.hash);
             }
         }
-        let history = |mut hashes: BTreeSet<u64>| {
-            let mut segments = self.segments.clone();
-            // They are in order, so a segment comes after the one that it continues.
-            segments.retain(|segment| {
-                let link = segment.link.filter(|it| {
-                    hashes.contains(&it.hash)
-                        || (segment.first > fork && hashes.contains(&it.previous))
-                });
-                hashes.extend(link.map(|it| it.hash));
-                segment.last < fork || link.is_some()
+
+        // A history may fork again later.
+        variants
+            .into_values()
+            .flat_map(|hashes| self.history(fork, hashes).into_histories(fetch))
+            .collect()
+    }
+
+    /// The files before `fork`, the segments with one of the `hashes`, and the segments that continue those.
+    fn history(&self, fork: u64, mut hashes: BTreeSet<u64>) -> Self {
+        // They are in order, so a segment comes after the one that it continues.
+        let mut segments = self.segments.clone();
+        segments.retain(|segment| {
+            let link = segment.link.filter(|link| {
+                hashes.contains(&link.hash)
+                    || (segment.first > fork && hashes.contains(&link.previous))
             });
-            let bases = self.bases.iter().filter(|base| base.index < fork);
-            let bases = bases.cloned().collect();
-            Self { bases, segments }.into_histories(fetch)
-        };
-        variants.into_values().flat_map(history).collect()
+            hashes.extend(link.map(|link| link.hash));
+            segment.last < fork || link.is_some()
+        });
+
+        let bases = self.bases.iter().filter(|base| base.index < fork).cloned().collect();
+        Self { bases, segments }
     }
 }
 

@@ -83,30 +83,36 @@ impl ArchiveHealth {
         }
     }
 
+    /// The age of the oldest write that this node has not found in the archive.
     fn age(&self) -> Duration {
         let oldest = self.unshipped.front();
         oldest.map_or(Duration::ZERO, |(_, since)| clock::since(*since))
     }
 
+    /// The message of the backup alarm: a lasting failure, else recent damage, else a backup that
+    /// is behind.
     fn problem(&self, ship_every: Duration) -> Option<String> {
         let mut failing = self.failing.iter().flatten();
         if let Some((_, cause)) = failing.find(|(since, _)| clock::since(*since) > FAILURE_GRACE) {
             return Some(format!("continuous backup fails: {cause}"));
         }
-        if let Some((_, cause)) =
-            self.damage.as_ref().filter(|(at, _)| clock::since(*at) < DAMAGE_ALARM)
+
+        if let Some((at, cause)) = &self.damage
+            && clock::since(*at) < DAMAGE_ALARM
         {
             return Some(format!(
                 "the backup archive had a gap: {cause}. A new base repairs it; find out what removes or changes files there"
             ));
         }
-        (self.age() > 2 * ship_every + AGE_GRACE + self.delay).then(|| {
-            format!(
+
+        if self.age() > 2 * ship_every + AGE_GRACE + self.delay {
+            return Some(format!(
                 "continuous backup is behind: this node finds no entry after index {} in the archive. It is slow, or the leader \
                  cannot write to it, or the nodes do not share it",
                 self.index
-            )
-        })
+            ));
+        }
+        None
     }
 }
 
@@ -115,8 +121,7 @@ pub(super) fn is_voter(node: &Node, id: NodeId) -> bool {
     node.voters().iter().any(|voters| voters.contains(&id))
 }
 
-/// The access to the health that one start of continuous backup has. It ends with the stop, so a thread that was stuck on the archive
-/// cannot disturb the next start.
+/// The handle through which one start of continuous backup updates the health. It stops working with the stop, so a thread that was stuck on the archive cannot disturb the next start.
 #[derive(Clone)]
 pub(super) struct Run {
     metrics: BackupMetrics,
@@ -131,10 +136,10 @@ impl Run {
         Self { metrics: metrics.clone(), number: health.run }
     }
 
-    /// `None` if this run has ended.
+    /// Applies `change` under the lock. Does nothing and returns `None` if this run has ended.
     pub(super) fn update<T>(&self, change: impl FnOnce(&mut ArchiveHealth) -> T) -> Option<T> {
         let mut health = self.metrics.0.lock();
-        (health.run == self.number).then(|| change(&mut health))
+        if health.run == self.number { Some(change(&mut health)) } else { None }
     }
 
     pub(super) fn is_current(&self) -> bool {
@@ -165,20 +170,25 @@ impl Run {
     /// Keeps the age, the node's alarm and the hold on its log up to date, until the run has ended.
     pub(super) async fn watch(self, node: Node, id: NodeId, ship_every: Duration) {
         let check = || {
-            let (is_voter, applied) = (is_voter(&node, id), *node.applied().borrow());
+            let is_voter = is_voter(&node, id);
+            let applied = *node.applied().borrow();
             self.update(|health| {
                 if is_voter {
                     health.note_applied(applied);
                 } else {
                     health.unshipped.clear();
                 }
-                node.set_backup_problem(health.problem(ship_every).filter(|_| is_voter));
+                let problem = if is_voter { health.problem(ship_every) } else { None };
+                node.set_backup_problem(problem);
                 node.hold_log_after(is_voter.then_some(health.held_after));
             })
         };
+
         while check().is_some() {
             tokio::time::sleep(CHECK_INTERVAL).await;
         }
+
+        // Release the log, unless backup has started again since this run's stop.
         tokio::time::sleep(HOLD_AFTER_STOP).await;
         let health = self.metrics.0.lock();
         if health.run == self.number + 1 && !health.is_enabled {
@@ -254,6 +264,7 @@ impl Collector for BackupMetrics {
                 .encode_descriptor(name, help, None, MetricType::Gauge)?
                 .encode_gauge(&i64::try_from(value).unwrap_or(i64::MAX))?;
         }
+
         let help = "Failed attempts to list, write or prune the archive";
         let counter = ConstCounter::new(health.failures);
         counter.encode(encoder.encode_descriptor(

@@ -30,7 +30,9 @@ pub(crate) fn check(settings: &ArchiveSettings) -> anyhow::Result<()> {
 fn parent_of_new_directory(path: &Path) -> anyhow::Result<&Path> {
     let name = path.display();
     ensure!(path.symlink_metadata().is_err(), "{name} is not a directory");
-    let is_empty = |parent: &Path| fs::read_dir(parent).is_ok_and(|mut it| it.next().is_none());
+
+    let is_empty =
+        |parent: &Path| fs::read_dir(parent).is_ok_and(|mut entries| entries.next().is_none());
     let is_mounted = |parent: &Path| !is_same_volume(parent, &parent.join(".."));
     match path.parent() {
         Some(parent) if parent.is_dir() && (is_mounted(parent) || !is_empty(parent)) => Ok(parent),
@@ -59,6 +61,7 @@ pub(crate) fn end_of(
         {
             return Ok(None);
         }
+
         let mut ends = Vec::new();
         for folder in Archive::open(location.clone(), &s3)?.folders_of(&cluster)? {
             ends.extend(Archive::open(location.join(&folder), &s3)?.end()?);
@@ -67,7 +70,7 @@ pub(crate) fn end_of(
     })
 }
 
-/// A call on a network file system cannot be interrupted, so the work is left behind on its thread.
+/// Runs `work` on a thread, and fails after [`TIMEOUT`]. A call on a network file system cannot be interrupted, so the work is then left behind.
 fn within_timeout<T: Send + 'static>(
     settings: &ArchiveSettings,
     work: impl FnOnce(ArchiveSettings) -> anyhow::Result<T> + Send + 'static,
@@ -78,6 +81,7 @@ fn within_timeout<T: Send + 'static>(
         .name("backup-check".to_owned())
         .spawn(move || drop(send.send(work(own))))
         .context("cannot start a thread")?;
+
     let location = &settings.location;
     let seconds = TIMEOUT.as_secs();
     let result = result.recv_timeout(TIMEOUT).ok();

@@ -53,8 +53,9 @@ impl Inventory {
             segments: BTreeMap::new(),
             is_foreign: false,
         };
+
         let text = fs::read_to_string(&inventory.path).unwrap_or_default();
-        let own = text.strip_prefix(place).filter(|it| it.starts_with('\n'));
+        let own = text.strip_prefix(place).filter(|rest| rest.starts_with('\n'));
         for line in own.unwrap_or_default().lines() {
             let mut words = line.split(' ');
             let kind = words.next().unwrap_or_default();
@@ -70,6 +71,7 @@ impl Inventory {
                 _ => {}
             }
         }
+
         inventory
     }
 
@@ -83,10 +85,11 @@ impl Inventory {
             text += &format!("{FOREIGN}\n");
         }
         text.extend(self.segments.iter().map(|(key, bytes)| line(*key, *bytes)));
+
         drop(fs::remove_file(&self.path));
-        let file = File::create(&self.path);
-        let file = file.and_then(|mut file| file.write_all(text.as_bytes()).map(|()| file));
-        self.file = file.ok();
+        self.file = File::create(&self.path)
+            .and_then(|mut file| file.write_all(text.as_bytes()).map(|()| file))
+            .ok();
     }
 
     /// Whether the archive has entries that the cluster never made.
@@ -109,14 +112,18 @@ impl Inventory {
 
     /// Forgets everything, because the archive starts over.
     pub(super) fn clear(&mut self) {
-        (self.base, self.segments, self.is_foreign) = (None, BTreeMap::new(), false);
+        self.base = None;
+        self.segments = BTreeMap::new();
+        self.is_foreign = false;
         self.store();
     }
 
+    /// Records a segment, if it belongs to the newest chain.
     pub(super) fn add(&mut self, segment: &Segment) {
         if self.base.is_none_or(|[index, ..]| segment.last <= index) {
             return;
         }
+
         self.segments.insert(key(segment), segment.object.bytes);
         let line = line(key(segment), segment.object.bytes);
         match &mut self.file {
@@ -128,7 +135,7 @@ impl Inventory {
     /// Adds the new files of a listing, and forgets none of the newest chain.
     pub(super) fn learn(&mut self, newest: Option<&Base>, segments: &[Segment]) {
         let known = self.base.map(|[index, written_ms, _]| (index, written_ms));
-        if let Some(base) = newest.filter(|it| Some((it.index, it.written_ms)) > known) {
+        if let Some(base) = newest.filter(|base| Some((base.index, base.written_ms)) > known) {
             self.begin_chain(base);
         }
         for segment in segments {
@@ -147,11 +154,12 @@ impl Inventory {
     /// The base of the newest chain, if it is in the listing.
     pub(super) fn base_among<'a>(&self, bases: &'a [Base]) -> Option<&'a Base> {
         let [index, written_ms, _] = self.base?;
-        bases.iter().find(|it| (it.index, it.written_ms) == (index, written_ms))
+        bases.iter().find(|base| (base.index, base.written_ms) == (index, written_ms))
     }
 
+    /// Whether a listed segment is not empty, and at least as long as this node knows it.
     fn is_whole(&self, segment: &Segment) -> bool {
-        segment.object.bytes >= self.segments.get(&key(segment)).map_or(1, |it| 1.max(*it))
+        segment.object.bytes >= self.segments.get(&key(segment)).map_or(1, |bytes| 1.max(*bytes))
     }
 
     /// The folder of the first segment after the hour of `time_ms`, or of the very first, with that segment's time.
@@ -170,19 +178,17 @@ impl Inventory {
         known.all(|(key, _)| whole.contains(key))
     }
 
-    /// Judges a listing that [`Self::learn`] has seen. Lost files that others make up for are forgotten.
+    /// Checks the newest chain in a listing that [`Self::learn`] has seen. Lost files that others make up for are forgotten.
     pub(super) fn find_damage(&mut self, mut listed: Catalog) -> Option<Damage> {
         let [index, _, bytes] = self.base?;
-        let of_base = |cause| {
-            let first_missing = None;
-            Some(Damage { cause, first_missing })
-        };
+        let of_base = |cause| Some(Damage { cause, first_missing: None });
         let Some(base) = self.base_among(&listed.bases).cloned() else {
             return of_base(format!("the base of index {index} is gone"));
         };
         if base.object.bytes < bytes.max(1) {
             return of_base(format!("{} is truncated", base.object.name));
         }
+
         let end = self.segments.keys().map(|[_, _, last]| *last).max();
         listed.segments.retain(|segment| self.is_whole(segment));
         if let Some(gap) = listed.replay(&base, end.unwrap_or(index)).gap {
@@ -192,6 +198,7 @@ impl Inventory {
                 first_missing: Some(first),
             });
         }
+
         let whole: BTreeSet<[u64; 3]> = listed.segments.iter().map(key).collect();
         self.segments.retain(|key, _| whole.contains(key));
         None

@@ -27,11 +27,13 @@ impl Location {
         if !Self::is_url(text) {
             return Ok(Self::Directory(text.to_owned()));
         }
+
         let Some(rest) = text.to_str().and_then(|text| text.strip_prefix("s3://")) else {
             bail!(
                 "write a directory or s3://bucket/prefix; a server's address goes into backup.s3_endpoint or AWS_ENDPOINT_URL"
             );
         };
+
         let (bucket, prefix) = rest.split_once('/').unwrap_or((rest, ""));
         let is_plain = |part: &str| {
             !matches!(part, "" | "." | "..")
@@ -42,6 +44,7 @@ impl Location {
             "write s3://bucket/prefix with the name of a bucket; the server's address goes into backup.s3_endpoint or \
              AWS_ENDPOINT_URL, and the keys have settings and variables of their own"
         );
+
         let prefix = prefix.trim_end_matches('/');
         ensure!(
             prefix.is_empty() || prefix.split('/').all(is_plain),
@@ -53,7 +56,7 @@ impl Location {
     /// The last part of its path.
     pub(crate) fn name(&self) -> &str {
         match self {
-            Self::Directory(path) => path.file_name().and_then(|it| it.to_str()),
+            Self::Directory(path) => path.file_name().and_then(|name| name.to_str()),
             Self::S3 { prefix, .. } => prefix.rsplit('/').next(),
         }
         .unwrap_or_default()

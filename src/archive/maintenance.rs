@@ -26,7 +26,7 @@ pub(super) fn trusted_time_ms(node: &Node) -> Option<u64> {
     // This notices a jump of the clock at once.
     let is_ready = node.is_ready();
     let kinds = [ProblemKind::ClockSkew, ProblemKind::TimeAhead];
-    let is_right = is_ready && !node.problems().iter().any(|it| kinds.contains(&it.kind));
+    let is_right = is_ready && !node.problems().iter().any(|problem| kinds.contains(&problem.kind));
     is_right.then(|| clock_ms.max(node.state().applied().now_ms))
 }
 
@@ -68,6 +68,7 @@ impl Maintenance {
         if self.job.is_some() || !self.base_backoff.is_over() {
             return Ok(false);
         }
+
         let node = self.node.clone();
         let run = self.run.clone();
         let archive = archive.clone();
@@ -80,15 +81,8 @@ impl Maintenance {
             // Older chains are pruned on the strength of this base, and no node can read it once it is encrypted.
             let (info, _) =
                 BackupInfo::check(&*reader).context("the snapshot for a base is damaged")?;
-            let twin = newest.filter(|base| base.index == info.index);
-            let earliest_ms = twin.map_or(info.now_ms, |base| base.written_ms + 1);
-            let written_ms = match trusted_time_ms(&node) {
-                Some(now_ms) => now_ms,
-                // Before its first write, a cluster has no time of its own.
-                None if info.now_ms == 0 => SystemClock.now_ms(),
-                None => info.now_ms,
-            };
-            let numbers = [info.index, info.now_ms, written_ms.max(earliest_ms)];
+
+            let numbers = [info.index, info.now_ms, written_ms(&node, &info, newest.as_ref())];
             let base = archive
                 .write_base(numbers, recipient.as_ref(), |file| copy(&*reader, file, &run))?;
             let file = archive.location.join(&base.object.name);
@@ -107,16 +101,19 @@ impl Maintenance {
         let Some(now_ms) = trusted_time_ms(&self.node) else {
             return Ok(());
         };
+
         let full_every_ms = self.settings.full_every_ms;
         let keep_ms = self.settings.keep_ms;
         let expired = move |bases: &[Base]| {
             let written_ms: Vec<u64> = bases.iter().map(|base| base.written_ms).collect();
             retention::expired(&written_ms, now_ms, full_every_ms, keep_ms)
         };
+
         let archive = archive.clone();
         let run = self.run.clone();
         let has_work = expired(bases) > 0;
         self.begin(Task::Pruning, move || {
+            // With no expired base, this only removes partial files.
             let mut bases = if has_work { archive.bases()? } else { Vec::new() };
             let count = if run.is_current() { expired(&bases) } else { 0 };
             archive.prune(&bases, count)?;
@@ -136,18 +133,20 @@ impl Maintenance {
     }
 
     pub(super) fn has_finished(&self) -> bool {
-        self.job.as_ref().is_some_and(|(_, it)| it.is_finished())
+        self.job.as_ref().is_some_and(|(_, thread)| thread.is_finished())
     }
 
     /// Waits for the job, if there is one. A failure goes to the alarm.
     pub(super) fn finish(&mut self) -> Option<JobResult> {
         let (task, thread) = self.job.take()?;
-        let result = thread.join();
-        let result = result.unwrap_or_else(|_| Err(anyhow!("writing a base or pruning panicked")));
+        let result =
+            thread.join().unwrap_or_else(|_| Err(anyhow!("writing a base or pruning panicked")));
+
         match task {
             Task::Base => self.base_backoff.note(result.is_err()),
             _ => self.prune_backoff.note(result.is_err()),
         }
+
         // After a base that failed too: pruning makes room in an archive that is full.
         self.prune_at = match result {
             Ok(JobResult::Pruned(_)) => clock::monotonic() + PRUNE_INTERVAL,
@@ -158,6 +157,22 @@ impl Maintenance {
     }
 }
 
+/// The time of writing for the base of the snapshot `info`. If `newest` has the same index, this is later, so that the new base sorts after it.
+fn written_ms(node: &Node, info: &BackupInfo, newest: Option<&Base>) -> u64 {
+    let earliest_ms = match newest {
+        Some(base) if base.index == info.index => base.written_ms + 1,
+        _ => info.now_ms,
+    };
+    let now_ms = match trusted_time_ms(node) {
+        Some(now_ms) => now_ms,
+        // Before its first write, a cluster has no time of its own.
+        None if info.now_ms == 0 => SystemClock.now_ms(),
+        None => info.now_ms,
+    };
+    now_ms.max(earliest_ms)
+}
+
+/// Copies a snapshot into `file`, and gives up when the run ends.
 fn copy(reader: &dyn SnapshotReader, file: &mut dyn Write, run: &Run) -> anyhow::Result<()> {
     let mut piece = vec![0; COPY_BYTES];
     for offset in (0..reader.len()).step_by(COPY_BYTES) {

@@ -70,6 +70,7 @@ impl Marker {
                  archive is lost, create that folder to begin a new one"
             ),
         }
+
         self.remember()
     }
 }

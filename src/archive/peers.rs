@@ -69,27 +69,33 @@ pub(super) struct ResponsiveVoters {
 impl ResponsiveVoters {
     pub(super) fn new(node: &Node, heard: &BTreeMap<NodeId, String>) -> Self {
         let status = node.status();
-        let voters = || status.members.iter().filter(|it| it.voter);
+        let voters = || status.members.iter().filter(|member| member.voter);
         let mut peers = Self {
             notes: Vec::new(),
             leader: status.leader,
             is_alone: voters().count() == 1,
-            has_majority: 2 * voters().filter(|it| it.seen.is_some()).count() > voters().count(),
+            has_majority: 2 * voters().filter(|member| member.seen.is_some()).count()
+                > voters().count(),
             has_silent_build: false,
             leader_is_silent: false,
         };
-        for member in voters().filter(|it| it.id != status.node) {
+
+        for member in voters().filter(|member| member.id != status.node) {
             let newest_format = member.seen.as_ref().map(|seen| *seen.build.formats.end());
             if newest_format == Some(SILENT_FORMAT) {
                 peers.has_silent_build = true;
                 peers.leader_is_silent |= status.leader == Some(member.id);
             }
-            let note = heard.get(&member.id).and_then(|it| serde_json::from_str(it).ok());
-            peers.notes.extend(note.map(|note| (member.id, note)));
+
+            let note = heard.get(&member.id).and_then(|json| serde_json::from_str(json).ok());
+            if let Some(note) = note {
+                peers.notes.push((member.id, note));
+            }
         }
         peers
     }
 
+    /// The leader's note, if another voter leads and has sent one.
     pub(super) fn leader(&self) -> Option<&Note> {
         let found = self.notes.iter().find(|(id, _)| Some(*id) == self.leader);
         found.map(|(_, note)| note)

@@ -8,10 +8,14 @@ const DAY_MS: u64 = 24 * 3_600_000;
 
 /// How many chains may be removed from the front. `written_ms` has the time of each base, in the order of their indexes.
 pub(super) fn expired(written_ms: &[u64], now_ms: u64, full_every_ms: u64, keep_ms: u64) -> usize {
+    // The time from each base to the next, or to now, capped so that a jump of the clock counts little.
     let step_max_ms = full_every_ms.max(DAY_MS.min(keep_ms / 4));
     let next_ms = written_ms.iter().skip(1).chain([&now_ms]);
     let step = |(from, to): (&u64, &u64)| to.saturating_sub(*from).min(step_max_ms);
     let steps: Vec<u64> = written_ms.iter().zip(next_ms).map(step).collect();
+
+    // Count the old bases from the front. A base is old only if both the clock and the capped
+    // steps say so.
     let mut age_ms: u64 = steps.iter().sum();
     let mut old: usize = 0;
     for (written_ms, step_ms) in written_ms.iter().zip(steps) {
@@ -20,8 +24,10 @@ pub(super) fn expired(written_ms: &[u64], now_ms: u64, full_every_ms: u64, keep_
         if is_recent || age_ms < keep_ms {
             break;
         }
-        (old, age_ms) = (old + 1, age_ms - step_ms);
+        old += 1;
+        age_ms -= step_ms;
     }
+
     // The last of the old bases is needed for the moments after it.
     old.saturating_sub(1)
 }

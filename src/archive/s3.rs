@@ -49,6 +49,7 @@ impl Bucket {
     /// Sends no request.
     pub(super) fn open(bucket: &str, prefix: &str, options: &S3Options) -> anyhow::Result<Self> {
         let access = S3Access::read(options, |name| std::env::var(name).ok())?;
+
         let roots = rustls_native_certs::load_native_certs().certs;
         let roots = roots.iter().filter_map(|root| Certificate::from_der(root).ok());
         let http = mesto_raft::http_client_builder()
@@ -59,6 +60,7 @@ impl Bucket {
             .timeout(REQUEST_TIMEOUT)
             .build()
             .context("cannot set up the HTTP client for S3")?;
+
         // Without a provider of credentials, the builder would fall back to the instance metadata service.
         let mut builder = AmazonS3Builder::new()
             .with_credentials(Arc::new(access.credentials))
@@ -76,6 +78,7 @@ impl Bucket {
         if let Some(endpoint) = access.endpoint {
             builder = builder.with_endpoint(endpoint);
         }
+
         Ok(Self {
             one_by_one: builder.clone().with_disable_bulk_delete(true).build()?,
             client: builder.build()?,
@@ -89,6 +92,8 @@ impl Bucket {
         Ok(Path::parse(path.trim_matches('/'))?)
     }
 
+    /// Sends a request and blocks until it ends. `verb` completes the error message "cannot …
+    /// LOCATION".
     fn call<T: Send + 'static>(
         &self,
         verb: &str,
@@ -104,6 +109,7 @@ fn cause(error: object_store::Error) -> String {
     let error = anyhow::Error::new(error);
     let text = format!("{error:#}");
     let between = |start: &str, end: &str| Some(text.split_once(start)?.1.split_once(end)?.0);
+
     let hint = |code: &str| match code {
         "NoSuchBucket" => ": create the bucket",
         "AccessDenied" => ": check the credentials and their permissions",
@@ -119,6 +125,7 @@ fn cause(error: object_store::Error) -> String {
         "InternalError" => ": it may be full",
         _ => "",
     };
+
     match (between("<Code>", "</Code>"), between("status code: ", ":")) {
         (Some(code), _) => format!("the server answered {code}{}", hint(code)),
         (None, Some(status)) => format!("the server answered {status}"),
@@ -141,6 +148,7 @@ impl ArchiveStore for Bucket {
         let folder = self.path(folder)?;
         let after = self.path(after)?;
         let offset = after.clone();
+
         // Folder by folder: given an offset that names a folder, SeaweedFS skips the files in it.
         let request = async move {
             let top = client.list_with_delimiter(Some(&folder)).await?;
@@ -157,6 +165,7 @@ impl ArchiveStore for Bucket {
             }
             Ok(listed)
         };
+
         let mut listed = self.call("list", request)?;
         listed.retain(|meta| meta.location > after);
         let object = |meta: &ObjectMeta| {
@@ -183,14 +192,13 @@ impl ArchiveStore for Bucket {
     }
 
     fn remove(&self, names: &[&str]) -> anyhow::Result<()> {
-        let paths = names.iter().map(|name| self.path(name));
-        let paths: Vec<Path> = paths.collect::<anyhow::Result<_>>()?;
+        let paths: Vec<Path> =
+            names.iter().map(|name| self.path(name)).collect::<anyhow::Result<_>>()?;
         let remove_with = |client: &AmazonS3| {
             let removing = client.delete_stream(stream::iter(paths.clone()).map(Ok).boxed());
             self.call("remove files from", removing.try_collect::<Vec<Path>>())
         };
-        let removed = remove_with(&self.client).or_else(|_| remove_with(&self.one_by_one));
-        removed.map(drop)
+        remove_with(&self.client).or_else(|_| remove_with(&self.one_by_one)).map(drop)
     }
 }
 
@@ -213,6 +221,7 @@ impl S3Upload {
                 self.upload.insert(self.bucket.call("write to", request)?)
             }
         };
+
         let piece = std::mem::take(&mut self.piece);
         self.bucket.call("write to", upload.put_part(piece.into()))
     }
@@ -238,10 +247,12 @@ impl Upload for S3Upload {
         if self.upload.is_some() {
             self.send_piece()?;
         }
+
         let client = self.bucket.client.clone();
         let path = self.path.clone();
         let upload = self.upload.take();
         let piece = std::mem::take(&mut self.piece);
+
         let request = async move {
             let Some(mut upload) = upload else {
                 return client.put(&path, piece.into()).await;

@@ -58,12 +58,15 @@ const ACCESS_INTERVAL: Duration = Duration::from_secs(3_600);
 
 /// Runs until a stop is requested or all handles are dropped.
 pub(super) fn run(
-    (node, id): (Node, NodeId),
+    node: Node,
+    id: NodeId,
     data_dir: &Path,
     settings: ArchiveSettings,
-    (run, settings_differ): (Run, Arc<AtomicBool>),
+    run: Run,
+    settings_differ: Arc<AtomicBool>,
     stop: &Receiver<oneshot::Sender<()>>,
 ) {
+    // The archive's folder is named after the cluster, so wait until the node has one.
     let cluster = loop {
         if let Some(cluster) = node.status().cluster {
             break cluster;
@@ -72,44 +75,9 @@ pub(super) fn run(
             return;
         }
     };
+
     let branching = Branching::load(cluster, data_dir);
-    let location = branching.location(&settings);
-    let (pace, marker) = match &location {
-        Location::Directory(folder) => (DIRECTORY, Some(Marker::new(folder, data_dir))),
-        Location::S3 { .. } => (BUCKET, None),
-    };
-    let place = peers::place(&location, &settings.s3);
-    let now = clock::monotonic();
-    let mut shipper = Shipper {
-        maintenance: Maintenance::new(node.clone(), settings.clone(), run.clone()),
-        view: ArchiveContents::new(Inventory::load(data_dir, &place)),
-        backoff: Backoff::new(pace.backoff),
-        node,
-        id,
-        settings,
-        run,
-        settings_differ,
-        location,
-        place,
-        pace,
-        marker,
-        branching,
-        archive: None,
-        end: End::default(),
-        damage: None,
-        is_repairing: false,
-        leads: false,
-        has_missed_marker: false,
-        hearing_since: now,
-        differed_at: now,
-        listed_at: now,
-        check_at: now,
-        checks: 0,
-        end_checked_at: now,
-        has_unchecked_writes: false,
-        is_raising: false,
-        ship_at: now,
-    };
+    let mut shipper = Shipper::new(node, id, data_dir, branching, settings, run, settings_differ);
     let stopping = loop {
         shipper.tick();
         match stop.recv_timeout(TICK) {
@@ -117,6 +85,8 @@ pub(super) fn run(
             stopping => break stopping,
         }
     };
+
+    // `ContinuousBackup::stop` waits until `_done` is dropped.
     if let Ok(_done) = stopping
         && let Err(error) = shipper.ship_the_rest()
     {
@@ -152,8 +122,10 @@ struct Shipper {
     has_missed_marker: bool,
     /// Since when this node has heard a majority, in its present role.
     hearing_since: Instant,
+    /// When the voters' settings were last seen to differ.
     differed_at: Instant,
     listed_at: Instant,
+    /// When the leader makes its next [check](Shipper::check_next).
     check_at: Instant,
     checks: u32,
     end_checked_at: Instant,
@@ -161,15 +133,67 @@ struct Shipper {
     has_unchecked_writes: bool,
     /// Whether the base that is being written replaces [one of an older format](ArchiveContents::has_older_base).
     is_raising: bool,
+    /// When the leader may ship again.
     ship_at: Instant,
 }
 
 impl Shipper {
+    fn new(
+        node: Node,
+        id: NodeId,
+        data_dir: &Path,
+        branching: Branching,
+        settings: ArchiveSettings,
+        run: Run,
+        settings_differ: Arc<AtomicBool>,
+    ) -> Self {
+        let location = branching.location(&settings);
+        let (pace, marker) = match &location {
+            Location::Directory(folder) => (DIRECTORY, Some(Marker::new(folder, data_dir))),
+            Location::S3 { .. } => (BUCKET, None),
+        };
+        let place = peers::place(&location, &settings.s3);
+
+        let now = clock::monotonic();
+        Self {
+            maintenance: Maintenance::new(node.clone(), settings.clone(), run.clone()),
+            view: ArchiveContents::new(Inventory::load(data_dir, &place)),
+            backoff: Backoff::new(pace.backoff),
+            node,
+            id,
+            settings,
+            run,
+            settings_differ,
+            location,
+            place,
+            pace,
+            marker,
+            branching,
+            archive: None,
+            end: End::default(),
+            damage: None,
+            is_repairing: false,
+            leads: false,
+            has_missed_marker: false,
+            hearing_since: now,
+            differed_at: now,
+            listed_at: now,
+            check_at: now,
+            checks: 0,
+            end_checked_at: now,
+            has_unchecked_writes: false,
+            is_raising: false,
+            ship_at: now,
+        }
+    }
+
+    /// Does whatever is due, and updates this node's note for the other voters.
     fn tick(&mut self) {
         if self.settings_differ.load(Ordering::Relaxed) {
             self.differed_at = clock::monotonic();
         }
         self.view.has_older_base |= !self.has_links() && !self.view.bases.is_empty();
+
         if is_voter(&self.node, self.id) {
             self.note_role();
             if self.maintenance.has_finished() {
@@ -181,6 +205,7 @@ impl Shipper {
                 self.run.report(Task::Shipping, result.as_ref().err());
             }
         }
+
         let note = Note {
             place: self.place.clone(),
             has_marker: self.marker.as_ref().is_some_and(Marker::is_known),
@@ -196,14 +221,18 @@ impl Shipper {
         });
     }
 
+    /// Notices whether this node leads. A new leader lists the archive again, and a follower ends
+    /// the alarms that only a leader can have.
     fn note_role(&mut self) {
         let leads = self.node.vitals().leads;
         if leads != std::mem::replace(&mut self.leads, leads) {
             self.view.is_stale |= leads;
             self.hearing_since = clock::monotonic();
-            (self.damage, self.ship_at) = (None, clock::monotonic());
+            self.damage = None;
+            self.ship_at = clock::monotonic();
             self.backoff.note(false);
         }
+
         if !leads {
             self.run.report(Task::Base, None);
             self.run.report(Task::Pruning, None);
@@ -211,6 +240,7 @@ impl Shipper {
         }
     }
 
+    /// Makes one round as the leader or as a follower.
     fn step(&mut self) -> anyhow::Result<()> {
         let heard = self.run.update(|health| health.heard.clone());
         let peers = ResponsiveVoters::new(&self.node, &heard.unwrap_or_default());
@@ -218,6 +248,7 @@ impl Shipper {
             self.hearing_since = clock::monotonic();
         }
         self.follow_branch(&peers)?;
+
         let is_check_due = if self.leads {
             self.check_at <= clock::monotonic() || self.has_work()
         } else {
@@ -226,6 +257,7 @@ impl Shipper {
         if (self.view.is_stale || is_check_due) && !self.check_marker(&peers)? {
             return Ok(());
         }
+
         let archive = self.archive()?;
         if self.leads {
             self.lead(&archive, &peers)
@@ -234,10 +266,12 @@ impl Shipper {
         }
     }
 
+    /// Whether there are entries to ship, and it is time to.
     fn has_work(&self) -> bool {
         self.ship_at <= clock::monotonic() && self.applied() > self.view.shipped
     }
 
+    /// Whether the format has links in the names of segments, and branches.
     fn has_links(&self) -> bool {
         gate::ARCHIVES_BRANCH.is_enabled(self.node.format())
     }
@@ -246,6 +280,7 @@ impl Shipper {
         *self.node.applied().borrow()
     }
 
+    /// Returns the archive, which is opened at first use.
     fn archive(&mut self) -> anyhow::Result<Archive> {
         if let Some(archive) = &self.archive {
             return Ok(archive.clone());
@@ -254,17 +289,19 @@ impl Shipper {
         Ok(self.archive.insert(archive).clone())
     }
 
-    /// Returns `false` while it is too early to say whether this node may create the marker.
+    /// Checks that the marker exists, and creates it if this node may. Returns `false` while it is too early to say whether it may.
     fn check_marker(&mut self, peers: &ResponsiveVoters) -> anyhow::Result<bool> {
         let Some(marker) = &mut self.marker else {
             return Ok(true);
         };
+
         let mut marked = peers.notes.iter().filter(|(_, note)| note.has_marker);
         // A marker in another place may be the same one under another path, or the voters are moving to this place.
         let is_marked = marked.clone().next().is_some();
         if marked.any(|(_, note)| note.place == self.place) {
             marker.remember()?;
         }
+
         let is_early = !peers.is_alone && clock::since(self.hearing_since) < HEARING;
         let may_exist = is_marked || (self.has_missed_marker && peers.has_silent_build);
         let checked = marker.check(self.leads && !is_early && !may_exist);
@@ -278,6 +315,8 @@ impl Shipper {
         checked.map(|()| true)
     }
 
+    /// Learns where the archive ends, from a listing or from the leader's note. `is_due` says that
+    /// the interval of listing has passed.
     fn follow(
         &mut self,
         archive: &Archive,
@@ -285,8 +324,9 @@ impl Shipper {
         is_due: bool,
     ) -> anyhow::Result<()> {
         let is_bucket = self.marker.is_none();
-        let word = peers.leader().filter(|note| is_bucket && note.place == self.place);
-        let is_waiting = word.is_none() && self.applied() > self.end.index;
+        let leader_note = peers.leader().filter(|note| is_bucket && note.place == self.place);
+        let is_waiting = leader_note.is_none() && self.applied() > self.end.index;
+
         if self.view.is_stale || (is_due && (!is_bucket || is_waiting)) {
             if self.view.is_stale {
                 self.view.list_all(archive, &self.node)?;
@@ -296,21 +336,26 @@ impl Shipper {
             self.listed_at = clock::monotonic();
             self.set_end_from_view();
         } else if clock::since(self.listed_at) >= self.access_interval() {
+            // This only shows that the archive can still be reached.
             archive.bases()?;
             self.listed_at = clock::monotonic();
         }
-        if let Some((note, end)) = word.and_then(|note| Some((note, note.end?))) {
+
+        if let Some(note) = leader_note
+            && let Some(end) = note.end
+        {
             self.view.shipped = end.shipped;
             self.view.inventory.set_foreign(note.is_foreign);
             self.set_end(end);
         }
-        let is_late = is_bucket && word.is_none();
+
+        let is_late = is_bucket && leader_note.is_none();
         let delay = self.pace.follow * u32::from(is_late);
         self.run.update(|health| health.delay = delay);
         self.check_not_foreign()
     }
 
-    /// Followers that have started together do not ask in the same minute.
+    /// The interval of a follower's access check. It depends on the id, so that followers that have started together do not ask in the same minute.
     fn access_interval(&self) -> Duration {
         ACCESS_INTERVAL + Duration::from_secs(self.id % 10 * 300)
     }
@@ -340,27 +385,25 @@ impl Shipper {
             && clock::since(self.end_checked_at) >= self.pace.check
     }
 
+    /// Checks the archive, and then writes to it if that is safe.
     fn lead(&mut self, archive: &Archive, peers: &ResponsiveVoters) -> anyhow::Result<()> {
         if !self.view.is_stale && self.is_end_check_due(peers) {
             self.view.check_end_fully(archive)?;
-            (self.end_checked_at, self.has_unchecked_writes) = (clock::monotonic(), false);
+            self.end_checked_at = clock::monotonic();
+            self.has_unchecked_writes = false;
         }
         if !self.view.is_stale && self.check_at <= clock::monotonic() {
             self.check_next(archive, peers)?;
         }
+
+        // Either check may have found a difference.
         if self.view.is_stale {
-            self.look_for_branches()?;
-            let damage = self.view.list_all(archive, &self.node)?;
+            self.refresh_view(archive)?;
             if self.view.is_stale {
                 return Ok(());
             }
-            let now = clock::monotonic();
-            (self.listed_at, self.end_checked_at, self.check_at) =
-                (now, now, now + self.pace.check);
-            self.note_damage(damage.filter(|_| !self.view.inventory.is_foreign()));
-            self.set_end_from_view();
-            self.run.update(|health| health.delay = Duration::ZERO);
         }
+
         if self.leave_folder(peers)? {
             return Ok(());
         }
@@ -368,6 +411,34 @@ impl Shipper {
         if !self.may_write(peers)? {
             return Ok(());
         }
+        self.write_what_is_due(archive)
+    }
+
+    /// Lists the cluster's folders and the newest chain again. The view stays stale if this node cannot catch up with the archive.
+    fn refresh_view(&mut self, archive: &Archive) -> anyhow::Result<()> {
+        self.look_for_branches()?;
+        let damage = self.view.list_all(archive, &self.node)?;
+        if self.view.is_stale {
+            return Ok(());
+        }
+
+        let now = clock::monotonic();
+        self.listed_at = now;
+        self.end_checked_at = now;
+        self.check_at = now + self.pace.check;
+
+        if let Some(damage) = damage
+            && !self.view.inventory.is_foreign()
+        {
+            self.note_damage(damage);
+        }
+        self.set_end_from_view();
+        self.run.update(|health| health.delay = Duration::ZERO);
+        Ok(())
+    }
+
+    /// Ships, prunes and begins a base, each if it is due. A failure to ship is returned last.
+    fn write_what_is_due(&mut self, archive: &Archive) -> anyhow::Result<()> {
         let now = clock::monotonic();
         let mut shipped = Ok(true);
         if self.ship_at <= now {
@@ -376,26 +447,31 @@ impl Shipper {
                 self.ship_at = now + self.settings.ship_every;
             }
         }
+
         // Pruning makes room in an archive that is full, so it does not depend on shipping.
         if self.damage.is_none() && self.is_agreed() {
             self.maintenance.prune(archive, &self.view.bases)?;
         }
-        self.begin_base(archive, matches!(shipped, Ok(false)))?;
+
+        let needs_base = matches!(shipped, Ok(false));
+        self.begin_base(archive, needs_base)?;
         shipped.map(drop)
     }
 
-    fn note_damage(&mut self, damage: Option<Damage>) {
-        let Some(damage) = damage else {
-            return;
-        };
+    fn note_damage(&mut self, damage: Damage) {
         if self.damage.is_none() {
             self.is_repairing = false;
             let cause = &damage.cause;
-            tracing::warn!(archive = %self.location, "the backup archive has a gap, and gets a new base: {cause}");
+            tracing::warn!(
+                archive = %self.location,
+                "the backup archive has a gap, and gets a new base: {cause}"
+            );
         }
+
         // If the log still has the lost entries, they are shipped again, and no moment is lost.
         if let Some(first) = damage.first_missing {
-            (self.view.shipped, self.ship_at) = (first - 1, clock::monotonic());
+            self.view.shipped = first - 1;
+            self.ship_at = clock::monotonic();
         }
         self.damage = Some(damage.cause);
     }
@@ -421,20 +497,25 @@ impl Shipper {
         let recipient = self.settings.recipient.as_ref();
         let Some(base) = self.view.bases.last() else {
             let is_found = |(_, note): &&(NodeId, Note)| note.has_marker && note.end.is_some();
-            if let Some((id, _)) =
-                peers.notes.iter().find(is_found).filter(|_| self.marker.is_some())
+            if let Some((id, _)) = peers.notes.iter().find(is_found)
+                && self.marker.is_some()
             {
                 bail!(
                     "{} is empty here, but node {id} finds an archive in its directory: mount the directory that all voters share",
                     self.location
                 );
             }
+
+            // In a directory that others share, they need time to report an archive that this node
+            // does not find.
             let is_shared = self.marker.is_some() && !peers.is_alone;
             return Ok(!is_shared || clock::since(self.hearing_since) >= HEARING);
         };
+
         if base.is_for(recipient) {
             return Ok(true);
         }
+
         // One node that lacks the setting must not put the state into an encrypted archive in clear.
         ensure!(
             recipient.is_some(),
@@ -458,7 +539,8 @@ impl Shipper {
     fn set_end(&mut self, end: End) {
         self.end = end;
         self.run.update(|health| {
-            (health.index, health.held_after) = (end.index, end.shipped);
+            health.index = end.index;
+            health.held_after = end.shipped;
             health.base_written_ms = end.base_written_ms;
         });
     }
@@ -468,10 +550,14 @@ impl Shipper {
         let Some(based) = self.view.bases.last().map(|base| base.index) else {
             return Ok(false);
         };
+
         let applied = self.applied();
         while self.view.shipped < applied && self.run.is_current() {
-            let segment = self.node.read_segment(self.view.shipped + 1, u64::MAX);
-            match segment.context("cannot read the log")? {
+            let segment = self
+                .node
+                .read_segment(self.view.shipped + 1, u64::MAX)
+                .context("cannot read the log")?;
+            match segment {
                 Some(segment) => {
                     // Two nodes may ship the same entries, in files of different sizes. Neither must replace the other's.
                     let offset_ms = 1 + self.id % NAME_OFFSETS_MS;
@@ -482,6 +568,7 @@ impl Shipper {
                     self.has_unchecked_writes = true;
                     self.view.add_segment(&written);
                 }
+                // The log no longer has these entries, but the newest base covers them.
                 None if self.view.shipped < based => self.view.shipped = based,
                 None => return Ok(false),
             }
@@ -490,16 +577,20 @@ impl Shipper {
         Ok(true)
     }
 
+    /// Ships the remaining entries at a stop, even as a follower, if the archive is known to be
+    /// sound.
     fn ship_the_rest(&mut self) -> anyhow::Result<()> {
         if self.archive.is_none() || !is_voter(&self.node, self.id) || self.must_move_out() {
             return Ok(());
         }
+
         if self.view.bases.is_empty() {
             self.finish_maintenance();
         }
         if self.applied() <= self.view.shipped {
             return Ok(());
         }
+
         let archive = self.archive()?;
         if self.leads {
             self.view.check_end_fully(&archive)?;
@@ -509,8 +600,9 @@ impl Shipper {
         } else {
             self.view.bases = archive.bases()?;
         }
+
         let recipient = self.settings.recipient.as_ref();
-        let has_same_key = self.view.bases.last().is_some_and(|it| it.is_for(recipient));
+        let has_same_key = self.view.bases.last().is_some_and(|base| base.is_for(recipient));
         if has_same_key && !self.view.is_stale && !self.view.inventory.is_foreign() {
             self.ship(&archive)?;
         }
@@ -526,9 +618,11 @@ impl Shipper {
             !base.is_for(settings.recipient.as_ref())
                 || (self.applied() > base.index && trusted_time_ms(&self.node).is_some_and(is_old))
         };
+
         let is_raised = self.view.has_older_base && self.has_links();
         let is_due =
             is_needed || is_raised || self.damage.is_some() || newest.is_none_or(is_outdated);
+
         if is_due && self.maintenance.write_base(archive, newest)? {
             self.is_raising = is_raised;
             self.is_repairing = self.damage.is_some();
@@ -554,7 +648,9 @@ impl Shipper {
                     self.damage = None;
                 }
             }
-            Some(JobResult::Pruned(removed)) => self.view.bases.retain(|it| !removed.contains(it)),
+            Some(JobResult::Pruned(removed)) => {
+                self.view.bases.retain(|base| !removed.contains(base));
+            }
             None => {}
         }
     }

@@ -63,8 +63,7 @@ impl Read for Download<'_> {
         if self.piece.is_empty() && !self.unread.is_empty() {
             let Range { start, end } = self.unread;
             let end = end.min(start + PIECE_BYTES as u64);
-            let piece = self.store.read(self.name, start..end);
-            self.piece = piece.map_err(io::Error::other)?;
+            self.piece = self.store.read(self.name, start..end).map_err(io::Error::other)?;
             self.unread.start = end;
         }
         (&mut self.piece).reader().read(buffer)
@@ -81,6 +80,7 @@ pub(super) fn wait<T: Send + 'static>(
         builder.enable_all().build()
     });
     let runtime = RUNTIME.as_ref().map_err(|error| anyhow!("cannot start a thread: {error}"))?;
+
     let (send, result) = mpsc::channel();
     runtime.spawn(async move { drop(send.send(future.await)) });
     result.recv().context("a task of the backup panicked")

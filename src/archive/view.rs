@@ -51,10 +51,10 @@ impl ArchiveContents {
 
     /// The last index in the archive.
     pub(super) fn end(&self) -> u64 {
-        self.bases.last().map_or(0, |it| it.index.max(self.shipped))
+        self.bases.last().map_or(0, |base| base.index.max(self.shipped))
     }
 
-    /// Lists the last two chains, and judges the newest. The view stays stale if this node cannot catch up with the archive.
+    /// Lists the last two chains, and returns the damage of the newest. The view stays stale if this node cannot catch up with the archive.
     pub(super) fn list_all(
         &mut self,
         archive: &Archive,
@@ -67,27 +67,40 @@ impl ArchiveContents {
             [] => Catalog { bases: Vec::new(), segments: Vec::new() },
             _ => archive.catalog(recent)?,
         };
+
         self.shipped = recent.first().map_or(0, |base| base.index);
         self.folder_ms = recent.first().map_or(0, |base| base.time_ms);
         self.bases = bases;
+
         let based = self.bases.last().map_or(0, |base| base.index);
-        self.has_older_base = listed.segments.iter().any(|it| it.link.is_none() && it.last > based);
+        self.has_older_base =
+            listed.segments.iter().any(|segment| segment.link.is_none() && segment.last > based);
         if self.inventory.is_foreign() && self.inventory.base_among(&self.bases).is_none() {
             self.inventory.clear();
         }
-        let recent = listed.segments.len().saturating_sub(COMPARED_SEGMENTS);
-        let compared = listed.segments.iter().enumerate();
-        let compared = compared.filter(|(at, it)| *at >= recent || self.inventory.is_new(it));
-        let compared: Vec<&Segment> = compared.map(|(_, it)| it).collect();
+
+        // Chosen before the inventory learns the listing, after which no segment is new.
+        let first_recent = listed.segments.len().saturating_sub(COMPARED_SEGMENTS);
+        let compared: Vec<&Segment> = listed
+            .segments
+            .iter()
+            .enumerate()
+            .filter(|(position, segment)| {
+                *position >= first_recent || self.inventory.is_new(segment)
+            })
+            .map(|(_, segment)| segment)
+            .collect();
         self.add_listed(&listed.segments);
         self.is_stale = !self.check_history(node, &compared)?;
-        Ok(self.inventory.find_damage(listed).filter(|_| !self.is_stale))
+
+        let damage = self.inventory.find_damage(listed);
+        Ok(if self.is_stale { None } else { damage })
     }
 
     /// Lists only what is new since the last listing, as a follower does.
     pub(super) fn list_new(&mut self, archive: &Archive, node: &Node) -> anyhow::Result<()> {
         let bases = archive.bases()?;
-        if self.bases.last().is_some_and(|it| bases.contains(it)) {
+        if self.bases.last().is_some_and(|newest| bases.contains(newest)) {
             self.bases = bases;
             let segments = archive.segments(&hour_folder(self.folder_ms))?;
             self.add_listed(&segments);
@@ -100,12 +113,16 @@ impl ArchiveContents {
     /// Compares one folder of the newest chain with the inventory, another each time. It leaves that of the current hour to
     /// [`Self::check_end`]. A difference makes the view stale. Returns the number of requests that this takes in a bucket.
     pub(super) fn check_next_folder(&mut self, archive: &Archive) -> anyhow::Result<u32> {
-        let next = self.inventory.next_folder(self.checked_ms);
-        let next = next.filter(|(folder, _)| *folder != hour_folder(SystemClock.now_ms()));
+        let next = self
+            .inventory
+            .next_folder(self.checked_ms)
+            .filter(|(folder, _)| *folder != hour_folder(SystemClock.now_ms()));
+
         self.checked_ms = next.map(|(_, time_ms)| time_ms);
         if let Some(time_ms) = self.checked_ms {
             return self.check_folder(archive, time_ms);
         }
+
         let listed = archive.bases()?;
         self.is_stale |= listed.last() != self.bases.last();
         requests(listed.len())
@@ -122,7 +139,7 @@ impl ArchiveContents {
         requests(folders.len())
     }
 
-    /// The same, and also in the last folder if that is of an earlier hour.
+    /// Like [`Self::check_end`], and also looks in the last folder if that is of an earlier hour.
     pub(super) fn check_end_fully(&mut self, archive: &Archive) -> anyhow::Result<()> {
         if hour_folder(self.folder_ms) < hour_folder(SystemClock.now_ms()) {
             self.check_last_folder(archive)?;
@@ -150,7 +167,8 @@ impl ArchiveContents {
     }
 
     fn set_last(&mut self, segment: &Segment) {
-        (self.shipped, self.folder_ms) = (segment.last, segment.time_ms);
+        self.shipped = segment.last;
+        self.folder_ms = segment.time_ms;
         self.tip = segment.link.map(|link| (segment.last, link.hash));
     }
 
@@ -171,10 +189,13 @@ impl ArchiveContents {
     /// Records a base that this node has written.
     pub(super) fn add_base(&mut self, base: Base) {
         let Some(newest) = self.bases.last() else {
-            (self.shipped, self.folder_ms) = (base.index, base.time_ms);
+            self.shipped = base.index;
+            self.folder_ms = base.time_ms;
             self.inventory.begin_chain(&base);
-            return self.bases.push(base);
+            self.bases.push(base);
+            return;
         };
+
         // Another leader may have written a later one meanwhile.
         if (newest.index, newest.written_ms) < (base.index, base.written_ms) {
             self.inventory.begin_chain(&base);
@@ -192,6 +213,7 @@ impl ArchiveContents {
                 return Ok(false);
             }
         }
+
         let mut is_foreign = self.end() > applied();
         // The cluster may have passed the archive's end on another path.
         let end = segments.iter().map(|segment| segment.last).max();
@@ -200,6 +222,7 @@ impl ArchiveContents {
                 is_foreign = differs(node, segment).context("cannot read the log")?;
             }
         }
+
         if is_foreign {
             self.inventory.set_foreign(true);
         }
@@ -219,6 +242,7 @@ fn differs(node: &Node, segment: &Segment) -> std::io::Result<bool> {
     })
 }
 
+/// How many requests it takes to list this many files in a bucket.
 fn requests(files: usize) -> anyhow::Result<u32> {
     Ok(u32::try_from(1 + files / PAGE_FILES)?)
 }

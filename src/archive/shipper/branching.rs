@@ -45,6 +45,26 @@ impl Branching {
         let origin = self.branch.origin.as_ref();
         origin.is_some_and(|origin| self.others.contains(origin))
     }
+
+    /// The message of the alarm about the `folders` with other histories; `None` if there are none.
+    fn second_writer_alarm(&self, folders: &[String]) -> Option<String> {
+        if folders.is_empty() {
+            return None;
+        }
+
+        let cause = match (&self.branch.origin, self.branch.folder == self.cluster) {
+            (None, true) => "a copy of this machine has written to the archive",
+            (None, false) => {
+                "this node has found entries there that it never made, so it is a copy, or was put back from one, or a copy wrote first"
+            }
+            (Some(_), _) => "this node is not at its recorded addresses, so it may be a copy",
+        };
+        Some(format!(
+            "the backup archive has another history of this cluster, in the folder {}: {cause}. This node ships to the folder {}",
+            folders.join(" and "),
+            self.branch.folder
+        ))
+    }
 }
 
 impl Shipper {
@@ -63,7 +83,7 @@ impl Shipper {
     pub(super) fn follow_branch(&mut self, peers: &ResponsiveVoters) -> anyhow::Result<()> {
         let Branching { branch, cluster, .. } = &self.branching;
         let theirs = peers.notes.iter().filter_map(|(_, note)| note.branch.as_ref());
-        match theirs.filter(|it| *it > branch && it.belongs_to(cluster)).max() {
+        match theirs.filter(|other| *other > branch && other.belongs_to(cluster)).max() {
             Some(later) => self.switch_to(later.clone()),
             None => Ok(()),
         }
@@ -78,80 +98,85 @@ impl Shipper {
             None => Archive::open(settings.location.clone(), &settings.s3)?,
         };
         let mut folders = branching.root.insert(root).folders_of(&branching.cluster)?;
+
+        // If this node's own folder has vanished, the archive must be listed again.
         let branch = &branching.branch;
         let is_gone = !self.view.bases.is_empty() && !folders.contains(&branch.folder);
         self.view.is_stale |= is_gone && self.damage.is_none();
-        folders.retain(|it| *it != branch.folder && !branch.earlier.contains(it));
-        if let Some(origin) = branch.origin.as_ref().filter(|it| folders.contains(it))
+
+        // Keep the folders with another history. The one that a moved node has left has one only if it has grown since.
+        folders.retain(|folder| *folder != branch.folder && !branch.earlier.contains(folder));
+        if let Some(origin) = &branch.origin
+            && folders.contains(origin)
             && !branching.is_origin_taken()
         {
             let end = Archive::open(settings.location.join(origin), &settings.s3)?.end()?;
             if end.map(|(index, _)| index) <= branch.moved_at() {
-                folders.retain(|it| it != origin);
+                folders.retain(|folder| folder != origin);
             }
         }
-        let cause = match (&branch.origin, branch.folder == branching.cluster) {
-            (None, true) => "a copy of this machine has written to the archive",
-            (None, false) => {
-                "this node has found entries there that it never made, so it is a copy, or was put back from one, or a copy wrote first"
-            }
-            (Some(_), _) => "this node is not at its recorded addresses, so it may be a copy",
-        };
-        let message = (!folders.is_empty()).then(|| {
-            format!(
-                "the backup archive has another history of this cluster, in the folder {}: {cause}. This node ships to the folder {}",
-                folders.join(" and "),
-                branch.folder
-            )
-        });
+
+        let message = branching.second_writer_alarm(&folders);
         self.run.update(|_| self.node.set_second_writer(message));
         branching.others = folders;
         Ok(())
     }
 
-    /// Changes the folder if this leader must not write on in it, or may go back. Returns whether it has.
+    /// Changes the folder if this leader must not write on in it, or may go back. Returns whether a change was due, even if it must still wait.
     pub(super) fn leave_folder(&mut self, peers: &ResponsiveVoters) -> anyhow::Result<bool> {
         // Another voter may have begun a branch already.
         let is_early = !peers.is_alone && clock::since(self.hearing_since) < HEARING;
         if !self.has_links() || is_early {
             return Ok(false);
         }
+
         let branch = self.branching.branch.clone();
         let is_foreign = self.view.inventory.is_foreign();
         let next = if self.must_move_out() {
             branch.moved(if is_foreign { 0 } else { self.view.end() })
         } else if is_foreign {
             branch.forked()
-        } else if let Some(origin) = branch.returned().filter(|_| !self.has_moved()) {
+        } else if let Some(origin) = branch.returned()
+            && !self.has_moved()
+        {
             self.look_for_branches()?;
             if self.branching.is_origin_taken() { branch.settled() } else { origin }
         } else {
             return Ok(false);
         };
+
         // A new folder has no base that would keep a node without the key from writing in clear.
         if self.may_write(peers)? {
             self.switch_to(next)?;
             // The folder before was there, so the volume is mounted.
-            self.marker.iter_mut().try_for_each(|it| it.check(true))?;
+            if let Some(marker) = &mut self.marker {
+                marker.check(true)?;
+            }
         }
         Ok(true)
     }
 
+    /// Stores `branch`, and begins again in its folder with an empty view.
     fn switch_to(&mut self, branch: Branch) -> anyhow::Result<()> {
         // A base that is being written belongs to the folder before.
         drop(self.maintenance.finish());
         let data_dir = self.branching.data_dir.clone();
         branch.store(&data_dir)?;
-        (self.branching.branch, self.branching.others) = (branch, Vec::new());
+        self.branching.branch = branch;
+        self.branching.others = Vec::new();
+
         self.location = self.branching.location(&self.settings);
         tracing::warn!(archive = %self.location, "continuous backup goes on in another folder");
         if let Location::Directory(folder) = &self.location {
             self.marker = Some(Marker::new(folder, &data_dir));
         }
         self.place = peers::place(&self.location, &self.settings.s3);
+
         let mut inventory = Inventory::load(&data_dir, &self.place);
         inventory.clear();
-        (self.view, self.archive, self.damage) = (ArchiveContents::new(inventory), None, None);
+        self.view = ArchiveContents::new(inventory);
+        self.archive = None;
+        self.damage = None;
         // The end of the folder before would make the new one look up to date.
         self.set_end_from_view();
         Ok(())
