@@ -57,6 +57,7 @@ impl FromStr for Address {
         if text.contains("://") {
             return Err(refuse("write host:port alone, without a scheme"));
         }
+
         let (host, port) =
             text.rsplit_once(':').ok_or_else(|| refuse("it has no port (write host:port)"))?;
         let port =
@@ -64,6 +65,7 @@ impl FromStr for Address {
         if port == 0 {
             return Err(refuse("its port is not a number from 1 to 65535"));
         }
+
         if !is_host(host) {
             return Err(refuse(
                 "its host is neither a name, an IPv4 address nor an IPv6 address in brackets",
@@ -77,7 +79,8 @@ fn is_host(host: &str) -> bool {
     if let Some(inner) = host.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')) {
         return inner.parse::<std::net::Ipv6Addr>().is_ok();
     }
-    let label = |label: &str| {
+
+    let is_label = |label: &str| {
         !label.is_empty()
             && !label.starts_with('-')
             && !label.ends_with('-')
@@ -85,7 +88,7 @@ fn is_host(host: &str) -> bool {
                 .bytes()
                 .all(|byte| byte.is_ascii_alphanumeric() || byte == b'-' || byte == b'_')
     };
-    host.len() <= MAX_HOST_CHARS && host.split('.').all(label)
+    host.len() <= MAX_HOST_CHARS && host.split('.').all(is_label)
 }
 
 impl fmt::Display for Address {

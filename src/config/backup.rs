@@ -40,7 +40,8 @@ pub struct BackupSettings {
 
 impl PartialEq for BackupSettings {
     fn eq(&self, other: &Self) -> bool {
-        let numbers = |it: &Self| [it.ship_every_s, it.full_every_s, it.keep_days];
+        let numbers =
+            |settings: &Self| [settings.ship_every_s, settings.full_every_s, settings.keep_days];
         (&self.to, &self.recipient) == (&other.to, &other.recipient)
             && numbers(self) == numbers(other)
             && self.s3_options() == other.s3_options()
@@ -96,6 +97,7 @@ impl BackupSettings {
         let Some(to) = &self.to else {
             return Ok(None);
         };
+
         let recipient = self.recipient.as_deref().map(AgeRecipient::parse);
         Ok(Some(ArchiveSettings {
             location: Location::parse(to)?,

@@ -24,6 +24,7 @@ pub(super) fn given_under_both_names(text: &str) -> Option<(&'static str, &'stat
         .find(|(old, new)| values.contains_key(*old) && values.contains_key(*new))
 }
 
+/// The values of a file by key, with each renamed key under its current name.
 pub(super) fn current_values(text: &str) -> BTreeMap<String, Value> {
     let mut values = values(text);
     for (old, new) in RENAMED_KEYS {

@@ -25,18 +25,25 @@ pub(super) fn problems(config: &Config) -> Vec<ConfigProblem> {
         "cluster.name",
         format!("must have 1 to {MAX_NAME_CHARS} characters"),
     );
+
     nodes(config, &mut found);
     raft(config, &mut found);
     storage(config, &mut found);
     http(config, &mut found);
     sign_in(config, &mut found);
+
     found.0.extend(shared_problems(config));
     found.unless(
         config.backup.recipient.is_none() || config.backup.to.is_some(),
         "backup.recipient",
         "needs backup.to: it encrypts only the continuous backup",
     );
-    found.unless(are_log_directives(&config.log.level), "log.level", "must be a level (error, warn, info, debug, trace) or directives such as `info,mesto::http=debug`");
+
+    found.unless(
+are_log_directives(&config.log.level),
+"log.level",
+"must be a level (error, warn, info, debug, trace) or directives such as `info,mesto::http=debug`",
+);
     found.0
 }
 
@@ -55,16 +62,18 @@ pub(super) fn warnings(config: &Config) -> Vec<String> {
     let mistake = |ConfigProblem { key, message }: &ConfigProblem| {
         format!("mistake in the configuration at `{key}`: {message}")
     };
-    let mut said: Vec<String> = config.tolerated.iter().map(mistake).collect();
+    let mut warnings: Vec<String> = config.tolerated.iter().map(mistake).collect();
+
     if config.nodes.len().is_multiple_of(2) {
-        said.push(format!(
+        warnings.push(format!(
             "{} nodes survive no more failures than {} would; an odd number is better",
             config.nodes.len(),
             config.nodes.len() - 1
         ));
     }
+
     if !config.tls.is_on() && config.nodes.iter().any(|node| !node.http.is_loopback()) {
-        said.push(
+        warnings.push(
             "clients talk HTTP in the clear; set [tls], or put a proxy that ends TLS in front of the nodes"
                 .to_owned(),
         );
@@ -72,22 +81,34 @@ pub(super) fn warnings(config: &Config) -> Vec<String> {
     if config.pages.secure_cookies == SecureCookies::Never
         && config.nodes.iter().any(|node| !node.http.is_loopback())
     {
-        said.push("the cookies of the pages are not kept to TLS; set pages.secure_cookies once a proxy is in front".to_owned());
+        warnings.push(
+"the cookies of the pages are not kept to TLS; set pages.secure_cookies once a proxy is in front"
+.to_owned(),
+);
     }
+
     let loopback = config.nodes.iter().filter(|node| node.peer.is_loopback()).count();
     if loopback != 0 && loopback != config.nodes.len() {
-        said.push("some peers have loopback addresses and some have not: they cannot reach each other across machines".to_owned());
+        warnings.push(
+"some peers have loopback addresses and some have not: they cannot reach each other across machines"
+.to_owned(),
+);
     }
-    said
+    warnings
 }
 
 #[derive(Default)]
 struct Problems(Vec<ConfigProblem>);
 
 impl Problems {
+    fn add(&mut self, key: impl Into<String>, message: impl Into<String>) {
+        self.0.push(ConfigProblem { key: key.into(), message: message.into() });
+    }
+
+    /// Adds a problem unless the condition `holds`.
     fn unless(&mut self, holds: bool, key: impl Into<String>, message: impl Into<String>) {
         if !holds {
-            self.0.push(ConfigProblem { key: key.into(), message: message.into() });
+            self.add(key, message);
         }
     }
 
@@ -115,15 +136,16 @@ fn backup(config: &Config, found: &mut Problems) {
             "is empty; leave it out to turn continuous backup off",
         );
         if let Err(error) = Location::parse(to) {
-            found.unless(false, "backup.to", error.to_string());
+            found.add("backup.to", error.to_string());
         }
     }
+
     found.0.extend(backup.s3_problems());
     found.range("backup.ship_every_s", backup.ship_every_s, 1, 86_400);
     found.range("backup.full_every_s", backup.full_every_s, 1, 366 * 86_400);
     found.range("backup.keep_days", backup.keep_days, 1, 36_600);
     if let Some(Err(error)) = backup.recipient.as_deref().map(AgeRecipient::parse) {
-        found.unless(false, "backup.recipient", error.to_string());
+        found.add("backup.recipient", error.to_string());
     }
 }
 
@@ -132,6 +154,7 @@ fn nodes(config: &Config, found: &mut Problems) {
     let mut ids = BTreeSet::new();
     let mut directories = BTreeSet::new();
     let mut reached = BTreeSet::<&Address>::new();
+
     for (position, node) in config.nodes.iter().enumerate() {
         let key = |name: &str| format!("nodes[{position}].{name}");
         found.unless(node.id >= 1, key("id"), "must be 1 or more");
@@ -141,6 +164,7 @@ fn nodes(config: &Config, found: &mut Problems) {
             key("data"),
             "another node has the same directory; each needs one of its own",
         );
+
         for (name, address) in [("http", &node.http), ("peer", &node.peer)] {
             found.unless(reached.insert(address), key(name), format!("{address} is used twice"));
             found.unless(
@@ -149,6 +173,7 @@ fn nodes(config: &Config, found: &mut Problems) {
                 format!("{address} cannot be connected to; name the host here and listen with `{name}_listen`"),
             );
         }
+
         found.unless(
             listens_apart(node),
             key("peer_listen"),
@@ -157,7 +182,7 @@ fn nodes(config: &Config, found: &mut Problems) {
     }
 }
 
-/// The filter itself would take a misspelt level for the name of a module, and log nothing.
+/// Whether each directive ends in a level. The filter itself would take a misspelt level for the name of a module, and log nothing.
 fn are_log_directives(text: &str) -> bool {
     text.split(',').all(|directive| {
         let level = directive.rsplit_once('=').map_or(directive, |(_module, level)| level);
@@ -166,6 +191,8 @@ fn are_log_directives(text: &str) -> bool {
     })
 }
 
+/// Whether the two servers listen at different addresses. Equal `http` and `peer` pass, because
+/// they are reported as used twice.
 fn listens_apart(node: &NodeSettings) -> bool {
     node.http_listen() != node.peer_listen() || node.http == node.peer
 }
@@ -175,6 +202,7 @@ fn raft(config: &Config, found: &mut Problems) {
     // A clock is read over the network, which takes up to half a second.
     found.range("raft.max_clock_skew_ms", raft.max_clock_skew_ms, 250, 86_400_000);
     found.range("raft.heartbeat_ms", raft.heartbeat_ms, 10, 10_000);
+
     let least = raft.heartbeat_ms.saturating_mul(MIN_MISSED_HEARTBEATS);
     found.unless(
         raft.election_min_ms > least,
@@ -202,6 +230,7 @@ fn raft(config: &Config, found: &mut Problems) {
         "raft.quorum_loss_probe_ms",
         format!("must be at least twice election_max_ms, but is {}", raft.quorum_loss_probe_ms),
     );
+
     found.range("raft.append_timeout_ms", raft.append_timeout_ms, 100, 60_000);
     found.range(
         "raft.install_snapshot_timeout_ms",
@@ -209,6 +238,7 @@ fn raft(config: &Config, found: &mut Problems) {
         1_000,
         DAY_MS,
     );
+
     found.range("raft.max_append_entries", raft.max_append_entries, 1, 100_000);
     // The maximum is half of the frame size between nodes, because one more entry may be included.
     found.range("raft.max_append_kb", raft.max_append_kb, 64, 4_096);
@@ -232,11 +262,13 @@ fn http(config: &Config, found: &mut Problems) {
     found.range("http.write_ms", http.write_ms, 100, http.request_ms);
     found.range("http.read_ms", http.read_ms, 100, http.request_ms);
     found.range("http.min_index_wait_ms", http.min_index_wait_ms, 0, http.request_ms);
+
     found.range("http.max_body_kb", http.max_body_kb, 4, 1_024);
     found.range("http.max_page_body_kb", http.max_page_body_kb, http.max_body_kb, 65_536);
     found.count("http.max_inflight_requests", http.max_inflight_requests, 8, 1_000_000);
     found.count("http.max_connections", http.max_connections, 8, 1_000_000);
     found.count("http.max_event_streams", http.max_event_streams, 0, 1_000_000);
+
     found.range("http.event_keep_alive_ms", http.event_keep_alive_ms, 1_000, 600_000);
     found.range("http.shutdown_grace_ms", http.shutdown_grace_ms, 0, 600_000);
     found.count("http.trusted_proxies", http.trusted_proxies.len(), 0, 64);
@@ -257,9 +289,11 @@ fn sign_in(config: &Config, found: &mut Problems) {
         1_000_000,
     );
     found.range("sign_in.failure_window_s", limits.failure_window_s, 1, 24 * 3_600);
+
     found.count("sign_in.hash_workers", limits.hash_workers, 0, 256);
     found.count("sign_in.hash_queue", limits.hash_queue, 0, 100_000);
     found.range("sign_in.hash_wait_ms", limits.hash_wait_ms, 100, config.http.request_ms);
+
     found.range("sign_in.access_token_ttl_s", limits.access_token_ttl_s, 60, 24 * 3_600);
     found.range(
         "sign_in.refresh_token_ttl_s",
@@ -267,6 +301,7 @@ fn sign_in(config: &Config, found: &mut Problems) {
         limits.access_token_ttl_s,
         MAX_SESSION_TTL_MS / 1_000,
     );
+
     found.range(
         "sign_in.max_emails_per_account",
         limits.max_emails_per_account.into(),
@@ -286,6 +321,7 @@ fn mail(config: &Config, found: &mut Problems) {
     let is_header = |text: &str| {
         !text.is_empty() && text.len() <= 320 && text.bytes().all(|b| (b' '..=b'~').contains(&b))
     };
+
     let from = &config.mail.from;
     let is_sender = |sender: Sender| is_header(sender.email.as_ref());
     found.unless(
@@ -293,6 +329,7 @@ fn mail(config: &Config, found: &mut Problems) {
         "mail.from",
         "must be an address such as `Mesto <mesto@example.com>`, in ASCII before the @",
     );
+
     let url = config.mail.public_url.as_deref();
     let is_url = |url: &str| {
         is_header(url)
@@ -300,6 +337,7 @@ fn mail(config: &Config, found: &mut Problems) {
             && (url.starts_with("https://") || url.starts_with("http://"))
     };
     found.unless(url.is_none_or(is_url), "mail.public_url", "must start with https:// or http://");
+
     let host = &config.mail.smtp_host;
     found.unless(
         is_header(host) && !host.contains(' '),
@@ -312,6 +350,7 @@ fn mail(config: &Config, found: &mut Problems) {
         "mail.smtp_helo_name",
         "must be a host name in ASCII, such as mesto.example.com",
     );
+
     found.range("mail.smtp_port", config.mail.smtp_port.into(), 1, 65_535);
     let signs_in = config.mail.smtp_user.is_some();
     found.unless(
@@ -325,6 +364,7 @@ fn mail(config: &Config, found: &mut Problems) {
         "mail.smtp_oauth_token_url",
         "must be an https URL without a user or password",
     );
+
     found.range("mail.alert_after_s", config.mail.alert_after_s, 0, 86_400);
     found.range("mail.max_emails_per_second", config.mail.max_emails_per_second.into(), 1, 10_000);
 }

@@ -32,8 +32,10 @@ pub fn read_data_keys(path: &Path) -> anyhow::Result<Vec<Secret>> {
         }
         metadata => metadata.with_context(unreadable)?,
     };
+
     let text = super::read_text(path).with_context(unreadable)?;
     refuse_exposed(path, &metadata)?;
+
     let lines = text.lines().map(str::trim).zip(1..);
     let keys = lines.filter(|(line, _)| !line.is_empty());
     keys.map(|(line, number)| Ok(Secret::new(line, &format!("line {number} of {name}"))?)).collect()
@@ -51,11 +53,13 @@ pub fn add_data_keys(path: &Path, new: &[String]) -> anyhow::Result<()> {
     if keys.len() == before {
         return Ok(());
     }
+
     ensure!(
         keys.len() <= MAX_DATA_KEYS,
         "{} is full with {MAX_DATA_KEYS} keys; on every member, remove the first lines that no backup needs",
         path.display()
     );
+
     let folder = folder_of(path);
     fs::create_dir_all(folder).with_context(|| format!("cannot create {}", folder.display()))?;
     let text: String = keys.iter().flat_map(|key| [key.expose(), "\n"]).collect();

@@ -41,6 +41,7 @@ pub fn shared_settings(text: &str) -> anyhow::Result<String> {
     if let Some(mail) = table.get_mut("mail").and_then(toml::Value::as_table_mut) {
         mail.remove("spool");
     }
+
     // The newcomer may run a version that refuses these keys, and its file lists only itself.
     if let Some(cluster) = table.get_mut("cluster").and_then(toml::Value::as_table_mut) {
         cluster.remove("self_repair");
@@ -68,7 +69,11 @@ pub fn with_node_id(text: &str, id: u64) -> Option<String> {
     let [node] = &mut wanted.get_mut("nodes")?.as_array_mut()?[..] else {
         return None;
     };
+
     let old = std::mem::replace(node.get_mut("id")?, i64::try_from(id).ok()?.into());
+
+    // The edit is textual, to keep the comments. Parsing it again shows whether it hit the right
+    // line.
     let changed = text.replacen(&format!("\nid = {old}"), &format!("\nid = {id}"), 1);
     (changed.parse::<Table>().ok()? == wanted).then_some(changed)
 }
@@ -81,6 +86,7 @@ pub fn generate(node: &NodeSettings, has_metrics_token: bool, settings: &str) ->
         address.as_ref().map_or_else(String::new, |address| format!("{key} = \"{address}\"\n"))
     });
     let metrics = if has_metrics_token { "metrics_token_file = \"metrics.token\"\n" } else { "" };
+
     let text = format!(
         "# The configuration of one Mesto node. The cluster itself records its other members.\n\
          # Keys that are left out have their defaults. Relative paths start from the folder of this file.\n\n\

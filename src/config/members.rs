@@ -56,8 +56,10 @@ pub fn read_own_member_list(data: &Path) -> Option<MemberList> {
 /// Writes the members into a node's data directory.
 pub fn write_members(data: &Path, list: &MemberList) -> anyhow::Result<()> {
     write_private_file(&data.join(LIST_FILE), &serde_json::to_string(list)?)?;
-    let members: BTreeMap<_, _> = list.members.iter().map(|(id, it)| (id, &it.http)).collect();
+
     // A cluster of one needs no addresses.
+    let members: BTreeMap<_, _> =
+        list.members.iter().map(|(id, member)| (id, &member.http)).collect();
     let path = data.join(FILE);
     if members.len() <= 1 && !path.exists() {
         return Ok(());
@@ -87,8 +89,8 @@ impl Config {
     /// The entry of the node that has this id, or had it before a rejoin.
     pub fn node_or_replacement(&self, id: u64) -> Option<&NodeSettings> {
         let has_id = |node: &&NodeSettings| {
-            Replacement::read(&self.data_dir(node)).is_some_and(|it| {
-                let ids = [&it.former_ids[..], &[it.id]].concat();
+            Replacement::read(&self.data_dir(node)).is_some_and(|replacement| {
+                let ids = [&replacement.former_ids[..], &[replacement.id]].concat();
                 ids.contains(&id) && ids.contains(&node.id)
             })
         };
@@ -98,9 +100,11 @@ impl Config {
     /// Gives the entry `id` the id that its node has had since a rejoin, and returns the node's id.
     pub fn use_replacement(&mut self, id: u64) -> u64 {
         let replacement = self.node(id).and_then(|node| Replacement::read(&self.data_dir(node)));
-        let Some(new) = replacement.filter(|it| it.former_ids.contains(&id) && it.id != id) else {
+        let Some(new) = replacement.filter(|new| new.former_ids.contains(&id) && new.id != id)
+        else {
             return id;
         };
+
         self.nodes.retain(|node| node.id != new.id);
         for node in self.nodes.iter_mut().filter(|node| node.id == id) {
             node.id = new.id;

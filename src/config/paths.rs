@@ -25,6 +25,7 @@ pub(super) fn resolve_all(config: &mut Config, directory: &Path) -> Vec<ConfigPr
         ("backup.to", archive.filter(|to| !Location::is_url(to) && !to.as_os_str().is_empty())),
     ];
     let others = others.into_iter().filter_map(|(key, path)| Some((key.to_owned(), path?)));
+
     let mut problems = Vec::new();
     for (key, path) in nodes.chain(others) {
         let literal = directory.join(&*path);
@@ -34,6 +35,7 @@ pub(super) fn resolve_all(config: &mut Config, directory: &Path) -> Vec<ConfigPr
             (None, Some(first)) => directory.join(first).exists(),
             _ => literal.exists(),
         };
+
         if !is_shell_syntax(path) {
             *path = literal;
         } else if was_used {
@@ -57,9 +59,12 @@ pub(super) fn resolve_all(config: &mut Config, directory: &Path) -> Vec<ConfigPr
     problems
 }
 
-/// A path from the environment or from `--dir=~/…`, where service managers and shells leave `~` unexpanded.
+/// Expands `~` in a path from the environment or from `--dir=~/…`, where service managers and shells leave it. A path that exists as it is written stays.
 pub fn expand_home(path: PathBuf) -> PathBuf {
-    in_home(&path).filter(|_| !path.exists()).unwrap_or(path)
+    match in_home(&path) {
+        Some(expanded) if !path.exists() => expanded,
+        _ => path,
+    }
 }
 
 fn is_shell_syntax(path: &Path) -> bool {

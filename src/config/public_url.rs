@@ -13,18 +13,21 @@ pub(super) fn check(config: &mut Config) {
     let Some(text) = &mut config.mail.public_url else {
         return;
     };
+
     let mut note = |cause: &str| {
         config.tolerated.push(ConfigProblem {
             key: "mail.public_url".to_owned(),
             message: format!("{cause}; write it like https://desks.example.com"),
         });
     };
+
     let Ok(url) = Url::parse(text) else {
         return note("it has no valid host or port, so links in emails will not work");
     };
     if url.path() != "/" {
         note("it has a path, but the pages work only at the root of a host of their own");
     }
+
     let has_credentials = !url.username().is_empty() || url.password().is_some();
     for (is_there, part) in [
         (has_credentials, "a user name or password"),

@@ -34,6 +34,8 @@ impl Config {
         self.shared_secret(OPERATOR_TOKEN_VARIABLE, &self.security.operator_token_file)
     }
 
+    /// Loads a secret that all members share. A missing file is reported as lost if other members
+    /// have the value.
     fn shared_secret(
         &self,
         variable: &'static str,
@@ -53,6 +55,7 @@ impl Config {
             // `mesto init` gives the id 1, so a node with another id has joined.
             return own.id != 1 || self.known_nodes().len() > 1;
         }
+
         let here = self.nodes.iter().map(|node| self.data_dir(node));
         let here: BTreeSet<_> = here.filter(|data| data.exists()).collect();
         (1..self.nodes.len()).contains(&here.len())
@@ -90,8 +93,9 @@ impl RotatingSecret {
             Some(secret) => (secret, Vec::new()),
             None => (Secret::load(variable, path)?, Secret::read_list(variable, &list_path(path))?),
         };
+
         // A rotation always lists the value in use. This one was replaced by hand, perhaps because the listed ones have leaked.
-        if accepted.iter().all(|it| it.expose() != in_use.expose()) {
+        if accepted.iter().all(|value| value.expose() != in_use.expose()) {
             accepted.clear();
         }
         Ok(Self { variable, path: path.to_owned(), in_use, accepted })
@@ -116,6 +120,8 @@ impl RotatingSecret {
             "{} holds the values of too many interrupted rotations: remove those that no node uses",
             list_path(&self.path).display()
         );
+
+        // The only sure test is to write the file, so it gets the value that it has.
         let stored = Secret::load(variable, &self.path).unwrap_or_else(|_| self.in_use.clone());
         write_lines(&self.path, [stored.expose()])
     }
@@ -124,10 +130,11 @@ impl RotatingSecret {
     pub fn accept(&mut self, new: &Secret) -> anyhow::Result<()> {
         let mut accepted = self.accepted.clone();
         for value in [&self.in_use, new] {
-            if !accepted.iter().any(|it| it.expose() == value.expose()) {
+            if !accepted.iter().any(|known| known.expose() == value.expose()) {
                 accepted.push(value.clone());
             }
         }
+
         write_lines(&list_path(&self.path), accepted.iter().map(Secret::expose))?;
         self.accepted = accepted;
         Ok(())

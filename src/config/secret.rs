@@ -27,7 +27,7 @@ const MOUNTED_MODE: u32 = 0o440;
 /// The mode that Kubernetes gives a private file on a volume, for the pod's `fsGroup`.
 const VOLUME_MODE: u32 = 0o660;
 
-/// Characters that must not be seen. Prints as `[redacted]`.
+/// A password, token or key. Prints as `[redacted]`.
 #[derive(Clone)]
 pub struct Secret(String);
 
@@ -99,7 +99,7 @@ impl Secret {
         Self(random_text())
     }
 
-    /// The characters, for the one who must send or compare them.
+    /// Returns the text, for code that must send, store or compare it.
     pub fn expose(&self) -> &str {
         &self.0
     }
@@ -147,6 +147,7 @@ impl Secret {
     }
 }
 
+/// Fails if the file's mode lets others use it, except for the two modes of mounted secrets.
 pub(super) fn refuse_exposed(path: &Path, metadata: &fs::Metadata) -> Result<(), SecretError> {
     let mode = metadata.permissions().mode() & 0o777;
     if mode & 0o077 == 0 || mode == MOUNTED_MODE || mode == VOLUME_MODE {
@@ -164,6 +165,7 @@ pub fn create_secret_file(path: &Path) -> Result<bool, SecretError> {
     if let Some(parent) = path.parent() {
         fs::create_dir_all(parent).map_err(failed)?;
     }
+
     let mut options = OpenOptions::new();
     options.write(true).create_new(true).mode(0o600);
     let mut file = match options.open(path) {
@@ -171,6 +173,7 @@ pub fn create_secret_file(path: &Path) -> Result<bool, SecretError> {
         Err(error) if error.kind() == io::ErrorKind::AlreadyExists => return Ok(false),
         Err(error) => return Err(failed(error)),
     };
+
     let mut text = random_text();
     text.push('\n');
     let written = file.write_all(text.as_bytes()).and_then(|()| file.sync_all());
@@ -191,6 +194,7 @@ pub fn write_private_file(path: &Path, text: &str) -> anyhow::Result<()> {
         let folder = File::open(folder_of(&target))?;
         // A file system without locks still serves a single writer.
         let _ = folder.lock();
+
         // A file left by a crash may have a different mode or owner.
         let _ = fs::remove_file(&partial);
         let mut options = OpenOptions::new();
@@ -200,6 +204,7 @@ pub fn write_private_file(path: &Path, text: &str) -> anyhow::Result<()> {
             // If root replaces the file, its owner must still be able to read it. Nobody else may give a file away.
             let _ = fchown(&file, Some(old.uid()), Some(old.gid()));
         }
+
         file.write_all(text.as_bytes())?;
         file.sync_all()?;
         fs::rename(&partial, &target)?;
@@ -209,7 +214,7 @@ pub fn write_private_file(path: &Path, text: &str) -> anyhow::Result<()> {
 }
 
 pub(super) fn folder_of(path: &Path) -> &Path {
-    let parent = path.parent().filter(|it| !it.as_os_str().is_empty());
+    let parent = path.parent().filter(|parent| !parent.as_os_str().is_empty());
     parent.unwrap_or(Path::new("."))
 }
 

@@ -44,11 +44,15 @@ struct Tables {
 }
 
 impl Tables {
+    /// The tables of `config`. A directory in `backup.to` is made absolute.
     fn of(config: &Config) -> Self {
         let mut backup = config.backup.clone();
         backup.to = backup.to.map(|to| {
-            let absolute = path::absolute(&to).ok().filter(|_| !Location::is_url(&to));
-            absolute.unwrap_or(to).to_string_lossy().into_owned().into()
+            let to = match path::absolute(&to) {
+                Ok(absolute) if !Location::is_url(&to) => absolute,
+                _ => to,
+            };
+            to.to_string_lossy().into_owned().into()
         });
         Self { mail: config.mail.clone(), backup, webhooks: config.webhooks.clone() }
     }
@@ -100,18 +104,18 @@ impl Config {
     /// Returns this configuration with other `[mail]`, `[backup]` and `[webhooks]` values, and the problems with those values.
     /// A key that this build does not know is ignored, because a later build may have stored it.
     pub fn with_values(&self, values: &Values) -> (Self, Vec<ConfigProblem>) {
+        // Each value is parsed by itself, so that one bad value does not spoil the others.
         let known = default_values();
         let mut problems = Vec::new();
-        let usable = values.iter().filter(|&(key, value)| {
-            let error = Tables::parse([(key, value)]).err();
-            let problem = error
-                .filter(|_| known.contains_key(key))
-                .map(|message| ConfigProblem { key: key.clone(), message });
-            let is_usable = known.contains_key(key) && problem.is_none();
-            problems.extend(problem);
-            is_usable
-        });
+        let mut usable = Vec::new();
+        for (key, value) in values.iter().filter(|(key, _)| known.contains_key(*key)) {
+            match Tables::parse([(key, value)]) {
+                Ok(_) => usable.push((key, value)),
+                Err(message) => problems.push(ConfigProblem { key: key.clone(), message }),
+            }
+        }
         let tables = Tables::parse(usable).expect("each value was parsed by itself");
+
         let mut config = Self {
             mail: tables.mail,
             backup: tables.backup,
@@ -121,6 +125,7 @@ impl Config {
         };
         config.mail.spool.clone_from(&self.mail.spool);
         config.mail.convert_domains();
+
         problems.extend(check::shared_problems(&config));
         (config, problems)
     }
@@ -132,6 +137,8 @@ impl Config {
             Value::String(text) => convert(key, text.trim(), &default)?,
             value => value.clone(),
         };
+
+        // A mistake that a file may have, with a warning, is refused here.
         let (mut config, mut problems) = self.with_values(&[(key.to_owned(), value)].into());
         if problems.is_empty() {
             public_url::check(&mut config);
@@ -140,6 +147,7 @@ impl Config {
         if let Some(problem) = problems.into_iter().next() {
             return Err(problem.message);
         }
+
         if let Some(to) = config.backup.to.as_deref().filter(|to| !Location::is_url(to)) {
             self.check_stored_directory(to)?;
         }
@@ -148,12 +156,13 @@ impl Config {
 
     /// A stored path means the same on every machine, whatever folder a node starts in.
     fn check_stored_directory(&self, to: &Path) -> Result<(), String> {
-        if !to.is_absolute() || to.components().any(|it| it == path::Component::ParentDir) {
+        if !to.is_absolute() || to.components().any(|part| part == path::Component::ParentDir) {
             return Err(
                 "must be s3://BUCKET/PREFIX, or the full path of a directory that all voters share"
                     .to_owned(),
             );
         }
+
         let mut data = self.nodes.iter().map(|node| path::absolute(self.data_dir(node)));
         if data.any(|data| data.is_ok_and(|data| to.starts_with(data))) {
             return Err("must not be inside a node's data directory".to_owned());
@@ -167,11 +176,13 @@ fn convert(key: &str, text: &str, default: &Value) -> Result<Value, String> {
     if text.contains(char::is_control) {
         return Err("must be on one line".to_owned());
     }
+
     let unquoted = |text: &str| match text.parse() {
         Ok(toml::Value::String(inner)) if !inner.contains(char::is_control) => inner,
         _ => text.to_owned(),
     };
     let text = unquoted(text);
+
     match default {
         Value::Bool(_) => match &*text.to_ascii_lowercase() {
             "true" | "on" | "yes" => Ok(true.into()),

@@ -59,7 +59,7 @@ impl TlsSettings {
         fields.map(|fields| fields.names).unwrap_or_default()
     }
 
-    /// Brings the domains into lower case, and returns every unsound value.
+    /// Converts the domains to lower case, and returns every unsound value.
     pub(super) fn check(&mut self) -> Vec<ConfigProblem> {
         let mut problems = Vec::new();
         let mut note = |key: &str, message: &str| {
@@ -67,6 +67,7 @@ impl TlsSettings {
             let message = message.to_owned();
             problems.push(ConfigProblem { key, message });
         };
+
         match (&self.cert_file, &self.key_file) {
             (Some(_), None) => note("key_file", "is needed with tls.cert_file"),
             (None, Some(_)) => note("cert_file", "is needed with tls.key_file"),
@@ -76,6 +77,7 @@ impl TlsSettings {
             ),
             _ => {}
         }
+
         let has_acme_keys = self.acme_email.is_some()
             || self.acme_directory.is_some()
             || self.acme_ca_file.is_some();
@@ -85,6 +87,7 @@ impl TlsSettings {
         if self.acme_domains.len() > MAX_DOMAINS {
             note("acme_domains", &format!("has over {MAX_DOMAINS} names"));
         }
+
         let mut seen = BTreeSet::new();
         for (position, domain) in self.acme_domains.iter_mut().enumerate() {
             domain.make_ascii_lowercase();
@@ -100,6 +103,7 @@ impl TlsSettings {
                 note(&key, &format!("{domain} is listed twice"));
             }
         }
+
         let is_email = |text: &str| text.is_ascii() && text.parse::<Email>().is_ok();
         if !self.acme_email.as_deref().is_none_or(is_email) {
             note("acme_email", "must be one email address in ASCII");
@@ -135,6 +139,7 @@ impl Config {
         if !self.tls.is_on() {
             return format!("http://{node}");
         }
+
         let names = self.tls.names();
         let name = names.iter().find(|name| !name.starts_with('*'));
         match (name, node.port()) {
