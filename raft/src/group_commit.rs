@@ -1,11 +1,17 @@
-//! Group commit: commands that arrive while others are on their way travel together.
+//! Group commit: commands that arrive while others are in flight are sent together, as one batch.
 //!
-//! A batcher takes the commands in its queue, up to a bound in count and bytes, and sends them as one batch: on the
-//! leader into the log, on any other node to the leader. Commands accumulate while the
-//! [window](crate::window) is full.
+//! A sync of the log or a message to a peer costs about as much for many commands as for one. So no proposer sends its own
+//! command:
 //!
-//! A command that nobody waits for any more is dropped before it is sent, and its proposer may then conclude that it
-//! was not applied; see [`Ticket::withdraw`].
+//! 1. It puts the command into a [`Queue`], and waits on the [`Ticket`] that it gets.
+//! 2. Whenever the [window](crate::window) has room, the [`batcher`] takes the waiting commands and sends them as one batch.
+//!    There is no timer: a lone command goes at once, and batches grow only while the window is full.
+//! 3. The code that sent the batch reports each command's outcome through [`Submission::answer`].
+//!
+//! A node has two batchers. One writes into the log while the node leads, and the other forwards to the leader.
+//!
+//! A proposer whose deadline has passed must know whether its command can still take effect. It calls [`Ticket::withdraw`],
+//! which races with the batcher for one flag. If the proposer wins, the command is never sent. Otherwise its outcome is unknown.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -16,17 +22,18 @@ use tokio::sync::{mpsc, oneshot};
 use crate::peer::messages::{ForwardOutcome, TracedCommand};
 use crate::window::{self, Load};
 
+/// The most commands in one batch.
 pub(crate) const MAX_BATCH_COMMANDS: usize = 512;
-/// The most bytes in one batch, unless a single command is longer.
+/// A batch ends with the command that brings it to this many bytes.
 pub(crate) const MAX_BATCH_BYTES: usize = 1 << 20;
 
-/// How many batches are on their way into the log at once, on loopback and a fast disk. Overlapping would only split the commands
+/// How many batches may be in flight into the log, on loopback and a fast disk. Overlapping would only split the commands
 /// over more messages and syncs there: with three, the bookings of four clients take a quarter more syncs.
 const LOG_SLOTS: usize = 1;
-/// The same on a disk whose sync takes at least [`SLOW_SYNC`]. Overlapping hides its time.
+/// How many may be in flight if a sync takes at least [`SLOW_SYNC`]. Overlapping then hides the time of the sync.
 const SLOW_LOG_SLOTS: usize = 3;
 const SLOW_SYNC: Duration = Duration::from_millis(1);
-/// The same for forwarding to the leader, which batches the commands again.
+/// How many batches may be in flight to the leader, on loopback. The leader batches their commands again.
 pub(crate) const FORWARD_SLOTS: usize = 3;
 
 /// The slots of the window into the log, on loopback.
@@ -34,6 +41,7 @@ pub(crate) fn log_slots(sync_time: Duration) -> usize {
     if sync_time < SLOW_SYNC { LOG_SLOTS } else { SLOW_LOG_SLOTS }
 }
 
+/// A queued command, as the batcher sees it.
 pub(crate) struct Submission {
     pub(crate) command: TracedCommand,
     /// Set by whichever comes first: the batcher that sends the command, or the proposer that withdraws it.
@@ -42,6 +50,7 @@ pub(crate) struct Submission {
 }
 
 impl Submission {
+    /// Claims the command for sending. Returns `false` if its proposer has withdrawn it.
     fn claim(&self) -> bool {
         !self.claimed.swap(true, Ordering::AcqRel)
     }
@@ -65,25 +74,29 @@ impl Ticket {
     }
 }
 
-/// The entrance to a batcher. Clones share it.
+/// The sending end of a batcher's queue. Clones share it.
 #[derive(Clone)]
 pub(crate) struct Queue {
     sender: mpsc::Sender<Submission>,
 }
 
 impl Queue {
-    /// Puts a command in; `None` where the queue is full or closed.
+    /// Queues a command without waiting. Returns `None` if the queue is full or closed.
     pub(crate) fn put(&self, command: TracedCommand) -> Option<Ticket> {
-        let (answer, receiver) = oneshot::channel();
+        let (answer_sender, answer_receiver) = oneshot::channel();
         let claimed = Arc::new(AtomicBool::new(false));
-        let submission = Submission { command, claimed: Arc::clone(&claimed), answer };
+
+        let submission =
+            Submission { command, claimed: Arc::clone(&claimed), answer: answer_sender };
         self.sender.try_send(submission).ok()?;
-        Some(Ticket { claimed, answer: receiver })
+
+        Some(Ticket { claimed, answer: answer_receiver })
     }
 }
 
 /// Makes a queue of at most `capacity` commands, and the task that passes its batches to `send` until every [`Queue`] is gone.
-/// `slots` tells the present size of the window.
+///
+/// `slots` returns the current size of the window. A batch occupies one slot until the future from `send` has ended.
 pub(crate) fn batcher<Sent: Future<Output = ()>>(
     capacity: usize,
     slots: impl Fn() -> usize,
@@ -91,35 +104,43 @@ pub(crate) fn batcher<Sent: Future<Output = ()>>(
 ) -> (Queue, impl Future<Output = ()>) {
     let (sender, receiver) = mpsc::channel(capacity);
 
-    let start = move |first, waiting: &mut mpsc::Receiver<Submission>| {
-        let batch = gather(first, waiting);
+    let start_batch = move |first, waiting: &mut mpsc::Receiver<Submission>| {
+        let batch = gather_batch(first, waiting);
         if batch.is_empty() {
+            // Every command was withdrawn.
             return None;
         }
 
-        let sizes = batch.iter().map(|queued| queued.command.bytes.len());
-        let load = Load { slots: 1, bytes: sizes.sum() };
-        Some((load, send(batch)))
+        let bytes = batch.iter().map(|submission| submission.command.bytes.len()).sum();
+        Some((Load { slots: 1, bytes }, send(batch)))
     };
 
-    let run = window::send_in_batches(receiver, slots, start);
-    (Queue { sender }, run)
+    let task = window::send_in_batches(receiver, slots, start_batch);
+    (Queue { sender }, task)
 }
 
-fn gather(first: Submission, receiver: &mut mpsc::Receiver<Submission>) -> Vec<Submission> {
-    let mut bytes = 0;
+/// Claims `first` and the commands that already wait behind it, until the batch is full. Withdrawn commands are dropped.
+fn gather_batch(first: Submission, waiting: &mut mpsc::Receiver<Submission>) -> Vec<Submission> {
     let mut batch = Vec::new();
-    let mut next = Some(first);
-    while let Some(submission) = next.take() {
-        bytes += submission.command.bytes.len();
+    let mut dequeued_bytes = 0;
+    let mut submission = first;
+
+    loop {
+        dequeued_bytes += submission.command.bytes.len();
         if submission.claim() {
             batch.push(submission);
         }
-        if batch.len() < MAX_BATCH_COMMANDS && bytes < MAX_BATCH_BYTES {
-            next = receiver.try_recv().ok();
+
+        if batch.len() >= MAX_BATCH_COMMANDS || dequeued_bytes >= MAX_BATCH_BYTES {
+            return batch;
+        }
+
+        // A batch never waits for more commands, because that would delay those that it has.
+        match waiting.try_recv() {
+            Ok(next) => submission = next,
+            Err(_) => return batch,
         }
     }
-    batch
 }
 
 #[cfg(test)]

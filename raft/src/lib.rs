@@ -1,9 +1,13 @@
 //! Raft replication for Mesto, built on openraft.
 //!
 //! A [`Node`] replicates commands, which are bytes to it, through Raft, and applies them to an [`App`], a deterministic
-//! function over a store of keys and values. It guarantees that every acknowledged command is on a quorum's disk,
-//! synced; one log order decides everything; any node answers linearizable reads; a command is forwarded over one hop
-//! at most; a new leader is found within a second of losing the old one.
+//! function over a store of keys and values. It guarantees that:
+//!
+//! - every acknowledged command is synced to the disks of a quorum;
+//! - all nodes apply the commands in one order;
+//! - any node answers linearizable reads;
+//! - a command is forwarded over one hop at most;
+//! - a new leader is found within a second of losing the old one.
 //!
 //! ```text
 //! propose ─► group_commit ─────► openraft ─► log_store ─► mesto_storage::Log ─► fsync
@@ -12,7 +16,7 @@
 //!     peer::client ─► wire (MAC) ─► transport ─► receiver on the other node
 //!                                    │ committed
 //!                                    ▼
-//!                              state_machine ─► App::apply ─► mesto_storage::State, one write a group
+//!                              state_machine ─► App::apply ─► mesto_storage::State, one commit a batch
 //! ```
 //!
 //! Clock, randomness, transport, store and application are injected ([`NodeParts`]), so whole nodes run in one process

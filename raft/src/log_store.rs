@@ -1,9 +1,15 @@
 //! openraft's log storage, on `mesto_storage`'s log: entries become records, and the vote becomes durable metadata.
 //!
-//! The vote is durable before its write returns, and an append is durable before its callback is called. Appended
-//! entries are readable at once. Entries are purged only up to the index of the state on disk, because later changes
-//! exist only in the log. This module adds no state of its own; everything is in [`Log`], so all clones see the same
-//! data.
+//! Raft is safe only if a node remembers, across a crash, what it has told its peers. This module keeps three promises:
+//!
+//! - A vote is on the disk before `save_vote` returns, so a node cannot vote twice in one term.
+//! - Entries are on the disk before the callback of `append` is called, and only then count towards a majority. They can be
+//!   read as soon as `append` returns, so a leader replicates them while its own disk is still syncing.
+//! - Entries are purged only as far as the state on the disk has applied them, because later changes exist only in the log.
+//!
+//! The entries and the vote live in [`Log`], so all clones of a [`LogStore`] see the same data.
+
+mod metadata;
 
 use std::fmt::Debug;
 use std::io;
@@ -16,12 +22,10 @@ use openraft::entry::RaftEntry;
 use openraft::storage::{IOFlushed, LogState, RaftLogStorage};
 use openraft::{OptionalSend, RaftLogReader};
 use parking_lot::Mutex;
-use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
-use thiserror::Error;
-use tokio::sync::oneshot;
 
-use crate::codec::{self, CodecError};
+pub(crate) use self::metadata::{MetaError, completed, get_meta, put_meta};
+use crate::codec;
 use crate::health::disk_speed::DiskTimer;
 use crate::types::{Entry, LogId, NodeId, StoredLogId, Types, Vote, decode_entry, encode_entry};
 
@@ -40,104 +44,75 @@ pub(crate) struct LogStore {
     /// The most that one AppendEntries message carries, in bytes of encoded entries.
     max_append_bytes: usize,
     id: NodeId,
-    /// Whether the vote is this node's own, and won.
-    leads: Arc<AtomicBool>,
+    /// Whether this node has won the election of the last saved vote. It only decides which thread writes an append.
+    is_leader: Arc<AtomicBool>,
+    /// Measures the appends, so that the voters can compare their disks.
     pub(crate) disk_timer: Arc<Mutex<DiskTimer>>,
 }
 
-#[derive(Debug, Error)]
-pub(crate) enum MetaError {
-    #[error(transparent)]
-    Storage(#[from] StorageError),
-    #[error("stored metadata: {0}")]
-    Codec(#[from] CodecError),
-    #[error("the store's writer has stopped")]
-    Stopped,
-}
-
-impl From<MetaError> for io::Error {
-    fn from(error: MetaError) -> Self {
-        io::Error::other(error)
-    }
-}
-
-/// Reads metadata that [`put_meta`] wrote.
-pub(crate) fn get_meta<T: DeserializeOwned>(
-    log: &Log,
-    key: &'static str,
-) -> Result<Option<T>, MetaError> {
-    log.get_meta(key)?.map(|bytes| codec::decode(&bytes).map_err(MetaError::from)).transpose()
-}
-
-/// Writes metadata; it is on the disk when this returns.
-pub(crate) async fn put_meta<T: Serialize>(
-    log: &Log,
-    key: &'static str,
-    value: &T,
-) -> Result<(), MetaError> {
-    let bytes = codec::encode(value);
-    completed(|done| log.put_meta(key, bytes, true, done)).await
-}
-
-/// Waits for an operation of the store that reports through a callback.
-pub(crate) async fn completed(start: impl FnOnce(mesto_storage::Done)) -> Result<(), MetaError> {
-    let (sender, receiver) = oneshot::channel();
-    start(Box::new(move |result| {
-        // Nobody waits any more when the receiver is gone.
-        let _ = sender.send(result);
-    }));
-    receiver.await.map_err(|_| MetaError::Stopped)?.map_err(MetaError::from)
-}
-
+/// The stored form of a vote. It is this package's own, so that it does not change with openraft.
 #[derive(Serialize, Deserialize)]
 struct StoredVote {
     term: u64,
     voted_for: NodeId,
+    /// Whether a quorum has granted the vote, so that `voted_for` leads in `term`.
     committed: bool,
 }
 
 /// The vote that was saved last.
 pub(crate) fn get_vote(log: &Log) -> Result<Option<Vote>, io::Error> {
-    let stored: Option<StoredVote> = get_meta(log, VOTE_META)?;
-    Ok(stored.map(|vote| {
-        if vote.committed {
-            Vote::new_committed(vote.term, vote.voted_for)
-        } else {
-            Vote::new(vote.term, vote.voted_for)
-        }
-    }))
+    let Some(stored) = get_meta::<StoredVote>(log, VOTE_META)? else {
+        return Ok(None);
+    };
+
+    let vote = if stored.committed {
+        Vote::new_committed(stored.term, stored.voted_for)
+    } else {
+        Vote::new(stored.term, stored.voted_for)
+    };
+    Ok(Some(vote))
 }
 
 impl LogStore {
     pub(crate) fn new(log: Log, state: State, max_append_bytes: usize, id: NodeId) -> Self {
-        Self { log, state, max_append_bytes, id, leads: Arc::default(), disk_timer: Arc::default() }
+        Self {
+            log,
+            state,
+            max_append_bytes,
+            id,
+            is_leader: Arc::default(),
+            disk_timer: Arc::default(),
+        }
     }
 
-    fn decode(records: Vec<Record>) -> Result<Vec<Entry>, io::Error> {
-        records
-            .into_iter()
-            .map(|record| decode_entry(record.index, &record.bytes).map_err(io::Error::other))
-            .collect()
-    }
-
-    fn read(&self, from: u64, to: u64, max_bytes: usize) -> Result<Vec<Entry>, io::Error> {
+    /// Reads the entries in `from..to` that the log has, until their sizes pass `max_bytes`.
+    fn read_entries(&self, from: u64, to: u64, max_bytes: usize) -> Result<Vec<Entry>, io::Error> {
+        // Purged entries are skipped. An empty log has no first index, and leaves nothing to read.
         let from = from.max(self.log.first_index().unwrap_or(u64::MAX));
         if from >= to {
             return Ok(Vec::new());
         }
-        Self::decode(self.log.read(from, to, max_bytes).map_err(io::Error::other)?)
+
+        let records = self.log.read(from, to, max_bytes).map_err(io::Error::other)?;
+        records.into_iter().map(|record| decode_record(&record)).collect()
     }
 
-    fn purged(&self) -> Result<Option<LogId>, io::Error> {
-        let mark = self.log.purge_mark();
-        mark.map(|bytes| {
-            codec::decode::<StoredLogId>(&bytes).map(LogId::from).map_err(io::Error::other)
-        })
-        .transpose()
+    /// The id of the last purged entry, which `purge` has left as the log's purge mark.
+    fn last_purged(&self) -> Result<Option<LogId>, io::Error> {
+        let Some(mark) = self.log.purge_mark() else {
+            return Ok(None);
+        };
+        let log_id: StoredLogId = codec::decode(&mark).map_err(io::Error::other)?;
+        Ok(Some(log_id.into()))
     }
 }
 
+fn decode_record(record: &Record) -> Result<Entry, io::Error> {
+    decode_entry(record.index, &record.bytes).map_err(io::Error::other)
+}
+
 impl RaftLogReader<Types> for LogStore {
+    /// Reads every entry in `range` that the log has.
     async fn try_get_log_entries<RB: RangeBounds<u64> + Clone + Debug + OptionalSend>(
         &mut self,
         range: RB,
@@ -152,22 +127,26 @@ impl RaftLogReader<Types> for LogStore {
             Bound::Excluded(&end) => end,
             Bound::Unbounded => u64::MAX,
         };
-        self.read(from, to, usize::MAX)
+
+        self.read_entries(from, to, usize::MAX)
     }
 
     async fn read_vote(&mut self) -> Result<Option<Vote>, io::Error> {
         get_vote(&self.log)
     }
 
+    /// Reads the entries for one AppendEntries message: those from `start` on, as far as they fit.
     async fn limited_get_log_entries(
         &mut self,
         start: u64,
         end: u64,
     ) -> Result<Vec<Entry>, io::Error> {
+        // The message must begin at `start`, so a purged entry cannot be skipped here.
         if self.log.first_index().is_none_or(|first| first > start) {
             return Err(io::Error::other(format!("the log no longer has entry {start}")));
         }
-        self.read(start, end, self.max_append_bytes)
+
+        self.read_entries(start, end, self.max_append_bytes)
     }
 }
 
@@ -175,11 +154,10 @@ impl RaftLogStorage<Types> for LogStore {
     type LogReader = Self;
 
     async fn get_log_state(&mut self) -> Result<LogState<Types>, io::Error> {
-        let last_purged_log_id = self.purged()?;
+        let last_purged_log_id = self.last_purged()?;
         let last_log_id = match self.log.last() {
-            Some(record) => {
-                Some(decode_entry(record.index, &record.bytes).map_err(io::Error::other)?.log_id)
-            }
+            Some(record) => Some(decode_record(&record)?.log_id),
+            // An empty log ends where it was purged.
             None => last_purged_log_id,
         };
         Ok(LogState { last_purged_log_id, last_log_id })
@@ -190,8 +168,9 @@ impl RaftLogStorage<Types> for LogStore {
     }
 
     async fn save_vote(&mut self, vote: &Vote) -> Result<(), io::Error> {
-        let leads = vote.committed && vote.leader_id.voted_for == self.id;
-        self.leads.store(leads, Ordering::Relaxed);
+        let is_leader = vote.committed && vote.leader_id.voted_for == self.id;
+        self.is_leader.store(is_leader, Ordering::Relaxed);
+
         let stored = StoredVote {
             term: vote.leader_id.term,
             voted_for: vote.leader_id.voted_for,
@@ -200,6 +179,8 @@ impl RaftLogStorage<Types> for LogStore {
         Ok(put_meta(&self.log, VOTE_META, &stored).await?)
     }
 
+    /// Appends entries, and calls `callback` when they are durable. That is usually after this has
+    /// returned.
     async fn append<I>(&mut self, entries: I, callback: IOFlushed<Types>) -> Result<(), io::Error>
     where
         I: IntoIterator<Item = Entry> + OptionalSend,
@@ -210,33 +191,40 @@ impl RaftLogStorage<Types> for LogStore {
             .map(|entry| Record { index: entry.index(), bytes: encode_entry(&entry) })
             .collect();
 
+        // Only one append is timed at a time.
         let is_timed = self.disk_timer.lock().begin();
-        let timer = is_timed.then(|| Arc::clone(&self.disk_timer));
-        let done = Box::new(move |result: Result<(), StorageError>| {
+        let timer = if is_timed { Some(Arc::clone(&self.disk_timer)) } else { None };
+        let on_durable = Box::new(move |result: Result<(), StorageError>| {
             if let Some(timer) = timer {
                 timer.lock().end();
             }
             callback.io_completed(result.map_err(io::Error::other));
         });
-        if self.leads.load(Ordering::Relaxed) || records.len() > FEW_ENTRIES {
-            // A leader sends the entries to its followers meanwhile.
-            self.log.append(records, done);
+
+        if self.is_leader.load(Ordering::Relaxed) || records.len() > FEW_ENTRIES {
+            // The log's own thread writes, because this one has other work: a leader replicates the entries meanwhile.
+            self.log.append(records, on_durable);
         } else {
-            // The leader waits for nothing else from here.
-            self.log.append_here(records, done);
+            // The leader waits for nothing else from this follower, so this thread may block on a fast disk.
+            self.log.append_here(records, on_durable);
         }
         Ok(())
     }
 
+    /// Removes the entries after `last_log_id`, which conflict with the leader's log.
     async fn truncate_after(&mut self, last_log_id: Option<LogId>) -> Result<(), io::Error> {
         let first_removed = last_log_id.map_or(0, |id| id.index + 1);
         Ok(completed(|done| self.log.truncate_from(first_removed, done)).await?)
     }
 
+    /// Removes the entries up to and including `log_id`, which a snapshot covers.
     async fn purge(&mut self, log_id: LogId) -> Result<(), io::Error> {
-        // Consensus does nothing else meanwhile. A snapshot is announced only once the state is persisted and flushed up
-        // to it, so this finds the one done, and of the other what has come since.
+        // The state must have these entries' changes on the disk before the log forgets them. Consensus does nothing else
+        // meanwhile, but the wait is short: `Snapshots::take` has already persisted and flushed the state up to the snapshot,
+        // so the purge flushes only what has come since.
         completed(|done| self.state.persist_to(log_id.index, done)).await?;
+
+        // openraft needs the id of the last purged entry after a restart, so the log keeps it as a mark.
         let mark = codec::encode(&StoredLogId::from(log_id));
         Ok(completed(|done| self.log.purge_to(log_id.index, mark, done)).await?)
     }

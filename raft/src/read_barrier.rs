@@ -1,9 +1,15 @@
 //! Linearizable reads: one confirmation of leadership for all the reads that wait for it.
 //!
-//! A read may be answered from the local state once this node has applied the leader's read index: the commit index at
-//! a moment after the read began, from a leader that a quorum confirmed after that moment (the ReadIndex method of
-//! Ongaro's thesis, section 6.4). A read cannot join a round that began before it. It starts the next one
-//! as soon as the [window](crate::window) has room, together with all reads that wait by then.
+//! A read must see every write that was acknowledged before it began. A node's own state may be behind, and even a leader may
+//! have been replaced without knowing it. So a read follows the ReadIndex method (Ongaro's thesis, section 6.4):
+//!
+//! 1. The leader notes its commit index. This is the *read index*.
+//! 2. A quorum confirms that it still leads. So no later leader had acknowledged a write when the read began.
+//! 3. The node that serves the read waits until it has applied the read index, and answers from its own state.
+//!
+//! The first two steps are a *round*. A round costs a round trip, so this module lets reads share one; the steps themselves are
+//! in `node/read.rs`. A read cannot join a round that is under way, whose index may lack a write that was acknowledged just
+//! before the read. It waits for the next round, which begins as soon as the [window](crate::window) has room.
 
 use std::time::Duration;
 
@@ -27,18 +33,20 @@ pub(crate) enum NoIndex {
     Lost,
 }
 
+/// The result of a round.
 pub(crate) type ReadIndex = Result<u64, NoIndex>;
 
+/// A waiting read: the channel on which it gets the result of its round.
 type Reader = oneshot::Sender<ReadIndex>;
 
-/// Where reads wait for a round. Clones share it.
+/// The queue in which reads wait for a round. Clones share it.
 #[derive(Clone)]
 pub(crate) struct Barrier {
     waiting: mpsc::Sender<Reader>,
 }
 
 impl Barrier {
-    /// The read index of a round that begins after this call; `None` where too many reads wait, or the node stops.
+    /// Returns the result of a round that begins after this call, or `None` if too many reads wait or the node is stopping.
     pub(crate) async fn index(&self) -> Option<ReadIndex> {
         let (sender, receiver) = oneshot::channel();
         self.waiting.try_send(sender).ok()?;
@@ -46,8 +54,9 @@ impl Barrier {
     }
 }
 
-/// Makes a barrier whose rounds are run by `round`, and the task that runs them until every [`Barrier`] is gone.
-/// `round_trip` tells how long a round takes.
+/// Makes a barrier, and the task that runs its rounds until every [`Barrier`] is gone.
+///
+/// `round` runs one round. `round_trip` returns how long one takes, which decides how many may overlap.
 pub(crate) fn barrier<Round: Future<Output = ReadIndex>>(
     round_trip: impl Fn() -> Duration,
     round: impl Fn() -> Round,
@@ -55,25 +64,26 @@ pub(crate) fn barrier<Round: Future<Output = ReadIndex>>(
     let (sender, receiver) = mpsc::channel(MAX_WAITING);
 
     let slots = move || window::slots(BASE_SLOTS, round_trip());
-    let start = move |first, waiting: &mut mpsc::Receiver<Reader>| {
+    let start_round = move |first, waiting: &mut mpsc::Receiver<Reader>| {
+        // The readers are collected before the round begins. One that arrives later must wait for the next.
         let mut readers = vec![first];
         while let Ok(reader) = waiting.try_recv() {
             readers.push(reader);
         }
 
-        // Everyone in `readers` is here before the round begins.
-        let running = round();
-        let answered = async move {
-            let index = running.await;
+        let confirmation = round();
+        let answer_readers = async move {
+            let index = confirmation.await;
             for reader in readers {
+                // This fails only if the read has stopped waiting.
                 let _ = reader.send(index);
             }
         };
-        Some((Load { slots: 1, bytes: 0 }, answered))
+        Some((Load { slots: 1, bytes: 0 }, answer_readers))
     };
 
-    let run = window::send_in_batches(receiver, slots, start);
-    (Barrier { waiting: sender }, run)
+    let task = window::send_in_batches(receiver, slots, start_round);
+    (Barrier { waiting: sender }, task)
 }
 
 #[cfg(test)]

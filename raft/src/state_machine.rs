@@ -1,14 +1,20 @@
-//! The replicated state machine: applies entries in groups, and installs snapshots.
+//! The replicated state machine: applies committed entries in batches, and installs snapshots.
 //!
-//! A group is one transaction and one commit: data, digest, and the record of what was applied (log id, membership, the
-//! nodes that were ever removed). It is a commit in memory, and clients are answered right after it; the state is flushed
-//! to the disk in the background, never ahead of the log that can rebuild it. So a restart finds an earlier commit, says
-//! so by [`StateMachine::applied_state`], and is given the entries after it again. Applying waits only while the disk is so
-//! far behind that memory would grow without bound.
+//! openraft passes the committed entries to [`StateMachine::apply`], in the order of the log. From there:
+//!
+//! 1. Each entry is *decided*. A client's command goes to the [`App`], which writes into the transaction of the current
+//!    [`ApplyBatch`] and returns a reply. Other entries change only the [`AppliedRecord`].
+//! 2. The batch is *committed*: the data, the digest and the record change together, in memory.
+//! 3. The new index is published to readers, and then the clients get their replies.
+//!
+//! No reply waits for the state to reach the disk, because a majority's logs already have the entry. The state is flushed in
+//! the background, never ahead of the log that can rebuild it. So a restart finds an earlier commit, reports it through
+//! [`StateMachine::applied_state`], and is given the entries after it again.
 
+mod applied_record;
 mod snapshots;
 
-use std::collections::BTreeSet;
+use std::any::Any;
 use std::io;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
@@ -17,158 +23,35 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use bytes::Bytes;
 use futures_util::{Stream, StreamExt};
 use mesto_storage::snapshot::SnapshotRestore;
-use mesto_storage::{
-    Applied, Log, MAX_APPLIED_RECORD_BYTES, SnapshotFiles, State, StorageError, Transaction,
-};
+use mesto_storage::{Applied, Log, SnapshotFiles, State, StorageError, Transaction};
 use openraft::storage::{ApplyResponder, EntryResponder, RaftStateMachine};
 use openraft::{EntryPayload, OptionalSend};
 use parking_lot::Mutex;
-use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
 
+pub(crate) use self::applied_record::AppliedRecord;
 use self::snapshots::Snapshot;
 pub(crate) use self::snapshots::{Filled, SnapshotData, SnapshotFile, Snapshots, snapshot_name};
-use crate::admissions::{AdmissionChange, Admissions};
 use crate::app::{App, Stamp};
 use crate::blocking::Blocking;
 use crate::codec;
-use crate::gate;
 use crate::health::divergence::{CHECKPOINT_ENTRIES, Digests};
 use crate::identity::OwnCluster;
 use crate::log_store::completed;
 use crate::types::{
-    Command, Entry, FIRST_FORMAT, LogId, Members, NodeId, Reply, SnapshotMeta, StorageId,
-    StoredLogId, StoredMembership, Types,
+    Command, Entry, LogId, Members, Reply, SnapshotMeta, StoredLogId, StoredMembership, Types,
 };
 
-/// A group ends with the command that brings it to this many bytes. A long command is much work: a few hundred of them
+/// A batch ends with the command that brings it to this many bytes. A long command is much work: a few hundred of them
 /// at once would keep consensus from its heartbeats for seconds.
-const MAX_GROUP_BYTES: usize = 32 << 10;
-
-/// The state's metadata, stored beside the application's data. It is part of every snapshot.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct AppliedRecord {
-    pub(crate) log_id: Option<StoredLogId>,
-    membership_log_id: Option<StoredLogId>,
-    members: Members,
-    /// Every node that was a member once and is none now. Node ids are never reused.
-    removed: BTreeSet<NodeId>,
-    /// The active format, once it is later than the first. It is encoded behind the rest, which so keeps its bytes.
-    #[serde(skip)]
-    raised_to: Option<u32>,
-    /// Encoded behind the format, unless it is empty.
-    #[serde(skip)]
-    pub(crate) admissions: Admissions,
-    /// The disk of the first member when [`gate::KEEPS_FIRST_DISK`] began. Every restore keeps it, so all relatives know it, whatever
-    /// members they have by now. Encoded last.
-    #[serde(skip)]
-    pub(crate) first_disk: Option<StorageId>,
-}
-
-impl AppliedRecord {
-    pub(crate) fn decode(applied: &Applied) -> Result<Self, io::Error> {
-        if applied.record.is_empty() {
-            return Ok(Self::default());
-        }
-        let tail = |left: usize| &applied.record[applied.record.len() - left..];
-        let (mut record, mut left): (Self, _) =
-            codec::decode_first(&applied.record).map_err(io::Error::other)?;
-        if left > 0 {
-            let (format, after) = codec::decode_first(tail(left)).map_err(io::Error::other)?;
-            (record.raised_to, left) = (Some(format), after);
-        }
-        if left > 0 {
-            (record.admissions, left) =
-                codec::decode_first(tail(left)).map_err(io::Error::other)?;
-        }
-        if left > 0 {
-            (record.admissions.replacements, left) =
-                codec::decode_first(tail(left)).map_err(io::Error::other)?;
-        }
-        if left > 0 {
-            record.first_disk = Some(codec::decode(tail(left)).map_err(io::Error::other)?);
-        }
-        Ok(record)
-    }
-
-    fn encode(&self) -> Vec<u8> {
-        let mut bytes = codec::encode(self);
-        bytes.extend(self.raised_to.iter().flat_map(codec::encode));
-
-        // A part may be left out only if all that follow it are.
-        let has_first_disk = self.first_disk.is_some();
-        if has_first_disk || self.admissions != Admissions::default() {
-            bytes.extend(codec::encode(&self.admissions));
-        }
-        if has_first_disk || !self.admissions.replacements.is_empty() {
-            bytes.extend(codec::encode(&self.admissions.replacements));
-        }
-        bytes.extend(self.first_disk.iter().flat_map(codec::encode));
-        bytes
-    }
-
-    pub(crate) fn format(&self) -> u32 {
-        self.raised_to.unwrap_or(FIRST_FORMAT)
-    }
-
-    fn raise_format(&mut self, format: u32) {
-        self.raised_to = Some(format);
-        if gate::KEEPS_FIRST_DISK.is_enabled(format) && self.first_disk.is_none() {
-            let first_member = self.members.nodes.values().next();
-            self.first_disk = first_member.map(|member| member.storage);
-        }
-    }
-
-    pub(crate) fn is_removed(&self, node: NodeId) -> bool {
-        self.removed.contains(&node)
-    }
-
-    pub(crate) fn members(&self) -> &Members {
-        &self.members
-    }
-
-    /// Whether the record stays within what the store takes for it after `member` joined, twice over, since a change
-    /// of the membership holds both sets for a while.
-    pub(crate) fn has_room_for(&self, member: &crate::Member) -> bool {
-        let one = codec::encode(member).len() + 32;
-        self.encode().len() + self.admissions.reserved_bytes() + 2 * one <= MAX_APPLIED_RECORD_BYTES
-    }
-
-    /// The highest node id that has been used.
-    pub(crate) fn last_node(&self) -> NodeId {
-        let members = self.members.nodes.keys().next_back();
-        let removed = self.removed.last();
-        members.max(removed).copied().max(self.admissions.last_node()).unwrap_or(0)
-    }
-
-    pub(crate) fn change_admissions(&mut self, change: &AdmissionChange) {
-        self.admissions.apply(change, self.last_node());
-    }
-
-    fn change_members(&mut self, members: Members, log_id: StoredLogId) {
-        self.removed.extend(self.members.nodes.keys().filter(|id| !members.nodes.contains_key(id)));
-        self.admissions.note_members(&self.members, &members);
-        self.members = members;
-        self.membership_log_id = Some(log_id);
-    }
-
-    fn stored_membership(&self) -> Result<StoredMembership, io::Error> {
-        let membership = self.members.to_membership().map_err(io::Error::other)?;
-        Ok(StoredMembership::new(self.membership_log_id.map(LogId::from), membership))
-    }
-
-    fn snapshot_meta(&self) -> Result<SnapshotMeta, io::Error> {
-        Ok(SnapshotMeta {
-            last_log_id: self.log_id.map(LogId::from),
-            last_membership: self.stored_membership()?,
-        })
-    }
-}
+const MAX_APPLY_BATCH_BYTES: usize = 32 << 10;
 
 /// This node's progress in applying entries, shared with all readers.
 pub(crate) struct ApplyProgress {
+    /// The index of the last applied entry. A linearizable read waits for it to reach the read index.
     pub(crate) applied: watch::Sender<u64>,
     pub(crate) record: Mutex<AppliedRecord>,
+    /// The last index of the newest snapshot. Log compaction follows it.
     pub(crate) snapshot_index: watch::Sender<Option<u64>>,
     /// Whether the last snapshot file was given up because the disk was full.
     pub(crate) lacks_room: AtomicBool,
@@ -178,19 +61,23 @@ pub(crate) struct ApplyProgress {
 }
 
 impl ApplyProgress {
-    /// Tells everyone where the state is now.
+    /// Publishes the last commit of `state`, whose record is `record`.
     fn publish(&self, state: &State, record: &AppliedRecord) {
         let (index, now_ms, digest) = state.read(|view| {
             let applied = view.applied();
             (applied.index, applied.now_ms, view.digest())
         });
+
         self.record.lock().clone_from(record);
         self.now_ms.store(now_ms, Ordering::Relaxed);
         self.digests.lock().record(index, digest);
+
+        // The index comes last, so that a task which it wakes finds the rest up to date.
         self.applied.send_replace(index);
     }
 }
 
+/// The state machine as openraft sees it.
 pub(crate) struct StateMachine {
     state: State,
     app: Arc<dyn App>,
@@ -198,44 +85,69 @@ pub(crate) struct StateMachine {
     progress: Arc<ApplyProgress>,
     pub(crate) snapshots: Arc<Snapshots>,
     /// In a mutex only to make it `Sync`, which a transaction is not; it is never locked.
-    group: Mutex<ApplyBatch>,
+    batch: Mutex<ApplyBatch>,
 }
 
 /// Entries that were decided and wait to be committed together.
 #[derive(Default)]
 struct ApplyBatch {
+    /// The application's changes. It is begun by the first command that the application sees.
     transaction: Option<Transaction>,
-    answers: Vec<(Option<ApplyResponder<Types>>, Reply)>,
+    /// The reply to each entry, with the responder that takes it if a client of this node is waiting.
+    replies: Vec<(Option<ApplyResponder<Types>>, Reply)>,
+    /// The size of the application's commands so far.
     command_bytes: usize,
+    /// The cluster's time. It carries over into the next batch.
     now_ms: u64,
+    /// The last entry of the batch, or `None` while it is empty.
     last: Option<LogId>,
+    /// The record with the changes of these entries. It carries over into the next batch.
     record: AppliedRecord,
 }
 
 impl ApplyBatch {
-    fn decide(&mut self, app: &dyn App, state: &State, index: u64, command: &Command) -> Reply {
+    /// An empty batch on top of a state that has this record and this time.
+    fn new(record: AppliedRecord, now_ms: u64) -> Self {
+        Self { now_ms, record, ..Self::default() }
+    }
+
+    /// Decides the command at `index` and returns its reply.
+    fn decide_command(
+        &mut self,
+        app: &dyn App,
+        state: &State,
+        index: u64,
+        command: &Command,
+    ) -> Reply {
+        // The active format is the highest that any entry has carried so far.
         if command.format() > self.record.format() {
             self.record.raise_format(command.format());
         }
+
+        // Two kinds of command are this package's own, and the application never sees them.
         if command.is_raise() {
             return Reply::default();
         }
         if command.is_internal() {
-            let change = codec::decode(&command.bytes);
-            let change = change.expect("a build reads every entry of a format that it runs");
+            let change = codec::decode(&command.bytes)
+                .expect("a build reads every entry of a format that it runs");
             self.record.change_admissions(&change);
             return Reply::default();
         }
-        self.command_bytes += command.bytes.len();
-        // Leaders' clocks differ; replicated time takes the later and never goes back.
+
+        // The clocks of successive leaders differ, and the cluster's time must never run backwards.
         self.now_ms = self.now_ms.max(command.time_ms());
         let stamp = Stamp { index, now_ms: self.now_ms, format: self.record.format() };
+
+        // The commands of a batch share one transaction, so each sees the changes of those before it.
+        self.command_bytes += command.bytes.len();
         let transaction = self.transaction.get_or_insert_with(|| state.transaction());
         Reply(Bytes::from(app.apply(transaction, stamp, &command.bytes)))
     }
 }
 
 impl StateMachine {
+    /// Opens the state machine at the last commit of `state`, and returns it with the progress that it publishes.
     pub(crate) fn open(
         state: State,
         log: &Log,
@@ -246,6 +158,7 @@ impl StateMachine {
     ) -> Result<(Self, Arc<ApplyProgress>), io::Error> {
         let applied = state.applied();
         let record = AppliedRecord::decode(&applied)?;
+
         let progress = Arc::new(ApplyProgress {
             applied: watch::Sender::new(applied.index),
             record: Mutex::new(record.clone()),
@@ -255,8 +168,7 @@ impl StateMachine {
             digests: Mutex::default(),
         });
         progress.publish(&state, &record);
-        let group = ApplyBatch { now_ms: applied.now_ms, record, ..ApplyBatch::default() };
-        let group = Mutex::new(group);
+
         let snapshots = Snapshots::open(
             state.clone(),
             log.purged_index(),
@@ -265,110 +177,127 @@ impl StateMachine {
             Arc::clone(&progress),
             cluster,
         )?;
+
+        let batch = Mutex::new(ApplyBatch::new(record, applied.now_ms));
         let machine =
-            Self { state, app, blocking, progress: Arc::clone(&progress), snapshots, group };
+            Self { state, app, blocking, progress: Arc::clone(&progress), snapshots, batch };
         Ok((machine, progress))
     }
 
-    /// Applies entries for whose replies nobody waits, and commits them.
+    /// Applies and commits entries outside consensus, for a restore. Their replies are dropped.
     pub(crate) async fn replay(&mut self, entries: Vec<Entry>) -> Result<(), io::Error> {
         for entry in entries {
-            self.take(entry, None).await?;
+            self.apply_entry(entry, None).await?;
         }
-        self.commit_group().await
+        self.commit_batch().await
     }
 
-    /// Forgets the cluster that the state came from: what follows is another one's, which has had no members but
-    /// `members`, and whose log goes on behind `log_id`. With `reset_time_ms`, its time is no later than that.
+    /// Turns a restored state into the first state of a new cluster, which has never had other members than `members`, and
+    /// whose log goes on after `log_id`. A time that is later than `reset_time_ms` is set back to it.
     pub(crate) async fn begin_new_cluster(
         &mut self,
         log_id: StoredLogId,
         members: Members,
         reset_time_ms: Option<u64>,
     ) -> Result<(), io::Error> {
-        let group = self.group.get_mut();
-        let transaction = group.transaction.insert(self.state.transaction());
-        if let Some(now_ms) = reset_time_ms.filter(|now_ms| *now_ms < group.now_ms) {
-            group.now_ms = now_ms;
-            self.app.reset_time(transaction, now_ms);
+        let batch = self.batch.get_mut();
+
+        // The application adjusts its data.
+        let transaction = batch.transaction.insert(self.state.transaction());
+        if let Some(reset_time_ms) = reset_time_ms
+            && reset_time_ms < batch.now_ms
+        {
+            batch.now_ms = reset_time_ms;
+            self.app.reset_time(transaction, reset_time_ms);
         }
         self.app.finish_restore(transaction);
-        group.record = AppliedRecord {
-            raised_to: group.record.raised_to,
-            first_disk: group.record.first_disk,
-            ..AppliedRecord::default()
-        };
-        group.record.change_members(members, log_id);
-        group.last = Some(log_id.into());
-        self.commit_group().await
+
+        // The old members are forgotten first, or `change_members` would record them as removed.
+        batch.record = batch.record.for_new_cluster();
+        batch.record.change_members(members, log_id);
+
+        batch.last = Some(log_id.into());
+        self.commit_batch().await
     }
 
-    /// Decides one entry, and commits when many have come together.
-    async fn take(
+    /// Adds one entry to the current batch, and commits the batch if it is full or has reached a checkpoint.
+    async fn apply_entry(
         &mut self,
         entry: Entry,
         responder: Option<ApplyResponder<Types>>,
     ) -> Result<(), io::Error> {
+        let index = entry.log_id.index;
         if let EntryPayload::Normal(command) = &entry.payload
             && command.format() > *self.app.formats().end()
         {
+            let format = command.format();
             return Err(io::Error::other(format!(
-                "entry {} has format {}, which this build cannot run",
-                entry.log_id.index,
-                command.format()
+                "entry {index} has format {format}, which this build cannot run"
             )));
         }
-        let index = entry.log_id.index;
+
+        // A panic must stop the node, but openraft does not watch the task that it would end. So it becomes an error.
+        catch_unwind(AssertUnwindSafe(|| self.decide_entry(entry, responder)))
+            .map_err(error_from_unwind)?;
+
+        // Nodes end their batches at different entries, and have a digest only there. All end one at a checkpoint, so that
+        // they have digests to compare.
         let is_checkpoint = index > 0 && index.is_multiple_of(CHECKPOINT_ENTRIES);
-        // A panic must stop the node, and openraft does not look after the task that it would end.
-        let decided = catch_unwind(AssertUnwindSafe(|| self.decide(entry, responder)));
-        decided.map_err(|unwound| match unwound.downcast::<StorageError>() {
-            Ok(error) => io::Error::other(*error),
-            Err(_) => io::Error::other("applying an entry panicked"),
-        })?;
-        if is_checkpoint || self.group.get_mut().command_bytes >= MAX_GROUP_BYTES {
-            self.commit_group().await?;
+        if is_checkpoint || self.batch.get_mut().command_bytes >= MAX_APPLY_BATCH_BYTES {
+            self.commit_batch().await?;
+            // Consensus shares this thread, and may have heartbeats to send.
             tokio::task::yield_now().await;
         }
         Ok(())
     }
 
-    fn decide(&mut self, entry: Entry, responder: Option<ApplyResponder<Types>>) {
-        let group = self.group.get_mut();
+    /// Decides one entry. Its changes and its reply stay in the batch until that is committed.
+    fn decide_entry(&mut self, entry: Entry, responder: Option<ApplyResponder<Types>>) {
+        let batch = self.batch.get_mut();
         let log_id = entry.log_id;
-        let before = group.last.map(StoredLogId::from).or(group.record.log_id);
+        let previous = batch.last.map(StoredLogId::from).or(batch.record.log_id);
         assert!(
-            before.is_none_or(|before| before.index < log_id.index),
+            previous.is_none_or(|previous| previous.index < log_id.index),
             "entries are applied in order, each once"
         );
+
         let reply = match entry.payload {
+            // The first entry of a new leader.
             EntryPayload::Blank => Reply::default(),
             EntryPayload::Normal(command) => {
-                group.decide(&*self.app, &self.state, log_id.index, &command)
+                batch.decide_command(&*self.app, &self.state, log_id.index, &command)
             }
             EntryPayload::Membership(membership) => {
-                group.record.change_members(Members::from_membership(&membership), log_id.into());
+                batch.record.change_members(Members::from_membership(&membership), log_id.into());
                 Reply::default()
             }
         };
-        group.last = Some(log_id);
-        group.answers.push((responder, reply));
+
+        batch.last = Some(log_id);
+        batch.replies.push((responder, reply));
     }
 
-    async fn commit_group(&mut self) -> Result<(), io::Error> {
-        let group = self.group.get_mut();
-        let Some(last) = group.last.take() else {
+    /// Commits the current batch in memory, unless it is empty, and sends its replies.
+    async fn commit_batch(&mut self) -> Result<(), io::Error> {
+        let batch = self.batch.get_mut();
+        let Some(last) = batch.last.take() else {
             return Ok(());
         };
-        group.command_bytes = 0;
-        group.record.log_id = Some(last.into());
+        batch.command_bytes = 0;
+        batch.record.log_id = Some(last.into());
+
+        // This waits only while the background flush is so far behind that memory would grow without bound.
         completed(|done| self.state.when_room(done)).await?;
-        let transaction = group.transaction.take().unwrap_or_else(|| self.state.transaction());
-        let record = group.record.encode();
-        let applied = Applied { index: last.index, now_ms: group.now_ms, record };
+
+        // A batch without a command for the application has no transaction yet, and must still advance the record.
+        let transaction = batch.transaction.take().unwrap_or_else(|| self.state.transaction());
+        let record = batch.record.encode();
+        let applied = Applied { index: last.index, now_ms: batch.now_ms, record };
         self.state.commit(transaction, applied).map_err(io::Error::other)?;
-        self.progress.publish(&self.state, &group.record);
-        for (responder, reply) in group.answers.drain(..) {
+        self.progress.publish(&self.state, &batch.record);
+
+        // The replies come last, so that a client which has its reply finds its write in this node's state.
+        for (responder, reply) in batch.replies.drain(..) {
             if let Some(responder) = responder {
                 responder.send(reply);
             }
@@ -377,15 +306,25 @@ impl StateMachine {
     }
 }
 
+/// The error for an entry that has unwound: with the failure of its transaction, as [`App::apply`] may, or by a panic.
+fn error_from_unwind(payload: Box<dyn Any + Send>) -> io::Error {
+    match payload.downcast::<StorageError>() {
+        Ok(error) => io::Error::other(*error),
+        Err(_) => io::Error::other("applying an entry panicked"),
+    }
+}
+
 impl RaftStateMachine<Types> for StateMachine {
     type SnapshotData = SnapshotData;
     type SnapshotBuilder = Arc<Snapshots>;
 
+    /// The last applied entry and the membership there. After a start, openraft goes on from that entry.
     async fn applied_state(&mut self) -> Result<(Option<LogId>, StoredMembership), io::Error> {
-        let record = self.group.get_mut().record.clone();
+        let record = self.batch.get_mut().record.clone();
         Ok((record.log_id.map(LogId::from), record.stored_membership()?))
     }
 
+    /// Applies committed entries. An entry has a responder only on the leader that proposed it.
     async fn apply<S>(&mut self, mut entries: S) -> Result<(), io::Error>
     where
         S: Stream<Item = Result<EntryResponder<Types>, io::Error>> + Unpin + OptionalSend,
@@ -393,25 +332,31 @@ impl RaftStateMachine<Types> for StateMachine {
         let mut is_first = true;
         while let Some(item) = entries.next().await {
             let (entry, responder) = item?;
-            if std::mem::take(&mut is_first) && responder.is_none() {
-                // No client here waits for a follower to apply entries, but the leader may be waiting for its response.
+
+            // On a follower no client waits for these replies, but the leader may be waiting for the response to its append.
+            // That goes first.
+            if is_first && responder.is_none() {
                 tokio::task::yield_now().await;
             }
-            self.take(entry, responder).await?;
+            is_first = false;
+
+            self.apply_entry(entry, responder).await?;
         }
-        self.commit_group().await
+
+        self.commit_batch().await
     }
 
     async fn get_snapshot_builder(&mut self) -> Self::SnapshotBuilder {
         Arc::clone(&self.snapshots)
     }
 
+    /// Replaces the whole state with that of a snapshot.
     async fn install_snapshot(
         &mut self,
         meta: &SnapshotMeta,
         snapshot: SnapshotData,
     ) -> Result<(), io::Error> {
-        let (name, restore) = match snapshot {
+        let (file_name, restore) = match snapshot {
             SnapshotData::Received { name, filled } => (Some(name), filled.lock().take()),
             // openraft's conformance suite passes snapshots between state machines without a network.
             SnapshotData::Local(source) => {
@@ -421,7 +366,10 @@ impl RaftStateMachine<Types> for StateMachine {
             }
         };
         let restore = restore.ok_or_else(|| io::Error::other("the snapshot was not received"))?;
+
+        // A received file is already imported beside the live state. The remaining steps put it in its place.
         self.blocking.run(restore, SnapshotRestore::step).await?.map_err(io::Error::other)?;
+
         let applied = self.state.applied();
         let record = AppliedRecord::decode(&applied)?;
         if record.log_id.map(LogId::from) != meta.last_log_id {
@@ -429,41 +377,15 @@ impl RaftStateMachine<Types> for StateMachine {
                 "the installed snapshot is not the one that was announced",
             ));
         }
-        *self.group.get_mut() =
-            ApplyBatch { now_ms: applied.now_ms, record: record.clone(), ..ApplyBatch::default() };
+
+        // Later entries build on the snapshot's record and time.
+        *self.batch.get_mut() = ApplyBatch::new(record.clone(), applied.now_ms);
         self.progress.publish(&self.state, &record);
-        self.snapshots.note_installed(meta, name).await;
+        self.snapshots.note_installed(meta, file_name).await;
         Ok(())
     }
 
     async fn get_current_snapshot(&mut self) -> Result<Option<Snapshot>, io::Error> {
         Ok(self.snapshots.current())
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::Member;
-
-    fn with_member(record: &mut AppliedRecord, id: NodeId, disk: u128) {
-        let member = Member { storage: StorageId(disk), ..Member::default() };
-        let members = Members { voters: vec![BTreeSet::from([id])], nodes: [(id, member)].into() };
-        record.change_members(members, StoredLogId { term: 1, index: id });
-    }
-
-    #[test]
-    fn the_first_disk_is_stored_from_its_format_on_and_outlasts_its_member() {
-        let mut record = AppliedRecord::default();
-        with_member(&mut record, 1, 77);
-        record.raise_format(gate::KEEPS_FIRST_DISK.format() - 1);
-        assert_eq!(record.first_disk, None);
-
-        record.raise_format(gate::KEEPS_FIRST_DISK.format());
-        with_member(&mut record, 2, 88);
-        record.raise_format(gate::KEEPS_FIRST_DISK.format() + 1);
-        let applied = Applied { index: 2, now_ms: 0, record: record.encode() };
-        assert!(applied.record.ends_with(&[1, 0, 1, 77]));
-        assert_eq!(AppliedRecord::decode(&applied).ok(), Some(record));
     }
 }

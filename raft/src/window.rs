@@ -66,6 +66,7 @@ pub(crate) async fn send_in_batches<T, Batch: Future<Output = ()>>(
     let mut used = Load::default();
 
     loop {
+        // One batch may always be in flight, whatever the size of the window.
         let has_room = in_flight.is_empty() || used.leaves_room(window_slots());
         tokio::select! {
             biased;

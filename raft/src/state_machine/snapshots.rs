@@ -51,10 +51,17 @@ pub(crate) struct SnapshotFile {
     pub(crate) reader: Arc<dyn SnapshotReader>,
 }
 
+/// The one snapshot file that is kept for the next request.
 #[derive(Clone)]
 struct KeptFile {
     meta: SnapshotMeta,
     name: String,
+}
+
+/// A file that was read and found whole.
+struct CheckedFile {
+    name: String,
+    checked_at: Instant,
 }
 
 #[derive(Default)]
@@ -76,13 +83,15 @@ pub(crate) struct Snapshots {
     /// The predecessors in the cluster's history, for the headers of new files.
     pub(crate) predecessors: Mutex<Vec<Predecessor>>,
     current: Mutex<Current>,
-    /// Held while a file is checked or written. It holds the name of the file that was checked last, and when.
-    turn: AsyncMutex<Option<(String, Instant)>>,
+    /// Held while a file is checked or written. It holds the file that was checked last.
+    turn: AsyncMutex<Option<CheckedFile>>,
 }
 
 impl Snapshots {
-    /// A file of an earlier run is the newest snapshot, unless the log is `purged` beyond it. Without one, openraft takes a snapshot at
-    /// start if it needs one.
+    /// Opens the snapshots of a node whose log is purged up to `purged`.
+    ///
+    /// A file of an earlier run becomes the newest snapshot, unless the log is purged beyond it. Without one, openraft takes a
+    /// snapshot at start if it needs one.
     pub(super) fn open(
         state: State,
         purged: Option<u64>,
@@ -95,6 +104,7 @@ impl Snapshots {
         let file = newest_file(&*files, purged, state.applied().index)?;
         let meta = file.as_ref().map(|file| file.meta.clone());
         progress.snapshot_index.send_replace(meta.as_ref().and_then(index_of));
+
         Ok(Arc::new(Self {
             state,
             files,
@@ -110,8 +120,8 @@ impl Snapshots {
     /// The snapshot to send to a member.
     pub(super) fn current(self: &Arc<Self>) -> Option<Snapshot> {
         let current = self.current.lock();
-        let of_file = current.file.as_ref().map(|file| &file.meta);
-        let meta = of_file.or(current.meta.as_ref())?.clone();
+        let file_meta = current.file.as_ref().map(|file| &file.meta);
+        let meta = file_meta.or(current.meta.as_ref())?.clone();
         let snapshot = SnapshotData::Local(Arc::clone(self));
         Some(Snapshot { meta, snapshot })
     }
@@ -121,19 +131,20 @@ impl Snapshots {
         let meta = self.progress.record.lock().snapshot_meta()?;
         if let Some(index) = index_of(&meta) {
             completed(|done| self.state.persist_to(index, done)).await?;
-            // The purge that follows flushes what has come since, and consensus waits for that.
+
+            // The purge that follows flushes too, and consensus waits for that. This flush leaves it little to do.
             let flush = |state: &mut State| state.flush().map(|()| true);
-            let flushed = self.blocking.run(self.state.clone(), flush).await?;
-            flushed.map_err(io::Error::other)?;
+            self.blocking.run(self.state.clone(), flush).await?.map_err(io::Error::other)?;
         }
-        self.record(Some(meta.clone()), None).await;
+
+        self.update_current(Some(meta.clone()), None).await;
         Ok(meta)
     }
 
     /// Notes that the state is now that of a received snapshot, whose file has this name.
     pub(super) async fn note_installed(&self, meta: &SnapshotMeta, name: Option<String>) {
         let file = name.map(|name| KeptFile { meta: meta.clone(), name });
-        self.record(Some(meta.clone()), file).await;
+        self.update_current(Some(meta.clone()), file).await;
         self.prepare_purge(index_of(meta).unwrap_or(0)).await;
     }
 
@@ -144,32 +155,36 @@ impl Snapshots {
             let mut current = self.current.lock();
             current.purged = current.purged.max(index);
         }
-        self.record(None, None).await;
+        self.update_current(None, None).await;
     }
 
-    /// A file that reaches `wanted` at least, which must have been applied: the one that is kept, or a new one.
+    /// Returns a file that reaches at least `wanted`, which must have been applied: the kept file, or a new one.
     ///
     /// # Errors
-    /// `Io` where it cannot be written, for example on a full disk; the node goes on. `Corruption` of the state, which ends the node.
+    /// Fails if the file cannot be written, for example on a full disk, and the node goes on. If the cause is corruption, the
+    /// state is marked as failed, which stops the node.
     pub(crate) async fn file(
         self: &Arc<Self>,
         wanted: Option<LogId>,
     ) -> Result<SnapshotFile, io::Error> {
         let snapshots = Arc::clone(self);
-        let (sender, file) = oneshot::channel();
+        let (sender, receiver) = oneshot::channel();
+
         // A task of its own keeps the turn until the file is complete, even if the caller gives up.
         tokio::spawn(async move {
             let mut checked = snapshots.turn.lock().await;
             if sender.is_closed() {
                 return;
             }
+
             let file = match snapshots.kept_file(wanted, &mut checked).await {
                 Some(file) => Ok(file),
                 None => snapshots.write_file().await,
             };
             let _ = sender.send(file);
         });
-        file.await.map_err(io::Error::other)?
+
+        receiver.await.map_err(io::Error::other)?
     }
 
     /// Removes the file of an earlier run if it is damaged.
@@ -182,24 +197,35 @@ impl Snapshots {
     async fn kept_file(
         &self,
         wanted: Option<LogId>,
-        checked: &mut Option<(String, Instant)>,
+        checked: &mut Option<CheckedFile>,
     ) -> Option<SnapshotFile> {
-        let kept = self.current.lock().file.clone();
-        let KeptFile { meta, name } = kept.filter(|file| file.meta.last_log_id >= wanted)?;
-        let is_trusted =
-            matches!(checked, Some((last, at)) if *last == name && at.elapsed() < CHECK_INTERVAL);
+        let KeptFile { meta, name } = self.current.lock().file.clone()?;
+        if meta.last_log_id < wanted {
+            return None;
+        }
+
+        // The whole file is read and checked, unless that was done a moment ago.
+        let is_trusted = checked.as_ref().is_some_and(|checked| {
+            checked.name == name && checked.checked_at.elapsed() < CHECK_INTERVAL
+        });
         let reader = match self.files.open(&name) {
             Ok(reader) if !is_trusted => {
-                let check = |it: &mut Arc<dyn SnapshotReader>| snapshot::check(&**it).map(|_| true);
-                let reader = self.blocking.run(reader, check).await.ok()?;
-                *checked = reader.is_ok().then(|| (name.clone(), Instant::now()));
-                reader
+                let check =
+                    |reader: &mut Arc<dyn SnapshotReader>| snapshot::check(&**reader).map(|_| true);
+                let result = self.blocking.run(reader, check).await.ok()?;
+                *checked = match result {
+                    Ok(_) => Some(CheckedFile { name: name.clone(), checked_at: Instant::now() }),
+                    Err(_) => None,
+                };
+                result
             }
             opened => opened,
         };
+
         match reader {
             Ok(reader) => Some(SnapshotFile { meta, reader }),
             Err(error) => {
+                // The file may have been replaced and removed meanwhile, which is no damage.
                 let removed = self.current.lock().file.take_if(|file| file.name == name)?;
                 tracing::error!(%error, file = %name, "a snapshot file is damaged and is removed");
                 self.remove(removed.name).await;
@@ -208,42 +234,48 @@ impl Snapshots {
         }
     }
 
-    /// The caller's bytes for the header of a snapshot at `record`.
+    /// The [`Provenance`] for the header of a snapshot at `record`, encoded.
     pub(crate) fn provenance(&self, record: &AppliedRecord) -> Vec<u8> {
-        let from = Provenance::of(*self.cluster.read(), record.format());
-        from.encode_with(&self.predecessors.lock())
+        let provenance = Provenance::of(*self.cluster.read(), record.format());
+        provenance.encode_with(&self.predecessors.lock())
     }
 
+    /// Writes a file of the current state, and keeps it.
     async fn write_file(&self) -> Result<SnapshotFile, io::Error> {
         // The read snapshot captures the current state, and is read while later entries are applied.
         let view = self.state.read_snapshot();
         let record = AppliedRecord::decode(view.applied())?;
         let meta = record.snapshot_meta()?;
         let name = snapshot_name(&meta);
-        let from = self.provenance(&record);
+        let provenance = self.provenance(&record);
+
         let writer = self.files.create(&name);
-        let written = match writer.and_then(|writer| SnapshotBuild::new(view, writer, from)) {
+        let written = match writer.and_then(|writer| SnapshotBuild::new(view, writer, provenance)) {
             Ok(build) => self.blocking.run(build, SnapshotBuild::step).await?,
             Err(error) => Err(error),
         };
+
         let lacks_room = written.as_ref().is_err_and(StorageError::is_full);
         self.progress.lacks_room.store(lacks_room, Ordering::Relaxed);
-        written.map_err(|error| self.report(error))?;
+        written.map_err(|error| self.report_write_failure(error))?;
+
         // Opened first, because a file that the purge has passed meanwhile is removed at once.
         let opened = self.files.open(&name);
         let kept = KeptFile { meta: meta.clone(), name };
-        self.record(None, Some(kept)).await;
-        let reader = opened.map_err(|error| self.report(error))?;
+        self.update_current(None, Some(kept)).await;
+
+        let reader = opened.map_err(|error| self.report_write_failure(error))?;
         Ok(SnapshotFile { meta, reader })
     }
 
-    /// Logs why a file could not be written.
-    fn report(&self, error: StorageError) -> io::Error {
+    /// Logs why a file could not be written, and returns the error for the caller. Corruption also fails the state.
+    fn report_write_failure(&self, error: StorageError) -> io::Error {
         if error.is_full() {
             tracing::error!(%error, "there is no room for a snapshot");
             let why = "the disk of this node has no room for a snapshot";
             return io::Error::new(io::ErrorKind::StorageFull, why);
         }
+
         tracing::error!(%error, "a snapshot file cannot be written");
         if matches!(error, StorageError::Corruption { .. }) {
             self.state.fail(&error);
@@ -252,15 +284,19 @@ impl Snapshots {
     }
 
     /// Notes a snapshot, a file or both, and removes the files that are of no use after that.
-    async fn record(&self, meta: Option<SnapshotMeta>, file: Option<KeptFile>) {
+    async fn update_current(&self, meta: Option<SnapshotMeta>, file: Option<KeptFile>) {
         let unused = {
             let mut current = self.current.lock();
+
             let log_id = |meta: &Option<SnapshotMeta>| meta.as_ref().map(|meta| meta.last_log_id);
             if log_id(&meta) > log_id(&current.meta) {
                 let index = meta.as_ref().and_then(index_of);
                 self.progress.snapshot_index.send_replace(index);
                 current.meta = meta;
             }
+
+            // The newer of the two files is kept, and only if the log goes on from it. Two with
+            // one name are the same file.
             let mut files: Vec<_> = current.file.take().into_iter().chain(file).collect();
             files.sort_by_key(|file| file.meta.last_log_id);
             files.dedup_by(|one, other| one.name == other.name);
@@ -268,6 +304,8 @@ impl Snapshots {
             current.file = files.pop_if(|newest| index_of(&newest.meta).unwrap_or(0) >= purged);
             files
         };
+
+        // The files are removed after the lock is released.
         for file in unused {
             self.remove(file.name).await;
         }
@@ -304,8 +342,9 @@ fn index_of(meta: &SnapshotMeta) -> Option<u64> {
     meta.last_log_id.map(|id| id.index)
 }
 
-/// The newest file from `purged` to `applied`; others are removed. One beyond `applied` was received and never installed, or was written
-/// just before a crash.
+/// Returns the newest file whose index is from `purged` to `applied`, and removes the others.
+///
+/// A file beyond `applied` was received and never installed, or was written just before a crash.
 fn newest_file(
     files: &dyn SnapshotFiles,
     purged: u64,
@@ -329,6 +368,7 @@ fn newest_file(
             }
         }
     }
+
     usable.sort_by_key(|file| file.meta.last_log_id);
     let newest = usable.pop();
     for older in usable {
