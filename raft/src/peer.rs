@@ -4,6 +4,7 @@ pub(crate) mod announcement;
 pub(crate) mod client;
 pub(crate) mod consensus;
 pub mod dns;
+pub(crate) mod frames;
 pub(crate) mod incoming_calls;
 pub(crate) mod join;
 pub(crate) mod listener;

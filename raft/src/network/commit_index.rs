@@ -10,7 +10,7 @@ use tokio::time::Instant;
 
 use crate::types::Types;
 
-/// How long followers may hear later what is committed if no entries come by, unless one asks what to read.
+/// How long the commit index may wait for entries to travel with, unless a follower needs it for a read.
 const COMMIT_DELAY: Duration = Duration::from_millis(1);
 
 /// Briefly delays a request that carries only the commit index, because the next entries carry it as well. A client
@@ -25,8 +25,9 @@ where
     stream::unfold((input.fuse(), wanted), |(mut input, wanted)| async move {
         let mut request = input.next().await?;
         let until = Instant::now() + COMMIT_DELAY;
+
         while request.entries.is_empty() {
-            // A request that is left out is answered by the answer to the next, which knows the follower's log as far.
+            // The next request replaces this one. Its answer says at least as much about the follower's log.
             tokio::select! {
                 biased;
                 next = input.next() => match next {
@@ -37,6 +38,7 @@ where
                 () = tokio::time::sleep_until(until) => break,
             }
         }
+
         Some((request, (input, wanted)))
     })
 }

@@ -26,6 +26,7 @@ struct Replication<'a> {
     client: &'a PeerConnection,
     requests: Fuse<BoxStream<'a, AppendRequest>>,
     in_flight: FuturesOrdered<BoxFuture<'a, (AppendInFlight, Appended)>>,
+    /// The part of the window that the appends in flight occupy.
     used: Load,
     has_ended: bool,
 }
@@ -34,12 +35,12 @@ struct Replication<'a> {
 struct AppendInFlight {
     range: AppendRange,
     load: Load,
-    at: Instant,
+    sent_at: Instant,
     /// Whether another append was in flight before it.
     follows_another: bool,
 }
 
-/// Sends `requests` to the client's member, and returns the answers in order. They end with the first that is no full success.
+/// Sends `requests` to the client's member, and returns the answers in order. They end with the first that is not a full success.
 pub(super) fn replicate<'a>(
     client: &'a PeerConnection,
     requests: BoxStream<'a, AppendRequest>,
@@ -100,7 +101,7 @@ impl Replication<'_> {
         let sent = AppendInFlight {
             range: AppendRange::of(&request),
             load,
-            at: Instant::now(),
+            sent_at: Instant::now(),
             follows_another: !self.in_flight.is_empty(),
         };
 
@@ -110,19 +111,21 @@ impl Replication<'_> {
         self.in_flight.push_back(Box::pin(async { (sent, answer.await) }));
     }
 
+    /// Frees the window of an answered append. Returns the answer for openraft, or `None` to end
+    /// the stream without it.
     fn accept(&mut self, sent: &AppendInFlight, answer: Appended) -> Option<Appended> {
         self.used -= sent.load;
         self.has_ended = !matches!(answer, Ok(Ok(stored)) if stored == sent.range.last);
 
-        let is_quick = sent.at.elapsed() < self.client.network.append_timeout / 4;
+        let is_quick = sent.sent_at.elapsed() < self.client.network.append_timeout / 4;
         match answer {
             Ok(_) if is_quick => self.client.bandwidth.grow(sent.load.bytes),
             Err(RPCError::Network(_)) if !is_quick => self.client.bandwidth.shrink(sent.load.bytes),
             Ok(_) | Err(_) => {}
         }
 
-        // It may only have overtaken the append before it, and openraft would conclude that the follower has lost that one. After
-        // the end of the stream openraft sends it again, as the first of the next.
+        // An append that has overtaken the one before it gets a conflict, and openraft would conclude that the follower has lost
+        // entries. So the stream ends instead, and openraft sends the append again as the first of the next stream.
         let is_conflict = matches!(answer, Ok(Err(AppendError::Conflict { .. })));
         if is_conflict && sent.follows_another {
             return None;

@@ -10,10 +10,12 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures_util::future::BoxFuture;
 use serde::{Deserialize, Serialize};
+use tokio::net::TcpStream;
 use tokio::time::timeout;
 
+use crate::peer::frames::Frames;
 use crate::peer::tls;
-use crate::peer::transport::{Frames, NoAnnouncement};
+use crate::peer::transport::NoAnnouncement;
 use crate::peer::wire::ClusterKey;
 use crate::types::{ClusterId, NodeId, StorageId};
 
@@ -36,6 +38,7 @@ pub(crate) enum Standing {
     Serving,
 }
 
+/// What a node says about its cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Announcement {
     pub(crate) cluster: ClusterId,
@@ -56,7 +59,7 @@ pub(crate) struct Announcement {
     /// Whether a rival must give way to it whatever their ranks, because it will not.
     pub(crate) insists: bool,
     /// See [`App::has_data`](crate::App::has_data). A build that does not say may have some.
-    #[serde(default = "assumed")]
+    #[serde(default = "assume_data")]
     pub(crate) has_data: bool,
     /// Whether it was restored for a drill.
     #[serde(default)]
@@ -70,7 +73,7 @@ pub(crate) struct Announcement {
     pub(crate) overruled: Vec<Overruled>,
 }
 
-fn assumed() -> bool {
+fn assume_data() -> bool {
     true
 }
 
@@ -124,11 +127,12 @@ impl Announcement {
         self.is_successor && (self.predecessors.contains(&other.cluster) || is_idle_sibling)
     }
 
-    /// The strength of its claim to the place of a relative: that of a decision, that of a successor, or 0.
+    /// The strength of its claim to the place of a relative: that of the operator's latest decision, that of a successor, or 0.
     pub(crate) fn precedence_over(&self, other: &Self) -> u64 {
         let decisions = self.overruled.iter().filter(|decision| decision.cluster == other.cluster);
-        let by_descent = self.succeeds(other).then_some(SUCCESSOR_PRECEDENCE);
-        decisions.map(Overruled::precedence).chain(by_descent).max().unwrap_or(0)
+        let by_decision = decisions.map(Overruled::precedence).max().unwrap_or(0);
+        let by_descent = if self.succeeds(other) { SUCCESSOR_PRECEDENCE } else { 0 };
+        by_decision.max(by_descent)
     }
 
     /// Whether it comes before a relative by descent, or by the operator's latest decision.
@@ -197,8 +201,10 @@ impl AskingNode {
     }
 
     pub(crate) fn is_sealed_with(question: &[u8], key: &ClusterKey) -> bool {
-        let parts = question.split_first_chunk();
-        parts.is_some_and(|(given, json)| mac(key, json) == blake3::Hash::from_bytes(*given))
+        let Some((given, json)) = question.split_first_chunk() else {
+            return false;
+        };
+        mac(key, json) == blake3::Hash::from_bytes(*given)
     }
 }
 
@@ -221,23 +227,28 @@ pub(crate) fn decode(answer: &[u8]) -> Option<Announcement> {
 /// Asks the node at a peer address over TCP.
 pub(crate) async fn ask(address: &str, question: &[u8]) -> Result<Bytes, NoAnnouncement> {
     let exchange = async {
-        let connected = tls::connect_tcp(address).await;
-        let stream = connected.map_err(|error| match error.kind() {
+        let stream = tls::connect_tcp(address).await.map_err(|error| match error.kind() {
             io::ErrorKind::TimedOut => NoAnnouncement::Silent,
             _ => NoAnnouncement::Gone,
         })?;
-        let answer = async {
-            let stream = tls::handshake(&tls::stranger_config(), stream).await.ok()?;
-            stream.get_ref().1.alpn_protocol()?;
-            let mut frames = Frames::new(stream);
-            frames.max_bytes = MAX_BYTES;
-            frames.send(question).await.ok()?;
-            frames.receive().await.ok()?
-        };
-        answer.await.ok_or(NoAnnouncement::Unsupported)
+        ask_over_tls(stream, question).await.ok_or(NoAnnouncement::Unsupported)
     };
-    let answer = timeout(ANSWER_TIMEOUT, Box::pin(exchange)).await;
-    answer.unwrap_or(Err(NoAnnouncement::Silent))
+
+    timeout(ANSWER_TIMEOUT, Box::pin(exchange)).await.unwrap_or(Err(NoAnnouncement::Silent))
+}
+
+/// Sends the question on a new connection. Returns `None` if the other end does not answer it.
+async fn ask_over_tls(stream: TcpStream, question: &[u8]) -> Option<Bytes> {
+    let stream = tls::handshake(&tls::stranger_config(), stream).await.ok()?;
+
+    // A server that does not know the question has agreed on no application protocol.
+    let (_, session) = stream.get_ref();
+    session.alpn_protocol()?;
+
+    let mut frames = Frames::new(stream);
+    frames.max_bytes = MAX_BYTES;
+    frames.send(question).await.ok()?;
+    frames.receive().await.ok()?
 }
 
 /// The id of the cluster that the node at this peer address belongs to, if that cluster serves.
@@ -245,7 +256,7 @@ pub fn serving_cluster(address: &str) -> BoxFuture<'_, Option<ClusterId>> {
     Box::pin(async {
         let announced = decode(&ask(address, &[]).await.ok()?)?;
         let serves = announced.standing == Standing::Serving && !announced.gives_way;
-        serves.then_some(announced.cluster)
+        if serves { Some(announced.cluster) } else { None }
     })
 }
 
@@ -255,11 +266,13 @@ pub(crate) async fn ready_index(client: &reqwest::Client, http: &str) -> Option<
     struct Ready {
         index: u64,
     }
+
     let get = |scheme| client.get(format!("{scheme}://{http}/readyz")).send();
     let mut response = get("http").await.ok()?;
     if response.status() == reqwest::StatusCode::BAD_REQUEST {
         response = get("https").await.ok()?;
     }
+
     let mut response = response.error_for_status().ok()?;
     let mut body = Vec::new();
     while body.len() <= MAX_BYTES
@@ -267,6 +280,7 @@ pub(crate) async fn ready_index(client: &reqwest::Client, http: &str) -> Option<
     {
         body.extend(chunk);
     }
+
     let ready: Ready = serde_json::from_slice(&body).ok()?;
     Some(ready.index)
 }

@@ -44,6 +44,7 @@ pub(crate) enum CallError {
     Unconfirmed,
 }
 
+/// The client for all of this node's peers. Clones share its state.
 #[derive(Clone)]
 pub(crate) struct Peers {
     pub(crate) identity: Arc<Identity>,
@@ -52,7 +53,7 @@ pub(crate) struct Peers {
     pub(crate) divergence: Arc<Divergence>,
     pub(crate) incoming: Arc<IncomingCalls>,
     pub(crate) round_trips: Arc<RoundTrips>,
-    /// Addresses at which members are called in place of their recorded ones, each with the end of that.
+    /// Addresses at which members are called in place of their recorded ones, each with the time at which it expires.
     redirects: Arc<Mutex<BTreeMap<NodeId, (String, Instant)>>>,
     removed_at: Arc<OnceLock<Instant>>,
     /// A call that takes this long counts as delayed.
@@ -62,11 +63,6 @@ pub(crate) struct Peers {
 }
 
 impl Peers {
-    /// When a peer first said that this node was removed from the cluster.
-    pub(crate) fn removed_at(&self) -> Option<Instant> {
-        self.removed_at.get().copied()
-    }
-
     pub(crate) fn new(
         identity: Arc<Identity>,
         key: &ClusterKey,
@@ -87,6 +83,11 @@ impl Peers {
         }
     }
 
+    /// When a peer first said that this node was removed from the cluster.
+    pub(crate) fn removed_at(&self) -> Option<Instant> {
+        self.removed_at.get().copied()
+    }
+
     /// Calls a member at another address than its recorded one, for `time`.
     pub(crate) fn redirect(&self, node: NodeId, address: String, time: Duration) {
         let end = Instant::now() + time;
@@ -99,7 +100,9 @@ impl Peers {
             || self.incoming.verdict() == Reachability::Confirmed
     }
 
-    /// Asks member `to` for `kind` and waits at most `timeout`.
+    /// Sends `request` to the member `to`, and waits at most `timeout` for its answer.
+    ///
+    /// Nothing is sent if that member's state differs from this node's, or if this process may be a clone.
     pub(crate) async fn call<Q: Serialize + Sync, A: DeserializeOwned>(
         &self,
         lane: Lane,
@@ -114,10 +117,11 @@ impl Peers {
         if !self.is_confirmed() {
             return Err(CallError::Unconfirmed);
         }
+
         self.call_unconfirmed(lane, kind, to, request, timeout).await
     }
 
-    /// The same, for the few requests that a process may make although it might be a clone.
+    /// Like [`Peers::call`] without its two checks, for the few requests that a process may make although it might be a clone.
     pub(crate) async fn call_unconfirmed<Q: Serialize + Sync, A: DeserializeOwned>(
         &self,
         lane: Lane,
@@ -127,20 +131,20 @@ impl Peers {
         timeout: Duration,
     ) -> Result<A, CallError> {
         let body = codec::encode(request);
-        let answer = self.send(lane, kind, self.member(to)?, body, timeout).await?;
+        let answer = self.send(lane, kind, self.route_to(to)?, body, timeout).await?;
         codec::decode(&answer).map_err(|_| lost(&to.1.peer))
     }
 
-    /// Asks a member how it is, and measures the round trip. This keeps a connection of the lane open, so that a vote finds one.
+    /// Asks a member for its status, and measures the round trip. This keeps a connection of the lane open, so that a vote finds one.
     pub(crate) async fn status(
         &self,
         to: (NodeId, &Member),
         timeout: Duration,
     ) -> Result<(PeerStatus, Option<NodeReport>), CallError> {
-        let member = self.member(to)?;
+        let route = self.route_to(to)?;
         let began = Instant::now();
         let answer = self
-            .send(Lane::Heartbeat, MessageKind::Status, member, report::request(), timeout)
+            .send(Lane::Heartbeat, MessageKind::Status, route, report::request(), timeout)
             .await?;
 
         self.round_trips.record(to.0, began.elapsed());
@@ -162,17 +166,19 @@ impl Peers {
             storage: None,
             address: address.into(),
         };
+
         let body = report::request();
         let answer = self.send(Lane::Forward, MessageKind::Identify, route, body, timeout).await?;
         report::decode(&answer).ok_or_else(|| lost(address))
     }
 
-    fn member<'a>(&self, (node, member): (NodeId, &'a Member)) -> Result<Route<'a>, CallError> {
+    fn route_to<'a>(&self, (node, member): (NodeId, &'a Member)) -> Result<Route<'a>, CallError> {
         let redirects = self.redirects.lock();
         let address = match redirects.get(&node) {
             Some((address, end)) if Instant::now() < *end => Cow::Owned(address.clone()),
             _ => Cow::Borrowed(&*member.peer),
         };
+
         Ok(Route {
             from: self.identity.party(),
             cluster: Some(self.identity.cluster().ok_or(CallError::NoCluster)?),
@@ -182,6 +188,7 @@ impl Peers {
         })
     }
 
+    /// Returns the size of the longest delayed call to each member, and forgets them.
     pub(crate) fn take_delayed_calls(&self) -> BTreeMap<NodeId, usize> {
         std::mem::take(&mut self.delayed_calls.lock())
     }
@@ -206,6 +213,7 @@ impl Peers {
         }
     }
 
+    /// Seals `body` in a frame, sends it, and returns the body of the authentic answer.
     async fn send(
         &self,
         lane: Lane,
@@ -216,6 +224,7 @@ impl Peers {
     ) -> Result<Bytes, CallError> {
         let key = self.keys.own();
         let sealed = wire::seal_request(&key, kind, to.cluster, to.from, to.node, to.storage, body);
+
         let call = self.transport.call(lane, &to.address, sealed.frame.clone(), timeout);
         let frame = match kind {
             MessageKind::AppendEntries | MessageKind::Propose | MessageKind::ReadIndex => {
@@ -227,21 +236,28 @@ impl Peers {
             TransportError::Unreachable(_) => CallError::Unreachable(error),
             TransportError::Lost(_) => CallError::Lost(error),
         })?;
-        let answer = sealed.open_answer(&key, &frame);
-        let answer = answer.map_err(|_| lost(&to.address))?;
-        if let Err(PeerRefusal::Node | PeerRefusal::Storage | PeerRefusal::Cluster) = answer {
-            self.transport.disconnect(&to.address);
-        }
-        if matches!(answer, Err(PeerRefusal::Removed))
-            && self.removed_at.set(Instant::now()).is_ok()
-        {
-            tracing::warn!(
-                node = self.identity.node,
-                "this node was removed from its cluster, which does not take it back: stop it. To use the machine again, run \
-                 `mesto rejoin`"
-            );
+
+        let answer = sealed.open_answer(&key, &frame).map_err(|_| lost(&to.address))?;
+        if let Err(refusal) = answer {
+            self.note_refusal(refusal, &to.address);
         }
         Ok(answer?)
+    }
+
+    fn note_refusal(&self, refusal: PeerRefusal, address: &str) {
+        // Another node than the expected one has answered. The name may have moved, so the next call connects anew.
+        if matches!(refusal, PeerRefusal::Node | PeerRefusal::Storage | PeerRefusal::Cluster) {
+            self.transport.disconnect(address);
+        }
+
+        // Only the first notice of the removal is logged.
+        if refusal == PeerRefusal::Removed && self.removed_at.set(Instant::now()).is_ok() {
+            tracing::warn!(
+                node = self.identity.node,
+                "this node was removed from its cluster, which does not take it back: stop it. \
+                 To use the machine again, run `mesto rejoin`"
+            );
+        }
     }
 }
 
@@ -250,6 +266,8 @@ fn lost(address: &str) -> CallError {
     CallError::Lost(TransportError::Lost(address.to_owned()))
 }
 
+/// The sender and the receiver of a frame, as its header names them, and the address that it is
+/// sent to.
 struct Route<'a> {
     from: Party,
     cluster: Option<ClusterId>,

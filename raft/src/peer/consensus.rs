@@ -165,7 +165,7 @@ impl AppendAnswer {
             Self::PartialSuccess(stored) => {
                 let stored = stored.map(LogId::from);
                 let was_sent = (sent.prev..=sent.last).contains(&stored);
-                was_sent.then_some(Ok(stored))
+                if was_sent { Some(Ok(stored)) } else { None }
             }
             Self::Conflict => Some(Err(AppendError::Conflict { log_id: sent.prev?, hint: None })),
             Self::HigherVote(WireVote(vote)) => Some(Err(AppendError::HigherVote(vote))),

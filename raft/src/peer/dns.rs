@@ -35,16 +35,19 @@ pub async fn resolve(address: &str) -> io::Result<Vec<SocketAddr>> {
     if let Ok(numeric) = address.parse() {
         return Ok(vec![numeric]);
     }
-    let (host, port) = split(address).ok_or(io::ErrorKind::InvalidInput)?;
+
+    let (host, port) = split_host_port(address).ok_or(io::ErrorKind::InvalidInput)?;
     let mut found = CACHE.resolve(host).await?;
-    found.iter_mut().for_each(|it| it.set_port(port));
+    for socket_address in &mut found {
+        socket_address.set_port(port);
+    }
     Ok(found)
 }
 
 /// Waits until the resolver has answered for this `host:port` once in this process, if only with an error.
 pub async fn await_lookup(address: &str) {
     if address.parse::<SocketAddr>().is_err()
-        && let Some((host, _)) = split(address)
+        && let Some((host, _)) = split_host_port(address)
     {
         let name = CACHE.name(host);
         let mut changes = name.subscribe();
@@ -58,7 +61,7 @@ pub async fn await_lookup(address: &str) {
 /// Whether the resolver does not confirm the cached addresses of this `host:port`. They may then belong to another machine.
 pub(crate) fn is_stale(address: &str) -> bool {
     let names = CACHE.names.lock();
-    let name = split(address).and_then(|(host, _)| names.get(host));
+    let name = split_host_port(address).and_then(|(host, _)| names.get(host));
     name.is_some_and(|name| {
         let name = name.borrow();
         name.error.is_some() || name.result_from.is_none()
@@ -68,7 +71,7 @@ pub(crate) fn is_stale(address: &str) -> bool {
 /// The last good addresses of the names that this process has used, for [`remember`] after a restart.
 pub fn known() -> Known {
     let names = CACHE.names.lock();
-    let used = names.iter().filter(|(_, it)| it.borrow().began_at.is_some());
+    let used = names.iter().filter(|(_, name)| name.borrow().began_at.is_some());
     used.map(|(host, name)| (host.clone(), name.borrow().addresses.clone())).collect()
 }
 
@@ -79,7 +82,7 @@ pub fn remember(known: &Known) {
     }
 }
 
-fn split(address: &str) -> Option<(&str, u16)> {
+fn split_host_port(address: &str) -> Option<(&str, u16)> {
     let (host, port) = address.rsplit_once(':')?;
     Some((host.trim_matches(['[', ']']), port.parse().ok()?))
 }
@@ -110,22 +113,31 @@ struct CachedLookup {
     error: Option<String>,
     /// When the last lookup began.
     began_at: Option<Instant>,
+    /// How many lookups are under way.
     pending: u32,
     /// When the lookup began whose result this is; `None` until one has ended in this process.
     result_from: Option<Instant>,
 }
 
 impl CachedLookup {
+    /// Whether another lookup may begin.
     fn is_due(&self) -> bool {
-        let pause = REFRESH_INTERVAL * self.pending.max(u32::from(!self.addresses.is_empty()));
+        // A name without an address is looked up at once. Each pending lookup delays the next by one interval.
+        let least_intervals = if self.addresses.is_empty() { 0 } else { 1 };
+        let pause = REFRESH_INTERVAL * self.pending.max(least_intervals);
         self.pending < MAX_PENDING && self.began_at.is_none_or(|at| at.elapsed() >= pause)
     }
 
+    /// Records the result of the lookup that began at `began_at`. A failure leaves the last good
+    /// addresses in place.
     fn finish(&mut self, began_at: Instant, result: io::Result<Vec<SocketAddr>>) {
         self.pending -= 1;
+
+        // A lookup that a later one has overtaken counts only while there is no address.
         if self.result_from > Some(began_at) && !self.addresses.is_empty() {
             return;
         }
+
         self.result_from = self.result_from.max(Some(began_at));
         self.error = match result {
             Ok(found) if found.is_empty() => Some("the name has no address".to_owned()),
@@ -140,10 +152,10 @@ impl CachedLookup {
 
 impl Cache {
     fn new(lookup: Lookup) -> Self {
-        let names = Mutex::default();
-        Self { lookup, names }
+        Self { lookup, names: Mutex::default() }
     }
 
+    /// The cache entry of `host`, which is created if there is none.
     fn name(&self, host: &str) -> watch::Sender<CachedLookup> {
         let mut names = self.names.lock();
         names.entry(host.to_owned()).or_default().clone()
@@ -161,15 +173,17 @@ impl Cache {
     fn refresh(&self, host: &str, name: &watch::Sender<CachedLookup>) {
         let now = Instant::now();
         let is_due = name.send_if_modified(|name| {
-            let is_due = name.is_due();
-            if is_due {
-                (name.pending, name.began_at) = (name.pending + 1, Some(now));
+            if !name.is_due() {
+                return false;
             }
-            is_due
+            name.pending += 1;
+            name.began_at = Some(now);
+            true
         });
         if !is_due {
             return;
         }
+
         let lookup = self.lookup;
         let host = host.to_owned();
         let shared = name.clone();
@@ -182,24 +196,30 @@ impl Cache {
         }
     }
 
+    /// The addresses of `host`. It waits only if there is none yet, or briefly for the first
+    /// lookup of a remembered name.
     async fn resolve(&self, host: &str) -> io::Result<Vec<SocketAddr>> {
         let name = self.name(host);
         self.refresh(host, &name);
+
         let (is_unknown, began_at, is_first) = {
             let name = name.borrow();
             let is_first = name.result_from.is_none() && name.pending == 1;
             (name.addresses.is_empty(), name.began_at, is_first)
         };
+
         let mut changes = name.subscribe();
         let has_ended = |name: &CachedLookup| {
-            name.result_from >= began_at || is_unknown && !name.addresses.is_empty()
+            name.result_from >= began_at || (is_unknown && !name.addresses.is_empty())
         };
         let ended = async { drop(changes.wait_for(has_ended).await) };
         if is_unknown {
             ended.await;
-        } else if let Some(began_at) = began_at.filter(|_| is_first) {
+        } else if is_first && let Some(began_at) = began_at {
+            // The addresses are from an earlier process, and the name may have moved since.
             let _ = timeout_at(began_at + FIRST_LOOKUP_TIME, ended).await;
         }
+
         let name = name.borrow();
         if name.addresses.is_empty() {
             return Err(io::Error::other(name.error.clone().unwrap_or_default()));

@@ -52,10 +52,11 @@ impl IncomingCalls {
     pub(crate) fn note(&self) {
         let mut record = self.0.lock();
         record.count += 1;
-        (record.verdict, record.last_at) = (Reachability::Confirmed, Instant::now());
+        record.verdict = Reachability::Confirmed;
+        record.last_at = Instant::now();
     }
 
-    /// Sets the verdict, unless a call has come since there were `count`.
+    /// Sets the verdict, unless another call has come since [`IncomingCalls::count`] returned `count`.
     pub(crate) fn conclude(&self, count: u64, verdict: Reachability) {
         let mut record = self.0.lock();
         if record.count == count {

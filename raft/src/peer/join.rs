@@ -19,9 +19,10 @@ use tokio::time::{Instant, timeout};
 
 use crate::admissions::TokenHash;
 use crate::codec;
+use crate::peer::frames::Frames;
 use crate::peer::messages::ControlError;
 use crate::peer::tls::{self, CertificateAuthority, KeyFingerprint, SetupError};
-use crate::peer::transport::{CONNECT_TIMEOUT, Frames};
+use crate::peer::transport::CONNECT_TIMEOUT;
 use crate::peer::wire::ClusterKey;
 use crate::types::{ClusterId, NodeId, StorageId};
 
@@ -106,7 +107,7 @@ pub struct JoinError {
     pub is_refusal: bool,
 }
 
-/// Keyed with the cluster secret, so that rotating it ends every token.
+/// The hash of a token's secret. It is keyed with the cluster secret, so that rotating that ends every token.
 pub(crate) fn hash_secret(key: &ClusterKey, secret: u128) -> TokenHash {
     let hash = blake3::keyed_hash(&key.derive(HASH_CONTEXT), &secret.to_le_bytes());
     *hash.as_bytes().first_chunk().expect("a hash is longer")
@@ -120,9 +121,13 @@ pub(crate) fn secret_for(key: &ClusterKey, storage: StorageId) -> u128 {
 
 /// How one attempt failed.
 enum AttemptFailure {
+    /// The node's certificate is from another cluster, so the token was not sent.
     OtherAuthority,
+    /// The cluster has decided against the join.
     Refused(String),
+    /// Nothing was done, for this reason, and another attempt may succeed.
     NotDone(String),
+    /// The token may have been spent.
     Unknown,
 }
 
@@ -168,43 +173,56 @@ impl JoinToken {
     ) -> BoxFuture<'_, Result<Welcome, JoinError>> {
         let request = JoinRequest { secret: self.secret, newcomer };
         let request = serde_json::to_vec(&request).expect("a request is plain data");
-        Box::pin(async move {
-            let end = Instant::now() + patience;
-            let mut may_be_spent = false;
-            loop {
-                let mut causes = BTreeMap::new();
-                let mut is_hopeless = true;
-                for address in &self.addresses {
-                    let failure = match self.ask(address, &request).await {
-                        Ok(welcome) => return Ok(welcome),
-                        Err(failure) => failure,
-                    };
-                    is_hopeless &= matches!(failure, AttemptFailure::OtherAuthority);
-                    may_be_spent |= matches!(failure, AttemptFailure::Unknown);
-                    let cause = match failure {
-                        AttemptFailure::Refused(message) => return Err(JoinError { message, may_be_spent, is_refusal: true }),
-                        AttemptFailure::OtherAuthority => {
-                            "its certificate is not from the cluster that made the token, so the token was not sent".to_owned()
-                        }
-                        AttemptFailure::NotDone(cause) => cause,
-                        AttemptFailure::Unknown => "it did not say whether the node was admitted".to_owned(),
-                    };
-                    causes.insert(address, cause);
-                }
-                if is_hopeless || Instant::now() + RETRY_PAUSE >= end {
-                    let causes =
-                        causes.iter().map(|(address, cause)| format!("\n  {address}: {cause}"));
-                    let message = format!(
-                        "no node of the cluster accepted the token:{}",
-                        causes.collect::<String>()
-                    );
-                    return Err(JoinError { message, may_be_spent, is_refusal: false });
-                }
-                tokio::time::sleep(RETRY_PAUSE).await;
-            }
-        })
+        Box::pin(async move { self.ask_in_turn(&request, patience).await })
     }
 
+    async fn ask_in_turn(&self, request: &[u8], patience: Duration) -> Result<Welcome, JoinError> {
+        let end = Instant::now() + patience;
+        let mut may_be_spent = false;
+
+        loop {
+            let mut causes = BTreeMap::new();
+            // Another round cannot help if every address belongs to another cluster.
+            let mut is_hopeless = true;
+
+            for address in &self.addresses {
+                let failure = match self.ask(address, request).await {
+                    Ok(welcome) => return Ok(welcome),
+                    Err(failure) => failure,
+                };
+                is_hopeless &= matches!(failure, AttemptFailure::OtherAuthority);
+                may_be_spent |= matches!(failure, AttemptFailure::Unknown);
+
+                let cause = match failure {
+                    AttemptFailure::Refused(message) => {
+                        return Err(JoinError { message, may_be_spent, is_refusal: true });
+                    }
+                    AttemptFailure::OtherAuthority => {
+                        "its certificate is not from the cluster that made the token, \
+                         so the token was not sent"
+                            .to_owned()
+                    }
+                    AttemptFailure::NotDone(cause) => cause,
+                    AttemptFailure::Unknown => {
+                        "it did not say whether the node was admitted".to_owned()
+                    }
+                };
+                causes.insert(address, cause);
+            }
+
+            if is_hopeless || Instant::now() + RETRY_PAUSE >= end {
+                let lines: String = causes
+                    .iter()
+                    .map(|(address, cause)| format!("\n  {address}: {cause}"))
+                    .collect();
+                let message = format!("no node of the cluster accepted the token:{lines}");
+                return Err(JoinError { message, may_be_spent, is_refusal: false });
+            }
+            tokio::time::sleep(RETRY_PAUSE).await;
+        }
+    }
+
+    /// Presents the token at one address.
     async fn ask(&self, address: &str, request: &[u8]) -> Result<Welcome, AttemptFailure> {
         let config = tls::newcomer_config(self.authority);
         let connected = timeout(CONNECT_TIMEOUT, Box::pin(tls::connect(&config, address))).await;
@@ -215,6 +233,9 @@ impl JoinToken {
             }
             Err(error) => return Err(AttemptFailure::NotDone(format!("cannot connect: {error}"))),
         };
+
+        // From here on the node may have the request, so without a readable answer the outcome is
+        // unknown.
         let exchange = async {
             frames.send(request).await?;
             frames.receive().await
@@ -222,6 +243,7 @@ impl JoinToken {
         let Ok(Ok(Some(answer))) = timeout(ANSWER_TIMEOUT, exchange).await else {
             return Err(AttemptFailure::Unknown);
         };
+
         let answer: JoinAnswer =
             serde_json::from_slice(&answer).map_err(|_| AttemptFailure::Unknown)?;
         answer.map_err(|error| match error {
@@ -242,16 +264,21 @@ impl FromStr for JoinToken {
                 "this is not a join token: one begins with `{PREFIX}`, and `mesto cluster token` prints it"
             )));
         };
-        let read = || {
-            let bytes = URL_SAFE_NO_PAD.decode(text).ok()?;
-            let (body, checksum) = bytes.split_last_chunk::<CHECKSUM_BYTES>()?;
-            let is_whole = blake3::hash(body).as_bytes().starts_with(checksum);
-            codec::decode(body).ok().filter(|_| is_whole)
-        };
-        read().ok_or_else(|| {
+
+        decode_token(text).ok_or_else(|| {
             refuse("the join token is damaged or incomplete: copy all of it again".to_owned())
         })
     }
+}
+
+/// Decodes the text after a token's prefix, unless it is damaged.
+fn decode_token(text: &str) -> Option<JoinToken> {
+    let bytes = URL_SAFE_NO_PAD.decode(text).ok()?;
+    let (body, checksum) = bytes.split_last_chunk::<CHECKSUM_BYTES>()?;
+    if !blake3::hash(body).as_bytes().starts_with(checksum) {
+        return None;
+    }
+    codec::decode(body).ok()
 }
 
 impl fmt::Debug for JoinToken {

@@ -15,7 +15,7 @@ use std::time::Duration;
 
 use axum::Router;
 use axum::extract::{Request, State};
-use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
+use axum::http::{HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 use bytes::Bytes;
@@ -32,18 +32,20 @@ use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::Semaphore;
 use tokio::task::JoinSet;
 use tokio_rustls::LazyConfigAcceptor;
+use tokio_rustls::server::TlsStream;
 
 use crate::log_throttle::LogThrottle;
+use crate::peer::frames::Frames;
 use crate::peer::pipeline::MAX_PIPELINED_CALLS;
-use crate::peer::transport::{CHALLENGE, Frames, HttpTransport, Receive, TLS_REQUIRED, UPGRADE};
+use crate::peer::transport::{CHALLENGE, HttpTransport, Receive, TLS_REQUIRED, UPGRADE};
 use crate::peer::wire::Challenge;
 use crate::peer::{announcement, join, tls};
 
-/// How long somebody may take to finish the TLS handshake, or to ask for the upgrade and then to meet the challenge.
+/// How long a client may take to finish the TLS handshake, or to ask for the upgrade and then to meet the challenge.
 const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(2);
 /// How many handshakes may be under way at once.
 const MAX_HANDSHAKES: usize = 256;
-/// How many requests to join are worked on at once. A newcomer who is hung up on asks again.
+/// How many requests to join are worked on at once. Further ones are dropped, and their newcomers ask again.
 const MAX_JOINS: usize = 16;
 /// How many connections of peers a node has at the most: one for each call at a time, and nodes forward what clients ask.
 const MAX_CONNECTIONS: usize = 4_096;
@@ -53,12 +55,13 @@ const IDLE_TIMEOUT: Duration = Duration::from_secs(60);
 /// How long to wait before accepting again when the process has run out of resources for a connection.
 const ACCEPT_PAUSE: Duration = Duration::from_millis(50);
 
-/// The connections of peers, which end with this.
+/// The tasks of the open connections. Dropping this ends them.
 struct PeerConnections {
     acceptor: Arc<Acceptor>,
     connections: Mutex<JoinSet<()>>,
 }
 
+/// What the task of each connection needs to serve it.
 struct Acceptor {
     receiver: Arc<dyn Receive>,
     join_receiver: Arc<dyn Receive>,
@@ -91,12 +94,14 @@ async fn serve(listener: TcpListener, acceptor: Acceptor, mut stop: BoxFuture<'s
         Arc::new(PeerConnections { acceptor: Arc::new(acceptor), connections: Mutex::default() });
     let router = Router::new().route("/peer", get(upgrade)).with_state(Arc::clone(&peers));
     let mut handshakes = JoinSet::new();
+
     loop {
         let accepted = tokio::select! {
             accepted = listener.accept(), if handshakes.len() < MAX_HANDSHAKES => accepted,
             Some(_) = handshakes.join_next() => continue,
             () = &mut stop => return,
         };
+
         match accepted {
             Ok((stream, _)) => {
                 let handshake = handshake(stream, Arc::clone(&peers), router.clone());
@@ -110,11 +115,12 @@ async fn serve(listener: TcpListener, acceptor: Acceptor, mut stop: BoxFuture<'s
     }
 }
 
-/// Speaks TLS or HTTP with somebody until the connection can carry frames.
+/// Speaks TLS or HTTP with a new client until the connection can carry frames.
 async fn handshake(stream: TcpStream, peers: Arc<PeerConnections>, router: Router) {
     if let Err(error) = stream.set_nodelay(true) {
         tracing::debug!(%error, "cannot switch off Nagle's algorithm for a peer's connection");
     }
+
     let mut first = [0];
     if stream.peek(&mut first).await.is_ok() && first == [tls::FIRST_BYTE] {
         if let Err(error) = Box::pin(accept_tls(stream, &peers)).await
@@ -124,6 +130,8 @@ async fn handshake(stream: TcpStream, peers: Arc<PeerConnections>, router: Route
         }
         return;
     }
+
+    // The protocol in clear begins with one HTTP request, which `upgrade` answers.
     let mut server = http1::Builder::new();
     server.timer(TokioTimer::new()).keep_alive(false);
     let service = TowerToHyperService::new(router);
@@ -132,50 +140,74 @@ async fn handshake(stream: TcpStream, peers: Arc<PeerConnections>, router: Route
     let _ = connection.with_upgrades().await;
 }
 
+/// Finishes a TLS handshake. The application protocol that the client offers tells a peer, which must show a certificate, from
+/// a newcomer or a stranger, which has none.
 async fn accept_tls(stream: TcpStream, peers: &PeerConnections) -> io::Result<()> {
     let acceptor = Arc::clone(&peers.acceptor);
     let begun = LazyConfigAcceptor::new(rustls::server::Acceptor::default(), stream).await?;
+
     let offers = |protocol: &[u8]| {
         let offered = begun.client_hello().alpn();
         offered.is_some_and(|mut names| names.any(|name| name == protocol))
     };
     let wants_to_join = offers(tls::JOIN_PROTOCOL);
-    let asks = offers(tls::ANNOUNCEMENT_PROTOCOL);
+    let wants_announcement = offers(tls::ANNOUNCEMENT_PROTOCOL);
     let configs = acceptor.transport.tls();
-    if !wants_to_join && !asks {
+
+    if !wants_to_join && !wants_announcement {
         let frames = Frames::new(begun.into_stream(Arc::clone(&configs.server)).await?);
         peers.spawn(async move { answer(frames, acceptor.receiver.as_ref(), pending()).await });
         return Ok(());
     }
-    let mut frames = Frames::new(begun.into_stream(Arc::clone(&configs.join_server)).await?);
-    if !wants_to_join {
-        frames.max_bytes = announcement::MAX_BYTES;
-        let question = frames.receive().await?;
-        return match question.and_then(|question| acceptor.receiver.announce(&question)) {
-            Some(answer) => frames.send(&answer).await,
-            None => Ok(()),
-        };
+
+    let frames = Frames::new(begun.into_stream(Arc::clone(&configs.join_server)).await?);
+    if wants_to_join {
+        accept_join(frames, acceptor, peers).await
+    } else {
+        announce(frames, &acceptor).await
     }
+}
+
+/// Answers one question for this node's announcement.
+async fn announce(mut frames: Frames<TlsStream<TcpStream>>, acceptor: &Acceptor) -> io::Result<()> {
+    frames.max_bytes = announcement::MAX_BYTES;
+    let question = frames.receive().await?;
+
+    match question.and_then(|question| acceptor.receiver.announce(&question)) {
+        Some(answer) => frames.send(&answer).await,
+        None => Ok(()),
+    }
+}
+
+/// Reads one request to join. A task of its own answers it, so that [`HANDSHAKE_TIMEOUT`] does not cut the join short.
+async fn accept_join(
+    mut frames: Frames<TlsStream<TcpStream>>,
+    acceptor: Arc<Acceptor>,
+    peers: &PeerConnections,
+) -> io::Result<()> {
     frames.max_bytes = join::MAX_REQUEST_BYTES;
+
     if let Some(request) = frames.receive().await?
-        && let Ok(turn) = Arc::clone(&acceptor.joins).try_acquire_owned()
+        && let Ok(permit) = Arc::clone(&acceptor.joins).try_acquire_owned()
     {
         peers.spawn(async move {
             if let Some(answer) = acceptor.join_receiver.receive(request).await {
-                // A newcomer who misses the answer asks again.
+                // A newcomer that misses the answer asks again.
                 let _ = tokio::time::timeout(HANDSHAKE_TIMEOUT, frames.send(&answer)).await;
             }
-            drop(turn);
+            drop(permit);
         });
     }
     Ok(())
 }
 
 impl PeerConnections {
-    /// Runs a connection's task, unless there are too many.
+    /// Runs a connection's task, unless there are too many. Returns whether it runs.
     fn spawn(&self, connection: impl Future<Output = ()> + Send + 'static) -> bool {
         let mut connections = self.connections.lock();
+        // Tasks that have ended count until they are joined.
         while connections.try_join_next().is_some() {}
+
         let has_room = connections.len() < MAX_CONNECTIONS;
         if has_room {
             connections.spawn(connection);
@@ -192,21 +224,27 @@ impl Acceptor {
     }
 }
 
+/// Handles `GET /peer`: upgrades a connection in clear, and sends the challenge that the client
+/// must meet first.
 async fn upgrade(State(peers): State<Arc<PeerConnections>>, mut request: Request) -> Response {
     if *peers.acceptor.transport.tls_only.borrow() {
         return (StatusCode::UPGRADE_REQUIRED, [(header::UPGRADE, TLS_REQUIRED)]).into_response();
     }
-    let asks = |headers: &HeaderMap| headers.get(header::UPGRADE) == Some(&UPGRADE);
-    let upgrade = request.extensions_mut().remove::<OnUpgrade>();
-    let Some(upgrade) = upgrade.filter(|_| asks(request.headers())) else {
+
+    let Some(upgrade) = request.extensions_mut().remove::<OnUpgrade>() else {
         return StatusCode::UPGRADE_REQUIRED.into_response();
     };
+    if request.headers().get(header::UPGRADE) != Some(&UPGRADE) {
+        return StatusCode::UPGRADE_REQUIRED.into_response();
+    }
+
     let challenge = Challenge::draw();
     let headers = [
         (header::CONNECTION, HeaderValue::from_static("upgrade")),
         (header::UPGRADE, UPGRADE),
         (CHALLENGE, challenge.header()),
     ];
+
     let acceptor = Arc::clone(&peers.acceptor);
     if !peers.spawn(authenticate_and_serve(upgrade, challenge, acceptor)) {
         return StatusCode::SERVICE_UNAVAILABLE.into_response();
@@ -214,26 +252,32 @@ async fn upgrade(State(peers): State<Arc<PeerConnections>>, mut request: Request
     (StatusCode::SWITCHING_PROTOCOLS, headers).into_response()
 }
 
+/// Serves an upgraded connection in clear, if its client meets the challenge in time.
 async fn authenticate_and_serve(upgrade: OnUpgrade, challenge: Challenge, acceptor: Arc<Acceptor>) {
-    let meets = async {
+    let authenticate = async {
         let mut stream = TokioIo::new(upgrade.await.ok()?);
-        let mut said = [0; Challenge::ANSWER_BYTES];
-        stream.read_exact(&mut said).await.ok()?;
-        Some((stream, challenge.is_met(&acceptor.transport.key, said)))
+        let mut proof = [0; Challenge::ANSWER_BYTES];
+        stream.read_exact(&mut proof).await.ok()?;
+        Some((stream, challenge.is_met(&acceptor.transport.key, proof)))
     };
+
+    // The connection ends when this node's format rises to one that requires TLS.
     let mut tls_only = acceptor.transport.tls_only.subscribe();
-    let raised = async move { drop(tls_only.wait_for(|tls_only| *tls_only).await) };
-    match tokio::time::timeout(HANDSHAKE_TIMEOUT, meets).await {
+    let tls_required = async move { drop(tls_only.wait_for(|tls_only| *tls_only).await) };
+
+    match tokio::time::timeout(HANDSHAKE_TIMEOUT, authenticate).await {
         Ok(Some((stream, true))) => {
-            answer(Frames::new(stream), acceptor.receiver.as_ref(), raised).await;
+            answer(Frames::new(stream), acceptor.receiver.as_ref(), tls_required).await;
         }
         Ok(Some((_, false))) => acceptor.warn_of_other_secret(),
         Ok(None) | Err(_) => {}
     }
 }
 
-/// Answers frames in their order, until the peer goes, falls silent, or is none after all: it learns nothing then, not even which part
-/// was wrong. Pipelined calls are worked on together, so that their entries can share a sync. When `end` ends, the calls that are
+/// Answers frames in their order, until the peer closes the connection or falls silent. A frame that is not authentic ends the
+/// connection without an answer, so its sender does not learn what was wrong.
+///
+/// Pipelined calls are worked on together, so that their entries can share a sync. When `end` ends, the calls that are
 /// under way are still answered: one of them may be what raises the format.
 async fn answer(
     mut frames: Frames<impl AsyncRead + AsyncWrite + Unpin>,
@@ -274,9 +318,8 @@ mod tests {
     use tokio::time::Instant;
 
     use super::*;
-    use crate::peer::transport::{
-        IDLE_TIME, Lane, MAX_FRAME_BYTES, READ_BYTES, Transport, TransportError,
-    };
+    use crate::peer::frames::{MAX_FRAME_BYTES, READ_BYTES};
+    use crate::peer::transport::{IDLE_TIME, Lane, Transport, TransportError};
     use crate::peer::wire::ClusterKey;
 
     /// Echoes each request, except that it does not respond to "stranger" and responds to "slow" after a delay.

@@ -31,11 +31,14 @@ pub(crate) struct TracedCommand {
     pub(crate) bytes: Bytes,
 }
 
+/// Commands that a node forwards to the leader. The answer has a [`ForwardOutcome`] for each, in
+/// the same order.
 #[derive(Serialize, Deserialize)]
 pub(crate) struct ProposeBatch {
     pub(crate) commands: Vec<TracedCommand>,
 }
 
+/// The answer to `Identify`.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct Introduction {
     pub(crate) node: NodeId,

@@ -11,7 +11,8 @@ use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::sync::{mpsc, oneshot, watch};
 use tokio::time::timeout;
 
-use crate::peer::transport::{Connection, Frames, IDLE_TIME, TransportError};
+use crate::peer::frames::Frames;
+use crate::peer::transport::{Connection, IDLE_TIME, TransportError};
 
 /// The most calls that wait for their answers on one connection. As many again may wait to be sent.
 pub(crate) const MAX_PIPELINED_CALLS: usize = 128;
@@ -52,6 +53,8 @@ impl Pipeline {
                 Err(error) => error,
             };
 
+            // The calls that are still queued were certainly not delivered, and their callers are
+            // told so.
             queue.close();
             while let Some(unsent) = queue.recv().await {
                 let _ = unsent.caller.answer.send(Err(error.clone()));
@@ -77,6 +80,7 @@ impl Pipeline {
     }
 }
 
+/// Sends the calls of `queue` and receives their answers, until the connection ends.
 async fn exchange(
     connection: Connection,
     queue: &mut mpsc::Receiver<Call>,
@@ -99,6 +103,8 @@ async fn exchange(
     }
 }
 
+/// Writes the frame of each call, and passes its caller on through `sent`. Ends when the
+/// connection is idle or unusable.
 async fn send_calls(
     mut frames: Frames<impl AsyncWrite + Unpin>,
     queue: &mut mpsc::Receiver<Call>,
@@ -117,6 +123,8 @@ async fn send_calls(
     }
 }
 
+/// Passes each answer to the caller that has waited longest. Ends when an answer is overdue or the
+/// connection is closed.
 async fn receive_answers(
     mut frames: Frames<impl AsyncRead + Unpin>,
     mut unanswered: mpsc::Receiver<WaitingCall>,

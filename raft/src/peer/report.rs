@@ -27,11 +27,14 @@ pub struct Build {
 }
 
 impl Build {
-    /// The build that sent this report, or none.
+    /// The build that sent `report`. A node that sends none runs the first version.
     pub(crate) fn of(report: Option<&NodeReport>) -> Self {
-        let first =
-            || Self { version: FIRST_VERSION.to_owned(), formats: FIRST_FORMAT..=FIRST_FORMAT };
-        report.map_or_else(first, |report| report.build.clone())
+        match report {
+            Some(report) => report.build.clone(),
+            None => {
+                Self { version: FIRST_VERSION.to_owned(), formats: FIRST_FORMAT..=FIRST_FORMAT }
+            }
+        }
     }
 }
 

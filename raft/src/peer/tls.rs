@@ -66,18 +66,21 @@ pub(crate) type KeyFingerprint = [u8; 32];
 pub(crate) struct CertificateAuthority(CertifiedIssuer<'static, KeyPair>);
 
 impl CertificateAuthority {
+    /// Derives the authority's key from the cluster's, so that every node has the same.
     pub(crate) fn derive(key: &ClusterKey) -> Result<Self, SetupError> {
         let pkcs8 = [&ED25519_PKCS8_PREFIX[..], &key.derive(AUTHORITY_CONTEXT)].concat();
-        let pair = KeyPair::from_pkcs8_der_and_sign_algo(&pkcs8.into(), &PKCS_ED25519);
+        let pair = KeyPair::from_pkcs8_der_and_sign_algo(&pkcs8.into(), &PKCS_ED25519)
+            .map_err(SetupError::of)?;
+
         let mut params = CertificateParams::default();
         params.distinguished_name.push(DnType::CommonName, AUTHORITY_NAME);
         params.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
-        let issuer = pair.and_then(|pair| CertifiedIssuer::self_signed(params, pair));
-        issuer.map(Self).map_err(SetupError::of)
+        CertifiedIssuer::self_signed(params, pair).map(Self).map_err(SetupError::of)
     }
 
     pub(crate) fn fingerprint(&self) -> Result<KeyFingerprint, SetupError> {
-        Ok(as_root(self.0.der()).map_err(SetupError::of)?.1)
+        let (_, fingerprint) = as_root(self.0.der()).map_err(SetupError::of)?;
+        Ok(fingerprint)
     }
 
     /// A new key, with its certificate chain.
@@ -88,6 +91,8 @@ impl CertificateAuthority {
         let mut params = CertificateParams::new([NODE_NAME.to_owned()])?;
         params.distinguished_name.push(DnType::CommonName, NODE_NAME);
         let own = params.signed_by(&pair, &self.0)?;
+
+        // The chain includes the authority, because a newcomer knows only its fingerprint.
         let chain = vec![own.der().clone(), self.0.der().clone()];
         Ok((chain, PrivatePkcs8KeyDer::from(pair.serialize_der()).into()))
     }
@@ -114,23 +119,32 @@ impl Tls {
         let roots = Arc::new(roots);
         let (chain, key) = issuer.issue().map_err(SetupError::of)?;
 
-        let client = client_builder().with_root_certificates(Arc::clone(&roots));
-        let client = client.with_client_auth_cert(chain.clone(), key.clone_key());
-        let mut client = client.map_err(SetupError::of)?;
+        // For calls to peers.
+        let mut client = client_builder()
+            .with_root_certificates(Arc::clone(&roots))
+            .with_client_auth_cert(chain.clone(), key.clone_key())
+            .map_err(SetupError::of)?;
         client.resumption = Resumption::disabled();
         client.enable_sni = false;
 
-        let join_server = server_builder().with_no_client_auth();
-        let join_server = join_server.with_single_cert(chain.clone(), key.clone_key());
-        let mut join_server = join_server.map_err(SetupError::of)?;
+        // For newcomers and strangers, which have no certificate.
+        let mut join_server = server_builder()
+            .with_no_client_auth()
+            .with_single_cert(chain.clone(), key.clone_key())
+            .map_err(SetupError::of)?;
         join_server.alpn_protocols = vec![JOIN_PROTOCOL.to_vec(), ANNOUNCEMENT_PROTOCOL.to_vec()];
         join_server.send_tls13_tickets = 0;
 
-        let peers = WebPkiClientVerifier::builder_with_provider(roots, provider());
-        let server =
-            server_builder().with_client_cert_verifier(peers.build().map_err(SetupError::of)?);
-        let mut server = server.with_single_cert(chain, key).map_err(SetupError::of)?;
+        // For calls from peers, which must show a certificate of a trusted authority.
+        let peer_verifier = WebPkiClientVerifier::builder_with_provider(roots, provider())
+            .build()
+            .map_err(SetupError::of)?;
+        let mut server = server_builder()
+            .with_client_cert_verifier(peer_verifier)
+            .with_single_cert(chain, key)
+            .map_err(SetupError::of)?;
         server.send_tls13_tickets = 0;
+
         Ok(Self {
             client: Arc::new(client),
             server: Arc::new(server),
@@ -156,12 +170,14 @@ fn config_without_certificate(
     let verifier =
         PinnedAuthority { authority, algorithms: provider().signature_verification_algorithms };
     let builder = client_builder().dangerous().with_custom_certificate_verifier(Arc::new(verifier));
+
     let mut config = builder.with_no_client_auth();
     config.alpn_protocols = vec![protocol.to_vec()];
     config.enable_sni = false;
     Arc::new(config)
 }
 
+/// A store that trusts only this authority, and the authority's fingerprint.
 fn as_root(
     certificate: &CertificateDer<'_>,
 ) -> Result<(RootCertStore, KeyFingerprint), rustls::Error> {
@@ -182,7 +198,7 @@ struct PinnedAuthority {
 impl ServerCertVerifier for PinnedAuthority {
     fn verify_server_cert(
         &self,
-        own: &CertificateDer<'_>,
+        end_entity: &CertificateDer<'_>,
         chain: &[CertificateDer<'_>],
         _: &ServerName<'_>,
         _: &[u8],
@@ -191,12 +207,16 @@ impl ServerCertVerifier for PinnedAuthority {
         let Some(authority) = self.authority else {
             return Ok(ServerCertVerified::assertion());
         };
+
+        // The server sends its authority along, which is trusted only if it is the pinned one.
         let (root, fingerprint) = as_root(chain.first().ok_or(CertificateError::UnknownIssuer)?)?;
         if fingerprint != authority {
             return Err(CertificateError::UnknownIssuer.into());
         }
-        let own = ParsedCertificate::try_from(own)?;
-        verify_server_cert_signed_by_trust_anchor(&own, &root, &[], now, self.algorithms.all)?;
+
+        // The authority's certificate is public, so the server's own must also be signed by it.
+        let parsed = ParsedCertificate::try_from(end_entity)?;
+        verify_server_cert_signed_by_trust_anchor(&parsed, &root, &[], now, self.algorithms.all)?;
         Ok(ServerCertVerified::assertion())
     }
 
@@ -256,10 +276,12 @@ pub(crate) async fn connect(
 }
 
 pub(crate) async fn connect_tcp(address: &str) -> io::Result<TcpStream> {
-    // All addresses of a name at once: one that is silent must not use up the time.
-    let attempts = dns::resolve(address).await?.into_iter();
-    let tcp = futures_util::future::select_ok(attempts.map(|to| Box::pin(TcpStream::connect(to))));
-    let (stream, _) = tokio::time::timeout(TCP_TIMEOUT, tcp).await??;
+    // All addresses of a name are tried at once, so that a silent one does not use up the time.
+    let addresses = dns::resolve(address).await?;
+    let attempts = addresses.into_iter().map(|to| Box::pin(TcpStream::connect(to)));
+    let first_connected = futures_util::future::select_ok(attempts);
+    let (stream, _) = tokio::time::timeout(TCP_TIMEOUT, first_connected).await??;
+
     stream.set_nodelay(true)?;
     Ok(stream)
 }

@@ -10,30 +10,26 @@
 //! heartbeat never waits for a big append, nor a client's command for a snapshot. Every call has a deadline.
 
 use std::collections::BTreeMap;
-use std::io;
-use std::pin::Pin;
 use std::sync::Arc;
-use std::task::{Context, Poll, Waker};
 use std::time::Duration;
 
 use axum::http::{HeaderName, HeaderValue, header};
-use bytes::{Buf, Bytes, BytesMut};
+use bytes::Bytes;
 use futures_util::future::BoxFuture;
 use parking_lot::{Mutex, RwLock};
 use thiserror::Error;
-use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, ReadBuf};
+use tokio::io::{AsyncRead, AsyncWrite, AsyncWriteExt};
 use tokio::sync::{oneshot, watch};
 use tokio::time::Instant;
 
 use crate::gate;
+pub(crate) use crate::peer::frames::Frames;
+pub use crate::peer::frames::MAX_FRAME_BYTES;
 use crate::peer::pipeline::Pipeline;
 use crate::peer::tls::{self, CertificateAuthority, SetupError, TCP_TIMEOUT, Tls};
 use crate::peer::wire::{Challenge, ClusterKey};
 use crate::peer::{announcement, dns};
 use crate::window;
-
-/// The most that one frame may take, in bytes.
-pub const MAX_FRAME_BYTES: usize = 8 << 20;
 
 /// Which connections a call uses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,7 +52,7 @@ impl Lane {
     pub(crate) const PIPELINED: [Self; 2] = [Self::Log, Self::Confirmation];
 }
 
-/// The lanes that keep their connections.
+/// How many lanes keep their connections: all but [`Lane::Unpooled`], which comes last.
 const LANES: usize = 5;
 /// The protocol name in the HTTP `Upgrade` header.
 pub(crate) const UPGRADE: HeaderValue = HeaderValue::from_static("mesto-peer");
@@ -64,10 +60,9 @@ pub(crate) const UPGRADE: HeaderValue = HeaderValue::from_static("mesto-peer");
 pub(crate) const CHALLENGE: HeaderName = HeaderName::from_static("mesto-challenge");
 /// The `Upgrade` header with which a node refuses a connection in clear.
 pub(crate) const TLS_REQUIRED: HeaderValue = HeaderValue::from_static("TLS/1.3");
-/// How much is read at a time, in bytes: nearly every frame is shorter.
-pub(crate) const READ_BYTES: usize = 16 << 10;
-/// How many connections of a lane wait for the next call to one node at the most, and for how long.
+/// The most idle connections that a lane keeps to one node.
 const MAX_IDLE: usize = window::MAX_SLOTS;
+/// How long an idle connection is kept.
 pub(crate) const IDLE_TIME: Duration = Duration::from_secs(30);
 /// How long a connection may take to open, with the lookup of a name and up to four round trips.
 pub(crate) const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
@@ -130,75 +125,14 @@ pub trait Transport: Send + Sync + 'static {
     }
 }
 
-/// The receiving end: takes a frame, gives the answer's frame, or nothing where the frame is not authentic.
+/// The receiving end of a transport.
 pub trait Receive: Send + Sync + 'static {
+    /// Handles a frame and returns the answer's frame, or `None` if the frame is not authentic.
     fn receive(&self, frame: Bytes) -> BoxFuture<'_, Option<Bytes>>;
 
     /// Tells anybody which cluster this node belongs to, and whether it serves.
     fn announce(&self, _question: &[u8]) -> Option<Bytes> {
         None
-    }
-}
-
-/// One end of a connection between peers. Each frame follows its length in bytes, of four bytes, little-endian.
-pub(crate) struct Frames<S> {
-    pub(crate) stream: S,
-    read: BytesMut,
-    /// The longest frame that is accepted.
-    pub(crate) max_bytes: usize,
-}
-
-impl<S> Frames<S> {
-    pub(crate) fn new(stream: S) -> Self {
-        Self { stream, read: BytesMut::new(), max_bytes: MAX_FRAME_BYTES }
-    }
-}
-
-impl<S: AsyncWrite + Unpin> Frames<S> {
-    pub(crate) async fn send(&mut self, frame: &[u8]) -> io::Result<()> {
-        let length = u32::try_from(frame.len()).map_err(|_| io::ErrorKind::InvalidInput)?;
-        // In one piece, so that it goes in one packet.
-        let mut bytes = Vec::with_capacity(size_of::<u32>() + frame.len());
-        bytes.extend_from_slice(&length.to_le_bytes());
-        bytes.extend_from_slice(frame);
-        self.stream.write_all(&bytes).await?;
-        self.stream.flush().await
-    }
-}
-
-impl<S: AsyncRead + Unpin> Frames<S> {
-    /// Returns the next frame, or `None` if the peer has closed the connection. A partly read frame is kept if this
-    /// future is dropped.
-    pub(crate) async fn receive(&mut self) -> io::Result<Option<Bytes>> {
-        loop {
-            if let Some((length, rest)) = self.read.split_first_chunk() {
-                let length = u32::from_le_bytes(*length) as usize;
-                if length > self.max_bytes {
-                    return Err(io::ErrorKind::InvalidData.into());
-                }
-                if rest.len() >= length {
-                    self.read.advance(size_of::<u32>());
-                    return Ok(Some(self.read.split_to(length).freeze()));
-                }
-            }
-            // Room is made as bytes come, not as they are announced.
-            self.read.reserve(READ_BYTES);
-            if self.stream.read_buf(&mut self.read).await? == 0 {
-                return match self.read.is_empty() {
-                    true => Ok(None),
-                    false => Err(io::ErrorKind::UnexpectedEof.into()),
-                };
-            }
-        }
-    }
-
-    /// Whether the other end still listens, as far as is known here. It says nothing unless it is asked, so whatever there
-    /// is to read between two calls is the end.
-    fn is_open(&mut self) -> bool {
-        let mut byte = [0];
-        let read = Pin::new(&mut self.stream)
-            .poll_read(&mut Context::from_waker(Waker::noop()), &mut ReadBuf::new(&mut byte));
-        matches!(read, Poll::Pending)
     }
 }
 
@@ -213,6 +147,7 @@ pub struct HttpTransport {
     tls: Arc<RwLock<Arc<Tls>>>,
     /// Whether this node speaks nothing but TLS.
     pub(crate) tls_only: watch::Sender<bool>,
+    /// For each lane, the pool of each address.
     lanes: Arc<[Mutex<BTreeMap<String, Pool>>; LANES]>,
 }
 
@@ -225,6 +160,7 @@ pub(crate) struct Connection {
     pub(crate) is_encrypted: bool,
 }
 
+/// The connections of one lane to one address.
 #[derive(Default)]
 struct Pool {
     /// The idle connections, each with the time at which it became idle.
@@ -261,6 +197,7 @@ impl HttpTransport {
             .connect_timeout(TCP_TIMEOUT)
             .pool_max_idle_per_host(0)
             .redirect(reqwest::redirect::Policy::none());
+
         Ok(Self {
             client: client.build().map_err(SetupError::of)?,
             key,
@@ -283,6 +220,7 @@ impl HttpTransport {
         Arc::clone(&self.tls.read())
     }
 
+    /// Makes a call on the lane's shared connection, and replaces that first if it has ended.
     async fn call_pipelined(
         &self,
         lane: Lane,
@@ -298,6 +236,34 @@ impl HttpTransport {
 
         let answer = queued.ok_or_else(|| unreachable(address))?.await;
         answer.map_err(|_| TransportError::Lost(address.to_owned()))?
+    }
+
+    /// Makes a call on a connection that it has to itself. Only an answered call returns its connection to the pool.
+    async fn call_exclusive(
+        &self,
+        lane: Lane,
+        address: &str,
+        frame: Bytes,
+        timeout: Duration,
+    ) -> Result<Bytes, TransportError> {
+        let end = Instant::now() + timeout;
+        let mut connection = tokio::time::timeout_at(end, self.connection(lane, address))
+            .await
+            .map_err(|_| unreachable(address))??;
+
+        // From here on the frame may have been delivered, so a failure makes the call lost.
+        let exchange = async {
+            connection.frames.send(&frame).await?;
+            connection.frames.receive().await
+        };
+        let Ok(Ok(Some(answer))) = tokio::time::timeout_at(end, exchange).await else {
+            return Err(TransportError::Lost(address.to_owned()));
+        };
+
+        if lane != Lane::Unpooled {
+            self.return_to_pool(lane, address, connection);
+        }
+        Ok(answer)
     }
 
     fn open_pipeline(&self, address: &str) -> Pipeline {
@@ -316,7 +282,7 @@ impl HttpTransport {
             return Box::pin(self.connect(address)).await;
         }
 
-        if let Some(idle) = self.idle(lane, address) {
+        if let Some(idle) = self.take_idle(lane, address) {
             return Ok(idle);
         }
 
@@ -332,7 +298,7 @@ impl HttpTransport {
         let returned = self.with_pool(lane, address, |pool| Arc::clone(&pool.returned));
         loop {
             returned.notified().await;
-            if let Some(idle) = self.idle(lane, address) {
+            if let Some(idle) = self.take_idle(lane, address) {
                 return idle;
             }
         }
@@ -342,10 +308,14 @@ impl HttpTransport {
     async fn open(&self, lane: Lane, address: &str) -> Result<Connection, TransportError> {
         let opening = self.with_pool(lane, address, |pool| Arc::clone(&pool.opening));
         let turn = opening.lock_owned().await;
-        if let Some(idle) = self.idle(lane, address) {
+
+        // A connection may have become idle while this call waited for its turn.
+        if let Some(idle) = self.take_idle(lane, address) {
             return Ok(idle);
         }
-        let (sender, opened) = oneshot::channel();
+
+        // A task of its own keeps the turn until the attempt has ended, even if the caller gives up.
+        let (sender, receiver) = oneshot::channel();
         let transport = self.clone();
         let to = address.to_owned();
         tokio::spawn(async move {
@@ -353,24 +323,31 @@ impl HttpTransport {
             if let Ok(opened) = opened
                 && let Err(Ok(unwanted)) = sender.send(opened)
             {
-                transport.keep(lane, &to, unwanted);
+                transport.return_to_pool(lane, &to, unwanted);
             }
             drop(turn);
         });
-        let opened = opened.await.map_err(|_| unreachable(address))??;
+        let connection = receiver.await.map_err(|_| unreachable(address))??;
+
         // The format may have risen meanwhile.
-        self.may_use(&opened).then_some(opened).ok_or_else(|| unreachable(address))
+        if !self.may_use(&connection) {
+            return Err(unreachable(address));
+        }
+        Ok(connection)
     }
 
     fn may_use(&self, connection: &Connection) -> bool {
         connection.is_encrypted || !*self.tls_only.borrow()
     }
 
+    /// Opens a connection: in clear while the formats of both ends allow that, and otherwise with
+    /// TLS.
     pub(crate) async fn connect(&self, address: &str) -> Result<Connection, TransportError> {
         let tls_only = *self.tls_only.borrow();
         if !tls_only && let Some(connection) = Box::pin(self.connect_in_clear(address)).await? {
             return Ok(connection);
         }
+
         match Box::pin(tls::connect(&self.tls().client, address)).await {
             Ok(stream) => {
                 Ok(Connection { frames: Frames::new(Box::new(stream)), is_encrypted: true })
@@ -386,20 +363,26 @@ impl HttpTransport {
         }
     }
 
-    /// Returns `None` if the peer asks for TLS instead.
+    /// Opens a connection by an HTTP upgrade, and meets the peer's challenge. Returns `None` if the peer asks for TLS instead.
     async fn connect_in_clear(&self, address: &str) -> Result<Option<Connection>, TransportError> {
-        let request = self.client.get(format!("http://{address}/peer"));
-        let request =
-            request.header(header::CONNECTION, "upgrade").header(header::UPGRADE, UPGRADE);
+        let request = self
+            .client
+            .get(format!("http://{address}/peer"))
+            .header(header::CONNECTION, "upgrade")
+            .header(header::UPGRADE, UPGRADE);
         let response = request.send().await.map_err(|_| unreachable(address))?;
         if response.headers().get(header::UPGRADE) == Some(&TLS_REQUIRED) {
             return Ok(None);
         }
-        let challenge = response.headers().get(CHALLENGE).and_then(Challenge::read);
-        let challenge = challenge.ok_or_else(|| unreachable(address))?;
+
+        let challenge = response
+            .headers()
+            .get(CHALLENGE)
+            .and_then(Challenge::read)
+            .ok_or_else(|| unreachable(address))?;
         let mut stream = response.upgrade().await.map_err(|_| unreachable(address))?;
-        let met = stream.write_all(&challenge.meet(&self.key)).await;
-        met.map_err(|_| unreachable(address))?;
+        stream.write_all(&challenge.meet(&self.key)).await.map_err(|_| unreachable(address))?;
+
         Ok(Some(Connection { frames: Frames::new(Box::new(stream)), is_encrypted: false }))
     }
 
@@ -411,12 +394,14 @@ impl HttpTransport {
         self.lanes.iter().map(|lane| idle(&lane.lock())).sum()
     }
 
+    /// Runs `work` on the pool of this lane and address, under the lane's lock.
     fn with_pool<T>(&self, lane: Lane, address: &str, work: impl FnOnce(&mut Pool) -> T) -> T {
         let mut pools = self.lanes[lane as usize].lock();
         if let Some(pool) = pools.get_mut(address) {
             return work(pool);
         }
-        // A new address is rare, and the time to forget old ones.
+
+        // A new address is rare, so this is the time to forget the pools that are no longer in use.
         pools.retain(|_, pool| {
             pool.idle.retain(|(since, _)| since.elapsed() < IDLE_TIME);
             let has_pipeline = pool.pipeline.as_ref().is_some_and(Pipeline::is_open);
@@ -425,7 +410,9 @@ impl HttpTransport {
         work(pools.entry(address.to_owned()).or_default())
     }
 
-    fn idle(&self, lane: Lane, address: &str) -> Option<Connection> {
+    /// Takes the most recently used idle connection that is still usable. Unusable ones that it
+    /// meets are closed.
+    fn take_idle(&self, lane: Lane, address: &str) -> Option<Connection> {
         self.with_pool(lane, address, |pool| {
             loop {
                 let (since, mut connection) = pool.idle.pop()?;
@@ -439,7 +426,7 @@ impl HttpTransport {
         })
     }
 
-    fn keep(&self, lane: Lane, address: &str, connection: Connection) {
+    fn return_to_pool(&self, lane: Lane, address: &str, connection: Connection) {
         self.with_pool(lane, address, |pool| {
             if pool.idle.len() < MAX_IDLE {
                 pool.idle.push((Instant::now(), connection));
@@ -458,25 +445,10 @@ impl Transport for HttpTransport {
         timeout: Duration,
     ) -> BoxFuture<'a, Result<Bytes, TransportError>> {
         if Lane::PIPELINED.contains(&lane) {
-            return Box::pin(self.call_pipelined(lane, address, frame, timeout));
+            Box::pin(self.call_pipelined(lane, address, frame, timeout))
+        } else {
+            Box::pin(self.call_exclusive(lane, address, frame, timeout))
         }
-
-        Box::pin(async move {
-            let end = Instant::now() + timeout;
-            let connection = tokio::time::timeout_at(end, self.connection(lane, address)).await;
-            let mut connection = connection.map_err(|_| unreachable(address))??;
-            let exchange = async {
-                connection.frames.send(&frame).await?;
-                connection.frames.receive().await
-            };
-            let Ok(Ok(Some(answer))) = tokio::time::timeout_at(end, exchange).await else {
-                return Err(TransportError::Lost(address.to_owned()));
-            };
-            if lane != Lane::Unpooled {
-                self.keep(lane, address, connection);
-            }
-            Ok(answer)
-        })
     }
 
     fn disconnect(&self, address: &str) {
@@ -510,7 +482,7 @@ impl Transport for HttpTransport {
     }
 }
 
-/// No frame has been sent before there is a connection, whatever it fails of.
+/// The error for any failure before there is a connection. No frame has been sent by then.
 fn unreachable(address: &str) -> TransportError {
     TransportError::Unreachable(address.to_owned())
 }

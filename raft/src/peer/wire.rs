@@ -3,18 +3,25 @@
 //! A frame is `mac (32) | header | body`. The header names the cluster, the sender and the receiver, each node by its id
 //! *and* by the incarnation of its disk; the MAC is a BLAKE3 keyed hash over header and body under a key derived from
 //! the cluster's secret. A response's MAC also covers the request's, so that an answer cannot be passed off as the
-//! answer to something else. The receiver refuses, in this order: a wrong MAC, another protocol version, a format that its
-//! build cannot run, another node or disk than it is, another cluster, a sender that was removed or whose disk the cluster
-//! does not know.
+//! answer to something else. The receiver refuses, in this order:
+//!
+//! 1. a wrong MAC;
+//! 2. another protocol version;
+//! 3. a format that its build cannot run;
+//! 4. another node or disk than it is;
+//! 5. another cluster;
+//! 6. a sender that was removed, or whose disk the cluster does not know.
 //!
 //! The protocol's number comes first in every header, and how it is refused never changes, so that builds which have nothing
 //! else in common still understand that.
 //!
-//! From format 7 frames travel inside TLS. Before that they are not encrypted, and the following protects them. A recorded answer fits no later
-//! request, since each has a nonce of its own. A recorded request is of no use to who sends it again, since a connection begins
-//! with a [`Challenge`] that only a peer can meet. Only who can write into the connections of others could repeat one. It would do
-//! what a retry does: Raft's messages are idempotent by term and index, changes of the membership by node id, because an id that
-//! was removed never returns, and commands by their own key, for as long as that is remembered.
+//! From format 7 frames travel inside TLS. Before that they are not encrypted, and replays are harmless for these reasons:
+//!
+//! - A recorded answer fits no later request, because each request has a nonce of its own.
+//! - A recorded request cannot be sent on a new connection, which begins with a [`Challenge`] that only a peer can meet.
+//! - An attacker who can write into a peer's connection can repeat a request, but that does only what a retry does. Raft's
+//!   messages are idempotent by term and index, changes of the membership by node id, because a removed id never returns, and
+//!   commands by their own key, for as long as that is remembered.
 
 use std::fmt;
 
@@ -96,23 +103,24 @@ impl Challenge {
         Self(random_u128())
     }
 
-    /// How it travels.
+    /// The challenge as the value of an HTTP header.
     pub(crate) fn header(self) -> HeaderValue {
         let text = format!("{:032x}", self.0);
         HeaderValue::from_str(&text).expect("digits make a header")
     }
 
+    /// Parses what [`Challenge::header`] made.
     pub(crate) fn read(header: &HeaderValue) -> Option<Self> {
-        let number = u128::from_str_radix(header.to_str().ok()?, 16);
-        number.ok().map(Self)
+        u128::from_str_radix(header.to_str().ok()?, 16).ok().map(Self)
     }
 
+    /// The answer that proves knowledge of `key`.
     pub(crate) fn meet(self, key: &ClusterKey) -> [u8; Self::ANSWER_BYTES] {
         *self.mac(key).as_bytes()
     }
 
     pub(crate) fn is_met(self, key: &ClusterKey, answer: [u8; Self::ANSWER_BYTES]) -> bool {
-        // In the same time, whatever is wrong.
+        // `blake3::Hash` compares in constant time.
         self.mac(key) == blake3::Hash::from_bytes(answer)
     }
 
@@ -229,6 +237,7 @@ pub(crate) struct Sealed {
     mac: [u8; MAC_BYTES],
 }
 
+/// Builds the frame of a request, with a new nonce and its MAC.
 pub(crate) fn seal_request(
     key: &ClusterKey,
     kind: MessageKind,
@@ -248,12 +257,13 @@ pub(crate) fn seal_request(
         to_storage,
         body: Bytes::from(body),
     };
+
     let payload = codec::encode(&header);
     let mac = *blake3::keyed_hash(&key.0, &payload).as_bytes();
     Sealed { frame: join(&mac, &payload), mac }
 }
 
-/// A frame whose MAC is right, around whatever `payload` is; for fuzzing.
+/// A frame with a valid MAC around any `payload`, for fuzzing.
 pub(crate) fn authentic(key: &ClusterKey, payload: &[u8]) -> Bytes {
     join(blake3::keyed_hash(&key.0, payload).as_bytes(), payload)
 }
@@ -265,16 +275,20 @@ pub(crate) struct Request {
     mac: [u8; MAC_BYTES],
 }
 
+/// Checks the MAC and the protocol version of a request's frame, and decodes it.
 pub(crate) fn open_request(key: &ClusterKey, frame: &[u8]) -> Result<Request, FrameError> {
     let (mac, payload) = split(frame)?;
     if blake3::keyed_hash(&key.0, payload) != blake3::Hash::from_bytes(mac) {
         return Err(FrameError::NotAuthentic);
     }
+
+    // The version is decoded alone, because the rest of the header may have another layout.
     let (protocol, _) = codec::decode_first::<u16>(payload)?;
     if protocol != PROTOCOL {
         let answer = seal_answer(key, &mac, Err(PeerRefusal::Protocol));
         return Err(FrameError::Protocol { protocol, answer });
     }
+
     Ok(Request { header: codec::decode(payload)?, mac })
 }
 
@@ -299,6 +313,8 @@ fn seal_answer(
 }
 
 impl Sealed {
+    /// Checks that `frame` is the authentic answer to this request, and returns its body or the
+    /// peer's refusal.
     pub(crate) fn open_answer(
         &self,
         key: &ClusterKey,
