@@ -5,14 +5,13 @@
 //! and an end that cannot be missed. So a backup needs no format of its own. A snapshot also records its origin
 //! ([`Provenance`]): an operator who restores it wants to know that, and the reader of a backup must run its format.
 //!
-//! Not here: who may have one. It holds everything, the keys that sign access tokens among it.
+//! A backup holds everything, even the keys that sign access tokens. The caller decides who may have one.
 
 pub(crate) mod streamed;
 
 use std::io;
 use std::sync::Arc;
 
-use crate::gate;
 use bytes::Bytes;
 use mesto_storage::SnapshotReader;
 use mesto_storage::snapshot;
@@ -20,6 +19,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::blocking::Blocking;
 use crate::codec;
+use crate::gate;
 use crate::history::Predecessor;
 use crate::types::ClusterId;
 
@@ -55,15 +55,16 @@ impl Provenance {
 
     /// Decodes what [`Provenance::encode_with`] made.
     pub(crate) fn decode(bytes: &[u8]) -> io::Result<(Self, Vec<Predecessor>)> {
-        let (from, left) = codec::decode_first(bytes).map_err(io::Error::other)?;
+        let (provenance, left) = codec::decode_first(bytes).map_err(io::Error::other)?;
         let predecessors = match &bytes[bytes.len() - left..] {
             [] => Vec::new(),
             json => serde_json::from_slice(json)?,
         };
-        Ok((from, predecessors))
+        Ok((provenance, predecessors))
     }
 }
 
+/// What the header of a backup says about it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BackupInfo {
     pub cluster: Option<String>,
@@ -83,14 +84,14 @@ impl BackupInfo {
     /// Reads the beginning of a backup.
     ///
     /// # Errors
-    /// That it is none, or damaged; what keeps it from being read.
+    /// Fails if the file is not a backup, is damaged, or cannot be read.
     pub fn read(reader: &dyn SnapshotReader) -> io::Result<Self> {
         let header = snapshot::read_header(reader).map_err(io::Error::other)?;
-        let (from, _) = Provenance::decode(&header.caller)?;
+        let (provenance, _) = Provenance::decode(&header.caller)?;
         Ok(Self {
-            cluster: from.cluster.map(|cluster| cluster.to_string()),
-            version: from.version,
-            format: from.format,
+            cluster: provenance.cluster.map(|cluster| cluster.to_string()),
+            version: provenance.version,
+            format: provenance.format,
             index: header.applied.index,
             now_ms: header.applied.now_ms,
             digest: header.digest.to_string(),
@@ -129,16 +130,17 @@ impl Backup {
 
     /// The next piece; `None` after the last.
     pub async fn next(&mut self) -> Result<Option<Bytes>, io::Error> {
-        let rest = self.reader.len() - self.offset;
-        if rest == 0 {
+        let remaining = self.reader.len() - self.offset;
+        if remaining == 0 {
             return Ok(None);
         }
-        let bytes = usize::try_from(rest).map_or(PIECE_BYTES, |rest| rest.min(PIECE_BYTES));
+
+        let length = usize::try_from(remaining).unwrap_or(usize::MAX).min(PIECE_BYTES);
         let reader = Arc::clone(&self.reader);
         let offset = self.offset;
         let read = move |piece: &mut Vec<u8>| reader.read_at(offset, piece).map(|()| true);
-        let piece = self.blocking.run(vec![0; bytes], read).await?;
-        let piece = piece.map_err(io::Error::other)?;
+        let piece = self.blocking.run(vec![0; length], read).await?.map_err(io::Error::other)?;
+
         self.offset += piece.len() as u64;
         Ok(Some(Bytes::from(piece)))
     }

@@ -64,6 +64,9 @@ impl History {
                 self.predecessors.push(predecessor);
             }
         }
+
+        // The history must fit one metadata value. The last predecessor loses its members one by
+        // one, and is then dropped.
         self.predecessors.truncate(MAX_PREDECESSORS);
         while self.to_json().len() > MAX_HISTORY_BYTES
             && let Some(oldest) = self.predecessors.last_mut()
@@ -74,7 +77,7 @@ impl History {
         }
     }
 
-    /// The clusters that this one was restored from or in place of. One that began empty descends from none.
+    /// The clusters that this one was restored from, or whose place it has taken. A cluster that began empty has none.
     pub(crate) fn descent(&self) -> Vec<ClusterId> {
         if self.ancestor.is_none() {
             return Vec::new();
@@ -91,8 +94,8 @@ impl History {
         &self,
         members: &BTreeMap<NodeId, Member>,
     ) -> BTreeSet<String> {
-        let replaced = self.predecessors.iter().filter(|it| it.overlaps(members));
-        let old = replaced.flat_map(|it| it.members.values());
+        let replaced = self.predecessors.iter().filter(|earlier| earlier.overlaps(members));
+        let old = replaced.flat_map(|earlier| earlier.members.values());
         let free = old.filter(|old| !members.values().any(|new| new.shares_address(old)));
         free.map(|member| member.peer.clone()).collect()
     }
@@ -134,8 +137,9 @@ impl MemberList {
     /// The peer addresses of the members, and of the clusters whose place they have taken. Those of a copy's ancestor are not among them.
     #[must_use]
     pub fn peer_addresses(&self) -> BTreeSet<String> {
-        let replaced = self.predecessors.iter().filter(|it| it.overlaps(&self.members));
-        let all = replaced.flat_map(|it| it.members.values()).chain(self.members.values());
+        let replaced = self.predecessors.iter().filter(|earlier| earlier.overlaps(&self.members));
+        let all =
+            replaced.flat_map(|earlier| earlier.members.values()).chain(self.members.values());
         all.map(|member| member.peer.clone()).collect()
     }
 }

@@ -7,13 +7,13 @@
 //!   the log entries after it
 //! ```
 //!
-//! A target is the empty store of a node that is to be. In the end each holds the same state, at the same index, with the
-//! same members, and nothing in its log; started, they elect a leader and go on. Nothing here speaks to another node.
+//! A target is the empty store of a future node. In the end each holds the same state, at the same index, with the same
+//! members, and nothing in its log. Once started, they elect a leader and go on. Nothing here speaks to another node.
 //!
 //! # What is new, and why
-//! - **The cluster's id and the disks' ids.** Peers refuse frames of another cluster, so what is left of the old one and
-//!   the new one can never take part in each other, even where numbers and addresses of nodes are the same.
-//! - **The members**, and with them the list of removed numbers, which is empty again: a number means something only in
+//! - **The cluster's id and the disks' ids.** Peers refuse frames of another cluster, so the remains of the old cluster can
+//!   never mix with the new one, even where node ids and addresses are the same.
+//! - **The members**, and with them the list of removed node ids, which is empty again: a node id means something only in
 //!   its cluster.
 //! - **The index.** The old cluster may have gone on after the backup, or beyond what is left of it, and whatever it
 //!   numbered by the log (ids of bookings and sessions, positions in event streams) may be remembered by somebody. The new
@@ -29,44 +29,35 @@
 //! (see [`crate::history`]), and its node asks there before it serves.
 
 pub(crate) mod compact;
+mod surviving_disk;
+mod target;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
-use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 use futures_util::future::BoxFuture;
-use mesto_storage::snapshot::{SnapshotRestore, read_header};
-use mesto_storage::{
-    Engine, Import, Log, LogOptions, ReadSnapshot, SnapshotFiles, SnapshotReader, State,
-    StateOptions, StorageError,
-};
-use openraft::EntryPayload;
-use openraft::storage::RaftLogStorage;
+use mesto_storage::snapshot::read_header;
+use mesto_storage::{Engine, SnapshotFiles, SnapshotReader, State, StorageError};
 use thiserror::Error;
-use tokio::task::JoinHandle;
 
+pub use self::surviving_disk::{SurvivingDisk, SurvivingDiskInfo};
+use self::target::OpenTarget;
 use crate::app::App;
 use crate::backup::Provenance;
 use crate::blocking::Blocking;
-use crate::codec;
 use crate::history::{Ancestor, History, MemberList, Predecessor};
-use crate::identity::{Identity, set_state_format, stored, stored_format};
-use crate::log_store::{LogStore, completed, get_vote};
 use crate::runtime::random_u128;
 use crate::segment::LogSegment;
 use crate::state_machine::{AppliedRecord, StateMachine};
-use crate::types::{
-    Address, ClusterId, Entry, Member, Members, NodeId, StorageId, StoredLogId, Vote, decode_entry,
-};
-use crate::writers::run_writer;
+use crate::types::{Address, ClusterId, Member, Members, NodeId, StorageId, StoredLogId};
 
 /// How far beyond the old state's index the new log begins at the least: more than any cluster writes between two backups.
 pub const INDEX_LEAP: u64 = 1_000_000_000;
 /// How much further it may begin. How far follows from the new cluster's id, so that two clusters which were restored from the same
 /// state do not give the same index to different things.
 const INDEX_SPREAD: u64 = 1 << 40;
-/// No log may come near what an index can be.
+/// The highest index that a restore goes on from, so that indexes stay far from overflowing.
 const INDEX_MAX: u64 = 1 << 47;
 /// The number of bytes read from a log or a read snapshot at a time.
 const PIECE_BYTES: usize = 1 << 20;
@@ -82,6 +73,7 @@ pub struct RestoreTarget {
     pub snapshots: Arc<dyn SnapshotFiles>,
 }
 
+/// Where the state of the new cluster comes from.
 pub enum RestoreSource {
     Backup(Arc<dyn SnapshotReader>),
     /// A backup, and the entries after it up to index `last`. The segments are in order and may overlap.
@@ -117,12 +109,13 @@ pub enum RestoreError {
     Unfit(String),
 }
 
+/// The outcome of a restore.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Restored {
     pub cluster: String,
     /// The last index of the old cluster that the state contains.
     pub old_index: u64,
-    /// The index that its own log begins behind.
+    /// The index after which the new cluster's log begins.
     pub index: u64,
     /// The digest of the old cluster's state, in hexadecimal.
     pub digest: String,
@@ -134,124 +127,27 @@ pub struct Restored {
     pub inherited_addresses: BTreeSet<String>,
 }
 
-/// The cluster data on a stopped node's disk. Opening it changes nothing that starting the node would not.
-pub struct SurvivingDisk {
-    log: Log,
-    state: State,
-    record: AppliedRecord,
-    node: Option<NodeId>,
-    cluster: Option<ClusterId>,
-    term: u64,
+/// What a source says about the cluster that it comes from.
+struct OldCluster {
+    id: Option<ClusterId>,
     format: u32,
+    history: History,
 }
 
-/// How much of its cluster's history a surviving disk holds.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SurvivingDiskInfo {
-    pub node: Option<NodeId>,
-    pub cluster: Option<String>,
-    /// The applied index of the stored state. The cluster's history up to here is committed and complete.
-    pub applied: u64,
-    /// The term and index of the log's last entry. Entries after `applied` may or may not have been acknowledged;
-    /// entries after this one never reached this disk. Of several nodes, the most complete has the greatest term, and
-    /// then the greatest index.
-    pub last: (u64, u64),
-    /// The newest term that the node knew.
-    pub term: u64,
-    /// The members by the newest word that is here, each with its address, and whether it votes.
-    pub members: Vec<(NodeId, Address, bool)>,
-}
-
-impl SurvivingDisk {
-    /// Opens what `engine` holds in one of these formats.
-    ///
-    /// # Errors
-    /// Fails if the log or the state cannot be read, if they do not belong together, or if their format is unsupported.
-    pub fn open(
-        engine: Arc<dyn Engine>,
-        formats: &RangeInclusive<u32>,
-    ) -> Result<Self, RestoreError> {
-        // Both writers are dropped: nothing is written here any more.
-        let (log, _) = Log::open(Arc::clone(&engine), LogOptions::default())?;
-        let format =
-            stored_format(&log, formats).map_err(|error| RestoreError::Unfit(error.to_string()))?;
-        let (state, _) = State::open(engine, &log, StateOptions::default())?;
-        let record = AppliedRecord::decode(&state.applied())?;
-        let (node, cluster) = stored(&log).map_err(io::Error::from)?;
-        let term = get_vote(&log)?.map_or(0, |vote| vote.leader_id.term);
-        let survivor = Self { log, state, record, node, cluster, term, format };
-        if survivor.cluster.is_none() {
-            return Err(RestoreError::Unfit(
-                "this disk has never belonged to a cluster".to_owned(),
-            ));
-        }
-        Ok(survivor)
-    }
-
-    /// Summarizes what the disk holds.
-    pub fn info(&self) -> io::Result<SurvivingDiskInfo> {
-        let mut members = self.record.members().clone();
-        let mut from = next_index(&self.state)?;
-        while let Some(entries) = self.entries(&mut from)? {
-            for entry in entries {
-                if let EntryPayload::Membership(newer) = entry.payload {
-                    members = Members::from_membership(&newer);
-                }
+impl OldCluster {
+    fn read(source: &RestoreSource) -> io::Result<Self> {
+        match source {
+            RestoreSource::Backup(base) | RestoreSource::Archive { base, .. } => {
+                let header = read_header(base.as_ref()).map_err(io::Error::other)?;
+                let (provenance, predecessors) = Provenance::decode(&header.caller)?;
+                let history = History { ancestor: None, predecessors };
+                Ok(Self { id: provenance.cluster, format: provenance.format, history })
+            }
+            RestoreSource::SurvivingDisk(survivor) => {
+                let history = History::load(&survivor.log)?;
+                Ok(Self { id: survivor.cluster, format: survivor.format, history })
             }
         }
-        let votes = |id: &NodeId| members.voters.iter().any(|voters| voters.contains(id));
-        let address =
-            |member: &Member| Address { peer: member.peer.clone(), http: member.http.clone() };
-        Ok(SurvivingDiskInfo {
-            node: self.node,
-            cluster: self.cluster.map(|cluster| cluster.to_string()),
-            applied: self.state.applied().index,
-            last: self.last()?,
-            term: self.term,
-            members: members
-                .nodes
-                .iter()
-                .map(|(id, member)| (*id, address(member), votes(id)))
-                .collect(),
-        })
-    }
-
-    /// Term and index of the last entry that is here, be it in the log or only in the state: a snapshot that was installed
-    /// is ahead of the log until this is purged.
-    fn last(&self) -> io::Result<(u64, u64)> {
-        let applied = self.record.log_id.map_or((0, 0), |id| (id.term, id.index));
-        let logged = self.last_logged()?;
-        Ok(if applied.1 > logged.1 { applied } else { logged })
-    }
-
-    fn last_logged(&self) -> io::Result<(u64, u64)> {
-        let (last, purged) = self.log.last_and_purge_mark();
-        if let Some(record) = last {
-            let entry = decode_entry(record.index, &record.bytes).map_err(io::Error::other)?;
-            return Ok((*entry.log_id.leader_id, entry.log_id.index));
-        }
-        let purged: Option<StoredLogId> =
-            purged.map(|mark| codec::decode(&mark)).transpose().map_err(io::Error::other)?;
-        Ok(purged.map_or((0, 0), |id| (id.term, id.index)))
-    }
-
-    /// The next entries from `from` on, which is moved behind them; `None` after the last.
-    fn entries(&self, from: &mut u64) -> io::Result<Option<Vec<Entry>>> {
-        let records = self.log.read(*from, u64::MAX, PIECE_BYTES);
-        let records = records.map_err(io::Error::other)?;
-        let Some(last) = records.last() else {
-            return Ok(None);
-        };
-        if records[0].index != *from {
-            return Err(io::Error::other(format!(
-                "the log has no entry {from}, which the state needs next"
-            )));
-        }
-        *from = last.index + 1;
-        let entries = records
-            .into_iter()
-            .map(|record| decode_entry(record.index, &record.bytes).map_err(io::Error::other));
-        entries.collect::<io::Result<_>>().map(Some)
     }
 }
 
@@ -283,97 +179,150 @@ async fn restore_cluster(
     let first = targets
         .next()
         .ok_or_else(|| RestoreError::Unfit("a cluster needs a node to begin with".to_owned()))?;
-    let (format, old_cluster, old_history) = match &source {
-        RestoreSource::Backup(base) | RestoreSource::Archive { base, .. } => {
-            let header = read_header(base.as_ref()).map_err(io::Error::other)?;
-            let (from, predecessors) = Provenance::decode(&header.caller)?;
-            let history = History { ancestor: None, predecessors };
-            (from.format, from.cluster, history)
-        }
-        RestoreSource::SurvivingDisk(survivor) => {
-            let history = History::load(&survivor.log).map_err(io::Error::from)?;
-            (survivor.format, survivor.cluster, history)
-        }
-    };
-    if !app.formats().contains(&format) {
-        return Err(RestoreError::Unfit(format!("this build cannot run format {format}")));
+
+    let old_cluster = OldCluster::read(&source)?;
+    let source_format = old_cluster.format;
+    if !app.formats().contains(&source_format) {
+        return Err(RestoreError::Unfit(format!("this build cannot run format {source_format}")));
     }
-    let first = OpenTarget::open(first, cluster, format, blocking).await?;
-    let (mut machine, term) = match source {
-        RestoreSource::Backup(base) => {
-            first.import_snapshot(base).await?;
-            (first.machine(&app)?, 0)
-        }
-        RestoreSource::Archive { base, segments, last } => {
-            first.import_snapshot(base).await?;
-            let mut machine = first.machine(&app)?;
-            replay_segments(&mut machine, &first.state, segments, last).await?;
-            (machine, 0)
-        }
-        RestoreSource::SurvivingDisk(survivor) => {
-            first.copy(&survivor).await?;
-            let mut machine = first.machine(&app)?;
-            let mut from = next_index(&first.state)?;
-            while let Some(entries) = survivor.entries(&mut from)? {
-                machine.replay(entries).await?;
-            }
-            (machine, survivor.term)
-        }
-    };
-    let record = AppliedRecord::decode(&first.state.applied())?;
+
+    // The old cluster's state is rebuilt in the first target.
+    let first = OpenTarget::open(first, cluster, source_format, blocking).await?;
+    let (mut machine, voted_term) = rebuild_state(source, &first, &app).await?;
+    let old_record = AppliedRecord::decode(&first.state.applied())?;
+
     // The replayed entries may have raised the format, and a disk records a format before any snapshot in it.
-    let format = format.max(record.format());
-    let raised = first.identity.raise_format(format).await;
-    raised.map_err(io::Error::from)?;
-    let old = record.log_id.unwrap_or(StoredLogId { term: 0, index: 0 });
-    if old.index > INDEX_MAX {
-        return Err(RestoreError::Unfit(format!("index {} is too great to go on from", old.index)));
-    }
-    let further = cluster.0 % u128::from(INDEX_SPREAD);
-    let begin = StoredLogId {
-        term: old.term.max(term) + 1,
-        index: old.index + INDEX_LEAP + u64::try_from(further).unwrap_or_default(),
-    };
+    let format = source_format.max(old_record.format());
+    first.identity.raise_format(format).await.map_err(io::Error::from)?;
+
+    // The digest and the time are read while the state is still the old cluster's.
+    let old_log_id = old_record.log_id.unwrap_or(StoredLogId { term: 0, index: 0 });
+    let begin = log_beginning(cluster, old_log_id, voted_term)?;
     let digest = first.state.digest().to_string();
     let old_time_ms = first.state.applied().now_ms;
-    let reset_time_ms = options.as_ref().filter(|it| it.reset_time).map(|it| it.now_ms);
-    let mut history = History::default();
-    if let Some(options) = options {
-        let cluster = old_cluster.unwrap_or(ClusterId(0));
-        history.ancestor = Some(Ancestor {
-            cluster: cluster.to_string(),
-            index: old.index,
-            restored_at_ms: options.now_ms,
-            is_copy: options.is_copy || old_history.ancestor.is_some_and(|it| it.is_copy),
-        });
-        history.predecessors.push(Predecessor { cluster, members: record.members().nodes.clone() });
-        let listed = options.member_lists.into_iter();
-        let listed = listed.flat_map(MemberList::into_clusters);
-        history.inherit(listed.chain(old_history.predecessors), &members.nodes);
-    }
+
+    // The state becomes the new cluster's.
+    let reset_time_ms = match &options {
+        Some(options) if options.reset_time => Some(options.now_ms),
+        _ => None,
+    };
+    let history = match options {
+        Some(options) => {
+            new_history(options, old_cluster, old_log_id.index, old_record.members(), &members)
+        }
+        None => History::default(),
+    };
     let inherited_addresses = history.inherited_addresses(&members.nodes);
     machine.begin_new_cluster(begin, members, reset_time_ms).await?;
-    machine.snapshots.predecessors.lock().clone_from(&history.predecessors);
-    machine.snapshots.take().await?;
-    let snapshot = machine.snapshots.file(Some(begin.into())).await?;
-    if snapshot.meta.last_log_id != Some(begin.into()) {
-        return Err(RestoreError::Io(io::Error::other("no snapshot of the new state was built")));
-    }
+
+    // The other targets get it as a snapshot.
+    let snapshot = write_snapshot(&machine, begin, &history).await?;
     for target in targets {
-        let open = OpenTarget::open(target, cluster, format, blocking).await?;
-        open.import_snapshot(Arc::clone(&snapshot.reader)).await?;
-        open.finish(begin, &history).await?;
+        let other = OpenTarget::open(target, cluster, format, blocking).await?;
+        other.import_snapshot(Arc::clone(&snapshot)).await?;
+        other.finish(begin, &history).await?;
     }
     first.finish(begin, &history).await?;
+
     Ok(Restored {
         cluster: cluster.to_string(),
-        old_index: old.index,
+        old_index: old_log_id.index,
         index: begin.index,
         digest,
         old_time_ms,
-        is_copy: history.ancestor.is_some_and(|it| it.is_copy),
+        is_copy: history.ancestor.is_some_and(|ancestor| ancestor.is_copy),
         inherited_addresses,
     })
+}
+
+/// Imports the state of `source` into `target`, and applies the entries that follow it.
+///
+/// Returns the state machine, and the term of the source's last vote. Only a surviving disk has one; otherwise it is 0.
+async fn rebuild_state(
+    source: RestoreSource,
+    target: &OpenTarget,
+    app: &Arc<dyn App>,
+) -> Result<(StateMachine, u64), RestoreError> {
+    match source {
+        RestoreSource::Backup(base) => {
+            target.import_snapshot(base).await?;
+            Ok((target.state_machine(app)?, 0))
+        }
+        RestoreSource::Archive { base, segments, last } => {
+            target.import_snapshot(base).await?;
+            let mut machine = target.state_machine(app)?;
+            replay_segments(&mut machine, &target.state, segments, last).await?;
+            Ok((machine, 0))
+        }
+        RestoreSource::SurvivingDisk(survivor) => {
+            target.copy_state(&survivor.state).await?;
+            let mut machine = target.state_machine(app)?;
+
+            let mut from = next_index(&target.state)?;
+            while let Some(entries) = survivor.next_entries(&mut from)? {
+                machine.replay(entries).await?;
+            }
+            Ok((machine, survivor.term))
+        }
+    }
+}
+
+/// The log id after which the log of the new `cluster` begins: in a later term than the source knows, and far beyond its index.
+fn log_beginning(
+    cluster: ClusterId,
+    old: StoredLogId,
+    voted_term: u64,
+) -> Result<StoredLogId, RestoreError> {
+    if old.index > INDEX_MAX {
+        return Err(RestoreError::Unfit(format!("index {} is too great to go on from", old.index)));
+    }
+
+    let spread = u64::try_from(cluster.0 % u128::from(INDEX_SPREAD)).unwrap_or_default();
+    Ok(StoredLogId { term: old.term.max(voted_term) + 1, index: old.index + INDEX_LEAP + spread })
+}
+
+/// The history of a cluster of `new_members` that is restored from `old_cluster` at `old_index`.
+fn new_history(
+    options: RestoreOptions,
+    old_cluster: OldCluster,
+    old_index: u64,
+    old_members: &Members,
+    new_members: &Members,
+) -> History {
+    let old_id = old_cluster.id.unwrap_or(ClusterId(0));
+    let was_copy = old_cluster.history.ancestor.is_some_and(|ancestor| ancestor.is_copy);
+    let mut history = History {
+        ancestor: Some(Ancestor {
+            cluster: old_id.to_string(),
+            index: old_index,
+            restored_at_ms: options.now_ms,
+            is_copy: options.is_copy || was_copy,
+        }),
+        predecessors: vec![Predecessor { cluster: old_id, members: old_members.nodes.clone() }],
+    };
+
+    // Other clusters may have run at the new members' addresses: those that the machines have listed, and the source's own
+    // predecessors.
+    let listed = options.member_lists.into_iter().flat_map(MemberList::into_clusters);
+    history.inherit(listed.chain(old_cluster.history.predecessors), &new_members.nodes);
+    history
+}
+
+/// Writes a snapshot file of the new cluster's first state, which is at `begin`, and returns its reader.
+async fn write_snapshot(
+    machine: &StateMachine,
+    begin: StoredLogId,
+    history: &History,
+) -> io::Result<Arc<dyn SnapshotReader>> {
+    // The file's header names the predecessors.
+    machine.snapshots.predecessors.lock().clone_from(&history.predecessors);
+    machine.snapshots.take().await?;
+
+    let file = machine.snapshots.file(Some(begin.into())).await?;
+    if file.meta.last_log_id != Some(begin.into()) {
+        return Err(io::Error::other("no snapshot of the new state was built"));
+    }
+    Ok(file.reader)
 }
 
 /// Applies the entries up to index `last` that `state` lacks, and compares the digests that the segments record.
@@ -388,16 +337,22 @@ async fn replay_segments(
         if next > last {
             return Ok(());
         }
-        let segment = segments.next().transpose()?;
-        let segment = segment
-            .filter(|segment| segment.first() <= next)
-            .ok_or_else(|| RestoreError::Unfit(format!("the archive has no entry {next}")))?;
+
+        // Segments may overlap, but must leave no gap.
+        let segment = match segments.next().transpose()? {
+            Some(segment) if segment.first() <= next => segment,
+            _ => return Err(RestoreError::Unfit(format!("the archive has no entry {next}"))),
+        };
         let mut entries = segment.decode_entries()?;
         entries.retain(|entry| (next..=last).contains(&entry.log_id.index));
         machine.replay(entries).await?;
+
+        // A segment's digest is that of the state after its last entry.
         let index = state.applied().index;
-        let recorded = segment.digest.filter(|_| segment.last() == index);
-        if recorded.is_some_and(|digest| digest != state.digest().to_bytes()) {
+        if segment.last() == index
+            && let Some(recorded) = segment.digest
+            && recorded != state.digest().to_bytes()
+        {
             return Err(RestoreError::Unfit(format!(
                 "the replayed state differs from the one that the cluster had at index {index}"
             )));
@@ -405,132 +360,22 @@ async fn replay_segments(
     }
 }
 
-/// The index of the first entry that a state does not contain. The first of a log is 0.
+/// The index of the first entry that a state does not contain. A log begins at 0.
 fn next_index(state: &State) -> io::Result<u64> {
     let applied = AppliedRecord::decode(&state.applied())?.log_id;
     Ok(applied.map_or(0, |id| id.index + 1))
 }
 
+/// The membership of the new cluster, in which every target votes.
 fn members_of(targets: &[RestoreTarget]) -> Members {
     let member = |target: &RestoreTarget| Member {
         peer: target.address.peer.clone(),
         http: target.address.http.clone(),
         storage: target.storage_id,
     };
+
     let nodes: BTreeMap<NodeId, Member> =
         targets.iter().map(|target| (target.id, member(target))).collect();
     let voters: BTreeSet<NodeId> = nodes.keys().copied().collect();
     Members { voters: vec![voters], nodes }
-}
-
-struct OpenTarget {
-    target: RestoreTarget,
-    identity: Identity,
-    log: Log,
-    state: State,
-    blocking: Blocking,
-    writers: Vec<JoinHandle<()>>,
-}
-
-impl OpenTarget {
-    async fn open(
-        target: RestoreTarget,
-        cluster: ClusterId,
-        format: u32,
-        blocking: Blocking,
-    ) -> Result<Self, RestoreError> {
-        let (log, writer) = Log::open(Arc::clone(&target.engine), LogOptions::default())?;
-        let log_writer = run_writer(writer, blocking, || 0..=0);
-        let (state, writer) =
-            State::open(Arc::clone(&target.engine), &log, StateOptions::default())?;
-        let state_writer = run_writer(writer, blocking, || 1..=1);
-        let failed = |error: &dyn std::fmt::Display| RestoreError::Unfit(error.to_string());
-        let identity = Identity::open(
-            log.clone(),
-            target.id,
-            target.storage_id,
-            format..=format,
-            Box::new(drop),
-        )
-        .await
-        .map_err(|error| failed(&error))?;
-        set_state_format(&state, format);
-        if state.applied().index > 0 || log.last().is_some() || identity.cluster().is_some() {
-            return Err(RestoreError::Unfit(format!(
-                "the store of node {} is not empty",
-                target.id
-            )));
-        }
-        identity.join(cluster).await.map_err(|error| failed(&error))?;
-        Ok(Self {
-            target,
-            identity,
-            log,
-            state,
-            blocking,
-            writers: log_writer.into_iter().chain(state_writer).collect(),
-        })
-    }
-
-    fn machine(&self, app: &Arc<dyn App>) -> io::Result<StateMachine> {
-        let (machine, _) = StateMachine::open(
-            self.state.clone(),
-            &self.log,
-            Arc::clone(app),
-            Arc::clone(&self.target.snapshots),
-            self.blocking,
-            self.identity.own_cluster(),
-        )?;
-        Ok(machine)
-    }
-
-    /// Takes in a whole snapshot.
-    async fn import_snapshot(&self, reader: Arc<dyn SnapshotReader>) -> Result<(), RestoreError> {
-        let job = SnapshotRestore::new(reader, &self.state)?;
-        self.blocking.run(job, SnapshotRestore::step).await??;
-        Ok(())
-    }
-
-    async fn copy(&self, survivor: &SurvivingDisk) -> Result<(), RestoreError> {
-        let snapshot = survivor.state.read_snapshot();
-        let copy = StateCopy { import: Some(self.state.import()?), snapshot };
-        self.blocking.run(copy, StateCopy::step).await??;
-        Ok(())
-    }
-
-    /// Lets the log begin behind `begin`, whose term is the one that the node knows, and makes everything durable.
-    async fn finish(self, begin: StoredLogId, history: &History) -> Result<(), RestoreError> {
-        history.store(&self.log).await.map_err(io::Error::from)?;
-        let mut store =
-            LogStore::new(self.log.clone(), self.state.clone(), PIECE_BYTES, self.target.id);
-        store.save_vote(&Vote::new(begin.term, self.target.id)).await?;
-        store.purge(begin.into()).await?;
-        completed(|done| self.state.persist(done)).await.map_err(io::Error::from)?;
-        self.state.flush()?;
-        for writer in self.writers {
-            writer.abort();
-        }
-        Ok(())
-    }
-}
-
-/// A page-by-page copy of one state into another.
-struct StateCopy {
-    snapshot: ReadSnapshot,
-    import: Option<Import>,
-}
-
-impl StateCopy {
-    fn step(&mut self) -> Result<bool, StorageError> {
-        let Some(import) = self.import.as_mut() else {
-            return Ok(true);
-        };
-        if let Some(page) = self.snapshot.next_page(PIECE_BYTES)? {
-            import.put_page(page)?;
-            return Ok(false);
-        }
-        let import = self.import.take().expect("it was there a moment ago");
-        import.finish(self.snapshot.applied().clone(), self.snapshot.digest())?;
-        Ok(true)
-    }
 }

@@ -83,10 +83,13 @@ impl LogSegment {
         with_checksum(&codec::encode(self))
     }
 
+    /// Decodes what [`LogSegment::encode`] made.
+    ///
     /// # Errors
     /// The bytes are not a segment, or are damaged.
     pub fn decode(bytes: &[u8]) -> io::Result<Self> {
         let invalid = |why: &str| io::Error::new(io::ErrorKind::InvalidData, why);
+
         let (content, checksum) = bytes
             .split_last_chunk::<32>()
             .ok_or_else(|| invalid("it is too short for a log segment"))?;
@@ -96,7 +99,10 @@ impl LogSegment {
         if blake3::hash(content) != *checksum {
             return Err(invalid("its checksum does not match"));
         }
+
         let segment: Self = codec::decode(body).map_err(io::Error::other)?;
+
+        // `last` relies on this: there is an entry, and the indexes do not overflow.
         let count = segment.entries.len() as u64;
         if count == 0 || segment.first.checked_add(count).is_none() {
             return Err(invalid("its range of indexes is impossible"));
@@ -105,6 +111,7 @@ impl LogSegment {
     }
 }
 
+/// Puts the magic bytes before `body`, and the checksum behind it.
 pub(crate) fn with_checksum(body: &[u8]) -> Vec<u8> {
     let mut bytes = [MAGIC, body].concat();
     let checksum = blake3::hash(&bytes);

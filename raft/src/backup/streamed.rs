@@ -27,6 +27,7 @@ impl SnapshotWriter for Buffer {
     }
 }
 
+/// The bytes of a backup of `view`, piece by piece. `provenance` goes into its header.
 pub(crate) fn pieces(
     view: ReadSnapshot,
     provenance: Vec<u8>,

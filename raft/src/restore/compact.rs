@@ -21,6 +21,7 @@ pub fn compact(path: &Path, formats: &RangeInclusive<u32>) -> Result<VerifyRepor
         let format =
             stored_format(log, formats).map_err(|error| RestoreError::Unfit(error.to_string()))?;
         let applied = AppliedRecord::decode(&state.applied())?.log_id;
+
         Ok(RewritePlan {
             purge_mark: applied.map(|id| codec::encode(&id)),
             compresses: gate::COMPRESSES_TABLES.is_enabled(format),
