@@ -1,7 +1,7 @@
 //! The replicated record of how nodes are admitted: join tokens, and which learners are read-only or still joining.
 //!
-//! To openraft a read-only member is a learner. Its membership has no room for more, and its bytes are released, so the rest is
-//! recorded here and changed by log entries of this package's own, which the application never sees.
+//! To openraft a read-only member is a learner. Its membership cannot say more, and released builds must read its bytes. So the
+//! rest is recorded here, and changed by log entries of this package's own, which the application never sees.
 
 use std::collections::BTreeMap;
 
@@ -80,6 +80,7 @@ impl Admissions {
         self.tokens.iter().find(|token| token.hash == hash).copied()
     }
 
+    /// The learners that the leader promotes when they have caught up.
     pub(crate) fn joining(&self) -> Vec<NodeId> {
         let joining = self.roles.iter().filter(|(_, role)| **role == LearnerRole::Joining);
         joining.map(|(id, _)| *id).collect()
@@ -96,27 +97,21 @@ impl Admissions {
         unspent.count() * SPENT_BYTES
     }
 
-    /// `last_node` is the highest node id that has been used.
+    /// Applies one change. `last_node` is the highest node id that has been used.
     pub(crate) fn apply(&mut self, change: &AdmissionChange, last_node: NodeId) {
         match *change {
-            AdmissionChange::SetRole { node, role } => {
+            AdmissionChange::SetRole { node, role: Some(role) } => {
+                self.roles.insert(node, role);
+            }
+            AdmissionChange::SetRole { node, role: None } => {
                 self.roles.remove(&node);
-                self.roles.extend(role.map(|role| (node, role)));
             }
-            AdmissionChange::AddToken { token, now_ms } => {
-                self.tokens.retain(|token| token.expires_ms > now_ms);
-                if self.tokens.len() >= MAX_TOKENS
-                    && let Some(spent) = self.tokens.iter().position(|it| it.spent_on.is_some())
-                {
-                    self.tokens.remove(spent);
-                }
-                if self.tokens.len() < MAX_TOKENS {
-                    self.tokens.push(token);
-                }
-            }
+            AdmissionChange::AddToken { token, now_ms } => self.add_token(token, now_ms),
             AdmissionChange::SpendToken { hash, node, storage } => {
-                let token = self.tokens.iter_mut().find(|token| token.hash == hash);
-                if let Some(token) = token.filter(|it| it.spent_on.is_none() && node > last_node) {
+                if let Some(token) = self.tokens.iter_mut().find(|token| token.hash == hash)
+                    && token.spent_on.is_none()
+                    && node > last_node
+                {
                     token.spent_on = Some((node, storage));
                     self.roles.insert(node, token.role);
                 }
@@ -127,12 +122,28 @@ impl Admissions {
         }
     }
 
+    /// Adds a token, unless the record is full of tokens that can still be spent.
+    fn add_token(&mut self, new_token: JoinTokenRecord, now_ms: u64) {
+        // Expired tokens make room first, and then the oldest spent one.
+        self.tokens.retain(|token| token.expires_ms > now_ms);
+        if self.tokens.len() >= MAX_TOKENS
+            && let Some(spent) = self.tokens.iter().position(|token| token.spent_on.is_some())
+        {
+            self.tokens.remove(spent);
+        }
+
+        if self.tokens.len() < MAX_TOKENS {
+            self.tokens.push(new_token);
+        }
+    }
+
     /// Forgets the roles of the nodes that a change of the membership has removed or made voters.
     pub(crate) fn note_members(&mut self, before: &Members, after: &Members) {
         self.roles.retain(|id, _| {
             let is_removed = before.nodes.contains_key(id) && !after.nodes.contains_key(id);
-            let votes = matches!(&after.voters[..], [voters] if voters.contains(id));
-            !is_removed && !votes
+            // While the voters change there are two sets of them, and the role stays until there is one.
+            let is_voter = matches!(&after.voters[..], [voters] if voters.contains(id));
+            !is_removed && !is_voter
         });
     }
 }

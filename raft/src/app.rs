@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 
 use mesto_storage::{StateView, Transaction};
 
-/// When, in replicated terms, a command is decided.
+/// The index, the time and the format with which a command is decided. They are the same on every node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stamp {
     /// The log index of the command.
@@ -54,7 +54,7 @@ pub trait App: Send + Sync + 'static {
     }
 }
 
-/// The wall clock of a leader, in milliseconds since the epoch; injected so that a simulation can bend it.
+/// A node's wall clock, in milliseconds since the epoch. It is injected, so that a simulation can skew it.
 pub trait Clock: Send + Sync + 'static {
     fn now_ms(&self) -> u64;
 }

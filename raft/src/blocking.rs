@@ -8,7 +8,7 @@ use mesto_storage::StorageError;
 /// The longest pause between two steps, whatever the last one took.
 const LONGEST_PAUSE: Duration = Duration::from_millis(2);
 
-/// How steps that block on the disk are run: beside the runtime's workers, or, in a simulation, right here.
+/// Where work that blocks on the disk runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Blocking {
     /// On tokio's threads for blocking work.
@@ -18,7 +18,7 @@ pub enum Blocking {
 }
 
 impl Blocking {
-    /// Does `work`, which nobody waits for.
+    /// Starts `work` without waiting for its end.
     pub(crate) fn detach(self, work: impl FnOnce() + Send + 'static) {
         match self {
             Self::Inline => work(),
@@ -26,8 +26,10 @@ impl Blocking {
         }
     }
 
-    /// Runs `step` until it says that it is done, or fails. After each step it pauses for as long, so that bookings get their turn
-    /// at processor and disk while a snapshot is built or read.
+    /// Runs `step` on `job` until it returns `true` or fails, and returns the job. The outer error means that the thread failed.
+    ///
+    /// On a thread it pauses after each step for as long as the step took, so that bookings get their turn at processor and
+    /// disk while a snapshot is built or read.
     pub(crate) async fn run<T: Send + 'static>(
         self,
         mut job: T,

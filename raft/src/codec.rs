@@ -37,7 +37,7 @@ pub(crate) fn encode<T: Serialize>(value: &T) -> Vec<u8> {
     bytes
 }
 
-/// Decodes what [`encode`] made.
+/// Decodes what [`encode`] made. No byte may be left over.
 pub(crate) fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, CodecError> {
     match decode_first(bytes)? {
         (value, 0) => Ok(value),
@@ -45,12 +45,13 @@ pub(crate) fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, CodecError>
     }
 }
 
-/// Decodes what an encoding begins with, and says how many bytes come behind it.
+/// Decodes the value at the start of `bytes`, and returns it with the number of bytes that follow it.
 pub(crate) fn decode_first<T: DeserializeOwned>(bytes: &[u8]) -> Result<(T, usize), CodecError> {
     let (&version, rest) = bytes.split_first().ok_or(CodecError::Empty)?;
     if version != VERSION {
         return Err(CodecError::Version(version));
     }
+
     let limited = config::standard().with_limit::<MAX_DECODED_BYTES>();
     let (value, used) = bincode::serde::decode_from_slice(rest, limited)?;
     Ok((value, rest.len() - used))

@@ -111,7 +111,9 @@ pub fn describe_ms(ms: u64) -> String {
         [(86_400_000, "days"), (3_600_000, "hours"), (60_000, "minutes"), (1_000, "seconds")];
     let (unit_ms, name) =
         units.into_iter().find(|(unit_ms, _)| ms >= 2 * unit_ms).unwrap_or((1, "ms"));
-    format!("{} {name}", ms.saturating_add(unit_ms / 2) / unit_ms)
+
+    let rounded = ms.saturating_add(unit_ms / 2) / unit_ms;
+    format!("{rounded} {name}")
 }
 
 #[cfg(test)]

@@ -8,11 +8,11 @@ use std::ops::RangeInclusive;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
 
-use crate::gate;
 use mesto_storage::{Log, State};
 use parking_lot::RwLock;
 use thiserror::Error;
 
+use crate::gate;
 use crate::log_store::{MetaError, get_meta, put_meta};
 use crate::types::{ClusterId, NodeId, Party, StorageId};
 
@@ -20,13 +20,13 @@ const CLUSTER_META: &str = "cluster";
 const BOOTSTRAP_META: &str = "founded";
 const NODE_META: &str = "node";
 const FORMAT_META: &str = "format";
-/// The format of disks on which none is written down.
+/// The format of a disk that belongs to a node and records no format.
 const UNNUMBERED_FORMAT: u32 = 1;
 
 /// The cluster that a node belongs to, once it does.
 pub(crate) type OwnCluster = Arc<RwLock<Option<ClusterId>>>;
 
-/// Is told each format of a disk before anything else can see it.
+/// A callback that gets the disk's format at the start and at each raise, before anything else can see it.
 pub(crate) type OnFormat = Box<dyn Fn(u32) + Send + Sync>;
 
 /// This node's identity: its id, the incarnation of its disk, and its cluster, once it belongs to one.
@@ -37,11 +37,12 @@ pub(crate) struct Identity {
     format: AtomicU32,
     on_format: OnFormat,
     cluster: OwnCluster,
+    /// Held while the format or the cluster id is written.
     writing: tokio::sync::Mutex<()>,
     log: Log,
 }
 
-/// Tells the state of the disk's format.
+/// Enables the features of the state's store that `format` allows.
 pub(crate) fn set_state_format(state: &State, format: u32) {
     if gate::COMPRESSES_TABLES.is_enabled(format) {
         state.enable_compression();
@@ -74,7 +75,7 @@ pub fn describe_formats(formats: &RangeInclusive<u32>) -> String {
 }
 
 impl Identity {
-    /// Reads who this disk belongs to. A fresh disk is claimed for `node` in the lowest format, so that it can join any cluster.
+    /// Reads the identity that this disk records. A fresh disk is claimed for `node` in the lowest format, so that it can join any cluster.
     pub(crate) async fn open(
         log: Log,
         node: NodeId,
@@ -82,8 +83,9 @@ impl Identity {
         formats: RangeInclusive<u32>,
         on_format: OnFormat,
     ) -> Result<Self, IdentityError> {
-        // Before anything is written: what another build finds here must be what it left.
+        // The format is checked before anything is written, so that the disk of another build stays as that build left it.
         let format = stored_format(&log, &formats)?;
+
         let (owner, cluster) = stored(&log)?;
         match owner {
             Some(stored) if stored != node => {
@@ -91,11 +93,12 @@ impl Identity {
             }
             Some(_) => {}
             None => {
-                // The format first: a disk that belongs to somebody has one.
+                // The format is written first, because a disk with a node id and without a format counts as `UNNUMBERED_FORMAT`.
                 put_meta(&log, FORMAT_META, &format).await?;
                 put_meta(&log, NODE_META, &node).await?;
             }
         }
+
         on_format(format);
         Ok(Self {
             node,
@@ -118,6 +121,8 @@ impl Identity {
         if format <= self.format() {
             return Ok(());
         }
+
+        // Another task may have raised it while this one waited for the lock.
         let _one_at_a_time = self.writing.lock().await;
         if format > self.format() {
             put_meta(&self.log, FORMAT_META, &format).await?;
@@ -141,7 +146,7 @@ impl Identity {
         Arc::clone(&self.cluster)
     }
 
-    /// Makes this disk a part of `cluster`, for good; refuses where it is a part of another one.
+    /// Makes this disk a part of `cluster`, for good. Fails if it belongs to another cluster.
     pub(crate) async fn join(&self, cluster: ClusterId) -> Result<(), IdentityError> {
         let _one_at_a_time = self.writing.lock().await;
         match self.cluster() {
@@ -179,12 +184,12 @@ pub(crate) fn stored_format(log: &Log, ours: &RangeInclusive<u32>) -> Result<u32
     if get_meta::<NodeId>(log, NODE_META)?.is_none() {
         return Ok(*ours.start());
     }
+
     let stored = get_meta::<u32>(log, FORMAT_META)?.unwrap_or(UNNUMBERED_FORMAT);
     if ours.contains(&stored) {
         return Ok(stored);
     }
-    let ours = ours.clone();
-    Err(IdentityError::OtherFormat { stored, ours })
+    Err(IdentityError::OtherFormat { stored, ours: ours.clone() })
 }
 
 /// Returns the node id and cluster id stored on the disk.

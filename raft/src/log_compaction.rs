@@ -1,9 +1,9 @@
 //! Log compaction: how far the log is purged behind a snapshot, and what is retained for a member that is catching up.
 //!
-//! A member that is too far behind is sent a snapshot and then needs what came after it. If the log were purged behind
-//! each newer snapshot meanwhile, a member that takes longer to install one than it takes to write the next would be sent
-//! one after the other and never arrive. So from the moment when a snapshot is sent to it until it has caught up, the
-//! leader keeps what it will need. That has a bound: beyond it, the member is sent another snapshot after all.
+//! A member that is too far behind is sent a snapshot, and then needs the entries after it. If the log were purged behind
+//! each newer snapshot meanwhile, a slow member could need one snapshot after another and never catch up. So the leader keeps
+//! those entries from the moment when it sends the snapshot until the member has caught up. Their number is bounded, and a
+//! member that falls behind the bound is sent another snapshot after all.
 //!
 //! Entries that continuous backup has not shipped yet are kept within the same bound.
 
@@ -27,7 +27,7 @@ struct Holds {
 }
 
 impl LogRetention {
-    /// A snapshot up to `index` is on its way to `member`.
+    /// Holds the entries after `index` for `member`, to which a snapshot up to `index` is being sent.
     pub(crate) fn begin(&self, member: NodeId, index: u64) {
         self.0.lock().members.insert(member, index);
     }
@@ -37,6 +37,8 @@ impl LogRetention {
         self.0.lock().members.remove(&member);
     }
 
+    /// Holds the entries after `index`, the last one in the backup archive. `None` releases the
+    /// hold.
     pub(crate) fn hold_for_archive(&self, index: Option<u64>) {
         self.0.lock().archive = index;
     }
@@ -49,20 +51,24 @@ impl LogRetention {
     }
 }
 
-/// Up to which index, that one included, the log may be purged.
+/// The last index that may be purged, if any.
 ///
-/// `snapshot` is covered; of that, `keep` entries stay. Behind `held` everything stays, but no more than `most` entries
-/// before `last`.
+/// The log keeps the last `keep_entries` that the snapshot covers. It also keeps the entries after `held_after`, but for that
+/// reason no more than the newest `max_held_entries`.
 pub(crate) fn compaction_limit(
-    snapshot: u64,
-    keep: u64,
-    held: Option<u64>,
-    last: u64,
-    most: u64,
+    snapshot_index: u64,
+    keep_entries: u64,
+    held_after: Option<u64>,
+    last_index: u64,
+    max_held_entries: u64,
 ) -> Option<u64> {
-    let behind_snapshot = snapshot.checked_sub(keep)?;
-    let held = held.map_or(u64::MAX, |held| held.max(last.saturating_sub(most)));
-    Some(behind_snapshot.min(held))
+    let snapshot_limit = snapshot_index.checked_sub(keep_entries)?;
+    let Some(held_after) = held_after else {
+        return Some(snapshot_limit);
+    };
+
+    let hold_limit = held_after.max(last_index.saturating_sub(max_held_entries));
+    Some(snapshot_limit.min(hold_limit))
 }
 
 #[cfg(test)]

@@ -4,24 +4,31 @@ use std::time::Duration;
 
 use tokio::time::Instant;
 
-/// Lets a log line about peers through every few seconds, and counts those that it holds back: a peer that is wrong
-/// is wrong many times a second.
+/// Lets a log line about peers through every few seconds, and counts those that it suppresses. A misconfigured peer would
+/// cause the same line many times a second.
 #[derive(Default)]
-pub(crate) struct LogThrottle(parking_lot::Mutex<(Option<Instant>, u64)>);
+pub(crate) struct LogThrottle(parking_lot::Mutex<ThrottleState>);
+
+#[derive(Default)]
+struct ThrottleState {
+    logged_at: Option<Instant>,
+    /// How many lines were suppressed since then.
+    suppressed: u64,
+}
 
 impl LogThrottle {
     const INTERVAL: Duration = Duration::from_secs(5);
 
-    /// Whether to log now, and how many lines were suppressed since the last.
+    /// Returns `None` if the line is to be suppressed, and otherwise how many were suppressed since the last one.
     pub(crate) fn due(&self) -> Option<u64> {
         let mut state = self.0.lock();
-        let (last, silenced) = *state;
-        if last.is_some_and(|last| last.elapsed() < Self::INTERVAL) {
-            state.1 += 1;
+        if state.logged_at.is_some_and(|logged_at| logged_at.elapsed() < Self::INTERVAL) {
+            state.suppressed += 1;
             return None;
         }
-        *state = (Some(Instant::now()), 0);
-        Some(silenced)
+
+        state.logged_at = Some(Instant::now());
+        Some(std::mem::take(&mut state.suppressed))
     }
 }
 

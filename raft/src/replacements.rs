@@ -42,16 +42,17 @@ impl Replacements {
         self.0.get(peer).is_some_and(|replaced| replaced.is_recent(now_ms))
     }
 
-    /// Whether the voter at `peer`, one of `voters`, may be replaced without a person.
+    /// Whether `auto_join` may replace the voter at `peer`, in a cluster with this many `voters`.
     pub(crate) fn allows(&self, peer: &str, voters: usize, now_ms: u64) -> bool {
         // A second replacement of one machine puts no further copy at risk. It is how a returned volume gets back in.
         if self.has_recent(peer, now_ms) {
             return true;
         }
 
+        // One voter may always be replaced, and more only while they stay a minority.
         let counts = |replaced: &&Replaced| replaced.is_voter && replaced.is_recent(now_ms);
-        let others = self.0.values().filter(counts).count();
-        others == 0 || (others + 1) * 2 < voters
+        let replaced_voters = self.0.values().filter(counts).count();
+        replaced_voters == 0 || (replaced_voters + 1) * 2 < voters
     }
 }
 

@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 use crate::codec::{self, CodecError};
 use crate::runtime::Runtime;
 
-/// Names a node. Never used twice in the life of a cluster.
+/// The id of a node. It is never used twice in the life of a cluster.
 pub type NodeId = u64;
 
 openraft::declare_raft_types!(
@@ -103,6 +103,7 @@ impl fmt::Display for Command {
     }
 }
 
+/// The application's encoded reply to a command.
 #[derive(Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub(crate) struct Reply(pub(crate) Bytes);
 
@@ -112,8 +113,8 @@ impl fmt::Debug for Reply {
     }
 }
 
-/// Names one incarnation of a node's disk: made at random when the disk is first used. A wiped disk has another one,
-/// and is therefore not the member that the cluster knows.
+/// The id of a node's disk, drawn at random when the disk is first used. A wiped disk gets another one, and is therefore not
+/// the member that the cluster knows.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Serialize, Deserialize)]
 pub struct StorageId(pub u128);
 
@@ -129,7 +130,7 @@ impl fmt::Display for StorageId {
     }
 }
 
-/// Names a cluster, from its bootstrap or its restore on.
+/// The id of a cluster. A bootstrap or a restore draws a new one.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct ClusterId(pub u128);
 
@@ -153,6 +154,7 @@ pub(crate) struct Party {
     pub(crate) format: u32,
 }
 
+/// The two addresses of a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Address {
     /// `host:port` where it serves its peers.
@@ -178,6 +180,7 @@ impl Member {
     }
 }
 
+/// A log id in its stored form.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct StoredLogId {
     pub(crate) term: u64,
@@ -220,6 +223,7 @@ impl Members {
     }
 }
 
+/// The payload of an entry in its stored form.
 #[derive(Serialize, Deserialize)]
 pub(crate) enum StoredPayload {
     Blank,

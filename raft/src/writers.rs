@@ -15,11 +15,13 @@ use crate::runtime::random_u64;
 pub(crate) trait Writer: Send + 'static {
     const NAME: &'static str;
 
+    /// Writes until the last handle to the log or the state is dropped.
     fn run(self);
-    /// The first half of a step, up to where the disk takes its time; `false` when nothing waits.
+    /// The first half of a step, up to where it would wait for the disk. Returns `false` if there is no work.
     fn begin(&mut self) -> bool;
-    /// The other half.
+    /// The second half of a step.
     fn end(&mut self);
+    /// Sets the function that is called when new work arrives.
     fn on_work(&mut self, wake: Box<dyn Fn() + Send + Sync>);
 }
 
@@ -61,8 +63,7 @@ impl Writer for StateWriter {
     }
 }
 
-/// Runs a writer: on a thread of its own, or, in a simulation, as a task. Nothing takes any time of its own there, so
-/// each step takes one of `simulated_ms`, during which what was written is in no safety yet.
+/// Runs a writer on a thread of its own or, in a simulation, as a task, whose handle it then returns.
 pub(crate) fn run_writer<W: Writer>(
     mut writer: W,
     blocking: Blocking,
@@ -81,19 +82,30 @@ pub(crate) fn run_writer<W: Writer>(
             let work = Arc::new(Notify::new());
             let wake = Arc::clone(&work);
             writer.on_work(Box::new(move || wake.notify_one()));
-            Some(tokio::spawn(async move {
-                loop {
-                    while writer.begin() {
-                        let (least, most) = simulated_ms().into_inner();
-                        match least + random_u64() % (most - least + 1) {
-                            0 => tokio::task::yield_now().await,
-                            ms => tokio::time::sleep(Duration::from_millis(ms)).await,
-                        }
-                        writer.end();
-                    }
-                    work.notified().await;
-                }
-            }))
+            Some(tokio::spawn(simulate_writer(writer, work, simulated_ms)))
         }
+    }
+}
+
+/// Runs a writer's steps whenever `work` is notified.
+///
+/// A simulated disk takes no time. So each step pauses for a random time within `simulated_ms`, during which its writes are not
+/// yet durable.
+async fn simulate_writer(
+    mut writer: impl Writer,
+    work: Arc<Notify>,
+    simulated_ms: impl Fn() -> RangeInclusive<u64>,
+) {
+    loop {
+        while writer.begin() {
+            let (least, most) = simulated_ms().into_inner();
+            match least + random_u64() % (most - least + 1) {
+                0 => tokio::task::yield_now().await,
+                ms => tokio::time::sleep(Duration::from_millis(ms)).await,
+            }
+            writer.end();
+        }
+
+        work.notified().await;
     }
 }

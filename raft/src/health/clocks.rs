@@ -42,11 +42,13 @@ pub(crate) struct Comparison {
     pub(crate) is_skewed: bool,
 }
 
+/// The latest readings of this node's clock and of the others', each with the moment at which it
+/// was taken.
 pub(crate) struct Clocks {
     node: NodeId,
     max_skew_ms: u64,
     own: (Instant, ClockReading),
-    /// Whether it has jumped since [`Clocks::take_jump`].
+    /// Whether this node's clock has jumped since the last [`Clocks::take_jump`].
     has_jumped: bool,
     /// `None` for a node whose build does not report its clock.
     others: BTreeMap<NodeId, (Instant, Option<ClockReading>)>,
@@ -83,6 +85,7 @@ impl Clocks {
             let length = describe_ms(jump_ms);
             tracing::warn!("the clock of this node has jumped {direction} by {length}");
         }
+
         let reading = ClockReading { clock_ms, confirmed: before.confirmed && !has_jumped };
         self.own = (Instant::now(), reading);
         reading
@@ -98,16 +101,20 @@ impl Clocks {
     pub(crate) fn reference_ms(&self) -> Option<u64> {
         let (at, median_ms) = self.reference?;
         let age = at.elapsed();
-        (age <= READING_LIFE).then(|| plus(median_ms, age))
+        if age <= READING_LIFE { Some(plus(median_ms, age)) } else { None }
     }
 
     /// Returns `clock_ms`, a reading of this node's clock, or the median clock's time if the two are too far apart.
     pub(crate) fn corrected_ms(&self, clock_ms: u64) -> u64 {
-        let is_far = |median_ms: &u64| clock_ms.abs_diff(*median_ms) > self.max_skew_ms;
-        self.reference_ms().filter(is_far).unwrap_or(clock_ms)
+        match self.reference_ms() {
+            Some(median_ms) if clock_ms.abs_diff(median_ms) > self.max_skew_ms => median_ms,
+            _ => clock_ms,
+        }
     }
 
-    /// Compares this node's clock with the voters'. `None` while too few of them have answered.
+    /// Compares this node's clock with the voters'. Returns `None` unless a majority of them has answered recently.
+    ///
+    /// `cluster_ms` is the cluster's time. A minority's answers still update the time for [`Clocks::corrected_ms`].
     pub(crate) fn compare(
         &mut self,
         clock_ms: u64,
@@ -115,37 +122,39 @@ impl Clocks {
         cluster_ms: u64,
     ) -> Option<Comparison> {
         let own = self.read_own(clock_ms);
-        let answers = voters.iter().filter_map(|voter| {
-            if *voter == self.node {
-                return Some(Some(own));
-            }
-            let (at, reading) = *self.others.get(voter)?;
-            let reading = reading.map(|reading| carried_forward((at, reading)));
-            (at.elapsed() <= READING_LIFE).then_some(reading)
-        });
-        let answers: Vec<Option<ClockReading>> = answers.collect();
+        let answers = self.recent_answers(voters, own);
         let is_majority = |count: usize| count * 2 > voters.len();
         let has_majority = is_majority(answers.len());
+
         let mut readings: Vec<ClockReading> = answers.iter().flatten().copied().collect();
         if !has_majority {
+            // Without an answer from another node there is nothing to compare with.
             let is_voter = voters.contains(&self.node);
             if answers.len() == usize::from(is_voter) {
                 return None;
             }
-            // A minority overrules this node's clock only with clocks that a majority has confirmed.
+
+            // A minority overrules this node's clock only with clocks that a majority has confirmed. Its own reading always counts.
             readings.retain(|reading| reading.confirmed);
-            readings.extend((!is_voter || !own.confirmed).then_some(own));
+            let has_own = is_voter && own.confirmed;
+            if !has_own {
+                readings.push(own);
+            }
         }
+
         let (median_ms, safe_ms) =
             self.median(&mut readings, cluster_ms).unwrap_or((clock_ms, clock_ms));
         self.reference = Some((Instant::now(), median_ms));
         if !has_majority {
             return None;
         }
+
+        // This clock is confirmed once a majority agrees with it, and stays so until it jumps or is skewed.
         let is_near = |other_ms: u64| clock_ms.abs_diff(other_ms) <= self.max_skew_ms;
         let is_skewed = !is_near(median_ms);
         let agreeing = readings.iter().filter(|other| is_near(other.clock_ms));
         self.own.1.confirmed = !is_skewed && (own.confirmed || is_majority(agreeing.count()));
+
         Some(Comparison {
             now_ms: if is_near(safe_ms) { clock_ms } else { safe_ms },
             median_ms,
@@ -154,16 +163,36 @@ impl Clocks {
         })
     }
 
+    /// The answer of each voter that has given one recently, carried forward to now. It is `None` from a build that does not
+    /// report its clock.
+    fn recent_answers(&self, voters: &[NodeId], own: ClockReading) -> Vec<Option<ClockReading>> {
+        let mut answers = Vec::new();
+        for voter in voters {
+            if *voter == self.node {
+                answers.push(Some(own));
+            } else if let Some(&(at, reading)) = self.others.get(voter)
+                && at.elapsed() <= READING_LIFE
+            {
+                answers.push(reading.map(|reading| carried_forward((at, reading))));
+            }
+        }
+        answers
+    }
+
     /// The median that clocks are judged by, and the one that is safe to stamp.
     fn median(&self, readings: &mut [ClockReading], cluster_ms: u64) -> Option<(u64, u64)> {
+        // With an odd number of readings, the two medians are the same.
         readings.sort_by_key(|reading| reading.clock_ms);
         let earlier = readings[readings.len().checked_sub(1)? / 2];
         let later = readings[readings.len() / 2];
+
         let rank = |reading: ClockReading| {
             let is_possible = reading.clock_ms.saturating_add(self.max_skew_ms) >= cluster_ms;
             (reading.confirmed, is_possible)
         };
         let better = if rank(later) > rank(earlier) { later } else { earlier };
+
+        // A stamp that is behind can still be corrected, and one that is ahead cannot.
         let safe = if later.confirmed && !earlier.confirmed { later } else { earlier };
         Some((better.clock_ms, safe.clock_ms))
     }

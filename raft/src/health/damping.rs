@@ -26,6 +26,7 @@ impl Damping {
         self.refused_at.entry(leader).or_insert_with(Instant::now);
     }
 
+    /// Notes which voters are faulty now. A refused leader that is not among them has recovered.
     pub(crate) fn note_verdicts(&mut self, faulty: &BTreeSet<NodeId>) {
         for (id, refused_at) in self.refused_at.extract_if(.., |id, _| !faulty.contains(id)) {
             if refused_at.elapsed() <= RECOVERY_TIME {

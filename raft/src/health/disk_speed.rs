@@ -35,9 +35,11 @@ pub(crate) struct DiskSpeed {
 impl DiskTimer {
     /// Returns whether this append is timed. If so, [`DiskTimer::end`] must follow.
     pub(crate) fn begin(&mut self) -> bool {
-        let is_free = self.began_at.is_none();
-        self.began_at.get_or_insert_with(Instant::now);
-        is_free
+        if self.began_at.is_some() {
+            return false;
+        }
+        self.began_at = Some(Instant::now());
+        true
     }
 
     pub(crate) fn end(&mut self) {
@@ -71,9 +73,9 @@ impl DiskSpeed {
 
     /// Whether this disk is slow, and at its best much slower than the other at its worst.
     pub(crate) fn is_worse_than(self, other: Self, timing: ProbeTiming) -> bool {
-        let own = if self.hangs(timing) { self.waiting.max(self.shortest) } else { self.shortest };
-
-        let others = other.longest.max(other.waiting);
-        own >= timing.interval / 2 && own / WORSE_FACTOR > others
+        let own_best =
+            if self.hangs(timing) { self.waiting.max(self.shortest) } else { self.shortest };
+        let other_worst = other.longest.max(other.waiting);
+        own_best >= timing.interval / 2 && own_best / WORSE_FACTOR > other_worst
     }
 }

@@ -11,7 +11,7 @@ use parking_lot::Mutex;
 
 use crate::types::NodeId;
 
-/// Every node ends a group of entries at the multiples of this index, so all have a digest there, however busy they are.
+/// Every node ends a batch of entries at the multiples of this index, so all have a digest there, however busy they are.
 pub(crate) const CHECKPOINT_ENTRIES: u64 = 256;
 /// How many digests of each kind are kept.
 const KEPT_DIGESTS: usize = 2_048;
@@ -38,8 +38,9 @@ impl Digests {
 
     pub(crate) fn at(&self, index: u64) -> Option<Digest> {
         [&self.checkpoints, &self.recent].into_iter().find_map(|list| {
-            let found = list.binary_search_by_key(&index, |(index, _)| *index);
-            found.ok().map(|at| list[at].1)
+            let position = list.binary_search_by_key(&index, |(index, _)| *index).ok()?;
+            let (_, digest) = list[position];
+            Some(digest)
         })
     }
 
@@ -63,14 +64,18 @@ struct MemberDigests {
 }
 
 impl Divergence {
-    /// Records what a member reports. One that has gone back has another state than the one that differed.
+    /// Records a member's applied index, and the index at which it says that it differs from this node.
     pub(crate) fn record_status(&self, id: NodeId, applied: u64, told: Option<u64>) {
         let mut members = self.0.lock();
         let member = members.entry(id).or_default();
+
+        // A member whose index has gone back no longer has the state that differed.
         if applied < member.applied {
             member.found = None;
         }
-        (member.applied, member.told) = (applied, told);
+
+        member.applied = applied;
+        member.told = told;
     }
 
     /// Records whether a member has this node's state at `index`.
@@ -78,7 +83,8 @@ impl Divergence {
         let mut members = self.0.lock();
         let found = &mut members.entry(id).or_default().found;
         if is_equal {
-            found.take_if(|found| *found < index);
+            // Only agreement at a later index ends a difference.
+            found.take_if(|differs_at| *differs_at < index);
         } else {
             found.get_or_insert(index);
         }

@@ -9,9 +9,9 @@ use serde::{Deserialize, Serialize};
 const WINDOW_PROBES: usize = 25;
 /// A link is slow if this many of them were late. One stall of the network or of a process does not reach that.
 const SLOW_PROBES: usize = 12;
-/// From this many, it no longer counts as good.
+/// With this many late probes, a link no longer counts as good.
 const DOUBTFUL_PROBES: usize = 6;
-/// This many in time, one after the other, end the slowness.
+/// A slow link has recovered when this many probes in a row were in time.
 const RECOVERY_PROBES: usize = 5;
 
 /// The intervals and limits of probes. They follow the election timeouts, which an operator raises for a slow network.
@@ -97,7 +97,7 @@ impl Link {
         self.note_probe(round_trip);
     }
 
-    /// Records a probe that has failed after `time`.
+    /// Records a probe that has failed after `time`. A quick failure counts as a refusal.
     pub(crate) fn note_failure(&mut self, time: Duration) {
         self.is_refused = time <= self.timing.late;
         self.note_probe(self.timing.timeout());

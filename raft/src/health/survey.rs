@@ -40,6 +40,7 @@ enum FaultKind {
     Failure,
 }
 
+/// The reports of the voters, as this node knows them.
 pub(crate) struct Survey<'a> {
     pub(crate) timing: ProbeTiming,
     /// The voters; two groups while the membership changes.
@@ -53,9 +54,9 @@ pub(crate) struct Survey<'a> {
 impl Survey<'_> {
     /// Whether a majority has trouble with `node`, and one of that majority could lead the rest.
     pub(crate) fn is_faulty(&self, node: NodeId) -> bool {
-        let known = self.conditions.keys().copied();
+        let reporting = self.conditions.keys().copied();
         let troubled: Vec<NodeId> =
-            known.filter(|voter| self.has_trouble_with(*voter, node)).collect();
+            reporting.filter(|voter| self.has_trouble_with(*voter, node)).collect();
 
         troubled.iter().any(|candidate| {
             let follows = |voter: &&NodeId| {
@@ -88,25 +89,32 @@ impl Survey<'_> {
         troubles.max() == Some(FaultKind::Slowness)
     }
 
+    /// The worst trouble that `voter` has with `node`: on the links between them, or with the
+    /// machine of `node`.
     fn trouble(&self, voter: NodeId, node: NodeId) -> Option<FaultKind> {
         let link_faults = [self.link_fault(voter, node), self.link_fault(node, voter)];
-        let of_links = link_faults.into_iter().flatten().map(|fault| match fault {
+        let link_troubles = link_faults.into_iter().flatten().map(|fault| match fault {
             LinkFault::Slow | LinkFault::LargeMessages => FaultKind::Slowness,
             LinkFault::Silent | LinkFault::Refused | LinkFault::NewConnections => {
                 FaultKind::Failure
             }
         });
 
-        let of_machine = self.conditions.get(&node).and_then(|other| {
-            let has_worse_disk =
-                other.disk.is_worse_than(self.conditions[&voter].disk, self.timing);
-            if other.lacks_descriptors || (has_worse_disk && other.disk.hangs(self.timing)) {
-                Some(FaultKind::Failure)
-            } else {
-                has_worse_disk.then_some(FaultKind::Slowness)
-            }
-        });
-        of_links.chain(of_machine).max()
+        link_troubles.chain(self.machine_trouble(voter, node)).max()
+    }
+
+    /// Whether `node` is out of file descriptors, or has a much worse disk than `voter`.
+    fn machine_trouble(&self, voter: NodeId, node: NodeId) -> Option<FaultKind> {
+        let suspect = self.conditions.get(&node)?;
+        let has_worse_disk = suspect.disk.is_worse_than(self.conditions[&voter].disk, self.timing);
+
+        if suspect.lacks_descriptors || (has_worse_disk && suspect.disk.hangs(self.timing)) {
+            Some(FaultKind::Failure)
+        } else if has_worse_disk {
+            Some(FaultKind::Slowness)
+        } else {
+            None
+        }
     }
 
     fn are_connected(&self, one: NodeId, other: NodeId) -> bool {
@@ -170,6 +178,7 @@ impl Survey<'_> {
             return None;
         }
 
+        // The other nodes are grouped by direction and fault, and each group becomes one clause.
         let is_faulty = self.is_faulty(node);
         let mut failures = BTreeMap::<(&str, LinkFault), Vec<String>>::new();
         for other in self.running.iter().filter(|other| !self.is_faulty(**other)) {
@@ -192,6 +201,10 @@ impl Survey<'_> {
             };
             clauses.push(format!("calls {direction} it {symptom} ({})", others.join(" and ")));
         }
-        (!clauses.is_empty()).then(|| format!("node {node} runs, but {}", clauses.join(", and ")))
+
+        if clauses.is_empty() {
+            return None;
+        }
+        Some(format!("node {node} runs, but {}", clauses.join(", and ")))
     }
 }
