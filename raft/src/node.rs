@@ -71,11 +71,11 @@ use crate::read_barrier::Barrier;
 use crate::state_machine::{ApplyProgress, Snapshots, StateMachine};
 use crate::types::{Address, Member, NodeId, StorageId, StoredMembership, Types, Vote};
 
-/// How long a peer may take to answer what is small.
+/// How long a peer may take to answer a small request.
 const SMALL_TIMEOUT: Duration = Duration::from_millis(500);
 /// How long a proposer waits before it tries again, unless a leader turns up earlier.
 const RETRY_PAUSE: Duration = Duration::from_millis(20);
-/// How long a node that stops may take to put on its disk what it applied.
+/// How long a stopping node may take to flush its applied state to disk.
 const PERSIST_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The components of a node. Clock, transport, store and application are injected, so that whole nodes run in a
@@ -121,17 +121,22 @@ pub(crate) struct Inner {
     pub(crate) state: State,
     pub(crate) progress: Arc<ApplyProgress>,
     peers: Peers,
-    /// Told when a follower waits to hear what is committed.
+    /// Notified when a follower needs the commit index at once, for a read.
     pub(crate) commit_wanted: Arc<Notify>,
     /// Tracks the members that are sent snapshots, so that the log keeps the entries they need next.
     pub(crate) retention: LogRetention,
-    local: Queue,
-    remote: Queue,
+    /// The commands that wait to be written to this node's log, while it leads.
+    log_queue: Queue,
+    /// The commands that wait to be forwarded to the leader.
+    forward_queue: Queue,
+    /// Where reads wait for a read index; `None` once the node is stopping.
     barrier: RwLock<Option<Barrier>>,
     sync_timeout: Duration,
+    /// The local state has every write that was acknowledged before this moment.
     fresh_at: Mutex<Option<Instant>>,
     /// Since when this process has belonged to a cluster.
     member_since: Mutex<Instant>,
+    /// The results of polling each other member for its status.
     answers: Mutex<BTreeMap<NodeId, status::Answers>>,
     monitor: monitor::Monitor,
     others: Mutex<other_clusters::OtherClusters>,
@@ -141,13 +146,13 @@ pub(crate) struct Inner {
     /// The highest term of a leader that has called this node.
     highest_term: AtomicU64,
     /// One change of the membership at a time; see [`Inner::lock_membership`].
-    changing: tokio::sync::Mutex<()>,
+    membership_lock: tokio::sync::Mutex<()>,
     steps: steps::Steps,
     gossip: gossip::Gossip,
     directory: directory::DirectoryWatch,
 }
 
-/// Where a command goes.
+/// Where a command or a request for the read index goes, which is where the leader is.
 enum Destination {
     Here,
     To(NodeId),
@@ -186,6 +191,7 @@ impl Node {
         self.inner.peers.removed_at().is_some()
     }
 
+    /// Returns the handler of the messages that peers send to this node.
     pub fn receiver(&self) -> Arc<dyn Receive> {
         Arc::clone(&self.receiver) as Arc<dyn Receive>
     }
@@ -204,20 +210,23 @@ impl Node {
     /// Stops this node at once; see [`Node::step_down`]. The applied state is flushed to disk if that does not take
     /// long, so that the next start need not apply it again.
     pub fn stop(&self) -> BoxFuture<'_, ()> {
-        Box::pin(self.end())
+        Box::pin(self.shut_down())
     }
 
-    async fn end(&self) {
+    async fn shut_down(&self) {
         self.inner.barrier.write().take();
+
+        // The tasks end first, because none of them may ask consensus for anything once it has ended.
         let tasks: Vec<_> = self.tasks.lock().drain(..).collect();
         for task in &tasks {
             task.abort();
         }
-        // None of them may ask consensus for anything once it has ended.
         futures_util::future::join_all(tasks).await;
+
         if let Err(error) = self.inner.raft.shutdown().await {
             tracing::error!(%error, "consensus ended badly");
         }
+
         let persisted = completed(|done| self.inner.state.persist(done));
         match tokio::time::timeout(PERSIST_TIMEOUT, persisted).await {
             Ok(Ok(())) => {}
@@ -226,6 +235,8 @@ impl Node {
             }
             Err(_) => tracing::warn!("the next start applies the end of the log again"),
         }
+
+        // The writers end last, because the flush needs them.
         for writer in self.writers.lock().drain(..) {
             writer.abort();
         }
@@ -251,6 +262,7 @@ impl Inner {
         self.raft.server_metrics().borrow_watched().current_leader
     }
 
+    /// This node's vote: its term, and the node that it supports in that term.
     fn vote(&self) -> Vote {
         self.raft.server_metrics().borrow_watched().vote
     }
@@ -282,8 +294,9 @@ impl Inner {
         self.membership().get_node(&id).cloned()
     }
 
-    /// Waits for a leader's answer for as long as this node takes it for the leader. One that is paused or cut off
-    /// never answers, and nobody should wait for it once there is another.
+    /// Awaits `call` for as long as this node takes `leader` for the leader, and returns `None`
+    /// after that. A leader that is paused or cut off never answers, and nobody should wait for it
+    /// once there is another.
     async fn while_leading<A>(&self, leader: NodeId, call: impl Future<Output = A>) -> Option<A> {
         let mut server = self.raft.server_metrics();
         tokio::pin!(call);

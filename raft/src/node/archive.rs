@@ -14,11 +14,17 @@ impl Node {
         let inner = &self.inner;
         let (applied, digest) = inner.state.read(|view| (view.applied().clone(), view.digest()));
         let end = applied.index + 1;
-        let Some(cluster) = inner.peers.identity.cluster().filter(|_| from < end) else {
+        let Some(cluster) = inner.peers.identity.cluster() else {
             return Ok(None);
         };
+        if from >= end {
+            return Ok(None);
+        }
+
         let read = |from, end, bytes| inner.log.read(from, end, bytes).map_err(io::Error::other);
-        // Between the installation of a snapshot and the purge, the log may still have entries that were never committed.
+
+        // Between the installation of a snapshot and the purge, the log may still have entries that
+        // were never committed. So it counts only if it has the very entry that was applied last.
         let Some(record) = read(applied.index, end, 0)?.pop() else {
             return Ok(None);
         };
@@ -26,10 +32,14 @@ impl Node {
         if Some(StoredLogId::from(logged.log_id)) != AppliedRecord::decode(&applied)?.log_id {
             return Ok(None);
         }
+
         let records = read(from, end.min(to.saturating_add(1)), ENTRIES_MAX_BYTES)?;
         if records.first().map(|record| record.index) != Some(from) {
             return Ok(None);
         }
+
+        // The digest is that of the state after the last applied entry, so only a segment that
+        // ends there can carry it.
         let is_complete = from + records.len() as u64 == end;
         Ok(Some(LogSegment {
             cluster,

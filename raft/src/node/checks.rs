@@ -10,21 +10,23 @@ use crate::health::clocks::Comparison;
 use crate::health::{HealthProblem, ProblemKind, Severity, describe_ms};
 use crate::types::NodeId;
 
-/// From how far ahead the cluster's time makes a node not ready. Below that, most bookings can still be made.
+/// A node is not ready once the cluster's time is this far ahead of the clock. Below that, most bookings can still be made.
 pub(super) const DAY_MS: u64 = 86_400_000;
 
 impl Inner {
-    /// Finds and publishes the problems.
-    pub(super) fn check(&self, clocks: Option<Comparison>) {
+    /// Runs all checks, and publishes the problems that they find.
+    pub(super) fn update_problems(&self, clocks: Option<Comparison>) {
         let skew_ms = clocks.map_or(0, |clocks| clocks.skew_ms);
         self.monitor.skew_ms.store(skew_ms, Ordering::Relaxed);
+
         if self.is_shut_out() {
             // Whatever else a clone finds concerns only itself, and the remedies would harm the real cluster.
-            return self.monitor.publish(Vec::from_iter(self.cloned()));
+            return self.monitor.publish(Vec::from_iter(self.clone_problem()));
         }
+
         let probed = self.probes.lock().problem(self.id());
         let problems = [
-            self.cloned(),
+            self.clone_problem(),
             self.directory_problem(),
             self.diverged(),
             self.other_cluster(),
@@ -32,7 +34,7 @@ impl Inner {
             clocks.and_then(|clocks| self.time_ahead(clocks)),
             self.address_changed(),
             self.writes_stalled(),
-            self.backup(),
+            self.backup_problem(),
             self.disk_full(),
             self.disk_replaced(),
             probed,
@@ -48,22 +50,29 @@ impl Inner {
         since.elapsed() > self.monitor.grace_period
     }
 
+    /// Reports the members whose state differs from this node's. Only the side with a majority
+    /// serves on.
     fn diverged(&self) -> Option<HealthProblem> {
         let stored = self.membership();
         let membership = stored.membership();
-        let differs = |(id, _): (&NodeId, _)| Some((*id, self.peers.divergence.index_of(*id)?));
-        let differing: BTreeMap<NodeId, u64> = membership.nodes().filter_map(differs).collect();
+        let differing: BTreeMap<NodeId, u64> = membership
+            .nodes()
+            .filter_map(|(id, _)| Some((*id, self.peers.divergence.index_of(*id)?)))
+            .collect();
         let index = differing.values().min()?;
         let nodes = name_nodes(differing.keys());
+
         let (agreeing, others): (Vec<_>, Vec<_>) =
             membership.voter_ids().partition(|voter| !differing.contains_key(voter));
         let (severity, verdict) = if agreeing.len() <= others.len() || self.is_out_of_step() {
-            let verdict = "no majority agrees with this node, so it does not serve. If the others serve, \
-                           stop it and run `mesto rejoin`, which keeps its directory for an inquiry";
+            let verdict = "no majority agrees with this node, so it does not serve. If the others \
+                           serve, stop it and run `mesto rejoin`, which keeps its directory for an \
+                           inquiry";
             (Severity::Refusing, verdict)
         } else {
             (Severity::Warning, "this node serves on with the majority")
         };
+
         Some(HealthProblem {
             kind: ProblemKind::Diverged,
             severity,
@@ -86,6 +95,8 @@ impl Inner {
         })
     }
 
+    /// Reports that the cluster's time, which never runs backwards, is ahead of the voters'
+    /// clocks.
     fn time_ahead(&self, clocks: Comparison) -> Option<HealthProblem> {
         let cluster_ms = self.progress.now_ms.load(Ordering::Relaxed);
         let ahead_ms = cluster_ms.saturating_sub(clocks.median_ms);
@@ -94,17 +105,19 @@ impl Inner {
             kind: ProblemKind::TimeAhead,
             severity: if ahead_ms >= DAY_MS { Severity::NotReady } else { Severity::Warning },
             message: format!(
-                "the cluster's time is {} ahead of the clock, so earlier slots count as past: if the clock is right, \
-                 wait, or take a backup and run `mesto restore --reset-time`",
+                "the cluster's time is {} ahead of the clock, so earlier slots count as past: if \
+                 the clock is right, wait, or take a backup and run `mesto restore --reset-time`",
                 describe_ms(ahead_ms)
             ),
         })
     }
 
+    /// Reports that this node's configured addresses are not those in the membership.
     pub(super) fn address_changed(&self) -> Option<HealthProblem> {
         let id = self.id();
         let member = self.member(id)?;
         let own = self.monitor.configured.get(&id)?;
+
         // A node that no peer calls is sent no entries, though it may be up to date until the next write.
         let is_uncalled =
             !self.is_alone() && self.peers.incoming.since_last() > self.monitor.grace_period;
@@ -112,20 +125,24 @@ impl Inner {
             kind: ProblemKind::AddressChanged,
             severity: if is_uncalled { Severity::NotReady } else { Severity::Warning },
             message: format!(
-                "this node is configured with peer {} and http {}, but the cluster knows it at peer {} and http {}: \
-                 if the node has moved, run `mesto cluster update-node --id {id} --peer {} --http {}`. If this machine is a copy, stop it",
+                "this node is configured with peer {} and http {}, but the cluster knows it at \
+                 peer {} and http {}: if the node has moved, run \
+                 `mesto cluster update-node --id {id} --peer {} --http {}`. If this machine is a \
+                 copy, stop it",
                 own.peer, own.http, member.peer, member.http, own.peer, own.http
             ),
         })
     }
 
+    /// Reports that the leader cannot commit its entries.
     fn writes_stalled(&self) -> Option<HealthProblem> {
         let leader = self.leader()?;
         let is_stalled = if leader == self.id() {
             self.monitor.stalled.load(Ordering::Relaxed)
         } else {
-            self.seen(leader).is_some_and(|seen| seen.stalled)
+            self.observed_status(leader).is_some_and(|seen| seen.stalled)
         };
+
         // Without a majority nothing else is to be expected, and that is the better explanation.
         (is_stalled && !self.is_out_of_step()).then(|| HealthProblem {
             kind: ProblemKind::WritesStalled,
@@ -134,14 +151,14 @@ impl Inner {
                 "this node's disk is too slow to store what it writes".to_owned()
             } else {
                 format!(
-                    "node {leader} leads, but no majority stores what it writes: the other nodes are down, catching up, or \
-                     have slow disks"
+                    "node {leader} leads, but no majority stores what it writes: the other nodes \
+                     are down, catching up, or have slow disks"
                 )
             },
         })
     }
 
-    fn backup(&self) -> Option<HealthProblem> {
+    fn backup_problem(&self) -> Option<HealthProblem> {
         Some(HealthProblem {
             kind: ProblemKind::Backup,
             severity: Severity::Warning,
@@ -171,10 +188,12 @@ impl Inner {
         })
     }
 
+    /// Records that a peer has called this node's id with the id of another disk.
     pub(crate) fn note_call_to_other_disk(&self) {
         *self.monitor.mistaken_at.lock() = Some(Instant::now());
     }
 
+    /// Reports that this node is empty, although a cluster knows it with data.
     fn disk_replaced(&self) -> Option<HealthProblem> {
         let mistaken_at = *self.monitor.mistaken_at.lock();
         let is_mistaken = mistaken_at.is_some_and(|at| at.elapsed() <= self.monitor.grace_period);
@@ -182,8 +201,9 @@ impl Inner {
         (is_empty && (is_mistaken || self.is_missed())).then(|| HealthProblem {
             kind: ProblemKind::DiskReplaced,
             severity: Severity::Warning,
-            message: "a cluster knows this node with data, but its directory is empty: start the node on its own directory, or stop \
-                      it and run `mesto rejoin`. With auto_join, it does that itself while the others have a majority"
+            message: "a cluster knows this node with data, but its directory is empty: start the \
+                      node on its own directory, or stop it and run `mesto rejoin`. With \
+                      auto_join, it does that itself while the others have a majority"
                 .to_owned(),
         })
     }
@@ -207,15 +227,18 @@ impl Inner {
             "this node reaches no majority, or is far behind it"
         }
         .to_owned();
-        if !is_removed
-            && !self.peers.is_confirmed()
-            && self.membership().nodes().any(|(id, _)| self.answers_now(*id))
-        {
-            message.push_str("; other members answer, but cannot call it at its address, so it has moved, is behind a firewall, or is a copy of a machine that is down");
+
+        if !is_removed {
+            if !self.peers.is_confirmed()
+                && self.membership().nodes().any(|(id, _)| self.answers_now(*id))
+            {
+                message.push_str("; other members answer, but cannot call it at its address, so it has moved, is behind a firewall, or is a copy of a machine that is down");
+            }
+            for (id, error) in self.silent_members() {
+                message.push_str(&format!("; node {id}: {error}"));
+            }
         }
-        for (id, error) in self.silent_members().into_iter().filter(|_| !is_removed) {
-            message.push_str(&format!("; node {id}: {error}"));
-        }
+
         Some(HealthProblem { kind: ProblemKind::NoMajority, severity: Severity::Warning, message })
     }
 
@@ -225,7 +248,7 @@ impl Inner {
     }
 }
 
-/// "node 1", or "node 1 and node 2".
+/// Names nodes in a message: "node 1", or "node 1 and node 2".
 pub(super) fn name_nodes<'a>(ids: impl IntoIterator<Item = &'a NodeId>) -> String {
     let names: Vec<String> = ids.into_iter().map(|id| format!("node {id}")).collect();
     names.join(" and ")

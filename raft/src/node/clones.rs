@@ -64,6 +64,7 @@ impl Node {
     }
 }
 
+/// Checks again and again that this process is the one that answers at its node's address.
 pub(super) async fn watch_own_address(inner: Arc<Inner>) {
     let mut pause = FIRST_PAUSE;
     loop {
@@ -74,12 +75,16 @@ pub(super) async fn watch_own_address(inner: Arc<Inner>) {
 }
 
 impl Inner {
+    /// Asks the members to call back, if that is needed to tell whether this process is a clone.
     async fn check_own_address(&self) {
         let membership = self.membership();
         let calls = &self.peers.incoming;
         let Some(own) = membership.get_node(&self.id()) else {
             return;
         };
+
+        // The count is taken before asking: a call that comes meanwhile overrules this check's
+        // verdict.
         let verdict = calls.verdict();
         let count = calls.count();
         let request = Callback {
@@ -88,27 +93,40 @@ impl Inner {
             incarnation: self.clones.incarnation,
             is_clone: verdict == Reachability::Clone,
         };
-        let ask = async |to: (&NodeId, &Member)| {
-            let to = (*to.0, to.1);
-            let limit = 2 * SMALL_TIMEOUT;
-            let peers = &self.peers;
-            gate::REQUIRES_CALLBACK.is_enabled(self.peers.identity.format())
-                && peers
-                    .call_unconfirmed(Lane::Heartbeat, MessageKind::Callback, to, &request, limit)
-                    .await
-                    .unwrap_or(false)
-        };
+
         if self.is_alone() {
             // There is nobody to call back. But a node that has left its address can ask who is there now.
-            let is_clone = self.address_changed().is_some() && ask((&self.id(), own)).await;
+            let is_clone = self.address_changed().is_some()
+                && self.ask_for_callback(self.id(), own, &request).await;
             let verdict = if is_clone { Reachability::Clone } else { Reachability::Confirmed };
             calls.conclude(count, verdict);
         } else if verdict != Reachability::Confirmed || calls.since_last() >= QUIET_TIME {
-            let others = membership.nodes().filter(|(id, _)| **id != self.id());
-            if join_all(others.map(ask)).await.contains(&true) {
+            // A callback that reaches this process counts as a call, so the verdict `Clone` stands
+            // only if another process has answered it.
+            let callbacks = membership
+                .nodes()
+                .filter(|(id, _)| **id != self.id())
+                .map(|(id, member)| self.ask_for_callback(*id, member, &request));
+            if join_all(callbacks).await.contains(&true) {
                 calls.conclude(count, Reachability::Clone);
             }
         }
+    }
+
+    /// Asks a member to call this node's address. Returns whether a process has answered there as
+    /// this node, which may be this process or another.
+    async fn ask_for_callback(&self, id: NodeId, member: &Member, request: &Callback) -> bool {
+        if !gate::REQUIRES_CALLBACK.is_enabled(self.peers.identity.format()) {
+            return false;
+        }
+
+        // The member makes a call of its own before it answers.
+        let timeout = 2 * SMALL_TIMEOUT;
+        let kind = MessageKind::Callback;
+        self.peers
+            .call_unconfirmed(Lane::Heartbeat, kind, (id, member), request, timeout)
+            .await
+            .unwrap_or(false)
     }
 
     /// Calls the address of the member that `from` claims to be. Returns whether that member answers there.
@@ -120,17 +138,17 @@ impl Inner {
         if from.node == self.id() {
             return is_own_clone;
         }
+
         // Either side may have missed a change of the address, so the later membership counts.
         let membership = self.membership();
         let is_later = *membership.log_id() >= request.membership.map(LogId::from);
-        let recorded = membership.get_node(&from.node).filter(|_| is_later);
-        let member = Member {
-            peer: recorded.map_or(request.peer, |it| it.peer.clone()),
-            http: String::new(),
-            storage: from.storage,
+        let peer = match membership.get_node(&from.node) {
+            Some(recorded) if is_later => recorded.peer.clone(),
+            _ => request.peer,
         };
-        let answer = self.peers.status((from.node, &member), SMALL_TIMEOUT);
-        answer.await.is_ok()
+
+        let member = Member { peer, http: String::new(), storage: from.storage };
+        self.peers.status((from.node, &member), SMALL_TIMEOUT).await.is_ok()
     }
 
     /// Whether this process is a clone of a member of a larger cluster, and so takes no part in it.
@@ -138,7 +156,8 @@ impl Inner {
         self.peers.incoming.verdict() == Reachability::Clone && !self.is_alone()
     }
 
-    pub(super) fn cloned(&self) -> Option<HealthProblem> {
+    /// Reports that this process is a clone, or else that it knows of one.
+    pub(super) fn clone_problem(&self) -> Option<HealthProblem> {
         let (severity, message) = self.own_clone_problem().or_else(|| {
             let second_writer = self.clones.second_writer.lock().clone();
             let causes = Vec::from_iter(self.heard_clones().into_iter().chain(second_writer));
@@ -151,12 +170,14 @@ impl Inner {
         if self.peers.incoming.verdict() != Reachability::Clone {
             return None;
         }
+
         let (severity, effect) = if self.is_alone() {
             let effect = "Both serve, and can book the same desks";
             (Severity::Warning, effect)
         } else {
             (Severity::Refusing, "It gets no vote, and does not serve")
         };
+
         let id = self.id();
         let peer = self.member(self.id())?.peer;
         let message = format!(
@@ -165,10 +186,15 @@ impl Inner {
         Some((severity, message))
     }
 
+    /// Describes the clones that have called lately, and forgets the others.
     fn heard_clones(&self) -> Option<String> {
         let mut heard = self.clones.heard.lock();
         heard.retain(|_, at| at.elapsed() <= CLONE_TIME);
-        let nodes = (!heard.is_empty()).then(|| name_nodes(heard.keys()))?;
+        if heard.is_empty() {
+            return None;
+        }
+
+        let nodes = name_nodes(heard.keys());
         Some(format!(
             "a copy of {nodes} runs at another address: find that machine, and stop its node"
         ))

@@ -15,12 +15,12 @@ use crate::peer::wire::{MessageKind, PeerRefusal};
 use crate::types::{Address, NodeId};
 
 impl Node {
-    /// Hands leadership to `to`, or to the other voter that is furthest. Works on any node.
+    /// Hands leadership to `to`, or to the other voter with the longest log. Works on any node.
     pub fn transfer_leader(&self, to: Option<NodeId>) -> BoxFuture<'_, ControlAnswer> {
         Box::pin(self.control(ControlRequest::TransferLeader { to }))
     }
 
-    /// Takes a running node that belongs to no cluster in: first as a learner, until it has caught up, then as a voter.
+    /// Adds a running node that belongs to no cluster: first as a learner, until it has caught up, then as a voter.
     /// Works on any node.
     pub fn add_node(&self, id: NodeId, address: Address) -> BoxFuture<'_, ControlAnswer> {
         Box::pin(self.control(ControlRequest::AddNode {
@@ -45,11 +45,14 @@ impl Node {
         Box::pin(self.control(ControlRequest::RemoveNode { id }))
     }
 
+    /// Has the leader carry a request out, wherever the leader is.
     pub(super) async fn control(&self, request: ControlRequest) -> ControlAnswer {
         let inner = &self.inner;
         if inner.peers.identity.cluster().is_none() {
             return Err(ControlError::NotInitialized);
         }
+
+        // Only `NoLeader` is tried again, because it means that nothing was done.
         let end = Instant::now() + SMALL_TIMEOUT * 6;
         loop {
             let answer = match inner.leader() {
@@ -68,18 +71,22 @@ impl Node {
 }
 
 impl Inner {
+    /// Sends a request to `leader`, and returns its answer.
     pub(super) async fn control_through(
         &self,
         leader: NodeId,
         request: &ControlRequest,
     ) -> ControlAnswer {
         let member = self.member(leader).ok_or(ControlError::NoLeader)?;
-        // Nobody calls a node that has moved until this request has arrived.
+
+        // An unconfirmed process may send only `UpdateNode`: nobody calls a node that has moved
+        // until this request has arrived.
         let is_move = matches!(request, ControlRequest::UpdateNode { .. });
         let is_diverged = self.peers.divergence.index_of(leader).is_some();
         if is_diverged || !(is_move || self.peers.is_confirmed()) {
             return Err(ControlError::NoLeader);
         }
+
         let call = self.peers.call_unconfirmed(
             Lane::Forward,
             MessageKind::Control,
@@ -102,31 +109,35 @@ impl Inner {
         }
     }
 
-    /// Carries a request out. The work goes on when nobody waits for it any more: a change of the membership that was
-    /// begun must be ended.
+    /// Carries a request out on the leader.
     pub(crate) async fn control_as_leader(
         self: &Arc<Self>,
         request: ControlRequest,
     ) -> ControlAnswer {
+        // A move is noted on any member, because a leader may be elected only with the moved node.
         if let ControlRequest::UpdateNode { id, peer: Some(peer), .. } = &request {
             self.expect_move(*id, peer).await?;
         }
+
         if !self.raft.is_leader() {
             return Err(ControlError::NoLeader);
         }
         if self.directory.is_lost() {
             return Err(ControlError::Refused(super::directory::LOST.to_owned()));
         }
+
+        // The work is a task of its own, so it goes on when nobody waits for it any more: a change
+        // of the membership that was begun must be finished.
         let inner = Arc::clone(self);
         let work = tokio::spawn(async move {
             match request {
                 ControlRequest::TransferLeader { to } => inner.hand_over(to).await,
                 ControlRequest::AddNode { id, peer, http } => {
-                    let _turn = inner.lock_membership().await?;
+                    let _guard = inner.lock_membership().await?;
                     inner.add_member(id, peer, http, None).await
                 }
                 ControlRequest::AddReadOnlyNode { id, peer, http } => {
-                    let _turn = inner.lock_membership().await?;
+                    let _guard = inner.lock_membership().await?;
                     inner.add_member(id, peer, http, Some(LearnerRole::ReadOnly)).await
                 }
                 ControlRequest::AddToken { hash, role, ttl_ms } => {
@@ -136,27 +147,28 @@ impl Inner {
                     inner.join(hash, member, &formats).await
                 }
                 ControlRequest::RemoveNode { id } => {
-                    let _turn = inner.lock_membership().await?;
+                    let _guard = inner.lock_membership().await?;
                     inner.remove_member(id).await
                 }
                 ControlRequest::RecordReplacement { old, peer } => {
-                    let _turn = inner.lock_membership().await?;
+                    let _guard = inner.lock_membership().await?;
                     inner.record_replacement(old, peer).await
                 }
                 ControlRequest::Upgrade => {
-                    let _turn = inner.lock_membership().await?;
+                    let _guard = inner.lock_membership().await?;
                     inner.upgrade().await
                 }
                 ControlRequest::RunOnMembers { steps } => {
-                    let _turn = inner.lock_membership().await?;
+                    let _guard = inner.lock_membership().await?;
                     inner.run_steps(steps).await
                 }
                 ControlRequest::UpdateNode { id, peer, http } => {
-                    let _turn = inner.lock_membership().await?;
+                    let _guard = inner.lock_membership().await?;
                     inner.change_address(id, peer, http).await
                 }
             }
         });
+
         match tokio::time::timeout(MEMBERSHIP_TIMEOUT, work).await {
             Ok(Ok(answer)) => answer,
             Ok(Err(_)) | Err(_) => Err(ControlError::Unknown),

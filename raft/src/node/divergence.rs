@@ -11,7 +11,7 @@ use crate::peer::report::NodeReport;
 use crate::peer::wire::{MessageKind, PeerRefusal};
 use crate::types::{LogId, NodeId, StoredLogId, Types, decode_entry};
 
-/// How far this node had come at one moment.
+/// This node's progress at one moment: its last applied entry, and its term.
 #[derive(Clone, Copy)]
 pub(super) struct Position {
     applied: StoredLogId,
@@ -28,18 +28,20 @@ impl Inner {
         Some(Position { applied, term })
     }
 
-    /// To be called before consensus sees a leader's request.
+    /// Records the term of a leader that calls. Call this before consensus sees the request.
     pub(crate) fn note_leader_term(&self, term: u64) {
         self.highest_term.fetch_max(term, Ordering::Relaxed);
     }
 
-    /// Refuses a member whose state differs everything but its questions about this node.
+    /// Records a member's call. If that member's state differs, it may only ask about this node.
     pub(crate) fn admit_call(&self, kind: MessageKind, from: NodeId) -> Result<(), PeerRefusal> {
         if kind == MessageKind::Identify || from == self.id() {
             return Ok(());
         }
+
         self.peers.incoming.note();
         self.probes.lock().note_call(from);
+
         if !matches!(kind, MessageKind::Status | MessageKind::Callback)
             && self.peers.divergence.index_of(from).is_some()
         {
@@ -59,14 +61,22 @@ impl Inner {
         let divergence = &self.peers.divergence;
         let told = report.and_then(|report| report.differs.get(&self.id()).copied());
         divergence.record_status(id, status.applied, told);
-        let checkpoint = report.and_then(|report| report.checkpoint.as_ref());
-        let checkpoint = checkpoint.map(|(index, digest)| (*index, digest));
-        for (index, theirs) in checkpoint.into_iter().chain([(status.applied, &status.digest)]) {
+
+        // Compare at the member's last checkpoint and at its applied index, wherever this node
+        // knows its own digest.
+        let compare_at = |index: u64, theirs: &str| {
             if let Some(ours) = self.progress.digests.lock().at(index) {
-                divergence.record_comparison(id, index, ours.to_string() == *theirs);
+                divergence.record_comparison(id, index, ours.to_string() == theirs);
             }
+        };
+        if let Some((index, digest)) = report.and_then(|report| report.checkpoint.as_ref()) {
+            compare_at(*index, digest);
         }
-        if let (Some(before), Some(report)) = (before, report)
+        compare_at(status.applied, &status.digest);
+
+        // A leader from `before.term` on must have every entry that this node had applied.
+        if let Some(before) = before
+            && let Some(report) = report
             && report.leads_in >= Some(before.term)
             && report.last_index < before.applied.index
         {
@@ -81,10 +91,12 @@ impl Inner {
         let Some(position) = self.position() else {
             return true;
         };
-        // Two logs that agree at one index agree before it, too.
-        let named = append.entries.iter().map(|entry| entry.log_id);
-        let mut named = append.prev_log_id.into_iter().chain(named);
-        let last = named.rfind(|id| id.index <= position.applied.index);
+
+        // Two logs that agree at one index agree before it, too. So it is enough to check the last
+        // log id in the request whose index this node has applied.
+        let entry_ids = append.entries.iter().map(|entry| entry.log_id);
+        let mut log_ids = append.prev_log_id.into_iter().chain(entry_ids);
+        let last = log_ids.rfind(|id| id.index <= position.applied.index);
         self.fits(from, last, position, term >= position.term)
     }
 
@@ -94,11 +106,14 @@ impl Inner {
         position.is_none_or(|position| self.fits(from, last, position, false))
     }
 
+    /// Whether the entry `id` in the log of `from` fits what this node has applied. If it does
+    /// not, the divergence is recorded.
     fn fits(&self, from: NodeId, id: Option<LogId>, position: Position, is_leader: bool) -> bool {
         let applied = position.applied;
         let Some(id) = id.map(StoredLogId::from).filter(|id| id.index <= applied.index) else {
             return true;
         };
+
         // A node that was cut off may have uncommitted entries of any past term, but a current leader may not.
         let is_fork = if id.term > applied.term {
             is_leader || id.term >= position.term
@@ -107,6 +122,7 @@ impl Inner {
                 && id.term < applied.term
                 && self.term_at(id.index).is_some_and(|term| term != id.term)
         };
+
         if is_fork {
             self.peers.divergence.record_comparison(from, id.index, false);
         }

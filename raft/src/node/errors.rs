@@ -66,12 +66,14 @@ pub enum ReadError {
     Overloaded,
 }
 
+/// Converts openraft's error for a write or a change of the membership into the operator's error.
 pub(super) fn refused(error: &RaftError<Types, ClientWriteError<Types>>) -> ControlError {
     let why = match error {
         RaftError::APIError(ClientWriteError::ForwardToLeader(_)) => return ControlError::NoLeader,
         RaftError::APIError(ClientWriteError::ChangeMembershipError(error)) => error,
         RaftError::APIError(_) | RaftError::Fatal(_) => return ControlError::Unknown,
     };
+
     ControlError::Refused(match why {
         ChangeMembershipError::EmptyMembership(_) => "the last voter cannot be removed".to_owned(),
         ChangeMembershipError::InProgress(_) => CHANGE_UNDER_WAY.to_owned(),

@@ -32,7 +32,7 @@ use crate::peer::consensus::WireVote;
 use crate::peer::messages::Witness;
 use crate::peer::transport::Lane;
 use crate::peer::wire::{MessageKind, PeerRefusal};
-use crate::types::{LogId, NodeId, StoredLogId, Vote, is_quorum};
+use crate::types::{LogId, NodeId, StoredLogId, StoredMembership, Vote, is_quorum};
 
 /// The steps in which a wait for the leader is counted.
 const TICK: Duration = Duration::from_millis(10);
@@ -102,6 +102,7 @@ async fn wait_awake(time: Duration) {
     }
 }
 
+/// Watches the leader's heartbeats, and tries to replace it whenever they stop.
 pub(super) async fn watch_leader(inner: Arc<Inner>) {
     let failover = &inner.failover;
     loop {
@@ -142,15 +143,21 @@ impl Inner {
         (leader != self.id()).then_some(metrics.vote)
     }
 
-    /// This node's testimony that the leader with this vote is dead, or `None` if it does not look so from here.
+    /// Probes the leader that has this vote. Returns this node's testimony that it is dead, or `None`
+    /// if it does not look so from here.
     pub(super) async fn check_leader(&self, vote: Vote) -> Option<Witness> {
         let failover = &self.failover;
+
         // The asking node may have heard the last heartbeat a moment earlier.
         failover.await_silence().await;
         let heard_at = failover.heard_at();
         let is_silent = || self.followed_vote() == Some(vote) && failover.heard_at() == heard_at;
         let is_due = failover.silent_for() >= failover.silence;
-        let leader = self.leader().filter(|_| is_due && is_silent())?;
+        let leader = self.leader()?;
+        if !is_due || !is_silent() {
+            return None;
+        }
+
         let member = self.member(leader)?;
         let patience = failover.patience();
         // The call's own time limit is the longer one, because the transport reports a connection that timed out as unreachable too.
@@ -167,6 +174,8 @@ impl Inner {
                 probed = probe => matches!(probed, Err(CallError::Unreachable(_))),
                 () = wait_awake(wait) => patience.is_some(),
             };
+
+        // A heartbeat or a new vote during the probe clears the suspicion.
         let is_dead = is_gone && is_silent();
         let last_log = self.raft.data_metrics().borrow_watched().last_log;
         is_dead.then(|| Witness {
@@ -185,44 +194,54 @@ impl Inner {
         {
             return None;
         }
+
         let vote = self.followed_vote()?;
         let leader = self.leader()?;
         let heard_at = self.failover.heard_at();
-        let limit = self.failover.call_timeout + self.failover.patience().unwrap_or_default();
-        let ask = async |id: NodeId| {
-            let to = (id, membership.get_node(&id)?);
-            let answer = self
-                .peers
-                .call::<_, Option<Witness>>(
-                    Lane::Heartbeat,
-                    MessageKind::LeaderCheck,
-                    to,
-                    &WireVote(vote),
-                    limit,
-                )
-                .await;
-            Some((id, answer.ok()??))
-        };
         let others = voters.into_iter().filter(|id| ![us, leader].contains(id));
-        // All voters probe at the same time.
-        let own = async { self.check_leader(vote).await.ok_or(()) };
-        let answers = async { Ok(join_all(others.map(ask)).await) };
-        let (own, answers) = try_join(own, answers).await.ok()?;
-        let witnesses = answers.into_iter().flatten().chain([(us, own)]).collect();
+        let witnesses = self.gather_witnesses(vote, others, &membership).await?;
+
         let groups = membership.membership().get_joint_config();
         let is_still_silent = self.failover.heard_at() == heard_at;
         if successor(&witnesses, groups) != Some(us) || !is_still_silent {
             return None;
         }
+
         tracing::warn!(
             leader,
             silent_ms = heard_at.elapsed().as_millis(),
             "a majority finds the leader dead or faulty, so this node stands for election"
         );
         self.failover.elections.fetch_add(1, Ordering::Relaxed);
-        // Consensus ignores it if the vote has changed meanwhile.
+
+        // Stand as if the leader had handed over, which skips its lease and the pre-vote. Consensus
+        // ignores the request if the vote has changed meanwhile.
         let request = TransferLeaderRequest::new(vote, us, None);
         self.raft.handle_transfer_leader(request).await.ok()?.ok()
+    }
+
+    /// Checks the leader from here and from the `others`, all at the same time. Returns the voters
+    /// that take it for dead, or `None` as soon as this node does not.
+    async fn gather_witnesses(
+        &self,
+        vote: Vote,
+        others: impl Iterator<Item = NodeId>,
+        membership: &StoredMembership,
+    ) -> Option<BTreeMap<NodeId, Witness>> {
+        let timeout = self.failover.call_timeout + self.failover.patience().unwrap_or_default();
+        let ask = async |id: NodeId| {
+            let to = (id, membership.get_node(&id)?);
+            let kind = MessageKind::LeaderCheck;
+            let answer: Result<Option<Witness>, _> =
+                self.peers.call(Lane::Heartbeat, kind, to, &WireVote(vote), timeout).await;
+            Some((id, answer.ok()??))
+        };
+
+        let own_check = async { self.check_leader(vote).await.ok_or(()) };
+        let other_checks = async { Ok(join_all(others.map(ask)).await) };
+        let (own, answers) = try_join(own_check, other_checks).await.ok()?;
+
+        Some(answers.into_iter().flatten().chain([(self.id(), own)]).collect())
     }
 }
 

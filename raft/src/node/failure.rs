@@ -7,7 +7,7 @@ use openraft::async_runtime::watch::WatchReceiver;
 
 use super::Node;
 
-/// How often it is looked whether consensus has failed.
+/// How often the node checks for a failure.
 const FAILURE_INTERVAL: Duration = Duration::from_millis(50);
 
 impl Node {
@@ -25,16 +25,19 @@ impl Node {
         // Every step of consensus changes its metrics, so waiting for a change would wake the caller for each of them.
         let metrics = self.inner.raft.metrics();
         let mut watchdog = SyncWatchdog::new(self.inner.sync_timeout);
+
         loop {
             if let Some(reason) = self.inner.stop_without_directory().await {
                 return reason;
             }
+
             if let Err(fatal) = &metrics.borrow_watched().running_state {
                 return fatal.to_string();
             }
-            if !self.inner.runs() {
+            if !self.inner.is_consensus_running() {
                 return "consensus has panicked".to_owned();
             }
+
             // Consensus hears of a failed store only when it has something to write, and a node that waits to be
             // admitted has nothing: it would refuse everybody, for ever.
             if let Some(error) = self.inner.state.failure() {
@@ -43,32 +46,37 @@ impl Node {
             if let Some(error) = self.inner.log.failure() {
                 return format!("the log can no longer be written: {error}");
             }
-            if watchdog.is_over(&self.inner.log.stats()) {
+            if watchdog.has_expired(&self.inner.log.stats()) {
                 return "the disk does not answer: a sync of the log takes too long".to_owned();
             }
+
             tokio::time::sleep(FAILURE_INTERVAL).await;
         }
     }
 }
 
-/// How long one and the same sync of the log has been seen under way. Looks are counted and not time, so that a node that stood
-/// still itself does not blame its disk.
+/// Notices that one sync of the log takes too long. It counts checks and not time, so that a node
+/// that was paused itself does not blame its disk.
 struct SyncWatchdog {
-    checks: u128,
-    left: u128,
+    /// How many checks one sync may last.
+    allowed_checks: u128,
+    checks_left: u128,
+    /// The log's count of group commits at the last check.
     groups: u64,
 }
 
 impl SyncWatchdog {
     fn new(limit: Duration) -> Self {
-        let checks = (limit.as_millis() / FAILURE_INTERVAL.as_millis()).max(1);
-        Self { checks, left: checks, groups: 0 }
+        let allowed_checks = (limit.as_millis() / FAILURE_INTERVAL.as_millis()).max(1);
+        Self { allowed_checks, checks_left: allowed_checks, groups: 0 }
     }
 
-    fn is_over(&mut self, log: &LogStats) -> bool {
-        let is_same = log.flushing && log.groups == self.groups;
+    /// Counts one check, and returns whether the sync under way has used up its time.
+    fn has_expired(&mut self, log: &LogStats) -> bool {
+        let is_same_sync = log.flushing && log.groups == self.groups;
         self.groups = log.groups;
-        self.left = if is_same { self.left.saturating_sub(1) } else { self.checks };
-        self.left == 0
+        self.checks_left =
+            if is_same_sync { self.checks_left.saturating_sub(1) } else { self.allowed_checks };
+        self.checks_left == 0
     }
 }

@@ -47,15 +47,18 @@ impl Node {
     /// notes does not know messages either.
     pub fn send_message(&self, to: NodeId, message: Bytes) -> BoxFuture<'_, bool> {
         Box::pin(async move {
-            let Some(member) =
-                self.inner.member(to).filter(|_| gate::REQUIRES_TLS.is_enabled(self.format()))
-            else {
+            let Some(member) = self.inner.member(to) else {
                 return false;
             };
-            let peers = &self.inner.peers;
-            let to = (to, &member);
-            let call = peers.call(Lane::Forward, MessageKind::Message, to, &message, SMALL_TIMEOUT);
-            call.await.unwrap_or(false)
+            if !gate::REQUIRES_TLS.is_enabled(self.format()) {
+                return false;
+            }
+
+            self.inner
+                .peers
+                .call(Lane::Forward, MessageKind::Message, (to, &member), &message, SMALL_TIMEOUT)
+                .await
+                .unwrap_or(false)
         })
     }
 }

@@ -11,7 +11,7 @@ use openraft::async_runtime::watch::WatchReceiver;
 use super::Node;
 use crate::types::{NodeId, decode_entry};
 
-/// How a node is, in numbers.
+/// A node's role and progress at one moment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Vitals {
     /// Whether consensus runs; it ends for good when the disk fails.
@@ -58,11 +58,13 @@ impl Node {
                 metrics.local_committed.map_or(0, |id| id.index),
             )
         };
+
         let (applied, digest) =
             inner.state.read(|view| (view.applied().index, view.digest().to_bytes()));
         let last = inner.log.last().map(|record| record.index);
         // For an empty log, this is the purge point. Consensus' own metrics report a purge only after a delay.
         let durable_log = inner.log.stats().durable.unwrap_or(0);
+
         Vitals {
             running,
             leads: running && leads,
@@ -89,8 +91,8 @@ impl Node {
 
     /// The entries with `from <= index < to` that are in the log.
     pub fn log_marks(&self, from: u64, to: u64) -> io::Result<Vec<EntryMark>> {
-        let records = self.inner.log.read(from, to, usize::MAX);
-        let marks = records.map_err(io::Error::other)?.into_iter().map(|record| {
+        let records = self.inner.log.read(from, to, usize::MAX).map_err(io::Error::other)?;
+        let marks = records.into_iter().map(|record| {
             let entry = decode_entry(record.index, &record.bytes).map_err(io::Error::other)?;
             let mut hash = [0; 16];
             hash.copy_from_slice(&blake3::hash(&record.bytes).as_bytes()[..16]);

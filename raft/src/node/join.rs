@@ -26,7 +26,7 @@ use crate::types::{Member, NodeId, StorageId};
 
 /// How many addresses a token names.
 const TOKEN_ADDRESSES: usize = 3;
-/// How long a node may take to apply what is committed.
+/// How long a node may take to apply the committed entries.
 const APPLY_TIMEOUT: Duration = Duration::from_secs(3);
 /// How often a leader looks for newcomers that have caught up.
 const PROMOTE_INTERVAL: Duration = Duration::from_millis(200);
@@ -43,14 +43,19 @@ impl Node {
         Box::pin(async move {
             let inner = &self.inner;
             let key = inner.peers.keys.own();
-            let authority = CertificateAuthority::derive(&key).and_then(|it| it.fingerprint());
-            let authority = authority.map_err(|error| broken(&error))?;
+            let authority = CertificateAuthority::derive(&key)
+                .and_then(|authority| authority.fingerprint())
+                .map_err(|error| broken(&error))?;
+
             let secret = random_u128();
             self.add_token(hash_secret(&key, secret), read_only, ttl).await?;
+
             // This node first, then those that are up: any of them may be gone when the token is used.
             let membership = inner.membership();
             let mut members: Vec<_> = membership.nodes().collect();
-            members.sort_by_cached_key(|(id, _)| (**id != inner.id(), inner.seen(**id).is_none()));
+            members.sort_by_cached_key(|(id, _)| {
+                (**id != inner.id(), inner.observed_status(**id).is_none())
+            });
             let addresses = members.iter().map(|(_, member)| member.peer.clone());
             Ok(JoinToken {
                 authority,
@@ -94,10 +99,13 @@ impl Receive for JoinReceiver {
 }
 
 impl JoinReceiver {
+    /// Has the leader admit a newcomer, and returns what the newcomer needs to start.
     async fn admit(&self, JoinRequest { secret, newcomer }: JoinRequest) -> JoinAnswer {
         let member = Member { peer: newcomer.peer, http: newcomer.http, storage: newcomer.storage };
         let hash_now = || hash_secret(&self.node.inner.peers.keys.own(), secret);
         let hash = hash_now();
+
+        // A machine that rejoins first has its old member removed.
         let has_removed = match newcomer.rejoin {
             Some(rejoin) => {
                 self.node.inner.check_formats(&newcomer.formats)?;
@@ -105,17 +113,21 @@ impl JoinReceiver {
             }
             None => false,
         };
+
         let request =
             ControlRequest::Join { hash, member: member.clone(), formats: newcomer.formats };
-        let joined = self.node.control(request).await;
-        // Any other error would say that nothing was done. The newcomer asks again, and then hears the cause.
-        joined.map_err(|error| if has_removed { ControlError::Unknown } else { error })?;
+        if let Err(error) = self.node.control(request).await {
+            // After a removal, any other error would wrongly say that nothing was done. The
+            // newcomer asks again, and then hears the cause.
+            return Err(if has_removed { ControlError::Unknown } else { error });
+        }
 
-        let applied = self.node.read_barrier(APPLY_TIMEOUT).await;
-        applied.map_err(|_| ControlError::Unknown)?;
+        // The leader's answer does not name the new id, so this node reads it from its own state.
+        self.node.read_barrier(APPLY_TIMEOUT).await.map_err(|_| ControlError::Unknown)?;
         let record = self.node.inner.progress.record.lock().clone();
-        let found = record.members().nodes.iter().find(|(_, it)| **it == member);
+        let found = record.members().nodes.iter().find(|(_, recorded)| **recorded == member);
         let node = *found.ok_or(ControlError::Unknown)?.0;
+
         // The request may have waited for a rotation, which ends every token.
         if hash_now() != hash {
             self.node.remove_node(node).await?;
@@ -123,13 +135,8 @@ impl JoinReceiver {
                 "the cluster secret was rotated meanwhile; `mesto cluster token` prints a new token",
             );
         }
-        let setup = Arc::clone(&self.setup);
-        let setup = tokio::task::spawn_blocking(move || setup()).await;
-        let setup = setup.map_err(|_| ControlError::Unknown)?.map_err(|error| {
-            tracing::error!(error, node, "cannot give a joining node its configuration");
-            ControlError::Unknown
-        })?;
 
+        let setup = self.setup_for(node).await?;
         let now_ms = self.node.corrected_ms(self.node.inner.monitor.now_ms());
         Ok(Welcome {
             node,
@@ -137,6 +144,19 @@ impl JoinReceiver {
             format: self.node.format(),
             setup,
             is_replacement: record.admissions.replacements.has_recent(&member.peer, now_ms),
+        })
+    }
+
+    /// Makes the configuration for the newcomer `node`, on a thread that may block.
+    async fn setup_for(&self, node: NodeId) -> Result<String, ControlError> {
+        let make_setup = Arc::clone(&self.setup);
+        let setup = tokio::task::spawn_blocking(move || make_setup())
+            .await
+            .map_err(|_| ControlError::Unknown)?;
+
+        setup.map_err(|error| {
+            tracing::error!(error, node, "cannot give a joining node its configuration");
+            ControlError::Unknown
         })
     }
 }
@@ -158,32 +178,35 @@ impl Inner {
         now_ms.ok().flatten().ok_or(ControlError::NoLeader)
     }
 
+    /// Records a join token, on the leader.
     pub(super) async fn add_token(
         &self,
         hash: TokenHash,
         role: LearnerRole,
         ttl_ms: u64,
     ) -> ControlAnswer {
-        let _turn = self.lock_membership().await?;
+        let _guard = self.lock_membership().await?;
         let now_ms = self.catch_up_as_leader().await?;
-        let mut after = self.progress.record.lock().clone();
+        let mut record = self.progress.record.lock().clone();
 
         // A newcomer with the cluster secret renews its expired token. Its interrupted join goes on under the id that it was given.
-        let earlier = after.admissions.token(hash);
+        let earlier = record.admissions.token(hash);
         let spent_on =
-            earlier.and_then(|token| token.spent_on).filter(|(node, _)| !after.is_removed(*node));
+            earlier.and_then(|token| token.spent_on).filter(|(node, _)| !record.is_removed(*node));
         let token =
             JoinTokenRecord { hash, role, expires_ms: now_ms.saturating_add(ttl_ms), spent_on };
 
+        // Try the change on the copy of the record first, to see whether it fits.
         let change = AdmissionChange::AddToken { token, now_ms };
-        after.change_admissions(&change);
-        if after.admissions.token(hash).is_none() || !after.has_room_for(&Member::default()) {
+        record.change_admissions(&change);
+        if record.admissions.token(hash).is_none() || !record.has_room_for(&Member::default()) {
             return refuse("too many join tokens are unused: use one, or wait until one expires");
         }
         self.change_admissions(&change).await
     }
 
-    /// The node that a token was spent on with this disk; `None` if it is unspent.
+    /// Checks that the disk `storage` may use a token. Returns the id that the token has already
+    /// given to that disk, or `None` if it is unspent.
     fn check_token(
         &self,
         hash: TokenHash,
@@ -202,18 +225,23 @@ impl Inner {
         refuse(format!("{why}; `mesto cluster token` prints a new one"))
     }
 
-    /// Spends a token and makes its holder a learner. Asked again for the same disk, it goes on where it was left.
+    /// Spends a token and makes its holder a learner. A retry for the same disk resumes where the
+    /// last attempt stopped.
     pub(super) async fn join(
         &self,
         hash: TokenHash,
         member: Member,
         formats: &RangeInclusive<u32>,
     ) -> ControlAnswer {
-        // Before the lock, so that no stranger holds up a change of the membership.
+        // The token is checked before the lock, so that no stranger holds up a change of the membership.
+        // It is checked again under the lock, because it may have been spent meanwhile.
         self.check_token(hash, member.storage, self.catch_up_as_leader().await?)?;
-        let _turn = self.lock_membership().await?;
+        let _guard = self.lock_membership().await?;
         let now_ms = self.catch_up_as_leader().await?;
         let spent_on = self.check_token(hash, member.storage, now_ms)?;
+
+        // This is a retry. If the node is not a member yet, the first attempt has only spent the
+        // token.
         if let Some(id) = spent_on {
             if self.progress.record.lock().is_removed(id) {
                 return refuse(format!(
@@ -224,19 +252,23 @@ impl Inner {
                 Some(known) if known == member => return Ok(()),
                 Some(known) => {
                     return refuse(format!(
-                        "the join token has been used for node {id} with http {} and peer {}: give those addresses, or run \
-                         `mesto cluster remove-node --id {id}` and use a new token",
+                        "the join token has been used for node {id} with http {} and peer {}: give \
+                         those addresses, or run `mesto cluster remove-node --id {id}` and use a \
+                         new token",
                         known.http, known.peer
                     ));
                 }
                 None => {}
             }
         }
+
         self.check_newcomer(&member, formats)?;
         let id = match spent_on {
             Some(id) => id,
             None => self.spend_token(hash, member.storage, now_ms).await?,
         };
+
+        // The token is spent by now, so a failure must not say that nothing was done.
         let peer = member.peer.clone();
         let http = member.http.clone();
         if let Err(error) = self.raft.add_learner(id, member, false).await {
@@ -247,6 +279,7 @@ impl Inner {
         Ok(())
     }
 
+    /// Checks that a newcomer's build can run the cluster's format.
     fn check_formats(&self, formats: &RangeInclusive<u32>) -> ControlAnswer {
         let format = self.peers.identity.format();
         if !formats.contains(&format) {
@@ -258,21 +291,26 @@ impl Inner {
         Ok(())
     }
 
+    /// Checks that a newcomer can run here, shares no address or disk with a member, and fits into
+    /// the record.
     fn check_newcomer(&self, new: &Member, formats: &RangeInclusive<u32>) -> ControlAnswer {
         self.check_formats(formats)?;
+
         for (id, member) in self.membership().nodes() {
-            let addresses = [&new.http, &new.peer].into_iter();
-            let mut taken = addresses.filter(|it| [&member.http, &member.peer].contains(it));
-            let what = match taken.next() {
+            let taken_address = [&new.http, &new.peer]
+                .into_iter()
+                .find(|address| [&member.http, &member.peer].contains(address));
+            let what = match taken_address {
                 Some(address) => address,
                 None if member.storage == new.storage => "this data directory",
                 None => continue,
             };
             return refuse(format!(
-                "{what} belongs to node {id}: to replace that node, run `mesto rejoin` on its machine, or \
-                 `mesto cluster remove-node --id {id}` first"
+                "{what} belongs to node {id}: to replace that node, run `mesto rejoin` on its \
+                 machine, or `mesto cluster remove-node --id {id}` first"
             ));
         }
+
         if !self.progress.record.lock().has_room_for(new) {
             return refuse(
                 "the cluster has too many members, past ones and unused tokens counted, to add one",
@@ -281,6 +319,7 @@ impl Inner {
         Ok(())
     }
 
+    /// Spends a token on the disk `storage`, and returns the id that the new node gets.
     async fn spend_token(
         &self,
         hash: TokenHash,
@@ -295,22 +334,27 @@ impl Inner {
                 "the highest node id is in use: add the node with `mesto cluster add-node`",
             );
         };
+
         self.change_admissions(&AdmissionChange::SpendToken { hash, node, storage }).await?;
         // Another leader may have come in between.
         self.check_token(hash, storage, now_ms)?.ok_or(ControlError::NoLeader)
     }
 
+    /// Makes a newcomer a voter, if it is healthy and has caught up.
     async fn promote_newcomer(&self, id: NodeId) -> ControlAnswer {
         // A promotion that an earlier leader began is only finished.
-        if !self.voters().0.contains(&id) {
-            let seen = self.seen(id);
+        if !self.voters().ids.contains(&id) {
+            let seen = self.observed_status(id);
             if !seen.is_some_and(|seen| self.acknowledges(id, &seen) && !seen.is_refusing) {
                 return Ok(());
             }
-            let caught_up = tokio::time::timeout(MAX_LAG, self.wait_for_learner(id)).await;
-            caught_up.map_err(|_| ControlError::Unknown)??;
+            tokio::time::timeout(MAX_LAG, self.wait_for_learner(id))
+                .await
+                .map_err(|_| ControlError::Unknown)??;
         }
-        let _turn = self.lock_membership().await?;
+
+        // The role is read again under the lock, because it may have changed during the wait.
+        let _guard = self.lock_membership().await?;
         if self.progress.record.lock().admissions.role(id) == Some(LearnerRole::Joining) {
             self.promote(id).await?;
             tracing::info!(member = id, "a node has caught up and votes");

@@ -27,24 +27,32 @@ const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(50);
 /// How often a learner that has the log is asked how far it has applied it.
 const APPLIED_INTERVAL: Duration = Duration::from_millis(100);
 
+/// The voters of the membership in force.
+pub(super) struct Voters {
+    pub(super) ids: BTreeSet<NodeId>,
+    /// Whether they are being changed. `ids` then has both the old and the new ones.
+    is_joint: bool,
+}
+
 impl Inner {
-    /// Waits for membership changes in progress, so that a caller that retries after a lost response learns how its
+    /// Takes the membership lock. Waits for changes in progress, so that a caller that retries after a lost response learns how its
     /// first attempt ended.
     pub(super) async fn lock_membership(&self) -> Result<MutexGuard<'_, ()>, ControlError> {
-        let turn = async {
-            let turn = self.changing.lock().await;
-            self.last_change_applied().await.map(|()| turn)
+        let locked = async {
+            let guard = self.membership_lock.lock().await;
+            self.await_last_change().await.map(|()| guard)
         };
-        tokio::time::timeout(MEMBERSHIP_TIMEOUT, turn)
+        tokio::time::timeout(MEMBERSHIP_TIMEOUT, locked)
             .await
             .unwrap_or_else(|_| Err(ControlError::Refused(CHANGE_UNDER_WAY.to_owned())))
     }
 
-    /// Waits for a change that this node may have inherited from an earlier leader: until the record of members, past ones
-    /// too, has it.
-    async fn last_change_applied(&self) -> ControlAnswer {
+    /// Waits until the last change of the membership is committed, and applied to the record of
+    /// members. This node may have inherited that change from an earlier leader.
+    async fn await_last_change(&self) -> ControlAnswer {
         let mut metrics = self.raft.server_metrics();
         let changed_at = loop {
+            // The block ends the borrow of the metrics before the wait.
             {
                 let metrics = metrics.borrow_and_update();
                 let committed = metrics.committed_membership_config.log_id();
@@ -59,6 +67,7 @@ impl Inner {
                 return Err(ControlError::Unknown);
             }
         };
+
         let mut applied = self.progress.applied.subscribe();
         match applied.wait_for(|index| *index >= changed_at).await {
             Ok(_) => Ok(()),
@@ -73,6 +82,7 @@ impl Inner {
         address: &str,
     ) -> Result<(Introduction, Build), ControlError> {
         let (introduction, build) = self.introduce_any(id, address).await?;
+
         // A node that is in our cluster but is not a member was being added when the leader that began adding it lost
         // leadership.
         let ours = self.peers.identity.cluster();
@@ -82,7 +92,8 @@ impl Inner {
         Ok((introduction, build))
     }
 
-    /// The same, whichever cluster it belongs to.
+    /// Asks the node at `address` who it is, and makes sure that it is `id` and can run this node's
+    /// format. It may belong to any cluster.
     pub(super) async fn introduce_any(
         &self,
         id: NodeId,
@@ -98,6 +109,7 @@ impl Inner {
                 introduction.node
             )));
         }
+
         let build = Build::of(report.as_ref());
         let format = self.peers.identity.format();
         if !build.formats.contains(&format) {
@@ -124,40 +136,35 @@ impl Inner {
         if record.is_removed(id) {
             return refuse(format!("node id {id} was used before; a new node needs a new id"));
         }
-        let member = match self.member(id) {
-            Some(member) if member.peer == peer && member.http == http => member,
-            Some(_) => {
-                return refuse(format!(
-                    "node {id} is a member already, at another address; `mesto cluster update-node` changes that"
-                ));
-            }
-            None => {
-                let storage = self.introduce(id, &peer).await?.0.storage;
-                Member { peer, http, storage }
-            }
-        };
+
+        let member = self.member_to_add(id, peer, http).await?;
         if !record.has_room_for(&member) {
             return refuse(
                 "the cluster has too many members, past ones counted, to add one".to_owned(),
             );
         }
-        let (voters, joint) = self.voters();
+
+        // A voter never becomes read-only, nor the other way round.
+        let voters = self.voters();
+        let is_voter = voters.ids.contains(&id);
         let is_member = self.member(id).is_some();
-        let recorded = record.admissions.role(id);
-        if role.is_some() && voters.contains(&id) {
+        let recorded_role = record.admissions.role(id);
+        if role.is_some() && is_voter {
             return refuse(format!(
                 "node {id} is a voter: to make it read-only, remove it and add it under a new number"
             ));
         }
-        if role.is_none() && is_member && recorded == Some(LearnerRole::ReadOnly) {
+        if role.is_none() && is_member && recorded_role == Some(LearnerRole::ReadOnly) {
             return refuse(format!(
                 "node {id} is a read-only member: to make it a voter, remove it and add it under a new number"
             ));
         }
-        if role != recorded {
+        if role != recorded_role {
             self.change_admissions(&AdmissionChange::SetRole { node: id, role }).await?;
         }
-        if voters.contains(&id) && !joint {
+
+        // An earlier attempt has finished the job.
+        if is_voter && !voters.is_joint {
             if self.is_wiped(id, &member).await {
                 return refuse(format!(
                     "node {id} is a member, but has lost its data: stop it and run `mesto rejoin` on its machine"
@@ -165,23 +172,44 @@ impl Inner {
             }
             return Ok(());
         }
-        let mut begun = false;
-        if !voters.contains(&id) {
+
+        // The node catches up as a learner, which no commit waits for.
+        if !is_voter {
             self.raft.add_learner(id, member, false).await.map_err(|error| refused(&error))?;
             self.wait_for_learner(id).await.map_err(half_done)?;
-            begun = true;
         }
         if role.is_some() {
             return Ok(());
         }
-        let promoted = self.promote(id).await;
-        promoted.map_err(|error| if begun { half_done(error) } else { error })
+
+        // For a voter, this only finishes a promotion that an earlier attempt began.
+        self.promote(id).await.map_err(|error| if is_voter { error } else { half_done(error) })
     }
 
+    /// Returns the record of the node to add: the known one for a retry, or else a new one with the
+    /// disk that answers at `peer`.
+    async fn member_to_add(
+        &self,
+        id: NodeId,
+        peer: String,
+        http: String,
+    ) -> Result<Member, ControlError> {
+        match self.member(id) {
+            Some(member) if member.peer == peer && member.http == http => Ok(member),
+            Some(_) => Err(ControlError::Refused(format!(
+                "node {id} is a member already, at another address; `mesto cluster update-node` changes that"
+            ))),
+            None => {
+                let (introduction, _) = self.introduce(id, &peer).await?;
+                Ok(Member { peer, http, storage: introduction.storage })
+            }
+        }
+    }
+
+    /// Makes a learner a voter.
     pub(super) async fn promote(&self, id: NodeId) -> ControlAnswer {
         let promote = ChangeMembers::AddVoterIds(BTreeSet::from([id]));
-        let changed = self.raft.change_membership(promote, true).await;
-        changed.map(drop).map_err(|error| refused(&error))
+        self.raft.change_membership(promote, true).await.map(drop).map_err(|error| refused(&error))
     }
 
     /// Commits a change of the admissions, and waits until it is applied here.
@@ -193,9 +221,9 @@ impl Inner {
                 gate::HAS_ADMISSIONS.format()
             )));
         }
+
         let command = Command::internal(format, codec::encode(change).into());
-        let written = self.raft.client_write(command).await;
-        written.map(drop).map_err(|error| refused(&error))
+        self.raft.client_write(command).await.map(drop).map_err(|error| refused(&error))
     }
 
     /// Whether a member answers from another disk than it joined with. One that is down for a moment is a member all the same.
@@ -204,104 +232,131 @@ impl Inner {
         if id == self.id() {
             return false;
         }
-        let there = self.introduce(id, &member.peer).await;
-        there.is_ok_and(|(there, _)| there.storage != member.storage)
+        self.introduce(id, &member.peer)
+            .await
+            .is_ok_and(|(introduction, _)| introduction.storage != member.storage)
     }
 
-    /// Waits until a learner has applied everything that was in the log when it came. A learner that is promoted before would
-    /// cost the cluster a failure that it could bear, and one that never answers would cost it for good. (What openraft
-    /// itself waits for is a lag below its threshold, which a log shorter than that meets with a learner that is down.)
+    /// Waits until a learner has applied everything that is in the log now.
+    ///
+    /// A voter that lags counts as a failed one until it has caught up, and for good if it never
+    /// answers. openraft's own wait does not prevent that: it only asks for a lag below a threshold,
+    /// which a learner that is down meets if the log is short.
     pub(super) async fn wait_for_learner(&self, id: NodeId) -> ControlAnswer {
-        let mut metrics = self.raft.metrics();
-        let wanted = metrics.borrow_watched().last_log_index;
+        let wanted = self.raft.metrics().borrow_watched().last_log_index;
         let caught_up = async {
-            loop {
-                {
-                    let metrics = metrics.borrow_and_update();
-                    let Some(replication) = &metrics.replication else {
-                        return Err(ControlError::NoLeader);
-                    };
-                    let matched = replication.get(&id).and_then(Option::as_ref);
-                    if matched.map(|log_id| log_id.index) >= wanted {
-                        break;
-                    }
-                }
-                if metrics.changed().await.is_err() {
-                    return Err(ControlError::Unknown);
-                }
-            }
+            self.await_replicated(id, wanted).await?;
             // To receive entries can be much quicker than to apply them, and a voter may have to lead at any moment.
-            loop {
-                self.ask_members().await;
-                if self.seen(id).map(|seen| seen.applied) >= wanted {
-                    return Ok(());
-                }
-                if !self.raft.is_leader() {
-                    return Err(ControlError::NoLeader);
-                }
-                tokio::time::sleep(APPLIED_INTERVAL).await;
-            }
+            self.await_applied_by(id, wanted).await
         };
-        let late = || {
+
+        tokio::time::timeout(CATCH_UP_TIMEOUT, caught_up).await.unwrap_or_else(|_| {
             Err(ControlError::Refused(format!(
                 "node {id} is a learner and has not caught up yet; ask again to wait for it"
             )))
-        };
-        tokio::time::timeout(CATCH_UP_TIMEOUT, caught_up).await.unwrap_or_else(|_| late())
+        })
     }
 
-    /// Removes a node; one that was removed before is gone, as was wanted.
+    /// Waits until the log of the member `id` matches this leader's up to the index `wanted`.
+    async fn await_replicated(&self, id: NodeId, wanted: Option<u64>) -> ControlAnswer {
+        let mut metrics = self.raft.metrics();
+        loop {
+            // The block ends the borrow of the metrics before the wait.
+            {
+                let metrics = metrics.borrow_and_update();
+                let Some(replication) = &metrics.replication else {
+                    return Err(ControlError::NoLeader);
+                };
+                let matched = replication.get(&id).and_then(Option::as_ref);
+                if matched.map(|log_id| log_id.index) >= wanted {
+                    return Ok(());
+                }
+            }
+            if metrics.changed().await.is_err() {
+                return Err(ControlError::Unknown);
+            }
+        }
+    }
+
+    /// Polls until the member `id` reports that it has applied the log up to the index `wanted`.
+    async fn await_applied_by(&self, id: NodeId, wanted: Option<u64>) -> ControlAnswer {
+        loop {
+            self.ask_members().await;
+            if self.observed_status(id).map(|seen| seen.applied) >= wanted {
+                return Ok(());
+            }
+            if !self.raft.is_leader() {
+                return Err(ControlError::NoLeader);
+            }
+            tokio::time::sleep(APPLIED_INTERVAL).await;
+        }
+    }
+
+    /// Removes a node. For one that was removed before, there is nothing left to do.
     pub(super) async fn remove_member(&self, id: NodeId) -> ControlAnswer {
         if self.member(id).is_none() {
-            let gone = self.progress.record.lock().is_removed(id);
-            let never = || ControlError::Refused(format!("node {id} is not a member"));
-            return if gone { Ok(()) } else { Err(never()) };
+            if self.progress.record.lock().is_removed(id) {
+                return Ok(());
+            }
+            return Err(ControlError::Refused(format!("node {id} is not a member")));
         }
-        let (voters, joint) = self.voters();
-        let begun = voters.contains(&id) || joint;
-        if begun && !joint && voters.len() > 1 {
-            self.check_remaining_quorum(id, &voters).await?;
-        }
-        if begun {
+
+        // A voter first becomes a learner. The same step finishes a change that was left half done.
+        let voters = self.voters();
+        let must_demote = voters.ids.contains(&id) || voters.is_joint;
+        if must_demote {
+            if !voters.is_joint && voters.ids.len() > 1 {
+                self.check_remaining_quorum(id, &voters.ids).await?;
+            }
             let demote = ChangeMembers::RemoveVoters(BTreeSet::from([id]));
             self.raft.change_membership(demote, true).await.map_err(|error| refused(&error))?;
         }
+
         let remove = ChangeMembers::RemoveNodes(BTreeSet::from([id]));
         self.raft
             .change_membership(remove, false)
             .await
             .map_err(|error| refused(&error))
-            .map_err(|error| if begun { half_done(error) } else { error })?;
+            .map_err(|error| if must_demote { half_done(error) } else { error })?;
         Ok(())
     }
 
-    /// Makes sure that the voters who are left can go on without `id`. Its removal counts from when it is in the log, and takes a
-    /// majority of the rest to be decided: without one nothing would be decided ever after, not even to take it back.
+    /// Makes sure that the remaining voters can go on without `id`.
+    ///
+    /// A removal is in force as soon as it is in the log, and needs a majority of the remaining
+    /// voters to be committed. Without one, nothing could ever be committed again, not even a change
+    /// that takes the removal back.
     async fn check_remaining_quorum(&self, id: NodeId, voters: &BTreeSet<NodeId>) -> ControlAnswer {
-        let said = self.ask_members().await;
-        let answers = |voter: &&NodeId| {
-            let seen = said.get(voter).and_then(|answer| answer.as_ref().ok());
-            **voter == self.id() || seen.is_some_and(|seen| self.acknowledges(**voter, seen))
+        let answers = self.ask_members().await;
+        let is_up = |voter: NodeId| {
+            let seen = answers.get(&voter).and_then(|answer| answer.as_ref().ok());
+            voter == self.id() || seen.is_some_and(|seen| self.acknowledges(voter, seen))
         };
-        let rest: Vec<&NodeId> = voters.iter().filter(|voter| **voter != id).collect();
-        let silent: Vec<_> = rest.iter().filter(|voter| !answers(voter)).collect();
-        if (rest.len() - silent.len()) * 2 > rest.len() {
+
+        let remaining: Vec<NodeId> = voters.iter().copied().filter(|voter| *voter != id).collect();
+        let silent: Vec<NodeId> =
+            remaining.iter().copied().filter(|voter| !is_up(*voter)).collect();
+        if (remaining.len() - silent.len()) * 2 > remaining.len() {
             return Ok(());
         }
-        let left = voters.len() - silent.len() - usize::from(!answers(&&id));
-        let or_remove = if left * 2 > voters.len() { ", or remove it first" } else { "" };
-        let silent: Vec<String> = silent.iter().map(ToString::to_string).collect();
+
+        // Removing a silent voter first is a way out only while a majority of all voters is up.
+        let up_count = voters.len() - silent.len() - usize::from(!is_up(id));
+        let or_remove = if up_count * 2 > voters.len() { ", or remove it first" } else { "" };
+        let silent_ids: Vec<String> = silent.iter().map(ToString::to_string).collect();
         Err(ControlError::Refused(format!(
             "node {id} is needed, since too few of the other voters answer: bring back node {}{or_remove}",
-            silent.join(" and node ")
+            silent_ids.join(" and node ")
         )))
     }
 
-    /// The voters, and whether they are being changed just now.
-    pub(super) fn voters(&self) -> (BTreeSet<NodeId>, bool) {
+    pub(super) fn voters(&self) -> Voters {
         let stored = self.membership();
         let membership = stored.membership();
-        (membership.voter_ids().collect(), membership.get_joint_config().len() > 1)
+        Voters {
+            ids: membership.voter_ids().collect(),
+            is_joint: membership.get_joint_config().len() > 1,
+        }
     }
 }
 

@@ -38,13 +38,13 @@ pub(super) struct Monitor {
     pub(super) backup_problem: Mutex<Option<String>>,
     /// Whether this node leads and cannot commit.
     pub(super) stalled: AtomicBool,
-    /// When a peer last called it by another disk.
+    /// When a peer last called this node with the id of another disk.
     pub(super) mistaken_at: Mutex<Option<Instant>>,
     /// The free space, while the disk is nearly full.
     pub(super) low_disk_bytes: Mutex<Option<u64>>,
-    /// Has the members asked for their status now.
+    /// Notified to poll the members for their status at once.
     pub(super) poll_now: Notify,
-    /// The worst first.
+    /// The known problems, the most severe first.
     problems: RwLock<Vec<HealthProblem>>,
 }
 
@@ -90,17 +90,22 @@ impl Monitor {
     pub(super) fn publish(&self, mut problems: Vec<HealthProblem>) {
         problems.sort_by_key(|problem| std::cmp::Reverse(problem.severity));
         let before = std::mem::replace(&mut *self.problems.write(), problems.clone());
+
         for new in &problems {
             let is_known =
-                |old: &HealthProblem| (old.kind, old.severity) == (new.kind, new.severity);
+                before.iter().any(|old| old.kind == new.kind && old.severity == new.severity);
+            if is_known {
+                continue;
+            }
+
             let problem = new.kind.name();
             let message = &new.message;
             match new.severity {
-                _ if before.iter().any(is_known) => {}
                 Severity::Warning => tracing::warn!(problem, "{message}"),
                 Severity::NotReady | Severity::Refusing => tracing::error!(problem, "{message}"),
             }
         }
+
         for old in before {
             if problems.iter().all(|new| new.kind != old.kind) {
                 tracing::info!(problem = old.kind.name(), "the problem is over");
@@ -119,10 +124,11 @@ impl Node {
     pub fn problem(&self, severity: Severity) -> Option<HealthProblem> {
         let inner = &self.inner;
         let monitor = &self.inner.monitor;
+
         // Until the next check, a request would be served by the wrong time, or beside a cluster that began during a pause.
         let has_jumped = monitor.clocks.lock().take_jump(monitor.clock.now_ms());
         if has_jumped || inner.must_ask_again() {
-            inner.check(inner.compare_clocks());
+            inner.update_problems(inner.compare_clocks());
         }
         monitor.problem(severity)
     }
@@ -150,19 +156,20 @@ impl Node {
             && self.problem(Severity::NotReady).is_none()
     }
 
-    /// Asks the other nodes now, and brings [`Node::problems`] up to date. To be awaited once, when peers are served
-    /// and before the first client is.
+    /// Asks the other nodes now, and brings [`Node::problems`] up to date. Await it once, after the
+    /// node begins to serve peers and before it serves its first client.
     pub fn check_health(&self) -> BoxFuture<'_, ()> {
         Box::pin(async {
             let inner = &self.inner;
             inner.ask_members().await;
             inner.ask_before_serving().await;
-            inner.check(inner.compare_clocks());
+            inner.update_problems(inner.compare_clocks());
         })
     }
 }
 
 impl Inner {
+    /// Compares this node's clock with the voters'. `None` while too few of theirs are known.
     fn compare_clocks(&self) -> Option<Comparison> {
         let membership = self.membership();
         let voters: Vec<NodeId> = membership.voter_ids().collect();
@@ -203,34 +210,48 @@ impl Inner {
     }
 }
 
+/// Runs the health checks again and again, and decides each time whether this node may lead.
 pub(super) async fn run(inner: Arc<Inner>) {
     warn_of_time_passed(&inner);
     let mut stall = Stall::default();
     let mut unfit_since = None;
+
     loop {
+        // The grace period of an empty node begins only when it is admitted to a cluster.
         if inner.peers.identity.cluster().is_none() {
             *inner.member_since.lock() = Instant::now();
         }
+
         let is_stalled = stall.check(inner.uncommitted_after());
         inner.monitor.stalled.store(is_stalled, Ordering::Relaxed);
+
         let clocks = inner.compare_clocks();
-        inner.check(clocks);
+        inner.update_problems(clocks);
         let is_skewed = clocks.is_some_and(|clocks| clocks.is_skewed);
         if clocks.is_none() || is_skewed {
             inner.monitor.poll_now.notify_one();
         }
+
+        // A node with a wrong clock, or one that its peers cannot call, is unfit to lead.
         let is_unfit = is_skewed || inner.is_unreachable();
-        unfit_since = is_unfit.then(|| unfit_since.unwrap_or_else(Instant::now));
-        let unfit_for = unfit_since.map(|since: Instant| since.elapsed());
+        if !is_unfit {
+            unfit_since = None;
+        } else if unfit_since.is_none() {
+            unfit_since = Some(Instant::now());
+        }
+        let unfit_for = unfit_since.map(|since| since.elapsed());
+
         // An unfit node may have the longest log, and then no other can be elected until it has led for a moment.
         let is_needed = unfit_for > Some(inner.monitor.grace_period) && inner.is_out_of_step();
         let may_stand = clocks.is_some() && (!is_unfit || is_needed);
         inner.raft.runtime_config().elect(may_stand);
         inner.failover.may_stand.store(may_stand, Ordering::Relaxed);
+
         if is_skewed && unfit_for > Some(HANDOVER_DELAY) && inner.raft.is_leader() {
             // If it fails, the next check tries again.
             let _ = inner.hand_over(None).await;
         }
+
         tokio::time::sleep(CHECK_INTERVAL).await;
     }
 }
@@ -241,8 +262,8 @@ fn warn_of_time_passed(inner: &Inner) {
     let passed_ms = inner.monitor.clock.now_ms().saturating_sub(cluster_ms);
     if inner.membership().voter_ids().count() == 1 && cluster_ms > 0 && passed_ms >= DAY_MS {
         tracing::warn!(
-            "the clock is {} ahead of the last write, and no other node can confirm it: if the clock is wrong, stop this \
-             node, because the cluster's time never runs backwards",
+            "the clock is {} ahead of the last write, and no other node can confirm it: if the \
+             clock is wrong, stop this node, because the cluster's time never runs backwards",
             describe_ms(passed_ms)
         );
     }
@@ -256,6 +277,8 @@ struct Stall {
 }
 
 impl Stall {
+    /// Counts one check, and returns whether the leader is stalled. `commit` is its commit index,
+    /// if it has entries after that.
     fn check(&mut self, commit: Option<u64>) -> bool {
         let stands_still = commit.is_some() && commit == self.commit;
         self.checks = if stands_still { self.checks.saturating_add(1) } else { 0 };

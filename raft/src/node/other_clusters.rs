@@ -5,6 +5,8 @@
 //! configuration, and of the predecessors whose place the cluster has taken. A copy at other addresses is nobody's rival.
 
 mod addresses;
+mod ancestry;
+mod announcing;
 mod asking;
 mod callers;
 mod problems;
@@ -14,10 +16,8 @@ mod turn;
 mod unfence;
 
 use std::collections::BTreeMap;
-use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-use bytes::Bytes;
 use futures_util::future::join_all;
 use tokio::time::Instant;
 
@@ -27,11 +27,9 @@ use self::rivals::Rival;
 pub(super) use self::superseded::load_superseded;
 use self::turn::{GIVE_WAY_TIMEOUT, ServingState};
 pub(super) use self::unfence::load_overruled;
+use super::Inner;
 use super::checks::DAY_MS;
-use super::{Inner, Node};
-use crate::admissions::LearnerRole;
-use crate::history::{Ancestor, History, MemberList};
-use crate::log_store::MetaError;
+use crate::history::{History, MemberList};
 use crate::peer::announcement::{Announcement, Overruled, Standing, Superseded};
 use crate::types::{ClusterId, Member, NodeId};
 
@@ -61,7 +59,7 @@ pub(super) struct OtherClusters {
     unused_to: Option<u64>,
     /// The list that an earlier life of this machine has left.
     remembered: Option<MemberList>,
-    turn: ServingState,
+    serving_state: ServingState,
     /// Whether this node asks its rivals to give way whatever their rank.
     insists: bool,
     /// For how many rounds in a row a rival has gone on serving beside this node.
@@ -84,6 +82,7 @@ pub(super) struct OtherClusters {
     has_heard_ancestor: bool,
 }
 
+/// A rival, as it was last heard at one address or from one caller.
 struct Sighting {
     at: Instant,
     /// The node whose address it is, or the caller.
@@ -111,7 +110,7 @@ impl OtherClusters {
             has_data: false,
             unused_to: Some(0),
             remembered: None,
-            turn: ServingState::Asking { since: now },
+            serving_state: ServingState::Asking { since: now },
             insists: false,
             rounds_ignored: 0,
             listening_since: None,
@@ -126,6 +125,7 @@ impl OtherClusters {
         }
     }
 
+    /// Returns one rival for each cluster, merged from all its sightings.
     fn rivals(&self) -> Vec<Rival> {
         let mut rivals = BTreeMap::<ClusterId, Rival>::new();
         for Sighting { rival, .. } in self.answers.values().chain(self.callers.values()) {
@@ -143,12 +143,13 @@ impl OtherClusters {
         (at.elapsed() <= ANCESTOR_TIME).then_some(cluster)
     }
 
+    /// Records what was heard at an address. `own` is this cluster's announcement, if it has one.
     fn note_answer(&mut self, target: &AddressToAsk, heard: Heard, own: Option<&Announcement>) {
         let known = self.answers.remove(&target.peer);
         let Heard::Cluster { theirs, is_proven } = heard else {
             // A node that is paused or cut off may still book.
             if let Some(known) = known
-                && !self.turn.is_taken()
+                && !self.serving_state.is_taken()
                 && known.rival.announcement.standing == Standing::Serving
                 && (matches!(heard, Heard::Silence) || known.at.elapsed() < RESTART_TIME)
             {
@@ -156,6 +157,7 @@ impl OtherClusters {
             }
             return;
         };
+
         let cluster = theirs.cluster;
         if own.is_some_and(|own| own.cluster == cluster) {
             return;
@@ -198,33 +200,38 @@ impl OtherClusters {
         let mut rivals = self.rivals();
         self.note_ignoring_rivals(own, &mut rivals);
 
+        // The winners are the rivals to which this node must give way.
         let mut winners = rivals.clone();
         winners.retain(|rival| rival.fences(own) && !self.is_overruled(rival, own));
 
         let next = if winners.is_empty() && self.superseded_after(own.used_at_ms).is_none() {
             let mut awaited = rivals.clone();
             awaited.retain(|rival| !self.may_serve_beside(&rival.announcement));
-            self.turn.next(own, &awaited, self.asked_at, is_in_step)
+            self.serving_state.next(own, &awaited, self.asked_at, is_in_step)
         } else {
-            self.turn.stopped()
+            self.serving_state.stopped()
         };
+
+        // A node may stop at any time, but begins to serve only after it has listened for callers.
         let has_listened =
             self.listening_since.is_some_and(|since| self.asked_at >= since + listen_time);
         if has_listened || !next.is_taken() {
-            self.turn = next;
+            self.serving_state = next;
         }
-        self.insists = !self.turn.gives_way() && rivals.iter().any(|rival| rival.contests(own));
+        self.insists =
+            !self.serving_state.gives_way() && rivals.iter().any(|rival| rival.contests(own));
 
+        // Choose the rival that the health problem names.
         let candidates = if winners.is_empty() { &rivals } else { &winners };
         let strongest = candidates
             .iter()
             .map(|rival| &rival.announcement)
             .max_by_key(|theirs| (own.is_related_to(theirs), theirs.standing));
-        if strongest.is_some() || self.turn.is_taken() {
+        if strongest.is_some() || self.serving_state.is_taken() {
             self.rival = strongest.cloned();
         }
 
-        winners.iter().find_map(|winner| superseded::superseding(own, self.turn, winner))
+        winners.iter().find_map(|winner| superseded::superseding(own, self.serving_state, winner))
     }
 
     /// Counts a rival that ignores this node's calls as insisting. It may lack the key that proves them, and then says nothing.
@@ -233,7 +240,7 @@ impl OtherClusters {
             let theirs = &rival.announcement;
             own.replaces(theirs) && theirs.serves_data() && !theirs.gives_way
         };
-        if !self.turn.is_taken() || !rivals.iter().any(ignores) {
+        if !self.serving_state.is_taken() || !rivals.iter().any(ignores) {
             self.rounds_ignored = 0;
             return;
         }
@@ -252,53 +259,6 @@ impl OtherClusters {
     }
 }
 
-impl Node {
-    /// The cluster that this one was restored or recovered from. A node that joins later knows it once it has asked a member for
-    /// its status, which is before it can lead.
-    pub fn ancestor(&self) -> Option<Ancestor> {
-        self.inner.others.lock().history.ancestor.clone()
-    }
-
-    /// Whether the ancestor, or another cluster restored from it, has lately served at an address of the ancestor's members. A drill
-    /// does not count. This is known after [`Node::check_health`].
-    pub fn ancestor_serves(&self) -> bool {
-        self.inner.others.lock().serving_ancestor().is_some()
-    }
-
-    /// Whether such a cluster has answered there since this node started, serving or not.
-    pub fn has_heard_ancestor(&self) -> bool {
-        self.inner.others.lock().has_heard_ancestor
-    }
-
-    /// The list to keep outside the data directory; `None` while this node knows no members.
-    pub fn member_list(&self) -> Option<MemberList> {
-        let inner = &self.inner;
-        let members = inner.members();
-        let role = inner.progress.record.lock().admissions.role(inner.id());
-        // A newcomer passes through earlier memberships while it catches up.
-        members.contains_key(&inner.id()).then_some(MemberList {
-            cluster: inner.peers.identity.cluster()?,
-            read_only: role == Some(LearnerRole::ReadOnly),
-            members,
-            predecessors: inner.others.lock().history.predecessors.clone(),
-        })
-    }
-
-    /// The cluster that this machine was a member of, while its node is empty.
-    pub fn former_cluster(&self) -> Option<ClusterId> {
-        let inner = &self.inner;
-        let own = inner.monitor.configured.get(&inner.id())?;
-        let list = inner.others.lock().remembered.clone()?;
-        let was_here = list.members.values().any(|member| member.peer == own.peer);
-        (was_here && inner.peers.identity.cluster().is_none()).then_some(list.cluster)
-    }
-
-    /// Gives the node the list that this machine has kept. With an empty disk, it asks those members before it bootstraps a cluster.
-    pub fn remember(&self, list: MemberList) {
-        self.inner.others.lock().remembered = Some(list);
-    }
-}
-
 impl Inner {
     fn members(&self) -> BTreeMap<NodeId, Member> {
         let membership = self.membership();
@@ -306,67 +266,10 @@ impl Inner {
         members.map(|(id, member)| (*id, member.clone())).collect()
     }
 
-    pub(super) fn history(&self) -> Option<History> {
-        Some(self.others.lock().history.clone()).filter(|history| !history.is_empty())
-    }
-
-    /// Stores the cluster's history, unless this node has it.
-    pub(super) async fn learn_history(&self, history: &History) -> Result<(), MetaError> {
-        if history.is_empty() || !self.others.lock().history.is_empty() {
-            return Ok(());
-        }
-        self.others.lock().history.clone_from(history);
-        self.snapshots.predecessors.lock().clone_from(&history.predecessors);
-        history.store(&self.log).await
-    }
-
-    /// The history of a cluster of `members` that is bootstrapped on this machine.
-    pub(super) fn history_for(&self, members: &BTreeMap<NodeId, Member>) -> History {
-        let remembered = self.others.lock().remembered.clone();
-        let mut history = History::default();
-        history.inherit(remembered.into_iter().flat_map(MemberList::into_clusters), members);
-        history
-    }
-
-    /// The standing of this node alone, for its report.
-    pub(super) fn own_standing(&self) -> Standing {
-        if self.superseded().is_some() {
-            return Standing::Yielded;
-        }
-        let turn = self.others.lock().turn;
-        turn.standing(self.is_out_of_step(), self.is_in_step())
-    }
-
-    /// Whether this node's own state has data.
-    pub(super) fn has_data(&self) -> bool {
-        if self.others.lock().has_data {
-            return true;
-        }
-        let has_data = self.state.read(|view| self.app.has_data(view));
-        self.others.lock().has_data |= has_data;
-        has_data
-    }
-
-    /// Whether this cluster was restored, and clients have used it since.
-    fn is_successor(&self) -> bool {
-        let Some(ancestor) = self.others.lock().history.ancestor.clone() else {
-            return false;
-        };
-        let Some(unused_to) = self.others.lock().unused_to else {
-            return true;
-        };
-
-        let unused_to = self.state.read(|view| {
-            let is_used = self.app.is_used_after(view, unused_to.max(ancestor.index));
-            (!is_used).then(|| view.applied().index)
-        });
-        self.others.lock().unused_to = unused_to;
-        unused_to.is_none()
-    }
-
     /// How long this node listens for callers before it serves. Only a new cluster of one may not know the cluster that calls it.
     fn listen_time(&self) -> Duration {
-        let restored_at_ms = self.history().and_then(|it| Some(it.ancestor?.restored_at_ms));
+        let restored_at_ms =
+            self.history().and_then(|history| Some(history.ancestor?.restored_at_ms));
         let is_new = restored_at_ms.is_some_and(|ms| self.monitor.now_ms().abs_diff(ms) < DAY_MS);
         if self.trusts_callers() || (self.is_alone() && is_new) {
             LISTEN_TIME
@@ -375,80 +278,10 @@ impl Inner {
         }
     }
 
-    /// The time of this cluster's last write or of its restore, whichever is later.
-    fn used_at_ms(&self) -> u64 {
-        let others = self.others.lock();
-        let ancestor = others.history.ancestor.as_ref();
-        let written_at_ms = self.progress.now_ms.load(Ordering::Relaxed);
-        written_at_ms.max(ancestor.map_or(0, |it| it.restored_at_ms))
-    }
-
+    /// Whether this node has recently confirmed its state with a majority.
     fn is_in_step(&self) -> bool {
         let has_been_fresh = self.fresh_at.lock().is_some();
         has_been_fresh && !self.is_out_of_step()
-    }
-
-    /// This cluster as it is.
-    fn announcement(&self, addresses: &Addresses) -> Option<Announcement> {
-        let cluster = self.peers.identity.cluster()?;
-        let mut standing = self.own_standing();
-        let mut has_data = self.has_data();
-        let mut running = Vec::new();
-        let members = self.members();
-        for (id, member) in &members {
-            let seen = self.seen(*id);
-            if *id == self.id() || seen.is_some() {
-                running.push(member);
-            }
-            has_data |= seen.as_ref().is_some_and(|seen| seen.has_data);
-            standing = standing.max(seen.map_or(Standing::Yielded, |seen| seen.standing));
-        }
-        // A serving cluster has a majority of its voters, also while this node has not heard from them.
-        let quorum = self.membership().voter_ids().count() / 2 + 1;
-        let unheard = match standing {
-            Standing::Serving => quorum.saturating_sub(running.len()),
-            _ => 0,
-        };
-        let used_at_ms = self.used_at_ms();
-        let is_successor = self.is_successor();
-        let others = self.others.lock();
-        let ancestor = others.history.ancestor.as_ref();
-        Some(Announcement {
-            cluster,
-            predecessors: others.history.descent(),
-            standing,
-            used_at_ms,
-            written_at_ms: self.progress.now_ms.load(Ordering::Relaxed),
-            nodes: running.len() + unheard,
-            has_most_addresses: addresses.are_most(&running)
-                || (unheard > 0 && addresses.are_most(&Vec::from_iter(members.values()))),
-            gives_way: others.turn.gives_way(),
-            insists: others.insists,
-            has_data,
-            is_drill: ancestor.is_some_and(|it| it.is_copy),
-            is_successor,
-            overruled: others.latest_decisions(),
-        })
-    }
-
-    /// This cluster as it is announced to others, with what it demands of them.
-    fn claim(&self, addresses: &Addresses) -> Option<Announcement> {
-        let mut own = self.announcement(addresses)?;
-
-        // Rivals heed the insistence only of a cluster that serves, and this one waits for nothing but them.
-        if own.insists && self.is_in_step() {
-            own.standing = Standing::Serving;
-        }
-
-        Some(own)
-    }
-
-    /// Responds to a query from any sender, and records the caller if it counts.
-    pub(super) fn announce(&self, question: &[u8]) -> Bytes {
-        self.note_caller(question);
-        let claim = self.claim(&self.addresses());
-        let answer = serde_json::to_vec(&claim).expect("an announcement is plain data");
-        answer.into()
     }
 
     /// Asks until this node may serve, or knows why not. Other nodes must be able to reach it from now on.
@@ -458,7 +291,7 @@ impl Inner {
         loop {
             self.look_for_other_clusters().await;
 
-            let is_asking = matches!(self.others.lock().turn, ServingState::Asking { .. });
+            let is_asking = matches!(self.others.lock().serving_state, ServingState::Asking { .. });
             let is_held_up = self.is_fenced() && began.elapsed() > GIVE_WAY_TIMEOUT;
             if !is_asking || is_held_up || self.peers.identity.cluster().is_none() {
                 return;
@@ -470,9 +303,11 @@ impl Inner {
     /// The cluster, if any, that has this machine's addresses and forbids a bootstrap.
     pub(super) async fn cluster_in_place(&self, is_alone: bool) -> Option<ClusterId> {
         let listening_since = self.others.lock().listening_since;
-        if let Some(since) = listening_since.filter(|_| is_alone) {
+        // A cluster of one may learn of another only from its calls, so it listens for them first.
+        if is_alone && let Some(since) = listening_since {
             tokio::time::sleep_until(since + LISTEN_TIME).await;
         }
+
         self.look_for_other_clusters().await;
         let rivals = self.others.lock().rivals();
         let mut clusters = rivals.iter().map(|rival| rival.announcement.cluster);
@@ -484,13 +319,17 @@ impl Inner {
         let began = Instant::now();
         let addresses = self.addresses();
         let own = self.claim(&addresses);
+
+        // An address without a claim is the ancestor's, which is asked less often.
         let asked_at = self.others.lock().ancestor_asked_at;
         let asks_ancestor = asked_at.is_none_or(|at| at.elapsed() >= ANCESTOR_INTERVAL);
-        let targets = addresses.unanswered.iter();
-        let targets = targets.filter(|target| target.claim != Claim::None || asks_ancestor);
-        let asked =
-            targets.map(|target| async { (&*target, self.ask(target, own.as_ref()).await) });
-        let answers = join_all(asked).await;
+        let questions = addresses
+            .unanswered
+            .iter()
+            .filter(|target| target.claim != Claim::None || asks_ancestor)
+            .map(|target| async { (&*target, self.ask_address(target, own.as_ref()).await) });
+        let answers = join_all(questions).await;
+
         if let Some(record) = self.end_round(began, &addresses, answers) {
             self.learn_superseded(record).await;
         }
@@ -503,11 +342,13 @@ impl Inner {
         addresses: &Addresses,
         answers: Vec<(&AddressToAsk, Heard)>,
     ) -> Option<Superseded> {
+        // These come before the lock, because the first two take it themselves.
         let own = self.announcement(addresses);
         let listen_time = self.listen_time();
         let is_alone = self.is_alone();
         let is_in_step = self.is_in_step();
 
+        // The answers are outdated if a later round has ended first, or if the process was paused.
         let mut others = self.others.lock();
         if began < others.asked_at || began.elapsed() > PAUSE_TIME {
             return None;

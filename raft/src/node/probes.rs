@@ -30,7 +30,7 @@ use crate::peer::transport::Lane;
 use crate::peer::wire::MessageKind;
 use crate::types::NodeId;
 
-/// The results are looked at this many times between two small probes.
+/// How many times the results are judged between two small probes.
 const STEPS_PER_PROBE: u32 = 4;
 /// An exit reason is cut to this length, so that its probe stays small.
 const MAX_REASON_CHARS: usize = 400;
@@ -57,6 +57,7 @@ impl Node {
     }
 }
 
+/// Sends the probes that are due and judges their results, step after step.
 pub(super) async fn run(inner: Arc<Inner>) {
     let step = inner.probes.lock().timing.interval / STEPS_PER_PROBE;
     let mut steps = interval(step.max(Duration::from_millis(1)));
@@ -64,6 +65,7 @@ pub(super) async fn run(inner: Arc<Inner>) {
     let mut pending = FuturesUnordered::new();
 
     for number in (0..STEPS_PER_PROBE).cycle() {
+        // Drive the probes that are under way until the next step is due.
         loop {
             tokio::select! {
                 biased;
@@ -81,10 +83,13 @@ pub(super) async fn run(inner: Arc<Inner>) {
         for (voter, bytes) in records.begin_large_probes(&inner.peers.take_delayed_calls()) {
             pending.push(inner.send_large_probe(voter, bytes).boxed());
         }
+
+        // Small probes go once in each cycle, and at once if there is news for the others.
         let has_news = records.update_own_condition();
         if has_news || number == 0 {
             pending.extend(voters.iter().map(|voter| inner.send_small_probe(*voter).boxed()));
         }
+
         records.judge(membership.membership().get_joint_config(), leader);
     }
 }
@@ -95,6 +100,7 @@ impl Inner {
         self.probes.lock().is_faulty(voter)
     }
 
+    /// The other voters, if this node is a voter and the format has probes.
     fn probed_voters(&self) -> Vec<NodeId> {
         let mut voters: Vec<NodeId> = self.membership().voter_ids().collect();
         if !gate::HAS_PROBES.is_enabled(self.peers.identity.format())
@@ -113,6 +119,7 @@ impl Inner {
         answer
     }
 
+    /// Sends a probe with `bytes` of padding, and records the answer.
     async fn send_probe(
         &self,
         voter: NodeId,
@@ -123,13 +130,13 @@ impl Inner {
         let member = self.member(voter).ok_or(CallError::NoCluster)?;
         let probe = self.probes.lock().new_probe(Bytes::from(vec![0; bytes]));
 
-        let call = self.peers.call(lane, MessageKind::Probe, (voter, &member), &probe, timeout);
-        let answer = call.await?;
+        let answer =
+            self.peers.call(lane, MessageKind::Probe, (voter, &member), &probe, timeout).await?;
         self.probes.lock().note_probe(voter, answer);
         Ok(())
     }
 
-    /// Uses the connections of forwarded writes, which also keeps one open for the next leader.
+    /// Sends a small probe. It uses the connections of forwarded writes, which also keeps one open for the next leader.
     async fn send_small_probe(&self, voter: NodeId) {
         let timeout = self.probes.lock().timing.timeout();
         let began = Instant::now();
@@ -156,6 +163,7 @@ impl Inner {
             Err(_) => LinkFault::NewConnections,
         };
 
+        // The size or the new connection is to blame only if a small probe still passes.
         match self.send_probe(voter, Lane::Forward, 0, timeout).await {
             Ok(()) => LargeResult::Failed(fault),
             Err(_) => LargeResult::Unclear,
@@ -168,7 +176,8 @@ impl Inner {
         join_all(self.probed_voters().into_iter().map(send)).await;
     }
 
-    /// A follower writes small appends on the consensus thread, so a hung disk can silence it. This runs on another thread.
+    /// Tells the other voters for as long as the disk hangs. A follower writes small appends on the consensus thread, so a hung disk
+    /// can silence it. This runs on another thread.
     pub(super) async fn announce_hung_disk(&self) -> std::convert::Infallible {
         loop {
             sleep(SMALL_TIMEOUT).await;

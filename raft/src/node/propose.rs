@@ -1,8 +1,21 @@
 //! The write path: proposes a command, forwards it to the leader, and appends it to the log there.
 //!
-//! Two rules decide what an error means. A command that was certainly never appended may be tried elsewhere at once. A
-//! command whose fate is unknown is tried again only because the application remembers it by a key of its own and
-//! returns the first reply to the retry; an application without such keys must not be run on this.
+//! A command takes these steps:
+//!
+//! 1. `submit` puts it into one of two [group commit](crate::group_commit) queues: the log's queue
+//!    on the leader, and the forwarding queue on any other node.
+//! 2. On a follower, `forward` sends a batch from that queue to the leader. There,
+//!    `propose_for_peer` submits each of its commands again.
+//! 3. On the leader, `write_batch` stamps a batch with the time and the format, and hands it to
+//!    openraft, which replicates, commits and applies it.
+//! 4. The outcome travels back the same way, and [`Node::propose`] returns it or tries again.
+//!
+//! Every step keeps two kinds of failure apart:
+//!
+//! - After `NotLeader` or `Overloaded`, the command was certainly never appended.
+//! - After `Unknown`, it may have been applied, or may yet be. Trying it again is safe only because
+//!   the application remembers each command by a key, and returns the first reply to a repeat. An
+//!   application without such keys must not run on this package.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -23,23 +36,26 @@ use crate::peer::transport::Lane;
 use crate::peer::wire::MessageKind;
 use crate::types::{Command, Member, NodeId, Vote};
 
-/// The most that one command may take, in bytes; below what one record of the log may.
+/// The largest command, in bytes. It is below the limit of one record of the log.
 pub const MAX_COMMAND_BYTES: usize = 512 << 10;
-/// How long a peer may take to answer a batch of forwarded commands.
+/// How long the leader may take to answer a batch of forwarded commands.
 const FORWARD_TIMEOUT: Duration = Duration::from_secs(5);
-/// A command that was decided.
+
+/// A command that was committed and applied.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Decided {
     /// Its place in the log.
     pub index: u64,
+    /// The application's reply to it.
     pub reply: Bytes,
 }
 
 impl Node {
-    /// Proposes `command` and returns its reply within `deadline`.
+    /// Proposes `command` and returns its reply within `deadline`. Works on any node.
     ///
-    /// The command may be handed to consensus more than once, after a failure that leaves its fate unknown. The
-    /// application must therefore know it again. `request_id` is for log lines, on this node and on the leader.
+    /// The command may be handed to consensus more than once, after a failure that leaves its fate
+    /// unknown, so the application must recognise a repeat. `request_id` is for log lines, on this
+    /// node and on the leader.
     pub async fn propose(
         &self,
         command: Bytes,
@@ -52,42 +68,55 @@ impl Node {
         if self.inner.peers.identity.cluster().is_none() {
             return Err(ProposeError::NoCluster);
         }
+
         let command = TracedCommand { request_id: Arc::from(request_id), bytes: command };
         let end = Instant::now() + deadline;
-        let mut uncertain = false;
-        loop {
+        let mut may_be_applied = false;
+
+        let last_error = loop {
             if self.has_lost_directory() {
-                return Err(if uncertain {
-                    ProposeError::Unknown
-                } else {
-                    ProposeError::DirectoryLost
-                });
+                break ProposeError::DirectoryLost;
             }
+
+            // The vote is read before the attempt, so that an election during it is not missed.
             let vote = self.inner.vote();
-            match self.inner.submit(&command, end, true).await {
+            match self.inner.submit(&command, end, Forwarding::Allowed).await {
                 ForwardOutcome::Applied { index, reply } => return Ok(Decided { index, reply }),
-                ForwardOutcome::Overloaded if uncertain => return Err(ProposeError::Unknown),
-                ForwardOutcome::Overloaded => return Err(ProposeError::Overloaded),
-                ForwardOutcome::Unknown => uncertain = true,
+                ForwardOutcome::Overloaded => break ProposeError::Overloaded,
+                ForwardOutcome::Unknown => may_be_applied = true,
                 ForwardOutcome::NotLeader => {}
             }
+
+            // Pause before the next attempt. A new vote may mean a new leader, and ends the pause.
             let pause = RETRY_PAUSE.min(end.saturating_duration_since(Instant::now()));
             if pause.is_zero() {
-                return Err(if uncertain { ProposeError::Unknown } else { ProposeError::NoLeader });
+                break ProposeError::NoLeader;
             }
-            if let Ok(false) = tokio::time::timeout(pause, self.inner.await_other_vote(vote)).await
-            {
+            let waited = tokio::time::timeout(pause, self.inner.await_other_vote(vote)).await;
+            if let Ok(false) = waited {
                 // Consensus has ended, so there is nothing more to wait for.
-                return Err(if uncertain { ProposeError::Unknown } else { ProposeError::NoLeader });
+                break ProposeError::NoLeader;
             }
-        }
+        };
+
+        // Every error but `Unknown` promises that the command was not applied. One uncertain
+        // attempt breaks that promise, however the later ones have ended.
+        Err(if may_be_applied { ProposeError::Unknown } else { last_error })
     }
 }
 
+/// Whether a node that does not lead may pass a command on to the leader.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Forwarding {
+    Allowed,
+    Forbidden,
+}
+
 impl Inner {
-    /// Waits until this node's vote is another than `known`, as it is for a new leader. Returns `false` if consensus has ended.
+    /// Waits until this node's vote differs from `known`, as it does for a new leader. Returns
+    /// `false` if consensus has ended.
     async fn await_other_vote(&self, known: Vote) -> bool {
-        // The metrics also change with every message from the leader.
+        // Only the server's metrics: the full ones also change with every message from the leader.
         let mut server = self.raft.server_metrics();
         while server.borrow_and_update().vote == known {
             if server.changed().await.is_err() {
@@ -97,64 +126,56 @@ impl Inner {
         true
     }
 
-    /// One try: into the log where this node leads, to the leader where it may be forwarded.
+    /// Makes one attempt: queues the command for the log if this node leads, or else for the
+    /// leader, and waits for its outcome until `end`.
     async fn submit(
         &self,
         command: &TracedCommand,
         end: Instant,
-        may_forward: bool,
+        forwarding: Forwarding,
     ) -> ForwardOutcome {
         let queue = match self.route() {
-            Destination::Here => &self.local,
-            Destination::To(_) if may_forward => &self.remote,
+            Destination::Here => &self.log_queue,
+            Destination::To(_) if forwarding == Forwarding::Allowed => &self.forward_queue,
             Destination::To(_) | Destination::Nowhere => return ForwardOutcome::NotLeader,
         };
         let Some(mut ticket) = queue.put(command.clone()) else {
             return ForwardOutcome::Overloaded;
         };
-        match tokio::time::timeout_at(end, &mut ticket.answer).await {
-            Ok(Ok(outcome)) => outcome,
-            Ok(Err(_)) | Err(_) if ticket.withdraw() => ForwardOutcome::NotLeader,
-            Ok(Err(_)) | Err(_) => ForwardOutcome::Unknown,
+
+        if let Ok(Ok(outcome)) = tokio::time::timeout_at(end, &mut ticket.answer).await {
+            return outcome;
         }
+
+        // The time is up, or the batcher has dropped the command. If no batch has taken it yet,
+        // withdrawing it makes certain that it is never appended.
+        if ticket.withdraw() { ForwardOutcome::NotLeader } else { ForwardOutcome::Unknown }
     }
 
-    /// Commands that a peer forwarded. They are never forwarded again: one hop at most.
-    pub(crate) async fn propose_for_peer(
-        &self,
-        commands: Vec<TracedCommand>,
-    ) -> Vec<ForwardOutcome> {
-        let end = Instant::now() + FORWARD_TIMEOUT.mul_f32(0.9);
-        let tries = commands.iter().map(|command| async move {
-            let outcome = self.submit(command, end, false).await;
-            if let ForwardOutcome::Applied { index, .. } = &outcome {
-                tracing::info!(request_id = %command.request_id, index, "decided for a peer");
-            }
-            outcome
-        });
-        futures_util::future::join_all(tries).await
-    }
-
-    /// Hands a batch to the leader.
+    /// Sends a batch from the forwarding queue to the leader, and answers each of its commands.
     pub(super) async fn forward(&self, batch: Vec<Submission>) {
-        let outcomes = match self.route() {
-            Destination::To(leader) => match self.member(leader) {
-                Some(member) => self.forward_to(leader, &member, &batch).await,
-                None => Err(ForwardOutcome::NotLeader),
-            },
-            Destination::Here | Destination::Nowhere => Err(ForwardOutcome::NotLeader),
+        // The leader may have changed while the batch was queued. The proposers then try again.
+        let Destination::To(leader) = self.route() else {
+            return answer_all(batch, &ForwardOutcome::NotLeader);
         };
-        match outcomes {
+        let Some(member) = self.member(leader) else {
+            return answer_all(batch, &ForwardOutcome::NotLeader);
+        };
+
+        match self.forward_to(leader, &member, &batch).await {
             Ok(outcomes) if outcomes.len() == batch.len() => {
                 for (submission, outcome) in batch.into_iter().zip(outcomes) {
                     submission.answer(outcome);
                 }
             }
+            // Outcomes are matched to commands by position, so a list of another length is useless.
             Ok(_) => answer_all(batch, &ForwardOutcome::Unknown),
             Err(outcome) => answer_all(batch, &outcome),
         }
     }
 
+    /// Calls the leader with a batch, and returns the outcome of each command. If the call fails,
+    /// the error is the outcome of all of them.
     async fn forward_to(
         &self,
         leader: NodeId,
@@ -171,63 +192,98 @@ impl Inner {
             &message,
             FORWARD_TIMEOUT,
         );
+
         let Some(answer) = self.while_leading(leader, call).await else {
+            // The leader may have appended the batch before it lost its place.
             return Err(ForwardOutcome::Unknown);
         };
+
         answer.map_err(|error| match error {
-            // Refused and unreachable mean never delivered; only a lost answer leaves doubt.
+            // The batch was not sent, not delivered, or refused as a whole.
             CallError::Unreachable(_)
             | CallError::Refused(_)
             | CallError::NoCluster
             | CallError::Unconfirmed => ForwardOutcome::NotLeader,
+            // Only a lost answer leaves doubt.
             CallError::Lost(_) => ForwardOutcome::Unknown,
         })
+    }
+
+    /// Submits the commands that a peer has forwarded, and returns their outcomes in the same
+    /// order. They are never forwarded again, so a command takes one hop at most.
+    pub(crate) async fn propose_for_peer(
+        &self,
+        commands: Vec<TracedCommand>,
+    ) -> Vec<ForwardOutcome> {
+        // Stop a little before the peer's call times out, so that the outcomes still reach it.
+        let end = Instant::now() + FORWARD_TIMEOUT.mul_f32(0.9);
+
+        let attempts = commands.iter().map(|command| async move {
+            let outcome = self.submit(command, end, Forwarding::Forbidden).await;
+            if let ForwardOutcome::Applied { index, .. } = &outcome {
+                tracing::info!(request_id = %command.request_id, index, "decided for a peer");
+            }
+            outcome
+        });
+        futures_util::future::join_all(attempts).await
     }
 }
 
 /// Writes a batch into the log of this node, the leader, and answers each command as it is applied.
 pub(super) async fn write_batch(inner: Arc<Inner>, batch: Vec<Submission>) {
+    // A fenced node must not make its data look newer than its rival's. And nothing that is written
+    // to a lost directory survives a restart.
     if inner.is_fenced() || inner.directory.is_lost() {
         return answer_all(batch, &ForwardOutcome::NotLeader);
     }
-    // A leader that hears no majority's clocks could commit nothing either.
+
+    // The cluster's time never runs backwards, so one stamp from a clock that is ahead would move
+    // it for good. The time is therefore checked against a majority's clocks. That costs no
+    // availability: a leader that hears no majority could commit nothing either.
     let Some(clocks) = inner.await_clocks().await else {
         return answer_all(batch, &ForwardOutcome::NotLeader);
     };
+
+    // The entries carry the time and the format, so that every replica applies them alike.
     let format = inner.peers.identity.format();
-    let stamped = |submission: &Submission| {
-        Command::new(clocks.now_ms, format, submission.command.bytes.clone())
-    };
-    let commands: Vec<_> = batch.iter().map(stamped).collect();
+    let commands: Vec<_> = batch
+        .iter()
+        .map(|submission| Command::new(clocks.now_ms, format, submission.command.bytes.clone()))
+        .collect();
+
+    // From here on the commands may be in the log, so a failure is `Unknown` unless openraft says
+    // otherwise.
     let began = Instant::now();
-    let written = inner.raft.client_write_many(commands, WriteOption::default());
-    let Ok(mut answers) = written.await else {
+    let Ok(mut results) = inner.raft.client_write_many(commands, WriteOption::default()).await
+    else {
         return answer_all(batch, &ForwardOutcome::Unknown);
     };
+
+    // openraft yields one result for each command, in the order of the batch.
     let mut waiting = batch.into_iter();
     while let Some(submission) = waiting.next() {
-        match answers.next().await {
+        let Some(Ok(result)) = results.next().await else {
+            // Consensus has ended, so no more results come.
+            submission.answer(ForwardOutcome::Unknown);
+            return answer_all(waiting.collect(), &ForwardOutcome::Unknown);
+        };
+
+        let outcome = match result {
             // This node's copy has counted towards the majority, and would not survive a restart.
-            Some(Ok(Ok(_))) if inner.directory.is_lost() => {
-                submission.answer(ForwardOutcome::Unknown)
-            }
-            Some(Ok(Ok(written))) => {
-                let index = written.log_id.index;
+            Ok(_) if inner.directory.is_lost() => ForwardOutcome::Unknown,
+            Ok(written) => {
+                // Whatever was acknowledged before `began` is earlier in the log, and so applied.
                 inner.note_fresh(began);
-                submission.answer(ForwardOutcome::Applied { index, reply: written.response.0 });
+                ForwardOutcome::Applied { index: written.log_id.index, reply: written.response.0 }
             }
-            Some(Ok(Err(ClientWriteError::ForwardToLeader(_)))) => {
-                submission.answer(ForwardOutcome::NotLeader);
-            }
-            Some(Ok(Err(_))) => submission.answer(ForwardOutcome::Unknown),
-            Some(Err(_)) | None => {
-                submission.answer(ForwardOutcome::Unknown);
-                return answer_all(waiting.collect(), &ForwardOutcome::Unknown);
-            }
-        }
+            Err(ClientWriteError::ForwardToLeader(_)) => ForwardOutcome::NotLeader,
+            Err(_) => ForwardOutcome::Unknown,
+        };
+        submission.answer(outcome);
     }
 }
 
+/// Gives every command of a batch the same outcome.
 pub(super) fn answer_all(batch: Vec<Submission>, outcome: &ForwardOutcome) {
     for submission in batch {
         submission.answer(outcome.clone());

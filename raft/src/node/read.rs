@@ -1,4 +1,15 @@
 //! The read path: linearizable reads through the leader's read index.
+//!
+//! Any node serves reads from its own state. That state may lag, and a node that takes itself for
+//! the leader may have been replaced. So a read first takes these steps (Raft's ReadIndex):
+//!
+//! 1. It waits at the [barrier](crate::read_barrier), where concurrent reads share one round.
+//! 2. The round asks the leader for its *read index*, which covers every acknowledged write.
+//! 3. The leader gives that index only after a quorum has confirmed that it still leads.
+//! 4. The read waits until this node has applied the log up to that index.
+//!
+//! A leader's lease could save step 3, but a restarted follower would forget the lease. So no read
+//! relies on one.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -17,37 +28,40 @@ use crate::read_barrier::{NoIndex, ReadIndex};
 use crate::types::{NodeId, Vote, is_quorum};
 
 impl Node {
-    /// Makes the local state fit for a linearizable read: when this returns, this node has applied everything that was
-    /// acknowledged anywhere before the call. Gives the index that was reached.
+    /// Prepares a linearizable read. When this returns, the local state has every write that was
+    /// acknowledged anywhere before the call. Returns the read index.
     pub async fn read_barrier(&self, deadline: Duration) -> Result<u64, ReadError> {
         if self.inner.peers.identity.cluster().is_none() {
             return Err(ReadError::NoCluster);
         }
+
         let began = Instant::now();
         let end = began + deadline;
+
+        // A round fails during an election, for example. A read has no effect, so it is safe to
+        // repeat until the deadline.
         let index = loop {
-            let waiting = self.inner.barrier.read().clone();
-            let round = async { Some(waiting?.index().await) };
-            match tokio::time::timeout_at(end, round).await {
-                Ok(Some(Some(Ok(index)))) => break index,
-                Ok(Some(Some(Err(_)))) => {}
-                Ok(Some(None)) => return Err(ReadError::Overloaded),
-                Ok(None) | Err(_) => return Err(ReadError::NoLeader),
+            if let Ok(index) = self.inner.await_round(end).await? {
+                break index;
             }
             if Instant::now() + RETRY_PAUSE >= end {
                 return Err(ReadError::NoLeader);
             }
             tokio::time::sleep(RETRY_PAUSE).await;
         };
+
         self.wait_applied(index, end.saturating_duration_since(Instant::now())).await?;
         self.inner.note_fresh(began);
-        // A node that has just started or reconnected can reach its leader before it has heard any other clock.
+
+        // A read also needs the right time. A node that has just started or reconnected can reach
+        // its leader before it has heard any other clock.
         if !self.inner.await_reference_clock(end).await {
             return Err(ReadError::NoLeader);
         }
         Ok(index)
     }
 
+    /// Waits until this node has applied the log up to `index`, for at most `deadline`.
     pub async fn wait_applied(&self, index: u64, deadline: Duration) -> Result<(), ReadError> {
         let mut applied = self.inner.progress.applied.subscribe();
         let reached = applied.wait_for(|applied| *applied >= index);
@@ -66,47 +80,66 @@ impl Inner {
         *fresh_at = (*fresh_at).max(Some(at));
     }
 
-    /// The read index, from the leader, wherever it is.
+    /// Waits at the barrier for the result of the next round. An outer error ends the read, while
+    /// a round without an index may be repeated.
+    async fn await_round(&self, end: Instant) -> Result<ReadIndex, ReadError> {
+        // A node that is stopping has no barrier.
+        let barrier = self.barrier.read().clone().ok_or(ReadError::NoLeader)?;
+
+        match tokio::time::timeout_at(end, barrier.index()).await {
+            Ok(Some(result)) => Ok(result),
+            Ok(None) => Err(ReadError::Overloaded),
+            Err(_) => Err(ReadError::NoLeader),
+        }
+    }
+
+    /// Runs one round of the barrier: gets the read index from the leader, wherever that is.
     pub(super) async fn read_index(&self) -> ReadIndex {
         match self.route() {
             Destination::Here => self.read_index_as_leader().await,
-            Destination::To(leader) => {
-                let member = self.member(leader).ok_or(NoIndex::NotLeader)?;
-                let ask = self.peers.call(
-                    Lane::Heartbeat,
-                    MessageKind::ReadIndex,
-                    (leader, &member),
-                    &(),
-                    SMALL_TIMEOUT,
-                );
-                match self.while_leading(leader, ask).await {
-                    Some(Ok(index)) => index,
-                    Some(Err(_)) | None => Err(NoIndex::Lost),
-                }
-            }
+            Destination::To(leader) => self.read_index_as_follower(leader).await,
             Destination::Nowhere => Err(NoIndex::NotLeader),
         }
     }
 
-    /// The read index for a follower. It shares a round with this node's own reads.
+    /// Asks the leader for the read index. It answers in [`Self::read_index_for_peer`].
+    async fn read_index_as_follower(&self, leader: NodeId) -> ReadIndex {
+        let member = self.member(leader).ok_or(NoIndex::NotLeader)?;
+        let call = self.peers.call(
+            Lane::Heartbeat,
+            MessageKind::ReadIndex,
+            (leader, &member),
+            &(),
+            SMALL_TIMEOUT,
+        );
+
+        match self.while_leading(leader, call).await {
+            Some(Ok(index)) => index,
+            Some(Err(_)) | None => Err(NoIndex::Lost),
+        }
+    }
+
+    /// Answers a follower's request for the read index.
     pub(super) async fn read_index_for_peer(&self) -> ReadIndex {
         if !matches!(self.route(), Destination::Here) {
             return Err(NoIndex::NotLeader);
         }
 
+        // The request waits at the barrier too, so it shares a round with this node's own reads.
         let barrier = self.barrier.read().clone().ok_or(NoIndex::NotLeader)?;
         let index = barrier.index().await.ok_or(NoIndex::Lost)?;
 
-        // The follower waits until it has applied that.
+        // The follower now waits until it has applied that index, for which it must hear that the
+        // index is committed. That news would otherwise wait to travel with the next entries.
         self.commit_wanted.notify_waiters();
         index
     }
 
-    /// The read index of this node as the leader, confirmed by a quorum after this call.
-    ///
-    /// openraft would confirm it with its heartbeats, but it sends one at a time, so a read would first wait for the one before.
-    /// It is therefore asked only for the index, which it gives at once while its lease lasts. The lease proves nothing here.
+    /// Returns the read index of this node as the leader, confirmed by a quorum after this call.
     pub(super) async fn read_index_as_leader(&self) -> ReadIndex {
+        // openraft could confirm the index itself, but it sends each follower one heartbeat at a
+        // time, so a read would first wait for the one before. It is therefore asked only for the
+        // index, which it gives at once while its lease lasts. The lease proves nothing here.
         let within_lease = LinearizerOption::new(None, true);
         let linearizer = match self.raft.get_read_linearizer(within_lease).await {
             Ok(linearizer) => linearizer,
@@ -118,6 +151,8 @@ impl Inner {
         let read_log_id = linearizer.read_log_id();
         let vote = Vote::new_committed(**read_log_id.committed_leader_id(), self.id());
 
+        // Confirm that this node still leads in that term. A later leader could have acknowledged
+        // writes that the index does not cover.
         let confirming = self.while_leading(self.id(), self.is_confirmed_by_quorum(vote));
         match tokio::time::timeout(SMALL_TIMEOUT, confirming).await {
             Ok(Some(true)) => Ok(read_log_id.index()),
@@ -126,10 +161,15 @@ impl Inner {
         }
     }
 
-    /// Sends the voters a heartbeat, and returns whether a quorum has accepted it. No later leader was elected before it then.
+    /// Sends the other voters a heartbeat with `vote`, and returns whether a quorum accepts it.
+    ///
+    /// That proves that no later leader was elected before this call. Any two quorums share a
+    /// voter, and one that has voted in a later term refuses the heartbeat.
     async fn is_confirmed_by_quorum(&self, vote: Vote) -> bool {
         let membership = self.membership();
         let heartbeat = Append::heartbeat(vote);
+
+        // All voters are asked at once. A call yields its voter if that has accepted.
         let ask = async |voter: NodeId| {
             let to = (voter, membership.get_node(&voter)?);
             let kind = MessageKind::AppendEntries;
@@ -139,13 +179,20 @@ impl Inner {
         let others = membership.voter_ids().filter(|voter| *voter != self.id());
         let mut answers: FuturesUnordered<_> = others.map(ask).collect();
 
+        // Stop at the first quorum, so that a slow voter delays no read. While the membership
+        // changes there are two groups of voters, and a majority of each is needed.
         let groups = membership.membership().get_joint_config();
         let mut confirmed = BTreeSet::from([self.id()]);
         while !is_quorum(groups, |voter| confirmed.contains(voter)) {
-            let Some(answer) = answers.next().await else {
-                return false;
-            };
-            confirmed.extend(answer);
+            match answers.next().await {
+                Some(Some(voter)) => {
+                    confirmed.insert(voter);
+                }
+                // This voter has refused, or has not answered.
+                Some(None) => {}
+                // Every call has ended.
+                None => return false,
+            }
         }
         true
     }

@@ -14,13 +14,13 @@ use crate::peer::messages::ControlError;
 use crate::state_machine::{AppliedRecord, SnapshotFile};
 use crate::types::LogId;
 
-/// How long a snapshot that was asked for may take.
+/// How long a requested snapshot may take.
 pub const SNAPSHOT_TIMEOUT: Duration = Duration::from_secs(600);
-/// How long it is waited for before it is asked for again.
-const SNAPSHOT_WISH_INTERVAL: Duration = Duration::from_secs(1);
+/// How long to wait for a snapshot before triggering one again.
+const TRIGGER_INTERVAL: Duration = Duration::from_secs(1);
 
 impl Node {
-    /// Has this node take a snapshot now, which lets it purge its log, and write a file of it. Gives the last index that it covers.
+    /// Has this node take a snapshot now, which lets it purge its log, and write a file of it. Returns the last index that it covers.
     pub fn snapshot(&self) -> BoxFuture<'_, Result<u64, ControlError>> {
         Box::pin(within_timeout(async {
             let index = self.take_snapshot().await?;
@@ -29,15 +29,17 @@ impl Node {
         }))
     }
 
+    /// Triggers snapshots until one covers all that this node has applied by now. Returns its last
+    /// index.
     async fn take_snapshot(&self) -> Result<u64, ControlError> {
         let wanted = *self.inner.progress.applied.borrow();
         let mut newest = self.inner.progress.snapshot_index.subscribe();
+
         // If a snapshot is already in progress, consensus ignores the trigger, and that snapshot may cover less.
         loop {
-            let triggered = self.inner.raft.trigger().snapshot().await;
-            triggered.map_err(|error| broken(&error))?;
+            self.inner.raft.trigger().snapshot().await.map_err(|error| broken(&error))?;
             let covered = newest.wait_for(|index| index.is_some_and(|index| index >= wanted));
-            match tokio::time::timeout(SNAPSHOT_WISH_INTERVAL, covered).await {
+            match tokio::time::timeout(TRIGGER_INTERVAL, covered).await {
                 Ok(Ok(index)) => return Ok(index.unwrap_or(0)),
                 Ok(Err(_)) => return Err(ControlError::Unknown),
                 Err(_) => {}
@@ -48,8 +50,11 @@ impl Node {
     /// A file with everything that this node has applied by now.
     async fn snapshot_file(&self) -> Result<SnapshotFile, ControlError> {
         let applied = self.inner.progress.record.lock().log_id.map(LogId::from);
-        let file = self.inner.snapshots.file(applied).await;
-        file.map_err(|error| ControlError::Refused(error.to_string()))
+        self.inner
+            .snapshots
+            .file(applied)
+            .await
+            .map_err(|error| ControlError::Refused(error.to_string()))
     }
 
     /// A backup of everything that this node has applied by now, or of a little more. Building it takes a while; entries
@@ -80,6 +85,5 @@ impl Node {
 async fn within_timeout<T>(
     work: impl Future<Output = Result<T, ControlError>>,
 ) -> Result<T, ControlError> {
-    let ended = tokio::time::timeout(SNAPSHOT_TIMEOUT, work).await;
-    ended.unwrap_or(Err(ControlError::Unknown))
+    tokio::time::timeout(SNAPSHOT_TIMEOUT, work).await.unwrap_or(Err(ControlError::Unknown))
 }

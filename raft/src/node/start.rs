@@ -9,6 +9,7 @@ use mesto_storage::{Log, State};
 use openraft::Raft;
 use parking_lot::{Mutex, RwLock};
 use tokio::sync::Notify;
+use tokio::task::JoinHandle;
 use tokio::time::Instant;
 
 use super::clones::{Clones, watch_own_address};
@@ -24,7 +25,7 @@ use super::tasks::{
     track_staleness, watch_addresses,
 };
 use super::upgrade::finish_raises;
-use super::{Inner, Node, NodeParts, StartError};
+use super::{Inner, Node, NodeParts, StartError, Tuning};
 use crate::group_commit::{FORWARD_SLOTS, Queue, Submission, batcher, log_slots};
 use crate::history::History;
 use crate::identity::{Identity, set_state_format};
@@ -39,6 +40,10 @@ use crate::state_machine::StateMachine;
 use crate::window;
 use crate::writers::run_writer;
 
+/// The node's shared state, for the queues and the read barrier. They are part of that state, so they
+/// are made before it and must not keep it alive.
+type InnerSlot = Arc<OnceLock<Weak<Inner>>>;
+
 impl Node {
     /// Starts a node from the data on its disk. It takes part in a cluster as soon as it belongs to one: since an
     /// earlier run, by [`Node::initialize`], or when a cluster admits it.
@@ -48,21 +53,15 @@ impl Node {
 
     async fn assemble(parts: NodeParts) -> Result<Self, StartError> {
         let config = parts.tuning.config()?;
+
+        // Open the disk: the log, the state, and the identity that the log records.
         let (log, writer) = Log::open(Arc::clone(&parts.engine), parts.log_options.clone())?;
         let log_writer = run_writer(writer, parts.blocking, parts.tuning.simulated_syncs());
         let options = parts.state_options.clone();
         let (state, writer) = State::open(Arc::clone(&parts.engine), &log, options)?;
         let state_writer = run_writer(writer, parts.blocking, || 1..=1);
-        let formats = parts.app.formats();
-        let transport = Arc::clone(&parts.transport);
-        let of_state = state.clone();
-        let on_format = Box::new(move |format| {
-            transport.set_format(format);
-            set_state_format(&of_state, format);
-        });
-        let identity =
-            Identity::open(log.clone(), parts.id, parts.storage_id, formats, on_format).await;
-        let identity = Arc::new(identity.map_err(|error| StartError::Identity(error.to_string()))?);
+        let identity = Arc::new(open_identity(&parts, &log, &state).await?);
+
         let timing = parts.tuning.probe_timing();
         let peers = Peers::new(
             Arc::clone(&identity),
@@ -80,18 +79,21 @@ impl Node {
             identity.own_cluster(),
         )?;
         let snapshots = Arc::clone(&machine.snapshots);
-        let append_timeout = Duration::from_millis(parts.tuning.append_timeout_ms);
-        let commit_wanted = Arc::new(Notify::new());
-        let retention = LogRetention::default();
+
+        // Load what earlier runs have stored in the log's metadata.
         let highest_term = get_vote(&log)?.map_or(0, |vote| vote.leader_id.term);
         let history = History::load(&log).map_err(std::io::Error::from)?;
         snapshots.predecessors.lock().clone_from(&history.predecessors);
         let overruled = load_overruled(&log).map_err(std::io::Error::from)?;
         let superseded = load_superseded(&log).map_err(std::io::Error::from)?;
+
+        // Start consensus.
+        let commit_wanted = Arc::new(Notify::new());
+        let retention = LogRetention::default();
         let network = Network {
             peers: peers.clone(),
             engine: Arc::clone(&parts.engine),
-            append_timeout,
+            append_timeout: Duration::from_millis(parts.tuning.append_timeout_ms),
             heartbeat_timeout: parts.tuning.heartbeat_timeout(),
             blocking: parts.blocking,
             commit_wanted: Arc::clone(&commit_wanted),
@@ -100,20 +102,23 @@ impl Node {
         let log_store =
             LogStore::new(log.clone(), state.clone(), parts.tuning.max_append_bytes, parts.id);
         let disk_timer = Arc::clone(&log_store.disk_timer);
-        let raft = Raft::new(parts.id, Arc::new(config), network, log_store, machine).await;
-        let raft = raft.map_err(|error| StartError::Consensus(error.to_string()))?;
+        let raft = Raft::new(parts.id, Arc::new(config), network, log_store, machine)
+            .await
+            .map_err(|error| StartError::Consensus(error.to_string()))?;
         // Once consensus answers, its metrics show the membership.
-        let running = raft.is_initialized().await;
-        running.map_err(|error| StartError::Consensus(error.to_string()))?;
+        raft.is_initialized().await.map_err(|error| StartError::Consensus(error.to_string()))?;
 
+        // Make the queues that batch writes and reads.
+        let slot = InnerSlot::default();
         let capacity = parts.tuning.max_waiting_commands;
-        let own = Arc::new(OnceLock::<Weak<Inner>>::new());
         let timer = Arc::clone(&disk_timer);
-        let local_slots = move || log_slots(timer.lock().speed().shortest);
-        let (local, run_local) = queue(capacity, local_slots, Arc::clone(&own), write_batch);
+        let log_window = move || log_slots(timer.lock().speed().shortest);
+        let (log_queue, run_log_queue) =
+            command_queue(capacity, log_window, Arc::clone(&slot), write_batch);
         let forward = |inner: Arc<Inner>, batch| async move { inner.forward(batch).await };
-        let (remote, run_remote) = queue(capacity, || FORWARD_SLOTS, Arc::clone(&own), forward);
-        let (reads, run_reads) = reader(Arc::clone(&own));
+        let (forward_queue, run_forward_queue) =
+            command_queue(capacity, || FORWARD_SLOTS, Arc::clone(&slot), forward);
+        let (barrier, run_barrier) = read_barrier(Arc::clone(&slot));
 
         let clones = Clones::new();
         let records = probes::Records::new(parts.id, clones.incarnation, timing, disk_timer);
@@ -121,7 +126,7 @@ impl Node {
             raft,
             app: parts.app,
             files: Arc::clone(&parts.snapshots),
-            snapshots: Arc::clone(&snapshots),
+            snapshots,
             blocking: parts.blocking,
             log,
             state,
@@ -129,9 +134,9 @@ impl Node {
             peers,
             commit_wanted,
             retention,
-            local,
-            remote,
-            barrier: RwLock::new(Some(reads)),
+            log_queue,
+            forward_queue,
+            barrier: RwLock::new(Some(barrier)),
             sync_timeout: Duration::from_millis(parts.tuning.sync_timeout_ms),
             fresh_at: Mutex::new(None),
             member_since: Mutex::new(Instant::now()),
@@ -142,12 +147,13 @@ impl Node {
             probes: Mutex::new(records),
             failover: Failover::new(&parts.tuning),
             highest_term: AtomicU64::new(highest_term),
-            changing: tokio::sync::Mutex::default(),
+            membership_lock: tokio::sync::Mutex::default(),
             steps: super::steps::Steps::default(),
             gossip: super::gossip::Gossip::default(),
             directory: super::directory::DirectoryWatch::new(parts.engine),
         });
-        own.set(Arc::downgrade(&inner)).expect("it is set once, here");
+        slot.set(Arc::downgrade(&inner)).expect("it is set once, here");
+
         let receiver = Arc::new(Receiver {
             keys: Arc::clone(&inner.peers.keys),
             identity,
@@ -156,24 +162,14 @@ impl Node {
             incoming: tokio::sync::Mutex::new(None),
             log_throttle: LogThrottle::default(),
         });
-        let mut tasks =
-            vec![tokio::spawn(run_local), tokio::spawn(run_remote), tokio::spawn(run_reads)];
-        tasks.push(tokio::spawn(track_staleness(Arc::clone(&inner))));
-        tasks.push(tokio::spawn(poll_status(Arc::clone(&inner))));
-        tasks.push(tokio::spawn(keep_pipelines_open(Arc::clone(&inner))));
-        tasks.push(tokio::spawn(flush_periodically(Arc::clone(&inner))));
-        tasks.push(tokio::spawn(monitor::run(Arc::clone(&inner))));
-        tasks.push(tokio::spawn(probes::run(Arc::clone(&inner))));
-        tasks.push(tokio::spawn(watch_leader(Arc::clone(&inner))));
-        tasks.push(tokio::spawn(watch_addresses(Arc::clone(&inner))));
-        tasks.push(tokio::spawn(watch_own_address(Arc::clone(&inner))));
-        tasks.push(tokio::spawn(finish_raises(Arc::clone(&inner))));
-        tasks.push(tokio::spawn(promote_newcomers(Arc::clone(&inner))));
-        tasks.push(tokio::spawn(log_leader_changes(Arc::clone(&inner))));
-        let keep = parts.tuning.keep_log_entries;
-        let most = parts.tuning.hold_log_entries;
-        tasks.push(tokio::spawn(compact_log(Arc::clone(&inner), keep, most)));
-        tasks.push(tokio::spawn(snapshots.check_kept_file()));
+
+        let mut tasks = vec![
+            tokio::spawn(run_log_queue),
+            tokio::spawn(run_forward_queue),
+            tokio::spawn(run_barrier),
+        ];
+        tasks.extend(spawn_background_tasks(&inner, &parts.tuning));
+
         let writers = log_writer.into_iter().chain(state_writer).collect();
         Ok(Self {
             inner,
@@ -184,16 +180,59 @@ impl Node {
     }
 }
 
-fn queue<Sent: Future<Output = ()> + Send + 'static>(
+/// Opens the identity that the disk records. It tells the transport and the state of the format.
+async fn open_identity(
+    parts: &NodeParts,
+    log: &Log,
+    state: &State,
+) -> Result<Identity, StartError> {
+    let formats = parts.app.formats();
+    let transport = Arc::clone(&parts.transport);
+    let state = state.clone();
+    let on_format = Box::new(move |format| {
+        transport.set_format(format);
+        set_state_format(&state, format);
+    });
+
+    Identity::open(log.clone(), parts.id, parts.storage_id, formats, on_format)
+        .await
+        .map_err(|error| StartError::Identity(error.to_string()))
+}
+
+fn spawn_background_tasks(inner: &Arc<Inner>, tuning: &Tuning) -> Vec<JoinHandle<()>> {
+    let keep_entries = tuning.keep_log_entries;
+    let hold_entries = tuning.hold_log_entries;
+    vec![
+        tokio::spawn(track_staleness(Arc::clone(inner))),
+        tokio::spawn(poll_status(Arc::clone(inner))),
+        tokio::spawn(keep_pipelines_open(Arc::clone(inner))),
+        tokio::spawn(flush_periodically(Arc::clone(inner))),
+        tokio::spawn(monitor::run(Arc::clone(inner))),
+        tokio::spawn(probes::run(Arc::clone(inner))),
+        tokio::spawn(watch_leader(Arc::clone(inner))),
+        tokio::spawn(watch_addresses(Arc::clone(inner))),
+        tokio::spawn(watch_own_address(Arc::clone(inner))),
+        tokio::spawn(finish_raises(Arc::clone(inner))),
+        tokio::spawn(promote_newcomers(Arc::clone(inner))),
+        tokio::spawn(log_leader_changes(Arc::clone(inner))),
+        tokio::spawn(compact_log(Arc::clone(inner), keep_entries, hold_entries)),
+        tokio::spawn(Arc::clone(&inner.snapshots).check_kept_file()),
+    ]
+}
+
+/// Makes a queue of commands, and the task that passes its batches to `send`. Its window grows from
+/// `base_slots` with the round trip.
+fn command_queue<Sent: Future<Output = ()> + Send + 'static>(
     capacity: usize,
     base_slots: impl Fn() -> usize + Send + 'static,
-    own: Arc<OnceLock<Weak<Inner>>>,
+    slot: InnerSlot,
     send: fn(Arc<Inner>, Vec<Submission>) -> Sent,
 ) -> (Queue, impl Future<Output = ()> + Send + 'static) {
-    let round_trip = round_trip(Arc::clone(&own));
+    let round_trip = round_trip(Arc::clone(&slot));
     let slots = move || window::slots(base_slots(), round_trip());
+
     batcher(capacity, slots, move |batch: Vec<Submission>| {
-        let inner = own.get().and_then(Weak::upgrade);
+        let inner = slot.get().and_then(Weak::upgrade);
         async move {
             match inner {
                 Some(inner) => send(inner, batch).await,
@@ -203,9 +242,10 @@ fn queue<Sent: Future<Output = ()> + Send + 'static>(
     })
 }
 
-fn reader(own: Arc<OnceLock<Weak<Inner>>>) -> (Barrier, impl Future<Output = ()> + Send + 'static) {
-    barrier(round_trip(Arc::clone(&own)), move || {
-        let inner = own.get().and_then(Weak::upgrade);
+/// Makes the read barrier, and the task that runs its rounds.
+fn read_barrier(slot: InnerSlot) -> (Barrier, impl Future<Output = ()> + Send + 'static) {
+    barrier(round_trip(Arc::clone(&slot)), move || {
+        let inner = slot.get().and_then(Weak::upgrade);
         async move {
             match inner {
                 Some(inner) => inner.read_index().await,
@@ -215,9 +255,10 @@ fn reader(own: Arc<OnceLock<Weak<Inner>>>) -> (Barrier, impl Future<Output = ()>
     })
 }
 
-fn round_trip(own: Arc<OnceLock<Weak<Inner>>>) -> impl Fn() -> Duration {
+/// Returns a function that gives the node's present [round trip](Inner::round_trip).
+fn round_trip(slot: InnerSlot) -> impl Fn() -> Duration {
     move || {
-        let inner = own.get().and_then(Weak::upgrade);
+        let inner = slot.get().and_then(Weak::upgrade);
         inner.map_or(Duration::ZERO, |inner| inner.round_trip())
     }
 }

@@ -60,7 +60,7 @@ pub struct ObservedStatus {
     /// Its state's digest at that index.
     pub digest: String,
     pub build: Build,
-    /// Why it is not ready, where it knows a cause.
+    /// Why it is not ready, if it knows a cause.
     pub problem: Option<String>,
     /// See [`Node::set_notes`].
     pub notes: String,
@@ -77,8 +77,9 @@ impl ObservedStatus {
             "leader" => Standing::Serving,
             _ => Standing::Yielded,
         };
+
         Self {
-            standing: report.as_ref().and_then(|it| it.standing).unwrap_or(assumed),
+            standing: report.as_ref().and_then(|report| report.standing).unwrap_or(assumed),
             state: status.state,
             applied: status.applied,
             digest: status.digest,
@@ -86,7 +87,7 @@ impl ObservedStatus {
             is_refusing: report.as_ref().is_some_and(|report| report.refusing),
             has_data: report.as_ref().is_some_and(|report| report.has_data),
             stalled: report.as_ref().is_some_and(|report| report.stalled),
-            notes: report.as_ref().map(|it| it.notes.clone()).unwrap_or_default(),
+            notes: report.as_ref().map(|report| report.notes.clone()).unwrap_or_default(),
             problem: report.and_then(|report| report.problem),
         }
     }
@@ -110,11 +111,11 @@ impl Answers {
 /// The state of a member that runs, but takes no part any more.
 const STOPPED: &str = "stopped";
 
-/// How long what a member said of itself counts as lately.
+/// How long a member's reported status counts as recent.
 const SEEN_FOR: Duration = Duration::from_millis(1_500);
 
 impl Node {
-    /// The cluster as this node sees it. Other members' own words are at most a second and a half old.
+    /// The cluster as this node sees it. The other members' reports are at most a second and a half old.
     pub fn status(&self) -> Status {
         self.inner.status()
     }
@@ -122,9 +123,10 @@ impl Node {
 
 impl Inner {
     fn status(&self) -> Status {
-        let own = self.own_seen();
+        let own = self.own_observed_status();
         let metrics = self.raft.metrics().borrow_watched().clone();
         let us = self.id();
+
         let membership = metrics.membership_config.membership();
         let voters: Vec<NodeId> = membership.voter_ids().collect();
         let admissions = self.progress.record.lock().admissions.clone();
@@ -134,12 +136,13 @@ impl Inner {
             fault: self.member_fault(*id),
             voter: voters.contains(id),
             read_only: admissions.role(*id) == Some(LearnerRole::ReadOnly),
-            seen: if *id == us { Some(own.clone()) } else { self.seen(*id) },
+            seen: if *id == us { Some(own.clone()) } else { self.observed_status(*id) },
         });
+
         Status {
             cluster: self.peers.identity.cluster().map(|id| id.to_string()),
             node: us,
-            state: state_name(self.runs(), metrics.state),
+            state: state_name(self.is_consensus_running(), metrics.state),
             leader: metrics.current_leader,
             term: metrics.current_term,
             last_log: metrics.last_log_index.unwrap_or(0),
@@ -157,8 +160,9 @@ impl Inner {
         self.probes.lock().fault(id)
     }
 
-    /// Whether consensus goes on. One that has panicked leaves its last words as they were, and nobody who could change them.
-    pub(super) fn runs(&self) -> bool {
+    /// Whether consensus is running. After a panic its last metrics still say that it is, so this also
+    /// checks whether their sender is gone.
+    pub(super) fn is_consensus_running(&self) -> bool {
         let mut metrics = self.raft.metrics();
         // The first poll consumes any earlier change.
         let _ = metrics.changed().now_or_never();
@@ -173,25 +177,32 @@ impl Inner {
             let metrics = metrics.borrow_watched();
             (metrics.state, metrics.last_log_index)
         };
+
         // Index and digest are read together, so that two nodes at the same index can be compared.
         let (applied, digest) = self.state.read(|view| (view.applied().index, view.digest()));
+
         PeerStatus {
-            state: state_name(self.runs(), state).to_owned(),
+            state: state_name(self.is_consensus_running(), state).to_owned(),
             last_log,
             applied,
             digest: digest.to_string(),
         }
     }
 
+    /// Returns the details that this node reports to its peers beside its
+    /// [status](Self::own_status).
     pub(crate) fn report(&self) -> NodeReport {
         let leads_in = {
             let metrics = self.raft.server_metrics();
             let metrics = metrics.borrow_watched();
             metrics.state.is_leader().then_some(metrics.vote.leader_id.term)
         };
-        // In this order, since a purge moves entries from the first to the second.
-        let logged = self.log.last().map(|record| record.index);
-        let logged = logged.max(self.log.purged_index()).unwrap_or(0);
+
+        // The last entry is read before the purge point, since a purge moves entries from the one to
+        // the other.
+        let last_in_log = self.log.last().map(|record| record.index);
+        let logged = last_in_log.max(self.log.purged_index()).unwrap_or(0);
+
         let checkpoint = self.progress.digests.lock().last_checkpoint();
         let clock = self.monitor.read_clock();
         let problem = self.monitor.problem(Severity::NotReady);
@@ -221,12 +232,13 @@ impl Inner {
         }
     }
 
-    pub(super) fn own_seen(&self) -> ObservedStatus {
+    /// This node's own status, in the form in which it keeps the other members'.
+    pub(super) fn own_observed_status(&self) -> ObservedStatus {
         ObservedStatus::new(self.own_status(), Some(self.report()))
     }
 
     /// Returns another member's reported status, if it responded recently.
-    pub(super) fn seen(&self, id: NodeId) -> Option<ObservedStatus> {
+    pub(super) fn observed_status(&self, id: NodeId) -> Option<ObservedStatus> {
         self.answers.lock().get(&id)?.recent().cloned()
     }
 
@@ -239,12 +251,15 @@ impl Inner {
 
     /// The members that did not answer the last time, and why.
     pub(super) fn silent_members(&self) -> Vec<(NodeId, CallError)> {
-        let (membership, answers) = (self.membership(), self.answers.lock());
-        let silent = |(id, _): (&NodeId, _)| Some((*id, answers.get(id)?.error.clone()?));
-        membership.nodes().filter_map(silent).collect()
+        let membership = self.membership();
+        let answers = self.answers.lock();
+        membership
+            .nodes()
+            .filter_map(|(id, _)| Some((*id, answers.get(id)?.error.clone()?)))
+            .collect()
     }
 
-    /// The commit index, where this node leads and has entries after it.
+    /// The commit index, if this node leads and has entries after it.
     pub(super) fn uncommitted_after(&self) -> Option<u64> {
         let metrics = self.raft.metrics();
         let metrics = metrics.borrow_watched();
@@ -257,6 +272,7 @@ impl Inner {
         seen.state != STOPPED && self.peers.divergence.index_of(id).is_none()
     }
 
+    /// Polls all other members at once, and returns the result for each.
     pub(super) async fn ask_members(&self) -> BTreeMap<NodeId, Result<ObservedStatus, CallError>> {
         let membership = self.membership();
         let others = membership.nodes().filter(|(id, _)| **id != self.id());
@@ -265,7 +281,7 @@ impl Inner {
         futures_util::future::join_all(asked).await.into_iter().collect()
     }
 
-    /// Asks a member how it is, and compares its clock and its state with this node's.
+    /// Polls a member for its status, and compares its clock and its state with this node's.
     pub(super) async fn ask_member(
         &self,
         id: NodeId,
@@ -274,43 +290,61 @@ impl Inner {
         let position = self.position();
         let began = Instant::now();
         let answer = self.peers.status((id, member), SMALL_TIMEOUT).await;
-        if let Ok((_, Some(report))) = &answer
-            && let Some(history) = &report.history
-            && let Err(error) = self.learn_history(history).await
-        {
-            tracing::warn!(%error, "cannot store the history of the cluster");
-        }
-        if let Ok((_, Some(report))) = &answer
-            && let Err(error) = self.learn_overruled(&report.overruled).await
-        {
-            tracing::warn!(%error, "cannot store which clusters the operator has overruled");
-        }
-        if let Ok((_, Some(report))) = &answer
-            && let Some(record) = report.superseded
-        {
-            self.learn_superseded(record).await;
-        }
-        let answer = answer.map(|(status, report)| {
-            // A process that was paused meanwhile cannot tell when the clock was read.
-            if began.elapsed() <= SMALL_TIMEOUT {
-                let reading = report.as_ref().map(|report| ClockReading {
-                    clock_ms: report.clock_ms,
-                    confirmed: report.clock_confirmed,
-                });
-                let read_at = began + began.elapsed() / 2;
-                self.monitor.clocks.lock().record(id, read_at, reading);
+
+        let answer = match answer {
+            Ok((status, report)) => {
+                if let Some(report) = &report {
+                    self.learn_from_report(report).await;
+                }
+                self.record_clock(id, began, report.as_ref());
+                self.compare_status(id, position, &status, report.as_ref());
+                Ok(ObservedStatus::new(status, report))
             }
-            self.compare_status(id, position, &status, report.as_ref());
-            ObservedStatus::new(status, report)
-        });
+            Err(error) => Err(error),
+        };
+
         self.note_answer(id, answer.clone());
         answer
     }
 
+    /// Stores what members pass on outside the log: the cluster's history, and the decisions about
+    /// other clusters.
+    async fn learn_from_report(&self, report: &NodeReport) {
+        if let Some(history) = &report.history
+            && let Err(error) = self.learn_history(history).await
+        {
+            tracing::warn!(%error, "cannot store the history of the cluster");
+        }
+        if let Err(error) = self.learn_overruled(&report.overruled).await {
+            tracing::warn!(%error, "cannot store which clusters the operator has overruled");
+        }
+        if let Some(record) = report.superseded {
+            self.learn_superseded(record).await;
+        }
+    }
+
+    /// Records a member's clock, from its answer to a call that began at `began`.
+    fn record_clock(&self, id: NodeId, began: Instant, report: Option<&NodeReport>) {
+        // A process that was paused meanwhile cannot tell when the clock was read.
+        if began.elapsed() > SMALL_TIMEOUT {
+            return;
+        }
+
+        let reading = report.map(|report| ClockReading {
+            clock_ms: report.clock_ms,
+            confirmed: report.clock_confirmed,
+        });
+        // The best estimate is that the member read its clock halfway through the call.
+        let read_at = began + began.elapsed() / 2;
+        self.monitor.clocks.lock().record(id, read_at, reading);
+    }
+
+    /// Records the result of a poll, and logs when a member comes up or goes down.
     fn note_answer(&self, id: NodeId, answer: Result<ObservedStatus, CallError>) {
         let mut answers = self.answers.lock();
         let known = answers.entry(id).or_default();
         let was_up = known.recent().is_some();
+
         match answer {
             Ok(seen) => {
                 if !was_up {
@@ -319,10 +353,11 @@ impl Inner {
                     let version = &seen.build.version;
                     tracing::info!(member = id, state, applied, version, "a member is up");
                 }
-                (known.last, known.error) = (Some((Instant::now(), seen)), None);
+                known.last = Some((Instant::now(), seen));
+                known.error = None;
             }
             Err(error) => {
-                // Said once, when it stops answering, and not again every half second.
+                // Taking the last answer makes this log once, and not again at every poll.
                 if !was_up && known.last.take().is_some() {
                     tracing::warn!(member = id, %error, "a member is down");
                 }

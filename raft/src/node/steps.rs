@@ -13,7 +13,6 @@ use parking_lot::Mutex;
 
 use super::{Inner, Node};
 use crate::gate;
-use crate::peer::client::CallError;
 use crate::peer::messages::{ControlAnswer, ControlError, ControlRequest, MemberStep, StepRequest};
 use crate::peer::transport::Lane;
 use crate::peer::wire::{ClusterKey, MessageKind};
@@ -73,21 +72,26 @@ impl Inner {
         self.raft.metrics().borrow_watched().current_term
     }
 
+    /// Has every member take each step in turn. The caller leads, and holds the membership lock.
     pub(super) async fn run_steps(self: &Arc<Self>, steps: Vec<MemberStep>) -> ControlAnswer {
         let term = self.term();
+
         // A leader that was deposed without knowing it has an old list of members.
-        let confirmed = self.read_index_as_leader().await;
-        confirmed.map_err(|_| ControlError::NoLeader)?;
-        let members = self.ask_members().await.into_iter();
-        let down = members.filter_map(|(id, answer)| Some((id, answer.err()?)));
-        let down = down.map(|(id, error)| format!("node {id} is down ({error})"));
-        let down: Vec<String> = down.collect();
+        self.read_index_as_leader().await.map_err(|_| ControlError::NoLeader)?;
+
+        let down: Vec<String> = self
+            .ask_members()
+            .await
+            .into_iter()
+            .filter_map(|(id, answer)| Some(format!("node {id} is down ({})", answer.err()?)))
+            .collect();
         if !down.is_empty() {
             return Err(ControlError::Refused(format!(
                 "this attempt changed nothing: {}. Every member must be up; remove one that is gone for good",
                 down.join("; ")
             )));
         }
+
         let membership = self.membership();
         for step in steps {
             let number = {
@@ -96,10 +100,11 @@ impl Inner {
                 *sent
             };
             let request = StepRequest { term, number, step };
-            let members = membership.nodes();
-            let sent = members.map(|(id, member)| self.send_step(*id, member, &request));
-            let failures = join_all(sent).await.into_iter().filter_map(Result::err);
-            let failures: Vec<String> = failures.collect();
+
+            let calls =
+                membership.nodes().map(|(id, member)| self.send_step(*id, member, &request));
+            let failures: Vec<String> =
+                join_all(calls).await.into_iter().filter_map(Result::err).collect();
             if self.term() != term {
                 return Err(ControlError::Unknown);
             }
@@ -110,6 +115,7 @@ impl Inner {
         Ok(())
     }
 
+    /// Has one member take a step, which may be this node.
     async fn send_step(
         self: &Arc<Self>,
         id: NodeId,
@@ -120,13 +126,15 @@ impl Inner {
             self.take_step(request.clone()).await
         } else {
             let to = (id, member);
-            let call = self.peers.call(Lane::Forward, MessageKind::Step, to, request, STEP_TIMEOUT);
-            let answer: Result<_, CallError> = call.await;
-            answer.unwrap_or_else(|error| Err(error.to_string()))
+            self.peers
+                .call(Lane::Forward, MessageKind::Step, to, request, STEP_TIMEOUT)
+                .await
+                .unwrap_or_else(|error| Err(error.to_string()))
         };
         answer.map_err(|error| format!("node {id}: {error}"))
     }
 
+    /// Takes a step on this node, on a thread that may block.
     pub(super) async fn take_step(self: &Arc<Self>, request: StepRequest) -> Result<(), String> {
         let inner = Arc::clone(self);
         let (done, result) = tokio::sync::oneshot::channel();
@@ -139,11 +147,14 @@ impl Inner {
 
     fn handle_step(&self, request: &StepRequest) -> Result<(), String> {
         let handler = self.steps.handler.get().ok_or("it is still starting")?;
+
+        // A step of another term, or one that comes late, could undo a later change.
         let mut taken = self.steps.taken.lock();
         let position = (request.term, request.number);
         if request.term != self.term() || position <= *taken {
             return Err("the leader has changed".to_owned());
         }
+
         *taken = position;
         handler(&request.step.0)
     }

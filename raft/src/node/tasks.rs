@@ -15,17 +15,17 @@ use crate::peer::messages::PeerStatus;
 use crate::peer::transport::{IDLE_TIME, Lane};
 use crate::peer::wire::MessageKind;
 
-/// How long what was applied is in memory alone at the most, however little it is.
+/// The longest time for which applied entries are only in memory, however few they are.
 const PERSIST_INTERVAL: Duration = Duration::from_secs(10);
-/// How often this node makes sure of how fresh its state is.
+/// How often this node establishes how fresh its state is.
 const FRESHNESS_INTERVAL: Duration = Duration::from_millis(100);
 /// How often the other nodes are asked for their status.
 const STATUS_INTERVAL: Duration = Duration::from_millis(500);
-/// How often it is looked whether more can be purged; a new snapshot is looked at in no time.
+/// How often this node checks whether more of the log can be purged. It also checks after each snapshot.
 const COMPACTION_INTERVAL: Duration = Duration::from_millis(200);
 
 /// Purges the log of this node whenever more of it can go, until the node ends.
-pub(super) async fn compact_log(inner: Arc<Inner>, keep: u64, most: u64) {
+pub(super) async fn compact_log(inner: Arc<Inner>, keep_entries: u64, hold_entries: u64) {
     let mut snapshots = inner.progress.snapshot_index.subscribe();
     loop {
         tokio::select! {
@@ -34,34 +34,43 @@ pub(super) async fn compact_log(inner: Arc<Inner>, keep: u64, most: u64) {
             },
             () = tokio::time::sleep(COMPACTION_INTERVAL) => {}
         }
+
         let Some(snapshot) = *snapshots.borrow_and_update() else {
             continue;
         };
-        let (upto, purged) = {
-            let metrics = inner.raft.metrics();
-            let metrics = metrics.borrow_watched();
-            let last = metrics.last_log_index.unwrap_or(0);
-            let replication = metrics.replication.as_ref();
-            let held = inner.retention.lowest(|member, index| {
-                let matched = replication.and_then(|all| all.get(&member));
-                // A node that is not the leader replicates to no member, so it holds no entries for one.
-                matched.is_some_and(|matched| {
-                    let matched = matched.as_ref().map_or(0, |id| id.index);
-                    matched < index || last - matched.min(last) > keep
-                })
-            });
-            let upto = compaction_limit(snapshot, keep, held, last, most);
-            (upto, metrics.purged.as_ref().map(|id| id.index))
+        let Some(upto) = next_purge(&inner, snapshot, keep_entries, hold_entries) else {
+            continue;
         };
-        if upto > purged
-            && let Some(upto) = upto
-        {
-            inner.snapshots.prepare_purge(upto).await;
-            if inner.raft.trigger().purge_log(upto).await.is_err() {
-                return;
-            }
+
+        inner.snapshots.prepare_purge(upto).await;
+        if inner.raft.trigger().purge_log(upto).await.is_err() {
+            return;
         }
     }
+}
+
+/// Returns the index up to which the log may be purged, if that is further than it has been. Also
+/// releases the holds of members that have caught up.
+fn next_purge(inner: &Inner, snapshot: u64, keep_entries: u64, hold_entries: u64) -> Option<u64> {
+    let metrics = inner.raft.metrics();
+    let metrics = metrics.borrow_watched();
+    let last = metrics.last_log_index.unwrap_or(0);
+
+    // A member needs its hold until it has installed its snapshot, and is near enough for the
+    // entries that are kept anyway.
+    let replication = metrics.replication.as_ref();
+    let held = inner.retention.lowest(|member, held_index| {
+        // A node that is not the leader replicates to no member, so it holds no entries for one.
+        let Some(matched) = replication.and_then(|members| members.get(&member)) else {
+            return false;
+        };
+        let matched = matched.as_ref().map_or(0, |id| id.index);
+        matched < held_index || last - matched.min(last) > keep_entries
+    });
+
+    let purged = metrics.purged.as_ref().map(|id| id.index);
+    compaction_limit(snapshot, keep_entries, held, last, hold_entries)
+        .filter(|upto| Some(*upto) > purged)
 }
 
 /// Establishes again and again how fresh the local state is: a read index that began at some moment and was applied
@@ -70,14 +79,17 @@ pub(super) async fn track_staleness(inner: Arc<Inner>) {
     let mut applied = inner.progress.applied.subscribe();
     loop {
         tokio::time::sleep(FRESHNESS_INTERVAL).await;
+
         let began = Instant::now();
-        let Some(waiting) = inner.barrier.read().clone() else {
+        let Some(barrier) = inner.barrier.read().clone() else {
+            // The node is stopping.
             return;
         };
-        let Ok(Some(Ok(index))) = tokio::time::timeout(SMALL_TIMEOUT, waiting.index()).await else {
+        let Ok(Some(Ok(index))) = tokio::time::timeout(SMALL_TIMEOUT, barrier.index()).await else {
             continue;
         };
-        drop(waiting);
+        drop(barrier);
+
         let reached =
             tokio::time::timeout(SMALL_TIMEOUT, applied.wait_for(|applied| *applied >= index))
                 .await;
@@ -87,8 +99,8 @@ pub(super) async fn track_staleness(inner: Arc<Inner>) {
     }
 }
 
-/// Puts what was applied on the disk now and then, also where it is too little to be flushed there by itself. A node that comes back
-/// without a majority knows no more than that: only a leader can tell it what of its log is committed.
+/// Flushes the applied state now and then, even if there is too little to trigger a flush. A node that restarts without a majority
+/// knows only its flushed state, because only a leader can tell it how much of its log is committed.
 pub(super) async fn flush_periodically(inner: Arc<Inner>) {
     loop {
         tokio::time::sleep(PERSIST_INTERVAL).await;
@@ -99,7 +111,7 @@ pub(super) async fn flush_periodically(inner: Arc<Inner>) {
     }
 }
 
-/// Asks the other members again and again how they are, and sooner where the health monitor needs to know.
+/// Polls the other members for their status at intervals, and sooner when the health monitor asks for it.
 pub(super) async fn poll_status(inner: Arc<Inner>) {
     loop {
         inner.ask_members().await;
@@ -131,6 +143,7 @@ pub(super) async fn keep_pipelines_open(inner: Arc<Inner>) {
     }
 }
 
+/// Looks for other clusters at this one's addresses, round after round.
 pub(super) async fn watch_addresses(inner: Arc<Inner>) {
     loop {
         tokio::time::sleep(ROUND_INTERVAL).await;
@@ -154,6 +167,7 @@ pub(super) async fn log_leader_changes(inner: Arc<Inner>) {
             }
             before = leader;
         }
+
         if metrics.changed().await.is_err() {
             return;
         }

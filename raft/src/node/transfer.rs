@@ -23,9 +23,10 @@ impl Inner {
             Some(to) => self.check_successor(to).await?,
             None => self.choose_successor().await?,
         };
+
         let mut metrics = self.raft.server_metrics();
-        let begun = self.raft.trigger().transfer_leader(target).await;
-        begun.map_err(|error| broken(&error))?;
+        self.raft.trigger().transfer_leader(target).await.map_err(|error| broken(&error))?;
+
         let handed = async {
             loop {
                 let leader = metrics.borrow_and_update().current_leader;
@@ -34,6 +35,7 @@ impl Inner {
                 }
             }
         };
+
         match tokio::time::timeout(HANDOVER_TIMEOUT, handed).await {
             Ok(Some(leader)) if to.is_some_and(|to| to != leader) => Err(ControlError::Refused(
                 format!("node {target} did not take over in time; node {leader} leads"),
@@ -43,11 +45,13 @@ impl Inner {
         }
     }
 
+    /// Checks that the node which the operator has named can lead, and returns its id.
     async fn check_successor(&self, id: NodeId) -> Result<NodeId, ControlError> {
         let refuse = |why: &str| Err(ControlError::Refused(format!("node {id} {why}")));
         let is_voter = self.membership().voter_ids().any(|voter| voter == id);
-        let Some(member) = self.member(id).filter(|_| is_voter) else {
-            return refuse("is not a voter");
+        let member = match self.member(id) {
+            Some(member) if is_voter => member,
+            _ => return refuse("is not a voter"),
         };
 
         // The probes take a moment to find that a voter is back.
@@ -69,10 +73,12 @@ impl Inner {
         if let Some(id) = self.furthest_fit_voter() {
             return Ok(id);
         }
+
         // One may have come back since the members were last asked.
         self.ask_members().await;
-        let none = || ControlError::Refused("no other voter is up to take leadership".to_owned());
-        self.furthest_fit_voter().ok_or_else(none)
+        self.furthest_fit_voter().ok_or_else(|| {
+            ControlError::Refused("no other voter is up to take leadership".to_owned())
+        })
     }
 
     /// Why a member that answers cannot lead.
@@ -85,20 +91,25 @@ impl Inner {
                 "a majority has trouble with it, which `mesto doctor` explains".to_owned(),
             );
         }
-        let cannot_vote = || "it has stopped, or its state differs from the leader's".to_owned();
-        (!self.acknowledges(id, seen)).then(cannot_vote)
+        if !self.acknowledges(id, seen) {
+            return Some("it has stopped, or its state differs from the leader's".to_owned());
+        }
+        None
     }
 
+    /// Of the other voters that can lead, the one with the longest log.
     fn furthest_fit_voter(&self) -> Option<NodeId> {
         let is_fit = |id: &NodeId| {
             *id != self.id()
-                && self.seen(*id).is_some_and(|seen| self.obstacle(*id, &seen).is_none())
+                && self.observed_status(*id).is_some_and(|seen| self.obstacle(*id, &seen).is_none())
         };
         let voters: Vec<NodeId> = self.membership().voter_ids().filter(is_fit).collect();
+
         let metrics = self.raft.metrics();
         let metrics = metrics.borrow_watched();
         let replication = metrics.replication.as_ref()?;
         let heard = |id: &NodeId| *metrics.heartbeat.as_ref()?.get(id)?;
+
         // Of two equally advanced voters, the one heard from last is more likely to be up.
         voters.into_iter().max_by_key(|id| {
             let matched = replication.get(id).copied().flatten();

@@ -36,12 +36,12 @@ pub struct Tuning {
     pub keep_log_entries: u64,
     /// How many entries stay at the most for a member that is catching up by a snapshot, or for continuous backup.
     pub hold_log_entries: u64,
-    /// How long one sync of the log may take. After that the disk is taken to have stopped answering, and the node ends: as a
-    /// leader it would lead on until its memory is full, and then hold up everybody.
+    /// How long one sync of the log may take. After that the disk counts as hung, and the node ends. As a leader it would otherwise
+    /// lead on until its memory is full, and then hold up everybody.
     pub sync_timeout_ms: u64,
     pub max_waiting_commands: usize,
-    /// With [`Blocking::Inline`](crate::Blocking::Inline), where nothing takes any time of its own: how long a sync of the log
-    /// takes at the most.
+    /// The longest time that a simulated sync of the log takes. It applies with
+    /// [`Blocking::Inline`](crate::Blocking::Inline), where disk work takes no time of its own.
     pub simulated_sync_ms: u64,
     /// Added to each simulated sync. A test raises it to make the disk of a running node slow.
     pub simulated_sync_delay_ms: Arc<AtomicU64>,
@@ -93,6 +93,7 @@ impl Tuning {
         }
     }
 
+    /// Translates the settings into openraft's, and validates them.
     pub(super) fn config(&self) -> Result<Config, StartError> {
         let config = Config {
             cluster_name: self.cluster_name.clone(),
@@ -118,6 +119,7 @@ impl Tuning {
             enable_leader_restore: Some(false),
             ..Config::default()
         };
+
         config.validate().map_err(|error| StartError::Tuning(error.to_string()))
     }
 }

@@ -4,16 +4,18 @@
 //! its entries carry the new format. The first such entry that is applied makes it the state's format. Asking every member
 //! beforehand is for availability only: a node with an older build would be shut out, never misled.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::future::BoxFuture;
 
 use super::errors::broken;
-use super::{Inner, Node};
+use super::{Inner, Node, ObservedStatus};
 use crate::identity::describe_formats;
+use crate::peer::client::CallError;
 use crate::peer::messages::{ControlAnswer, ControlError, ControlRequest};
-use crate::types::Command;
+use crate::types::{Command, NodeId};
 
 /// How often a leader checks whether its state lags behind the format of its disk.
 const CHECK_INTERVAL: Duration = Duration::from_millis(100);
@@ -31,34 +33,33 @@ impl Node {
 }
 
 impl Inner {
+    /// Raises the format to the highest that every member can run, on the leader.
     pub(super) async fn upgrade(&self) -> ControlAnswer {
         let identity = &self.peers.identity;
         let mut members = self.ask_members().await;
-        members.insert(self.id(), Ok(self.own_seen()));
-        let highest = members.values().flatten().map(|seen| *seen.build.formats.end());
-        let common = highest.clone().min();
-        let newest = highest.max();
-        let active = Some(identity.format());
-        let obstacles = members.iter().filter_map(|(id, answer)| match answer {
-            Err(error) if newest > active => Some(format!("node {id} is down ({error})")),
-            Ok(seen) if newest > active && Some(*seen.build.formats.end()) <= active => {
-                let formats = describe_formats(&seen.build.formats);
-                Some(format!("node {id} has mesto {}, which runs {formats}", seen.build.version))
+        members.insert(self.id(), Ok(self.own_observed_status()));
+
+        let highest_formats = members.values().flatten().map(|seen| *seen.build.formats.end());
+        let common = highest_formats.clone().min().unwrap_or_default();
+        let newest = highest_formats.max().unwrap_or_default();
+        let active = identity.format();
+
+        // If no build offers a higher format, nothing is raised, and so no member is in the way.
+        if newest > active {
+            let obstacles = obstacles(&members, active);
+            if !obstacles.is_empty() {
+                return Err(ControlError::Refused(format!(
+                    "the format stays {}: {}. Every member must be up and run the new build",
+                    identity.format(),
+                    obstacles.join("; ")
+                )));
             }
-            _ => None,
-        });
-        let obstacles: Vec<String> = obstacles.collect();
-        if !obstacles.is_empty() {
-            return Err(ControlError::Refused(format!(
-                "the format stays {}: {}. Every member must be up and run the new build",
-                identity.format(),
-                obstacles.join("; ")
-            )));
         }
-        let raised = identity.raise_format(common.unwrap_or_default()).await;
-        raised.map_err(|error| broken(&error))?;
+
+        identity.raise_format(common).await.map_err(|error| broken(&error))?;
         self.commit_format().await?;
-        // So that every disk has the format when the operator hears of it.
+
+        // A poll takes the format to each member, so that every disk has it when the operator hears of it.
         self.ask_members().await;
         Ok(())
     }
@@ -67,11 +68,31 @@ impl Inner {
     async fn commit_format(&self) -> ControlAnswer {
         let format = self.peers.identity.format();
         if self.progress.record.lock().format() < format {
-            let written = self.raft.client_write(Command::raise(format)).await;
-            written.map_err(|_| ControlError::Unknown)?;
+            self.raft
+                .client_write(Command::raise(format))
+                .await
+                .map_err(|_| ControlError::Unknown)?;
         }
         Ok(())
     }
+}
+
+/// Describes each member that is down, or whose build runs no format above `active`.
+fn obstacles(
+    members: &BTreeMap<NodeId, Result<ObservedStatus, CallError>>,
+    active: u32,
+) -> Vec<String> {
+    members
+        .iter()
+        .filter_map(|(id, answer)| match answer {
+            Err(error) => Some(format!("node {id} is down ({error})")),
+            Ok(seen) if *seen.build.formats.end() <= active => {
+                let formats = describe_formats(&seen.build.formats);
+                Some(format!("node {id} has mesto {}, which runs {formats}", seen.build.version))
+            }
+            Ok(_) => None,
+        })
+        .collect()
 }
 
 /// Finishes a raise of the format that a bootstrap or an earlier leader began.

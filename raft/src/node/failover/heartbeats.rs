@@ -16,8 +16,8 @@ pub(super) struct Heartbeats {
     leader: Option<(Vote, Instant)>,
     last_at: Instant,
     window_began_at: Instant,
-    /// The longest gaps of the previous window and of this one.
-    longest: [Duration; 2],
+    longest_in_previous_window: Duration,
+    longest_in_window: Duration,
 }
 
 impl Heartbeats {
@@ -27,18 +27,25 @@ impl Heartbeats {
             leader: None,
             last_at: Instant::now(),
             window_began_at: Instant::now(),
-            longest: [Duration::ZERO; 2],
+            longest_in_previous_window: Duration::ZERO,
+            longest_in_window: Duration::ZERO,
         }
     }
 
+    /// Records a heartbeat of the leader that has this vote.
     pub(super) fn note(&mut self, vote: Vote) {
         let now = Instant::now();
         let gap = now - std::mem::replace(&mut self.last_at, now);
+
         if now - self.window_began_at >= WINDOW {
-            (self.window_began_at, self.longest) = (now, [self.longest[1], Duration::ZERO]);
+            self.window_began_at = now;
+            self.longest_in_previous_window = self.longest_in_window;
+            self.longest_in_window = Duration::ZERO;
         }
+
+        // A gap across an outage or a change of leader says nothing about this leader's rhythm.
         if gap < self.outage && self.leader.is_some_and(|(known, _)| known == vote) {
-            self.longest[1] = self.longest[1].max(gap);
+            self.longest_in_window = self.longest_in_window.max(gap);
         } else {
             self.leader = Some((vote, now));
         }
@@ -48,9 +55,11 @@ impl Heartbeats {
         self.last_at
     }
 
-    /// `None` until the leader has been heard for as long as an outage takes.
+    /// The longest recent gap between two heartbeats. `None` until the leader has been heard for as
+    /// long as an outage takes.
     pub(super) fn longest_gap(&self) -> Option<Duration> {
         let (_, since) = self.leader?;
-        (self.last_at - since >= self.outage).then(|| self.longest[0].max(self.longest[1]))
+        (self.last_at - since >= self.outage)
+            .then(|| self.longest_in_previous_window.max(self.longest_in_window))
     }
 }

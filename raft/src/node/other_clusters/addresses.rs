@@ -25,6 +25,7 @@ pub(super) struct AddressToAsk {
     pub(super) peer: String,
     pub(super) http: String,
     pub(super) claim: Claim,
+    /// Whether a member of the ancestor had this address.
     pub(super) is_ancestors: bool,
     /// The disk of this cluster's member at the address.
     pub(super) member_disk: Option<StorageId>,
@@ -38,36 +39,22 @@ pub(super) struct Addresses {
 }
 
 impl Addresses {
+    /// Whether `members` have more than half of the contested addresses.
     pub(super) fn are_most(&self, members: &[&Member]) -> bool {
-        let held = members.iter().filter(|it| self.contested.contains(&it.peer));
+        let held = members.iter().filter(|member| self.contested.contains(&member.peer));
         held.count() * 2 > self.contested.len()
     }
 }
 
 impl Inner {
+    /// Returns the addresses to ask in a round, and those that are contested.
     pub(super) fn addresses(&self) -> Addresses {
-        let configured = self.monitor.configured.iter().map(|(id, address)| {
-            let member = Member {
-                peer: address.peer.clone(),
-                http: address.http.clone(),
-                ..Member::default()
-            };
-            (*id, member)
-        });
-        let configured: BTreeMap<NodeId, Member> = configured.collect();
+        let configured = self.configured_members();
         let members = self.members();
         let is_empty = self.peers.identity.cluster().is_none();
-        let (predecessors, has_ancestor): (Vec<Predecessor>, _) = {
-            let others = self.others.lock();
-            if is_empty {
-                let remembered = others.remembered.clone().into_iter();
-                (remembered.flat_map(MemberList::into_clusters).collect(), false)
-            } else {
-                let history = &others.history;
-                (history.predecessors.clone(), history.ancestor.is_some())
-            }
-        };
+        let (predecessors, has_ancestor) = self.known_predecessors(is_empty);
 
+        // An address may be known for several reasons. Its strongest claim counts.
         let mut targets = BTreeMap::<String, AddressToAsk>::new();
         let mut add = |node: NodeId, at: &Member, claim, is_ancestors, member_disk| {
             let target = targets.entry(at.peer.clone()).or_insert_with(|| AddressToAsk {
@@ -81,20 +68,20 @@ impl Inner {
             target.claim = target.claim.max(claim);
             target.is_ancestors |= is_ancestors;
         };
+
         for (id, member) in &members {
             add(*id, member, Claim::Own, false, Some(member.storage));
         }
         for (id, member) in &configured {
             add(*id, member, Claim::Own, false, None);
         }
+
         let mut contested = BTreeSet::new();
         for (position, predecessor) in predecessors.iter().enumerate() {
-            let claim = match is_empty {
-                true if predecessor.overlaps(&configured) => Claim::Own,
-                true => Claim::None,
-                false if !predecessor.overlaps(&members) => Claim::None,
-                false if members.len() < predecessor.members.len() => Claim::Reserved,
-                false => Claim::Inherited,
+            let claim = if is_empty {
+                if predecessor.overlaps(&configured) { Claim::Own } else { Claim::None }
+            } else {
+                inherited_claim(predecessor, &members)
             };
             let is_ancestors = has_ancestor && position == 0;
             for (id, member) in &predecessor.members {
@@ -106,6 +93,8 @@ impl Inner {
                 }
             }
         }
+
+        // A cluster that has taken no predecessor's place counts its own members' addresses.
         if contested.is_empty() {
             contested.extend(members.values().map(|member| member.peer.clone()));
         }
@@ -113,11 +102,49 @@ impl Inner {
             contested.extend(configured.values().map(|member| member.peer.clone()));
         }
 
+        // No other cluster can be where this node is, or where a member answers.
         let answering =
             members.iter().filter(|(id, _)| **id == self.id() || self.answers_now(**id));
         for (_, member) in answering.chain(configured.get_key_value(&self.id())) {
             targets.remove(&member.peer);
         }
         Addresses { unanswered: targets.into_values().collect(), contested }
+    }
+
+    /// The nodes of the configuration, as members without a known disk.
+    fn configured_members(&self) -> BTreeMap<NodeId, Member> {
+        let members = self.monitor.configured.iter().map(|(id, address)| {
+            let member = Member {
+                peer: address.peer.clone(),
+                http: address.http.clone(),
+                ..Member::default()
+            };
+            (*id, member)
+        });
+        members.collect()
+    }
+
+    /// Returns the clusters that came before this one, and whether the first is its ancestor. An
+    /// empty node has no history, and uses the list that its machine has kept.
+    fn known_predecessors(&self, is_empty: bool) -> (Vec<Predecessor>, bool) {
+        let others = self.others.lock();
+        if is_empty {
+            let remembered = others.remembered.clone().into_iter();
+            (remembered.flat_map(MemberList::into_clusters).collect(), false)
+        } else {
+            let history = &others.history;
+            (history.predecessors.clone(), history.ancestor.is_some())
+        }
+    }
+}
+
+/// The claim that a cluster of `members` has on the addresses of a predecessor.
+fn inherited_claim(predecessor: &Predecessor, members: &BTreeMap<NodeId, Member>) -> Claim {
+    if !predecessor.overlaps(members) {
+        Claim::None
+    } else if members.len() < predecessor.members.len() {
+        Claim::Reserved
+    } else {
+        Claim::Inherited
     }
 }

@@ -21,6 +21,7 @@ const UNKNOWN_CLUSTER: ClusterId = ClusterId(0);
 const ADDRESS_TIMEOUT: Duration = Duration::from_millis(1_500);
 const _: () = assert!(2 * ADDRESS_TIMEOUT.as_millis() < super::PAUSE_TIME.as_millis());
 
+/// The result of asking one address.
 pub(super) enum Heard {
     Cluster {
         theirs: Announcement,
@@ -28,6 +29,7 @@ pub(super) enum Heard {
     },
     /// No node runs there, or one without a cluster.
     Nothing,
+    /// No answer came in time. A node may run there, paused or cut off.
     Silence,
 }
 
@@ -51,7 +53,13 @@ pub(super) fn without_claim(cluster: ClusterId) -> Announcement {
 }
 
 impl Inner {
-    pub(super) async fn ask(&self, target: &AddressToAsk, own: Option<&Announcement>) -> Heard {
+    /// Asks which cluster runs at an address. If this cluster has a claim on the address, the question
+    /// carries its announcement, `own`.
+    pub(super) async fn ask_address(
+        &self,
+        target: &AddressToAsk,
+        own: Option<&Announcement>,
+    ) -> Heard {
         let deadline = Instant::now() + ADDRESS_TIMEOUT;
         let caller = match own {
             Some(own) if target.claim != Claim::None => Some(AskingNode {
@@ -69,12 +77,14 @@ impl Inner {
             Some(caller) if !dns::is_stale(&target.peer) => caller.seal(&self.peers.keys.own()),
             _ => Bytes::new(),
         };
-        let heard = timeout_at(deadline, self.hear(target, question)).await;
-        let heard = heard.unwrap_or(Heard::Silence);
+        let heard = timeout_at(deadline, self.send_question(target, question))
+            .await
+            .unwrap_or(Heard::Silence);
         let Heard::Cluster { theirs, .. } = &heard else {
             return heard;
         };
 
+        // A relative may have another secret, so it is also called with the keys that it may share.
         if let Some(caller) = caller
             && caller.announcement.cluster != theirs.cluster
             && caller.announcement.is_related_to(theirs)
@@ -82,6 +92,7 @@ impl Inner {
             let _ = timeout_at(deadline, self.call_relative(caller, theirs)).await;
         }
 
+        // A stale address may be another machine's, so a cluster there counts only if it also calls.
         let callers = &self.others.lock().callers;
         let is_calling = callers.keys().any(|(cluster, ..)| *cluster == theirs.cluster);
         if dns::is_stale(&target.peer) && !is_calling {
@@ -90,7 +101,7 @@ impl Inner {
         heard
     }
 
-    async fn hear(&self, target: &AddressToAsk, question: Bytes) -> Heard {
+    async fn send_question(&self, target: &AddressToAsk, question: Bytes) -> Heard {
         let heard = match self.peers.transport.ask(&target.peer, question).await {
             Ok(answer) => announcement::decode(&answer)
                 .map(|theirs| Heard::Cluster { theirs, is_proven: false }),
@@ -109,10 +120,10 @@ impl Inner {
         join_all(keys.iter().map(call)).await;
     }
 
-    /// Versions 0.1 and 0.2 tell their cluster to a node with their secret, and tell anybody whether they are ready.
+    /// Asks a node of version 0.1 or 0.2, which makes no announcement. It tells its cluster to a node with its secret, and tells
+    /// anybody whether it is ready.
     async fn ask_older_build(&self, target: &AddressToAsk) -> Option<Heard> {
-        let identified = self.peers.identify(target.node, &target.peer, SMALL_TIMEOUT);
-        let cluster = match identified.await {
+        let cluster = match self.peers.identify(target.node, &target.peer, SMALL_TIMEOUT).await {
             Ok((introduction, _)) => Some(introduction.cluster?),
             Err(_) => None,
         };
@@ -130,6 +141,12 @@ impl Inner {
         // A restore moves the index far ahead, so the index tells a relative from a member with a wrong secret.
         let distance = index.abs_diff(*self.progress.applied.borrow());
         let is_other = ours.is_none() || distance > INDEX_LEAP / 2;
+        let cluster = match cluster {
+            Some(cluster) => cluster,
+            None if is_other => UNKNOWN_CLUSTER,
+            None => return None,
+        };
+
         let theirs = Announcement {
             // It does not tell its descent, so it counts as a relative of any restored cluster, and as nobody's successor.
             predecessors: self.others.lock().history.descent(),
@@ -139,7 +156,7 @@ impl Inner {
             // Such a build may never look at this node.
             insists: true,
             has_data: true,
-            ..without_claim(cluster.or(is_other.then_some(UNKNOWN_CLUSTER))?)
+            ..without_claim(cluster)
         };
         Some(Heard::Cluster { theirs, is_proven })
     }

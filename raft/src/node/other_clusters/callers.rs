@@ -25,12 +25,9 @@ impl Inner {
     /// Returns the keys that can prove a call between the two clusters: the ids of the disks that both may know, and the secret.
     pub(super) fn keys_shared_with(&self, theirs: &Announcement) -> Vec<ClusterKey> {
         let mut clusters = self.others.lock().history.predecessors.clone();
-        clusters.extend(
-            self.peers
-                .identity
-                .cluster()
-                .map(|cluster| Predecessor { cluster, members: self.members() }),
-        );
+        if let Some(cluster) = self.peers.identity.cluster() {
+            clusters.push(Predecessor { cluster, members: self.members() });
+        }
         clusters.retain(|known| theirs.is_or_follows(known.cluster));
 
         let members = clusters.iter().flat_map(|common| common.members.values());
@@ -50,6 +47,8 @@ impl Inner {
         let Some(caller) = AskingNode::read(question) else {
             return;
         };
+
+        // This node's own cluster is no rival, nor is one that has this disk as a member.
         let us = &self.peers.identity;
         let cluster = caller.announcement.cluster;
         let is_its_member = [us.storage, fingerprint(us.storage)]

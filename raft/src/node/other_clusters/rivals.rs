@@ -47,6 +47,7 @@ impl Rival {
         self.announcement.replaces(own) && self.announcement.standing != Standing::Yielded
     }
 
+    /// Whether it comes before `own`, by the rules at the top of this file.
     pub(super) fn outranks(&self, own: &Announcement) -> bool {
         let theirs = &self.announcement;
         if own.has_data && !own.competes_with(theirs) {

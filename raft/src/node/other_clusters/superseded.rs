@@ -18,11 +18,14 @@ pub(in crate::node) fn load_superseded(log: &Log) -> Result<Option<Superseded>, 
     get_meta(log, SUPERSEDED_META)
 }
 
-/// The record for a rival that fences this node, if that is the successor of `own`, or has writes that `own` lacks and has kept this
-/// node fenced for some time. The record also stops the members that do not see the rival.
+/// Returns the record to store if `winner`, a rival that fences this node, supersedes its cluster.
+///
+/// That is so if the rival is the successor of `own`. It is also so if the rival has writes that
+/// `own` lacks, and has kept this node fenced for some time. The record also stops the members that
+/// do not see the rival.
 pub(super) fn superseding(
     own: &Announcement,
-    turn: ServingState,
+    serving_state: ServingState,
     winner: &Rival,
 ) -> Option<Superseded> {
     let theirs = &winner.announcement;
@@ -33,7 +36,7 @@ pub(super) fn superseding(
 
     // A restored cluster of version 0.4 tells only the time of its last write.
     let has_writes = theirs.has_writes_to_lose() || theirs.written_at_ms > own.used_at_ms;
-    let has_outlasted = turn.has_yielded() && theirs.serves_data() && has_writes;
+    let has_outlasted = serving_state.has_yielded() && theirs.serves_data() && has_writes;
     (winner.succeeds(own) || has_outlasted).then(|| Superseded {
         by: theirs.cluster,
         written_at_ms: theirs.precedence_over(own).max(SUCCESSOR_PRECEDENCE),
@@ -41,6 +44,7 @@ pub(super) fn superseding(
 }
 
 impl OtherClusters {
+    /// Returns the stored record, if it holds for a cluster that was last used at `used_at_ms`.
     pub(super) fn superseded_after(&self, used_at_ms: u64) -> Option<Superseded> {
         self.superseded.filter(|record| self.holds(*record, used_at_ms))
     }
@@ -70,8 +74,8 @@ impl Inner {
     pub(in crate::node) fn is_fenced(&self) -> bool {
         let is_superseded = self.superseded().is_some();
         let others = self.others.lock();
-        let awaits_turn = others.listening_since.is_some() && !others.turn.is_taken();
-        is_superseded || others.turn.gives_way() || (awaits_turn && others.rival.is_some())
+        let awaits_turn = others.listening_since.is_some() && !others.serving_state.is_taken();
+        is_superseded || others.serving_state.gives_way() || (awaits_turn && others.rival.is_some())
     }
 
     /// Stores a record, unless this node has one that holds.

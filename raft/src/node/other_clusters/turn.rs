@@ -23,16 +23,11 @@ pub(super) const GIVE_WAY_TIMEOUT: Duration = Duration::from_secs(3);
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum ServingState {
     /// It wants to serve, and has announced so since then.
-    Asking {
-        since: Instant,
-    },
-    GivingWay {
-        rounds: u32,
-    },
-    /// It serves whenever it has a majority. `rounds_left` runs down while it has none.
-    Taken {
-        rounds_left: u32,
-    },
+    Asking { since: Instant },
+    /// It does not serve, and has given way for so many rounds.
+    GivingWay { rounds: u32 },
+    /// It has taken its turn, and serves whenever it has a majority. `rounds_left` runs down while it has none.
+    Taken { rounds_left: u32 },
 }
 
 impl ServingState {
@@ -58,7 +53,7 @@ impl ServingState {
         }
     }
 
-    /// The turn after a round in which this node must not serve.
+    /// The state after a round in which this node must not serve.
     pub(super) fn stopped(self) -> Self {
         let rounds = match self {
             Self::GivingWay { rounds } => rounds.saturating_add(1),
@@ -67,7 +62,7 @@ impl ServingState {
         Self::GivingWay { rounds }
     }
 
-    /// The turn after a round that began at `began`, and in which no rival has fenced this node.
+    /// The state after a round that began at `began`, and in which no rival has fenced this node.
     pub(super) fn next(
         self,
         own: &Announcement,

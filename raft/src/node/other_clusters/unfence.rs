@@ -61,23 +61,25 @@ impl Node {
             let inner = &self.inner;
             let ours = inner.peers.identity.cluster().ok_or(ControlError::NotInitialized)?;
             let refuse = |why: String| Err(ControlError::Refused(why));
+
+            // The rival is one that this node sees, or the absent one that has superseded it.
             let superseded = inner.superseded();
-            let rivals = inner.others.lock().rivals().into_iter();
-            let absent = superseded.map(|it| without_claim(it.by));
-            let mut rivals = rivals.map(|it| it.announcement).chain(absent);
-            let Some(theirs) = rivals.find(|it| it.cluster.to_string() == rival) else {
+            let seen = inner.others.lock().rivals();
+            let absent = superseded.map(|record| without_claim(record.by));
+            let mut known = seen.into_iter().map(|seen| seen.announcement).chain(absent);
+            let Some(theirs) = known.find(|theirs| theirs.cluster.to_string() == rival) else {
                 return refuse(
                     "no cluster with that id is at this one's addresses; `mesto doctor` names the rival, if there is one".to_owned(),
                 );
             };
             if theirs.serves_data() && !accepts_double_bookings {
                 return refuse(format!(
-                    "the cluster {rival} serves and has accounts, or did when it last answered, so both could book the same desks. \
-                     Stop it, or give --accept-double-bookings"
+                    "the cluster {rival} serves and has accounts, or did when it last answered, so \
+                     both could book the same desks. Stop it, or give --accept-double-bookings"
                 ));
             }
 
-            // The clock of the rival's own decision may have been ahead.
+            // This decision must come after the rival's own, whose clock may have been ahead.
             let recorded = superseded.map_or(0, |record| record.written_at_ms);
             let opposed = recorded.max(theirs.precedence_over(&without_claim(ours)));
             let precedence = SUCCESSOR_PRECEDENCE + inner.monitor.now_ms();
@@ -86,8 +88,8 @@ impl Node {
                 accepts_double_bookings,
                 at_ms: precedence.max(opposed.saturating_add(1)),
             };
-            let stored = inner.learn_overruled(&[decision]).await;
-            stored.map_err(|error| broken(&error))?;
+
+            inner.learn_overruled(&[decision]).await.map_err(|error| broken(&error))?;
             if !inner.overruled().contains(&decision) {
                 return refuse(format!(
                     "{MAX_OVERRULED} clusters are overruled already: stop the rival instead"
@@ -115,7 +117,11 @@ impl Inner {
                 if !known.contains(decision) && known.len() < MAX_OVERRULED {
                     let cluster = decision.cluster;
                     let accepts_double_bookings = decision.accepts_double_bookings;
-                    tracing::warn!(%cluster, accepts_double_bookings, "the operator has overruled another cluster");
+                    tracing::warn!(
+                        %cluster,
+                        accepts_double_bookings,
+                        "the operator has overruled another cluster"
+                    );
                     known.push(*decision);
                 }
             }
@@ -124,6 +130,7 @@ impl Inner {
             }
             known.clone()
         };
+
         put_meta(&self.log, OVERRULED_META, &all).await
     }
 }

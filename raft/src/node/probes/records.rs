@@ -84,6 +84,7 @@ impl Voter {
         }
     }
 
+    /// How the voter's process has ended, if its last probe said so.
     fn exit(&self) -> Option<&Exit> {
         let (probe, at) = self.newest.as_ref()?;
 
@@ -96,6 +97,7 @@ impl Voter {
 }
 
 impl LargeProbes {
+    /// Asks for a probe of at least `bytes`, as soon as possible.
     fn want(&mut self, bytes: Option<usize>) {
         self.wanted_bytes = self.wanted_bytes.max(bytes);
     }
@@ -136,6 +138,7 @@ impl Records {
         }
     }
 
+    /// Brings the set of probed voters up to date, and advances their links by `time`.
     pub(super) fn pass_time(&mut self, voters: &[NodeId], time: Duration) {
         self.voters.retain(|id, _| voters.contains(id));
         for id in voters {
@@ -144,7 +147,8 @@ impl Records {
         }
     }
 
-    /// Returns whether a link has failed or recovered, or a call is newly delayed. The others are told that at once.
+    /// Updates what this node reports about itself. Returns whether a link has failed or recovered, or a call is newly delayed. The
+    /// others are told that at once.
     pub(super) fn update_own_condition(&mut self) -> bool {
         let old_links = std::mem::take(&mut self.own.links);
         let old_delays = std::mem::take(&mut self.own.delayed_calls);
@@ -190,6 +194,8 @@ impl Records {
     /// Records a voter's probe or answer.
     pub(super) fn note_probe(&mut self, from: NodeId, probe: Probe) {
         self.note_call(from);
+
+        // This node also tests the voters to which the sender's calls are delayed.
         for (id, voter) in &mut self.voters {
             voter.large.want(probe.condition.delayed_calls.get(id).copied());
         }
@@ -198,6 +204,7 @@ impl Records {
             return;
         };
         match &voter.newest {
+            // The voter has restarted.
             Some((known, _)) if known.incarnation != probe.incarnation => {
                 voter.previous_exit = known.condition.exit.clone();
                 if voter.previous_exit.as_ref().is_none_or(|exit| exit.is_failure) {
@@ -205,6 +212,7 @@ impl Records {
                 }
                 voter.link = Link::new(self.timing);
             }
+            // This probe was overtaken by a later one.
             Some((known, _)) if known.sequence > probe.sequence => return,
             _ => {}
         }
@@ -255,7 +263,7 @@ impl Records {
         due
     }
 
-    /// The handshakes and TCP's slow start take up to ten round trips.
+    /// The time limit of a large probe. The handshakes and TCP's slow start take up to ten round trips.
     pub(super) fn large_timeout(&self, id: NodeId) -> Duration {
         let round_trip = self.voters.get(&id).map(|voter| voter.link.round_trip());
         2 * self.timing.interval + 10 * round_trip.unwrap_or_default()
@@ -291,6 +299,8 @@ impl Records {
             conditions: BTreeMap::from([(self.id, &self.own)]),
             running: BTreeSet::from([self.id]),
         };
+
+        // Only recent reports count, and none from a voter that has announced its exit.
         let is_recent = |at: Instant| at.elapsed() <= self.timing.report_life();
         for (id, voter) in self.voters.iter().filter(|(_, voter)| voter.exit().is_none()) {
             if voter.heard_at.is_some_and(is_recent) {
@@ -356,12 +366,12 @@ impl Records {
             return Some(MemberFault::Problem(problem));
         }
 
-        let last_words = voter.newest.as_ref().map(|(probe, _)| &probe.condition);
+        let last_condition = voter.newest.as_ref().map(|(probe, _)| &probe.condition);
         let cause = match voter.link.state() {
-            _ if last_words.is_some_and(|last| last.lacks_descriptors) => {
+            _ if last_condition.is_some_and(|last| last.lacks_descriptors) => {
                 "it had run out of file descriptors"
             }
-            _ if last_words.is_some_and(|last| last.disk.hangs(self.timing)) => {
+            _ if last_condition.is_some_and(|last| last.disk.hangs(self.timing)) => {
                 "its disk had stopped responding"
             }
             LinkState::Faulty(LinkFault::Silent) => {

@@ -1,0 +1,88 @@
+//! Where this cluster comes from: its ancestor and history, and the list of members that a machine
+//! keeps outside its data directory.
+
+use std::collections::BTreeMap;
+
+use crate::admissions::LearnerRole;
+use crate::history::{Ancestor, History, MemberList};
+use crate::log_store::MetaError;
+use crate::node::{Inner, Node};
+use crate::types::{ClusterId, Member, NodeId};
+
+impl Node {
+    /// The cluster that this one was restored or recovered from. A node that joins later knows it once it has asked a member for
+    /// its status, which is before it can lead.
+    pub fn ancestor(&self) -> Option<Ancestor> {
+        self.inner.others.lock().history.ancestor.clone()
+    }
+
+    /// Whether the ancestor, or another cluster restored from it, has lately served at an address of the ancestor's members. A drill
+    /// does not count. This is known after [`Node::check_health`].
+    pub fn ancestor_serves(&self) -> bool {
+        self.inner.others.lock().serving_ancestor().is_some()
+    }
+
+    /// Whether such a cluster has answered there since this node started, serving or not.
+    pub fn has_heard_ancestor(&self) -> bool {
+        self.inner.others.lock().has_heard_ancestor
+    }
+
+    /// The list to keep outside the data directory; `None` while this node knows no members.
+    pub fn member_list(&self) -> Option<MemberList> {
+        let inner = &self.inner;
+        let members = inner.members();
+        let role = inner.progress.record.lock().admissions.role(inner.id());
+        let cluster = inner.peers.identity.cluster()?;
+
+        // A newcomer passes through earlier memberships while it catches up.
+        if !members.contains_key(&inner.id()) {
+            return None;
+        }
+
+        Some(MemberList {
+            cluster,
+            read_only: role == Some(LearnerRole::ReadOnly),
+            members,
+            predecessors: inner.others.lock().history.predecessors.clone(),
+        })
+    }
+
+    /// The cluster that this machine was a member of, while its node is empty.
+    pub fn former_cluster(&self) -> Option<ClusterId> {
+        let inner = &self.inner;
+        let own = inner.monitor.configured.get(&inner.id())?;
+        let list = inner.others.lock().remembered.clone()?;
+        let was_here = list.members.values().any(|member| member.peer == own.peer);
+        (was_here && inner.peers.identity.cluster().is_none()).then_some(list.cluster)
+    }
+
+    /// Gives the node the list that this machine has kept. With an empty disk, it asks those members before it bootstraps a cluster.
+    pub fn remember(&self, list: MemberList) {
+        self.inner.others.lock().remembered = Some(list);
+    }
+}
+
+impl Inner {
+    /// The cluster's history, unless it is empty.
+    pub(in crate::node) fn history(&self) -> Option<History> {
+        Some(self.others.lock().history.clone()).filter(|history| !history.is_empty())
+    }
+
+    /// Stores the cluster's history, unless this node has it.
+    pub(in crate::node) async fn learn_history(&self, history: &History) -> Result<(), MetaError> {
+        if history.is_empty() || !self.others.lock().history.is_empty() {
+            return Ok(());
+        }
+        self.others.lock().history.clone_from(history);
+        self.snapshots.predecessors.lock().clone_from(&history.predecessors);
+        history.store(&self.log).await
+    }
+
+    /// The history of a cluster of `members` that is bootstrapped on this machine.
+    pub(in crate::node) fn history_for(&self, members: &BTreeMap<NodeId, Member>) -> History {
+        let remembered = self.others.lock().remembered.clone();
+        let mut history = History::default();
+        history.inherit(remembered.into_iter().flat_map(MemberList::into_clusters), members);
+        history
+    }
+}
