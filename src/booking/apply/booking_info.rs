@@ -16,11 +16,14 @@ impl Applier<'_> {
     /// Gives the part of a booking that stays at its old desk the same title and guest.
     pub(super) fn copy_booking_info(&mut self, from: &Booking, to: &Booking) {
         let mut info = keys::booking_info::get(self.store, from);
+
+        // A request's token leads to one booking only.
         info.request_token = Added(None);
         if let Some(guest) = &mut info.guest {
             guest.timer_due = self.now().plus_ms(DAY_MS);
             self.arm(super::guests::erasure_timer(to, guest.timer_due));
         }
+
         if to.info.is_some() {
             keys::booking_info::put(self.store, to, &info);
         }
@@ -29,8 +32,8 @@ impl Applier<'_> {
     /// Whether a booking may get a text: its user's account is not erased, and neither is its guest.
     pub(super) fn keeps_info(&self, booking: &Booking) -> bool {
         let user = keys::USER.get(self.store, booking.user);
-        let has_guest = || keys::booking_info::get(self.store, booking).guest.is_some();
         let has_owner = user.is_some_and(|user| user.email.is_some()) || booking.has_no_host();
+        let has_guest = || keys::booking_info::get(self.store, booking).guest.is_some();
         has_owner && (!booking.is_guest() || has_guest())
     }
 
@@ -45,6 +48,8 @@ impl Applier<'_> {
         ids.len() > MAX_ERASED
     }
 
+    /// Erases a booking's texts and its guest, with the timer and the token that lead to them.
+    ///
     /// Attendees stay until their own timer, so that those of an erased organiser are still told of the cancellation.
     pub(super) fn erase_booking_info(&mut self, booking: &Booking) {
         let info = keys::booking_info::get(self.store, booking);
@@ -54,11 +59,12 @@ impl Applier<'_> {
         if let Some(token) = info.request_token.get() {
             keys::BOOKING_BY_REQUEST.delete(self.store, token);
         }
+
         keys::booking_info::put(self.store, booking, &BookingInfo::default());
         self.forget_customer_of(booking);
     }
 
-    /// A booking that a key or a timer names.
+    /// Reads a booking that an index or a timer names, and that therefore exists.
     pub(super) fn stored_booking(&self, id: BookingId) -> Booking {
         keys::BOOKING.get(self.store, id).expect("keys and timers name bookings that exist")
     }

@@ -19,8 +19,8 @@ use crate::{
     },
     command::{Actor, Placement},
     gate,
-    ids::{BookingId, DeskId},
-    instant::{DAY_MS, Interval},
+    ids::{BookingId, DeskId, UserId},
+    instant::{DAY_MS, Instant, Interval},
     keys::{
         self,
         timer::{Timer, TimerKind},
@@ -32,16 +32,18 @@ use crate::{
     },
     query,
     reply::{Outcome, RecordKind, Refusal},
-    spaces::layout::{DeskKind, Rules},
+    spaces::layout::{Desk, DeskKind, Rules},
 };
 
-/// On how many UTC days, from today on, a booking can begin into which one can check in now.
+/// How many UTC days, from today on, are searched for a booking that can be checked in to now.
 const DAYS_TO_CHECK_IN: usize = 2;
 
 impl Applier<'_> {
+    /// Checks in to a booking that the caller may act on, or is invited to.
     pub(super) fn check_in(&mut self, id: BookingId) -> Result<Outcome, Refusal> {
-        let attended =
-            || keys::BOOKING.get(self.store, id).filter(|it| self.as_attendee(it).is_some());
+        let attended = || {
+            keys::BOOKING.get(self.store, id).filter(|booking| self.as_attendee(booking).is_some())
+        };
         let booking =
             own_booking(self.store, self.actor, id).or_else(|refusal| attended().ok_or(refusal))?;
         self.check_in_to(booking)
@@ -55,21 +57,26 @@ impl Applier<'_> {
         if user == booking.user || !self.is_enabled(gate::HAS_ATTENDEE_REPLIES) {
             return None;
         }
-        let attendee =
-            query::invited(self.store, booking).into_iter().find(|it| it.user == Some(user))?;
+
+        let attendee = query::invited(self.store, booking)
+            .into_iter()
+            .find(|attendee| attendee.user == Some(user))?;
         let account = keys::USER.get(self.store, user)?;
         (account.is_active() && !is_stranger(self.store, &account)).then_some(attendee)
     }
 
+    /// Checks in to a booking that the caller has the right to. An attendee is also marked as
+    /// arrived.
     pub(super) fn check_in_to(&mut self, booking: Booking) -> Result<Outcome, Refusal> {
-        let booking = self.checked_in(booking)?;
+        let booking = self.check_in_within_window(booking)?;
         if let Some(attendee) = self.as_attendee(&booking) {
             self.mark_arrived(&booking, attendee);
         }
         Ok(Outcome::Booking(booking))
     }
 
-    fn checked_in(&mut self, booking: Booking) -> Result<Booking, Refusal> {
+    /// Checks in if the window is open. Doing it again changes nothing.
+    fn check_in_within_window(&mut self, booking: Booking) -> Result<Booking, Refusal> {
         if booking.cancelled_at.is_some() {
             return Err(Refusal::BookingCancelled);
         }
@@ -79,6 +86,7 @@ impl Applier<'_> {
         if booking.checked_in_at.is_some() {
             return Ok(booking);
         }
+
         let window = booking.check_in.ok_or(Refusal::CheckInOff)?;
         if self.now() < window.starts() {
             let opens_at = window.starts();
@@ -88,6 +96,7 @@ impl Applier<'_> {
             let closed_at = window.ends();
             return Err(Refusal::CheckInTooLate { closed_at });
         }
+
         Ok(self.mark_checked_in(booking))
     }
 
@@ -95,10 +104,13 @@ impl Applier<'_> {
     pub(super) fn record_arrival(&mut self, id: BookingId) -> Result<Outcome, Refusal> {
         let booking = own_booking(self.store, self.actor, id)?;
         self.require_staff_of(booking.space)?;
+
+        // These get the reply of an ordinary check-in.
         if booking.cancelled_at.is_some() || booking.checked_in_at.is_some() || booking.is_pending()
         {
             return self.check_in_to(booking);
         }
+
         let opens_at = booking.interval.starts().minus_ms(DAY_MS);
         if self.now() < opens_at {
             return Err(Refusal::CheckInTooEarly { opens_at });
@@ -107,18 +119,19 @@ impl Applier<'_> {
         if self.now() >= closed_at {
             return Err(Refusal::CheckInTooLate { closed_at });
         }
+
         Ok(Outcome::Booking(self.mark_checked_in(booking)))
     }
 
+    /// Stores a check-in, without any checks. That confirms a held booking.
     pub(in crate::apply) fn mark_checked_in(&mut self, mut booking: Booking) -> Booking {
         if let Some(hold) = booking.hold.take() {
             self.confirm_hold_implicitly(hold, booking.id);
         }
         booking.checked_in_at = Some(self.now());
         self.commit(&mut booking);
-        let id = booking.id;
-        let desk = booking.desk;
-        let interval = booking.interval;
+
+        let Booking { id, desk, interval, .. } = booking;
         self.record(booking.space, EventKind::CheckedIn { booking: id, desk, interval });
         booking
     }
@@ -133,25 +146,30 @@ impl Applier<'_> {
     ) -> Result<Outcome, Refusal> {
         check_coherent(placement)?;
         check_answers(answers.as_deref())?;
+
+        // It is only a check-in if a booking of theirs is due, or if no slot is running.
         let now = self.now();
         let own = self.own_booking_at(desk, code)?;
-        let is_due = |it: &Booking| {
-            it.is_running(now) || it.check_in.is_some_and(|window| window.contains(now))
+        let is_due = |booking: &Booking| {
+            booking.is_running(now) || booking.check_in.is_some_and(|window| window.contains(now))
         };
         if own.as_ref().is_some_and(is_due) || placement.interval.starts() > now {
             return self.check_in_to(own.ok_or(Refusal::NoBookingHere)?);
         }
+
+        // Likewise if the rules do not let them book the running slot.
         let admission = Admission::of_new(self.view(), self.actor, Seated::User(None), desk)?;
         let case = admission.case(desk, placement)?;
         if !case.may_book_running_slot() {
             return self.check_in_to(own.ok_or(Refusal::NoBookingHere)?);
         }
+
         let admitted = match (case.admit(), own) {
             // A user who is early for a desk that is still taken learns when to check in.
             (Err(_), Some(later)) => return self.check_in_to(later),
             (admitted, _) => admitted?,
         };
-        let booking = self.create(&admitted, Draft::answering(answers));
+        let booking = self.create(&admitted, Draft::with_shared_answers(answers));
         Ok(Outcome::Booking(self.mark_checked_in(booking)))
     }
 
@@ -165,52 +183,59 @@ impl Applier<'_> {
         self.check_in_to(own.ok_or(Refusal::NoBookingHere)?)
     }
 
-    /// The booking, their own, their guest's or one that they are invited to, that a caller means who scans the code of a desk.
+    /// Checks a desk's code, and finds the booking that the caller means by scanning it.
     fn own_booking_at(&self, desk: DeskId, code: DeskCode) -> Result<Option<Booking>, Refusal> {
         authority(self.store, self.actor)?;
         let Actor::Member(user) = self.actor else {
             return Err(Refusal::BadCommand);
         };
+
         let desk = keys::DESK.get(self.store, desk).ok_or(Refusal::NotFound(RecordKind::Desk))?;
         let secret = keys::CHECK_IN_SECRET.get(self.store);
         if secret.map(|secret| DeskCode::of(&secret, desk.id)) != Some(code) {
             return Err(Refusal::WrongDeskCode);
         }
-        let today = self.now().day();
-        let stays = keys::user_timetable::from_day(self.store, user, today, DAYS_TO_CHECK_IN);
-        let here = stays
-            .iter()
-            .filter(|stay| stay.space == desk.space && stay.interval.ends() > self.now());
+
+        Ok(pick_for_check_in(self.next_bookings_at(user, &desk), self.now()))
+    }
+
+    /// The caller's next bookings of a desk: their own, their guests', and those that they are
+    /// invited to.
+    fn next_bookings_at(&self, user: UserId, desk: &Desk) -> Vec<Booking> {
         let now = self.now();
-        let mut ids: Vec<BookingId> = here.map(|stay| stay.booking).collect();
+        let today = now.day();
+
+        // These lists name a booking's space but not its desk.
+        let stays = keys::user_timetable::from_day(self.store, user, today, DAYS_TO_CHECK_IN);
+        let own =
+            stays.iter().filter(|stay| stay.space == desk.space && stay.interval.ends() > now);
+        let mut ids: Vec<BookingId> = own.map(|stay| stay.booking).collect();
         if self.is_enabled(gate::TREATS_GUESTS_AS_THEIR_HOSTS) {
             let guests =
                 keys::guest_of_host::ending_after(self.store, user, now, MAX_OPEN_GUESTS.into());
-            let soon = guests
-                .iter()
-                .filter(|it| it.space == desk.space && it.interval.starts().day() <= today.next());
+            let soon = guests.iter().filter(|stay| {
+                stay.space == desk.space && stay.interval.starts().day() <= today.next()
+            });
             ids.extend(soon.map(|stay| stay.booking));
         }
-        let bookings = ids.into_iter().map(|id| self.stored_booking(id));
-        let mut bookings: Vec<Booking> = bookings.filter(|it| it.desk == desk.id).collect();
-        if self.is_enabled(gate::HAS_ATTENDEE_REPLIES) && desk.kind() == DeskKind::Room {
-            let soon = Interval::new(now, now.plus_ms(DAY_MS)).into_iter();
-            let taken = soon.flat_map(|it| query::desk_occupied(self.store, &desk, it));
-            let meetings = taken.map(|it| self.stored_booking(it.booking));
-            bookings
-                .extend(meetings.filter(|it| it.desk == desk.id && self.as_attendee(it).is_some()));
+
+        let in_space = ids.into_iter().map(|id| self.stored_booking(id));
+        let mut bookings: Vec<Booking> =
+            in_space.filter(|booking| booking.desk == desk.id).collect();
+
+        // Meetings are found through the room's timetable.
+        if self.is_enabled(gate::HAS_ATTENDEE_REPLIES)
+            && desk.kind() == DeskKind::Room
+            && let Ok(next_day) = Interval::new(now, now.plus_ms(DAY_MS))
+        {
+            for taken in query::desk_occupied(self.store, desk, next_day) {
+                let meeting = self.stored_booking(taken.booking);
+                if meeting.desk == desk.id && self.as_attendee(&meeting).is_some() {
+                    bookings.push(meeting);
+                }
+            }
         }
-        bookings.sort_by_key(|it| it.interval);
-        let is_open = |it: &Booking| it.check_in.is_some_and(|open| open.contains(now));
-        let is_expected =
-            |it: &Booking| is_open(it) && it.interval.starts() <= now && it.checked_in_at.is_none();
-        // A user who stays for their next booking checks in to that one once it is the nearer, even if the first window is still
-        // open. Scanning twice only repeats the check-in.
-        let away = |it: &Booking| it.interval.starts().as_ms().abs_diff(now.as_ms());
-        let open = bookings.iter().enumerate().filter(|(_, it)| is_open(it));
-        let nearest = open.min_by_key(|(_, it)| away(it)).map(|(at, _)| at);
-        let at = bookings.iter().position(is_expected).or(nearest);
-        Ok(bookings.into_iter().nth(at.unwrap_or(0)))
+        bookings
     }
 
     /// Sets the timer for the end of the check-in window.
@@ -238,13 +263,16 @@ impl Applier<'_> {
 
     /// Releases a booking whose user has not checked in. One that is unavailable is cancelled instead, so it is never charged.
     pub(super) fn release_no_show(&mut self, timer: Timer) {
-        let booking = keys::BOOKING.get(self.store, BookingId::from_number(timer.id));
-        let mut booking = booking.expect("a timer names a booking that exists");
+        let mut booking = keys::BOOKING
+            .get(self.store, BookingId::from_number(timer.id))
+            .expect("a timer names a booking that exists");
         let rules = self.rules_of(&booking);
+
         if booking.unavailable.is_some() {
             self.cancel(booking);
             return;
         }
+        // Check-in has been switched off since the booking was made.
         if rules.check_in.is_none() {
             return;
         }
@@ -254,6 +282,7 @@ impl Applier<'_> {
             self.commit(&mut booking);
             return self.record_details_changed(&booking);
         }
+
         if rules.charge_no_shows.is_some() {
             self.charge_no_show(&booking);
         }
@@ -262,7 +291,30 @@ impl Applier<'_> {
     }
 }
 
+/// Picks the booking that a scan of a desk's code is for: one that has begun and still awaits its
+/// check-in, else the nearest whose window is open, else the earliest.
+fn pick_for_check_in(mut bookings: Vec<Booking>, now: Instant) -> Option<Booking> {
+    bookings.sort_by_key(|booking| booking.interval);
+    let is_open = |booking: &Booking| booking.check_in.is_some_and(|window| window.contains(now));
+
+    let awaited = bookings.iter().position(|booking| {
+        is_open(booking) && booking.interval.starts() <= now && booking.checked_in_at.is_none()
+    });
+
+    // A user who stays for their next booking checks in to that one once it is the nearer, even if
+    // the first window is still open. Scanning twice only repeats the check-in.
+    let distance_ms = |booking: &Booking| booking.interval.starts().as_ms().abs_diff(now.as_ms());
+    let open = bookings.iter().enumerate().filter(|(_, booking)| is_open(booking));
+    let nearest = open.min_by_key(|(_, booking)| distance_ms(booking)).map(|(index, _)| index);
+
+    bookings.into_iter().nth(awaited.or(nearest).unwrap_or(0))
+}
+
+/// The timer that releases a booking, if a check-in is still awaited.
 fn no_show(booking: &Booking) -> Option<Timer> {
-    let window = booking.check_in.filter(|_| booking.checked_in_at.is_none())?;
+    if booking.checked_in_at.is_some() {
+        return None;
+    }
+    let window = booking.check_in?;
     Some(Timer { due: window.ends(), kind: TimerKind::NoShow, id: booking.id.number() })
 }

@@ -35,7 +35,7 @@ use crate::{
     reply::{Invalid, Outcome, RecordKind, Refusal},
 };
 
-/// One booking of a group or series.
+/// A part of a group or series: one booking that is still to be judged.
 struct PlannedBooking<'a> {
     /// Its user, or why that user cannot have it.
     user: Result<UserId, Refusal>,
@@ -47,25 +47,37 @@ struct PlannedBooking<'a> {
 
 /// A part that has been booked.
 struct CreatedBooking {
+    /// Its position among the parts, from 0.
     number: u16,
     admitted: Admitted,
     booking: Booking,
 }
 
+/// Why the bookings that were made on a scratch store are discarded.
+enum Rollback {
+    Refused(Refusal),
+    /// All parts were admitted, but an older format makes them with a refund after each.
+    BookAgain(Vec<CreatedBooking>),
+}
+
 impl Applier<'_> {
+    /// Books several desks of one space for the same time, all or none.
     pub(super) fn create_group(
         &mut self,
         seats: &[Seat],
         answers: Option<Vec<Answer>>,
     ) -> Result<Outcome, Refusal> {
-        let first = seats.first().filter(|_| seats.len() <= MAX_SEATS);
-        let first = first.ok_or(Refusal::Invalid(Invalid::Seats))?;
+        if seats.len() > MAX_SEATS {
+            return Err(Refusal::Invalid(Invalid::Seats));
+        }
+        let first = seats.first().ok_or(Refusal::Invalid(Invalid::Seats))?;
         let organiser = user_booked_for(self.store, self.actor, None, first.desk)?;
         let space = first.placement.space;
         let interval = first.placement.interval;
         if seats.iter().any(|seat| seat.placement.interval != interval) {
             return Err(Refusal::BadCommand);
         }
+
         let parts = seats.iter().map(|seat| PlannedBooking {
             user: self.guest_of_group(organiser, seat),
             desk: seat.desk,
@@ -74,17 +86,22 @@ impl Applier<'_> {
         });
         let parts: Vec<PlannedBooking<'_>> = parts.collect();
         check_shared_answers(answers.as_deref())?;
+
         let id = GroupId::assigned(self.stamp.index, self.next_ordinal);
-        let draft = Draft { group: Some(id), ..Draft::answering(answers) };
-        let booked = self.book_all(space, &parts, &draft);
-        let bookings =
-            booked.map_err(|refusal| self.refusal_for(organiser, space, parts, refusal))?;
+        let draft = Draft { group: Some(id), ..Draft::with_shared_answers(answers) };
+        let bookings = self
+            .book_all(space, &parts, &draft)
+            .map_err(|refusal| self.refusal_for(organiser, space, parts, refusal))?;
+
         let group =
             Group { id, space, organiser, created_at: self.now(), size: size_of(&bookings) };
         keys::GROUP.save(self.store, &group);
         self.index_group(&group, interval.ends());
+
         // An organiser with a seat gets that seat's email.
-        if self.is_enabled(gate::FOLLOWS_GROUPS) && bookings.iter().all(|it| it.user != organiser) {
+        if self.is_enabled(gate::FOLLOWS_GROUPS)
+            && bookings.iter().all(|booking| booking.user != organiser)
+        {
             self.record(space, EventKind::OrganiserEmailDue { group: id });
         }
         Ok(Outcome::Group { group, bookings })
@@ -103,15 +120,18 @@ impl Applier<'_> {
     ) -> Refusal {
         if !self.is_enabled(gate::HIDES_COLLEAGUES_IN_CONFLICTS)
             || !matches!(refusal, Refusal::Conflicts(_))
-            || self.authority().is_ok_and(|it| it.manages(space))
+            || self.authority().is_ok_and(|authority| authority.manages(space))
         {
             return refusal;
         }
+
         for part in &mut parts {
             part.is_discreet = part.user != Ok(organiser);
         }
-        let Err(refusal) = self.atomically(|entry| {
-            entry.book_parts(space, &parts, &Draft::default())?;
+
+        // The closure always fails, so none of its bookings is kept.
+        let Err(refusal) = self.atomically(|applier| {
+            applier.book_parts(space, &parts, &Draft::default())?;
             Err::<Infallible, _>(refusal)
         });
         refusal
@@ -123,10 +143,12 @@ impl Applier<'_> {
         let Some(email) = &seat.guest else {
             return Ok(organiser);
         };
-        let known = keys::USER_BY_EMAIL.get(self.store, email);
-        let known = known.and_then(|id| keys::USER.get(self.store, id));
-        let guest = known.filter(User::is_active);
-        let guest = guest.ok_or(Refusal::NotFound(RecordKind::User))?;
+        let guest = keys::USER_BY_EMAIL
+            .get(self.store, email)
+            .and_then(|id| keys::USER.get(self.store, id))
+            .filter(User::is_active)
+            .ok_or(Refusal::NotFound(RecordKind::User))?;
+
         // A member vouches for nobody: where addresses must be verified, a guest's must be, too.
         let is_vouched_for =
             guest.id == organiser || self.authority()?.manages(seat.placement.space);
@@ -139,6 +161,7 @@ impl Applier<'_> {
         {
             return Err(Refusal::EmailUnverified);
         }
+
         // A seat names an address, so even staff cannot know who has registered it.
         if self.is_enabled(gate::WITHHOLDS_FROM_UNPROVEN) && is_stranger(self.store, &guest) {
             return Err(Refusal::EmailUnverified);
@@ -146,6 +169,7 @@ impl Applier<'_> {
         Ok(guest.id)
     }
 
+    /// Books one desk for several times, all or none.
     pub(super) fn create_series(
         &mut self,
         for_user: Option<UserId>,
@@ -156,11 +180,12 @@ impl Applier<'_> {
         details: Option<SeriesDetails>,
     ) -> Result<Outcome, Refusal> {
         let user = account_to_seat(self.store, self.actor, for_user, desk)?.id;
-        let first = occurrences.first().filter(|_| {
-            occurrences.len() <= max_occurrences(self.stamp.format) && in_order(occurrences)
-        });
-        let space = first.ok_or(Refusal::Invalid(Invalid::Occurrences))?.space;
+        if occurrences.len() > max_occurrences(self.stamp.format) || !in_order(occurrences) {
+            return Err(Refusal::Invalid(Invalid::Occurrences));
+        }
+        let space = occurrences.first().ok_or(Refusal::Invalid(Invalid::Occurrences))?.space;
         keys::DESK.get(self.store, desk).ok_or(Refusal::NotFound(RecordKind::Desk))?;
+
         let parts = occurrences.iter().map(|placement| PlannedBooking {
             user: Ok(user),
             desk,
@@ -168,19 +193,24 @@ impl Applier<'_> {
             is_discreet: false,
         });
         let parts: Vec<PlannedBooking<'_>> = parts.collect();
+
+        // Every date gets the same answers and details.
         check_answers(answers.as_deref())?;
-        let id = SeriesId::assigned(self.stamp.index, self.next_ordinal);
-        let first = details.as_ref().map(|it| it.first);
+        let first = details.as_ref().map(|details| details.first);
         let mut info = NewInfo { answers: Added(answers), ..NewInfo::default() };
         if let Some(SeriesDetails { title, description, attendees, .. }) = details {
             check_people(&attendees)?;
             check_capacity(self.view(), desk, user, &attendees)?;
-            (info.title, info.description) = (title, Added(description));
-            info.attendees = Added(Some(attendees).filter(|it| !it.is_empty()));
+            info.title = title;
+            info.description = Added(description);
+            info.attendees = Added(if attendees.is_empty() { None } else { Some(attendees) });
         }
-        let info = Some(info).filter(|it| *it != NewInfo::default());
-        let draft = Draft { series: Some(id), is_recurring: first.is_some(), ..Draft::with(info) };
+
+        let id = SeriesId::assigned(self.stamp.index, self.next_ordinal);
+        let draft =
+            Draft { series: Some(id), is_recurring: first.is_some(), ..Draft::unless_empty(info) };
         let bookings = self.book_all(space, &parts, &draft)?;
+
         let series = Series {
             id,
             space,
@@ -208,29 +238,41 @@ impl Applier<'_> {
         parts: &[PlannedBooking<'_>],
         draft: &Draft,
     ) -> Result<Vec<Booking>, Refusal> {
-        let result = self.atomically(|entry| {
-            entry.ordinal();
-            let booked = entry.book_parts(space, parts, draft).map_err(Err)?;
-            if entry.refunded.is_empty()
-                || gate::REFUNDS_AFTER_ALL_PARTS.is_enabled(entry.stamp.format)
-            {
-                return Ok(booked.into_iter().map(|it| it.booking).collect());
+        let attempt = self.atomically(|applier| {
+            applier.ordinal();
+            let booked = applier.book_parts(space, parts, draft).map_err(Rollback::Refused)?;
+            if !applier.refunded.is_empty() && !applier.is_enabled(gate::REFUNDS_AFTER_ALL_PARTS) {
+                return Err(Rollback::BookAgain(booked));
             }
-            Err(Ok(booked))
+            Ok(booked.into_iter().map(|part| part.booking).collect())
         });
-        result.or_else(|unfinished| {
-            // Older formats pass on what a team gets back after each booking. That changes none of the verdicts.
-            let booked = unfinished?;
-            self.ordinal();
-            let book = |it: &CreatedBooking| {
-                let booking = self.create(&it.admitted, draft.clone());
-                self.settle_marked();
-                booking
-            };
-            Ok(booked.iter().map(book).collect())
-        })
+
+        match attempt {
+            Ok(bookings) => Ok(bookings),
+            Err(Rollback::Refused(refusal)) => Err(refusal),
+            Err(Rollback::BookAgain(booked)) => Ok(self.book_with_refunds_between(&booked, draft)),
+        }
     }
 
+    /// Makes admitted parts as older formats do, which pass on what a team gets back after each
+    /// booking. That changes none of the verdicts.
+    fn book_with_refunds_between(
+        &mut self,
+        parts: &[CreatedBooking],
+        draft: &Draft,
+    ) -> Vec<Booking> {
+        // The ordinal of the group or series was rolled back too.
+        self.ordinal();
+
+        let mut bookings = Vec::with_capacity(parts.len());
+        for part in parts {
+            bookings.push(self.create(&part.admitted, draft.clone()));
+            self.settle_marked();
+        }
+        bookings
+    }
+
+    /// Judges and books the parts in order. It writes even if it refuses, so it must run atomically.
     fn book_parts(
         &mut self,
         space: SpaceId,
@@ -247,6 +289,7 @@ impl Applier<'_> {
                     booking: self.create(&admitted, draft.clone()),
                     admitted,
                 }),
+                // The proposer places all parts again, so this is no conflict of one part.
                 Err(refusal @ Refusal::StaleSchedule { .. }) => return Err(refusal),
                 Err(refusal) => conflicts.push(Conflict {
                     part: number,
@@ -254,6 +297,7 @@ impl Applier<'_> {
                 }),
             }
         }
+
         if conflicts.is_empty() {
             return Ok(booked);
         }
@@ -269,9 +313,13 @@ impl Applier<'_> {
         if !case.is_in(space) {
             return Err(Refusal::OtherSpace);
         }
+
         if !part.is_discreet {
             return case.admit();
         }
+
+        // Judge the desk as if for any user. Of the rules about this user, ask only whether they
+        // are free.
         Admission::by(self.view(), authority, UserId::NOBODY).admit(part.desk, part.placement)?;
         case.admit_by(&[Rule::UserFree])
     }
@@ -282,9 +330,16 @@ impl Applier<'_> {
             .get(self.store, id)
             .filter(|group| authority.covers(group.organiser) || authority.manages(group.space))
             .ok_or(Refusal::NotFound(RecordKind::Group))?;
-        let time = query::group_interval(self.store, &group)
-            .filter(|_| self.is_enabled(gate::FOLLOWS_GROUPS));
-        let is_with_group = |it: &Booking| time.is_none_or(|time| time.overlaps(it.interval));
+
+        // A seat that has moved to another time stays. Older formats cancel it too.
+        let group_time = if self.is_enabled(gate::FOLLOWS_GROUPS) {
+            query::group_interval(self.store, &group)
+        } else {
+            None
+        };
+        let is_with_group =
+            |booking: &Booking| group_time.is_none_or(|time| time.overlaps(booking.interval));
+
         let bookings = self.cancel_parts(group.organiser, group.bookings(), is_with_group)?;
         Ok(Outcome::Group { group, bookings })
     }
@@ -297,8 +352,8 @@ impl Applier<'_> {
     ) -> Result<Outcome, Refusal> {
         let series = self.own_series(id)?;
         let starts = from.unwrap_or(Instant::EPOCH)..=until.unwrap_or(Instant::MAX);
-        self.cancel_parts(series.user, series.bookings(), |it| {
-            starts.contains(&it.interval.starts())
+        self.cancel_parts(series.user, series.bookings(), |booking| {
+            starts.contains(&booking.interval.starts())
         })?;
         Ok(self.series_outcome(series))
     }
@@ -330,43 +385,50 @@ impl Applier<'_> {
         is_wanted: impl Fn(&Booking) -> bool,
     ) -> Result<Vec<Booking>, Refusal> {
         let authority = self.authority()?;
-        let mut given_up = 0;
-        let mut kept = None;
-        let mut bookings = Vec::new();
+
+        // Decide for all bookings first, because a refusal must write nothing.
+        let mut first_refusal = None;
+        let mut verdicts = Vec::new();
         for id in ids {
-            let booking = keys::BOOKING.get(self.store, id);
-            let booking = booking.expect("a group and a series have bookings that exist");
+            let booking = keys::BOOKING
+                .get(self.store, id)
+                .expect("a group and a series have bookings that exist");
             let is_meant = booking.cancelled_at.is_none()
                 && is_wanted(&booking)
                 && (authority.covers(owner) || authority.manages(booking.space));
-            let may = match is_meant.then(|| self.may_cancel(authority, &booking)) {
-                Some(Ok(())) => true,
-                Some(Err(refusal)) => {
-                    kept = kept.or(Some(refusal));
-                    false
+
+            let mut is_to_cancel = false;
+            if is_meant {
+                match self.may_cancel(authority, &booking) {
+                    Ok(()) => is_to_cancel = true,
+                    Err(refusal) => first_refusal = first_refusal.or(Some(refusal)),
                 }
-                None => false,
-            };
-            given_up += usize::from(may);
-            bookings.push((booking, may));
+            }
+            verdicts.push((booking, is_to_cancel));
         }
-        if let (0, Some(refusal)) = (given_up, kept) {
+
+        let cancels_any = verdicts.iter().any(|(_, is_to_cancel)| *is_to_cancel);
+        if !cancels_any && let Some(refusal) = first_refusal {
             return Err(refusal);
         }
-        let give_up = |(booking, goes)| if goes { self.cancel(booking) } else { booking };
-        Ok(bookings.into_iter().map(give_up).collect())
+
+        let carry_out =
+            |(booking, is_to_cancel)| if is_to_cancel { self.cancel(booking) } else { booking };
+        Ok(verdicts.into_iter().map(carry_out).collect())
     }
 }
 
 /// Adjusts a refusal whose conflict is an earlier part of the same request, because that part's booking will never exist.
 fn among_themselves(booked: &[CreatedBooking], desk: DeskId, refusal: Refusal) -> Refusal {
-    let is_that = |it: &&CreatedBooking| match &refusal {
-        Refusal::SlotTaken { taken } => (it.booking.desk, it.booking.interval) == (desk, *taken),
-        Refusal::UserAlreadyBooked { booking } => *booking == it.booking.id,
+    let is_the_cause = |part: &&CreatedBooking| match &refusal {
+        Refusal::SlotTaken { taken } => {
+            (part.booking.desk, part.booking.interval) == (desk, *taken)
+        }
+        Refusal::UserAlreadyBooked { booking } => *booking == part.booking.id,
         _ => false,
     };
-    match booked.iter().find(is_that) {
-        Some(it) => Refusal::AlreadyInRequest { part: it.number },
+    match booked.iter().find(is_the_cause) {
+        Some(part) => Refusal::AlreadyInRequest { part: part.number },
         None => refusal,
     }
 }
@@ -386,7 +448,9 @@ fn limit_reasons(conflicts: &mut [Conflict]) {
     for conflict in conflicts {
         if let Refusal::DeskBlocked { reason, .. } = &mut conflict.refusal {
             bytes += reason.as_ref().map_or(0, |reason| reason.as_str().len());
-            reason.take_if(|_| bytes > crate::spaces::rules::MAX_REASONS_BYTES);
+            if bytes > crate::spaces::rules::MAX_REASONS_BYTES {
+                *reason = None;
+            }
         }
     }
 }

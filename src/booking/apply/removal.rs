@@ -66,6 +66,7 @@ struct AffectedDesks {
 }
 
 impl Applier<'_> {
+    /// Removes a space, hall or desk, as far as one entry may.
     pub(super) fn remove(&mut self, removal: &Removal) -> Result<Outcome, Refusal> {
         self.require_admin()?;
         let target = removal.target;
@@ -74,22 +75,28 @@ impl Applier<'_> {
         if !removal.cancel_bookings && record.archived().is_none() {
             self.check_no_bookings_ahead(&scope)?;
         }
+
         // Progress holds only while the target stays archived.
-        let progress = record.archived().map(|_| removal.progress).unwrap_or_default();
+        let progress =
+            if record.archived().is_some() { removal.progress } else { RemovalProgress::default() };
+
+        // A desk that was archived only with its hall is now archived in its own right.
         if record.archived().is_none_or(|archived| archived.with_hall) {
             let at = self.now();
             self.set_archived(record, Some(Archived { at, with_hall: false }));
             self.record(scope.space, EventKind::Archived(target));
         }
-        let active = self.head.totals.bookings;
+
+        let bookings_before = self.head.totals.bookings;
         let state = self.continue_removal(removal, &scope, progress);
-        let cancelled = active - self.head.totals.bookings;
+        let cancelled = bookings_before - self.head.totals.bookings;
         Ok(Outcome::Removed {
             state,
             bookings_cancelled: u32::try_from(cancelled).expect("a bounded number"),
         })
     }
 
+    /// Takes the steps after archiving, until one of them has more work than this entry may do.
     fn continue_removal(
         &mut self,
         removal: &Removal,
@@ -102,9 +109,11 @@ impl Applier<'_> {
         if let Some(day) = self.cancel_ahead(removal, scope, progress.day) {
             return RemovalState::Unfinished(RemovalProgress { day: Some(day), ..progress });
         }
+
         if self.was_ever_booked(scope) {
             return RemovalState::Archived;
         }
+
         let record = self.record_of(removal.target).expect("it was just archived");
         let state = self.delete(record, progress);
         if state == RemovalState::Deleted {
@@ -113,6 +122,7 @@ impl Applier<'_> {
         state
     }
 
+    /// Brings an archived space, hall or desk back. Any other stays as it is.
     pub(super) fn restore(&mut self, target: RemovalTarget) -> Result<Outcome, Refusal> {
         self.require_admin()?;
         let record = self.record_of(target)?;
@@ -121,6 +131,7 @@ impl Applier<'_> {
         {
             return Err(Refusal::Archived(RecordKind::Hall));
         }
+
         if record.archived().is_some() {
             let space = record.space();
             self.set_archived(record, None);
@@ -138,6 +149,7 @@ impl Applier<'_> {
         if hall.is_archived() {
             return Err(Refusal::Archived(RecordKind::Hall));
         }
+
         let archived = self.desks(hall).filter(Desk::is_archived);
         let (ids, labels): (BTreeSet<_>, BTreeSet<_>) =
             archived.map(|desk| (Some(desk.id), desk.label)).unzip();
@@ -178,6 +190,7 @@ impl Applier<'_> {
         AffectedDesks { space: record.space(), desks }
     }
 
+    /// Archives a record, or restores it with `None`.
     fn set_archived(&mut self, record: TargetRecord, archived: Option<Archived>) {
         match record {
             TargetRecord::Space(mut space) => {
@@ -192,12 +205,13 @@ impl Applier<'_> {
             }
             TargetRecord::Hall(mut hall) => {
                 // The booking rules read a desk but not its hall, so each desk carries the mark.
-                let follows_hall = |desk: &Desk| desk.archived.is_none_or(|it| it.with_hall);
+                let follows_hall = |desk: &Desk| desk.archived.is_none_or(|mark| mark.with_hall);
                 let desks: Vec<Desk> = self.desks(&hall).filter(follows_hall).collect();
                 for desk in desks {
-                    let with_hall = archived.map(|it| Archived { with_hall: true, ..it });
+                    let with_hall = archived.map(|mark| Archived { with_hall: true, ..mark });
                     self.mark_desk(desk, with_hall);
                 }
+
                 hall.archived = Added(archived);
                 self.record(hall.space, EventKind::HallChanged { hall: hall.id });
                 self.raise_hall(hall);
@@ -213,6 +227,7 @@ impl Applier<'_> {
                         self.promotion.freed.push((desk.space, desk.id, from_now_on));
                     }
                 }
+
                 self.record(desk.space, EventKind::DeskChanged { desk: desk.id });
                 self.mark_desk(desk, archived);
                 self.raise_hall(hall);
@@ -220,6 +235,7 @@ impl Applier<'_> {
         }
     }
 
+    /// Stores a desk as archived or restored.
     fn mark_desk(&mut self, mut desk: Desk, archived: Option<Archived>) {
         desk.archived = Added(archived);
         desk.version += 1;
@@ -230,6 +246,8 @@ impl Applier<'_> {
         self.follow_archiving(&desk);
     }
 
+    /// Refuses with a list of the bookings that have not ended, if there are any or the search
+    /// stopped early.
     fn check_no_bookings_ahead(&self, scope: &AffectedDesks) -> Result<(), Refusal> {
         let has_not_ended = |interval: Interval| interval.ends() > self.now();
         let (bookings, rest) =
@@ -252,12 +270,17 @@ impl Applier<'_> {
         let has_not_started = |interval: Interval| interval.starts() > self.now();
         let (found, rest) =
             self.find_bookings(scope, from, MAX_BULK_CANCEL_BOOKINGS, has_not_started);
+
         let mut ids: Vec<_> = found.iter().map(|found| found.booking).collect();
-        let is_removed = |it: &Booking| {
-            it.space == scope.space && scope.desks.as_ref().is_none_or(|all| all.contains(&it.desk))
+        let is_removed = |booking: &Booking| {
+            booking.space == scope.space
+                && scope.desks.as_ref().is_none_or(|all| all.contains(&booking.desk))
         };
         ids.retain(|id| self.clear_away(*id, is_removed));
-        if let Some(notice) = removal.notice.as_ref().filter(|_| !ids.is_empty()) {
+
+        if let Some(notice) = &removal.notice
+            && !ids.is_empty()
+        {
             keys::notice::put(self.store, self.stamp.index, notice, ids);
         }
         rest
@@ -280,6 +303,7 @@ impl Applier<'_> {
             if seeks >= MAX_SEEKS && day > from {
                 return (found, Some(day));
             }
+
             let Some(desk) = step.desk else { continue };
             let timetable = keys::desk_timetable::get(self.store, scope.space, day, desk);
             for taken in timetable.lines().filter(|taken| is_wanted(taken.interval)) {
@@ -302,9 +326,10 @@ impl Applier<'_> {
             RemovalTarget::Hall(hall) => listed.wanted.hall == hall,
             RemovalTarget::Desk(desk) => listed.wanted.desk == Some(desk),
         });
+
         for (id, _) in list.iter().take(MAX_ENDED_WAITS) {
-            let wait = keys::WAIT.get(self.store, *id);
-            self.end(&wait.expect("a list names entries that exist"), EndOfWait::NoPlace);
+            let wait = keys::WAIT.get(self.store, *id).expect("a list names entries that exist");
+            self.end_wait_because(&wait, EndOfWait::NoPlace);
         }
         list.len() <= MAX_ENDED_WAITS
     }
@@ -312,12 +337,14 @@ impl Applier<'_> {
     /// Whether any desk has or had a booking, even a cancelled one. A search that gets too long says yes: archiving loses nothing.
     fn was_ever_booked(&self, scope: &AffectedDesks) -> bool {
         let AffectedDesks { space, desks } = scope;
+        // The statistics forget a booking that has moved away, so such desks are listed apart.
         let was_left = match desks {
             None => !keys::FORMER_DESK.newest_of(self.store, *space, None, 1).is_empty(),
             Some(desks) => {
                 desks.iter().any(|desk| keys::FORMER_DESK.contains(self.store, (*space, *desk)))
             }
         };
+
         let mut steps = keys::desk_scan::months(self.store, *space, desks.as_ref()).enumerate();
         was_left || steps.any(|(seeks, step)| step.desk.is_some() || seeks >= MAX_SEEKS)
     }

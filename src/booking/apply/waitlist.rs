@@ -32,6 +32,7 @@ use crate::{
 };
 
 impl Applier<'_> {
+    /// Adds an entry to a waitlist, if a wanted desk is taken and nothing else forbids booking it.
     pub(super) fn join_waitlist(
         &mut self,
         for_user: Option<UserId>,
@@ -46,21 +47,25 @@ impl Applier<'_> {
         if !is_within_bounds(&wanted) {
             return Err(Refusal::Invalid(Invalid::DeskFeatures));
         }
+
         let hall = self.hall_of(&wanted)?;
         let desks = self.desks_of(&hall, &wanted);
-        let one = desks.first().ok_or(Refusal::NotFound(RecordKind::Desk))?;
+        let any_desk = desks.first().ok_or(Refusal::NotFound(RecordKind::Desk))?;
         // All the desks are in one space, which determines the users that the caller may act for.
-        let user = user_booked_for(self.store, self.actor, for_user, one.id)?;
+        let user = user_booked_for(self.store, self.actor, for_user, any_desk.id)?;
+
+        // Waiting makes sense only if no desk is free, and some desk could be booked if it were.
         let DeskSearchResult { free, may_wait, passed_over, refusal, .. } =
             self.search(user, &placements, &desks, &mut PromotionCache::default());
         if let Some(desk) = free {
             return Err(Refusal::SlotFree { desk });
         }
-        if let Some(refusal) = refusal.filter(|_| !may_wait) {
+        if !may_wait && let Some(refusal) = refusal {
             return Err(refusal);
         }
         self.check_waits_once(user, &wanted, &placements)?;
-        self.check_room(user, hall.space)?;
+        self.check_waitlist_limits(user, hall.space)?;
+
         let by_staff =
             self.is_enabled(gate::TRUSTS_WAITS_BY_STAFF) && self.actor != Actor::Member(user);
         let wait = Wait {
@@ -74,12 +79,14 @@ impl Applier<'_> {
             created_at: self.now(),
             held: None,
         };
+
         self.save_wait(&wait);
         if let Some(answers) = answers {
             keys::WAIT_ANSWERS.put(self.store, wait.id, &answers);
         }
         keys::WAIT_OF_USER.put(self.store, (user, wait.id), &passed_over);
         self.arm(ends(&wait));
+
         self.record(
             wait.space,
             EventKind::WaitJoined {
@@ -92,10 +99,13 @@ impl Applier<'_> {
         Ok(Outcome::Waiting(wait))
     }
 
+    /// The hall that is wanted. Refuses if it, or the wanted zone, does not exist.
     pub(super) fn hall_of(&self, wanted: &WantedDesks) -> Result<Hall, Refusal> {
-        let space = keys::HALL_BY_ID.get(self.store, wanted.hall);
-        let hall = space.and_then(|space| keys::HALL.get(self.store, (space, wanted.hall)));
-        let hall = hall.ok_or(Refusal::NotFound(RecordKind::Hall))?;
+        let hall = keys::HALL_BY_ID
+            .get(self.store, wanted.hall)
+            .and_then(|space| keys::HALL.get(self.store, (space, wanted.hall)))
+            .ok_or(Refusal::NotFound(RecordKind::Hall))?;
+
         let has = |zone: ZoneId| hall.zones.iter().any(|known| known.id == zone);
         if wanted.zone.is_some_and(|zone| !has(zone)) {
             return Err(Refusal::NotFound(RecordKind::Zone));
@@ -103,6 +113,7 @@ impl Applier<'_> {
         Ok(hall)
     }
 
+    /// The desks of a hall that match what is wanted.
     pub(super) fn desks_of(&self, hall: &Hall, wanted: &WantedDesks) -> Vec<Desk> {
         match wanted.desk {
             Some(desk) => keys::DESK
@@ -122,8 +133,9 @@ impl Applier<'_> {
         placements: &ZonePlacements,
     ) -> Result<(), Refusal> {
         for (id, _) in keys::WAIT_OF_USER.all_entries_of(self.store, user) {
-            let wait = keys::WAIT.get(self.store, id);
-            let wait = wait.expect("the list of what a user waits for names entries");
+            let wait = keys::WAIT
+                .get(self.store, id)
+                .expect("the list of what a user waits for names entries");
             let overlaps = wait.placements.interval().overlaps(placements.interval());
             if overlaps && wait.wanted.is_for_the_same(wanted) {
                 return Err(Refusal::AlreadyWaiting { wait: id });
@@ -132,7 +144,7 @@ impl Applier<'_> {
         Ok(())
     }
 
-    fn check_room(&self, user: UserId, space: SpaceId) -> Result<(), Refusal> {
+    fn check_waitlist_limits(&self, user: UserId, space: SpaceId) -> Result<(), Refusal> {
         if keys::WAIT_OF_USER.all_entries_of(self.store, user).len() >= MAX_WAITS_PER_USER {
             return Err(full(MAX_WAITS_PER_USER));
         }
@@ -143,6 +155,7 @@ impl Applier<'_> {
         Ok(())
     }
 
+    /// A waitlist entry that the caller may act on.
     fn own_wait(&self, id: WaitId) -> Result<Wait, Refusal> {
         let authority = authority(self.store, self.actor)?;
         keys::WAIT
@@ -161,10 +174,11 @@ impl Applier<'_> {
     fn leave(&mut self, wait: &Wait) {
         self.forget_wait(wait);
         self.record(wait.space, EventKind::WaitLeft { wait: wait.id, user: wait.user });
-        self.give_back(wait);
+        self.cancel_held_booking(wait);
     }
 
-    fn give_back(&mut self, wait: &Wait) {
+    /// Frees the desk that was held for an entry which has been removed, if there was one.
+    fn cancel_held_booking(&mut self, wait: &Wait) {
         if let Some(held) = wait.held {
             let mut booking = self.held_booking(held.booking);
             booking.hold = None;
@@ -179,12 +193,13 @@ impl Applier<'_> {
 
     /// Moving a held booking, or checking in to it, confirms it.
     pub(super) fn confirm_hold_implicitly(&mut self, hold: Hold, booking: BookingId) {
-        let wait = keys::WAIT.get(self.store, hold.wait);
-        let wait = wait.expect("what is held names the entry for which it is held");
-        self.confirmed(&wait, booking);
+        let wait = keys::WAIT
+            .get(self.store, hold.wait)
+            .expect("what is held names the entry for which it is held");
+        self.end_wait_as_confirmed(&wait, booking);
     }
 
-    fn confirmed(&mut self, wait: &Wait, booking: BookingId) {
+    fn end_wait_as_confirmed(&mut self, wait: &Wait, booking: BookingId) {
         self.forget_wait(wait);
         self.record(
             wait.space,
@@ -199,43 +214,44 @@ impl Applier<'_> {
     /// Takes a user, who can book no more, off all lists.
     pub(super) fn leave_all_lists(&mut self, user: UserId) {
         for (id, _) in keys::WAIT_OF_USER.all_entries_of(self.store, user) {
-            let wait = keys::WAIT.get(self.store, id);
-            self.leave(&wait.expect("the list of what a user waits for names entries"));
+            let wait = keys::WAIT
+                .get(self.store, id)
+                .expect("the list of what a user waits for names entries");
+            self.leave(&wait);
         }
     }
 
-    /// The booking that was held for an entry was cancelled.
+    /// Removes the entry whose held booking was cancelled.
     pub(super) fn hold_is_over(&mut self, hold: Hold) {
         if let Some(wait) = keys::WAIT.get(self.store, hold.wait) {
             self.forget_wait(&wait);
-            let space = wait.space;
-            let user = wait.user;
-            let wait = wait.id;
-            self.record(space, EventKind::WaitLeft { wait, user });
+            self.record(wait.space, EventKind::WaitLeft { wait: wait.id, user: wait.user });
         }
     }
 
     pub(super) fn confirm_hold(&mut self, id: WaitId) -> Result<Outcome, Refusal> {
         let wait = self.own_wait(id)?;
         let held = wait.held.ok_or(Refusal::NothingHeld)?;
-        let held = self.held_booking(held.booking);
-        Ok(Outcome::Booking(self.take_hold(&wait, held)))
+        let booking = self.held_booking(held.booking);
+        Ok(Outcome::Booking(self.take_hold(&wait, booking)))
     }
 
     /// Handles the timer of a hold that nobody has confirmed.
     pub(super) fn expire_hold(&mut self, timer: Timer) {
-        let wait = keys::WAIT.get(self.store, WaitId::from_number(timer.id));
-        let wait = wait.expect("a timer names an entry that exists");
+        let wait = keys::WAIT
+            .get(self.store, WaitId::from_number(timer.id))
+            .expect("a timer names an entry that exists");
         let held = wait.held.expect("a timer names an entry that something is held for");
         if self.was_down_at(timer.due) {
             return self.extend_hold_after_outage(wait, held.booking);
         }
+
         self.forget_wait(&wait);
         self.record(
             wait.space,
             EventKind::HoldExpired { wait: wait.id, booking: held.booking, user: wait.user },
         );
-        self.give_back(&wait);
+        self.cancel_held_booking(&wait);
     }
 
     /// The user could not confirm during an outage. The hold is extended; if the booking has begun, it is confirmed, since they may
@@ -246,6 +262,7 @@ impl Applier<'_> {
             self.take_hold(&wait, held);
             return;
         }
+
         let until = self.hold_until(held.interval);
         held.hold = Some(Hold { wait: wait.id, until });
         self.commit(&mut held);
@@ -256,21 +273,23 @@ impl Applier<'_> {
     fn take_hold(&mut self, wait: &Wait, mut held: Booking) -> Booking {
         held.hold = None;
         self.commit(&mut held);
-        self.confirmed(wait, held.id);
+        self.end_wait_as_confirmed(wait, held.id);
         held
     }
 
     /// Handles the timer of an entry whose interval has started.
     pub(super) fn end_wait(&mut self, id: u64) {
-        let wait = keys::WAIT.get(self.store, WaitId::from_number(id));
-        let wait = wait.expect("a timer names an entry that exists");
-        self.end(&wait, EndOfWait::Started);
+        let wait = keys::WAIT
+            .get(self.store, WaitId::from_number(id))
+            .expect("a timer names an entry that exists");
+        self.end_wait_because(&wait, EndOfWait::Started);
     }
 
-    pub(super) fn end(&mut self, wait: &Wait, why: EndOfWait) {
+    /// Ends an entry that can no longer get a desk, and frees any desk held for it.
+    pub(super) fn end_wait_because(&mut self, wait: &Wait, why: EndOfWait) {
         self.forget_wait(wait);
         self.record(wait.space, EventKind::WaitEnded { wait: wait.id, user: wait.user, why });
-        self.give_back(wait);
+        self.cancel_held_booking(wait);
     }
 
     pub(super) fn save_wait(&mut self, wait: &Wait) {
@@ -278,6 +297,7 @@ impl Applier<'_> {
         keys::wait_of_space::put(self.store, wait);
     }
 
+    /// Deletes an entry with its answers, indexes and timers. The caller records why.
     pub(super) fn forget_wait(&mut self, wait: &Wait) {
         keys::WAIT.delete(self.store, wait.id);
         if self.is_enabled(gate::TAKES_ANSWERS_EVERYWHERE) {
@@ -285,6 +305,7 @@ impl Applier<'_> {
         }
         keys::wait_of_space::delete(self.store, wait.space, wait.id);
         keys::WAIT_OF_USER.delete(self.store, (wait.user, wait.id));
+
         self.disarm(ends(wait));
         if let Some(held) = wait.held {
             self.disarm(expires(wait.id, held));
@@ -307,13 +328,15 @@ impl Applier<'_> {
         }
     }
 
-    /// Whether the space is open for that, and the zone still there.
+    /// Whether a wanted desk is open at that time, and the wanted zone still exists.
     fn is_available(&self, wanted: &WantedDesks, placements: &ZonePlacements) -> bool {
         let is_open = |zone| placements.of(zone).grid.is_ok();
         match (wanted.desk, wanted.zone) {
             (Some(desk), _) => {
-                let desk = keys::DESK.get(self.store, desk);
-                is_open(desk.expect("removing a desk ends its waitlist entries").zone)
+                let desk = keys::DESK
+                    .get(self.store, desk)
+                    .expect("removing a desk ends its waitlist entries");
+                is_open(desk.zone)
             }
             (None, Some(zone)) => self.hall_of(wanted).is_ok() && is_open(Some(zone)),
             (None, None) => placements.all().any(|placement| placement.grid.is_ok()),
@@ -329,12 +352,15 @@ impl Applier<'_> {
         if self.actor != Actor::System {
             return Err(Refusal::Forbidden);
         }
-        let present =
-            keys::SPACE.get(self.store, space).ok_or(Refusal::NotFound(RecordKind::Space))?;
-        let current = present.schedule_revision;
+        let current = keys::SPACE
+            .get(self.store, space)
+            .ok_or(Refusal::NotFound(RecordKind::Space))?
+            .schedule_revision;
         if rows.len() > MAX_RESOLVED {
             return Err(Refusal::BadCommand);
         }
+
+        // Check all rows before any is written.
         for (_, placements) in &rows {
             let Some(placements) = placements else {
                 continue;
@@ -345,9 +371,14 @@ impl Applier<'_> {
                 return Err(Refusal::StaleSchedule { current });
             }
         }
+
         for (id, placements) in rows {
-            let wait = keys::WAIT.get(self.store, id).filter(|wait| wait.space == space);
-            let Some(mut wait) = wait else { continue };
+            // The entry may have ended since the leader read the list.
+            let Some(mut wait) = keys::WAIT.get(self.store, id).filter(|wait| wait.space == space)
+            else {
+                continue;
+            };
+
             let has_place = |placements: &ZonePlacements| {
                 // A held booking stays valid like any other, regardless of the current schedule.
                 placements.interval() == wait.placements.interval()
@@ -359,9 +390,11 @@ impl Applier<'_> {
                     self.save_wait(&wait);
                     self.promotion.resolved.push(id);
                 }
-                None => self.end(&wait, EndOfWait::NoPlace),
+                None => self.end_wait_because(&wait, EndOfWait::NoPlace),
             }
         }
+
+        // A long list takes several commands, and stays marked until all of it is current.
         let list = keys::wait_of_space::after(self.store, space, None, MAX_WAITS_PER_SPACE);
         if list.iter().all(|(_, listed)| listed.revision == current) {
             keys::pending_work::delete_stale(self.store, space);
@@ -370,6 +403,7 @@ impl Applier<'_> {
     }
 }
 
+/// The timer that ends an entry when its interval starts.
 fn ends(wait: &Wait) -> Timer {
     Timer {
         due: wait.placements.interval().starts(),
@@ -378,6 +412,7 @@ fn ends(wait: &Wait) -> Timer {
     }
 }
 
+/// The timer that ends a hold which nobody has confirmed.
 pub(super) fn expires(wait: WaitId, held: Held) -> Timer {
     Timer { due: held.until, kind: TimerKind::HoldExpires, id: wait.number() }
 }

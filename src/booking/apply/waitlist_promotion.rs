@@ -62,6 +62,7 @@ pub(super) type Freed = (SpaceId, DeskId, Interval);
 /// The promotion work of one log entry.
 #[derive(Clone)]
 pub(super) struct Promotion {
+    /// The desks that this log entry has freed.
     pub(super) freed: Vec<Freed>,
     /// Bookings that users gave up.
     pub(super) given_up: BTreeSet<(UserId, SpaceId, Interval)>,
@@ -69,6 +70,7 @@ pub(super) struct Promotion {
     pub(super) resolved: Vec<WaitId>,
     /// The timer of the work that is being resumed. Any remainder keeps its place before all later work.
     resumed: Option<Timer>,
+    /// How much more work this log entry may do.
     checks_left: usize,
 }
 
@@ -89,6 +91,8 @@ impl Promotion {
         self.checks_left == 0
     }
 
+    /// Takes some checks, and the keys that they read, from the budget. Every call costs at least
+    /// one.
     pub(super) fn spend_checks(&mut self, checks: usize, keys: usize) {
         let checks = checks.max(keys / KEYS_PER_CHECK).max(1);
         self.checks_left = self.checks_left.saturating_sub(checks);
@@ -116,9 +120,18 @@ pub(super) struct DeskSearchResult {
     checks: usize,
 }
 
+/// A freed desk that is being offered to a waitlist.
+struct FreedDesk {
+    desk: Desk,
+    /// The freed interval, widened by the buffer: entries within this reach may now fit.
+    reach: Interval,
+    context: Rc<ZoneContext>,
+}
+
 /// The result of offering a desk to an entry.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Offer {
+    /// The entry has got the desk, as a booking or a hold.
     Done,
     /// Only the user's own bookings prevent it.
     PassedOver,
@@ -126,6 +139,7 @@ enum Offer {
 }
 
 impl Applier<'_> {
+    /// The space and zone rules of a desk, read once.
     fn context(&self, layout: &mut PromotionCache, desk: &Desk) -> Rc<ZoneContext> {
         let read = || Rc::new(ZoneContext::of_desk(self.store, desk));
         let context = layout.contexts.entry((desk.space, desk.zone));
@@ -147,15 +161,15 @@ impl Applier<'_> {
     /// The desks that match an entry.
     fn desks_for(&self, layout: &mut PromotionCache, wait: &Wait) -> Vec<Desk> {
         let wanted = &wait.wanted;
-        let would_do = |desk: &&Desk| wanted.takes(desk);
+        let is_wanted = |desk: &&Desk| wanted.takes(desk);
         match wanted.desk {
             Some(desk) => {
                 let desk = keys::DESK.get(self.store, desk);
-                desk.iter().filter(would_do).cloned().collect()
+                desk.iter().filter(is_wanted).cloned().collect()
             }
             None => {
                 let desks = self.desks_of_hall(layout, wait.space, wanted.hall);
-                desks.iter().filter(would_do).cloned().collect()
+                desks.iter().filter(is_wanted).cloned().collect()
             }
         }
     }
@@ -183,7 +197,6 @@ impl Applier<'_> {
     ) -> DeskSearchResult {
         let store = reads.reader(self.store);
         let admission = self.admission_of_wait(&store, user, false);
-        let mut zones: BTreeMap<_, Option<Refusal>> = BTreeMap::new();
         let mut search = DeskSearchResult {
             free: None,
             may_wait: false,
@@ -191,20 +204,25 @@ impl Applier<'_> {
             refusal: None,
             checks: 0,
         };
-        let mut but_for_the_user = Vec::new();
+
+        // Look for a free desk. Desks of one zone, kind and owner share the verdict of the rules
+        // that must hold even for waiting.
+        let mut verdicts: BTreeMap<_, Option<Refusal>> = BTreeMap::new();
+        let mut refused_for_user = Vec::new();
         for desk in desks {
             let context = self.context(layout, desk);
             let case = admission.case_at(desk, &context, placements.of(desk.zone));
-            let broken = zones
+            let broken = verdicts
                 .entry((desk.zone, desk.kind(), desk.owner() == Some(user)))
                 .or_insert_with(|| case.broken(Rule::OF_WAITING));
             if let Some(refusal) = broken {
                 search.refusal.get_or_insert_with(|| refusal.clone());
                 if refusal.is_about_the_user() {
-                    but_for_the_user.push(desk);
+                    refused_for_user.push(desk);
                 }
                 continue;
             }
+
             search.may_wait = true;
             search.checks += 1;
             if case.broken(Rule::WAITED_FOR).is_none() {
@@ -212,12 +230,16 @@ impl Applier<'_> {
                 return search;
             }
         }
-        for desk in but_for_the_user {
+
+        // There is none. Find out whether one would be free, were it not for the user's own
+        // bookings.
+        for desk in refused_for_user {
             // If the user's bookings prevent every zone, no desk was checked, and a later retry costs nothing extra.
             if !search.may_wait {
                 search.passed_over = true;
                 break;
             }
+
             let context = self.context(layout, desk);
             search.checks += 1;
             let case = admission.case_at(desk, &context, placements.of(desk.zone));
@@ -248,17 +270,22 @@ impl Applier<'_> {
         if freed.is_empty() && given_up.is_empty() && retries.is_empty() {
             return;
         }
-        let actor = std::mem::replace(&mut self.actor, Actor::System);
+
+        // The bookings that follow are the system's doing, not the caller's.
+        let caller = std::mem::replace(&mut self.actor, Actor::System);
         let mut layout = PromotionCache::default();
+
+        // Offer the freed desks, in chunks that fit one record if they must be deferred.
         let mut spaces: BTreeMap<SpaceId, Vec<(DeskId, Interval)>> = BTreeMap::new();
         for (space, desk, interval) in freed {
             spaces.entry(space).or_default().push((desk, interval));
         }
         for (space, freed) in spaces {
-            for some in freed.chunks(FREED_PER_RECORD) {
-                self.give(space, some.to_vec(), None, &mut layout);
+            for chunk in freed.chunks(FREED_PER_RECORD) {
+                self.give(space, chunk.to_vec(), None, &mut layout);
             }
         }
+
         self.note_passed_over(&given_up, &mut retries);
         // Two users who gave up bookings may wait for the same desk, so keep the waitlist order.
         retries.sort_unstable();
@@ -266,7 +293,8 @@ impl Applier<'_> {
         for wait in retries {
             self.retry(wait, &mut layout);
         }
-        self.actor = actor;
+
+        self.actor = caller;
     }
 
     /// Collects the skipped entries that may have conflicted with the bookings that their users have just given up.
@@ -277,16 +305,21 @@ impl Applier<'_> {
     ) {
         let users: BTreeSet<UserId> = given_up.iter().map(|(user, ..)| *user).collect();
         for user in users {
+            let may_be_unblocked = |wait: &Wait| {
+                let interval = wait.placements.interval();
+                let was_in_the_way = given_up.iter().any(|(whose, space, when)| {
+                    *whose == user && (*space == wait.space || when.overlaps(interval))
+                });
+                was_in_the_way || self.has_terms(user, wait)
+            };
+
             for (id, is_passed_over) in keys::WAIT_OF_USER.all_entries_of(self.store, user) {
-                let wait = Some(id).filter(|_| is_passed_over);
-                let wait = wait.and_then(|id| keys::WAIT.get(self.store, id));
-                let may_be_why = |wait: &Wait| {
-                    let interval = wait.placements.interval();
-                    given_up.iter().any(|(whose, space, when)| {
-                        *whose == user && (*space == wait.space || when.overlaps(interval))
-                    }) || self.has_terms(user, wait)
-                };
-                retries.extend(wait.filter(may_be_why).map(|wait| wait.id));
+                if is_passed_over
+                    && let Some(wait) = keys::WAIT.get(self.store, id)
+                    && may_be_unblocked(&wait)
+                {
+                    retries.push(wait.id);
+                }
             }
         }
     }
@@ -295,37 +328,31 @@ impl Applier<'_> {
     pub(super) fn resume_promotion(&mut self, timer: Timer) {
         let mut layout = PromotionCache::default();
         self.promotion.resumed = Some(timer);
+
         match keys::pending_work::take(self.store, timer.id) {
             Some(PendingWork::Freed { space, freed, after }) => {
-                self.give(space, freed, after, &mut layout)
+                self.give(space, freed, after, &mut layout);
             }
             Some(PendingWork::Retry(wait)) => self.retry(wait, &mut layout),
             Some(PendingWork::PlanChanged { plan, after }) => {
-                let has_plan = |entry: &Self, wait: &Wait| entry.plan_for(wait) == Some(plan);
-                self.retry_some(
-                    after,
-                    has_plan,
-                    |after| PendingWork::PlanChanged { plan, after },
-                    &mut layout,
-                );
+                let has_plan = |applier: &Self, wait: &Wait| applier.plan_for(wait) == Some(plan);
+                let rest = |after| PendingWork::PlanChanged { plan, after };
+                self.retry_some(after, has_plan, rest, &mut layout);
             }
             Some(PendingWork::RetryWaits { team, after }) => {
-                let is_in_team = |entry: &Self, wait: &Wait| {
+                let is_in_team = |applier: &Self, wait: &Wait| {
                     team.is_none_or(|team| {
-                        keys::MEMBER_OF_TEAM.contains(entry.store, (team, wait.user))
+                        keys::MEMBER_OF_TEAM.contains(applier.store, (team, wait.user))
                     })
                 };
-                self.retry_some(
-                    after,
-                    is_in_team,
-                    |after| PendingWork::RetryWaits { team, after },
-                    &mut layout,
-                );
+                let rest = |after| PendingWork::RetryWaits { team, after };
+                self.retry_some(after, is_in_team, rest, &mut layout);
             }
             Some(PendingWork::Resettle { whose, from, after }) => self.resettle(whose, from, after),
             Some(PendingWork::Refund { refund, after }) => self.pass_on(refund, after),
             None => {}
         }
+
         self.promotion.resumed = None;
     }
 
@@ -365,6 +392,7 @@ impl Applier<'_> {
         }
     }
 
+    /// The membership plan that applies to an entry's user in the month that they wait for.
     fn plan_for(&self, wait: &Wait) -> Option<MembershipPlanId> {
         let month = wait.placements.of(None).month();
         let own = keys::USER.get(self.store, wait.user)?.plan_in(month);
@@ -374,9 +402,11 @@ impl Applier<'_> {
     /// Whether a user's bookings in other spaces can keep an entry from a desk.
     fn has_terms(&self, user: UserId, wait: &Wait) -> bool {
         self.plan_for(wait).is_some()
-            || keys::USER.get(self.store, user).is_some_and(|it| it.team().is_some())
+            || keys::USER.get(self.store, user).is_some_and(|account| account.team().is_some())
     }
 
+    /// Stores work for a later log entry, with a timer that is due at once. Work that is being
+    /// resumed keeps its timer, and so its turn.
     pub(super) fn defer(&mut self, pending: &PendingWork) {
         let timer = self.promotion.resumed.unwrap_or_else(|| Timer {
             due: self.now(),
@@ -399,37 +429,47 @@ impl Applier<'_> {
         if list.is_empty() {
             return;
         }
+
         let desks = self.with_buffers(&freed, layout);
-        let mut last = after;
+        let mut last_done = after;
         for (id, listed) in list {
-            let wants = |(desk, around, context): &&(Desk, Interval, Rc<ZoneContext>)| {
-                // An entry on an old schedule is skipped until it is re-resolved.
-                let is_fresh = listed.revision == context.space().schedule_revision;
-                is_fresh && listed.wanted.takes(desk) && around.overlaps(listed.interval)
+            // An entry is skipped if it holds a desk already, or rests on an old schedule.
+            let is_wanted = |freed: &&FreedDesk| {
+                !listed.held
+                    && listed.revision == freed.context.space().schedule_revision
+                    && listed.wanted.takes(&freed.desk)
+                    && freed.reach.overlaps(listed.interval)
             };
+
+            // The entry's own record is read only once some desk matches.
             let mut wait = None;
             let mut is_passed_over = false;
             let reads = ReadCache::default();
-            for (desk, _, context) in desks.iter().filter(wants).filter(|_| !listed.held) {
+            for FreedDesk { desk, context, .. } in desks.iter().filter(is_wanted) {
                 if self.promotion.is_exhausted() {
-                    let after = last;
-                    self.defer(&PendingWork::Freed { space, freed, after });
+                    self.defer(&PendingWork::Freed { space, freed, after: last_done });
                     return;
                 }
-                let before = reads.keys();
+
+                let keys_before = reads.keys();
                 let wait = wait.get_or_insert_with(|| self.listed_wait(id));
                 let offer = self.seat(wait, desk, context, &reads);
-                self.promotion.spend_checks(1, reads.keys() - before);
-                is_passed_over =
-                    offer == Offer::PassedOver || is_passed_over && offer == Offer::Unavailable;
-                if offer == Offer::Done {
-                    break;
+                self.promotion.spend_checks(1, reads.keys() - keys_before);
+
+                match offer {
+                    Offer::Done => {
+                        is_passed_over = false;
+                        break;
+                    }
+                    Offer::PassedOver => is_passed_over = true,
+                    Offer::Unavailable => {}
                 }
             }
-            if let Some(wait) = wait.filter(|_| is_passed_over) {
+
+            if is_passed_over && let Some(wait) = wait {
                 self.note_whether_passed_over(&wait, true);
             }
-            last = Some(id);
+            last_done = Some(id);
         }
     }
 
@@ -437,18 +477,18 @@ impl Applier<'_> {
         keys::WAIT.get(self.store, id).expect("a list names entries that exist")
     }
 
-    /// The freed desks, with their intervals widened by the buffer: entries within that reach may now fit.
+    /// Reads the freed desks, and widens their intervals by the buffer.
     fn with_buffers(
         &self,
         freed: &[(DeskId, Interval)],
         layout: &mut PromotionCache,
-    ) -> Vec<(Desk, Interval, Rc<ZoneContext>)> {
+    ) -> Vec<FreedDesk> {
         let with_buffer = |(desk, interval): &(DeskId, Interval)| {
             // A block that has ended may name a deleted desk.
             let desk = keys::DESK.get(self.store, *desk)?;
             let context = self.context(layout, &desk);
             let buffer_ms = u64::from(context.limits().buffer_minutes) * MINUTE_MS;
-            Some((desk, interval.widened(buffer_ms), context))
+            Some(FreedDesk { desk, reach: interval.widened(buffer_ms), context })
         };
         freed.iter().filter_map(with_buffer).collect()
     }
@@ -461,18 +501,21 @@ impl Applier<'_> {
         if self.promotion.is_exhausted() {
             return self.defer(&PendingWork::Retry(id));
         }
+
         let desks = self.desks_for(layout, &wait);
-        let Some(any) = desks.first() else {
+        let Some(any_desk) = desks.first() else {
             return;
         };
-        let current = self.context(layout, any).space().schedule_revision;
+        let current = self.context(layout, any_desk).space().schedule_revision;
         if wait.placements.revision() != current {
             // The entry is retried when it is re-resolved.
             return self.promotion.spend_checks(1, 0);
         }
+
         let reads = ReadCache::default();
         let search = self.search_cached(&reads, wait.user, &wait.placements, &desks, layout);
         self.promotion.spend_checks(search.checks, reads.keys());
+
         if let Some(free) = search.free
             && let Some(desk) = desks.iter().find(|desk| desk.id == free)
         {
@@ -481,6 +524,7 @@ impl Applier<'_> {
                 return;
             }
         }
+
         self.note_whether_passed_over(&wait, search.passed_over);
     }
 
@@ -506,6 +550,7 @@ impl Applier<'_> {
         let Some(user) = user.filter(|user| user.is_active() && !is_withheld(user)) else {
             return Offer::Unavailable;
         };
+
         let store = reads.reader(self.store);
         let by_staff = wait.by_staff.is_some() || Authority::of(&user).manages(desk.space);
         let admission = self.admission_of_wait(&store, wait.user, by_staff);
@@ -519,22 +564,23 @@ impl Applier<'_> {
             }
             Err(_) => return Offer::Unavailable,
         };
+
         // A request can be withdrawn at any time, and a hold would expire even after its approval.
         let is_hold = wait.hold && !admitted.needs_approval;
         let until = self.hold_until(admitted.placement.interval);
         let draft = Draft {
             hold: is_hold.then_some(Hold { wait: wait.id, until }),
-            ..Draft::answering(keys::WAIT_ANSWERS.get(self.store, wait.id))
+            ..Draft::with_shared_answers(keys::WAIT_ANSWERS.get(self.store, wait.id))
         };
         let booking = self.create(&admitted, draft);
         self.settle_marked();
-        let booking = booking.id;
-        let user = wait.user;
+
         if is_hold {
-            self.hold_for(wait.clone(), Held { booking, until });
+            self.hold_for(wait.clone(), Held { booking: booking.id, until });
         } else {
             self.forget_wait(wait);
-            let promoted = EventKind::Promoted { wait: wait.id, booking, user };
+            let promoted =
+                EventKind::Promoted { wait: wait.id, booking: booking.id, user: wait.user };
             self.record(desk.space, promoted);
         }
         Offer::Done
@@ -550,10 +596,9 @@ impl Applier<'_> {
         wait.held = Some(held);
         self.save_wait(&wait);
         self.arm(expires(wait.id, held));
+
         let Held { booking, until } = held;
-        let space = wait.space;
-        let user = wait.user;
-        let wait = wait.id;
-        self.record(space, EventKind::HeldFor { wait, booking, user, until });
+        let event = EventKind::HeldFor { wait: wait.id, booking, user: wait.user, until };
+        self.record(wait.space, event);
     }
 }

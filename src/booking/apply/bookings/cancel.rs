@@ -18,6 +18,7 @@ use crate::{
 };
 
 impl Applier<'_> {
+    /// Cancels a booking at a caller's request. Cancelling it again changes nothing.
     pub(in crate::apply) fn cancel_booking(
         &mut self,
         id: BookingId,
@@ -30,21 +31,28 @@ impl Applier<'_> {
             return Ok(Outcome::Booking(booking));
         }
         check_version(expected_version, booking.version)?;
+
+        // A booking that its user did not choose as it is can be declined past the deadline.
         if let Err(refusal) = self.may_cancel(authority, &booking)
             && !may_decline(self.view(), self.actor, &booking)
         {
             return Err(refusal);
         }
+
+        // Save the charges first, so that an Undo can put them back as they were.
         self.save_for_restoring(&booking);
         Ok(Outcome::Booking(self.cancel_as(booking, Approval::Withdrawn, reason)))
     }
 
+    /// Checks that a booking has not started, and that a member is within the cancellation
+    /// deadline.
     pub(in crate::apply) fn may_cancel(
         &self,
         authority: Authority,
         booking: &Booking,
     ) -> Result<(), Refusal> {
         may_change(booking, self.now())?;
+
         let origin =
             Origin::of_caller(authority.manages(booking.space), authority.covers(booking.user));
         if origin.policy().has_member_limits {
@@ -53,12 +61,13 @@ impl Applier<'_> {
         Ok(())
     }
 
-    /// Cancels a booking that isn't cancelled yet.
+    /// Cancels a booking that isn't cancelled yet, without asking whether the caller may.
     pub(in crate::apply) fn cancel(&mut self, booking: Booking) -> Booking {
         self.cancel_as(booking, Approval::Withdrawn, None)
     }
 
-    /// As [`Self::cancel`]. A pending booking ends with this approval.
+    /// As [`Self::cancel`], with a reason. If the booking is a pending request, `ending` becomes its
+    /// approval.
     pub(in crate::apply) fn cancel_as(
         &mut self,
         mut booking: Booking,
@@ -67,23 +76,29 @@ impl Applier<'_> {
     ) -> Booking {
         let old = booking.clone();
         if let Some(approved) = booking.as_approved() {
-            // Undo then brings back what was approved.
+            // A waiting change is dropped first, so that Undo brings back what was approved.
             self.restore_answers(&old, &approved);
             booking = approved;
         } else if booking.is_pending() {
             booking.approval = Added(Some(ending));
         }
-        // The reason for declining a change is not that of the cancellation.
+
+        // Without a new reason, an old one is erased: the reason for declining a change is not that
+        // of the cancellation.
         let may_have_reason =
             || booking.info.is_some() && self.is_enabled(gate::ERASES_OLD_CANCEL_REASONS);
         if (reason.is_some() || may_have_reason()) && self.keeps_info(&booking) {
             let mut info = keys::booking_info::get(self.store, &booking);
-            (info.reason, booking.info) = (reason, Added(Some(())));
+            info.reason = reason;
+            booking.info = Added(Some(()));
             keys::booking_info::put(self.store, &booking, &info);
         }
+
         let hold = booking.hold.take();
         booking.cancelled_at = Some(self.now());
         self.commit_over(&old, &mut booking);
+
+        // If the booking was an offer from the waitlist, its waitlist entry ends with it.
         if let Some(hold) = hold {
             self.hold_is_over(hold);
         }
@@ -93,9 +108,10 @@ impl Applier<'_> {
     /// The bookings of a user that haven't started, in order of start, and then those of their guests; at most `limit`.
     pub(in crate::apply) fn upcoming(&self, user: UserId, limit: usize) -> Vec<BookingId> {
         let today = self.now().day();
-        let timetables = (limit + 1) * MAX_DAYS_TOUCHED;
-        let mut stays = keys::user_timetable::from_day(self.store, user, today, timetables);
+        let max_timetables = (limit + 1) * MAX_DAYS_TOUCHED;
+        let mut stays = keys::user_timetable::from_day(self.store, user, today, max_timetables);
         stays.retain(|stay| stay.interval.starts() > self.now());
+
         let own = stays.into_iter().map(|stay| stay.booking);
         own.chain(self.upcoming_guests(user)).take(limit).collect()
     }

@@ -1,4 +1,6 @@
 //! Changing a booking: its place, its texts, its answers and its attendees.
+//!
+//! Every command that does so becomes a [`Patch`] for [`Applier::change_booking`].
 
 use crate::{
     apply::{Applier, check_version},
@@ -19,7 +21,7 @@ use crate::{
     ledger::EventKind,
     meetings::{
         approval::Approval,
-        attendee::{Person, check_people},
+        attendee::{Attendee, Person, check_people},
         question::{Answer, check_answers},
     },
     query,
@@ -40,19 +42,30 @@ pub(in crate::apply) struct Patch {
     pub(in crate::apply) details: Option<Details>,
 }
 
-/// See [`Command::MoveBooking`](crate::Command::MoveBooking).
+/// The desk and time that a booking moves to.
 pub(in crate::apply) struct Destination {
+    /// `None` stays at the same desk.
     pub(in crate::apply) desk: Option<DeskId>,
     pub(in crate::apply) placement: Placement,
+    /// The version of the booking from which the proposer took the unchanged fields.
     pub(in crate::apply) placed_from: Option<u32>,
 }
 
-/// Each list replaces the stored one.
+/// New details of a booking. A list replaces the stored one, and `None` leaves a part as it is.
 pub(in crate::apply) struct Details {
     pub(in crate::apply) answers: Option<Vec<Answer>>,
     pub(in crate::apply) attendees: Option<Vec<Person>>,
     /// `Some(None)` removes the description.
     pub(in crate::apply) description: Option<Option<Description>>,
+}
+
+/// A booking's details as they are stored. They are compared to tell whether an edit changed any.
+#[derive(PartialEq)]
+struct StoredDetails {
+    answers: Option<Vec<Answer>>,
+    description: Option<Description>,
+    /// `None` if the attendees are not compared.
+    attendees: Option<Vec<Attendee>>,
 }
 
 impl From<MoveTo> for Destination {
@@ -62,41 +75,43 @@ impl From<MoveTo> for Destination {
 }
 
 impl Applier<'_> {
+    /// Applies all of a patch, or none of it.
     pub(in crate::apply) fn change_booking(
         &mut self,
         id: BookingId,
         patch: Patch,
     ) -> Result<Outcome, Refusal> {
         let changed = match patch {
+            // A plain move checks everything before it writes, so it needs no scratch store.
             Patch { expected_version, to: Some(to), title: None, details: None } => {
                 self.move_booking(id, &to, expected_version)
             }
-            patch => self.atomically(|entry| entry.edit_booking(id, patch)),
+            patch => self.atomically(|applier| applier.edit_booking(id, patch)),
         };
         changed.map(Outcome::Booking)
     }
 
+    /// Applies a patch part by part. It may refuse after it has written, so it must run atomically.
     fn edit_booking(&mut self, id: BookingId, patch: Patch) -> Result<Booking, Refusal> {
         let old = own_booking(self.store, self.actor, id)?;
         check_version(patch.expected_version, old.version)?;
-        let has_attendees = patch.details.as_ref().is_some_and(|it| it.attendees.is_some());
-        let details_of = |entry: &Self, booking: &Booking| {
-            let BookingInfo { answers, description, .. } =
-                keys::booking_info::get(entry.store, booking);
-            // Before format 9, an email about the move counts as a change of the attendees.
-            let compares =
-                has_attendees || !gate::HAS_ATTENDEE_REPLIES.is_enabled(entry.stamp.format);
-            (answers, description, compares.then(|| query::attendees(entry.store, booking)))
-        };
-        let before = details_of(self, &old);
+
+        // Before format 9, an email about the move counts as a change of the attendees.
+        let sets_attendees =
+            patch.details.as_ref().is_some_and(|details| details.attendees.is_some());
+        let compares_attendees = sets_attendees || !self.is_enabled(gate::HAS_ATTENDEE_REPLIES);
+        let old_details = self.stored_details(&old, compares_attendees);
+
+        // Attendees who leave go before the move, and those who join come after it, so that a
+        // smaller room fits and nobody gets two emails.
         if let Some(Details { answers, attendees, .. }) = &patch.details {
             check_answers(answers.as_deref())?;
-            // Those who leave go first and those who join come last, so that a smaller room fits and nobody gets two emails.
             if let Some(people) = attendees {
                 check_people(people)?;
                 self.remove_attendees_but(&old, people);
             }
         }
+
         if old.cancelled_at.is_some() {
             return Err(Refusal::BookingCancelled);
         }
@@ -104,29 +119,20 @@ impl Applier<'_> {
         if !self.keeps_info(&old) {
             return Err(Refusal::Forbidden);
         }
+
         let mut booking = match &patch.to {
             Some(to) => self.move_booking(id, to, None)?,
             None => old.clone(),
         };
         let has_moved = booking.version != old.version;
-        let info = keys::booking_info::get(self.store, &booking);
-        booking.info = Added(Some(()));
-        let description = patch.details.as_ref().and_then(|it| it.description.clone());
-        let description = description.filter(|it| *it != info.description);
-        let title = patch.title.filter(|it| *it != info.title);
-        let has_new_text = title.is_some() || description.is_some();
-        if let Some(title) = title {
-            keys::booking_info::put(self.store, &booking, &BookingInfo { title, ..info });
-            self.commit(&mut booking);
-            self.record(booking.space, EventKind::TitleChanged { booking: id });
-        }
-        if let Some(description) = description {
-            let info = keys::booking_info::get(self.store, &booking);
-            keys::booking_info::put(self.store, &booking, &BookingInfo { description, ..info });
-        }
+
+        // A move emails the attendees already.
+        let description = patch.details.as_ref().and_then(|details| details.description.clone());
+        let has_new_text = self.set_title_and_description(&mut booking, patch.title, description);
         if has_new_text && !has_moved {
             self.email_new_text(&booking);
         }
+
         if let Some(Details { answers, attendees, .. }) = patch.details {
             if let Some(answers) = answers {
                 self.set_answers(&booking, answers);
@@ -134,32 +140,78 @@ impl Applier<'_> {
             if let Some(people) = attendees {
                 self.add_attendees(&booking, people)?;
             }
-            if before != details_of(self, &booking) {
+
+            // The answers, description and attendees share one new version and one event.
+            if old_details != self.stored_details(&booking, compares_attendees) {
                 self.commit(&mut booking);
                 self.record(booking.space, EventKind::DetailsChanged { booking: id });
             }
         }
+
         Ok(self.stored_booking(id))
     }
 
-    /// Staff are told if its user changes the answers of an approved booking.
+    fn stored_details(&self, booking: &Booking, with_attendees: bool) -> StoredDetails {
+        let info = keys::booking_info::get(self.store, booking);
+        StoredDetails {
+            answers: info.answers.into_inner(),
+            description: info.description,
+            attendees: with_attendees.then(|| query::attendees(self.store, booking)),
+        }
+    }
+
+    /// Stores a title and a description, given as in a [`Patch`]. Returns whether either is new.
+    ///
+    /// A new title is committed here. The caller commits a new description, with the other details.
+    fn set_title_and_description(
+        &mut self,
+        booking: &mut Booking,
+        title: Option<Option<Title>>,
+        description: Option<Option<Description>>,
+    ) -> bool {
+        let info = keys::booking_info::get(self.store, booking);
+        booking.info = Added(Some(()));
+
+        let new_description = description.filter(|description| *description != info.description);
+        let new_title = title.filter(|title| *title != info.title);
+        let has_new_text = new_title.is_some() || new_description.is_some();
+
+        if let Some(title) = new_title {
+            keys::booking_info::put(self.store, booking, &BookingInfo { title, ..info });
+            self.commit(booking);
+            self.record(booking.space, EventKind::TitleChanged { booking: booking.id });
+        }
+        if let Some(description) = new_description {
+            let info = keys::booking_info::get(self.store, booking);
+            keys::booking_info::put(self.store, booking, &BookingInfo { description, ..info });
+        }
+        has_new_text
+    }
+
+    /// Replaces a booking's answers. Staff are told if its user changes those that they approved.
     fn set_answers(&mut self, booking: &Booking, answers: Vec<Answer>) {
         let mut info = keys::booking_info::get(self.store, booking);
-        let old = info.answers.take().unwrap_or_default();
+        let old_answers = info.answers.take().unwrap_or_default();
+
         let was_approved =
             booking.approval.get() == Some(Approval::Approved) || booking.approved_as.is_some();
-        if was_approved && old != answers && self.is_enabled(gate::REMEMBERS_APPROVALS) {
+        if was_approved && old_answers != answers && self.is_enabled(gate::REMEMBERS_APPROVALS) {
+            // The approved answers are kept only while they differ. Staff's own count as approved.
             let is_by_staff = self.require_staff_of(booking.space).is_ok();
-            let approved = info.approved_answers.take().unwrap_or(old);
-            info.approved_answers = Some(approved).filter(|it| *it != answers && !is_by_staff);
+            let approved = info.approved_answers.take().unwrap_or(old_answers);
+            if approved != answers && !is_by_staff {
+                info.approved_answers = Some(approved);
+            }
             if !booking.is_pending() && !is_by_staff {
                 self.new_answers.push(booking.id);
             }
         }
-        info.answers = Added(Some(answers).filter(|it| !it.is_empty()));
+
+        info.answers = Added(if answers.is_empty() { None } else { Some(answers) });
         keys::booking_info::put(self.store, booking, &info);
     }
 
+    /// Gives a booking another desk, another time, or both.
     fn move_booking(
         &mut self,
         id: BookingId,
@@ -170,13 +222,18 @@ impl Applier<'_> {
         let old = own_booking(self.store, self.actor, id)?;
         let desk = to.desk.unwrap_or(old.desk);
         let interval = to.placement.interval;
-        if let Some(approved) =
-            old.as_approved().filter(|it| (it.desk, it.interval) == (desk, interval))
+
+        // A move back to the approved place withdraws the change that waits. That place has stayed
+        // reserved, so no rule is checked.
+        if let Some(approved) = old.as_approved()
+            && (approved.desk, approved.interval) == (desk, interval)
         {
             check_version(expected_version, old.version)?;
             self.record(old.space, EventKind::Approved { booking: id });
             return Ok(self.return_to(approved, None));
         }
+
+        // Check the caller's right, then that the request is up to date, and then the rules.
         let admission = Admission::of_move(self.view(), self.actor, old.clone(), desk, interval)?;
         check_version(expected_version, old.version)?;
         if to.placed_from.is_some_and(|version| version != old.version) {
@@ -186,6 +243,8 @@ impl Applier<'_> {
         if (old.desk, old.interval) == (desk, interval) {
             return Ok(old);
         }
+
+        // Build the next version, as if it were a new booking there, and then give it what it keeps.
         let mut new = Booking {
             space: admitted.desk.space,
             hall: admitted.desk.hall,
@@ -195,42 +254,83 @@ impl Applier<'_> {
             hold: None,
             ..admitted.place(&old)
         };
-        let only_shrinks = only_shrinks(&old, desk, interval);
-        if self.is_enabled(gate::JUDGES_CHANGES_ON_WHAT_THEY_ADD) {
-            // The desk may have another zone or kind by now, whose quotas a shorter booking was not asked about.
-            if only_shrinks {
-                (new.zone, new.kind) = (old.zone, old.kind);
-            } else {
-                self.accept_seat(&mut new);
-            }
-            self.keep_check_in(&old, &mut new);
-        }
-        if new.kind() != old.kind() {
-            new.waived_minutes = Added(None);
-        }
-        // The time that a booking keeps is excused from the rules that would tell whether it can be used.
-        if old.unavailable.is_some() && old.desk == desk && old.interval.overlaps(interval) {
-            let only_grows = interval.covers(old.interval);
-            if only_shrinks {
-                new.unavailable = old.unavailable;
-                new.check_in = new.check_in.or(old.check_in.map(|_| interval));
-            } else if only_grows {
-                new.unavailable = Added(Some(Unavailable::PartlyClosed));
-            }
-            if new.unavailable.is_some() {
-                new.extend_check_in();
-            }
-            self.begin_review(old.space);
-        }
+        self.carry_over(&old, &mut new);
+        self.keep_unavailable_mark(&old, &mut new);
         self.follow_approval(&old, &mut new, &admitted)?;
+
         if old.is_running(self.now()) {
             return Ok(self.change_running(&old, new));
         }
+        // To move an offer from the waitlist is to accept it.
         if let Some(hold) = old.hold {
             self.confirm_hold_implicitly(hold, id);
         }
         self.commit(&mut new);
         Ok(new)
+    }
+
+    /// Decides which of its zone, kind, check-in and waiver a booking keeps when it moves.
+    fn carry_over(&self, old: &Booking, new: &mut Booking) {
+        if self.is_enabled(gate::JUDGES_CHANGES_ON_WHAT_THEY_ADD) {
+            if only_shrinks(old, new.desk, new.interval) {
+                // The desk may have another zone or kind by now, whose quotas a shorter booking was
+                // not asked about.
+                new.zone = old.zone;
+                new.kind = old.kind;
+            } else {
+                self.accept_seat(new);
+            }
+            self.keep_check_in(old, new);
+        }
+
+        if new.kind() != old.kind() {
+            new.waived_minutes = Added(None);
+        }
+    }
+
+    /// Keeps the check-in of a booking that moves, if its user is still on the same visit.
+    fn keep_check_in(&self, old: &Booking, new: &mut Booking) {
+        let Some(checked_in_at) = old.checked_in_at else {
+            return;
+        };
+
+        // Without a latest start, a long extension and a later start would carry a check-in to
+        // another day.
+        let latest_start = checked_in_at.plus_ms(SAME_VISIT_MS).max(old.interval.starts());
+        let continues_visit =
+            new.interval.overlaps(old.interval) && new.interval.starts() <= latest_start;
+        let could_check_in_now = new.check_in.is_some_and(|window| window.contains(self.now()));
+
+        if new.space == old.space && (continues_visit || could_check_in_now) {
+            new.checked_in_at = old.checked_in_at;
+            new.check_in = old.check_in;
+        }
+    }
+
+    /// Handles an unavailable booking that keeps its desk and some of its time.
+    ///
+    /// The time that it keeps is excused from the rules that would tell whether it can be used. So
+    /// the mark is an estimate, and a review corrects it.
+    fn keep_unavailable_mark(&mut self, old: &Booking, new: &mut Booking) {
+        let keeps_some_time = old.desk == new.desk && old.interval.overlaps(new.interval);
+        if old.unavailable.is_none() || !keeps_some_time {
+            return;
+        }
+
+        let only_grows = new.interval.covers(old.interval);
+        if only_shrinks(old, new.desk, new.interval) {
+            new.unavailable = old.unavailable;
+            if new.check_in.is_none() && old.check_in.is_some() {
+                new.check_in = Some(new.interval);
+            }
+        } else if only_grows {
+            new.unavailable = Added(Some(Unavailable::PartlyClosed));
+        }
+
+        if new.unavailable.is_some() {
+            new.extend_check_in();
+        }
+        self.begin_review(old.space);
     }
 
     /// Gives a booking that moves its approval, and keeps the approved place if the move must wait.
@@ -240,51 +340,54 @@ impl Applier<'_> {
         new: &mut Booking,
         admitted: &Admitted,
     ) -> Result<(), Refusal> {
-        let remembers = self.is_enabled(gate::REMEMBERS_APPROVALS);
-        let is_within = |it: &Booking| only_shrinks(it, new.desk, new.interval);
-        if let Some(approved) = old.as_approved().filter(is_within) {
-            (new.approval, new.approved_as) = (approved.approval, Added(None));
+        let remembers_approvals = self.is_enabled(gate::REMEMBERS_APPROVALS);
+        let is_within = |place: &Booking| only_shrinks(place, new.desk, new.interval);
+
+        if let Some(approved) = old.as_approved()
+            && is_within(&approved)
+        {
+            // It is back within the time that was approved, so nothing waits any more.
+            new.approval = approved.approval;
+            new.approved_as = Added(None);
             self.restore_answers(old, &approved);
         } else if admitted.needs_approval && !old.is_pending() {
+            // The move must wait. An offer that was never confirmed has no place to return to.
+            let keeps_old_place = remembers_approvals && old.hold.is_none();
             new.approval = Added(Some(Approval::PendingAgain));
-            new.approved_as =
-                Added((remembers && old.hold.is_none()).then(|| Box::new(old.into())));
-            (new.checked_in_at, new.check_in) = (None, admitted.check_in);
+            new.approved_as = Added(keeps_old_place.then(|| Box::new(old.into())));
+            new.checked_in_at = None;
+            new.check_in = admitted.check_in;
         } else if !admitted.needs_approval
             && !is_within(old)
             && !self.authority()?.manages(old.space)
         {
             // It has left the desks that need approval.
-            (new.approval, new.approved_as) = (Added(None), Added(None));
+            new.approval = Added(None);
+            new.approved_as = Added(None);
         }
-        if remembers && old.is_pending() && !new.is_pending() {
+
+        if remembers_approvals && old.is_pending() && !new.is_pending() {
             self.record(old.space, EventKind::Approved { booking: old.id });
         }
+
+        // Another desk asks other questions, so keep the present answers for a return.
         let mut info = keys::booking_info::get(self.store, old);
-        let leaves_desk =
-            (new.approved_as.as_ref()).is_some_and(|it| it.desk == old.desk && it.desk != new.desk);
-        if leaves_desk {
+        let approved_desk = new.approved_as.as_ref().map(|approved| approved.desk);
+        let leaves_approved_desk = approved_desk == Some(old.desk) && new.desk != old.desk;
+        if leaves_approved_desk {
             info.former_answers.clone_from(&info.answers);
         }
-        // It was the reason for declining an earlier change.
-        if remembers && (info.reason.take().is_some() || leaves_desk) {
+
+        // A stored reason is the one for declining an earlier change, and no longer applies.
+        let had_reason = info.reason.take().is_some();
+        if remembers_approvals && (had_reason || leaves_approved_desk) {
             keys::booking_info::put(self.store, old, &info);
         }
         Ok(())
     }
 
-    fn keep_check_in(&self, old: &Booking, new: &mut Booking) {
-        // Otherwise a long extension and a later start would carry a check-in to another day.
-        let soon = old.checked_in_at.map(|at| at.plus_ms(SAME_VISIT_MS));
-        let latest_start = soon.max(Some(old.interval.starts()));
-        let is_same_visit = new.interval.overlaps(old.interval)
-            && Some(new.interval.starts()) <= latest_start
-            || new.check_in.is_some_and(|it| it.contains(self.now()));
-        if old.checked_in_at.is_some() && new.space == old.space && is_same_visit {
-            (new.checked_in_at, new.check_in) = (old.checked_in_at, old.check_in);
-        }
-    }
-
+    /// Marks a seat in a group as accepted if its own user acts on it. They can then no longer
+    /// decline it.
     pub(in crate::apply) fn accept_seat(&self, booking: &mut Booking) {
         if booking.group.is_some() && self.actor == Actor::Member(booking.user) {
             booking.accepted = Added(Some(()));

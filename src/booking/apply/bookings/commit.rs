@@ -13,13 +13,17 @@ use crate::{
     spaces::calendar::LocalStart,
 };
 
-/// The effect of a change on a booking's place.
+/// The effect of a change on the desk and time that a booking takes.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Transition {
+    /// Only other fields change, such as its check-in or its approval.
     Stays,
+    /// It gets another desk or time.
     Moves,
     IsCancelled,
+    /// It loses its desk as a no-show.
     IsReleased,
+    /// Its cancellation is undone.
     IsRestored,
 }
 
@@ -42,18 +46,21 @@ impl Applier<'_> {
         if !booking.is_anonymous() {
             keys::BOOKING_OF_USER.insert_new(self.store, (booking.user, booking.id));
         }
+
         self.occupy(booking);
         self.update_history(None, Some(booking));
+
         self.count(booking);
         self.update_statements(booking);
         self.totals().bookings += 1;
+
         if has_event {
             self.record_booked(booking);
             self.email_user_of_series(booking, Topic::Booked);
         }
     }
 
-    /// Stores the next version of a booking.
+    /// Stores the next version of a booking, and raises the version in `new` too.
     pub(in crate::apply) fn commit(&mut self, new: &mut Booking) {
         self.commit_over(&self.stored_booking(new.id), new);
     }
@@ -61,6 +68,8 @@ impl Applier<'_> {
     /// As [`Self::commit`], for a caller that has the stored version.
     pub(super) fn commit_over(&mut self, old: &Booking, new: &mut Booking) {
         let transition = Transition::between(old, new);
+
+        // Bring the timetables and the timers into line.
         match transition {
             Transition::Stays => {
                 self.update_deadlines(old, new);
@@ -76,9 +85,13 @@ impl Applier<'_> {
             Transition::IsCancelled | Transition::IsReleased => self.vacate(old),
             Transition::IsRestored => self.occupy(new),
         }
+
+        // A request is announced when it becomes pending, and again to the staff of another space.
         if !old.is_pending() || old.space != new.space {
             self.note_request(new);
         }
+
+        // Update what is derived from bookings: history, statistics, charges and statements.
         self.update_history(Some(old), Some(new));
         self.recount(old, new);
         self.mark_change_unsettled(old, new);
@@ -86,15 +99,22 @@ impl Applier<'_> {
             self.update_statements(old);
         }
         self.update_statements(new);
+
+        // Store the record itself.
         new.version += 1;
         new.index = self.stamp.index;
         keys::BOOKING.save(self.store, new);
         self.reschedule_guest_erasure(new);
-        // Replies are for the approved time until a change of it is approved.
-        let time = |it: &Booking| it.approved_as.as_ref().map_or(it.interval, |it| it.interval);
-        if time(old) != time(new) && new.is_active() && !old.is_running(self.now()) {
+
+        // Attendees' replies are for the approved time until a change of it is approved.
+        let approved_time = |booking: &Booking| {
+            booking.approved_as.as_ref().map_or(booking.interval, |approved| approved.interval)
+        };
+        let has_new_time = approved_time(old) != approved_time(new);
+        if has_new_time && new.is_active() && !old.is_running(self.now()) {
             self.ask_again(new);
         }
+
         self.announce(transition, old, new);
     }
 
@@ -107,18 +127,20 @@ impl Applier<'_> {
 
     /// Stores a booking with another waiver. Its index stays, since that says when a no-show was released. The caller settles it.
     pub(in crate::apply) fn commit_waiver(&mut self, booking: &mut Booking) {
+        // `commit_version` raises the version of its own copy only.
         self.commit_version(booking.clone());
         booking.version += 1;
         self.update_statements(booking);
     }
 
+    /// Records an event for a change of a booking's details, in the formats that report those.
     pub(in crate::apply) fn record_details_changed(&mut self, booking: &Booking) {
         if self.is_enabled(gate::REPORTS_EVERY_CHANGE) {
             self.record(booking.space, EventKind::DetailsChanged { booking: booking.id });
         }
     }
 
-    /// Separates a booking from its user.
+    /// Separates a booking from its user, once the retention period is over.
     pub(in crate::apply) fn commit_anonymous(&mut self, booking: &mut Booking) {
         if booking.is_active() {
             self.remove_from_user(booking);
@@ -126,6 +148,7 @@ impl Applier<'_> {
         self.keep_anonymous(booking);
         self.update_history(Some(booking), None);
         keys::BOOKING_OF_USER.remove(self.store, (booking.user, booking.id));
+
         booking.user = UserId::NOBODY;
         self.commit_version(booking.clone());
     }
@@ -150,8 +173,13 @@ impl Applier<'_> {
         let Some(mut booking) = keys::BOOKING.get(self.store, id) else {
             return;
         };
-        let old = booking.as_approved().filter(|it| (it.space, it.interval.starts()) == start);
-        if let Some((old, approved)) = old.zip(booking.approved_as.as_mut()) {
+        let Some(old) = booking.as_approved() else {
+            return;
+        };
+
+        if (old.space, old.interval.starts()) == start
+            && let Some(approved) = booking.approved_as.as_mut()
+        {
             approved.local = local;
             keys::BOOKING.save(self.store, &booking);
             self.mark_new_dates(&old, &Booking { local, ..old.clone() });
@@ -159,11 +187,13 @@ impl Applier<'_> {
         }
     }
 
+    /// Records the events and emails of a transition, and keeps the totals of bookings.
     fn announce(&mut self, transition: Transition, old: &Booking, new: &Booking) {
         let booking = old.id;
         let desk = old.desk;
         let interval = old.interval;
         let cancelled = EventKind::Cancelled { booking, desk, interval };
+
         let topic = match transition {
             Transition::Stays => return,
             Transition::Moves if old.space == new.space => {
@@ -177,6 +207,7 @@ impl Applier<'_> {
                 self.record(new.space, moved);
                 Topic::Changed
             }
+            // An event belongs to one space, so each of the two spaces gets its own.
             Transition::Moves => {
                 self.record(old.space, cancelled);
                 self.record_booked(new);
@@ -199,6 +230,9 @@ impl Applier<'_> {
                 Topic::Booked
             }
         };
+
+        // The email to the user of a single booking follows from its event. Series, guests and
+        // attendees need records of their own.
         if topic != Topic::NoShow {
             self.email_user_of_series(new, topic);
         }
@@ -214,6 +248,7 @@ impl Applier<'_> {
         self.record(new.space, EventKind::Booked { booking, desk, interval });
     }
 
+    /// Resets the timers for check-in and for approval, if what they depend on has changed.
     fn update_deadlines(&mut self, old: &Booking, new: &Booking) {
         if (old.check_in, old.checked_in_at) != (new.check_in, new.checked_in_at) {
             self.stop_awaiting_check_in(old);
@@ -225,29 +260,38 @@ impl Applier<'_> {
         }
     }
 
+    /// Puts a booking on the timetables of its desk and its user, and sets its timers.
     fn occupy(&mut self, booking: &Booking) {
         keys::desk_timetable::insert(self.store, booking.space, booking.desk, taken(booking));
         self.add_to_user(booking);
         self.reserve_approved_time(booking);
+
         self.await_check_in(booking);
         self.schedule_reminder(booking);
         self.await_decision(booking);
     }
 
+    /// Undoes [`Self::occupy`], and notes the freed time for the waitlist.
     fn vacate(&mut self, booking: &Booking) {
         keys::desk_timetable::remove(self.store, booking.space, booking.desk, taken(booking));
         self.remove_from_user(booking);
         self.release_approved_time(booking);
+
         self.stop_awaiting_check_in(booking);
         self.cancel_reminder(booking);
         self.stop_awaiting_decision(booking);
+
+        // Others may be waiting for the desk, and the user for a desk that this booking kept them
+        // from.
         let freed = (booking.space, booking.desk, booking.interval);
         self.promotion.freed.push(freed);
         let given_up = (booking.user, booking.space, booking.interval);
         self.promotion.given_up.insert(given_up);
     }
 
-    /// An anonymous booking is on nobody's timetables. It can still change after the cluster's time was set back.
+    /// Puts a booking on its user's timetables, or on the list of its host's guests.
+    ///
+    /// An anonymous booking is on neither. It can still change after the cluster's time was set back.
     fn add_to_user(&mut self, booking: &Booking) {
         if booking.is_anonymous() {
             return;
@@ -271,10 +315,12 @@ impl Applier<'_> {
     }
 }
 
+/// A booking's line on its desk's timetable.
 fn taken(booking: &Booking) -> Taken {
     Taken { interval: booking.interval, booking: booking.id }
 }
 
+/// A booking's line on its user's timetable.
 fn stay(booking: &Booking) -> Stay {
     Stay {
         interval: booking.interval,

@@ -1,4 +1,7 @@
 //! Creating a booking.
+//!
+//! [`Applier::create_booking`] checks a request, and [`Applier::create`] writes the booking. Groups,
+//! series, imports and the waitlist do their own admission, and then call `create` too.
 
 use crate::{
     apply::Applier,
@@ -23,6 +26,7 @@ use crate::{
     query,
     reply::{Outcome, Refusal},
     secret::TokenHash,
+    spaces::layout::Desk,
 };
 
 /// The fields of a new booking other than its user and its place.
@@ -32,25 +36,35 @@ pub(in crate::apply) struct Draft {
     pub(in crate::apply) series: Option<SeriesId>,
     /// See [`Booking::recurring_event`].
     pub(in crate::apply) is_recurring: bool,
+    /// The language of a requester without an account.
     pub(in crate::apply) language: Option<crate::settings::Language>,
+    /// Set if the booking is an offer from the waitlist.
     pub(in crate::apply) hold: Option<Hold>,
+    /// The title, guest, answers, attendees and description.
     pub(in crate::apply) info: Option<NewInfo>,
+    /// The token by which a requester without an account manages the booking.
     pub(in crate::apply) request_token: Option<TokenHash>,
     /// Answers that were given for several desks. The booking gets those that its own desk asks for.
     pub(in crate::apply) shared_answers: Option<Vec<Answer>>,
 }
 
 impl Draft {
-    pub(in crate::apply) fn answering(shared_answers: Option<Vec<Answer>>) -> Self {
+    pub(in crate::apply) fn with_shared_answers(shared_answers: Option<Vec<Answer>>) -> Self {
         Draft { shared_answers, ..Draft::default() }
     }
 
     pub(in crate::apply) fn with(info: Option<NewInfo>) -> Self {
         Draft { info, ..Draft::default() }
     }
+
+    /// As [`Self::with`], but an empty `info` gives a booking without texts.
+    pub(in crate::apply) fn unless_empty(info: NewInfo) -> Self {
+        if info == NewInfo::default() { Draft::default() } else { Draft::with(Some(info)) }
+    }
 }
 
 impl Applier<'_> {
+    /// Books a desk for the caller, for another user, or for a guest.
     pub(in crate::apply) fn create_booking(
         &mut self,
         for_user: Option<UserId>,
@@ -61,7 +75,8 @@ impl Applier<'_> {
         self.create_booking_as(None, for_user, desk, placement, info).map(Outcome::Booking)
     }
 
-    /// With an origin, the caller is known to have the right to it.
+    /// Checks and makes a booking. Without an `origin`, the caller's role gives one. With one, the
+    /// caller of this function must have checked the right to it.
     pub(in crate::apply) fn create_booking_as(
         &mut self,
         origin: Option<Origin>,
@@ -71,18 +86,26 @@ impl Applier<'_> {
         info: Option<NewInfo>,
     ) -> Result<Booking, Refusal> {
         check_coherent(placement)?;
-        let seated = Seated::of(for_user, info.as_ref().is_some_and(|it| it.guest.is_some()));
+
+        // Who may book for whom.
+        let has_guest = info.as_ref().is_some_and(|info| info.guest.is_some());
+        let seated = Seated::of(for_user, has_guest);
         let mut admission = Admission::of_new(self.view(), self.actor, seated, desk)?;
         if let Some(origin) = origin {
             admission = admission.with_origin(origin);
         }
+
+        // Whether the rules allow this desk at this time.
         let admitted = admission.admit(desk, placement)?;
         if let Some(info) = &info {
             self.check_info(&admitted, info)?;
         }
+
+        // Nothing has been written so far, and nothing below can fail.
         Ok(self.create(&admitted, Draft::with(info)))
     }
 
+    /// Checks a new booking's answers and attendees, and that the room holds its people.
     pub(in crate::apply) fn check_info(
         &self,
         admitted: &Admitted,
@@ -94,18 +117,66 @@ impl Applier<'_> {
         check_capacity(self.view(), admitted.desk.id, admitted.user, people)
     }
 
-    /// Makes a booking, and charges it.
+    /// Makes a booking that has been admitted, charges it, and stores its texts.
     pub(in crate::apply) fn create(&mut self, admitted: &Admitted, mut draft: Draft) -> Booking {
-        let Admitted { desk, placement, policy, .. } = admitted;
-        if let Some(shared) = draft.shared_answers {
-            let questions = query::questions_at(self.store, desk);
-            let answer = |question: &Question| shared.iter().find(|it| question.is_answered_by(it));
-            let answers = Vec::from_iter(questions.iter().filter_map(answer).cloned());
+        let policy = &admitted.policy;
+        if let Some(shared) = &draft.shared_answers {
+            let answers = self.answers_asked_at(&admitted.desk, shared);
             if !answers.is_empty() {
                 draft.info.get_or_insert_default().answers = Added(Some(answers));
             }
         }
-        let booking = Booking {
+
+        let booking = self.new_booking(admitted, &draft);
+        let has_event = !policy.is_history;
+        self.commit_new(&booking, has_event);
+        self.note_request(&booking);
+        self.charge_new_booking(&booking, admitted);
+
+        let Some(NewInfo { title, guest, answers, attendees, description }) = draft.info else {
+            self.record_customer(&booking);
+            return booking;
+        };
+
+        // Personal text is stored apart from the booking, so that no stored reply holds it.
+        let info = BookingInfo {
+            title,
+            guest: guest.map(|guest| self.admit_guest(&booking, guest, policy.emails_guest)),
+            answers,
+            request_token: Added(draft.request_token),
+            description: description.into_inner(),
+            language: Added(draft.language),
+            ..BookingInfo::default()
+        };
+        keys::booking_info::put(self.store, &booking, &info);
+        self.record_customer(&booking);
+        if let Some(token) = draft.request_token {
+            keys::BOOKING_BY_REQUEST.put(self.store, token, &booking.id);
+        }
+
+        // The first call emails only the guest, because the booking has no attendees yet.
+        self.notify_invitees(&booking, Topic::Booked);
+        self.invite(&booking, attendees.into_inner().unwrap_or_default());
+
+        // A guest who is given a desk from now on has walked in.
+        if admitted.is_guest && booking.interval.starts() <= self.now() && !policy.is_history {
+            return self.mark_checked_in(booking);
+        }
+        booking
+    }
+
+    /// Picks the answers to a desk's own questions, in the order of those questions.
+    fn answers_asked_at(&self, desk: &Desk, shared: &[Answer]) -> Vec<Answer> {
+        let answer_to =
+            |question: &Question| shared.iter().find(|answer| question.is_answered_by(answer));
+        let questions = query::questions_at(self.store, desk);
+        questions.iter().filter_map(answer_to).cloned().collect()
+    }
+
+    /// Builds the first version of a booking, with a new id.
+    fn new_booking(&mut self, admitted: &Admitted, draft: &Draft) -> Booking {
+        let Admitted { desk, placement, .. } = admitted;
+        Booking {
             id: BookingId::assigned(self.stamp.index, self.ordinal()),
             user: admitted.user,
             space: desk.space,
@@ -134,39 +205,18 @@ impl Applier<'_> {
             waived_minutes: Added(None),
             approved_as: Added(None),
             is_recurring: Added(draft.is_recurring.then_some(())),
-        };
-        self.commit_new(&booking, !policy.is_history);
-        self.note_request(&booking);
-        if policy.is_history {
-            self.mark_unsettled(&booking, SettlementCause::Other);
-        } else if admitted.is_charged || policy.exceeds_allowances {
-            self.mark_unsettled(&booking, SettlementCause::Booked(self.stamp.index));
+        }
+    }
+
+    /// Charges a new booking to its user's allowances, if they apply to it.
+    fn charge_new_booking(&mut self, booking: &Booking, admitted: &Admitted) {
+        if admitted.policy.is_history {
+            // An import spends no pass, and its months are settled once, after all its rows.
+            self.mark_unsettled(booking, SettlementCause::Other);
+        } else if admitted.is_charged || admitted.policy.exceeds_allowances {
+            // At once, so that the next booking of a group or series is judged by what is left.
+            self.mark_unsettled(booking, SettlementCause::Booked(self.stamp.index));
             self.charge_marked();
         }
-        let Some(NewInfo { title, guest, answers, attendees, description }) = draft.info else {
-            self.record_customer(&booking);
-            return booking;
-        };
-        let info = BookingInfo {
-            title,
-            guest: guest.map(|guest| self.admit_guest(&booking, guest, policy.emails_guest)),
-            answers,
-            request_token: Added(draft.request_token),
-            description: description.into_inner(),
-            language: Added(draft.language),
-            ..BookingInfo::default()
-        };
-        keys::booking_info::put(self.store, &booking, &info);
-        self.record_customer(&booking);
-        if let Some(token) = draft.request_token {
-            keys::BOOKING_BY_REQUEST.put(self.store, token, &booking.id);
-        }
-        self.notify_invitees(&booking, Topic::Booked);
-        self.invite(&booking, attendees.into_inner().unwrap_or_default());
-        // A guest who is given a desk from now on has walked in.
-        if admitted.is_guest && booking.interval.starts() <= self.now() && !policy.is_history {
-            return self.mark_checked_in(booking);
-        }
-        booking
     }
 }

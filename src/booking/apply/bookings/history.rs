@@ -14,21 +14,24 @@ use crate::{
 const STEP_BOOKINGS: usize = 200;
 
 impl Applier<'_> {
-    /// `None` stands for a booking that did not exist, or has no user any more.
+    /// Moves a booking in its user's history. `None` stands for a booking that did not exist, or has
+    /// no user any more.
     pub(super) fn update_history(&mut self, old: Option<&Booking>, new: Option<&Booking>) {
         let old = old.and_then(history_key);
         let new = new.and_then(history_key);
         if old == new || !self.is_enabled(gate::INDEXES_HISTORY) {
             return;
         }
+
         if let Some(key) = old {
             keys::HISTORY.delete(self.store, key);
         }
-        if let Some(key) = new {
-            keys::HISTORY.put(self.store, key, &key.1);
+        if let Some((user, cursor)) = new {
+            keys::HISTORY.put(self.store, (user, cursor), &cursor);
         }
     }
 
+    /// Lists a group under its organiser, unless it has ended.
     pub(in crate::apply) fn index_group(&mut self, group: &Group, ends: Instant) {
         if self.is_enabled(gate::INDEXES_HISTORY) && ends > self.now() {
             keys::GROUP_OF_ORGANISER.put(
@@ -39,6 +42,7 @@ impl Applier<'_> {
         }
     }
 
+    /// Separates a group from its organiser.
     pub(in crate::apply) fn forget_organiser(&mut self, group: &mut Group) {
         if self.is_enabled(gate::INDEXES_HISTORY)
             && let Some(interval) = query::group_interval(self.store, group)
@@ -46,6 +50,7 @@ impl Applier<'_> {
             let key = (group.organiser, (interval.ends(), group.id));
             keys::GROUP_OF_ORGANISER.delete(self.store, key);
         }
+
         group.organiser = UserId::NOBODY;
         keys::GROUP.save(self.store, group);
     }
@@ -55,19 +60,24 @@ impl Applier<'_> {
         if query::is_history_indexed(self.store) {
             return;
         }
+
         let done = keys::HISTORY_PROGRESS.get(self.store).flatten();
         let bookings = keys::BOOKING.list(self.store, done, STEP_BOOKINGS);
         for booking in &bookings {
             self.update_history(None, Some(booking));
             self.record_former_booking(booking);
-            let group = booking.group.and_then(|id| keys::GROUP.get(self.store, id));
-            if let Some(group) = group.filter(|it| it.bookings().next() == Some(booking.id))
+
+            // A group is indexed once, with its first booking.
+            if let Some(group) = booking.group.and_then(|id| keys::GROUP.get(self.store, id))
+                && group.bookings().next() == Some(booking.id)
                 && let Some(interval) = query::group_interval(self.store, &group)
             {
                 self.index_group(&group, interval.ends());
             }
         }
-        let reached = bookings.get(STEP_BOOKINGS - 1).map(|it| it.id);
+
+        // A step that is not full was the last one.
+        let reached = bookings.get(STEP_BOOKINGS - 1).map(|last| last.id);
         keys::HISTORY_PROGRESS.put(self.store, &reached);
         if reached.is_none() {
             for space in keys::SPACE.all(self.store) {
@@ -77,8 +87,11 @@ impl Applier<'_> {
     }
 }
 
+/// A booking's key in the history, which indexes only what is on none of its user's timetables.
 fn history_key(booking: &Booking) -> Option<(UserId, StartCursor)> {
     let is_on_timetables = booking.is_active() && !booking.is_guest();
-    (!is_on_timetables && !booking.is_anonymous())
-        .then(|| (booking.user, (booking.interval.starts(), booking.id)))
+    if is_on_timetables || booking.is_anonymous() {
+        return None;
+    }
+    Some((booking.user, (booking.interval.starts(), booking.id)))
 }

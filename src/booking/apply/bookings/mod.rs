@@ -1,4 +1,10 @@
-//! Creating, changing and cancelling single bookings. [Admission](crate::bookings::admission) decides, and `commit.rs` writes.
+//! Creating, changing and cancelling single bookings.
+//!
+//! A handler that gives a booking a place takes three steps:
+//!
+//! 1. [Admission](crate::bookings::admission) checks the caller's rights and the booking rules.
+//! 2. `create.rs` or `change.rs` builds the booking's next version.
+//! 3. `commit.rs` stores it, and updates everything that follows from it.
 
 mod cancel;
 mod change;

@@ -18,16 +18,16 @@ use crate::{
 };
 
 impl Applier<'_> {
-    /// Returns whether one is needed, which it is not in a space without upcoming bookings.
+    /// Begins a review of a space, from its first booking. Returns whether one is needed, which it is
+    /// not in a space without upcoming bookings.
     pub(in crate::apply) fn begin_review(&mut self, space: SpaceId) -> bool {
         let is_needed = self.is_enabled(gate::REVIEWS_BOOKINGS)
             && keys::desk_scan::timetables(self.store, space, None, self.now().day())
                 .next()
                 .is_some();
         if is_needed {
-            let edit = self.stamp.index;
-            let done = None;
-            keys::REVIEW.put(self.store, space, &ReviewProgress { space, edit, done });
+            let progress = ReviewProgress { space, edit: self.stamp.index, done: None };
+            keys::REVIEW.put(self.store, space, &progress);
         }
         is_needed
     }
@@ -35,16 +35,19 @@ impl Applier<'_> {
     /// Begins a review if an edit of a desk can concern its bookings.
     pub(in crate::apply) fn review_desk(&mut self, old: &Desk, new: &Desk) {
         let is_renamed = (&old.label, old.kind()) != (&new.label, new.kind());
-        let is_moved = (old.active, old.zone) != (new.active, new.zone);
-        let has_bookings = (is_renamed || is_moved) && self.begin_review(new.space);
+        let has_new_rules = (old.active, old.zone) != (new.active, new.zone);
+        let has_bookings = (is_renamed || has_new_rules) && self.begin_review(new.space);
         if is_renamed && has_bookings {
             keys::RENAMED_DESK.put(self.store, new.id, &self.stamp.index);
         }
+
+        // Those who wait for this desk asked for another kind.
         if old.kind() != new.kind() && self.is_enabled(gate::REVIEWS_BOOKINGS) {
             self.end_waits(new.space, RemovalTarget::Desk(new.id));
         }
     }
 
+    /// Marks the bookings that the service has found, and stores how far the review has come.
     pub(in crate::apply) fn take_review_step(
         &mut self,
         step: &ReviewStep,
@@ -53,18 +56,23 @@ impl Applier<'_> {
         if step.findings.len() > MAX_STEP_FINDINGS {
             return Err(Refusal::BadCommand);
         }
+
+        // The step is out of date if another step or a new edit has come in between.
         let space = step.from.space;
         if query::review(self.store, space) != Some(step.from) {
             return Ok(Outcome::Done);
         }
+
         for finding in &step.findings {
-            let booking = keys::BOOKING.get(self.store, finding.booking).filter(|it| {
-                it.is_active() && (it.desk, it.interval) == (finding.desk, finding.interval)
-            });
-            if let Some(booking) = booking {
+            // A booking that has left this desk or time was judged by its move.
+            if let Some(booking) = keys::BOOKING.get(self.store, finding.booking)
+                && booking.is_active()
+                && (booking.desk, booking.interval) == (finding.desk, finding.interval)
+            {
                 self.mark_place(booking, finding.unavailable);
             }
         }
+
         match step.reached {
             None => keys::REVIEW.delete(self.store, space),
             done => keys::REVIEW.put(self.store, space, &ReviewProgress { done, ..step.from }),
@@ -77,10 +85,12 @@ impl Applier<'_> {
         let is_awaited = booking.check_in.is_some() && booking.checked_in_at.is_none();
         if is_awaited && booking.interval.starts() > self.now() {
             let rule = self.rules_of(booking).check_in;
-            booking.check_in = rule.map(|it| it.window(booking.interval));
+            booking.check_in = rule.map(|rule| rule.window(booking.interval));
         }
     }
 
+    /// Marks a booking as unavailable or as usable again, and tells its people. They are also told
+    /// if only its desk's label or kind has changed.
     fn mark_place(&mut self, mut booking: Booking, unavailable: Option<Unavailable>) {
         if booking.unavailable.get() == unavailable
             && !query::is_renamed_since(self.store, &booking)
@@ -92,11 +102,12 @@ impl Applier<'_> {
             self.cancel(booking);
             return;
         }
+
         if booking.unavailable.is_some() {
             self.restore_check_in(&mut booking);
         }
         // A place that cannot be used at all is charged only to a user who checks in, also where nobody else has to.
-        if unavailable.is_some_and(|it| it != Unavailable::PartlyClosed)
+        if unavailable.is_some_and(|reason| reason != Unavailable::PartlyClosed)
             && booking.interval.starts() > self.now()
             && booking.checked_in_at.is_none()
             && !booking.is_pending()
@@ -106,6 +117,7 @@ impl Applier<'_> {
         if unavailable.is_some() {
             booking.extend_check_in();
         }
+
         booking.unavailable = Added(unavailable);
         self.commit(&mut booking);
         self.record(booking.space, EventKind::PlaceChanged { booking: booking.id });

@@ -13,8 +13,10 @@ use crate::{
         booking::Booking,
         group_and_series::{Conflict, MAX_SERIES_BOOKINGS, NewDates, Series, SeriesChange},
         info::NewInfo,
+        judge::guests::check_capacity,
         recurrence::Weekdays,
     },
+    command::MoveTo,
     format::Added,
     ids::BookingId,
     keys,
@@ -30,61 +32,67 @@ impl Applier<'_> {
     ) -> Result<Outcome, Refusal> {
         let mut series = self.own_series(change.series)?;
         let authority = self.authority()?;
+
+        // The proposer has placed each booking that the change reaches. Those must still be the
+        // same bookings, in the same versions.
         let mut reached = Vec::from_iter(series.bookings().map(|id| self.stored_booking(id)));
         series.sort(&mut reached);
-        reached.retain(|it| {
-            authority.covers_booking(it) && SeriesChange::reaches(it, change.from, self.now())
+        reached.retain(|booking| {
+            authority.covers_booking(booking)
+                && SeriesChange::reaches(booking, change.from, self.now())
         });
-        let reached = reached.iter().map(|it| (it.id, it.version));
-        if !reached.eq(change.moves.iter().map(|(id, to)| (*id, to.placed_from))) {
+        let present = reached.iter().map(|booking| (booking.id, booking.version));
+        let placed = change.moves.iter().map(|(id, to)| (*id, to.placed_from));
+        if !present.eq(placed) {
             return Err(self.stale_schedule(series.space));
         }
-        self.atomically(|entry| {
-            let mut conflicts = entry.change_occurrences(change)?;
-            let has_changed = |(id, to): &(BookingId, crate::command::MoveTo)| {
-                let booking = entry.stored_booking(*id);
-                booking.is_active() && booking.version != to.placed_from
-            };
-            if series.first.is_some() && change.moves.iter().any(has_changed) {
-                series.changed_from = Added(series.changed_from.get().max(Some(change.from)));
-                keys::SERIES.save(entry.store, &series);
-            }
-            if let Some(dates) = change.dates.as_ref() {
-                let added = entry.add_occurrences(&mut series, dates)?.into_iter();
-                let offset = u16::try_from(change.moves.len()).expect("a series is small");
-                conflicts.extend(added.map(|it| Conflict { part: it.part + offset, ..it }));
-            }
-            limit_reasons(&mut conflicts);
-            conflicts.is_empty().then_some(()).ok_or(Refusal::Conflicts(conflicts))
-        })?;
+
+        self.atomically(|applier| applier.edit_series(&mut series, change))?;
         Ok(self.series_outcome(series))
     }
 
+    /// Changes, drops and adds dates. It writes even if it refuses, so it must run atomically.
+    fn edit_series(&mut self, series: &mut Series, change: &SeriesChange) -> Result<(), Refusal> {
+        let mut conflicts = self.change_occurrences(change)?;
+
+        let has_changed = |(id, to): &(BookingId, MoveTo)| {
+            let booking = self.stored_booking(*id);
+            booking.is_active() && booking.version != to.placed_from
+        };
+        if series.first.is_some() && change.moves.iter().any(has_changed) {
+            series.changed_from = Added(series.changed_from.get().max(Some(change.from)));
+            keys::SERIES.save(self.store, series);
+        }
+
+        // In a conflict, the added dates are numbered after the existing ones.
+        if let Some(dates) = change.dates.as_ref() {
+            let of_added = self.add_occurrences(series, dates)?;
+            let offset = u16::try_from(change.moves.len()).expect("a series is small");
+            for conflict in of_added {
+                conflicts.push(Conflict { part: conflict.part + offset, ..conflict });
+            }
+        }
+
+        if conflicts.is_empty() {
+            return Ok(());
+        }
+        limit_reasons(&mut conflicts);
+        Err(Refusal::Conflicts(conflicts))
+    }
+
+    /// Changes or cancels each existing date that the change reaches. Returns the conflicts.
     fn change_occurrences(&mut self, change: &SeriesChange) -> Result<Vec<Conflict>, Refusal> {
-        let dropped = change.dates.as_ref().map_or(&[][..], |it| &it.dropped);
-        let mut all = Vec::from_iter(change.moves.iter().zip(0u16..));
         // The dates that go come first, so that the others can use their allowance.
-        all.sort_by_key(|((id, _), _)| !dropped.contains(id));
+        let dropped = change.dates.as_ref().map_or(&[][..], |dates| &dates.dropped);
+        let mut moves = Vec::from_iter(change.moves.iter().zip(0u16..));
+        moves.sort_by_key(|((id, _), _)| !dropped.contains(id));
+
         let mut conflicts = Vec::new();
-        for ((id, to), part) in all {
-            let answers =
-                change.answers.as_ref().and_then(|it| it.get(usize::from(part)).or(it.first()));
-            let details = Details {
-                answers: answers.cloned(),
-                attendees: self.attendees_after(change, *id),
-                description: change.description.cloned(),
-            };
-            let has_details =
-                answers.is_some() || details.attendees.is_some() || details.description.is_some();
-            let patch = Patch {
-                to: Some((*to).into()),
-                title: change.title.clone(),
-                details: has_details.then_some(details),
-                expected_version: None,
-            };
+        for ((id, to), part) in moves {
             let changed = if dropped.contains(id) {
                 self.drop_occurrence(*id)
             } else {
+                let patch = self.patch_of_occurrence(change, *id, *to, part);
                 self.change_booking(*id, patch).map(drop)
             };
             match changed {
@@ -93,24 +101,65 @@ impl Applier<'_> {
                 Err(refusal) => conflicts.push(Conflict { part, refusal }),
             }
         }
-        conflicts.sort_by_key(|it| it.part);
+
+        conflicts.sort_by_key(|conflict| conflict.part);
         Ok(conflicts)
     }
 
+    /// The change of one date. `part` is its position among the change's moves.
+    fn patch_of_occurrence(
+        &self,
+        change: &SeriesChange,
+        id: BookingId,
+        to: MoveTo,
+        part: u16,
+    ) -> Patch {
+        // A date without a list of answers of its own gets the first one.
+        let answers = change
+            .answers
+            .as_ref()
+            .and_then(|lists| lists.get(usize::from(part)).or(lists.first()));
+        let details = Details {
+            answers: answers.cloned(),
+            attendees: self.attendees_after(change, id),
+            description: change.description.cloned(),
+        };
+        let has_details =
+            answers.is_some() || details.attendees.is_some() || details.description.is_some();
+
+        Patch {
+            to: Some(to.into()),
+            title: change.title.clone(),
+            details: has_details.then_some(details),
+            expected_version: None,
+        }
+    }
+
+    /// The attendees that one date is to have, if the change names any.
+    ///
+    /// If it also names the former attendees, only the difference between its two lists is applied,
+    /// so a person who was added to or removed from this date alone stays so.
     fn attendees_after(&self, change: &SeriesChange, id: BookingId) -> Option<Vec<Person>> {
-        let mut new = change.attendees.cloned()?;
+        let mut wanted = change.attendees.cloned()?;
         let Some(former) = change.former_attendees.as_ref() else {
-            return Some(new);
+            return Some(wanted);
         };
-        let is_untouched = |it: &Person| match new.iter().find(|new| new.is(it)) {
+
+        // Keep this date's people whom the change neither edits, adds nor removes.
+        let is_untouched = |person: &Person| match wanted.iter().find(|new| new.is(person)) {
             Some(new) => former.contains(new),
-            None => !former.iter().any(|old| old.is(it)),
+            None => !former.iter().any(|old| old.is(person)),
         };
-        let listed = query::attendees(self.store, &self.stored_booking(id)).into_iter();
-        let listed = listed.filter(|it| it.state != Attendance::Removed).map(|it| it.person);
-        let mut people = Vec::from_iter(listed.filter(is_untouched));
-        new.retain(|it| !former.contains(it));
-        people.append(&mut new);
+        let mut people: Vec<Person> = query::attendees(self.store, &self.stored_booking(id))
+            .into_iter()
+            .filter(|attendee| attendee.state != Attendance::Removed)
+            .map(|attendee| attendee.person)
+            .filter(is_untouched)
+            .collect();
+
+        // Then add those whom it edits or adds.
+        wanted.retain(|person| !former.contains(person));
+        people.append(&mut wanted);
         Some(people)
     }
 
@@ -124,12 +173,13 @@ impl Applier<'_> {
         let Some(former) = series.former_weekdays.take() else {
             return;
         };
-        let is_new = |it: &Booking| {
-            let day = it.local.date.weekday();
+
+        let is_on_new_weekday = |booking: &Booking| {
+            let day = booking.local.date.weekday();
             !former.contains(day) && series.rule.weekdays.contains(day)
         };
-        dates.retain(|it| it.is_active() && it.interval.starts() > self.now());
-        if is_new(ended) && !dates.is_empty() && !dates.iter().any(is_new) {
+        dates.retain(|booking| booking.is_active() && booking.interval.starts() > self.now());
+        if is_on_new_weekday(ended) && !dates.is_empty() && !dates.iter().any(is_on_new_weekday) {
             series.rule.weekdays = former;
             keys::SERIES.save(self.store, &series);
         }
@@ -142,7 +192,7 @@ impl Applier<'_> {
         Ok(())
     }
 
-    /// Books the new dates, and stores the series with its new rule.
+    /// Books the new dates, and stores the series with its new rule. Returns the conflicts.
     fn add_occurrences(
         &mut self,
         series: &mut Series,
@@ -151,46 +201,20 @@ impl Applier<'_> {
         if series.bookings().count() + dates.added.len() > MAX_SERIES_BOOKINGS {
             return Err(full(MAX_SERIES_BOOKINGS));
         }
-        let template = series.bookings().find(|it| *it == dates.template);
-        let template = self.stored_booking(template.ok_or(Refusal::BadCommand)?);
-        if series.first.is_some() {
-            if series.rule.weekdays != dates.rule.weekdays {
-                let approved = Vec::from_iter(
-                    series.bookings().filter_map(|id| self.stored_booking(id).as_approved()),
-                );
-                let still_waits = |days: &Weekdays| {
-                    approved.iter().any(|it| days.contains(it.local.date.weekday()))
-                };
-                series.former_weekdays = Added(
-                    series.former_weekdays.filter(still_waits).or(Some(series.rule.weekdays)),
-                );
-            }
-            series.first = Added(Some(dates.first));
+        if !series.bookings().any(|id| id == dates.template) {
+            return Err(Refusal::BadCommand);
         }
-        series.rule = dates.rule;
+        let template = self.stored_booking(dates.template);
+
+        self.set_series_rule(series, dates);
+
         if !dates.added.is_empty() {
             account_to_seat(self.store, self.actor, Some(series.user), template.desk)?;
             if !self.authority()?.covers_booking(&template) {
                 return Err(Refusal::Forbidden);
             }
-            let info = keys::booking_info::get(self.store, &template);
-            let mut listed = query::attendees(self.store, &template);
-            listed.retain(Attendee::is_invited);
-            let people = Vec::from_iter(listed.into_iter().map(|it| it.person));
-            let info = NewInfo {
-                title: info.title,
-                guest: None,
-                answers: info.answers,
-                attendees: Added(Some(people).filter(|it| !it.is_empty())),
-                description: Added(info.description),
-            };
-            let people = info.attendees.iter().flatten();
-            super::check_capacity(self.view(), template.desk, series.user, people)?;
-            let draft = Draft {
-                series: Some(series.id),
-                is_recurring: template.recurring_event().is_some(),
-                ..Draft::with(Some(info).filter(|it| *it != NewInfo::default()))
-            };
+
+            let draft = self.draft_from_template(series, &template)?;
             let part = |placement| PlannedBooking {
                 user: Ok(series.user),
                 desk: template.desk,
@@ -198,16 +222,58 @@ impl Applier<'_> {
                 is_discreet: false,
             };
             let parts = Vec::from_iter(dates.added.iter().map(part));
-            match self.book_parts(template.space, &parts, &draft) {
-                Ok(booked) => series
-                    .added
-                    .get_or_insert_default()
-                    .extend(booked.iter().map(|it| it.booking.id)),
+
+            let booked = match self.book_parts(template.space, &parts, &draft) {
+                Ok(booked) => booked,
                 Err(Refusal::Conflicts(conflicts)) => return Ok(conflicts),
                 Err(refusal) => return Err(refusal),
-            }
+            };
+            series.added.get_or_insert_default().extend(booked.iter().map(|part| part.booking.id));
         }
+
         keys::SERIES.save(self.store, series);
         Ok(Vec::new())
+    }
+
+    /// Gives a series its new rule, and notes the weekdays for [`Self::restore_weekdays`].
+    fn set_series_rule(&self, series: &mut Series, dates: &NewDates) {
+        if series.first.is_some() {
+            if series.rule.weekdays != dates.rule.weekdays {
+                // Weekdays from an earlier change stay noted while a date may still return to one.
+                let approved = Vec::from_iter(
+                    series.bookings().filter_map(|id| self.stored_booking(id).as_approved()),
+                );
+                let still_waits = |days: &Weekdays| {
+                    approved.iter().any(|booking| days.contains(booking.local.date.weekday()))
+                };
+                let former = series.former_weekdays.filter(still_waits);
+                series.former_weekdays = Added(former.or(Some(series.rule.weekdays)));
+            }
+            series.first = Added(Some(dates.first));
+        }
+        series.rule = dates.rule;
+    }
+
+    /// The draft of an added date, with the texts and attendees of an existing one. Refuses if the
+    /// room does not hold them.
+    fn draft_from_template(&self, series: &Series, template: &Booking) -> Result<Draft, Refusal> {
+        let stored = keys::booking_info::get(self.store, template);
+        let invited =
+            query::attendees(self.store, template).into_iter().filter(Attendee::is_invited);
+        let people = Vec::from_iter(invited.map(|attendee| attendee.person));
+        check_capacity(self.view(), template.desk, series.user, &people)?;
+
+        let info = NewInfo {
+            title: stored.title,
+            guest: None,
+            answers: stored.answers,
+            attendees: Added(if people.is_empty() { None } else { Some(people) }),
+            description: Added(stored.description),
+        };
+        Ok(Draft {
+            series: Some(series.id),
+            is_recurring: template.recurring_event().is_some(),
+            ..Draft::unless_empty(info)
+        })
     }
 }

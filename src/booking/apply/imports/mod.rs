@@ -22,35 +22,43 @@ use crate::{
     reply::{Invalid, MAX_IMPORT_REFUSALS, Outcome, RecordKind, Refusal},
 };
 
+/// The message for a step that cannot fail, because the row was judged before anything was
+/// written.
 const JUDGED: &str = "the row has passed the same checks";
 
 impl Applier<'_> {
+    /// Imports each row on its own. A refused row is reported, and the others go on.
     pub(super) fn import_batch(&mut self, batch: Batch) -> Result<Outcome, Refusal> {
         judge::batch(self.store, self.actor, &batch)?;
+
         let mut outcome = BatchOutcome::default();
         match batch {
             Batch::Members { rows, invite } => {
                 for row in rows {
-                    let row = self.import_member(row, invite, &mut outcome.invited);
-                    outcome.rows.push(row.unwrap_or_else(RowOutcome::Refused));
+                    let result = self.import_member(row, invite, &mut outcome.invited);
+                    outcome.rows.push(result.unwrap_or_else(RowOutcome::Refused));
                 }
             }
             Batch::Bookings { space, schedule_revision, rows } => {
                 let importer = self.importer(space, schedule_revision);
                 let mut bookings = 0;
                 for row in rows {
-                    let row = self.import_booking(importer, row);
-                    bookings += u32::from(row == Ok(RowOutcome::Created));
-                    outcome.rows.push(row.unwrap_or_else(RowOutcome::Refused));
+                    let result = self.import_booking(importer, row);
+                    bookings += u32::from(result == Ok(RowOutcome::Created));
+                    outcome.rows.push(result.unwrap_or_else(RowOutcome::Refused));
                 }
+
+                // Imported bookings have no events of their own, so one stands for the batch.
                 if bookings > 0 {
                     self.record(space, EventKind::Imported { bookings });
                 }
             }
         }
+
         Ok(Outcome::Batch(outcome))
     }
 
+    /// Creates or updates one member, and counts them in `invited` if they get an invitation.
     fn import_member(
         &mut self,
         row: MemberRow,
@@ -60,6 +68,7 @@ impl Applier<'_> {
         let verdict = judge::member(self.view(), self.actor, &row)?;
         let outcome = verdict.change.outcome();
         let team = row.team.into_inner().map(|name| self.team_named(name)).transpose()?;
+
         let user = match verdict.change {
             RowChange::Create(()) => self.create_user(row.email, row.name, None).id,
             RowChange::Update(user) => {
@@ -70,6 +79,7 @@ impl Applier<'_> {
             }
             RowChange::Nothing => keys::USER_BY_EMAIL.get(self.store, &row.email).expect(JUDGED),
         };
+
         if outcome != RowOutcome::Unchanged && (row.role.is_some() || row.plan.is_some()) {
             let plan = row.plan.map(Some);
             self.change_user(user, row.role, None, plan, None).expect(JUDGED);
@@ -85,6 +95,7 @@ impl Applier<'_> {
             };
             self.change_details(user, details);
         }
+
         if invite && verdict.is_uninvited {
             keys::INVITED.insert(self.store, user);
             self.note(AccountEvent::Invited { user });
@@ -104,6 +115,7 @@ impl Applier<'_> {
     ) -> Result<RowOutcome, Refusal> {
         let change = importer.judge(self.view(), &row)?;
         let outcome = change.outcome();
+
         match change {
             RowChange::Create(admitted) => {
                 let info = NewInfo {
@@ -111,8 +123,7 @@ impl Applier<'_> {
                     guest: row.guest.into_inner().flatten(),
                     ..NewInfo::default()
                 };
-                let info = Some(info).filter(|it| *it != NewInfo::default());
-                self.create(&admitted, Draft::with(info));
+                self.create(&admitted, Draft::unless_empty(info));
             }
             RowChange::Update(booking) => {
                 let patch = Patch { title: Some(row.title), ..Patch::default() };
@@ -123,6 +134,8 @@ impl Applier<'_> {
         Ok(outcome)
     }
 
+    /// Handles the superseded `ImportBookings`, which reports counts instead of an outcome for
+    /// each row.
     pub(super) fn import_bookings(
         &mut self,
         space: SpaceId,
@@ -130,14 +143,17 @@ impl Applier<'_> {
         rows: &[ImportRow],
     ) -> Result<Outcome, Refusal> {
         self.require_admin()?;
-        let present = keys::SPACE.get(self.store, space);
-        let current = present.ok_or(Refusal::NotFound(RecordKind::Space))?.schedule_revision;
+        let current = keys::SPACE
+            .get(self.store, space)
+            .ok_or(Refusal::NotFound(RecordKind::Space))?
+            .schedule_revision;
         if rows.len() > MAX_IMPORT_ROWS {
             return Err(Refusal::Invalid(Invalid::ImportRows));
         }
         if schedule_revision != current {
             return Err(Refusal::StaleSchedule { current });
         }
+
         let mut accepted = 0;
         let mut refused = 0;
         let mut first_refusals = Vec::new();
@@ -155,6 +171,7 @@ impl Applier<'_> {
                 }
             }
         }
+
         if accepted > 0 {
             self.record(space, EventKind::Imported { bookings: accepted });
         }
