@@ -14,32 +14,34 @@ use crate::{
     settings::{Language, Registration, RetentionChange, Settings},
 };
 
-impl Applier<'_> {
-    pub(super) fn change_settings(
-        &mut self,
-        registration: Option<Registration>,
-        verify_email: Option<bool>,
-        language: Option<Language>,
-        (refuse_common_passwords, front_desk_sees_members): (Option<bool>, Option<bool>),
-        (retention, default_plan): (RetentionChange, Option<Option<MembershipPlanId>>),
-        expected_version: Option<u32>,
-    ) -> Result<Outcome, Refusal> {
-        self.require_admin()?;
-        let old = query::settings_in_force(self.store, self.stamp.format);
-        check_version(expected_version, old.version)?;
-        retention.validate().map_err(Refusal::Invalid)?;
-        if let Some(Some(plan)) = default_plan {
-            self.membership_plan(plan)?;
-        }
-        let registration = registration.map(Registration::normalized).transpose();
-        let mut new = Settings {
-            registration: registration
-                .map_err(Refusal::Invalid)?
-                .unwrap_or_else(|| old.registration.clone()),
-            verify_email: verify_email.unwrap_or(old.verify_email),
-            language: language.unwrap_or(old.language),
+/// A change of the settings. `None` leaves a setting as it is.
+pub(super) struct SettingsChange {
+    pub(super) registration: Option<Registration>,
+    pub(super) verify_email: Option<bool>,
+    pub(super) language: Option<Language>,
+    pub(super) refuse_common_passwords: Option<bool>,
+    pub(super) front_desk_sees_members: Option<bool>,
+    pub(super) retention: RetentionChange,
+    /// `Some(None)` removes the default plan.
+    pub(super) default_plan: Option<Option<MembershipPlanId>>,
+}
+
+impl SettingsChange {
+    /// The settings after this change, still with the old version.
+    fn applied_to(self, old: &Settings) -> Result<Settings, Refusal> {
+        let registration = match self.registration {
+            Some(registration) => registration.normalized().map_err(Refusal::Invalid)?,
+            None => old.registration.clone(),
+        };
+        let retention = self.retention;
+
+        Ok(Settings {
+            registration,
+            verify_email: self.verify_email.unwrap_or(old.verify_email),
+            language: self.language.unwrap_or(old.language),
             version: old.version,
-            refuse_common_passwords: match refuse_common_passwords {
+            // These two have defaults. Asking for the value in force stores nothing.
+            refuse_common_passwords: match self.refuse_common_passwords {
                 Some(refuse) if refuse != old.refuses_common_passwords() => Added(Some(refuse)),
                 _ => old.refuse_common_passwords,
             },
@@ -50,25 +52,50 @@ impl Applier<'_> {
             anonymize_after_days: retention
                 .anonymize_after_days
                 .map_or(old.anonymize_after_days, Added),
-            front_desk_sees_members: front_desk_sees_members
+            front_desk_sees_members: self
+                .front_desk_sees_members
                 .map_or(old.front_desk_sees_members, |on| Added(on.then_some(()))),
-            default_plan: default_plan.map_or(old.default_plan, Added),
+            default_plan: self.default_plan.map_or(old.default_plan, Added),
             former_default_plan: old.former_default_plan,
             invoice_names_days: Added(
                 retention.invoice_names_days.or(old.invoice_names_days.get()),
             ),
-        };
-        if new.default_plan != old.default_plan {
-            let month = self.month();
-            new.former_default_plan =
-                Added(self.postponed().map(|_| (month, old.default_plan_in(month))));
+        })
+    }
+}
+
+impl Applier<'_> {
+    pub(super) fn change_settings(
+        &mut self,
+        change: SettingsChange,
+        expected_version: Option<u32>,
+    ) -> Result<Outcome, Refusal> {
+        self.require_admin()?;
+        let old = query::settings_in_force(self.store, self.stamp.format);
+        check_version(expected_version, old.version)?;
+        change.retention.validate().map_err(Refusal::Invalid)?;
+        if let Some(Some(plan)) = change.default_plan {
+            self.membership_plan(plan)?;
         }
+        let mut new = change.applied_to(&old)?;
+
+        // If the new default plan begins only with the next month, this month keeps its own.
+        let has_new_default_plan = new.default_plan != old.default_plan;
+        if has_new_default_plan {
+            let month = self.month();
+            let is_postponed = self.postponed().is_some();
+            new.former_default_plan =
+                Added(is_postponed.then(|| (month, old.default_plan_in(month))));
+        }
+
         if new != old {
             new.version += 1;
             keys::SETTINGS.put(self.store, &new);
             self.note(AccountEvent::SettingsChanged { version: new.version });
         }
-        if new.default_plan != old.default_plan {
+
+        // Two settings start further work.
+        if has_new_default_plan {
             self.default_plan_changed(old.default_plan.get(), new.former_default_plan.get());
         }
         if new.anonymize_after_days != old.anonymize_after_days {
@@ -77,6 +104,8 @@ impl Applier<'_> {
         Ok(Outcome::Settings(new))
     }
 
+    /// Changes the stored configuration. Only the operator may change keys outside
+    /// [`ADMIN_TABLE`].
     pub(super) fn change_config(&mut self, change: &ConfigChange) -> Result<Outcome, Refusal> {
         self.require_admin()?;
         let by_admin = self.actor != Actor::Operator;
@@ -85,15 +114,18 @@ impl Applier<'_> {
         if by_admin && !changed.all(|key| key.starts_with(ADMIN_TABLE)) {
             return Err(Refusal::Forbidden);
         }
+
         let old = keys::cluster_config::get(self.store);
         check_version(Some(change.expected_version), old.version)?;
         for wrapped in change.secrets.values().flatten() {
             check_wrapped(self.store, wrapped)?;
         }
+
         let (new, removed) = old.changed(&change.values, by_admin, self.stamp.index);
         if codec::encode(&new).len() > keys::MAX_VALUE_BYTES {
             return Err(Refusal::BadCommand);
         }
+
         keys::cluster_config::put(self.store, &new);
         for secret in removed {
             keys::cluster_config::set_secret(self.store, secret, None);
@@ -101,8 +133,8 @@ impl Applier<'_> {
         for (secret, value) in &change.secrets {
             keys::cluster_config::set_secret(self.store, *secret, value.as_ref());
         }
-        let version = new.version;
-        self.note(AccountEvent::ConfigChanged { version });
+
+        self.note(AccountEvent::ConfigChanged { version: new.version });
         Ok(Outcome::Done)
     }
 
@@ -112,6 +144,9 @@ impl Applier<'_> {
             let settings = query::settings_in_force(self.store, self.stamp.format);
             keys::SETTINGS.put(self.store, &settings);
         }
+
+        // A new cluster has nothing from older formats, so the steps after an upgrade count as
+        // done.
         let totals = self.head.totals;
         if self.is_enabled(gate::INDEXES_HISTORY)
             && totals.users + totals.bookings + totals.bookings_cancelled == 0

@@ -17,81 +17,31 @@ use crate::{
     },
 };
 
+/// How many secrets one webhook may have, one after the other.
+const MAX_ROTATIONS: usize = u16::MAX as usize;
+
 impl Applier<'_> {
-    pub(super) fn webhook(&mut self, command: WebhookCommand) -> Result<Outcome, Refusal> {
-        if let WebhookCommand::Advance { webhook, progress } = command {
-            return self.advance_webhook(webhook, &progress);
+    pub(super) fn decide_webhook(&mut self, command: WebhookCommand) -> Result<Outcome, Refusal> {
+        // The leader reports deliveries. Every other command is an administrator's.
+        if !matches!(command, WebhookCommand::Advance { .. }) {
+            self.require_admin()?;
         }
-        self.require_admin()?;
+
         match command {
             WebhookCommand::Create { space, url, kinds } => self.create_webhook(space, url, kinds),
             WebhookCommand::Change { webhook, url, kinds, enabled, expected_version } => {
-                let mut hook = self.existing_webhook(webhook)?;
-                check_version(expected_version, hook.version)?;
-                let has_new_url = url.as_ref().is_some_and(|url| *url != hook.url);
-                if has_new_url
-                    && hook.state == WebhookState::Active
-                    && self.is_enabled(gate::WEBHOOK_EDITS_END_BACKOFF)
-                {
-                    hook.failing = None;
-                }
-                let takes_over =
-                    has_new_url || (enabled == Some(true) && hook.state != WebhookState::Active);
-                if takes_over && self.is_enabled(gate::ENDS_ACCESS_WITH_ITS_MAKER) {
-                    hook.set_owner(self.actor);
-                }
-                hook.url = url.unwrap_or(hook.url);
-                if kinds.is_some_and(|it| it != hook.kinds)
-                    && self.is_enabled(gate::WEBHOOK_FILTERS_SKIP_OLD_EVENTS)
-                {
-                    self.skip_unwanted(&mut hook);
-                }
-                hook.kinds = kinds.unwrap_or(hook.kinds);
-                if let Some(enabled) = enabled {
-                    switch(&mut hook, enabled);
-                }
-                self.changed_webhook(hook, WebhookAction::Changed)
+                self.change_webhook(webhook, url, kinds, enabled, expected_version)
             }
-            WebhookCommand::Delete { webhook } => {
-                self.existing_webhook(webhook)?;
-                keys::WEBHOOK.delete(self.store, webhook);
-                self.record_webhook(webhook, WebhookAction::Removed);
-                Ok(Outcome::Done)
-            }
+            WebhookCommand::Delete { webhook } => self.delete_webhook(webhook),
             WebhookCommand::RotateSecret { webhook, overlap_ms } => {
-                let mut hook = self.existing_webhook(webhook)?;
-                if overlap_ms > MAX_OVERLAP_MS {
-                    return Err(Refusal::Invalid(Invalid::SecretOverlap));
-                }
-                hook.generation = hook.generation.checked_add(1).ok_or(full(MAX_ROTATIONS))?;
-                self.ensure_webhook_key()?;
-                hook.old_secret_until = (overlap_ms > 0).then(|| self.now().plus_ms(overlap_ms));
-                self.changed_webhook(hook, WebhookAction::SecretRotated)
+                self.rotate_webhook_secret(webhook, overlap_ms)
             }
-            WebhookCommand::Ping { webhook } => {
-                let mut hook = self.existing_webhook(webhook)?;
-                if hook.state != WebhookState::Active {
-                    return Err(Refusal::WebhookOff);
-                }
-                if self.end_wait_of(&mut hook) {
-                    keys::WEBHOOK.save(self.store, &hook);
-                }
-                let message = MessageId::assigned(self.stamp.index, self.next_event);
-                self.record_webhook(webhook, WebhookAction::Pinged);
-                Ok(Outcome::Message(message))
-            }
-            WebhookCommand::ReplayFrom { webhook, index } => {
-                let mut hook = self.existing_webhook(webhook)?;
-                let index = index.min(self.stamp.index);
-                hook.cursor = MessageId::assigned(index, 0).number();
-                if self.is_enabled(gate::WEBHOOK_REPLAYS_DROP_SINGLE_ONES) {
-                    hook.again.clear();
-                }
-                hook.failing = hook.failing.filter(|_| hook.state == WebhookState::Disabled);
-                self.changed_webhook(hook, WebhookAction::Replayed)
-            }
+            WebhookCommand::Ping { webhook } => self.ping_webhook(webhook),
+            WebhookCommand::ReplayFrom { webhook, index } => self.replay_from(webhook, index),
             WebhookCommand::ReplayOne { webhook, message } => self.replay_one(webhook, message),
-            WebhookCommand::Advance { .. } => unreachable!("it was answered above"),
+            WebhookCommand::Advance { webhook, progress } => {
+                self.advance_webhook(webhook, &progress)
+            }
         }
     }
 
@@ -107,6 +57,7 @@ impl Applier<'_> {
         if keys::WEBHOOK.list(self.store, None, MAX_WEBHOOKS).len() >= MAX_WEBHOOKS {
             return Err(full(MAX_WEBHOOKS));
         }
+
         self.ensure_webhook_key()?;
         let hook = Webhook {
             id: WebhookId::assigned(self.stamp.index, self.ordinal()),
@@ -132,6 +83,87 @@ impl Applier<'_> {
         self.changed_webhook(hook, WebhookAction::Made)
     }
 
+    /// Changes a webhook's URL, its filter, and whether it is on. `None` leaves each as it is.
+    fn change_webhook(
+        &mut self,
+        id: WebhookId,
+        url: Option<WebhookUrl>,
+        kinds: Option<Option<EventKinds>>,
+        enabled: Option<bool>,
+        expected_version: Option<u32>,
+    ) -> Result<Outcome, Refusal> {
+        let mut hook = self.existing_webhook(id)?;
+        check_version(expected_version, hook.version)?;
+
+        // Failures at the old URL say nothing about the new one.
+        let has_new_url = url.as_ref().is_some_and(|url| *url != hook.url);
+        let is_active = hook.state == WebhookState::Active;
+        if has_new_url && is_active && self.is_enabled(gate::WEBHOOK_EDITS_END_BACKOFF) {
+            hook.failing = None;
+        }
+
+        // An administrator who redirects a webhook, or switches it on, becomes its owner.
+        let takes_over = has_new_url || (enabled == Some(true) && !is_active);
+        if takes_over && self.is_enabled(gate::ENDS_ACCESS_WITH_ITS_MAKER) {
+            hook.set_owner(self.actor);
+        }
+        hook.url = url.unwrap_or(hook.url);
+
+        // The cursor moves on under the old filter, before that is replaced.
+        if kinds.is_some_and(|kinds| kinds != hook.kinds)
+            && self.is_enabled(gate::WEBHOOK_FILTERS_SKIP_OLD_EVENTS)
+        {
+            self.skip_unwanted(&mut hook);
+        }
+        hook.kinds = kinds.unwrap_or(hook.kinds);
+
+        if let Some(enabled) = enabled {
+            switch(&mut hook, enabled);
+        }
+        self.changed_webhook(hook, WebhookAction::Changed)
+    }
+
+    fn delete_webhook(&mut self, id: WebhookId) -> Result<Outcome, Refusal> {
+        self.existing_webhook(id)?;
+        keys::WEBHOOK.delete(self.store, id);
+        self.record_webhook(id, WebhookAction::Removed);
+        Ok(Outcome::Done)
+    }
+
+    /// Gives a webhook its next secret. The old one signs too for `overlap_ms`.
+    fn rotate_webhook_secret(
+        &mut self,
+        id: WebhookId,
+        overlap_ms: u64,
+    ) -> Result<Outcome, Refusal> {
+        let mut hook = self.existing_webhook(id)?;
+        if overlap_ms > MAX_OVERLAP_MS {
+            return Err(Refusal::Invalid(Invalid::SecretOverlap));
+        }
+
+        hook.generation = hook.generation.checked_add(1).ok_or(full(MAX_ROTATIONS))?;
+        self.ensure_webhook_key()?;
+        hook.old_secret_until = (overlap_ms > 0).then(|| self.now().plus_ms(overlap_ms));
+        self.changed_webhook(hook, WebhookAction::SecretRotated)
+    }
+
+    /// Records an event for a webhook to deliver as a test, and returns the id of its message.
+    fn ping_webhook(&mut self, id: WebhookId) -> Result<Outcome, Refusal> {
+        let mut hook = self.existing_webhook(id)?;
+        if hook.state != WebhookState::Active {
+            return Err(Refusal::WebhookOff);
+        }
+
+        if self.end_backoff(&mut hook) {
+            keys::WEBHOOK.save(self.store, &hook);
+        }
+
+        // A message's id is the position of its event, which is the next one to be recorded.
+        let message = MessageId::assigned(self.stamp.index, self.next_event);
+        self.record_webhook(id, WebhookAction::Pinged);
+        Ok(Outcome::Message(message))
+    }
+
     /// Derives the webhook key if there is none: before the first webhook, or after a restore without the data key.
     fn ensure_webhook_key(&mut self) -> Result<(), Refusal> {
         if keys::WEBHOOK_KEY.get(self.store).is_none() {
@@ -145,30 +177,52 @@ impl Applier<'_> {
         Ok(())
     }
 
+    /// Moves a webhook's cursor to a log index, so that it delivers everything from there on.
+    fn replay_from(&mut self, id: WebhookId, index: u64) -> Result<Outcome, Refusal> {
+        let mut hook = self.existing_webhook(id)?;
+
+        hook.cursor = MessageId::assigned(index.min(self.stamp.index), 0).number();
+        if self.is_enabled(gate::WEBHOOK_REPLAYS_DROP_SINGLE_ONES) {
+            hook.again.clear();
+        }
+        if hook.state != WebhookState::Disabled {
+            hook.failing = None;
+        }
+        self.changed_webhook(hook, WebhookAction::Replayed)
+    }
+
+    /// Queues one message to be delivered again.
     fn replay_one(&mut self, webhook: WebhookId, message: MessageId) -> Result<Outcome, Refusal> {
         let mut hook = self.existing_webhook(webhook)?;
-        let records = keys::ledger::from(self.store, message.origin(), 1);
-        let event = records.first().map(|record| &record.event);
-        let is_it = event.is_some_and(|event| {
-            // An older build knows fewer kinds.
-            let kind = EventKinds::named([event.kind.name()]);
-            (event.index, event.ordinal) == message.origin()
-                && hook.wants(event)
-                && (!kind.is_ok_and(|it| it.format() == gate::REPORTS_EVERY_CHANGE.format())
-                    || self.is_enabled(gate::REPORTS_EVERY_CHANGE))
-        });
-        if !is_it {
+        if !self.has_message(&hook, message) {
             return Err(Refusal::NotFound(RecordKind::Message));
         }
+
         if hook.again.contains(&message) {
             return Ok(Outcome::Webhook(hook));
         }
         if hook.again.len() >= MAX_REDELIVERIES {
             return Err(full(MAX_REDELIVERIES));
         }
+
         hook.again.push(message);
-        self.end_wait_of(&mut hook);
+        self.end_backoff(&mut hook);
         self.changed_webhook(hook, WebhookAction::Replayed)
+    }
+
+    /// Whether the ledger has the event of a message, and a webhook wants it.
+    fn has_message(&self, hook: &Webhook, message: MessageId) -> bool {
+        let records = keys::ledger::from(self.store, message.origin(), 1);
+        let Some(event) = records.first().map(|record| &record.event) else {
+            return false;
+        };
+
+        // An older build knows fewer kinds, and must come to the same result.
+        let is_newer_kind = EventKinds::named([event.kind.name()])
+            .is_ok_and(|kinds| kinds.format() == gate::REPORTS_EVERY_CHANGE.format());
+        let is_known = !is_newer_kind || self.is_enabled(gate::REPORTS_EVERY_CHANGE);
+
+        (event.index, event.ordinal) == message.origin() && hook.wants(event) && is_known
     }
 
     /// Moves the cursor to the next event that a webhook wants. An idle one's cursor lags, so a wider filter would deliver old events.
@@ -185,24 +239,28 @@ impl Applier<'_> {
     }
 
     /// Makes the next attempt due now, without using one up. Returns whether the webhook was waiting.
-    fn end_wait_of(&self, hook: &mut Webhook) -> bool {
-        let is_waiting = |it: &&mut Failing| {
-            it.retry_at > Some(self.now()) && self.is_enabled(gate::WEBHOOK_EDITS_END_BACKOFF)
-        };
-        let Some(failing) = hook.failing.as_mut().filter(is_waiting) else {
+    fn end_backoff(&self, hook: &mut Webhook) -> bool {
+        let Some(failing) = &mut hook.failing else {
             return false;
         };
+        let is_waiting = failing.retry_at > Some(self.now());
+        if !is_waiting || !self.is_enabled(gate::WEBHOOK_EDITS_END_BACKOFF) {
+            return false;
+        }
+
         failing.attempts = failing.attempts.saturating_sub(1);
         failing.retry_at = Some(self.now());
         true
     }
 
+    /// Stores the leader's report of its deliveries to one webhook.
     fn advance_webhook(
         &mut self,
         id: WebhookId,
         progress: &DeliveryProgress,
     ) -> Result<Outcome, Refusal> {
         self.require_system()?;
+
         // The cursor may not pass this entry, or later records would be skipped.
         let bound = MessageId::assigned(self.stamp.index, 0).number();
         if progress.to < progress.from
@@ -211,10 +269,13 @@ impl Applier<'_> {
         {
             return Err(Refusal::BadCommand);
         }
+
+        // The report is out of date if the webhook was changed or its cursor has moved since.
         let mut hook = self.existing_webhook(id)?;
         if (hook.version, hook.cursor) != (progress.version, progress.from) {
             return Ok(Outcome::Cursor(hook.cursor));
         }
+
         hook.cursor = progress.to;
         hook.again.retain(|message| !progress.again.contains(message));
         hook.delivered += u64::from(progress.delivered);
@@ -222,6 +283,8 @@ impl Applier<'_> {
             hook.delivered_at = Some(self.now());
             hook.failing = None;
         }
+
+        // After a failure, wait for the next attempt, or give up and disable the webhook.
         if let Some((trouble, retry_in_ms)) = progress.failed
             && hook.state == WebhookState::Active
         {
@@ -239,6 +302,7 @@ impl Applier<'_> {
                 self.record_webhook(id, WebhookAction::Disabled);
             }
         }
+
         keys::WEBHOOK.save(self.store, &hook);
         Ok(Outcome::Cursor(hook.cursor))
     }
@@ -275,9 +339,6 @@ impl Applier<'_> {
         self.record(None, EventKind::Webhook(WebhookEvent { webhook, what }));
     }
 }
-
-/// How many secrets one webhook may have, one after the other.
-const MAX_ROTATIONS: usize = u16::MAX as usize;
 
 /// Switches a webhook on or off. Switching on resets its attempts.
 fn switch(hook: &mut Webhook, enabled: bool) {

@@ -3,7 +3,7 @@
 use super::api_tokens::NewToken;
 use crate::{
     accounts::access::AccessCommand,
-    apply::Applier,
+    apply::{Applier, settings::SettingsChange},
     reply::{Outcome, Refusal},
 };
 
@@ -22,21 +22,25 @@ impl Applier<'_> {
                 retention,
                 front_desk_sees_members,
                 default_plan,
-            } => self.change_settings(
-                registration,
-                verify_email,
-                language,
-                (refuse_common_passwords.get(), front_desk_sees_members.get()),
-                (retention.unwrap_or_default(), default_plan.get()),
-                expected_version,
-            ),
+            } => {
+                let change = SettingsChange {
+                    registration,
+                    verify_email,
+                    language,
+                    refuse_common_passwords: refuse_common_passwords.get(),
+                    front_desk_sees_members: front_desk_sees_members.get(),
+                    retention: retention.unwrap_or_default(),
+                    default_plan: default_plan.get(),
+                };
+                self.change_settings(change, expected_version)
+            }
             AccessCommand::CreateInvite { email, role, hash, ttl_ms, emailed } => {
                 self.create_invite(email, role, hash, ttl_ms, emailed)
             }
             AccessCommand::DeleteInvite { invite } => self.delete_invite(invite),
             AccessCommand::CreateApiToken { user, name, scopes, hash, last_four, ttl_ms } => {
-                let made = NewToken { name, scopes, hash, last_four, ttl_ms };
-                self.create_api_token(user, made)
+                let draft = NewToken { name, scopes, hash, last_four, ttl_ms };
+                self.create_api_token(user, draft)
             }
             AccessCommand::DeleteApiToken { user, token } => self.delete_api_token(user, token),
             AccessCommand::SetUpSecondFactor { user, secret } => {

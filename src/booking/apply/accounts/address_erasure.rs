@@ -39,33 +39,42 @@ impl Applier<'_> {
         }
     }
 
+    /// Handles the timer of a search that has more steps.
     pub(in crate::apply) fn continue_address_erasure(&mut self, user: UserId) {
-        let search = keys::ADDRESS_SEARCH.get(self.store, user);
+        let search =
+            keys::ADDRESS_SEARCH.get(self.store, user).expect("it is stored with its timer");
         keys::ADDRESS_SEARCH.delete(self.store, user);
-        self.search_for_address(user, search.expect("it is stored with its timer"));
+        self.search_for_address(user, search);
     }
 
+    /// Takes one step of a search, and sets a timer if there may be more to look at.
     fn search_for_address(&mut self, user: UserId, mut search: AddressSearch) {
+        // A guest or visitor who was entered after the erasure stays.
         let AddressSearch { address_hash, index, .. } = search;
-        let is_meant = |person: &Guest, id: u64| {
+        let is_match = |person: &Guest, id: u64| {
             index_of(id) <= index && person.email.as_ref().map(hash) == Some(address_hash)
         };
+
         let infos = keys::booking_info::after(self.store, search.booking, STEP_RECORDS);
         let visitors = keys::VISITOR.list(self.store, search.visitor, STEP_RECORDS);
         let has_more = infos.len().max(visitors.len()) == STEP_RECORDS;
-        for (key, info) in infos {
-            search.booking = Some(key);
-            if (info.guest.as_ref()).is_some_and(|it| is_meant(&it.person, key.1.number())) {
-                self.erase_guest(key.1);
+
+        for ((host, booking), info) in infos {
+            search.booking = Some((host, booking));
+            if let Some(guest) = &info.guest
+                && is_match(&guest.person, booking.number())
+            {
+                self.erase_guest(booking);
             }
         }
         for visitor in visitors {
             search.visitor = Some(visitor.id);
-            if is_meant(&visitor.person, visitor.id.number()) {
+            if is_match(&visitor.person, visitor.id.number()) {
                 self.erase_visitor(&visitor);
                 self.record(visitor.space, EventKind::VisitorRemoved { visitor: visitor.id });
             }
         }
+
         if has_more {
             keys::ADDRESS_SEARCH.put(self.store, user, &search);
             self.arm(Timer {
@@ -76,22 +85,28 @@ impl Applier<'_> {
         }
     }
 
-    /// A requester wrote all of a booking's text, and an upcoming one is cancelled as their own are. A host's text stays until the guest's own timer.
+    /// Erases the guest of a booking.
     fn erase_guest(&mut self, id: BookingId) {
         let booking = self.stored_booking(id);
         let mut info = keys::booking_info::get(self.store, &booking);
+
         if info.request_token.is_some() {
+            // A requester wrote all of the text. Their upcoming booking is cancelled, as the
+            // account's own are.
             self.erase_booking_info(&booking);
             if booking.is_active() && booking.interval.starts() > self.now() {
                 self.cancel(booking);
                 return;
             }
         } else if let Some(guest) = &mut info.guest {
+            // The host's text stays until the guest's own timer.
             let name = ERASED_NAME.parse().expect("it is a name");
-            (guest.person, guest.emailed) = (Guest { name, email: None }, false);
+            guest.person = Guest { name, email: None };
+            guest.emailed = false;
             keys::booking_info::put(self.store, &booking, &info);
             self.forget_customer_of(&booking);
         }
+
         self.commit_version(booking);
     }
 }

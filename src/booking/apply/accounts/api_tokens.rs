@@ -13,6 +13,7 @@ use crate::{
     text::Name,
 };
 
+/// The fields of a new API token that its command gives.
 pub(in crate::apply) struct NewToken {
     pub(in crate::apply) name: Name,
     pub(in crate::apply) scopes: Scopes,
@@ -25,34 +26,37 @@ impl Applier<'_> {
     pub(in crate::apply) fn create_api_token(
         &mut self,
         user: UserId,
-        made: NewToken,
+        draft: NewToken,
     ) -> Result<Outcome, Refusal> {
         if !self.account(user)?.is_active() {
             return Err(Refusal::Forbidden);
         }
-        if !(1..=MAX_API_TOKEN_TTL_MS).contains(&made.ttl_ms) {
+        if !(1..=MAX_API_TOKEN_TTL_MS).contains(&draft.ttl_ms) {
             return Err(Refusal::Invalid(Invalid::ApiTokenTtl));
         }
-        if !made.scopes.are_valid() {
+        if !draft.scopes.are_valid() {
             return Err(Refusal::Invalid(Invalid::Scopes));
         }
-        let (expired, left): (Vec<ApiToken>, Vec<ApiToken>) =
+
+        // Expired tokens do not count towards the limit, and are removed now.
+        let (expired, valid): (Vec<ApiToken>, Vec<ApiToken>) =
             self.api_tokens(user).into_iter().partition(|token| token.expires_at <= self.now());
-        if left.len() >= MAX_API_TOKENS {
+        if valid.len() >= MAX_API_TOKENS {
             return Err(full(MAX_API_TOKENS));
         }
         for token in expired {
             self.drop_api_token(&token);
         }
+
         let token = ApiToken {
             id: ApiTokenId::assigned(self.stamp.index, self.ordinal()),
             user,
-            name: made.name,
-            hash: made.hash,
-            last_four: made.last_four,
-            scopes: made.scopes,
+            name: draft.name,
+            hash: draft.hash,
+            last_four: draft.last_four,
+            scopes: draft.scopes,
             created_at: self.now(),
-            expires_at: self.now().plus_ms(made.ttl_ms),
+            expires_at: self.now().plus_ms(draft.ttl_ms),
         };
         keys::API_TOKEN_OF_USER.insert(self.store, (user, token.id));
         keys::API_TOKEN.save(self.store, &token);
@@ -66,8 +70,11 @@ impl Applier<'_> {
         id: ApiTokenId,
     ) -> Result<Outcome, Refusal> {
         self.account(user)?;
-        let token = keys::API_TOKEN.get(self.store, id).filter(|token| token.user == user);
-        self.drop_api_token(&token.ok_or(Refusal::NotFound(RecordKind::ApiToken))?);
+        let token = keys::API_TOKEN
+            .get(self.store, id)
+            .filter(|token| token.user == user)
+            .ok_or(Refusal::NotFound(RecordKind::ApiToken))?;
+        self.drop_api_token(&token);
         Ok(Outcome::Done)
     }
 

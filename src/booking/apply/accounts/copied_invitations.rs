@@ -27,16 +27,19 @@ impl Applier<'_> {
         if self.account(user)?.is_admin() {
             return Err(Refusal::Forbidden);
         }
+
         let own = query::copied_invitations(self.store, user, self.actor);
         if own.iter().all(|(known, _)| *known != hash) {
             check_unknown(keys::ONE_TIME_TOKEN.get(self.store, hash).is_some())?;
             self.add_copied_invitation(user, hash, expires_at);
         }
+
         self.note(AccountEvent::InvitationCopied { user });
         Ok(Outcome::OneTimeToken { user, expires_at })
     }
 
     fn add_copied_invitation(&mut self, user: UserId, hash: TokenHash, expires_at: Instant) {
+        // A link names its maker's term as an administrator, and ends with that term.
         let copier = match self.actor {
             Actor::Member(user) => {
                 let term = keys::ADMIN_TERM.get(self.store, user).unwrap_or(self.stamp.index);
@@ -45,6 +48,7 @@ impl Applier<'_> {
             }
             Actor::Operator | Actor::System => Copier::Operator,
         };
+
         let token = OneTimeToken {
             user,
             purpose: Purpose::Invitation,
@@ -52,6 +56,8 @@ impl Applier<'_> {
             copied_by: Added(Some(copier)),
         };
         keys::ONE_TIME_TOKEN.put(self.store, hash, &token);
+
+        // At the limit, the oldest link makes room.
         let mut hashes = keys::COPIED_INVITATION.get(self.store, user).unwrap_or_default();
         if hashes.len() >= MAX_COPIED_INVITATIONS {
             keys::ONE_TIME_TOKEN.delete(self.store, hashes.remove(0));

@@ -14,6 +14,7 @@ use crate::{
 };
 
 impl Applier<'_> {
+    /// Checks a change of an account's details. `role` is the role that the same command gives.
     pub(in crate::apply) fn check_details(
         &self,
         id: UserId,
@@ -25,16 +26,18 @@ impl Applier<'_> {
         let user = self.account(id)?;
         check_version(expected_version, user.version)?;
         self.check_membership(&user, &details.membership)?;
-        let new = details.email.as_ref();
-        let Some(new) = new.filter(|new| user.email.as_ref() != Some(new)) else {
+
+        let new_email = details.email.as_ref().filter(|email| user.email.as_ref() != Some(email));
+        let Some(new_email) = new_email else {
             return Ok(());
         };
+
         // The holder of the new address can reset the password, and would stay an administrator after losing their own role.
-        if (user.role == Role::Admin || role == Some(Role::Admin)) && self.actor != Actor::Operator
-        {
+        let is_or_becomes_admin = user.role == Role::Admin || role == Some(Role::Admin);
+        if is_or_becomes_admin && self.actor != Actor::Operator {
             return Err(Refusal::Forbidden);
         }
-        self.check_email_is_free(new)
+        self.check_email_is_free(new_email)
     }
 
     /// Stores a change that [`Self::check_details`] has accepted.
@@ -45,30 +48,30 @@ impl Applier<'_> {
     ) -> User {
         let mut user = keys::USER.get(self.store, id).expect("accounts are never removed");
         let before = user.clone();
-        if let Some(name) = details.display_name.filter(|it| *it != user.display_name) {
+
+        if let Some(name) = details.display_name.filter(|name| *name != user.display_name) {
             user.display_name = name;
             self.note(AccountEvent::Renamed { user: id });
         }
-        if let Some(email) = details.email.filter(|it| user.email.as_ref() != Some(it)) {
+        if let Some(email) = details.email.filter(|email| user.email.as_ref() != Some(email)) {
             self.replace_email(&mut user, email);
             let was_verified = user.email_verified_at.take().is_some();
             if details.revoke_access {
                 self.revoke_all_access(id);
-            } else if was_verified && let Some(mut factor) = keys::SECOND_FACTOR.get(self.store, id)
-            {
-                factor.is_owners = Added(factor.confirmed_at.map(drop));
-                keys::SECOND_FACTOR.put(self.store, id, &factor);
+            } else if was_verified {
+                self.mark_second_factor_as_owners(id);
             }
         }
-        if let Some(phone) = details.phone.filter(|it| *it != *user.phone) {
+        if let Some(phone) = details.phone.filter(|phone| *phone != *user.phone) {
             user.phone = Added(phone);
             self.note(AccountEvent::PhoneChanged { user: id });
         }
-        if let Some(note) = details.note.filter(|it| *it != *user.note) {
+        if let Some(note) = details.note.filter(|note| *note != *user.note) {
             user.note = Added(note);
             self.note(AccountEvent::NoteChanged { user: id });
         }
         self.change_membership(&mut user, &details.membership);
+
         if user != before {
             self.save_user(&mut user);
         }
@@ -78,13 +81,23 @@ impl Applier<'_> {
         user
     }
 
-    /// Leaves the account as an imported one is: its member can be invited.
+    /// Keeps a confirmed second factor from ending with a password reset, although the account's new
+    /// address is unverified. See [`Self::end_credentials`].
+    fn mark_second_factor_as_owners(&mut self, user: UserId) {
+        if let Some(mut factor) = keys::SECOND_FACTOR.get(self.store, user) {
+            factor.is_owners = Added(factor.confirmed_at.is_some().then_some(()));
+            keys::SECOND_FACTOR.put(self.store, user, &factor);
+        }
+    }
+
+    /// Ends every way into an account. It is left as an imported one is: its member can be invited.
     fn revoke_all_access(&mut self, user: UserId) {
         let factor = keys::SECOND_FACTOR.get(self.store, user);
         keys::SECOND_FACTOR.delete(self.store, user);
-        if factor.is_some_and(|it| it.confirmed_at.is_some()) {
+        if factor.is_some_and(|factor| factor.confirmed_at.is_some()) {
             self.note(AccountEvent::SecondFactorOff { user });
         }
+
         self.remove_credentials(user);
         self.drop_api_tokens_of(user);
         self.drop_feed(user);

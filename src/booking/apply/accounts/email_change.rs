@@ -23,19 +23,20 @@ impl Applier<'_> {
             return Err(Refusal::EmailTaken);
         }
         self.check_domain(email)?;
-        let outcome = self.note_email(user, Purpose::EmailChange, hash)?;
+
+        let outcome = self.issue_emailed_token(user, Purpose::EmailChange, hash)?;
         keys::REQUESTED_EMAIL.put(self.store, user, email);
         Ok(outcome)
     }
 
-    /// The caller has checked the user's token.
+    /// Gives a user the address that they asked for. The caller has checked the user's token.
     pub(super) fn confirm_email_change(&mut self, id: UserId) -> Result<Outcome, Refusal> {
-        let email = keys::REQUESTED_EMAIL.get(self.store, id);
-        let email = email.ok_or(Refusal::TokenInvalid)?;
+        let email = keys::REQUESTED_EMAIL.get(self.store, id).ok_or(Refusal::TokenInvalid)?;
         self.check_domain(&email)?;
         self.check_email_is_free(&email)?;
         let mut user = self.account(id)?;
         self.check_can_return_invitations(&user)?;
+
         self.replace_email(&mut user, email);
         // A password reset from the new address revokes what was created before this time.
         if user.email_verified_at.replace(self.now()).is_none() {
@@ -47,12 +48,11 @@ impl Applier<'_> {
 
     /// Where only some domains may register, a member stays within them: the owner of a domain decides who can reset a password.
     fn check_domain(&self, email: &Email) -> Result<(), Refusal> {
-        match keys::SETTINGS.get_or_default(self.store).registration {
-            domains @ Registration::Domains(_) if domains.admits(email).is_err() => {
-                Err(Refusal::EmailDomainRefused)
-            }
-            _ => Ok(()),
+        let registration = keys::SETTINGS.get_or_default(self.store).registration;
+        if matches!(registration, Registration::Domains(_)) && registration.admits(email).is_err() {
+            return Err(Refusal::EmailDomainRefused);
         }
+        Ok(())
     }
 
     pub(super) fn check_email_is_free(&self, email: &Email) -> Result<(), Refusal> {
@@ -70,12 +70,14 @@ impl Applier<'_> {
             keys::USER_BY_EMAIL.delete(self.store, &old);
             self.forget_invitations_of(&old);
         }
+
         // A member whose address was mistyped can be invited again.
         if keys::INVITED.contains(self.store, user.id)
             && crate::imports::needs_invitation(self.store, user)
         {
             keys::INVITED.remove(self.store, user.id);
         }
+
         self.secure(AccountEvent::EmailChanged { user: user.id }, None);
     }
 }

@@ -2,6 +2,7 @@
 
 use crate::{
     accounts::{
+        account::User,
         identity::AccountEvent,
         token::{OneTimeToken, Purpose},
     },
@@ -29,12 +30,13 @@ impl Applier<'_> {
     ) -> Result<Outcome, Refusal> {
         self.require_system()?;
         self.require_passwords()?;
+
         let user = keys::USER_BY_EMAIL
             .get(self.store, email)
             .and_then(|id| keys::USER.get(self.store, id))
-            .filter(crate::accounts::account::User::is_active);
+            .filter(User::is_active);
         match user {
-            Some(user) => self.note_email(user.id, Purpose::PasswordReset, hash),
+            Some(user) => self.issue_emailed_token(user.id, Purpose::PasswordReset, hash),
             None => Ok(Outcome::Done),
         }
     }
@@ -48,9 +50,10 @@ impl Applier<'_> {
         if self.account(user)?.email_verified_at.is_some() {
             return Err(Refusal::EmailAlreadyVerified);
         }
-        self.note_email(user, Purpose::EmailVerification, hash)
+        self.issue_emailed_token(user, Purpose::EmailVerification, hash)
     }
 
+    /// Stores the token with which an imported member sets a first password.
     pub(in crate::apply) fn put_invitation_token(
         &mut self,
         user: UserId,
@@ -63,12 +66,15 @@ impl Applier<'_> {
         if !needs_invitation(self.store, &self.account(user)?) {
             return Err(Refusal::InviteInvalid);
         }
+
+        // Only the system's token is the emailed one. Any other is a link that somebody copies.
         if self.actor != Actor::System && self.is_enabled(gate::ENDS_ACCESS_WITH_ITS_MAKER) {
             return self.copy_invitation(user, hash, expires_at);
         }
         self.put_token(user, Purpose::Invitation, hash, expires_at)
     }
 
+    /// Sets a password by the token of a reset or of an invitation. That also proves the address.
     pub(in crate::apply) fn reset_password(
         &mut self,
         token: TokenHash,
@@ -76,9 +82,11 @@ impl Applier<'_> {
     ) -> Result<Outcome, Refusal> {
         self.require_system()?;
         self.require_passwords()?;
-        let user = self.owner(token, Purpose::PasswordReset);
-        let user = user.or_else(|_| self.owner(token, Purpose::Invitation))?;
-        self.forget_email(user, Purpose::PasswordReset);
+        let user = self
+            .token_owner(token, Purpose::PasswordReset)
+            .or_else(|_| self.token_owner(token, Purpose::Invitation))?;
+
+        self.forget_tokens(user, Purpose::PasswordReset);
         self.set_password(user, password_hash);
         self.secure(AccountEvent::PasswordReset { user }, None);
         if self.is_enabled(gate::CHANGES_ADDRESSES) {
@@ -90,7 +98,7 @@ impl Applier<'_> {
 
     /// Ends the sign-ins through providers that know the user by another address, whose holder may be somebody else.
     fn unlink_former_addresses(&mut self, user: UserId) {
-        let email = keys::USER.get(self.store, user).and_then(|it| it.email);
+        let email = keys::USER.get(self.store, user).and_then(|account| account.email);
         for identity in keys::identity_of_user::all(self.store, user) {
             if Some(&identity.email) != email.as_ref() {
                 self.forget_identity(user, &identity);
@@ -99,23 +107,25 @@ impl Applier<'_> {
         }
     }
 
+    /// Uses a token that proves an address: a requested new one, or the account's present one.
     pub(in crate::apply) fn verify_email(&mut self, token: TokenHash) -> Result<Outcome, Refusal> {
         self.require_system()?;
-        if let Ok(user) = self.owner(token, Purpose::EmailChange) {
+        if let Ok(user) = self.token_owner(token, Purpose::EmailChange) {
             return self.confirm_email_change(user);
         }
-        let user = self.owner(token, Purpose::EmailVerification)?;
+        let user = self.token_owner(token, Purpose::EmailVerification)?;
         self.mark_verified(user);
         Ok(Outcome::Done)
     }
 
     /// The user of a token that is still valid.
-    fn owner(&self, token: TokenHash, purpose: Purpose) -> Result<UserId, Refusal> {
+    fn token_owner(&self, token: TokenHash, purpose: Purpose) -> Result<UserId, Refusal> {
         let known = query::token_owner(self.store, self.now(), token, purpose);
         known.map(|user| user.id).ok_or(Refusal::TokenInvalid)
     }
 
-    pub(super) fn note_email(
+    /// Stores a token that is about to be emailed, with the lifetime of its purpose.
+    pub(super) fn issue_emailed_token(
         &mut self,
         user: UserId,
         purpose: Purpose,
@@ -124,6 +134,7 @@ impl Applier<'_> {
         self.put_token(user, purpose, hash, self.now().plus_ms(purpose.ttl_ms()))
     }
 
+    /// Stores an emailed token in place of the user's previous one of that purpose.
     fn put_token(
         &mut self,
         user: UserId,
@@ -133,6 +144,7 @@ impl Applier<'_> {
     ) -> Result<Outcome, Refusal> {
         check_unknown(keys::ONE_TIME_TOKEN.get(self.store, hash).is_some())?;
         self.forget_emailed_token(user, purpose);
+
         let token = OneTimeToken { user, purpose, expires_at, copied_by: Added(None) };
         keys::ONE_TIME_TOKEN.put(self.store, hash, &token);
         keys::ONE_TIME_TOKEN_OF_USER.put(self.store, (user, purpose), &hash);
@@ -140,7 +152,7 @@ impl Applier<'_> {
     }
 
     /// Ends a user's tokens of one purpose, emailed or copied.
-    pub(super) fn forget_email(&mut self, user: UserId, purpose: Purpose) {
+    pub(super) fn forget_tokens(&mut self, user: UserId, purpose: Purpose) {
         self.forget_emailed_token(user, purpose);
         if purpose == Purpose::Invitation {
             self.forget_copied_invitations(user);
@@ -158,14 +170,15 @@ impl Applier<'_> {
     }
 
     /// Forgets all tokens that went out to a user.
-    pub(in crate::apply) fn forget_emails_to(&mut self, user: UserId) {
+    pub(in crate::apply) fn forget_one_time_tokens(&mut self, user: UserId) {
         for purpose in Purpose::ALL {
-            self.forget_email(user, purpose);
+            self.forget_tokens(user, purpose);
         }
     }
 
+    /// Records that a user's address is verified, if it was not yet.
     pub(super) fn mark_verified(&mut self, user: UserId) {
-        self.forget_email(user, Purpose::EmailVerification);
+        self.forget_tokens(user, Purpose::EmailVerification);
         let mut user = keys::USER.get(self.store, user).expect("accounts are never removed");
         if user.email_verified_at.is_none() {
             user.email_verified_at = Some(self.now());

@@ -36,11 +36,9 @@ impl Applier<'_> {
         if !(1..=MAX_INVITE_TTL_MS).contains(&ttl_ms) {
             return Err(Refusal::Invalid(Invalid::InviteTtl));
         }
-        let created_by = match self.actor {
-            Actor::Member(user) => Some(user),
-            Actor::Operator | Actor::System => None,
-        };
         check_unknown(keys::INVITE_BY_HASH.get(self.store, hash).is_some())?;
+
+        // Invitations whose retention is over do not count towards the limit, and are removed now.
         let all = keys::INVITE.list(self.store, None, MAX_INVITES);
         let is_old = |invite: &&Invite| {
             let ended = invite.used.map_or(invite.expires_at, |used| used.at);
@@ -53,10 +51,15 @@ impl Applier<'_> {
         for invite in &old {
             self.forget_invite(invite);
         }
+
+        let created_by = match self.actor {
+            Actor::Member(user) => Some(user),
+            Actor::Operator | Actor::System => None,
+        };
         let invite = Invite {
             id: InviteId::assigned(self.stamp.index, self.ordinal()),
             token_hash: hash,
-            emailed: Added(emailed.filter(|()| email.is_some())),
+            emailed: if email.is_some() { emailed } else { Added(None) },
             email,
             role,
             created_by,
@@ -97,6 +100,7 @@ impl Applier<'_> {
         admission(self.store, self.now(), email, token)
     }
 
+    /// Marks an invitation as used by a new account.
     pub(in crate::apply) fn use_up(&mut self, mut invite: Invite, by: UserId) {
         invite.used = Some(InviteUse { by, at: self.now() });
         keys::INVITE.save(self.store, &invite);
@@ -112,7 +116,7 @@ impl Applier<'_> {
         }
     }
 
-    /// Used invitations stay, as a record.
+    /// Removes the open invitations that a user has made. Used ones stay, as a record.
     fn withdraw_invitations_by(&mut self, user: UserId) {
         for invite in keys::INVITE.list(self.store, None, MAX_INVITES) {
             if invite.created_by == Some(user) && invite.used.is_none() {
@@ -121,7 +125,7 @@ impl Applier<'_> {
         }
     }
 
-    /// Erases an address from all invitations.
+    /// Removes all invitations that name an address.
     pub(in crate::apply) fn forget_invitations_of(&mut self, email: &Email) {
         self.forget_team_invitations_to(email);
         for invite in keys::INVITE.list(self.store, None, MAX_INVITES) {

@@ -5,6 +5,7 @@ use crate::{
     accounts::{
         account::{Role, User},
         identity::AccountEvent,
+        invite::Invite,
         security::SecurityEvent,
         sso::{
             Assertion, LinkedIdentity, MAX_IDENTITIES, MAX_SUBJECT_BYTES, Provider, ProviderSignIn,
@@ -32,15 +33,20 @@ impl Applier<'_> {
             return Err(Refusal::BadCommand);
         }
         check_new_session(self.store, sign_in.refresh_token_hash, sign_in.ttl_ms)?;
-        // The proposer has told the person the reason; here the state has changed since.
+
+        // The proposer has made this check too, and shown its reason. A failure here means that the
+        // state has changed since.
         let account = query::sso_account(self.store, self.now(), assertion)
             .map_err(|_| Refusal::Forbidden)?;
         let provider = self.provider(assertion.provider)?;
+
         if let Some(user) = account.guarded_by_second_factor()
             && let Some(used) = self.check_second_factor(user.id, sign_in.factor)?
         {
             keys::SECOND_FACTOR.put(self.store, user.id, &used);
         }
+
+        // Find the account, or make it.
         let user = match account {
             SsoAccount::Linked(user) => {
                 let id = user.id;
@@ -54,17 +60,11 @@ impl Applier<'_> {
                 self.link(user.id, email, &provider, assertion)
             }
             SsoAccount::New { email, invite } => {
-                let invite = invite.map(|mut invite| {
-                    invite.role = self.usable_role(invite.role);
-                    invite
-                });
-                let user = self.create_user(email.clone(), assertion.name.clone(), invite.as_ref());
-                if let Some(invite) = invite {
-                    self.use_up(invite, user.id);
-                }
-                self.link(user.id, email, &provider, assertion)
+                let user = self.create_user_from(assertion, email.clone(), invite);
+                self.link(user, email, &provider, assertion)
             }
         };
+
         self.record_sign_in(user, &provider.settings.issuer);
         self.apply_claims(user, assertion, sign_in.other_admin);
         Ok(self.add_session(
@@ -74,6 +74,24 @@ impl Applier<'_> {
             sign_in.label,
             Some(provider.id),
         ))
+    }
+
+    /// Makes the account of a person who signs in for the first time, and uses up their invitation.
+    fn create_user_from(
+        &mut self,
+        assertion: &Assertion,
+        email: Email,
+        mut invite: Option<Invite>,
+    ) -> UserId {
+        if let Some(invite) = &mut invite {
+            invite.role = self.usable_role(invite.role);
+        }
+
+        let user = self.create_user(email, assertion.name.clone(), invite.as_ref());
+        if let Some(invite) = invite {
+            self.use_up(invite, user.id);
+        }
+        user.id
     }
 
     fn record_sign_in(&mut self, user: UserId, issuer: &str) {
@@ -97,6 +115,7 @@ impl Applier<'_> {
         keys::SECOND_FACTOR.delete(self.store, user);
     }
 
+    /// Links an identity to an account, which verifies its address. Returns `user`.
     fn link(
         &mut self,
         user: UserId,
@@ -104,12 +123,14 @@ impl Applier<'_> {
         provider: &Provider,
         assertion: &Assertion,
     ) -> UserId {
+        // At the limit, the oldest identity makes room.
         let linked = keys::identity_of_user::all(self.store, user);
         if linked.len() >= MAX_IDENTITIES
-            && let Some(oldest) = linked.iter().min_by_key(|it| it.linked_at)
+            && let Some(oldest) = linked.iter().min_by_key(|identity| identity.linked_at)
         {
             self.forget_identity(user, oldest);
         }
+
         let identity = LinkedIdentity {
             issuer: provider.settings.issuer.clone(),
             subject: assertion.subject.clone(),
@@ -120,7 +141,8 @@ impl Applier<'_> {
         keys::user_by_identity::put(self.store, &identity.issuer, &identity.subject, user);
         keys::identity_of_user::put(self.store, user, &identity);
         self.note(AccountEvent::Linked { user, provider: provider.id });
-        self.forget_email(user, Purpose::Invitation);
+
+        self.forget_tokens(user, Purpose::Invitation);
         self.mark_verified(user);
         user
     }
@@ -138,29 +160,35 @@ impl Applier<'_> {
         let (Some(mut identity), Ok(new)) = (identity, new) else {
             return;
         };
+
         if user.email.as_ref() != Some(&identity.email)
             || keys::USER_BY_EMAIL.get(self.store, new).is_some()
         {
             return;
         }
+
         identity.email = new.clone();
         keys::identity_of_user::put(self.store, user.id, &identity);
         self.replace_email(&mut user, identity.email);
         self.save_user(&mut user);
     }
 
-    /// The front desk of a space that is gone or archived is a member.
+    /// A role as it can be given now: the front desk of a space that is gone or archived is a member.
     fn usable_role(&self, role: Role) -> Role {
         self.check_role(role).map_or(Role::Member, |()| role)
     }
 
+    /// Takes a missing name, and the role, plan and team, from the provider's claims.
     fn apply_claims(&mut self, id: UserId, assertion: &Assertion, other_admin: Option<UserId>) {
         let mut user = keys::USER.get(self.store, id).expect("accounts are never removed");
         let before = user.clone();
+
         if user.display_name.is_none() && assertion.name.is_some() {
             user.display_name.clone_from(&assertion.name);
             self.note(AccountEvent::Renamed { user: id });
         }
+
+        // A claim demotes an administrator only if the proposer has named another one.
         let other_admin = other_admin.and_then(|other| keys::USER.get(self.store, other));
         let is_last_admin =
             user.is_admin() && !other_admin.is_some_and(|other| other.id != id && other.is_admin());
@@ -174,6 +202,8 @@ impl Applier<'_> {
             user.role = role;
             self.secure(AccountEvent::RoleSet { user: id, role }, None);
         }
+
+        // A plan or team that no longer exists is ignored.
         if let Some(plan) = assertion.plan
             && plan.is_none_or(|plan| self.membership_plan(plan).is_ok())
         {
@@ -184,6 +214,7 @@ impl Applier<'_> {
         {
             self.set_team(&mut user, team, None);
         }
+
         if user != before {
             self.save_user(&mut user);
         }

@@ -35,6 +35,8 @@ impl Applier<'_> {
         keys::PROVIDER.get(self.store, id).ok_or(Refusal::NotFound(RecordKind::Provider))
     }
 
+    /// Creates a provider, or changes the one whose id and version `old` names. A `client_secret`
+    /// of `None` keeps the stored one, and `Some(None)` removes it.
     fn save_provider(
         &mut self,
         old: Option<(ProviderId, u32)>,
@@ -42,6 +44,7 @@ impl Applier<'_> {
         client_secret: Option<Option<Wrappable<PrivateKey>>>,
     ) -> Result<Outcome, Refusal> {
         self.require_admin()?;
+
         if settings.issuer.len() > MAX_ISSUER_BYTES
             || !SESSION_HOURS.contains(&settings.session_hours())
         {
@@ -52,11 +55,13 @@ impl Applier<'_> {
         }
         if let Some(Some(secret)) = &client_secret {
             check_wrapping(self.store, secret)?;
-            if matches!(secret, Wrappable::Clear(it) if it.expose().len() > MAX_CLIENT_SECRET_BYTES)
+            if let Wrappable::Clear(clear) = secret
+                && clear.expose().len() > MAX_CLIENT_SECRET_BYTES
             {
                 return Err(Refusal::BadCommand);
             }
         }
+
         let mut provider = match old {
             Some((id, version)) => {
                 let old = self.provider(id)?;
@@ -71,6 +76,7 @@ impl Applier<'_> {
                 version: 1,
             },
         };
+
         if let Some(secret) = client_secret {
             provider.has_client_secret = secret.is_some();
             match secret {
@@ -78,6 +84,7 @@ impl Applier<'_> {
                 None => keys::CLIENT_SECRET.delete(self.store, provider.id),
             }
         }
+
         keys::PROVIDER.save(self.store, &provider);
         self.note(AccountEvent::ProviderSaved { provider: provider.id });
         Ok(Outcome::Provider(Box::new(provider)))
@@ -86,9 +93,11 @@ impl Applier<'_> {
     fn delete_provider(&mut self, provider: ProviderId) -> Result<Outcome, Refusal> {
         self.require_admin()?;
         self.provider(provider)?;
+        // Without passwords, the last provider is the only way to sign in.
         if keys::passwords_off::get(self.store) && keys::PROVIDER.all(self.store).len() == 1 {
             return Err(Refusal::ProviderNeeded);
         }
+
         keys::PROVIDER.delete(self.store, provider);
         keys::CLIENT_SECRET.delete(self.store, provider);
         self.note(AccountEvent::ProviderDeleted { provider });
@@ -100,7 +109,9 @@ impl Applier<'_> {
         if !allowed && keys::PROVIDER.all(self.store).is_empty() {
             return Err(Refusal::ProviderNeeded);
         }
-        if keys::passwords_off::get(self.store) == allowed {
+
+        let was_allowed = !keys::passwords_off::get(self.store);
+        if allowed != was_allowed {
             keys::passwords_off::set(self.store, !allowed);
             self.note(if allowed { AccountEvent::PasswordsOn } else { AccountEvent::PasswordsOff });
         }
@@ -114,16 +125,20 @@ impl Applier<'_> {
         Ok(())
     }
 
+    /// Removes all of a user's linked identities, and closes their sessions.
     fn unlink(&mut self, user: UserId) -> Result<Outcome, Refusal> {
         self.require_admin()?;
         self.account(user)?;
+
         if !keys::identity_of_user::all(self.store, user).is_empty() {
-            // Without the identity they would work again. Nothing lapses before format 8, which the setting needs.
+            // Tokens and feeds that have lapsed would work again without the identity. Nothing lapses
+            // before format 8, which the setting needs.
             if query::have_tokens_lapsed(self.store, self.now(), user) {
                 self.drop_api_tokens_of(user);
                 self.drop_feed(user);
                 self.drop_room_feeds(user, |_| true);
             }
+
             self.forget_identities_of(user);
             self.note(AccountEvent::Unlinked { user });
             self.drop_sessions_of(user, None);

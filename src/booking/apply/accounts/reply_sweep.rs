@@ -18,13 +18,14 @@ const STEP_REPLIES: usize = 256;
 const STEP_PAUSE_MS: u64 = 100;
 
 impl Applier<'_> {
-    /// All erasures of a day share one timer.
+    /// Sets the timer of a sweep. All erasures of a day share one.
     pub(super) fn schedule_reply_sweep(&mut self) {
         if self.is_enabled(gate::SWEEPS_REPLIES_AFTER_ERASURE) {
             self.arm(timer(keys::stored_reply::expiry(self.now())));
         }
     }
 
+    /// Removes some expired replies, and goes on shortly if there may be more.
     pub(in crate::apply) fn sweep_replies(&mut self) {
         if keys::stored_reply::sweep(self.store, self.stamp.now, STEP_REPLIES) {
             self.arm(timer(self.now().plus_ms(STEP_PAUSE_MS)));

@@ -18,6 +18,7 @@ use crate::{
 };
 
 impl Applier<'_> {
+    /// Stores a new secret. It protects nothing until it is confirmed.
     pub(in crate::apply) fn set_up_second_factor(
         &mut self,
         user: UserId,
@@ -29,6 +30,7 @@ impl Applier<'_> {
             return Err(Refusal::SecondFactorOn);
         }
         check_wrapping(self.store, &secret)?;
+
         let factor = SecondFactor {
             secret,
             made: self.stamp.index,
@@ -41,6 +43,7 @@ impl Applier<'_> {
         Ok(Outcome::SecondFactor { made: factor.made })
     }
 
+    /// Turns a second factor on, once its user has shown a code from it.
     pub(in crate::apply) fn confirm_second_factor(
         &mut self,
         user: UserId,
@@ -51,19 +54,17 @@ impl Applier<'_> {
         if !(1..=MAX_RECOVERY_CODES).contains(&recovery.len()) {
             return Err(Refusal::Invalid(Invalid::RecoveryCodes));
         }
-        let factor = keys::SECOND_FACTOR.get(self.store, user);
-        let factor = factor.ok_or(Refusal::NotFound(RecordKind::SecondFactor))?;
+        let factor = keys::SECOND_FACTOR
+            .get(self.store, user)
+            .ok_or(Refusal::NotFound(RecordKind::SecondFactor))?;
         if factor.confirmed_at.is_some() {
             return Err(Refusal::SecondFactorOn);
         }
+
         let made = factor.made;
-        let used = factor.after(proof, self.now());
-        let factor = SecondFactor {
-            confirmed_at: Some(self.now()),
-            recovery,
-            ..used.ok_or(Refusal::CodeRejected)?
-        };
-        keys::SECOND_FACTOR.put(self.store, user, &factor);
+        let used = factor.after(proof, self.now()).ok_or(Refusal::CodeRejected)?;
+        let confirmed = SecondFactor { confirmed_at: Some(self.now()), recovery, ..used };
+        keys::SECOND_FACTOR.put(self.store, user, &confirmed);
         self.secure(AccountEvent::SecondFactorOn { user }, None);
         Ok(Outcome::SecondFactor { made })
     }
@@ -74,6 +75,8 @@ impl Applier<'_> {
         session_id: Option<SessionId>,
     ) -> Result<Outcome, Refusal> {
         self.account(user)?;
+
+        // Users must have signed in recently to remove their own.
         let is_fresh = |session: Session| {
             session.user == user
                 && session.expires_at > self.now()
@@ -83,8 +86,10 @@ impl Applier<'_> {
         if self.actor == Actor::Member(user) && !session.is_some_and(is_fresh) {
             return Err(Refusal::SignInTooOld);
         }
-        let factor = keys::SECOND_FACTOR.get(self.store, user);
-        let factor = factor.ok_or(Refusal::NotFound(RecordKind::SecondFactor))?;
+
+        let factor = keys::SECOND_FACTOR
+            .get(self.store, user)
+            .ok_or(Refusal::NotFound(RecordKind::SecondFactor))?;
         keys::SECOND_FACTOR.delete(self.store, user);
         if factor.confirmed_at.is_some() {
             self.secure(AccountEvent::SecondFactorOff { user }, session_id);
@@ -102,12 +107,13 @@ impl Applier<'_> {
         let Some(factor) = factor.filter(|factor| factor.confirmed_at.is_some()) else {
             return Ok(None);
         };
+
         let proof = proof.ok_or(Refusal::SecondFactorRequired)?;
-        let used = factor.after(proof, self.now());
-        used.map(Some).ok_or(Refusal::CodeRejected)
+        let used = factor.after(proof, self.now()).ok_or(Refusal::CodeRejected)?;
+        Ok(Some(used))
     }
 
-    /// Only the user can set up or prove their own second factor.
+    /// Refuses everybody but the active user themselves, even an administrator.
     pub(in crate::apply) fn require_oneself(&self, user: UserId) -> Result<(), Refusal> {
         let is_oneself = self.actor == Actor::Member(user);
         if is_oneself && self.account(user)?.is_active() { Ok(()) } else { Err(Refusal::Forbidden) }

@@ -20,6 +20,7 @@ const MAX_SESSIONS_PER_USER: usize = 200;
 /// How many of a user's oldest sessions are looked at for having expired when one is opened.
 const SWEPT_SESSIONS: usize = 4;
 
+/// The fields of [`Command::OpenSession`](crate::Command::OpenSession) other than the user.
 pub(in crate::apply) struct Opening {
     pub(in crate::apply) credential_version: u32,
     pub(in crate::apply) refresh_token_hash: TokenHash,
@@ -29,6 +30,7 @@ pub(in crate::apply) struct Opening {
 }
 
 impl Applier<'_> {
+    /// Opens a session for a user whose password the service has checked.
     pub(in crate::apply) fn open_session(
         &mut self,
         user: UserId,
@@ -40,16 +42,21 @@ impl Applier<'_> {
         }
         self.require_passwords()?;
         check_ttl(ttl_ms)?;
+
+        // The password must not have changed since it was checked.
         let credential = keys::CREDENTIAL.get(self.store, user);
         let current = credential.ok_or(Refusal::Forbidden)?.version;
         check_version(Some(credential_version), current)?;
         check_new_session(self.store, refresh_token_hash, ttl_ms)?;
+
+        // This is the last check, because it uses up the code.
         if let Some(used) = self.check_second_factor(user, factor)? {
             keys::SECOND_FACTOR.put(self.store, user, &used);
         }
         Ok(self.add_session(user, refresh_token_hash, ttl_ms, label, None))
     }
 
+    /// Stores a new session, without any checks.
     pub(super) fn add_session(
         &mut self,
         user: UserId,
@@ -59,6 +66,10 @@ impl Applier<'_> {
         provider: Option<ProviderId>,
     ) -> Outcome {
         self.make_room_for_session(user);
+
+        // Older formats do not record the provider.
+        let provider =
+            if self.is_enabled(gate::LIMITS_PROVIDER_SESSIONS) { provider } else { None };
         let mut session = Session {
             id: SessionId::assigned(self.stamp.index, self.ordinal()),
             user,
@@ -67,9 +78,10 @@ impl Applier<'_> {
             rotated_at: self.now(),
             expires_at: self.now().plus_ms(ttl_ms),
             label,
-            provider: Added(provider.filter(|_| self.is_enabled(gate::LIMITS_PROVIDER_SESSIONS))),
+            provider: Added(provider),
         };
         session.expires_at = self.session_expiry(&session, ttl_ms);
+
         keys::SESSION_OF_USER.insert(self.store, (user, session.id));
         keys::session_by_token::put(self.store, refresh_token_hash, session.id);
         self.note(AccountEvent::SessionOpened { user, session: session.id });
@@ -77,6 +89,7 @@ impl Applier<'_> {
         self.save_session(&session)
     }
 
+    /// Exchanges a session's refresh token, and extends the session.
     pub(in crate::apply) fn rotate_refresh_token(
         &mut self,
         old: TokenHash,
@@ -88,6 +101,7 @@ impl Applier<'_> {
             .and_then(|id| keys::SESSION.get(self.store, id))
             .filter(|session| session.expires_at > self.now())
             .ok_or(Refusal::SessionUnknown)?;
+
         if session.refresh_token_hash != old {
             // Two parties hold the token, and there is no telling which of them is the user.
             self.drop_session(&session);
@@ -96,6 +110,7 @@ impl Applier<'_> {
         if new == old || new.lineage() != old.lineage() {
             return Err(Refusal::BadCommand);
         }
+
         session.refresh_token_hash = new;
         session.rotated_at = self.now();
         session.expires_at = self.session_expiry(&session, ttl_ms);
@@ -138,7 +153,7 @@ impl Applier<'_> {
 
     /// Closes a user's sessions, except one. An intruder may have asked for a new address in one of them, so that request ends too.
     pub(in crate::apply) fn drop_sessions_of(&mut self, user: UserId, keep: Option<SessionId>) {
-        self.forget_email(user, crate::accounts::token::Purpose::EmailChange);
+        self.forget_tokens(user, crate::accounts::token::Purpose::EmailChange);
         for id in keys::SESSION_OF_USER.all_of(self.store, user) {
             if Some(id) != keep {
                 self.drop_session_by_id(id);
@@ -146,21 +161,23 @@ impl Applier<'_> {
         }
     }
 
+    /// Closes the oldest sessions that are over the limit, and a few that have expired.
     fn make_room_for_session(&mut self, user: UserId) {
         let open = keys::SESSION_OF_USER.all_of(self.store, user);
         let too_many = (open.len() + 1).saturating_sub(MAX_SESSIONS_PER_USER);
-        for (at, id) in open.into_iter().take(SWEPT_SESSIONS.max(too_many)).enumerate() {
+        for (position, id) in open.into_iter().take(SWEPT_SESSIONS.max(too_many)).enumerate() {
             let session = keys::SESSION.get(self.store, id);
             let expired = session.is_some_and(|session| session.expires_at <= self.now());
-            if at < too_many || expired {
+            if position < too_many || expired {
                 self.drop_session_by_id(id);
             }
         }
     }
 
     fn drop_session_by_id(&mut self, id: SessionId) {
-        let session = keys::SESSION.get(self.store, id);
-        self.drop_session(&session.expect("the index of a user's sessions names them"));
+        let session =
+            keys::SESSION.get(self.store, id).expect("the index of a user's sessions names them");
+        self.drop_session(&session);
     }
 
     fn drop_session(&mut self, session: &Session) {

@@ -23,6 +23,7 @@ use crate::{
 const MAX_CANCELLED: usize = 500;
 
 impl Applier<'_> {
+    /// Makes an account with a password, and uses up its invitation, if it has one.
     pub(in crate::apply) fn register_user(
         &mut self,
         email: Email,
@@ -34,14 +35,19 @@ impl Applier<'_> {
             return Err(Refusal::Forbidden);
         }
         self.require_passwords()?;
+
         // Checked before the address, so that a caller who may not register cannot learn which addresses are taken.
         let invite = self.check_admission(&email, invite)?;
         self.check_email_is_free(&email)?;
+
         let user = self.create_user(email, display_name, invite.as_ref());
         self.set_password(user.id, password_hash);
+
         let Some(invite) = invite else {
             return Ok(Outcome::User(user));
         };
+
+        // An invitation that was emailed proves the address.
         if invite.emailed.is_some() {
             self.mark_verified(user.id);
         }
@@ -57,6 +63,7 @@ impl Applier<'_> {
         invite: Option<&Invite>,
     ) -> User {
         self.keep_defaults_of_new_cluster();
+
         let id = UserId::assigned(self.stamp.index, self.ordinal());
         keys::USER_BY_EMAIL.put(self.store, &email, &id);
         let user = User {
@@ -77,6 +84,7 @@ impl Applier<'_> {
             next_team: Added(None),
             joined_on: Added(self.is_enabled(gate::RECORDS_JOINING_DATES).then(|| self.today())),
         };
+
         keys::USER.save(self.store, &user);
         self.index_staff(&user);
         self.totals().users += 1;
@@ -84,6 +92,7 @@ impl Applier<'_> {
         user
     }
 
+    /// Changes a user's display name and privacy.
     pub(in crate::apply) fn change_profile(
         &mut self,
         id: UserId,
@@ -92,6 +101,7 @@ impl Applier<'_> {
     ) -> Result<Outcome, Refusal> {
         let mut user = self.account(id)?;
         check_version(expected_version, user.version)?;
+
         let old = user.privacy();
         let privacy = Privacy {
             show_on_plan: change.show_on_plan.unwrap_or(old.show_on_plan),
@@ -101,10 +111,12 @@ impl Applier<'_> {
         if privacy != old && self.actor != crate::Actor::Member(id) {
             return Err(Refusal::Forbidden);
         }
+
         let name = change.display_name.filter(|name| *name != user.display_name);
         if name.is_none() && privacy == old {
             return Ok(Outcome::User(user));
         }
+
         if let Some(name) = name {
             user.display_name = name;
             self.note(AccountEvent::Renamed { user: id });
@@ -113,6 +125,7 @@ impl Applier<'_> {
             user.privacy = Added((privacy != Privacy::default()).then_some(privacy));
             self.note(AccountEvent::PrivacyChanged { user: id });
         }
+
         self.save_user(&mut user);
         Ok(Outcome::User(user))
     }
@@ -127,51 +140,29 @@ impl Applier<'_> {
         self.account(id)?;
         let old = keys::CREDENTIAL.get(self.store, id);
         check_version(expected_credential, old.map_or(0, |old| old.version))?;
+
         self.set_password(id, password_hash);
         self.secure(AccountEvent::PasswordChanged { user: id }, keep_session);
         Ok(Outcome::Done)
     }
 
+    /// Stores a password. A first one ends the invitations to set it.
     pub(in crate::apply) fn set_password(&mut self, id: UserId, password_hash: PasswordHash) {
         let old = keys::CREDENTIAL.get(self.store, id);
         if old.is_none() {
-            self.forget_email(id, Purpose::Invitation);
+            self.forget_tokens(id, Purpose::Invitation);
         }
+
         let credential =
             Credential { password_hash, version: old.map_or(1, |old| old.version + 1) };
         keys::CREDENTIAL.put(self.store, id, &credential);
-    }
-
-    pub(in crate::apply) fn set_role_by_email(
-        &mut self,
-        email: &Email,
-        role: Role,
-    ) -> Result<Outcome, Refusal> {
-        self.require_admin()?;
-        let id = keys::USER_BY_EMAIL.get(self.store, email);
-        self.set_role(id.ok_or(Refusal::NotFound(RecordKind::User))?, role)
-    }
-
-    pub(in crate::apply) fn set_role(
-        &mut self,
-        id: UserId,
-        role: Role,
-    ) -> Result<Outcome, Refusal> {
-        self.change_user(id, Some(role), None, None, None)
     }
 
     pub(in crate::apply) fn check_role(&self, role: Role) -> Result<(), Refusal> {
         crate::authorization::check_role(self.store, role)
     }
 
-    pub(in crate::apply) fn set_user_disabled(
-        &mut self,
-        id: UserId,
-        disabled: bool,
-    ) -> Result<Outcome, Refusal> {
-        self.change_user(id, None, Some(disabled), None, None)
-    }
-
+    /// Changes a user's role, suspension and plan. `None` leaves each as it is.
     pub(in crate::apply) fn change_user(
         &mut self,
         id: UserId,
@@ -183,67 +174,82 @@ impl Applier<'_> {
         self.require_admin()?;
         let mut user = self.account(id)?;
         check_version(expected_version, user.version)?;
+
         let role = role.unwrap_or(user.role);
         let status = match disabled {
             None => user.status,
             Some(true) => UserStatus::Disabled,
             Some(false) => UserStatus::Active,
         };
+
         if role != user.role {
             self.check_role(role)?;
         }
         if let Some(Some(plan)) = plan {
             self.membership_plan(plan)?;
         }
+
         let gets_plan = plan.is_some_and(|plan| self.set_plan(&mut user, plan));
         let gets_role = user.role != role;
         let gets_status = user.status != status;
-        let could_invite = user.is_admin();
+        let was_admin = user.is_admin();
         if gets_role || gets_status || gets_plan {
             user.role = role;
             user.status = status;
             self.save_user(&mut user);
         }
+
         if gets_role {
             self.secure(AccountEvent::RoleSet { user: id, role }, None);
         }
-        match status {
-            UserStatus::Disabled if gets_status => {
-                self.secure(AccountEvent::Suspended { user: id }, None);
-                self.leave_all_lists(id);
-                self.cancel_guests_of(id);
-                if let Some(team) = user.team()
-                    && self.is_enabled(gate::ENDS_INVITATIONS_ON_SUSPENSION)
-                {
-                    self.withdraw_team_invitations_by(id, team);
-                }
-            }
-            _ if gets_status => self.secure(AccountEvent::Admitted { user: id }, None),
-            _ => {}
+        if gets_status && status == UserStatus::Disabled {
+            self.follow_suspension(&user);
+        } else if gets_status {
+            self.secure(AccountEvent::Admitted { user: id }, None);
         }
-        if could_invite && !user.is_admin() {
+        if was_admin && !user.is_admin() {
             self.withdraw_access_made_by(id);
         }
         Ok(Outcome::User(user))
     }
 
+    /// Ends what a user who has just been suspended may no longer have. Their own bookings stay.
+    fn follow_suspension(&mut self, user: &User) {
+        self.secure(AccountEvent::Suspended { user: user.id }, None);
+        self.leave_all_lists(user.id);
+        self.cancel_guests_of(user.id);
+        if let Some(team) = user.team()
+            && self.is_enabled(gate::ENDS_INVITATIONS_ON_SUSPENSION)
+        {
+            self.withdraw_team_invitations_by(user.id, team);
+        }
+    }
+
+    /// Erases an account, as far as one entry may. Repeating the command does the rest.
     pub(in crate::apply) fn delete_user(&mut self, id: UserId) -> Result<Outcome, Refusal> {
         if !self.authority()?.covers(id) {
             return Err(Refusal::Forbidden);
         }
         let user = keys::USER.get(self.store, id).ok_or(Refusal::NotFound(RecordKind::User))?;
+
+        // Invoices may still need the name, so take it before the record is erased.
         let contact = (user.status != UserStatus::Erased).then(|| Contact::from(&user));
         self.erase(user);
+
         self.leave_all_lists(id);
         let (bookings_cancelled, has_more_bookings) = self.cancel_upcoming(id);
+        // The reminder time was kept until now: see `erase`.
         if !has_more_bookings {
             keys::PREFERENCES.put_unless_default(self.store, id, &Preferences::default());
         }
         if let Some(contact) = contact {
             self.keep_names(id, &contact);
         }
-        let has_more_info = self.erase_booking_info_of(id) | self.erase_from_meetings(id);
-        Ok(Outcome::Erased { bookings_cancelled, more: has_more_bookings || has_more_info })
+
+        let has_more_info = self.erase_booking_info_of(id);
+        let has_more_meetings = self.erase_from_meetings(id);
+        let more = has_more_bookings || has_more_info || has_more_meetings;
+        Ok(Outcome::Erased { bookings_cancelled, more })
     }
 
     /// Cancels as many of a user's upcoming bookings as one entry may. Returns their number, and whether more are left.
@@ -262,12 +268,16 @@ impl Applier<'_> {
         if user.status == UserStatus::Erased {
             return;
         }
+
+        // Erase the address, and what is found through it.
         self.take_over_invitations_to_erase(&user);
         self.begin_address_erasure(&user);
         if let Some(email) = user.email.take() {
             keys::USER_BY_EMAIL.delete(self.store, &email);
             self.forget_invitations_of(&email);
         }
+
+        // End every way into the account, and the access that it has given.
         keys::CREDENTIAL.delete(self.store, user.id);
         keys::INVITED.remove(self.store, user.id);
         if self.is_enabled(gate::ENDS_LINKS_AND_LOCKOUTS) {
@@ -283,18 +293,19 @@ impl Applier<'_> {
         self.forget_identities_of(user.id);
         self.drop_api_tokens_of(user.id);
         self.withdraw_access_made_by(user.id);
-        self.forget_emails_to(user.id);
+        self.forget_one_time_tokens(user.id);
+
         user.status = UserStatus::Erased;
         self.end_membership(&mut user);
+
         // Reminder timers are found through the user's reminder time, so it stays until the last booking is cancelled.
-        let left = Preferences {
-            reminder_minutes: keys::PREFERENCES
-                .get(self.store, user.id)
-                .unwrap_or_default()
-                .reminder_minutes,
+        let preferences = keys::PREFERENCES.get(self.store, user.id).unwrap_or_default();
+        let kept = Preferences {
+            reminder_minutes: preferences.reminder_minutes,
             ..Preferences::default()
         };
-        keys::PREFERENCES.put_unless_default(self.store, user.id, &left);
+        keys::PREFERENCES.put_unless_default(self.store, user.id, &kept);
+
         user.display_name = None;
         user.privacy = Added(None);
         user.phone = Added(None);
@@ -302,11 +313,14 @@ impl Applier<'_> {
         user.role = Role::Member;
         user.email_verified_at = None;
         self.save_user(&mut user);
+
         self.note(AccountEvent::Erased { user: user.id });
         self.totals().users -= 1;
         self.schedule_reply_sweep();
     }
 
+    /// Stores the next version of an account. One with a verified address takes over the
+    /// invitations to meetings that were sent to it.
     pub(in crate::apply) fn save_user(&mut self, user: &mut User) {
         user.version += 1;
         keys::USER.save(self.store, user);

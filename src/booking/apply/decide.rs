@@ -1,0 +1,226 @@
+//! The dispatch of commands: hands each one to its handler.
+//!
+//! Old formats stop here. A superseded command is converted to the arguments of the handler that
+//! its successor has, so handlers need not know which of the two was sent.
+
+use super::{
+    Applier,
+    accounts::Opening,
+    bookings::{Destination, Patch},
+};
+use crate::{
+    accounts::account::ProfileChange,
+    command::Command,
+    keys,
+    reply::{Outcome, RecordKind, Refusal},
+};
+
+impl Applier<'_> {
+    /// Decides a command: checks it, and makes its changes. Each handler checks the caller's rights.
+    pub(super) fn decide(&mut self, command: Command) -> Result<Outcome, Refusal> {
+        match command {
+            Command::Noop => Ok(Outcome::Done),
+
+            // Single bookings.
+            Command::CreateBookingWithInfo { for_user, desk, placement, info, .. } => {
+                self.create_booking(for_user, desk, &placement, Some(info))
+            }
+            Command::CancelBookingWithReason { booking, expected_version, reason, .. } => {
+                self.cancel_booking(booking, expected_version, Some(reason))
+            }
+            Command::EndBooking { booking, ends_at, expected_version, .. } => {
+                self.end_booking(booking, ends_at, expected_version)
+            }
+            Command::RestoreBooking { booking, placement, placed_from, .. } => {
+                self.restore_booking(booking, &placement, placed_from)
+            }
+            Command::UndoOwnBooking { booking, .. } => self.undo_own_booking(booking),
+            Command::UndoBookingAsStaff { booking, .. } => self.undo_booking_as_staff(booking),
+
+            // Check-in.
+            Command::CheckIn { booking } => self.check_in(booking),
+            Command::CheckInAtDesk { desk, code } => self.check_in_at_desk(desk, code),
+            Command::BookAtDesk { desk, code, placement, answers, .. } => {
+                self.book_at_desk(desk, code, &placement, answers.into_inner())
+            }
+            Command::RecordArrival { booking, .. } => self.record_arrival(booking),
+            Command::UndoCheckIn { booking, .. } => self.undo_check_in(booking),
+
+            // Many bookings at once.
+            Command::CreateGroup { seats, answers } => {
+                self.create_group(&seats, answers.into_inner())
+            }
+            Command::CancelGroup { group } => self.cancel_group(group),
+            Command::CreateSeries { for_user, desk, rule, occurrences, answers, details } => {
+                let answers = answers.into_inner();
+                let details = details.into_inner();
+                self.create_series(for_user, desk, rule, &occurrences, answers, details)
+            }
+            Command::ChangeSeries { change, .. } => self.change_series(&change),
+            Command::CancelSeries { series, from, until } => {
+                self.cancel_series(series, from, until.get())
+            }
+            Command::BulkCancel { space, bulk_cancel } => self.bulk_cancel(space, &bulk_cancel),
+            Command::Import { batch, .. } => self.import_batch(batch),
+
+            // The waitlist.
+            Command::JoinWaitlist { for_user, wanted, placements, hold, answers } => {
+                self.join_waitlist(for_user, wanted, placements, hold, answers.into_inner())
+            }
+            Command::LeaveWaitlist { wait } => self.leave_waitlist(wait),
+            Command::ConfirmHold { wait } => self.confirm_hold(wait),
+            Command::ResolveWaitlist { space, waits } => self.resolve_waitlist(space, waits),
+
+            // Accounts, and their sessions and feeds.
+            Command::RegisterUser { email, display_name, password_hash, invite } => {
+                self.register_user(email, display_name, password_hash, invite)
+            }
+            Command::ChangeProfile { user, change, expected_version, .. } => {
+                self.change_profile(user, change, expected_version)
+            }
+            Command::ChangePassword { user, password_hash, expected_credential, keep_session } => {
+                self.change_password(user, password_hash, expected_credential, keep_session)
+            }
+            Command::ChangeUser { user, role, disabled, mut plan, details, expected_version } => {
+                let mut details = details.into_inner().unwrap_or_default();
+                self.postpone_if_asked(user, &mut plan, &mut details.membership);
+
+                // The details are checked first and written last, since `change_user` does both.
+                self.check_details(user, role, &details, expected_version)?;
+                self.change_user(user, role, disabled, plan.get(), expected_version)?;
+                Ok(Outcome::User(self.change_details(user, details)))
+            }
+            Command::DeleteUser { user } => self.delete_user(user),
+            Command::PutInvitationToken { user, hash, expires_at, .. } => {
+                self.put_invitation_token(user, hash, expires_at)
+            }
+            Command::OpenSession {
+                user,
+                credential_version,
+                refresh_token_hash,
+                ttl_ms,
+                label,
+                factor,
+            } => {
+                let opening =
+                    Opening { credential_version, refresh_token_hash, ttl_ms, label, factor };
+                self.open_session(user, opening)
+            }
+            Command::RotateRefreshToken { old, new, ttl_ms } => {
+                self.rotate_refresh_token(old, new, ttl_ms)
+            }
+            Command::CloseSession { session } => self.close_session(session),
+            Command::CloseAllSessions { user } => self.close_all_sessions(user),
+            Command::OpenFeed { token_hash } => self.open_feed(token_hash),
+            Command::CloseFeed { user } => self.close_feed(user),
+
+            // Spaces, halls and desks.
+            Command::PutSpace { space, details, expected_revision } => {
+                self.put_space(space, details, expected_revision)
+            }
+            Command::PutHall { space, hall, draft, expected_version, names_seen } => {
+                self.check_names_seen(names_seen, Some(space), None)?;
+                self.put_hall(space, hall, draft, expected_version)
+            }
+            Command::PutFloor { space, hall, floor, expected_version, names_seen } => {
+                self.check_names_seen(names_seen, Some(space), hall)?;
+                self.put_floor(space, hall, floor, expected_version)
+            }
+            Command::PutDesks { hall, desks, names_seen } => {
+                self.check_names_seen(names_seen, None, Some(hall))?;
+                self.put_desks(hall, desks)
+            }
+            Command::SetDeskActive { desk, active } => self.set_desk_active(desk, active),
+            Command::ChangeRoom { desk, change, .. } => self.change_room(desk, change),
+            Command::Remove { removal, .. } => self.remove(&removal),
+            Command::Restore { target, .. } => self.restore(target),
+            Command::CreateBlock { space, block, cancel_bookings, notice, spares_started } => {
+                let notice = notice.into_inner();
+                self.create_block(space, block, cancel_bookings, notice, spares_started.is_some())
+            }
+            Command::DeleteBlock { space, block } => self.delete_block(space, block),
+
+            // Images and branding.
+            Command::AppendImage { part, .. } => self.append_image(&part),
+            Command::SetHallImage { hall, image, .. } => self.set_hall_image(hall, image),
+            Command::ChangeBranding { change, .. } => self.change_branding(change),
+
+            // The cluster's keys and configuration.
+            Command::InstallSigningKey { secret, replaces } => {
+                self.install_signing_key(secret, replaces)
+            }
+            Command::PutAcmeRecord { record, .. } => self.put_acme_record(&record),
+            Command::ChangeConfig { change, .. } => self.change_config(&change),
+
+            // Steps of work that is too long for one entry.
+            Command::Recount { step, .. } => self.take_recount_step(&step),
+            Command::ReviewBookings { step, .. } => self.take_review_step(&step),
+            Command::IndexHistory { .. } => {
+                self.require_system()?;
+                self.index_some_history();
+                Ok(Outcome::Done)
+            }
+
+            // Areas with commands of their own. The current change of a booking is a meeting's.
+            Command::Access(command) => self.decide_access(command),
+            Command::Mail(command) => self.decide_mail(command),
+            Command::Meeting { command, .. } => self.decide_meeting(command),
+            Command::Membership { command, .. } => self.decide_membership(command),
+            Command::Rotate { command, .. } => self.decide_rotation(command),
+            Command::Sso { command, .. } => self.decide_sso(command),
+            Command::Statement { command, .. } => self.decide_statement(command),
+            Command::Webhook(command) => self.decide_webhook(command),
+
+            // The rest is superseded, and stays for old logs and for requests that an older format
+            // can express.
+
+            // Superseded by `CreateBookingWithInfo` and `CancelBookingWithReason`: the same, without
+            // the texts.
+            Command::CreateBooking { for_user, desk, placement } => {
+                self.create_booking(for_user, desk, &placement, None)
+            }
+            Command::CancelBooking { booking, expected_version } => {
+                self.cancel_booking(booking, expected_version, None)
+            }
+
+            // Superseded by `MeetingCommand::ChangeDetails`: each becomes a part of its patch.
+            Command::MoveBooking { booking, desk, placement, expected_version, placed_from } => {
+                let to = Some(Destination { desk, placement, placed_from });
+                self.change_booking(booking, Patch { expected_version, to, ..Patch::default() })
+            }
+            Command::SetTitle { booking, title, expected_version, to, .. } => {
+                let to = to.map(Destination::from);
+                let patch = Patch { expected_version, to, title: Some(title), details: None };
+                self.change_booking(booking, patch)
+            }
+
+            // Superseded by `ChangeProfile`: it becomes a change of the name alone.
+            Command::UpdateUser { user, display_name, expected_version } => {
+                let change =
+                    ProfileChange { display_name: Some(display_name), ..ProfileChange::default() };
+                self.change_profile(user, change, expected_version)
+            }
+
+            // Superseded by `ChangeUser`: each becomes a change of one field.
+            Command::SetRole { email, role } => {
+                // Checked before the lookup, so that others cannot learn which addresses are taken.
+                self.require_admin()?;
+                let user = keys::USER_BY_EMAIL
+                    .get(self.store, &email)
+                    .ok_or(Refusal::NotFound(RecordKind::User))?;
+                self.change_user(user, Some(role), None, None, None)
+            }
+            Command::SetRoleOf { user, role } => {
+                self.change_user(user, Some(role), None, None, None)
+            }
+            Command::SetUserDisabled { user, disabled } => {
+                self.change_user(user, None, Some(disabled), None, None)
+            }
+
+            // Superseded by `Import`. Its outcome differs, so it alone keeps a handler of its own.
+            Command::ImportBookings { space, schedule_revision, rows } => {
+                self.import_bookings(space, schedule_revision, &rows)
+            }
+        }
+    }
+}
