@@ -41,7 +41,9 @@ impl Applier<'_> {
         };
         let progress = keys::anonymization::get(self.store).expect("it is stored with its timer");
         let AnonymizationProgress { mut done, mut seen, .. } = progress;
-        // Until then, a booking that becomes anonymous could not be told from those that format 8 left.
+
+        // The history is indexed first. Until then, a booking that becomes anonymous could not be
+        // told from those that format 8 left.
         if self.is_enabled(gate::KEEPS_ANONYMOUS_CHARGES) && !query::is_history_indexed(self.store)
         {
             self.index_some_history();
@@ -49,19 +51,24 @@ impl Applier<'_> {
                 return self.continue_anonymization(STEP_PAUSE_MS, done, seen);
             }
         }
+
         let cutoff = self.now().minus_ms(u64::from(days) * DAY_MS);
         let mut bookings = keys::BOOKING.list(self.store, Some(seen), STEP_BOOKINGS);
-        bookings.truncate(bookings.iter().take_while(|it| it.created_at <= cutoff).count());
+        let old_enough = bookings.iter().take_while(|booking| booking.created_at <= cutoff).count();
+        bookings.truncate(old_enough);
         let is_last_step = bookings.len() < STEP_BOOKINGS;
+
         for mut booking in bookings {
             if !booking.is_anonymous() && booking.interval.ends() <= cutoff {
                 self.anonymize(&mut booking);
             }
+            // `done` stops at the first booking that keeps its user: the next pass starts there.
             if done == seen && booking.is_anonymous() {
                 done = booking.id;
             }
             seen = booking.id;
         }
+
         if is_last_step {
             self.continue_anonymization(DAY_MS, done, done);
         } else {
@@ -69,6 +76,7 @@ impl Applier<'_> {
         }
     }
 
+    /// Stores the progress, and sets the timer of the next step.
     fn continue_anonymization(&mut self, in_ms: u64, done: BookingId, seen: BookingId) {
         let due = self.now().plus_ms(in_ms);
         let progress = AnonymizationProgress { due, done, seen };

@@ -20,7 +20,7 @@ use crate::{
 
 /// How long a block is kept after its end, in milliseconds. It stays longer where no new ones come.
 const BLOCK_RETENTION_MS: u64 = 90 * DAY_MS;
-/// How many old blocks of a space each new one makes way for: two, so that sweeping catches up.
+/// How many old blocks of a space are removed for each new one: two, so that sweeping catches up.
 const SWEPT_BLOCKS: usize = 2;
 
 impl Applier<'_> {
@@ -39,25 +39,32 @@ impl Applier<'_> {
         let starts = draft.interval.starts().max(self.now());
         let interval =
             Interval::new(starts, draft.interval.ends()).map_err(|_| Refusal::InThePast)?;
+
         let in_the_way = self.in_the_way(space, &draft, interval, spares_started);
-        let may_go = |found: &InTheWay| cancel_bookings && found.interval.starts() > self.now();
-        if in_the_way.len() > MAX_IN_THE_WAY || !in_the_way.iter().all(may_go) {
+        let may_cancel = |found: &InTheWay| cancel_bookings && found.interval.starts() > self.now();
+        if in_the_way.len() > MAX_IN_THE_WAY || !in_the_way.iter().all(may_cancel) {
             let more = in_the_way.len() > MAX_IN_THE_WAY;
             let bookings = in_the_way.into_iter().take(MAX_IN_THE_WAY).collect();
             return Err(Refusal::BookingsInTheWay { bookings, more });
         }
-        let is_blocked =
-            |it: &Booking| draft.desks.contains(&it.desk) && it.interval.overlaps(interval);
-        let mut ids = Vec::from_iter(in_the_way.iter().map(|it| it.booking));
+
+        let is_blocked = |booking: &Booking| {
+            draft.desks.contains(&booking.desk) && booking.interval.overlaps(interval)
+        };
+        let mut ids = Vec::from_iter(in_the_way.iter().map(|found| found.booking));
         ids.retain(|id| self.clear_away(*id, is_blocked));
         let bookings_cancelled = u32::try_from(ids.len()).expect("a bounded number");
+
+        // Without a notice of its own, users who lose a booking are told the block's reason.
         let notice = notice.or_else(|| draft.reason.as_ref()?.as_str().parse().ok());
-        if let Some(notice) = notice.filter(|_| !ids.is_empty())
+        if let Some(notice) = notice
+            && !ids.is_empty()
             && self.is_enabled(gate::EXPLAINS_BLOCKS)
         {
             keys::notice::put(self.store, self.stamp.index, &notice, ids);
         }
-        let block = self.block(space, draft, interval);
+
+        let block = self.store_block(space, draft, interval);
         Ok(Outcome::Blocked { block, bookings_cancelled })
     }
 
@@ -66,9 +73,10 @@ impl Applier<'_> {
         for desk in &draft.desks {
             let found = keys::DESK.get(self.store, *desk).filter(|desk| desk.space == space);
             found.ok_or(Refusal::NotFound(RecordKind::Desk))?;
+
             let timetable = keys::block_timetable::get(self.store, space, *desk).into_iter();
-            let left = timetable.filter(|blocked| blocked.interval.ends() > self.now());
-            if left.count() >= MAX_BLOCKS_PER_DESK {
+            let not_ended = timetable.filter(|blocked| blocked.interval.ends() > self.now());
+            if not_ended.count() >= MAX_BLOCKS_PER_DESK {
                 return Err(full(MAX_BLOCKS_PER_DESK));
             }
         }
@@ -89,13 +97,14 @@ impl Applier<'_> {
                 let timetable = keys::desk_timetable::get(self.store, space, day, *desk);
                 let overlapping = timetable
                     .overlapping(interval)
-                    .filter(|it| !spares_started || it.interval.starts() > self.now());
+                    .filter(|taken| !spares_started || taken.interval.starts() > self.now());
                 found.extend(overlapping.map(|taken| InTheWay {
                     interval: taken.interval,
                     desk: *desk,
                     booking: taken.booking,
                 }));
             }
+
             // A booking across midnight is on two timetables.
             found.sort_unstable();
             found.dedup();
@@ -103,12 +112,14 @@ impl Applier<'_> {
                 break;
             }
         }
+
         found.truncate(MAX_IN_THE_WAY + 1);
         found
     }
 
-    fn block(&mut self, space: SpaceId, draft: BlockDraft, interval: Interval) -> Block {
+    fn store_block(&mut self, space: SpaceId, draft: BlockDraft, interval: Interval) -> Block {
         self.sweep_blocks(space);
+
         let block = Block {
             id: BlockId::assigned(self.stamp.index, self.ordinal()),
             space,
@@ -117,12 +128,14 @@ impl Applier<'_> {
             reason: draft.reason,
             created_at: self.now(),
         };
+
         let blocked = Blocked { interval, block: block.id };
         for desk in &block.desks {
             keys::block_timetable::insert(self.store, space, *desk, blocked, self.stamp.now);
         }
         keys::BLOCK.save(self.store, &block);
         keys::block_by_end::put(self.store, &block);
+
         self.record(
             space,
             EventKind::Blocked { block: block.id, desks: block.desks.clone(), interval },
@@ -135,10 +148,12 @@ impl Applier<'_> {
         keys::SPACE.get(self.store, space).ok_or(Refusal::NotFound(RecordKind::Space))?;
         let block =
             keys::BLOCK.get(self.store, (space, id)).ok_or(Refusal::NotFound(RecordKind::Block))?;
+
         self.forget_block(&block);
         for desk in &block.desks {
             self.promotion.freed.push((space, *desk, block.interval));
         }
+
         let desks = block.desks;
         let interval = block.interval;
         self.record(space, EventKind::Unblocked { block: id, desks, interval });
@@ -153,11 +168,14 @@ impl Applier<'_> {
         keys::BLOCK.delete(self.store, (block.space, block.id));
     }
 
+    /// Removes a few blocks whose retention is over.
     fn sweep_blocks(&mut self, space: SpaceId) {
         let long_ago = self.now().minus_ms(BLOCK_RETENTION_MS);
         for id in keys::block_by_end::ended_before(self.store, space, long_ago, SWEPT_BLOCKS) {
-            let block = keys::BLOCK.get(self.store, (space, id));
-            self.forget_block(&block.expect("the order of ends names blocks that are there"));
+            let block = keys::BLOCK
+                .get(self.store, (space, id))
+                .expect("the order of ends names blocks that are there");
+            self.forget_block(&block);
         }
     }
 }

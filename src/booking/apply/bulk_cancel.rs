@@ -29,17 +29,21 @@ impl Applier<'_> {
         bulk_cancel.validate().map_err(Refusal::Invalid)?;
         let desks = self.selected_desks(space, bulk_cancel)?;
         let starts = bulk_cancel.interval.starts().max(self.now());
-        let interval = Interval::new(starts, bulk_cancel.interval.ends());
-        let interval = interval.map_err(|_| Refusal::InThePast)?;
+        let interval =
+            Interval::new(starts, bulk_cancel.interval.ends()).map_err(|_| Refusal::InThePast)?;
+
         let (mut found, resume_at) = self.bookings_to_cancel(space, desks.as_ref(), interval);
-        let is_selected = |it: &Booking| {
-            it.space == space
-                && it.interval.overlaps(interval)
-                && desks.as_ref().is_none_or(|all| all.contains(&it.desk))
+        let is_selected = |booking: &Booking| {
+            booking.space == space
+                && booking.interval.overlaps(interval)
+                && desks.as_ref().is_none_or(|all| all.contains(&booking.desk))
         };
         found.retain(|id| self.clear_away(*id, is_selected));
         let cancelled = u32::try_from(found.len()).expect("a bounded number");
-        if let Some(notice) = bulk_cancel.notice.as_ref().filter(|_| !found.is_empty()) {
+
+        if let Some(notice) = &bulk_cancel.notice
+            && !found.is_empty()
+        {
             keys::notice::put(self.store, self.stamp.index, notice, found);
         }
         Ok(Outcome::BulkCancelled { cancelled, resume_at })
@@ -51,6 +55,7 @@ impl Applier<'_> {
         space: SpaceId,
         bulk_cancel: &BulkCancel,
     ) -> Result<Option<BTreeSet<DeskId>>, Refusal> {
+        // Whatever the request names must be in this space.
         for desk in &bulk_cancel.desks {
             let found = keys::DESK.get(self.store, *desk).filter(|desk| desk.space == space);
             found.ok_or(Refusal::NotFound(RecordKind::Desk))?;
@@ -67,21 +72,24 @@ impl Applier<'_> {
         {
             return Err(Refusal::NotFound(RecordKind::Zone));
         }
+
         if bulk_cancel.hall.is_none() && bulk_cancel.zone.is_none() && bulk_cancel.desks.is_empty()
         {
             return Ok(None);
         }
+
+        // Start from the narrowest list that the request gives, and filter that by the rest.
         let candidates: Vec<DeskId> = match bulk_cancel.hall {
             _ if !bulk_cancel.desks.is_empty() => bulk_cancel.desks.iter().copied().collect(),
             Some(hall) => keys::DESK_OF_SPACE.all_of(self.store, (space, hall)),
             None => keys::DESK_OF_SPACE.all_under(self.store, space),
         };
-        let meant = |desk: &Desk| {
+        let is_selected = |desk: &Desk| {
             bulk_cancel.hall.is_none_or(|hall| desk.hall == hall)
                 && bulk_cancel.zone.is_none_or(|zone| desk.zone == Some(zone))
         };
         let read = |id| keys::DESK.get(self.store, id).expect("the index of desks names them");
-        let desks = candidates.into_iter().map(read).filter(meant);
+        let desks = candidates.into_iter().map(read).filter(is_selected);
         Ok(Some(desks.map(|desk| desk.id).collect()))
     }
 
@@ -92,19 +100,21 @@ impl Applier<'_> {
         desks: Option<&BTreeSet<DeskId>>,
         interval: Interval,
     ) -> (Vec<BookingId>, Option<Instant>) {
-        let (mut found, mut looked_at): (Vec<BookingId>, usize) = (Vec::new(), 0);
+        let mut found: Vec<BookingId> = Vec::new();
+        let mut timetables_read = 0;
         for day in keys::desk_timetable::days(self.store, space, interval) {
             let resume_at = Some(interval.starts().max(day.starts()));
-            if looked_at >= MAX_TIMETABLES_READ {
+            if timetables_read >= MAX_TIMETABLES_READ {
                 return (found, resume_at);
             }
+
             let (read, timetables) = self.timetables(space, day, desks);
-            looked_at += read;
+            timetables_read += read;
             for timetable in timetables {
-                let may_go = |taken: &&Taken| {
+                let may_cancel = |taken: &&Taken| {
                     taken.interval.overlaps(interval) && taken.interval.starts() > self.now()
                 };
-                for taken in timetable.iter().filter(may_go) {
+                for taken in timetable.iter().filter(may_cancel) {
                     // A booking across midnight is on two timetables.
                     if found.contains(&taken.booking) {
                         continue;
@@ -119,7 +129,8 @@ impl Applier<'_> {
         (found, None)
     }
 
-    /// The timetables of these desks on a day, or of all, and how many were read for them: those of a few are got one by one.
+    /// Reads a day's timetables of these desks, or of all. Also returns how many it had to read: those
+    /// of a few desks are read one by one, and otherwise the whole day is scanned.
     fn timetables(
         &self,
         space: SpaceId,
@@ -136,10 +147,10 @@ impl Applier<'_> {
             _ => {
                 let all = keys::desk_timetable::of_day(self.store, space, day);
                 let read = all.len();
-                let meant = all
+                let selected = all
                     .into_iter()
                     .filter(|(desk, _)| desks.is_none_or(|desks| desks.contains(desk)));
-                (read, meant.map(|(_, timetable)| timetable).collect())
+                (read, selected.map(|(_, timetable)| timetable).collect())
             }
         }
     }

@@ -45,6 +45,7 @@ impl Applier<'_> {
         if is_gone { RemovalState::Deleted } else { RemovalState::Unfinished(progress) }
     }
 
+    /// Returns whether the space is gone. `records` counts what this entry has deleted so far.
     fn delete_space(
         &mut self,
         space: &Space,
@@ -55,6 +56,7 @@ impl Applier<'_> {
         if !halls.iter().all(|hall| self.delete_hall(hall, records)) {
             return false;
         }
+
         let blocks = keys::BLOCK.list_of(self.store, space.id, None, MAX_BLOCKS);
         for block in &blocks {
             self.forget_block(block);
@@ -62,6 +64,7 @@ impl Applier<'_> {
         if blocks.len() == MAX_BLOCKS || !self.dismiss_front_desk(space, progress) {
             return false;
         }
+
         keys::pending_work::delete_stale(self.store, space.id);
         keys::SPACE_BY_SLUG.delete(self.store, &space.details.slug);
         keys::SPACE.delete(self.store, space.id);
@@ -79,13 +82,13 @@ impl Applier<'_> {
             if user.role == Role::FrontDesk(space.id) {
                 user.role = Role::Member;
                 self.save_user(&mut user);
-                let (user, role) = (user.id, user.role);
-                self.secure(AccountEvent::RoleSet { user, role }, None);
+                self.secure(AccountEvent::RoleSet { user: user.id, role: user.role }, None);
             }
         }
         is_last
     }
 
+    /// Returns whether the hall is gone. `records` counts what this entry has deleted so far.
     fn delete_hall(&mut self, hall: &Hall, records: &mut usize) -> bool {
         for desk in self.desks(hall).collect::<Vec<_>>() {
             if *records >= MAX_RECORDS {
@@ -93,10 +96,12 @@ impl Applier<'_> {
             }
             *records += self.delete_desk(&desk);
         }
+
         if hall.image.is_some() && *records >= MAX_RECORDS {
             return false;
         }
         *records += self.delete_image(hall.image.get());
+
         for zone in &hall.zones {
             self.set_zone_rules(hall.space, zone.id, &ZoneRules::default());
         }
@@ -110,8 +115,9 @@ impl Applier<'_> {
     /// Deletes a desk and takes it out of its blocks. Returns how many records that took.
     fn delete_desk(&mut self, desk: &Desk) -> usize {
         let blocks = crate::query::blocks_of_desk(self.store, desk);
-        let photo = desk.room.as_ref().and_then(|it| it.photo);
+        let photo = desk.room.as_ref().and_then(|room| room.photo);
         let records = 1 + blocks.len() + self.delete_image(photo);
+
         for mut block in blocks {
             block.desks.retain(|other| *other != desk.id);
             if block.desks.is_empty() {
@@ -120,11 +126,13 @@ impl Applier<'_> {
                 keys::BLOCK.save(self.store, &block);
             }
         }
+
         if let Some(user) = desk.owner() {
             keys::DESK_OF_OWNER.remove(self.store, (user, desk.id));
             self.end_assignment(user, desk, false);
             self.note(AccountEvent::DeskUnassigned { user, desk: desk.id });
         }
+
         keys::block_timetable::delete(self.store, desk.space, desk.id);
         keys::DESK_OF_SPACE.remove(self.store, ((desk.space, desk.hall), desk.id));
         keys::DESK.delete(self.store, desk.id);
@@ -135,6 +143,7 @@ impl Applier<'_> {
         if keys::FORMER_ASSIGNMENT.get(self.store, desk.id).is_some() {
             keys::FORMER_ASSIGNMENT.delete(self.store, desk.id);
         }
+
         self.totals().desks -= 1;
         records
     }

@@ -20,6 +20,7 @@ impl Applier<'_> {
         };
         self.account(user)?;
         check_unknown(keys::FEED_BY_TOKEN.get(self.store, token_hash).is_some())?;
+
         self.forget_feed(user);
         let feed = Feed { token_hash, created_at: self.now() };
         keys::FEED.put(self.store, user, &feed);
@@ -52,20 +53,23 @@ impl Applier<'_> {
             return Err(Refusal::BadCommand);
         };
         self.account(user)?;
+
         let Some(token_hash) = token else {
-            self.drop_room_feeds(user, |it| it.desk == desk);
+            self.drop_room_feeds(user, |feed| feed.desk == desk);
             return Ok(Outcome::Done);
         };
+
         let room = keys::DESK
             .get(self.store, desk)
-            .filter(|it| query::may_follow_room(self.store, user, it));
+            .filter(|room| query::may_follow_room(self.store, user, room));
         room.ok_or(Refusal::NotFound(RecordKind::Desk))?;
         check_unknown(keys::ROOM_FEED_BY_TOKEN.get(self.store, token_hash).is_some())?;
-        let others = keys::ROOM_FEED.all_of(self.store, user);
-        if others.iter().filter(|it| it.desk != desk).count() >= MAX_ROOM_FEEDS {
+        let feeds = keys::ROOM_FEED.all_of(self.store, user);
+        if feeds.iter().filter(|feed| feed.desk != desk).count() >= MAX_ROOM_FEEDS {
             return Err(super::full(MAX_ROOM_FEEDS));
         }
-        self.drop_room_feeds(user, |it| it.desk == desk);
+
+        self.drop_room_feeds(user, |feed| feed.desk == desk);
         let feed = Feed { token_hash, created_at: self.now() };
         let record = RoomFeed { user, desk, feed };
         keys::ROOM_FEED.put(self.store, (user, desk), &record);
@@ -74,10 +78,11 @@ impl Applier<'_> {
         Ok(Outcome::Feed(feed))
     }
 
-    pub(super) fn drop_room_feeds(&mut self, user: UserId, ends: impl Fn(&RoomFeed) -> bool) {
-        for it in keys::ROOM_FEED.all_of(self.store, user).into_iter().filter(ends) {
-            keys::ROOM_FEED.delete(self.store, (user, it.desk));
-            keys::ROOM_FEED_BY_TOKEN.delete(self.store, it.feed.token_hash);
+    /// Closes those of a user's room feeds that `should_end` picks.
+    pub(super) fn drop_room_feeds(&mut self, user: UserId, should_end: impl Fn(&RoomFeed) -> bool) {
+        for room_feed in keys::ROOM_FEED.all_of(self.store, user).into_iter().filter(should_end) {
+            keys::ROOM_FEED.delete(self.store, (user, room_feed.desk));
+            keys::ROOM_FEED_BY_TOKEN.delete(self.store, room_feed.feed.token_hash);
             self.record(None, EventKind::FeedClosed { user });
         }
     }

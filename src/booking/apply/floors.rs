@@ -19,6 +19,7 @@ use crate::{
 use std::collections::{BTreeMap, BTreeSet};
 
 impl Applier<'_> {
+    /// Creates a hall, or changes the one that `id` names, together with its zones and desks.
     pub(super) fn put_floor(
         &mut self,
         space: SpaceId,
@@ -37,39 +38,42 @@ impl Applier<'_> {
         };
         let old_version = old.as_ref().map_or(0, |old| old.version);
         check_version(expected_version, old_version)?;
+
         floor.validate().map_err(Refusal::Invalid)?;
         if let Some(hall) = &old {
-            self.check_not_archived(hall, floor.desks.iter().map(|it| (it.id, &it.label)))?;
+            self.check_not_archived(hall, floor.desks.iter().map(|desk| (desk.id, &desk.label)))?;
         }
         self.check_floor(old.as_ref(), &floor)?;
         self.check_name(space, old.as_ref(), &floor.hall)?;
         if old.is_none() && keys::HALL.all_of(self.store, space).len() >= MAX_HALLS_PER_SPACE {
             return Err(full(MAX_HALLS_PER_SPACE));
         }
+
+        // Zones come before desks, because a desk may be in a zone that only now gets its id.
         let id = id.unwrap_or_else(|| self.make_hall(space));
-        let name = floor.hall.name;
-        let plan = floor.hall.plan;
         let zones = self.put_zones(space, old.as_ref(), floor.hall.zones);
         let mut hall = Hall {
             id,
             space,
-            name,
-            plan,
+            name: floor.hall.name,
+            plan: floor.hall.plan,
             zones,
             version: old_version,
             archived: Added(None),
             image: Added(old.as_ref().and_then(|old| old.image.get())),
         };
         let drafts = drafts(floor.desks, &hall.zones);
-        let moved = self.put_floor_desks(&hall, drafts);
-        let zones = hall.zones.iter().map(|zone| zone.id).collect();
+        let has_changed_desks = self.put_floor_desks(&hall, drafts);
+
         // A hall's zone rules are stored separately, and the schedule depends on them.
         let has_new_rules = self.schedule_revision(space)? != revision;
-        if moved || has_new_rules || old.as_ref() != Some(&hall) {
+        if has_changed_desks || has_new_rules || old.as_ref() != Some(&hall) {
             hall.version += 1;
             keys::HALL.save(self.store, &hall);
             self.record(space, EventKind::HallChanged { hall: id });
         }
+
+        let zones = hall.zones.iter().map(|zone| zone.id).collect();
         Ok(Outcome::Hall { id, zones, version: hall.version })
     }
 
@@ -87,14 +91,15 @@ impl Applier<'_> {
         };
         let changed: Vec<DeskDraft> =
             drafts.into_iter().filter(|draft| !is_as_drafted(draft)).collect();
+
         if changed.iter().any(|draft| self.changes_rules(hall, draft)) {
             self.raise_schedule(hall.space);
         }
-        let any = !changed.is_empty();
+        let has_changes = !changed.is_empty();
         for draft in changed {
             self.put_desk(hall, draft);
         }
-        any
+        has_changes
     }
 
     /// Checks that the named desks and zones belong to the hall, and that the resulting hall is valid: unique labels, desks on the
@@ -102,6 +107,8 @@ impl Applier<'_> {
     fn check_floor(&self, old: Option<&Hall>, floor: &FloorDraft) -> Result<(), Refusal> {
         let present: BTreeMap<DeskId, Desk> =
             old.into_iter().flat_map(|hall| self.desks(hall)).map(|desk| (desk.id, desk)).collect();
+
+        // Each zone that the draft names must be the hall's, and be named once.
         let zones_before = old.map_or(&[][..], |hall| &hall.zones);
         let known: BTreeSet<ZoneId> = zones_before.iter().map(|zone| zone.id).collect();
         let named: Vec<ZoneId> = floor.hall.zones.iter().filter_map(|zone| zone.id).collect();
@@ -112,10 +119,13 @@ impl Applier<'_> {
         if kept.len() < named.len() {
             return Err(Refusal::Invalid(Invalid::Zones));
         }
+
         let drafted: BTreeSet<DeskId> = floor.desks.iter().filter_map(|desk| desk.id).collect();
         if !drafted.iter().all(|id| present.contains_key(id)) {
             return Err(Refusal::NotFound(RecordKind::Desk));
         }
+
+        // Desks that the draft leaves out stay, so they must still fit the hall.
         let left_out = || present.values().filter(|desk| !drafted.contains(&desk.id));
         for desk in left_out().filter(|desk| !desk.is_archived()) {
             if desk.zone.is_some_and(|zone| !kept.contains(&zone)) {
@@ -125,6 +135,7 @@ impl Applier<'_> {
                 return Err(Refusal::Invalid(Invalid::DeskPosition));
             }
         }
+
         let mut labels: BTreeSet<&Label> = left_out().map(|desk| &desk.label).collect();
         if !floor.desks.iter().all(|desk| labels.insert(&desk.label)) {
             return Err(Refusal::LabelTaken);

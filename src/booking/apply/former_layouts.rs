@@ -50,6 +50,7 @@ impl Applier<'_> {
         }
     }
 
+    /// Keeps a hall that loses a zone or is deleted, without the walls and labels of its plan.
     pub(super) fn keep_former_hall(&mut self, hall: &Hall) {
         let mut state = hall.clone();
         state.plan.walls.clear();
@@ -57,6 +58,8 @@ impl Applier<'_> {
         self.keep_former(hall.space, Former::Hall(state.into()));
     }
 
+    /// Stores a former state, if the space has statistics. Of several edits within one rounded
+    /// time, only the first is stored.
     fn keep_former(&mut self, space: SpaceId, state: Former) {
         let until = rounded(self.now());
         let key = (space, (until, state.id(space)));

@@ -40,8 +40,12 @@ impl Applier<'_> {
     ) -> StoredGuest {
         let timer_due = over_at(booking).max(self.now()).plus_ms(DAY_MS);
         self.arm(erasure_timer(booking, timer_due));
+
         let is_within_limit = emails == Applies::ByRules
-            && person.email.as_ref().is_some_and(|it| self.admit_recipient(booking, it, false));
+            && person
+                .email
+                .as_ref()
+                .is_some_and(|email| self.admit_recipient(booking, email, false));
         StoredGuest {
             emailed: emails.holds(is_within_limit),
             person,
@@ -67,17 +71,20 @@ impl Applier<'_> {
         if !self.is_enabled(gate::KEEPS_GUESTS_INFORMED) {
             return self.count_guest_email(booking, true);
         }
-        let may = self.count_guest_email(booking, false);
+
+        let may_email = self.count_guest_email(booking, false);
         let mut info = keys::booking_info::get(self.store, booking);
-        if let Some(guest) = info.guest.as_mut().filter(|it| it.is_informed() != may) {
-            guest.missed_change = Added((!may).then_some(()));
+        if let Some(guest) = info.guest.as_mut()
+            && guest.is_informed() != may_email
+        {
+            guest.missed_change = Added((!may_email).then_some(()));
             keys::booking_info::put(self.store, booking, &info);
         }
-        may
+        may_email
     }
 
     /// Whether the caller may cause a first email about a booking to an address. An outside address counts once a day towards the
-    /// host's limit. A member's address does not, but gets the answer that an outside address would.
+    /// host's limit. A member's address does not, but gets the verdict that an outside address would.
     pub(super) fn admit_recipient(
         &mut self,
         booking: &Booking,
@@ -87,49 +94,55 @@ impl Applier<'_> {
         if !self.is_enabled(gate::COUNTS_RECIPIENTS) {
             return self.count_guest_email(booking, true);
         }
+
         let host = booking.user;
         let key = digest(address);
         if !is_member && keys::OPTED_OUT.contains(self.store, key) {
             return false;
         }
+
         let account = keys::USER.get(self.store, host);
-        let mut counted = keys::RECIPIENTS.get(self.store, host).unwrap_or_default();
-        if counted.iter().any(|(it, _)| *it == key) || self.require_staff_of(booking.space).is_ok()
-        {
+        let mut recipients = keys::RECIPIENTS.get(self.store, host).unwrap_or_default();
+        let is_counted = recipients.iter().any(|(recipient, _)| *recipient == key);
+        if is_counted || self.require_staff_of(booking.space).is_ok() {
             return true;
         }
-        let may = account.is_some_and(|it| it.email_verified_at.is_some())
-            && counted.iter().filter(|(_, is_member)| !is_member).count()
-                < MAX_GUEST_EMAILS_PER_DAY.into();
-        if may && (!is_member || counted.len() < MAX_REMEMBERED) {
-            counted.push((key, is_member));
-            keys::RECIPIENTS.put(self.store, host, &counted);
+
+        let is_verified = account.is_some_and(|account| account.email_verified_at.is_some());
+        let outsiders = recipients.iter().filter(|(_, is_member)| !is_member).count();
+        let may_email = is_verified && outsiders < MAX_GUEST_EMAILS_PER_DAY.into();
+
+        // Remember the address until the end of the UTC day.
+        if may_email && (!is_member || recipients.len() < MAX_REMEMBERED) {
+            recipients.push((key, is_member));
+            keys::RECIPIENTS.put(self.store, host, &recipients);
             self.arm(Timer {
                 due: self.now().day().next().starts(),
                 kind: TimerKind::RecipientsExpire,
                 id: host.number(),
             });
         }
-        may
+        may_email
     }
 
     /// Whether the caller may cause one more email to a guest; if so, it is counted. Staff have no limit.
     pub(super) fn count_guest_email(&mut self, booking: &Booking, is_first: bool) -> bool {
-        if !is_first && self.is_enabled(gate::ALWAYS_EMAILS_CHANGES)
+        if (!is_first && self.is_enabled(gate::ALWAYS_EMAILS_CHANGES))
             || self.require_staff_of(booking.space).is_ok()
         {
             return true;
         }
+
         let host = booking.user;
         let today = self.now().day();
         let is_verified =
             keys::USER.get(self.store, host).is_some_and(|user| user.email_verified_at.is_some());
         let sent = keys::guest_emails::get(self.store, host, today);
-        let may = (is_verified || !is_first) && sent < MAX_GUEST_EMAILS_PER_DAY;
-        if may {
+        let may_email = (is_verified || !is_first) && sent < MAX_GUEST_EMAILS_PER_DAY;
+        if may_email {
             keys::guest_emails::put(self.store, host, today, sent + 1);
         }
-        may
+        may_email
     }
 
     /// The guest bookings of a host that have not started.
@@ -140,7 +153,7 @@ impl Applier<'_> {
         upcoming.map(|stay| stay.booking).collect()
     }
 
-    /// Cancels them: a suspended host cannot receive anybody.
+    /// Cancels a host's upcoming guest bookings: a suspended host cannot receive anybody.
     pub(super) fn cancel_guests_of(&mut self, host: UserId) {
         for id in self.upcoming_guests(host) {
             let booking = self.stored_booking(id);
@@ -177,6 +190,7 @@ impl Applier<'_> {
         if expires > self.now() {
             return self.set_guest_timer(&booking, expires.min(self.now().plus_ms(DAY_MS)));
         }
+
         self.erase_booking_info(&booking);
         self.commit_version(booking);
     }

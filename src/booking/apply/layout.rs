@@ -21,6 +21,7 @@ use std::collections::{BTreeMap, BTreeSet};
 const MAX_SPACES: u32 = 1_000;
 
 impl Applier<'_> {
+    /// Creates a space, or changes the one that `id` names.
     pub(super) fn put_space(
         &mut self,
         id: Option<SpaceId>,
@@ -36,11 +37,13 @@ impl Applier<'_> {
             }
         };
         check_version(expected_revision, old.as_ref().map_or(0, |old| old.schedule_revision))?;
+
         details.validate().map_err(Refusal::Invalid)?;
         let owner = keys::SPACE_BY_SLUG.get(self.store, &details.slug);
         if owner.is_some_and(|owner| Some(owner) != id) {
             return Err(Refusal::SlugTaken);
         }
+
         self.prepare_for_requests(details.rules);
         match old {
             None => self.make_space(details),
@@ -52,6 +55,7 @@ impl Applier<'_> {
         if self.head.totals.spaces >= u64::from(MAX_SPACES) {
             return Err(Refusal::Full { max: MAX_SPACES });
         }
+
         let id = SpaceId::assigned(self.stamp.index, self.ordinal());
         self.totals().spaces += 1;
         keys::SPACE_BY_SLUG.put(self.store, &details.slug, &id);
@@ -69,10 +73,12 @@ impl Applier<'_> {
         if space.details == details {
             return Outcome::Space { id: space.id, schedule_revision: space.schedule_revision };
         }
+
         if space.details.slug != details.slug {
             keys::SPACE_BY_SLUG.delete(self.store, &space.details.slug);
             keys::SPACE_BY_SLUG.put(self.store, &details.slug, &space.id);
         }
+
         let has_new_time_zone = space.details.time_zone != details.time_zone;
         self.replace_hours(space.id, &space.details, &details);
         space.details = details;
@@ -83,6 +89,7 @@ impl Applier<'_> {
         self.save_space(&space)
     }
 
+    /// Stores a space whose schedule is new, and has its waitlist placed again.
     pub(super) fn save_space(&mut self, space: &Space) -> Outcome {
         keys::SPACE.save(self.store, space);
         self.outdate_list(space.id);
@@ -90,6 +97,7 @@ impl Applier<'_> {
         Outcome::Space { id: space.id, schedule_revision: space.schedule_revision }
     }
 
+    /// Creates a hall, or changes the one that `id` names. Its desks stay as they are.
     pub(super) fn put_hall(
         &mut self,
         space: SpaceId,
@@ -108,27 +116,28 @@ impl Applier<'_> {
         };
         let old_version = old.as_ref().map_or(0, |old| old.version);
         check_version(expected_version, old_version)?;
+
         draft.validate().map_err(Refusal::Invalid)?;
         self.check_zones(old.as_ref(), &draft)?;
         self.check_name(space, old.as_ref(), &draft)?;
         if old.is_none() && keys::HALL.all_of(self.store, space).len() >= MAX_HALLS_PER_SPACE {
             return Err(full(MAX_HALLS_PER_SPACE));
         }
+
         let id = id.unwrap_or_else(|| self.make_hall(space));
         let image = Added(old.as_ref().and_then(|old| old.image.get()));
         let zones = self.put_zones(space, old.as_ref(), draft.zones);
-        let name = draft.name;
-        let plan = draft.plan;
         let hall = Hall {
             id,
             space,
-            name,
-            plan,
+            name: draft.name,
+            plan: draft.plan,
             zones,
             version: old_version + 1,
             archived: Added(None),
             image,
         };
+
         keys::HALL.save(self.store, &hall);
         self.record(space, EventKind::HallChanged { hall: id });
         let zones = hall.zones.iter().map(|zone| zone.id).collect();
@@ -146,16 +155,21 @@ impl Applier<'_> {
         if old.is_some_and(Hall::is_archived) {
             return Err(Refusal::Archived(RecordKind::Hall));
         }
-        let is_kept = old.is_some_and(|old| old.name == draft.name);
-        let mut halls = keys::HALL.all_of(self.store, space).into_iter();
-        match halls.find(|hall| !is_kept && hall.name == draft.name) {
+        let keeps_name = old.is_some_and(|old| old.name == draft.name);
+        if keeps_name {
+            return Ok(());
+        }
+
+        let halls = keys::HALL.all_of(self.store, space);
+        match halls.iter().find(|hall| hall.name == draft.name) {
             Some(hall) if hall.is_archived() => Err(Refusal::Archived(RecordKind::Hall)),
             Some(_) => Err(Refusal::NameTaken),
             None => Ok(()),
         }
     }
 
-    /// Only the proposer knows which spellings are the same name. Its judgement holds as long as the names are those that it saw.
+    /// Refuses as stale if the names of halls or desks are no longer those that the proposer saw. Only
+    /// the proposer knows which spellings are the same name, so it must check them again.
     pub(super) fn check_names_seen(
         &self,
         seen: Added<7, u64>,
@@ -166,6 +180,7 @@ impl Applier<'_> {
         if seen.is_none_or(is_current) {
             return Ok(());
         }
+
         let space = space.or_else(|| keys::HALL_BY_ID.get(self.store, hall?));
         let space = space.and_then(|space| keys::SPACE.get(self.store, space));
         let current = space.map_or(0, |space| space.schedule_revision);
@@ -179,8 +194,7 @@ impl Applier<'_> {
         id
     }
 
-    /// The zones of a hall with their rules, in the order of the drafts. Placements in flight rest on the old rules, and waitlist
-    /// entries for a removed zone must end.
+    /// Stores the rules of a hall's zones, and returns the zones in the order of the drafts.
     pub(super) fn put_zones(
         &mut self,
         space: SpaceId,
@@ -195,6 +209,7 @@ impl Applier<'_> {
             self.prepare_for_requests(rules.limits(Rules::default()));
             zones.push(Zone { id, name, kind });
         }
+
         let is_gone = |old: &&Zone| zones.iter().all(|zone| zone.id != old.id);
         if let Some(hall) = old {
             for gone in hall.zones.iter().filter(is_gone) {
@@ -203,6 +218,9 @@ impl Applier<'_> {
                 changed |= self.is_waited_for(space, gone.id);
             }
         }
+
+        // Placements in flight rest on the old rules, and waitlist entries for a removed zone must
+        // end.
         if changed {
             self.raise_schedule(space);
         }
@@ -228,6 +246,7 @@ impl Applier<'_> {
         if kept.len() < named.len() {
             return Err(Refusal::Invalid(Invalid::Zones));
         }
+
         let Some(hall) = old else { return Ok(()) };
         for desk in self.desks(hall).filter(|desk| !desk.is_archived()) {
             if desk.zone.is_some_and(|zone| !kept.contains(&zone)) {
@@ -240,6 +259,7 @@ impl Applier<'_> {
         Ok(())
     }
 
+    /// The desks of a hall, archived ones included.
     pub(super) fn desks(&self, hall: &Hall) -> impl Iterator<Item = Desk> {
         let ids = keys::DESK_OF_SPACE.all_of(self.store, (hall.space, hall.id));
         let read = |id| keys::DESK.get(self.store, id).expect("the index of desks names them");
@@ -256,8 +276,9 @@ impl Applier<'_> {
             .get(self.store, hall)
             .and_then(|space| keys::HALL.get(self.store, (space, hall)))
             .ok_or(Refusal::NotFound(RecordKind::Hall))?;
-        self.check_not_archived(&hall, drafts.iter().map(|it| (it.id, &it.label)))?;
+        self.check_not_archived(&hall, drafts.iter().map(|draft| (draft.id, &draft.label)))?;
         self.check_desks(&hall, &drafts)?;
+
         if drafts.iter().any(|draft| self.changes_rules(&hall, draft)) {
             self.raise_schedule(hall.space);
         }
@@ -266,10 +287,13 @@ impl Applier<'_> {
         Ok(Outcome::Desks(desks))
     }
 
+    /// Checks each draft, and that the hall ends up with unique labels and not too many desks.
     fn check_desks(&self, hall: &Hall, drafts: &[DeskDraft]) -> Result<(), Refusal> {
         if !(1..=MAX_DESKS_PER_COMMAND).contains(&drafts.len()) {
             return Err(Refusal::Invalid(Invalid::DeskCount));
         }
+
+        // A desk that a draft changes gives up its old label.
         let mut labels: BTreeMap<DeskId, Label> =
             self.desks(hall).map(|desk| (desk.id, desk.label)).collect();
         let mut changed = BTreeSet::new();
@@ -284,6 +308,7 @@ impl Applier<'_> {
             }
             labels.remove(&id).ok_or(Refusal::NotFound(RecordKind::Desk))?;
         }
+
         let mut taken: BTreeSet<&Label> = labels.values().collect();
         let all_free = drafts.iter().all(|draft| taken.insert(&draft.label));
         if !all_free {
@@ -304,6 +329,7 @@ impl Applier<'_> {
         desk.is_some_and(|desk| desk.zone != draft.zone && rules(desk.zone) != rules(draft.zone))
     }
 
+    /// Creates or changes one desk, from a draft that has been checked.
     pub(super) fn put_desk(&mut self, hall: &Hall, draft: DeskDraft) -> DeskId {
         let id = draft.id.unwrap_or_else(|| self.make_desk(hall));
         let old = keys::DESK.get(self.store, id);
@@ -330,6 +356,7 @@ impl Applier<'_> {
         if desk.is_archived() {
             return Err(Refusal::Archived(RecordKind::Desk));
         }
+
         if desk.active != active {
             let old = desk.clone();
             desk.active = active;
@@ -353,16 +380,19 @@ impl Applier<'_> {
         if let Some(old) = old {
             self.review_desk(old, desk);
         }
-        // A desk's position and label do not matter to the waitlist.
-        let for_the_waiting = |desk: &Desk| (desk.zone, desk.kind, desk.features.clone());
-        let news =
-            old.is_none_or(|old| !old.active || for_the_waiting(old) != for_the_waiting(desk));
+
+        // Offer the desk to the waitlist if it is new, back in service, or may match other entries.
+        // Its position and label do not matter for that.
+        let matched_by = |desk: &Desk| (desk.zone, desk.kind, desk.features.clone());
+        let may_match_more =
+            old.is_none_or(|old| !old.active || matched_by(old) != matched_by(desk));
         if desk.active
-            && news
+            && may_match_more
             && let Ok(from_now_on) = Interval::new(self.now(), Instant::MAX)
         {
             self.promotion.freed.push((desk.space, desk.id, from_now_on));
         }
+
         self.record(desk.space, EventKind::DeskChanged { desk: desk.id });
     }
 }

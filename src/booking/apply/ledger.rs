@@ -21,10 +21,11 @@ impl Applier<'_> {
             space: space.into(),
             kind,
         };
-        let head = &mut self.head;
-        head.records += 1;
-        head.chain = event.chained(head.chain);
-        let chain = head.chain;
+
+        // Each record's hash covers the one before it.
+        let chain = event.chained(self.head.chain);
+        self.head.records += 1;
+        self.head.chain = chain;
         keys::ledger::put(self.store, &LedgerRecord { event, chain });
     }
 
@@ -33,6 +34,7 @@ impl Applier<'_> {
         self.record(None, EventKind::Identity(what));
     }
 
+    /// The counts of users, bookings and so on, which are stored with the ledger's head.
     pub(super) fn totals(&mut self) -> &mut Totals {
         &mut self.head.totals
     }

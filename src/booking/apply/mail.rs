@@ -27,6 +27,8 @@ impl Applier<'_> {
         }
     }
 
+    /// Moves the cursor past the emails that the leader has tried to send, and stores those that
+    /// failed.
     fn advance_mail(
         &mut self,
         from: u64,
@@ -34,32 +36,39 @@ impl Applier<'_> {
         failed: &[SendAttempt],
     ) -> Result<Outcome, Refusal> {
         self.require_system()?;
+
         let within = |attempt: &SendAttempt| (from..to).contains(&attempt.email.number());
         // The cursor may not pass this entry, or later records would be skipped.
         let bound = EmailId::assigned(self.stamp.index, 0).number();
         if to < from || to > bound || failed.len() > MAX_REPORTED || !failed.iter().all(within) {
             return Err(Refusal::BadCommand);
         }
+
+        // A report that does not start at the cursor is out of date.
         let mut outbox = keys::MAIL_OUTBOX.get_or_default(self.store);
         if outbox.cursor != from {
             return Ok(Outcome::Cursor(outbox.cursor));
         }
+
         outbox.cursor = to;
         for attempt in failed {
             if keys::FAILED_EMAIL.get(self.store, attempt.email).is_none() {
                 self.record_attempt(&mut outbox, attempt, 0);
             }
         }
+
         self.prune_dead_emails(&mut outbox);
         keys::MAIL_OUTBOX.put(self.store, &outbox);
         Ok(Outcome::Cursor(to))
     }
 
+    /// Records the results of further attempts at failed emails.
     fn settle_emails(&mut self, emails: &[SendAttempt]) -> Result<Outcome, Refusal> {
         self.require_system()?;
         if emails.len() > MAX_REPORTED {
             return Err(Refusal::BadCommand);
         }
+
         let mut outbox = keys::MAIL_OUTBOX.get_or_default(self.store);
         for attempt in emails {
             if let Some(email) = keys::FAILED_EMAIL.get(self.store, attempt.email) {
@@ -67,11 +76,13 @@ impl Applier<'_> {
                 self.record_attempt(&mut outbox, attempt, email.attempts);
             }
         }
+
         self.prune_dead_emails(&mut outbox);
         keys::MAIL_OUTBOX.put(self.store, &outbox);
         Ok(Outcome::Done)
     }
 
+    /// Records that the mail server is down, or with `None` that it works again.
     fn report_outage(&mut self, reason: Option<OutageReason>) -> Result<Outcome, Refusal> {
         self.require_system()?;
         let mut outbox = keys::MAIL_OUTBOX.get_or_default(self.store);
@@ -81,14 +92,17 @@ impl Applier<'_> {
         Ok(Outcome::Done)
     }
 
+    /// Makes a failed email due now, with all its attempts again.
     fn retry_email(&mut self, email: EmailId) -> Result<Outcome, Refusal> {
         self.require_admin()?;
         let mut failed = self.failed_email(email)?;
         let mut outbox = keys::MAIL_OUTBOX.get_or_default(self.store);
+
         self.forget_failed(&mut outbox, &failed);
         failed.attempts = 0;
         failed.retry_at = Some(self.now());
         outbox.waiting += 1;
+
         keys::FAILED_EMAIL.save(self.store, &failed);
         keys::MAIL_OUTBOX.put(self.store, &outbox);
         Ok(Outcome::Done)
@@ -117,36 +131,44 @@ impl Applier<'_> {
         if !preferences.are_valid() {
             return Err(Refusal::Invalid(Invalid::ReminderMinutes));
         }
+
         let before = keys::PREFERENCES.get(self.store, user).unwrap_or_default();
         self.reset_reminders(user, before.reminder_minutes, preferences.reminder_minutes);
         keys::PREFERENCES.put_unless_default(self.store, user, preferences);
         Ok(Outcome::Done)
     }
 
-    /// Records a failed attempt that follows `before` earlier ones.
-    fn record_attempt(&mut self, outbox: &mut MailOutbox, attempt: &SendAttempt, before: u16) {
+    /// Stores an attempt if it has failed. An email that gets no further one is dead.
+    fn record_attempt(
+        &mut self,
+        outbox: &mut MailOutbox,
+        attempt: &SendAttempt,
+        earlier_attempts: u16,
+    ) {
         let Some(trouble) = attempt.trouble else {
             return;
         };
-        let attempts = before.saturating_add(1);
-        let again = !trouble.is_final()
+
+        let attempts = earlier_attempts.saturating_add(1);
+        let will_retry = !trouble.is_final()
             && attempts < MAX_ATTEMPTS
             && outbox.waiting < max_failed_emails(self.stamp.format);
         let retry_in_ms = attempt.retry_in_ms.min(MAX_RETRY_MS);
+
         let email = FailedEmail {
             email: attempt.email,
             attempts,
             tried_at: self.now(),
-            retry_at: again.then(|| self.now().plus_ms(retry_in_ms)),
+            retry_at: will_retry.then(|| self.now().plus_ms(retry_in_ms)),
             trouble,
         };
         keys::FAILED_EMAIL.save(self.store, &email);
-        *count(outbox, &email) += 1;
+        *counter_of(outbox, &email) += 1;
     }
 
     fn forget_failed(&mut self, outbox: &mut MailOutbox, email: &FailedEmail) {
         keys::FAILED_EMAIL.delete(self.store, email.email);
-        *count(outbox, email) -= 1;
+        *counter_of(outbox, email) -= 1;
     }
 
     /// Removes the oldest dead emails beyond the limit.
@@ -155,19 +177,22 @@ impl Applier<'_> {
         if outbox.dead <= limit {
             return;
         }
+
         let all = keys::FAILED_EMAIL.list(self.store, None, usize::MAX);
         let dead = all.iter().filter(|email| email.retry_at.is_none());
         let too_many = outbox.dead - limit;
         if self.is_enabled(gate::HAS_LARGE_OUTBOX) {
             *outbox.pushed_out.get_or_insert(0) += u64::from(too_many);
         }
+
         for email in dead.take(usize::from(too_many)) {
             self.forget_failed(outbox, email);
         }
     }
 }
 
-fn count<'a>(outbox: &'a mut MailOutbox, email: &FailedEmail) -> &'a mut u16 {
+/// The outbox's counter that an email belongs to: of those that wait for a retry, or of dead ones.
+fn counter_of<'a>(outbox: &'a mut MailOutbox, email: &FailedEmail) -> &'a mut u16 {
     match email.retry_at {
         Some(_) => &mut outbox.waiting,
         None => &mut outbox.dead,

@@ -24,6 +24,7 @@ use crate::{
 };
 use std::collections::BTreeSet;
 
+/// What a command would do, as far as a page warns of it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Preview {
     pub makes_booking: bool,
@@ -34,7 +35,7 @@ pub struct Preview {
 /// Decides a command as the entry after `index`, and discards the result. A command that would be refused does nothing.
 #[must_use]
 pub fn preview(view: View<'_>, index: u64, actor: Actor, command: Command) -> Preview {
-    on_scratch(view, index, actor, |entry, before| entry.preview(before, command))
+    on_scratch(view, index, actor, |applier, before| applier.preview(before, command))
 }
 
 /// Reads the state that a command would leave; `None` if it would be refused.
@@ -45,7 +46,10 @@ pub fn read_after<T>(
     command: Command,
     read: impl FnOnce(&dyn Store) -> T,
 ) -> Option<T> {
-    on_scratch(view, index, actor, |entry, _| entry.decide(command).ok().map(|_| read(entry.store)))
+    on_scratch(view, index, actor, |applier, _| {
+        applier.decide(command).ok()?;
+        Some(read(applier.store))
+    })
 }
 
 /// How many entries' worth of settling a preview of new terms does. That covers about a thousand members.
@@ -61,25 +65,30 @@ pub fn preview_terms<T>(
     commands: Vec<Command>,
     read: impl FnOnce(View<'_>, bool) -> T,
 ) -> T {
-    on_scratch(view, index, actor, |entry, _| {
-        (entry.proposed_month, entry.timing) = (Some(Month::of(timing.today)), Some(timing));
-        let mut steps = 0..MAX_TERMS_STEPS;
+    on_scratch(view, index, actor, |applier, _| {
+        applier.proposed_month = Some(Month::of(timing.today));
+        applier.timing = Some(timing);
+
+        let mut steps_left = MAX_TERMS_STEPS;
         let mut is_complete = true;
         for command in commands {
-            if is_complete && entry.decide(command).is_ok() {
-                entry.settle_marked();
+            // As in the log, no command is decided while work is left over.
+            if is_complete && applier.decide(command).is_ok() {
+                applier.settle_marked();
             }
+
+            // Settling goes on in timers, so play the entries that would fire them.
             loop {
-                entry.stamp.index += 1;
-                (entry.promotion, entry.next_ordinal, entry.next_event) =
-                    (Promotion::default(), 0, 0);
-                is_complete = entry.fire_due().is_ok();
-                if is_complete || steps.next().is_none() {
+                applier.begin_next_entry();
+                is_complete = applier.fire_due().is_ok();
+                if is_complete || steps_left == 0 {
                     break;
                 }
+                steps_left -= 1;
             }
         }
-        read(entry.view(), is_complete)
+
+        read(applier.view(), is_complete)
     })
 }
 
@@ -91,75 +100,91 @@ fn on_scratch<T>(
     work: impl FnOnce(&mut Applier<'_>, &dyn Store) -> T,
 ) -> T {
     let stamp = Stamp { index: index + 1, now: view.now, format: view.format };
-    let mut before = ScratchStore::over(view.store);
-    let mut entry = Applier::new(&mut before, stamp, keys::HEAD.get_or_default(view.store));
+
+    // Due timers fire in a layer of their own, so that their effects do not count as the command's.
     // With more timers due than one entry fires, the result is as good as this state allows.
-    entry.fire_due().ok();
-    let head = entry.head;
-    let next_ordinal = entry.next_ordinal;
-    let next_event = entry.next_event;
+    let mut before = ScratchStore::over(view.store);
+    let mut timers = Applier::new(&mut before, stamp, keys::HEAD.get_or_default(view.store));
+    timers.fire_due().ok();
+    let Applier { head, next_ordinal, next_event, .. } = timers;
+
     let mut after = ScratchStore::over(&before);
-    let mut entry =
+    let mut applier =
         Applier { actor, next_ordinal, next_event, ..Applier::new(&mut after, stamp, head) };
-    work(&mut entry, &before)
+    work(&mut applier, &before)
 }
 
 impl Applier<'_> {
+    /// Goes on to the next log index, with fresh ordinals and a fresh budget of work.
+    fn begin_next_entry(&mut self) {
+        self.stamp.index += 1;
+        self.promotion = Promotion::default();
+        self.next_ordinal = 0;
+        self.next_event = 0;
+    }
+
     fn preview(&mut self, before: &dyn Store, command: Command) -> Preview {
         let bookings = match self.decide(command) {
             Ok(Outcome::Booking(booking)) => vec![booking],
             Ok(Outcome::Group { bookings, .. } | Outcome::Series { bookings, .. }) => bookings,
             Ok(Outcome::Waiting(wait)) => {
+                // Nothing is booked yet, so ask what one of the wanted desks would use.
                 let hall = self.hall_of(&wait.wanted).ok();
                 let desk = hall.and_then(|hall| self.desks_of(&hall, &wait.wanted).pop());
                 let uses = desk.and_then(|desk| {
-                    let question = DryRun::new(self.actor, Some(wait.user), desk.id);
-                    dry_run::uses(self.view(), &question, &[*wait.placements.of(desk.zone)]).ok()
+                    let request = DryRun::new(self.actor, Some(wait.user), desk.id);
+                    dry_run::uses(self.view(), &request, &[*wait.placements.of(desk.zone)]).ok()
                 });
                 return Preview { makes_booking: false, uses: uses.unwrap_or_default() };
             }
             _ => return Preview::default(),
         };
         self.settle_marked();
+
+        let is_new = |booking: &Booking| index_of(booking.id.number()) == self.stamp.index;
         Preview {
-            makes_booking: (bookings.iter()).any(|it| index_of(it.id.number()) == self.stamp.index),
+            makes_booking: bookings.iter().any(is_new),
             uses: self.uses_since(before, &bookings),
         }
     }
 
+    /// The allowances that the users of these bookings use more of than in `before`.
+    ///
     /// A colleague's allowances are not a group's organiser's to know, and a member's passes not their manager's.
     fn uses_since(&self, before: &dyn Store, bookings: &[Booking]) -> Vec<AllowanceUse> {
         let Ok(authority) = self.authority() else {
             return Vec::new();
         };
+
+        // Find the users and months that the caller may know about.
         let team = managed_team(self.store, self.actor);
         let mut months = BTreeSet::new();
-        for booking in bookings.iter().filter(|it| !it.is_anonymous()) {
+        for booking in bookings.iter().filter(|booking| !booking.is_anonymous()) {
             let user = booking.user;
             let sees_all = authority.covers_booking(booking);
-            let is_managed =
-                || keys::USER.get(self.store, user).is_some_and(|it| it.team() == team);
-            if sees_all || team.is_some() && is_managed() {
-                months
-                    .extend(CountedBooking::from(booking).months().map(|it| (user, it, sees_all)));
+            let is_in_team =
+                || keys::USER.get(self.store, user).is_some_and(|account| account.team() == team);
+            if sees_all || (team.is_some() && is_in_team()) {
+                for month in CountedBooking::from(booking).months() {
+                    months.insert((user, month, sees_all));
+                }
             }
         }
+
+        // Compare their charges before and after.
         let mut uses = Vec::new();
         for (user, month, sees_all) in months {
             let old = quantities(&balance::charged_days(before, user, month));
             let balances = balance::of_member(self.store, user, month);
             for (key, new) in quantities(&balance::charged_days(self.store, user, month)) {
                 let quantity = new.saturating_sub(old.get(&key).copied().unwrap_or(0));
-                let after = balances.iter().find(|it| it.key() == key.0);
-                let is_shown = |it: &&balance::Balance| {
-                    quantity > 0 && (sees_all || !matches!(it.source, AllowanceSource::Pass(_)))
-                };
-                uses.extend(after.filter(is_shown).map(|after| AllowanceUse {
-                    month,
-                    after: *after,
-                    cover: key.1,
-                    quantity,
-                }));
+                let (allowance, cover) = key;
+                if quantity > 0
+                    && let Some(after) = balances.iter().find(|balance| balance.key() == allowance)
+                    && (sees_all || !matches!(after.source, AllowanceSource::Pass(_)))
+                {
+                    uses.push(AllowanceUse { month, after: *after, cover, quantity });
+                }
             }
         }
         uses

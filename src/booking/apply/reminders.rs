@@ -27,8 +27,7 @@ const MAX_RESET: usize = 500;
 impl Applier<'_> {
     /// Sets the reminder of a booking, if there is time left and the user wants one.
     pub(super) fn schedule_reminder(&mut self, booking: &Booking) {
-        let minutes =
-            keys::PREFERENCES.get(self.store, booking.user).unwrap_or_default().reminder_minutes;
+        let minutes = self.reminder_minutes(booking.user);
         if let Some(timer) = reminder(booking, minutes)
             && timer.due > self.now()
         {
@@ -37,25 +36,35 @@ impl Applier<'_> {
     }
 
     pub(super) fn cancel_reminder(&mut self, booking: &Booking) {
-        let minutes =
-            keys::PREFERENCES.get(self.store, booking.user).unwrap_or_default().reminder_minutes;
+        let minutes = self.reminder_minutes(booking.user);
         if let Some(timer) = reminder(booking, minutes) {
             self.disarm(timer);
         }
     }
 
+    /// How long before a start a user wants to be reminded, if at all.
+    fn reminder_minutes(&self, user: UserId) -> Option<u16> {
+        keys::PREFERENCES.get(self.store, user).unwrap_or_default().reminder_minutes
+    }
+
     /// Moves a user's reminders after the user has chosen another time.
-    pub(super) fn reset_reminders(&mut self, user: UserId, before: Option<u16>, now: Option<u16>) {
-        if before == now {
+    pub(super) fn reset_reminders(
+        &mut self,
+        user: UserId,
+        old_minutes: Option<u16>,
+        new_minutes: Option<u16>,
+    ) {
+        if old_minutes == new_minutes {
             return;
         }
+
         for id in self.upcoming(user, MAX_RESET) {
-            let booking = keys::BOOKING.get(self.store, id);
-            let booking = booking.expect("a timetable names bookings that exist");
-            if let Some(timer) = reminder(&booking, before) {
+            let booking =
+                keys::BOOKING.get(self.store, id).expect("a timetable names bookings that exist");
+            if let Some(timer) = reminder(&booking, old_minutes) {
                 self.disarm(timer);
             }
-            if let Some(timer) = reminder(&booking, now)
+            if let Some(timer) = reminder(&booking, new_minutes)
                 && timer.due > self.now()
             {
                 self.arm(timer);
@@ -65,30 +74,29 @@ impl Applier<'_> {
 
     /// Handles a reminder timer.
     pub(super) fn remind(&mut self, timer: Timer) {
-        let booking = keys::BOOKING.get(self.store, BookingId::from_number(timer.id));
-        let booking = booking.expect("a timer names a booking that exists");
-        let minutes =
-            keys::PREFERENCES.get(self.store, booking.user).unwrap_or_default().reminder_minutes;
-        let is_meant = reminder(&booking, minutes) == Some(timer);
-        let is_theirs = booking.cancelled_at.is_none()
+        let booking = keys::BOOKING
+            .get(self.store, BookingId::from_number(timer.id))
+            .expect("a timer names a booking that exists");
+
+        let is_current = reminder(&booking, self.reminder_minutes(booking.user)) == Some(timer);
+        let is_expected = booking.cancelled_at.is_none()
             && booking.released_at.is_none()
             && booking.checked_in_at.is_none()
             && booking.hold.is_none()
             && !booking.is_pending();
-        let done =
+        let sent_mark =
             Timer { due: booking.interval.starts(), kind: TimerKind::Reminded, id: timer.id };
-        if !is_meant || !is_theirs || keys::timer::is_set(self.store, done) {
+        if !is_current || !is_expected || keys::timer::is_set(self.store, sent_mark) {
             return;
         }
-        self.arm(done);
-        let id = booking.id;
-        let desk = booking.desk;
-        let interval = booking.interval;
+
+        self.arm(sent_mark);
+        let Booking { id, desk, interval, .. } = booking;
         self.record(booking.space, EventKind::ReminderDue { booking: id, desk, interval });
     }
 }
 
-/// When to remind of a booking.
+/// The timer that reminds of a booking so many minutes before its start.
 fn reminder(booking: &Booking, minutes: Option<u16>) -> Option<Timer> {
     let before_ms = u64::from(minutes?) * MINUTE_MS;
     let due_ms = booking.interval.starts().as_ms().checked_sub(before_ms)?;

@@ -22,11 +22,14 @@ impl Applier<'_> {
         change: RoomChange,
     ) -> Result<Outcome, Refusal> {
         self.require_admin()?;
-        let desk = keys::DESK.get(self.store, id).filter(|it| it.kind() == DeskKind::Room);
-        let mut desk = desk.ok_or(Refusal::NotFound(RecordKind::Desk))?;
+        let mut desk = keys::DESK
+            .get(self.store, id)
+            .filter(|desk| desk.kind() == DeskKind::Room)
+            .ok_or(Refusal::NotFound(RecordKind::Desk))?;
         if desk.is_archived() {
             return Err(Refusal::Archived(RecordKind::Desk));
         }
+
         let old = desk.room().cloned().unwrap_or_default();
         let new = old.changed(change);
         if new != old {
@@ -35,6 +38,7 @@ impl Applier<'_> {
             desk.version += 1;
             keys::DESK.save(self.store, &desk);
             self.record(desk.space, EventKind::DeskChanged { desk: id });
+
             let space = keys::SPACE.get(self.store, desk.space).expect("a desk's space exists");
             self.prepare_for_requests(keys::zone_rules::limits_of_desk(self.store, &space, &desk));
         }

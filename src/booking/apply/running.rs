@@ -36,11 +36,13 @@ impl Applier<'_> {
             // The next slot has begun since the proposer looked.
             return Err(self.stale_schedule(old.space));
         }
+
         let starts = old.interval.starts();
         let ends_at = ends_at.max(starts.plus_ms(MIN_BOOKING_MS));
         if ends_at >= old.interval.ends() {
             return Ok(Outcome::Booking(old));
         }
+
         let interval = Interval::new(starts, ends_at).expect("it ends after its start");
         let new = first_part(&old, interval);
         Ok(Outcome::Booking(self.change_running(&old, new)))
@@ -48,36 +50,45 @@ impl Applier<'_> {
 
     /// Replaces a running booking by `new`, whose check-in window says whether its desk asks for a check-in.
     pub(super) fn change_running(&mut self, old: &Booking, mut new: Booking) -> Booking {
-        let now = self.now();
         new.checked_in_at = old.checked_in_at;
-        new.check_in = match old.check_in {
-            Some(window) if old.checked_in_at.is_none() => {
-                // The deadline stays, so that no change puts off the release of a no-show.
-                let is_awaited = window.ends() > now && new.check_in.is_some();
-                let closes = window.ends().min(new.interval.ends());
-                let window = Interval::new(window.starts(), closes).ok();
-                window.filter(|_| is_awaited)
-            }
-            window => window,
-        };
+        new.check_in = self.check_in_after_change(old, &new);
         let used = used_before(old, new.interval);
         new.waived_minutes = Added(new.waiver_after(used));
         self.commit(&mut new);
+
+        // The time that was used at the old desk becomes a booking of its own.
         if let Some(interval) = used {
-            let used = Booking {
+            let past = Booking {
                 id: BookingId::assigned(self.stamp.index, self.ordinal()),
                 version: 1,
                 index: self.stamp.index,
                 group: None,
                 series: None,
-                check_in: old.check_in.filter(|_| old.checked_in_at.is_some()),
+                check_in: if old.checked_in_at.is_some() { old.check_in } else { None },
                 ..first_part(old, interval)
             };
-            self.commit_new(&used, true);
-            self.copy_booking_info(&new, &used);
-            self.record_customer(&used);
+            self.commit_new(&past, true);
+            self.copy_booking_info(&new, &past);
+            self.record_customer(&past);
         }
         new
+    }
+
+    /// The check-in window of a running booking after a change.
+    fn check_in_after_change(&self, old: &Booking, new: &Booking) -> Option<Interval> {
+        let window = old.check_in?;
+        if old.checked_in_at.is_some() {
+            return Some(window);
+        }
+
+        let is_awaited = window.ends() > self.now() && new.check_in.is_some();
+        if !is_awaited {
+            return None;
+        }
+
+        // The deadline stays, so that no change puts off the release of a no-show.
+        let closes = window.ends().min(new.interval.ends());
+        Interval::new(window.starts(), closes).ok()
     }
 }
 

@@ -24,14 +24,18 @@ impl Applier<'_> {
 
     /// Counts a booking as it is now instead of as it was.
     pub(super) fn recount(&mut self, old: &Booking, new: &Booking) {
+        // The old desk's counts lose this booking, but a removal must still know that it was
+        // booked.
         if old.desk != new.desk && self.is_enabled(gate::REMEMBERS_FORMER_DESKS) {
             keys::FORMER_DESK.insert(self.store, (old.space, old.desk));
         }
+
         let less = Counts::of(old);
         let more = Counts::of(new);
         if less == more && place(old) == place(new) {
             return;
         }
+
         if place(old) == place(new) {
             keys::desk_month::change(self.store, place(old), |month| {
                 month.take(&less);
@@ -57,6 +61,8 @@ impl Applier<'_> {
         }
     }
 
+    /// Gives some bookings their local starts in the new time zone, and stores how far the recount
+    /// has come.
     pub(super) fn take_recount_step(&mut self, step: &RecountStep) -> Result<Outcome, Refusal> {
         if self.actor != Actor::System {
             return Err(Refusal::Forbidden);
@@ -64,23 +70,27 @@ impl Applier<'_> {
         if step.starts.len() > MAX_STEP_BOOKINGS {
             return Err(Refusal::BadCommand);
         }
+
+        // The step is out of date if another step or a new time zone has come in between.
         let space = step.from.space;
         if keys::pending_work::recount(self.store, space) != Some(step.from) {
             return Ok(Outcome::Done);
         }
+
         for (id, starts, local) in step.starts.iter().copied() {
             if self.is_enabled(gate::REMEMBERS_APPROVALS) {
                 self.commit_approved_start(id, (space, starts), local);
             }
+
             // A booking that has moved since was placed by the new time zone.
-            let old = keys::BOOKING
-                .get(self.store, id)
-                .filter(|it| !recount::keeps_date(it, self.view()));
-            if let Some(old) = old.filter(|it| it.space == space && it.interval.starts() == starts)
+            if let Some(old) = keys::BOOKING.get(self.store, id)
+                && !recount::keeps_date(&old, self.view())
+                && (old.space, old.interval.starts()) == (space, starts)
             {
                 self.commit_local_start(&old, local);
             }
         }
+
         match step.reached {
             Some(done) => {
                 keys::pending_work::put_recount(self.store, &RecountProgress { done, ..step.from });

@@ -30,12 +30,14 @@ impl Applier<'_> {
     /// # Errors
     /// More is due than one entry fires.
     pub(super) fn fire_due(&mut self) -> Result<(), Refusal> {
+        // The head has the next due time, so an entry with nothing due reads no timer.
         let now = self.now();
         let is_later = |due| due > now;
         if self.head.next_due.is_none_or(is_later) {
             return Ok(());
         }
-        let principal = std::mem::replace(&mut self.actor, Actor::System);
+
+        let caller = std::mem::replace(&mut self.actor, Actor::System);
         for _ in 0..MAX_FIRED_PER_ENTRY {
             if self.promotion.is_exhausted() {
                 break;
@@ -48,10 +50,13 @@ impl Applier<'_> {
             self.fire(timer);
             self.settle_marked();
         }
+
+        // Finish the work that the timers have noted, as after a command.
         self.promote_waitlist();
         self.announce_requests();
         self.record_series_notes();
-        self.actor = principal;
+        self.actor = caller;
+
         let next = keys::timer::first(self.store).map(|timer| timer.due);
         self.head.next_due = next;
         if next.is_none_or(is_later) { Ok(()) } else { Err(Refusal::CatchingUp) }
@@ -98,6 +103,7 @@ impl Applier<'_> {
         self.now().ms_since(due) > MAX_LATE_MS
     }
 
+    /// Sets a timer.
     pub(super) fn arm(&mut self, timer: Timer) {
         keys::timer::put(self.store, timer);
         let next = &mut self.head.next_due;

@@ -21,6 +21,7 @@ use crate::{
 };
 
 impl Applier<'_> {
+    /// Takes a check-in back. A booking without one stays as it is.
     pub(super) fn undo_check_in(&mut self, id: BookingId) -> Result<Outcome, Refusal> {
         let mut booking = own_booking(self.store, self.actor, id)?;
         self.require_staff_of(booking.space)?;
@@ -34,16 +35,19 @@ impl Applier<'_> {
         if self.now() >= closed_at {
             return Err(Refusal::CheckInTooLate { closed_at });
         }
-        // The member had no chance to check in before the window closed, and keeps the desk.
-        booking.check_in = booking.check_in.filter(|it| it.ends() > self.now());
+
+        // If the window has closed, the member has no chance to check in again, and keeps the desk.
+        booking.check_in = booking.check_in.filter(|window| window.ends() > self.now());
         self.commit(&mut booking);
         self.record(booking.space, EventKind::CheckInUndone { booking: id });
         Ok(Outcome::Booking(booking))
     }
 
+    /// Cancels a new booking even if it has started. Any other is cancelled under the usual rules.
     pub(super) fn undo_booking_as_staff(&mut self, id: BookingId) -> Result<Outcome, Refusal> {
         let booking = own_booking(self.store, self.actor, id)?;
         self.require_staff_of(booking.space)?;
+
         let is_new = self.now().ms_since(booking.created_at) <= UNDO_WITHIN_MS;
         // A recorded visit may be over when it is made.
         let is_visit = booking.is_active()
@@ -55,6 +59,7 @@ impl Applier<'_> {
         self.cancel_booking(id, None, None)
     }
 
+    /// Cancels a booking that the caller has just made, with the rest of its series or group.
     pub(super) fn undo_own_booking(&mut self, id: BookingId) -> Result<Outcome, Refusal> {
         let authority = self.authority()?;
         for booking in undo::by_maker(self.view(), self.actor, id).ok_or(Refusal::Forbidden)? {
@@ -66,6 +71,7 @@ impl Applier<'_> {
         Ok(Outcome::Booking(self.stored_booking(id)))
     }
 
+    /// Undoes a cancellation. A booking that is not cancelled stays as it is.
     pub(super) fn restore_booking(
         &mut self,
         id: BookingId,
@@ -83,6 +89,8 @@ impl Applier<'_> {
         if placement.interval != old.interval {
             return Err(Refusal::BadCommand);
         }
+
+        // The caller must still be allowed to book for this user or host.
         let mut info = keys::booking_info::get(self.store, &old);
         if old.is_guest() {
             host_booked_for(self.view(), self.actor, Some(old.user), old.desk)?;
@@ -91,26 +99,34 @@ impl Applier<'_> {
         } else {
             user_booked_for(self.store, self.actor, Some(old.user), old.desk)?;
         }
+
+        // The place must pass the rules again, since others may have taken it meanwhile.
         let admission = Admission::by(self.view(), self.authority()?, old.user);
         let admitted = admission.for_guest(old.is_guest()).admit(old.desk, placement)?;
         check_room_for(self.view(), old.desk, &old)?;
+
         let mut booking = Booking {
             cancelled_at: None,
             approval: Added(self.restored_approval(&old, admitted.needs_approval)?),
             ..admitted.place(&old)
         };
-        booking.checked_in_at = booking.checked_in_at.filter(|_| !booking.is_pending());
+        if booking.is_pending() {
+            booking.checked_in_at = None;
+        }
         self.accept_seat(&mut booking);
+
         self.reset_invitations(&booking);
         if booking.info.is_some() {
             info.reason = None;
             // Admitted again, so that the email counts towards the host's limit.
-            info.guest = info.guest.map(|guest| {
+            if let Some(guest) = info.guest.take() {
                 self.disarm(erasure_timer(&booking, guest.timer_due));
-                self.admit_guest(&booking, guest.person, admitted.policy.emails_guest)
-            });
+                let emails = admitted.policy.emails_guest;
+                info.guest = Some(self.admit_guest(&booking, guest.person, emails));
+            }
             keys::booking_info::put(self.store, &booking, &info);
         }
+
         self.commit(&mut booking);
         self.restore_charges(&booking);
         Ok(Outcome::Booking(booking))

@@ -28,6 +28,8 @@ impl Applier<'_> {
         if !part.is_valid() || record.info != part.info {
             return Err(Refusal::BadCommand);
         }
+
+        // A pending image is deleted by its timer, unless it is put in use by then.
         if let Some(due) = record.pending_until
             && part.offset == record.received_bytes
         {
@@ -50,6 +52,7 @@ impl Applier<'_> {
         if hall.is_archived() && image.is_some() {
             return Err(Refusal::Archived(RecordKind::Hall));
         }
+
         if hall.image.get() != image {
             self.replace_image(ImageOwner::Hall(id), hall.image.get(), image)?;
             hall.image = Added(image);
@@ -70,20 +73,28 @@ impl Applier<'_> {
         if old == new {
             return Ok(());
         }
+
         if let Some(id) = new {
-            let record = keys::IMAGE.get(self.store, id);
-            let record = record.filter(|it| it.received_bytes == it.info.size_bytes);
-            let mut record = record.ok_or(Refusal::StaleSchedule { current: 0 })?;
-            let due = record.pending_until.take();
-            let due = due.filter(|_| record.info.owner == owner);
-            self.disarm(expiry(id, due.ok_or(Refusal::BadCommand)?));
+            let mut record = keys::IMAGE
+                .get(self.store, id)
+                .filter(|record| record.received_bytes == record.info.size_bytes)
+                .ok_or(Refusal::StaleSchedule { current: 0 })?;
+
+            // An image is put in use once, and only by the owner that it was uploaded for.
+            let due = record.pending_until.take().ok_or(Refusal::BadCommand)?;
+            if record.info.owner != owner {
+                return Err(Refusal::BadCommand);
+            }
+
+            self.disarm(expiry(id, due));
             keys::IMAGE.save(self.store, &record);
         }
+
         self.delete_image(old);
         Ok(())
     }
 
-    /// Returns how many records that took.
+    /// Deletes an image with its chunks. Returns how many records that took.
     pub(in crate::apply) fn delete_image(&mut self, image: Option<ImageId>) -> usize {
         let Some(record) = image.and_then(|id| keys::IMAGE.get(self.store, id)) else {
             return 0;
@@ -92,9 +103,10 @@ impl Applier<'_> {
         1 + keys::image_chunk::delete_all(self.store, &record)
     }
 
+    /// Deletes an upload that was never put in use.
     pub(in crate::apply) fn expire_image(&mut self, timer: Timer) {
         let id = ImageId(timer.id.to_be_bytes());
-        if keys::IMAGE.get(self.store, id).is_some_and(|it| it.pending_until.is_some()) {
+        if keys::IMAGE.get(self.store, id).is_some_and(|record| record.pending_until.is_some()) {
             self.delete_image(Some(id));
         }
     }

@@ -21,12 +21,14 @@ impl Applier<'_> {
         self.require_admin()?;
         let old = keys::BRANDING.get_or_default(self.store);
         check_version(change.expected_version, old.version)?;
+
         let mut new = Branding {
             name: change.name.unwrap_or_else(|| old.name.clone()),
             accent: change.accent.unwrap_or(old.accent),
             logo: change.logo.unwrap_or(old.logo),
             version: old.version,
         };
+
         if new != old {
             self.replace_image(ImageOwner::Logo, old.logo, new.logo)?;
             new.version += 1;
