@@ -1,7 +1,7 @@
 //! The encoding of log records as chunks in the `Log` tree.
 //!
-//! A key per record would cost a tree insert each; so the records of one group are packed into
-//! chunks just under the value limit. A record above the limit is cut into fragments.
+//! A key for each record would cost an insert for each, so the records of one group commit are
+//! packed into chunks just under the value limit. A record above the limit is cut into fragments.
 //!
 //! ```text
 //! key    0..8    index of the first record in the chunk (big-endian: keys sort by index)
@@ -14,9 +14,9 @@
 //! ```
 //!
 //! # Invariants
-//! - Records are contiguous from chunk to chunk; [`Assembler`] insists on it.
-//! - Chunks are written in key order, so that what a crash leaves is a prefix: an incomplete
-//!   fragmented record can only stand at the very end, and was never acknowledged.
+//! - Records are contiguous from chunk to chunk, which [`Assembler`] checks.
+//! - Chunks are written in key order, so a crash leaves a prefix of them. A record that lacks some
+//!   of its fragments can therefore only be the last one, and was never acknowledged.
 
 use bytes::Bytes;
 
@@ -41,7 +41,7 @@ pub(super) fn key(index: u64, fragment: u16) -> [u8; KEY_BYTES] {
     key
 }
 
-/// The index in a key.
+/// Returns the record index in a chunk's key.
 ///
 /// # Errors
 /// `Corruption` when it is not a key of this tree.
@@ -60,7 +60,9 @@ pub(super) fn index_of(key: &[u8]) -> Result<u64, StorageError> {
 /// `TooLarge` for a record above [`MAX_RECORD_BYTES`].
 pub(super) fn pack(records: &[Record]) -> Result<Vec<(Vec<u8>, Value)>, StorageError> {
     let mut chunks = Vec::new();
+    // The packed chunk that is being filled, and the index of its first record.
     let mut open: Option<(u64, Vec<u8>)> = None;
+
     for record in records {
         let length = record.bytes.len();
         if length > MAX_RECORD_BYTES {
@@ -70,23 +72,29 @@ pub(super) fn pack(records: &[Record]) -> Result<Vec<(Vec<u8>, Value)>, StorageE
                 limit_bytes: MAX_RECORD_BYTES,
             });
         }
+
+        // The record fits no chunk. The open chunk goes before its fragments, to keep the key order.
         if LENGTH_BYTES + length > BODY_BYTES {
-            close(&mut open, &mut chunks)?;
-            cut(record, &mut chunks)?;
+            close_chunk(&mut open, &mut chunks)?;
+            push_fragments(record, &mut chunks)?;
             continue;
         }
-        let fits = |body: &[u8]| body.len() + LENGTH_BYTES + length <= MAX_VALUE_BYTES;
-        if open.as_ref().is_some_and(|(_, body)| !fits(body)) {
-            close(&mut open, &mut chunks)?;
+
+        let fits = |value: &[u8]| value.len() + LENGTH_BYTES + length <= MAX_VALUE_BYTES;
+        if open.as_ref().is_some_and(|(_, value)| !fits(value)) {
+            close_chunk(&mut open, &mut chunks)?;
         }
+
         let (_, value) = open.get_or_insert_with(|| (record.index, header(PACKED)));
         value.extend_from_slice(&length_bytes(length));
         value.extend_from_slice(&record.bytes);
     }
-    close(&mut open, &mut chunks)?;
+
+    close_chunk(&mut open, &mut chunks)?;
     Ok(chunks)
 }
 
+/// Begins the value of a chunk. [`seal`] fills in the checksum.
 fn header(kind: u8) -> Vec<u8> {
     let mut value = Vec::with_capacity(1024);
     value.extend_from_slice(&[VERSION, kind, 0, 0, 0, 0]);
@@ -97,7 +105,8 @@ fn length_bytes(length: usize) -> [u8; LENGTH_BYTES] {
     u32::try_from(length).expect("records are at most a mebibyte").to_le_bytes()
 }
 
-fn close(
+/// Moves the open chunk, if there is one, to the end of `chunks`.
+fn close_chunk(
     open: &mut Option<(u64, Vec<u8>)>,
     chunks: &mut Vec<(Vec<u8>, Value)>,
 ) -> Result<(), StorageError> {
@@ -107,7 +116,8 @@ fn close(
     Ok(())
 }
 
-fn cut(record: &Record, chunks: &mut Vec<(Vec<u8>, Value)>) -> Result<(), StorageError> {
+/// Cuts `record` into fragments, and adds them to `chunks`.
+fn push_fragments(record: &Record, chunks: &mut Vec<(Vec<u8>, Value)>) -> Result<(), StorageError> {
     let total = length_bytes(record.bytes.len());
     for (number, part) in record.bytes.chunks(BODY_BYTES - LENGTH_BYTES).enumerate() {
         let number = u16::try_from(number).expect("a mebibyte makes some 150 fragments");
@@ -119,13 +129,14 @@ fn cut(record: &Record, chunks: &mut Vec<(Vec<u8>, Value)>) -> Result<(), Storag
     Ok(())
 }
 
+/// Fills in the checksum of a finished chunk, and returns it as an entry of the tree.
 fn seal(key: [u8; KEY_BYTES], mut value: Vec<u8>) -> Result<(Vec<u8>, Value), StorageError> {
     let checksum = checksum(&key, &value);
     value[2..HEADER_BYTES].copy_from_slice(&checksum.to_le_bytes());
     Ok((key.to_vec(), Value::try_from(value)?))
 }
 
-/// `value` with the checksum that it should have, as far as it is long enough for one; for fuzzing.
+/// Returns `value` with a correct checksum, if it is long enough to hold one. For fuzzing.
 pub(super) fn resealed(key: &[u8], value: &[u8]) -> Vec<u8> {
     let mut value = value.to_vec();
     if value.len() >= HEADER_BYTES {
@@ -140,6 +151,7 @@ fn checksum(key: &[u8], value: &[u8]) -> u32 {
     crc32c::crc32c_append(sum, &value[HEADER_BYTES..])
 }
 
+/// A decoded entry of the `Log` tree.
 #[derive(Debug)]
 pub(super) enum Chunk {
     /// Whole records, the first at `first`.
@@ -149,7 +161,7 @@ pub(super) enum Chunk {
 }
 
 impl Chunk {
-    /// The index of the last record that this chunk belongs to.
+    /// Returns the index of the last record that this chunk holds, or holds a part of.
     pub(super) fn last_index(&self) -> u64 {
         match self {
             Chunk::Packed { first, records } => {
@@ -170,6 +182,7 @@ pub(super) fn decode((key, value): KeyValue) -> Result<Chunk, StorageError> {
     let damaged = |what: &str| {
         StorageError::corruption(format!("log chunk that begins with record {first}: {what}"))
     };
+
     if value.len() < HEADER_BYTES {
         return Err(damaged("cut off"));
     }
@@ -179,9 +192,11 @@ pub(super) fn decode((key, value): KeyValue) -> Result<Chunk, StorageError> {
     if value[2..HEADER_BYTES] != checksum(&key, &value).to_le_bytes() {
         return Err(damaged("wrong checksum"));
     }
+
     let kind = value[1];
     let number = u16::from_be_bytes([key[8], key[9]]);
     let body = Bytes::from(value).slice(HEADER_BYTES..);
+
     match kind {
         PACKED if number == 0 => {
             let records = unpack(&body).ok_or_else(|| damaged("its records do not fill it"))?;
@@ -201,6 +216,7 @@ pub(super) fn decode((key, value): KeyValue) -> Result<Chunk, StorageError> {
     }
 }
 
+/// Splits the body of a packed chunk into its records. Returns `None` if it is empty or malformed.
 fn unpack(body: &Bytes) -> Option<Vec<Bytes>> {
     let mut records = Vec::new();
     let mut rest: &[u8] = body;
@@ -210,20 +226,24 @@ fn unpack(body: &Bytes) -> Option<Vec<Bytes>> {
         records.push(body.slice_ref(record));
         rest = after;
     }
+
     (!records.is_empty()).then_some(records)
 }
 
+/// Reads a length prefix, and returns it with the bytes after it.
 fn take_length(bytes: &[u8]) -> Option<(usize, &[u8])> {
     let (length, rest) = bytes.split_first_chunk::<LENGTH_BYTES>()?;
     Some((usize::try_from(u32::from_le_bytes(*length)).ok()?, rest))
 }
 
-/// Turns entries in key order back into records and insists that none is missing.
+/// Turns chunks, in key order, back into records, and checks that none is missing.
 pub(super) struct Assembler {
+    /// The index that the next record must have, or `None` if it may have any.
     next: Option<u64>,
     partial: Option<PartialRecord>,
 }
 
+/// A fragmented record whose last fragment has not been read yet.
 struct PartialRecord {
     index: u64,
     next_number: u16,
@@ -232,7 +252,7 @@ struct PartialRecord {
 }
 
 impl Assembler {
-    /// Expects record `next` first; with `None` any.
+    /// Creates an assembler that expects the record `next` first, or any record if that is `None`.
     pub(super) fn new(next: Option<u64>) -> Assembler {
         Assembler { next, partial: None }
     }
@@ -248,13 +268,13 @@ impl Assembler {
     ) -> Result<(), StorageError> {
         match decode(entry)? {
             Chunk::Packed { first, records: parts } => {
-                self.expect(first)?;
-                let count = parts.len();
-                // In this order no index is counted beyond the last record.
+                self.check_follows(first)?;
+
+                // `parts` comes first in the zip, so the range never counts past the last record.
+                let count = u64::try_from(parts.len()).expect("a length fits 64 bits");
                 for (bytes, index) in parts.into_iter().zip(first..) {
                     records.push(Record { index, bytes });
                 }
-                let count = u64::try_from(count).expect("a length fits 64 bits");
                 self.next = Some(first + count);
             }
             Chunk::Fragment { index, number, total_bytes, part } => {
@@ -264,13 +284,15 @@ impl Assembler {
         Ok(())
     }
 
-    fn expect(&self, first: u64) -> Result<(), StorageError> {
+    /// Checks that the previous record is complete, and that the record `first` comes next.
+    fn check_follows(&self, first: u64) -> Result<(), StorageError> {
         if let Some(partial) = &self.partial {
             return Err(StorageError::corruption(format!(
                 "log record {} lacks its fragment {}",
                 partial.index, partial.next_number
             )));
         }
+
         match self.next {
             Some(next) if next != first => Err(StorageError::corruption(format!(
                 "log record {next} is missing; the next one stored is {first}"
@@ -279,6 +301,7 @@ impl Assembler {
         }
     }
 
+    /// Adds a fragment to its record, and moves the record to `records` if that completes it.
     fn add_fragment(
         &mut self,
         index: u64,
@@ -287,6 +310,7 @@ impl Assembler {
         part: &[u8],
         records: &mut Vec<Record>,
     ) -> Result<(), StorageError> {
+        // The fragment either continues the partial record, or must begin the next record.
         let mut partial = match self.partial.take() {
             Some(partial)
                 if partial.index == index
@@ -297,7 +321,7 @@ impl Assembler {
             }
             other => {
                 self.partial = other;
-                self.expect(index)?;
+                self.check_follows(index)?;
                 if number != 0 || total_bytes > MAX_RECORD_BYTES {
                     return Err(StorageError::corruption(format!(
                         "fragment {number} of log record {index} does not follow"
@@ -306,8 +330,10 @@ impl Assembler {
                 PartialRecord { index, next_number: 0, total_bytes, bytes: Vec::new() }
             }
         };
+
         partial.bytes.extend_from_slice(part);
         partial.next_number += 1;
+
         match partial.bytes.len().cmp(&total_bytes) {
             std::cmp::Ordering::Less => self.partial = Some(partial),
             std::cmp::Ordering::Equal => {
@@ -323,12 +349,12 @@ impl Assembler {
         Ok(())
     }
 
-    /// The index after the last whole record, if any came or was expected.
+    /// Returns the index after the last whole record, if one was read or expected.
     pub(super) fn next_index(&self) -> Option<u64> {
         self.next
     }
 
-    /// The record that began and did not end.
+    /// Returns the index of the record that still lacks fragments, if there is one.
     pub(super) fn torn_index(&self) -> Option<u64> {
         self.partial.as_ref().map(|partial| partial.index)
     }

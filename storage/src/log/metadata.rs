@@ -13,6 +13,7 @@ use crate::{Engine, Order, StorageError, Tree, Value};
 const BASE_KEY: &[u8] = b"log.base";
 const PURGE_KEY: &[u8] = b"log.purge";
 
+/// Returns the stored key of the caller's metadata value `key`.
 pub(super) fn meta_key(key: &str) -> Vec<u8> {
     [b"user.", key.as_bytes()].concat()
 }
@@ -36,22 +37,29 @@ pub(super) fn read_meta(engine: &dyn Engine, key: &str) -> Result<Option<Vec<u8>
 /// Copies all of the caller's metadata values.
 pub(crate) fn copy_meta(from: &dyn Engine, to: &dyn Engine) -> Result<(), StorageError> {
     let prefix = meta_key("");
-    let all = from.scan(Tree::Meta, &prefix, &[], Order::Ascending, usize::MAX)?;
-    for (key, value) in all.into_iter().filter(|(key, _)| key.starts_with(&prefix)) {
+    let entries = from.scan(Tree::Meta, &prefix, &[], Order::Ascending, usize::MAX)?;
+    for (key, value) in entries.into_iter().filter(|(key, _)| key.starts_with(&prefix)) {
         to.insert(Tree::Meta, &key, Value::try_from(value)?)?;
     }
     Ok(())
 }
 
-pub(super) fn encode_floor(index: u64, mark: &[u8]) -> Result<Value, StorageError> {
+/// Encodes the purge point: the index of the last purged record, and the caller's mark.
+pub(super) fn encode_purge_point(index: u64, mark: &[u8]) -> Result<Value, StorageError> {
     frame(PURGE_KEY, &[&index.to_be_bytes(), mark].concat())
 }
 
-pub(super) fn write_floor(engine: &dyn Engine, meta_value: Value) -> Result<(), StorageError> {
+pub(super) fn write_purge_point(
+    engine: &dyn Engine,
+    meta_value: Value,
+) -> Result<(), StorageError> {
     engine.insert(Tree::Meta, PURGE_KEY, meta_value)
 }
 
-pub(super) fn read_floor(engine: &dyn Engine) -> Result<Option<(u64, Vec<u8>)>, StorageError> {
+/// Returns the index of the last purged record and the caller's mark, if the log was ever purged.
+pub(super) fn read_purge_point(
+    engine: &dyn Engine,
+) -> Result<Option<(u64, Vec<u8>)>, StorageError> {
     let Some(content) = read(engine, PURGE_KEY)? else {
         return Ok(None);
     };
@@ -65,7 +73,7 @@ pub(super) fn write_base(engine: &dyn Engine, index: u64) -> Result<(), StorageE
     engine.insert(Tree::Meta, BASE_KEY, frame(BASE_KEY, &index.to_be_bytes())?)
 }
 
-/// The index of the first record of a log that was never purged.
+/// Returns the index at which the log begins if it was never purged.
 pub(super) fn read_base(engine: &dyn Engine) -> Result<Option<u64>, StorageError> {
     let Some(content) = read(engine, BASE_KEY)? else {
         return Ok(None);

@@ -7,19 +7,24 @@
 //!   read ◄┘ at once                                        when_durable ◄─┘
 //! ```
 //!
-//! Every change takes effect in memory when the call returns (it can be read), and is queued.
-//! The writer takes all that waits, writes it in order and flushes once: group commit without
-//! a timer. A `Done` is called after the flush that made its change durable, in the order of
-//! the calls.
+//! A change takes effect in memory before its call returns, so it can be read at once, and is queued
+//! for the writer. The writer takes all queued changes, writes them in order and flushes once. This
+//! is a *group commit*, and it needs no timer: the next group gathers while the disk syncs the
+//! last. A [`Done`] is called after the flush that made its change durable, in the order of the calls.
 //!
 //! A *purge* removes a prefix of the log. It is the storage half of log compaction, under openraft's name.
 //!
+//! # Where to read on
+//! An append goes from [`Log::append`] to the cache and the queue (`core.rs`), from there to the
+//! writer (`writer.rs`), and as chunks (`chunk.rs`) into the engine. `reader.rs` reads records, and
+//! `recovery.rs` checks them when the log is opened.
+//!
 //! # Invariants
-//! - Records are contiguous. An append that leaves a gap is refused, a gap found on disk is
+//! - Records are contiguous. An append that leaves a gap is refused, and a gap found on disk is
 //!   corruption.
-//! - What is not yet written stays in memory, whatever the cache's limit.
-//! - The first failed write or flush is final: every `Done` that waits and every later one
-//!   gets it, and nothing is retried.
+//! - A record stays in memory until it is written, whatever the cache's limit.
+//! - The first failed write or flush is final: every waiting `Done` and every later one gets the
+//!   failure, and nothing is retried.
 //! - The purge mark is stored before the first record is removed.
 //!
 //! # Bounds
@@ -54,8 +59,10 @@ pub use self::sync_timer::{SYNC_BOUNDS_US, SyncTimes};
 pub use self::writer::LogWriter;
 use crate::{Engine, StorageError};
 
+/// The largest record, in bytes.
 pub const MAX_RECORD_BYTES: usize = 1024 * 1024;
 
+/// One entry of the log.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Record {
     /// The record's index; consecutive from record to record.
@@ -71,6 +78,8 @@ impl std::fmt::Debug for Record {
     }
 }
 
+/// The callback that receives the result of a change.
+///
 /// Called exactly once: on the writer's thread, or on the caller's when there is nothing to
 /// wait for. It must neither block nor panic; it may call the log.
 pub type Done = Box<dyn FnOnce(Result<(), StorageError>) + Send>;
@@ -80,8 +89,9 @@ pub type Done = Box<dyn FnOnce(Result<(), StorageError>) + Send>;
 pub struct LogOptions {
     /// Bytes of recent records kept in memory once they are written.
     pub cache_bytes: usize,
+    /// The most bytes that may wait for the writer. An append beyond that stops the log.
     pub max_queued_bytes: usize,
-    /// A group is closed when it holds this many bytes, so that no one waits for ever.
+    /// A group is closed when it holds this many bytes, which bounds the wait of its first change.
     pub max_group_bytes: usize,
     /// Whether the writer answers before it flushes. This loses acknowledged records and exists so
     /// that a simulation can show that it would notice; production never sets it.
@@ -99,13 +109,16 @@ impl Default for LogOptions {
     }
 }
 
+/// The log's memory use and its writer's counters.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct LogStats {
     /// Bytes that wait for the writer, bounded by [`LogOptions::max_queued_bytes`].
     pub queued_bytes: usize,
     /// Bytes of records in memory.
     pub cached_bytes: usize,
+    /// Groups written since the log was opened.
     pub groups: u64,
+    /// Records written since the log was opened.
     pub records: u64,
     /// The last record that is known to be durable; purged records count as durable.
     pub durable: Option<u64>,
@@ -113,7 +126,7 @@ pub struct LogStats {
     pub syncs: SyncTimes,
     /// Whether a group commit is waiting for the disk.
     pub flushing: bool,
-    /// Whether a failure has stopped the log, or the engine that it is in, for good.
+    /// Whether a failure has stopped the log or its engine.
     pub failed: bool,
 }
 
@@ -124,18 +137,31 @@ pub struct Log {
     _alive: Arc<Alive>,
 }
 
+/// The state that the handles share with the writer.
 struct Shared {
     engine: Arc<dyn Engine>,
     options: LogOptions,
     core: Mutex<Core>,
+    /// Wakes [`LogWriter::run`], which waits on it with `core`.
     work: Condvar,
+    /// The callback of [`LogWriter::on_work`].
     wake: Mutex<Option<Arc<dyn Fn() + Send + Sync>>>,
-    /// The writer, while it runs. The thread that writes holds this lock.
+    /// The writer, during [`LogWriter::run`]. The thread that writes holds this lock, and takes `core` inside it.
     writer: Mutex<Option<LogWriter>>,
     sync_timer: SyncTimer,
 }
 
-/// Dropped with the last handle.
+/// What [`Log::queue`] did with a change.
+#[derive(PartialEq, Eq)]
+enum QueueOutcome {
+    /// It is the only change in the queue.
+    Alone,
+    BehindOthers,
+    /// It was not queued, and its `Done` has been called.
+    Answered,
+}
+
+/// Closes the log when the last handle is dropped. `Shared` cannot do that, because the writer holds it too.
 struct Alive(Arc<Shared>);
 
 impl Drop for Alive {
@@ -146,8 +172,11 @@ impl Drop for Alive {
 }
 
 impl Shared {
+    /// Tells the writer that there is work.
     fn notify(&self) {
         self.work.notify_one();
+
+        // The callback is cloned, so that it runs without the lock.
         let wake = self.wake.lock().clone();
         if let Some(wake) = wake {
             wake();
@@ -174,8 +203,9 @@ impl Log {
         options: LogOptions,
     ) -> Result<(Log, LogWriter), StorageError> {
         let recovered = recovery::recover(engine.as_ref())?;
-        let writer_floor = recovered.floor;
-        let backlog = recovered.backlog;
+        let purged_index = recovered.purged_index;
+        let has_purged_chunks = recovered.has_purged_chunks;
+
         let shared = Arc::new(Shared {
             engine,
             options,
@@ -185,8 +215,9 @@ impl Log {
             writer: Mutex::new(None),
             sync_timer: SyncTimer::default(),
         });
+
         let alive = Arc::new(Alive(Arc::clone(&shared)));
-        let writer = LogWriter::new(Arc::clone(&shared), writer_floor, backlog);
+        let writer = LogWriter::new(Arc::clone(&shared), purged_index, has_purged_chunks);
         Ok((Log { shared, _alive: alive }, writer))
     }
 
@@ -203,21 +234,22 @@ impl Log {
         });
     }
 
-    /// As [`Log::append`]. Where nothing else waits and the last flushes were quick, the records are made durable here, on
-    /// the caller's thread: it blocks for as long as that takes, but no thread has to be woken for it, and none for the
-    /// answer.
+    /// Like [`Log::append`], but may write and sync the records on the caller's thread.
+    ///
+    /// It does so if no other change is queued and the last flushes were quick. The caller then blocks for one sync, but no
+    /// thread has to be woken for the write, and none for the answer.
     pub fn append_here(&self, records: Vec<Record>, done: Done) {
         let bytes = records.iter().map(|record| record.bytes.len()).sum();
-        let mut is_alone = false;
-        let queued = self.queue(done, |core| {
+        let outcome = self.queue(done, |core| {
             core.append(&records, bytes, &self.shared.options)?;
-            is_alone = core.nothing_waits();
             Ok((LogChange::Append(records), bytes))
         });
-        if !queued {
+        if outcome == QueueOutcome::Answered {
             return;
         }
-        if is_alone
+
+        // If another thread is writing, the caller does not wait for it: the writer's thread takes the append.
+        if outcome == QueueOutcome::Alone
             && self.shared.sync_timer.is_quick()
             && let Some(mut writer) = self.shared.writer.try_lock()
             && let Some(writer) = writer.as_mut()
@@ -247,17 +279,19 @@ impl Log {
     /// It gets `TooLarge` for a mark above some 7 KiB, or the failure that stopped the log.
     pub fn purge_to(&self, index: u64, mark: Vec<u8>, done: Done) {
         self.submit(done, |core| {
-            if core.floor.is_some_and(|floor| index <= floor) {
-                return Err(QueueError::Nothing);
+            if core.purged_index.is_some_and(|purged| index <= purged) {
+                return Err(QueueError::NothingToDo);
             }
-            let meta_value = metadata::encode_floor(index, &mark)?;
+
+            // The encoding can fail, so it comes before the change in memory.
+            let meta_value = metadata::encode_purge_point(index, &mark)?;
             core.purge_to(index, mark);
             Ok((LogChange::Purge(index, meta_value), 0))
         });
     }
 
-    /// Stores a metadata value under `key`. With `durable` `done` is called after it is flushed;
-    /// without, after it is written (it becomes durable with the next group).
+    /// Stores a metadata value under `key`. If `durable` is set, `done` is called once the value is flushed. Otherwise it is
+    /// called once the value is written, and the next flush makes it durable.
     ///
     /// `done` gets `TooLarge` for a value above some 7 KiB, or the failure that stopped the log.
     pub fn put_meta(&self, key: &'static str, value: Vec<u8>, durable: bool, done: Done) {
@@ -280,8 +314,8 @@ impl Log {
         metadata::read_meta(self.shared.engine.as_ref(), key)
     }
 
-    /// The records with `from <= index < to` that exist, in order, until their sizes pass
-    /// `max_bytes`; at least one if there is any.
+    /// Returns the existing records with `from <= index < to`, in order, as many as fit into `max_bytes`. The first one is
+    /// returned whatever its size.
     ///
     /// # Errors
     /// `Corruption` that names the record; `Io` or `Poisoned` of the engine.
@@ -289,33 +323,35 @@ impl Log {
         reader::read(&self.shared, from, to, max_bytes)
     }
 
-    /// The index of the first record, `None` when there is none.
+    /// Returns the index of the first record, or `None` if the log is empty.
     #[must_use]
     pub fn first_index(&self) -> Option<u64> {
         self.shared.core.lock().first
     }
 
+    /// Returns the last record, or `None` if the log is empty.
     #[must_use]
     pub fn last(&self) -> Option<Record> {
         self.shared.core.lock().last.clone()
     }
 
-    /// The last record and the mark of the last purge, as of one moment.
+    /// Returns the last record and the mark of the last purge, both from the same moment.
     #[must_use]
     pub fn last_and_purge_mark(&self) -> (Option<Record>, Option<Vec<u8>>) {
         let core = self.shared.core.lock();
-        (core.last.clone(), core.mark.clone())
+        (core.last.clone(), core.purge_mark.clone())
     }
 
-    /// The index of the last purged record, `None` when none ever was.
+    /// Returns the index of the last purged record, or `None` if the log was never purged.
     #[must_use]
     pub fn purged_index(&self) -> Option<u64> {
-        self.shared.core.lock().floor
+        self.shared.core.lock().purged_index
     }
 
+    /// Returns the `mark` of the last [`Log::purge_to`].
     #[must_use]
     pub fn purge_mark(&self) -> Option<Vec<u8>> {
-        self.shared.core.lock().mark.clone()
+        self.shared.core.lock().purge_mark.clone()
     }
 
     /// Calls `done` once every record up to `index` that was appended by now is durable. The state's writer waits for
@@ -323,6 +359,7 @@ impl Log {
     ///
     /// `done` gets the failure that stopped the log.
     pub fn when_durable(&self, index: u64, done: Done) {
+        // The lock ends with this statement, because `done` may call the log.
         let outcome = self.shared.core.lock().when_durable(index, done);
         if let Some((done, result)) = outcome {
             done(result);
@@ -339,7 +376,7 @@ impl Log {
         stats
     }
 
-    /// The failure that has stopped the log, or the engine that it is in.
+    /// Returns the failure that has stopped the log or its engine.
     pub fn failure(&self) -> Option<StorageError> {
         let own = self.shared.core.lock().failed.clone();
         if own.is_none() && self.shared.engine.is_failed() {
@@ -349,43 +386,51 @@ impl Log {
         own
     }
 
-    /// Applies `change` in memory and has it written, or calls `done` at once.
+    /// Like [`Log::queue`], and wakes the writer if the change was queued.
     fn submit(
         &self,
         done: Done,
-        change: impl FnOnce(&mut Core) -> Result<(LogChange, usize), QueueError>,
+        apply: impl FnOnce(&mut Core) -> Result<(LogChange, usize), QueueError>,
     ) {
-        if self.queue(done, change) {
+        if self.queue(done, apply) != QueueOutcome::Answered {
             self.shared.notify();
         }
     }
 
-    /// Applies `change` in memory and queues it without waking the writer, or calls `done` at once.
+    /// Makes a change in memory and queues it, without waking the writer. If the change is refused or has no effect, calls
+    /// `done` at once.
+    ///
+    /// `apply` makes the change in memory, and returns what the writer must do and its size in bytes.
     fn queue(
         &self,
         done: Done,
-        change: impl FnOnce(&mut Core) -> Result<(LogChange, usize), QueueError>,
-    ) -> bool {
+        apply: impl FnOnce(&mut Core) -> Result<(LogChange, usize), QueueError>,
+    ) -> QueueOutcome {
+        // One lock covers both steps, so the writer gets the changes in the order in which they took effect.
         let mut core = self.shared.core.lock();
-        let refusal = match &core.failed {
-            Some(failed) => Some(QueueError::Call(failed.clone())),
-            None => match change(&mut core) {
-                Ok((change, bytes)) => {
-                    core.queue(change, bytes, done);
-                    return true;
-                }
-                Err(refusal) => Some(refusal),
-            },
+        let applied = match &core.failed {
+            Some(failed) => Err(QueueError::Rejected(failed.clone())),
+            None => apply(&mut core),
         };
+        let refusal = match applied {
+            Ok((change, bytes)) => {
+                let is_alone = core.nothing_waits();
+                core.queue(change, bytes, done);
+                return if is_alone { QueueOutcome::Alone } else { QueueOutcome::BehindOthers };
+            }
+            Err(refusal) => refusal,
+        };
+
+        // `fail` takes the lock again, and `done` may call the log.
         drop(core);
         match refusal {
-            Some(QueueError::Call(error)) => done(Err(error)),
-            Some(QueueError::Log(error)) => {
+            QueueError::Rejected(error) => done(Err(error)),
+            QueueError::Fatal(error) => {
                 self.shared.fail(&error);
                 done(Err(error));
             }
-            Some(QueueError::Nothing) | None => done(Ok(())),
+            QueueError::NothingToDo => done(Ok(())),
         }
-        false
+        QueueOutcome::Answered
     }
 }

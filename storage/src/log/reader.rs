@@ -5,10 +5,10 @@ use super::core::Core;
 use super::{Record, Shared};
 use crate::{Engine, Order, StorageError, Tree};
 
-/// Chunks fetched at a time: some 100 KiB.
+/// The number of chunks that one scan fetches: about 100 KiB.
 const PAGE_CHUNKS: usize = 16;
 
-/// See [`super::Log::read`].
+/// Implements [`super::Log::read`]. Starts over whenever a truncation or a purge overtakes it.
 pub(super) fn read(
     shared: &Shared,
     from: u64,
@@ -22,7 +22,8 @@ pub(super) fn read(
     }
 }
 
-/// Reads the records. Returns `None` if records were removed or replaced during the read.
+/// Reads the older records from the engine, and the rest from the cache. Returns `None` if records were removed or replaced
+/// meanwhile.
 fn try_read(
     shared: &Shared,
     from: u64,
@@ -30,6 +31,8 @@ fn try_read(
     max_bytes: usize,
 ) -> Result<Option<Vec<Record>>, StorageError> {
     let mut records: Vec<Record> = Vec::new();
+
+    // Limit the range to the records that exist.
     let (mut next, to, revision) = {
         let core = shared.core.lock();
         let (Some(first), Some(last)) = (core.first, core.last.as_ref()) else {
@@ -37,9 +40,10 @@ fn try_read(
         };
         (from.max(first), to.min(last.index + 1), core.revision)
     };
+
+    // This is a loop because more records may leave the cache while the engine is read.
     while next < to {
-        // Records leave the memory once they are in the engine: perhaps while those before them are read from there.
-        let in_engine = {
+        let engine_end = {
             let core = shared.core.lock();
             if core.revision != revision {
                 return Ok(None);
@@ -51,25 +55,32 @@ fn try_read(
             }
             to.min(cached_from)
         };
+
+        // The engine is read without the lock. A truncation or a purge meanwhile can look like damage, so the revision is
+        // checked before the result.
         let room = max_bytes.saturating_sub(bytes_of(&records));
-        let read = read_engine(shared.engine.as_ref(), next, in_engine, room);
+        let outcome = read_engine(shared.engine.as_ref(), next, engine_end, room);
         if shared.core.lock().revision != revision {
             return Ok(None);
         }
-        let read = read?;
-        let (Some(front), Some(back)) = (read.first(), read.last()) else {
+        let stored = outcome?;
+        let (Some(front), Some(back)) = (stored.first(), stored.last()) else {
             return Err(StorageError::corruption(format!("log record {next} is missing")));
         };
-        // At least one record is returned, however large it is.
+
+        // `read_engine` returns one record even without room. Only the very first record may exceed the limit.
         if !records.is_empty() && front.bytes.len() > room {
             break;
         }
         next = back.index + 1;
-        records.extend(read);
-        if next < in_engine {
+        records.extend(stored);
+
+        // The read ended early, so the next record does not fit or is not stored.
+        if next < engine_end {
             break;
         }
     }
+
     Ok(Some(records))
 }
 
@@ -77,6 +88,8 @@ fn bytes_of(records: &[Record]) -> usize {
     records.iter().map(|record| record.bytes.len()).sum()
 }
 
+/// Adds the cached records in `[from, to)` to `records`, as long as all of them fit into
+/// `max_bytes`.
 fn extend_from_cache(core: &Core, from: u64, to: u64, max_bytes: usize, records: &mut Vec<Record>) {
     let mut bytes = bytes_of(records);
     for index in from..to {
@@ -91,8 +104,8 @@ fn extend_from_cache(core: &Core, from: u64, to: u64, max_bytes: usize, records:
     }
 }
 
-/// The records in `[from, to)` that the engine holds, at least one if `from` is there, until
-/// their sizes pass `max_bytes`.
+/// Reads the records in `[from, to)` from the engine, as many as fit into `max_bytes`. The first one is returned whatever its
+/// size. Returns none if the record `from` is not stored.
 pub(super) fn read_engine(
     engine: &dyn Engine,
     from: u64,
@@ -103,6 +116,7 @@ pub(super) fn read_engine(
     let Some(mut cursor) = chunk_with(engine, from)? else {
         return Ok(wanted);
     };
+
     let end = key(to, 0);
     let mut bytes = 0;
     let mut assembler = Assembler::new(None);
@@ -111,10 +125,14 @@ pub(super) fn read_engine(
         let Some((last_key, _)) = entries.last() else {
             return Ok(wanted);
         };
+        // The smallest key after the last one of this page.
         cursor = [last_key.as_slice(), &[0]].concat();
+
         for entry in entries {
             let mut records = Vec::new();
             assembler.push(entry, &mut records)?;
+
+            // The first chunk may begin with records before `from`.
             for record in records.into_iter().filter(|record| record.index >= from) {
                 if wanted.is_empty() && record.index != from {
                     return Ok(wanted);
@@ -129,8 +147,10 @@ pub(super) fn read_engine(
     }
 }
 
-/// The key of the chunk in which record `index` stands or would stand.
+/// Returns the key of the last chunk that begins at or before the record `index`. If the record is stored, it begins in
+/// that chunk.
 pub(super) fn chunk_with(engine: &dyn Engine, index: u64) -> Result<Option<Vec<u8>>, StorageError> {
+    // The end is exclusive: the scan includes the record's first fragment, and not its others.
     let end = key(index, 1);
     let found = engine.scan(Tree::Log, &[], &end, Order::Descending, 1)?;
     Ok(found.into_iter().next().map(|(key, _)| key))

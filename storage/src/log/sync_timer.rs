@@ -15,54 +15,57 @@ pub const SYNC_BOUNDS_US: [u64; 20] = [
     50_000, 100_000, 250_000, 1_000_000,
 ];
 
-/// How long the syncs took that records waited for, since the log was opened.
+/// A histogram of the durations of the group commits' syncs, since the log was opened.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct SyncTimes {
-    /// How many took longer than one of [`SYNC_BOUNDS_US`], and no longer than the next; the last took longer than all.
+    /// The number of syncs in each bucket of [`SYNC_BOUNDS_US`]. The last bucket counts those above all bounds.
     pub counts: [u64; SYNC_BOUNDS_US.len() + 1],
-    /// All of them together, in microseconds.
+    /// The sum of all durations, in microseconds.
     pub total_us: u64,
 }
 
 /// Measurements of the disk's sync latency.
 #[derive(Default)]
 pub(super) struct SyncTimer {
-    /// How many flushes since the last slow one, up to [`QUICK_FLUSHES`].
+    /// The number of quick flushes since the last slow one, up to [`QUICK_FLUSHES`].
     quick: AtomicU32,
-    /// Whether the disk is waited for.
+    /// Whether the writer is waiting for the disk.
     busy: AtomicBool,
     counts: [AtomicU64; SYNC_BOUNDS_US.len() + 1],
     total_us: AtomicU64,
 }
 
 impl SyncTimer {
-    /// Does something that waits for the disk, and says so meanwhile.
+    /// Runs `work`, which may wait for the disk. Meanwhile [`SyncTimer::is_busy`] returns `true`.
     pub(super) fn busy<T>(&self, work: impl FnOnce() -> T) -> T {
         self.busy.store(true, Ordering::Relaxed);
-        let done = work();
+        let result = work();
         self.busy.store(false, Ordering::Relaxed);
-        done
+        result
     }
 
-    /// Does a `flush` and takes its time, if it succeeds.
+    /// Runs `flush`, and records its duration if it succeeds.
     pub(super) fn time<E>(&self, flush: impl FnOnce() -> Result<(), E>) -> Result<(), E> {
         let began = Instant::now();
         self.busy(flush).map(|()| self.note(began.elapsed()))
     }
 
+    /// Records the duration of one flush.
     fn note(&self, took: Duration) {
-        let quick = match took > QUICK_FLUSH {
-            true => 0,
-            false => QUICK_FLUSHES.min(self.quick.load(Ordering::Relaxed) + 1),
+        let quick = if took > QUICK_FLUSH {
+            0
+        } else {
+            QUICK_FLUSHES.min(self.quick.load(Ordering::Relaxed) + 1)
         };
         self.quick.store(quick, Ordering::Relaxed);
+
         let took_us = u64::try_from(took.as_micros()).unwrap_or(u64::MAX);
         let bucket = SYNC_BOUNDS_US.partition_point(|bound| *bound < took_us);
         self.counts[bucket].fetch_add(1, Ordering::Relaxed);
         self.total_us.fetch_add(took_us, Ordering::Relaxed);
     }
 
-    /// Whether the disk is quick enough to be waited for by a thread that has other things to do.
+    /// Returns whether the recent flushes were so quick that a thread with other work can afford to wait for one.
     pub(super) fn is_quick(&self) -> bool {
         self.quick.load(Ordering::Relaxed) == QUICK_FLUSHES
     }
