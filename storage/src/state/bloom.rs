@@ -3,13 +3,14 @@
 //! All bits of a key lie in one word, so a lookup costs one memory access (Putze, Sanders and Singler, "Cache-, hash- and
 //! space-efficient Bloom filters", 2007).
 //!
-//! Stored, it is its words, little-endian. That must stay readable, which is why it is not a library's.
+//! It is stored as its words, little-endian. That format must stay readable, which is why no library is used.
 
-/// With 16 bits a key, fewer than one in a hundred keys that are not there seem to be.
+/// This gives 16 bits for each key, and fewer than one false positive in a hundred.
 const KEYS_PER_WORD: usize = 4;
+/// The number of bits that a key sets in its word.
 const BITS_PER_KEY: u32 = 6;
 
-/// A set of [hashes of keys](super::key::hash) that errs on one side.
+/// A set of [hashes of keys](super::key::hash), with false positives but no false negatives.
 pub(super) struct BloomFilter(Box<[u64]>);
 
 impl BloomFilter {
@@ -19,13 +20,13 @@ impl BloomFilter {
     }
 
     pub(super) fn add(&mut self, hash: u64) {
-        let (word, bits) = self.place(hash);
+        let (word, bits) = self.locate(hash);
         self.0[word] |= bits;
     }
 
-    /// `false`: it was never added.
+    /// Returns `false` only if `hash` was never added.
     pub(super) fn may_hold(&self, hash: u64) -> bool {
-        let (word, bits) = self.place(hash);
+        let (word, bits) = self.locate(hash);
         self.0[word] & bits == bits
     }
 
@@ -37,6 +38,7 @@ impl BloomFilter {
         self.0.iter().flat_map(|word| word.to_le_bytes()).collect()
     }
 
+    /// Returns `None` unless `bytes` are one or more whole words.
     pub(super) fn decode(bytes: &[u8]) -> Option<BloomFilter> {
         let (words @ [_, ..], []) = bytes.as_chunks() else {
             return None;
@@ -44,10 +46,12 @@ impl BloomFilter {
         Some(BloomFilter(words.iter().copied().map(u64::from_le_bytes).collect()))
     }
 
-    /// The high bits of a hash choose the word, the low ones the bits in it.
-    fn place(&self, hash: u64) -> (usize, u64) {
+    /// Returns the position of the word for `hash`, and the mask of its bits in that word.
+    fn locate(&self, hash: u64) -> (usize, u64) {
+        // The high bits of the hash choose the word: this scales the hash to the number of words.
         let word = (u128::from(hash) * self.0.len() as u128) >> 64;
-        let bits = (0..BITS_PER_KEY).fold(0, |bits, turn| bits | 1 << (hash >> (6 * turn) & 63));
+        // Each group of six low bits chooses one of the word's 64 bits.
+        let bits = (0..BITS_PER_KEY).fold(0, |bits, group| bits | 1 << (hash >> (6 * group) & 63));
         (usize::try_from(word).expect("below the length"), bits)
     }
 }

@@ -11,12 +11,12 @@ use crate::StorageError;
 /// The overhead of an entry in addition to its weight: its allocation, and its slots in the map and in the eviction
 /// order.
 const ENTRY_OVERHEAD_BYTES: usize = 96;
-/// Parts with a lock each. Few, because nothing is kept that is larger than one of them.
+/// The number of parts with a lock each. There are few, because an entry larger than one part is not cached.
 const SHARDS: usize = 4;
 
 /// A value that can be cached under keys of type `K`.
 pub(super) trait Weight<K>: Clone {
-    /// Its bytes, and those of its key.
+    /// Returns the bytes of the value and its key together.
     fn weight(&self, key: &K) -> usize;
 }
 
@@ -33,7 +33,7 @@ impl<K, V: Weight<K>> Weighter<K, V> for Weigher {
 pub(super) struct Cache<K, V>(quick_cache::sync::Cache<K, V, Weigher, FxBuildHasher>);
 
 impl<K: Clone + Eq + Hash, V: Weight<K>> Cache<K, V> {
-    /// A cache of some `max_bytes`, laid out for entries of `typical_bytes`.
+    /// Creates a cache of about `max_bytes`, laid out for entries of `typical_bytes`.
     pub(super) fn new(max_bytes: usize, typical_bytes: usize) -> Self {
         let options = OptionsBuilder::new()
             .shards(SHARDS)
@@ -41,6 +41,7 @@ impl<K: Clone + Eq + Hash, V: Weight<K>> Cache<K, V> {
             .weight_capacity(max_bytes as u64)
             .build()
             .expect("both capacities are given");
+
         let lifecycle = DefaultLifecycle::default();
         Cache(quick_cache::sync::Cache::with_options(options, Weigher, FxBuildHasher, lifecycle))
     }
@@ -51,14 +52,16 @@ impl<K: Clone + Eq + Hash, V: Weight<K>> Cache<K, V> {
         key: &K,
         read: impl FnOnce() -> Result<V, StorageError>,
     ) -> Result<V, StorageError> {
-        if let Some(known) = self.find(key) {
-            return Ok(known);
+        if let Some(cached) = self.find(key) {
+            return Ok(cached);
         }
+
         let value = read()?;
         self.insert(key.clone(), value.clone());
         Ok(value)
     }
 
+    /// Returns the cached value of `key`, if there is one.
     pub(super) fn find(&self, key: &(impl Hash + Equivalent<K>)) -> Option<V> {
         self.0.get(key)
     }
@@ -67,7 +70,7 @@ impl<K: Clone + Eq + Hash, V: Weight<K>> Cache<K, V> {
         self.0.insert(key, value);
     }
 
-    /// Removes what is kept under `key`, if anything is, and keeps what `value` gives instead.
+    /// If `key` is cached, replaces its value with the result of `value`, or removes it if that is `None`.
     pub(super) fn refresh(
         &self,
         key: &(impl Hash + Equivalent<K>),

@@ -13,44 +13,49 @@ const MAX_GROUPS: usize = 16 * 1024;
 pub type Mark = for<'a> fn(&'a [u8]) -> Option<&'a [u8]>;
 
 pub(super) struct ChangeTracker {
-    /// Without it, nothing is told.
-    mark: Option<Mark>,
+    /// Assigns keys to groups. Without it, nothing is tracked.
+    group_of: Option<Mark>,
+    /// The index of each remembered group's last change.
     changed: BTreeMap<Box<[u8]>, u64>,
-    /// When any group that is not remembered changed at the latest.
+    /// No group that is missing from `changed` has changed after this index.
     others: u64,
 }
 
 impl ChangeTracker {
-    /// Nothing is known, but that nothing changed after `index`.
-    pub(super) fn new(mark: Option<Mark>, index: u64) -> ChangeTracker {
-        ChangeTracker { mark, changed: BTreeMap::new(), others: index }
+    /// Creates a tracker for which every group has last changed at `index`.
+    pub(super) fn new(group_of: Option<Mark>, index: u64) -> ChangeTracker {
+        ChangeTracker { group_of, changed: BTreeMap::new(), others: index }
     }
 
-    /// Anything may have changed at `index`.
+    /// Forgets all groups, which then count as changed at `index`.
     fn forget(&mut self, index: u64) {
         self.changed.clear();
         self.others = index;
     }
 
-    /// A key has changed.
+    /// Notes that `key` has changed at `index`.
     pub(super) fn note(&mut self, key: &[u8], index: u64) {
-        let Some(mark) = self.mark.and_then(|mark| mark(key)) else {
+        let Some(group) = self.group_of.and_then(|group_of| group_of(key)) else {
             return;
         };
-        if let Some(changed) = self.changed.get_mut(mark) {
+        if let Some(changed) = self.changed.get_mut(group) {
             *changed = index;
             return;
         }
+
         if self.changed.len() >= MAX_GROUPS {
             self.forget(index);
         }
-        self.changed.insert(Box::from(mark), index);
+        self.changed.insert(Box::from(group), index);
     }
 
-    /// The index of the group's last change, or a later one; `None` where groups are not told apart.
-    pub(super) fn changed_at(&self, mark: &[u8]) -> Option<u64> {
-        self.mark?;
-        Some(self.changed.get(mark).copied().unwrap_or(self.others))
+    /// Returns the index of the group's last change, or a later one. Returns `None` if changes are not tracked.
+    pub(super) fn changed_at(&self, group: &[u8]) -> Option<u64> {
+        if self.group_of.is_some() {
+            Some(self.changed.get(group).copied().unwrap_or(self.others))
+        } else {
+            None
+        }
     }
 }
 

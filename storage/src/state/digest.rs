@@ -9,7 +9,7 @@ use std::fmt;
 
 use super::key::hash;
 
-/// A digest of a set of entries. Two replicas that applied the same index have the same.
+/// A digest of a set of entries. Two replicas that have applied the same index have the same digest.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Hash)]
 pub struct Digest([u8; 16]);
 
@@ -27,16 +27,17 @@ impl Digest {
         Digest(bytes)
     }
 
+    /// Adds an entry.
     pub fn add(&mut self, key: &[u8], value: &[u8]) {
         self.combine(hash(key), value, u64::wrapping_add);
     }
 
-    /// Takes an entry away that was added before.
+    /// Removes an entry that was added before.
     pub fn subtract(&mut self, key: &[u8], value: &[u8]) {
         self.combine(hash(key), value, u64::wrapping_sub);
     }
 
-    /// Counts the key with this hash as having the value `after` instead of `before`.
+    /// Changes the value of the key with this hash from `before` to `after`. `None` means that the key has no value.
     pub(super) fn replace(&mut self, key_hash: u64, before: Option<&[u8]>, after: Option<&[u8]>) {
         if let Some(before) = before {
             self.combine(key_hash, before, u64::wrapping_sub);
@@ -46,6 +47,7 @@ impl Digest {
         }
     }
 
+    /// Applies `operation` to each half of the digest, and the same half of the entry's hash.
     fn combine(&mut self, key_hash: u64, value: &[u8], operation: impl Fn(u64, u64) -> u64) {
         let hash = xxhash_rust::xxh3::xxh3_128_with_seed(value, key_hash).to_le_bytes();
         for (half, part) in self.0.as_chunks_mut().0.iter_mut().zip(hash.as_chunks().0) {

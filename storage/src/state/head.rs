@@ -31,21 +31,22 @@ pub(super) struct Head {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum StoredHead {
     /// Nothing was stored yet.
+    /// No state was stored yet, though tables for the first one may have been.
     Blank,
-    Of {
-        head: Head,
-        manifest: u64,
-    },
+    /// A stored state, with the id of the manifest that lists its tables.
+    Of { head: Head, manifest: u64 },
 }
 
 impl StoredHead {
+    /// Reads the head. Returns `None` if there is none, not even a blank one.
     pub(super) fn read(engine: &dyn Engine) -> Result<Option<StoredHead>, StorageError> {
         let Some(value) = engine.get(Tree::State, KEY)? else {
             return Ok(None);
         };
-        let head = StoredHead::decode(&unframe(Tree::State, KEY, &value)?);
-        let malformed = || StorageError::corruption("the head of the state is malformed");
-        head.map(Some).ok_or_else(malformed)
+
+        let head = StoredHead::decode(&unframe(Tree::State, KEY, &value)?)
+            .ok_or_else(|| StorageError::corruption("the head of the state is malformed"))?;
+        Ok(Some(head))
     }
 
     pub(super) fn write(&self, engine: &dyn Engine) -> Result<(), StorageError> {
@@ -69,10 +70,12 @@ impl StoredHead {
         if rest.is_empty() {
             return Some(StoredHead::Blank);
         }
+
         let (manifest, rest) = rest.split_first_chunk()?;
         let (digest, rest) = rest.split_first_chunk()?;
         let (index, rest) = rest.split_first_chunk()?;
         let (now_ms, record) = rest.split_first_chunk()?;
+
         let head = Head {
             digest: Digest::from_bytes(*digest),
             applied: Applied {
@@ -81,8 +84,7 @@ impl StoredHead {
                 record: record.to_vec(),
             },
         };
-        let manifest = u64::from_le_bytes(*manifest);
-        Some(StoredHead::Of { head, manifest })
+        Some(StoredHead::Of { head, manifest: u64::from_le_bytes(*manifest) })
     }
 }
 

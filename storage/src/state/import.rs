@@ -1,47 +1,50 @@
 //! Imports a whole state: new tables are written beside the live ones, and then replace them in one atomic step.
 //!
-//! Until then nothing of them can be seen, and commits go on. After a crash half-way, or when the import is dropped,
+//! Until then the new tables are invisible, and commits go on. After a crash half-way, or when the import is dropped,
 //! the written data is garbage and is removed gradually.
 
 use std::sync::Arc;
 
 use super::head::{self, Head, StoredHead};
 use super::live::Live;
+use super::shared::{Shared, WakeOnDrop, answer};
 use super::tables::{PartitionWriter, Tables};
-use super::writer::answer;
-use super::{Applied, Digest, Inner, WakeOnDrop, check_change};
+use super::{Applied, Digest, check_change};
 use crate::{KeyValue, StorageError};
 
-/// Another state being written. One at a time; dropped before [`Import::finish`] it is discarded.
+/// A state that is being imported. There is at most one at a time. It is discarded if it is dropped before [`Import::finish`].
 pub struct Import {
     output: PartitionWriter,
     digest: Digest,
     entries: u64,
     last_key: Option<Vec<u8>>,
-    _turn: Arc<()>,
-    into: WakeOnDrop,
+    /// Keeps another import from beginning, through `Shared::importing`.
+    _in_progress: Arc<()>,
+    state: WakeOnDrop,
 }
 
 impl Import {
-    pub(super) fn begin(inner: &Arc<Inner>) -> Result<Import, StorageError> {
-        inner.ensure_head()?;
-        let mut importing = inner.importing.lock();
+    pub(super) fn begin(shared: &Arc<Shared>) -> Result<Import, StorageError> {
+        shared.ensure_head()?;
+
+        let mut importing = shared.importing.lock();
         if importing.strong_count() > 0 {
             return Err(StorageError::misuse("an import is going on already"));
         }
-        let turn = Arc::new(());
-        *importing = Arc::downgrade(&turn);
+        let in_progress = Arc::new(());
+        *importing = Arc::downgrade(&in_progress);
+
         Ok(Import {
-            output: PartitionWriter::new(&inner.options),
+            output: PartitionWriter::new(&shared.options),
             digest: Digest::EMPTY,
             entries: 0,
             last_key: None,
-            _turn: turn,
-            into: WakeOnDrop(Arc::clone(inner)),
+            _in_progress: in_progress,
+            state: WakeOnDrop(Arc::clone(shared)),
         })
     }
 
-    /// Adds entries; keys must rise within a page and from page to page.
+    /// Adds entries. Their keys must be in ascending order, also from one page to the next.
     ///
     /// # Errors
     /// `Corruption` when keys do not rise; `TooLarge`; `Io` or `Poisoned` of the engine.
@@ -54,7 +57,8 @@ impl Import {
                 )));
             }
             check_change((&key, Some(&value)))?;
-            self.output.add(&self.into.0.blobs, (&key, Some(&value)))?;
+
+            self.output.add(&self.state.0.blobs, (&key, Some(&value)))?;
             self.digest.add(&key, &value);
             self.entries += 1;
             self.last_key = Some(key);
@@ -62,6 +66,7 @@ impl Import {
         Ok(())
     }
 
+    /// Returns the number of entries imported so far.
     #[must_use]
     pub fn entries(&self) -> u64 {
         self.entries
@@ -90,19 +95,28 @@ impl Import {
     pub fn finish(self, applied: Applied, digest: Digest) -> Result<(), StorageError> {
         self.check(digest)?;
         head::check_record(&applied)?;
-        let inner = &self.into.0;
-        let engine = inner.engine.as_ref();
-        let (tables, manifest) = Tables::write(&inner.blobs, self.output.finish(&inner.blobs)?)?;
+
+        let shared = &self.state.0;
+        let engine = shared.engine.as_ref();
+
+        // Complete the new tables and sync them. No head names them yet.
+        let partitions = self.output.finish(&shared.blobs)?;
+        let (tables, manifest) = Tables::write(&shared.blobs, partitions)?;
         let head = Head { digest, applied };
-        let imported = Live::new(Some(head.clone()), tables, &inner.options);
+        let imported = Live::new(Some(head.clone()), tables, &shared.options);
         engine.flush()?;
-        let turn = inner.head_turn.lock();
+
+        // Switch the stored state, and then the live one. The lock keeps the writer from storing a head of the old state after
+        // this one.
+        let head_guard = shared.head_lock.lock();
         StoredHead::Of { head, manifest }.write(engine)?;
-        let old = inner.live.write().replace(imported);
-        drop((turn, old));
+        let old = shared.live.write().replace(imported);
+        drop(head_guard);
+        drop(old);
         engine.flush()?;
-        // The import satisfies all waiting callers.
-        let waiting = inner.waiting.lock().take_all();
+
+        // The new state is persisted and has no memtables, so nobody has anything left to wait for.
+        let waiting = shared.waiting.lock().take_all();
         answer(waiting, &Ok(()));
         Ok(())
     }

@@ -6,13 +6,14 @@ use std::ops::Deref;
 
 use quick_cache::Equivalent;
 
-/// The longest key that is held in place. With its length and the variant's tag it takes 32 bytes.
+/// The longest key that is stored inline. With its length and the variant's tag it takes 32 bytes.
 const SHORT_BYTES: usize = 30;
 
 /// A key. Keys are ordered as their bytes are.
 #[derive(Clone, PartialEq, Eq)]
 pub(super) enum Key {
-    /// The bytes, zeros, and last the length: of two keys that differ only in zeros at the end, the shorter comes first.
+    /// The bytes, padded with zeros, and then their length. The length orders keys that differ only in trailing zeros: the
+    /// shorter comes first.
     Short([u8; SHORT_BYTES + 1]),
     Long(Box<[u8]>),
 }
@@ -23,6 +24,7 @@ impl From<&[u8]> for Key {
         if bytes.len() > SHORT_BYTES {
             return Key::Long(Box::from(bytes));
         }
+
         let mut short = [0; SHORT_BYTES + 1];
         short[..bytes.len()].copy_from_slice(bytes);
         short[SHORT_BYTES] = u8::try_from(bytes.len()).expect("it is short");
@@ -72,8 +74,7 @@ pub(super) struct Hashed<'a> {
 
 impl Hashed<'_> {
     pub(super) fn new(bytes: &[u8]) -> Hashed<'_> {
-        let hash = hash(bytes);
-        Hashed { hash, bytes }
+        Hashed { hash: hash(bytes), bytes }
     }
 }
 
@@ -89,7 +90,8 @@ impl Equivalent<Key> for Hashed<'_> {
     }
 }
 
-/// They share a byte, which changes no order.
+/// Reads a short key as two big-endian numbers, which compare as its bytes do. They overlap in one byte, which does not
+/// affect the order.
 #[inline]
 fn halves(short: &[u8; SHORT_BYTES + 1]) -> (u128, u128) {
     let number = |half: Option<&[u8; 16]>| u128::from_be_bytes(*half.expect("16 of 31 bytes"));
@@ -101,7 +103,7 @@ pub(super) fn hash(key: &[u8]) -> u64 {
     xxhash_rust::xxh3::xxh3_64(key)
 }
 
-/// The smallest key after `key`.
+/// Returns the smallest key after `key`.
 pub(super) fn successor(key: &[u8]) -> Vec<u8> {
     [key, &[0]].concat()
 }

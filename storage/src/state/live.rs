@@ -8,12 +8,15 @@
 //! Only the active memtable changes. A frozen one never does, so that a writer and a read snapshot share it.
 //!
 //! # The entry cache
-//! A decision reads some twenty keys, and most are the same from one to the next, so entries that were found are cached. The cache
-//! has what the tables say, for every key that no memtable holds. Only such keys are asked for, by readers that hold the live
-//! state shared, so nothing changes between their look into the tables and their note. And only keys of a memtable change in the
-//! tables: the writer refreshes each before it lets go of the memtable.
+//! A decision reads about twenty keys, mostly the same as the previous one, so entries that were found in the tables are cached.
+//! For every key that no memtable holds, the cache agrees with the tables:
 //!
-//! A missing key is not cached: Bloom filters find that out quickly, and every write asks for idempotency keys that nobody asks for again.
+//! - A reader holds the read lock from its look into the tables until it has cached the value, so the tables cannot change
+//!   in between.
+//! - A key changes in the tables only while a memtable holds it, and the writer refreshes the cache before it drops the memtable.
+//!
+//! A missing key is not cached. Bloom filters rule it out quickly, and every write looks up an idempotency key that is rarely
+//! looked up again.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -31,7 +34,7 @@ use crate::{KeyValue, StorageError};
 /// The size of an entry that the cache is laid out for.
 const TYPICAL_ENTRY_BYTES: usize = 192;
 
-/// The most memtables that wait for the writer before commits wait, too.
+/// With this many frozen memtables, commits wait for the writer.
 const MAX_FROZEN: usize = 4;
 
 impl Weight<Key> for Arc<[u8]> {
@@ -50,13 +53,14 @@ pub(super) struct FrozenMemtable {
 pub(super) struct Live {
     pub(super) head: Head,
     /// Whether anything was ever applied.
-    pub(super) begun: bool,
-    /// Grows with each commit and import; a transaction must have seen the last.
+    pub(super) has_applied: bool,
+    /// Counts commits and imports, so that a transaction notices one that came after its beginning.
     pub(super) commits: u64,
-    /// The index of the stored head, which the state would recover to after a crash.
+    /// The applied index of the head in the engine, or `None` if no state was stored yet.
     pub(super) persisted: Option<u64>,
+    /// The memtable that commits write to.
     pub(super) active: Memtable,
-    /// The oldest first.
+    /// The memtables that wait for the writer, the oldest first.
     pub(super) frozen: VecDeque<Arc<FrozenMemtable>>,
     max_memtable_bytes: usize,
     /// The tables that the engine's head refers to.
@@ -70,12 +74,12 @@ pub(super) struct Live {
 }
 
 impl Live {
-    /// The state that the engine has; without a head, one to which nothing was applied.
+    /// Creates the live state from the stored one. `head` is `None` if nothing was applied.
     pub(super) fn new(head: Option<Head>, tables: Tables, options: &StateOptions) -> Live {
         let persisted = head.as_ref().map(|head| head.applied.index);
         Live {
             head: head.unwrap_or_default(),
-            begun: persisted.is_some(),
+            has_applied: persisted.is_some(),
             commits: 0,
             persisted,
             active: Memtable::default(),
@@ -95,53 +99,57 @@ impl Live {
         key: Hashed<'_>,
         read: impl FnOnce(Option<&[u8]>) -> T,
     ) -> Result<T, StorageError> {
+        // The newest memtable that has the key decides, even with a tombstone.
         if let Some(value) = self.memtables().find_map(|memtable| memtable.get(key)) {
             return Ok(read(value));
         }
+
         if let Some(value) = self.entry_cache.find(&key) {
             return Ok(read(Some(&value)));
         }
+
         let value = self.tables.get(blobs, key)?;
         if let Some(value) = &value {
-            let key = Key::from(key.bytes);
-            self.entry_cache.insert(key, Arc::clone(value));
+            self.entry_cache.insert(Key::from(key.bytes), Arc::clone(value));
         }
         Ok(read(value.as_deref()))
     }
 
-    /// The first `limit` entries in `range`, with the changes `above` the last commit.
+    /// Returns the first `limit` entries in `range`. A transaction's `uncommitted` changes override all others.
     pub(super) fn scan<'a>(
         &'a self,
         blobs: &BlobStore,
-        above: Option<Changes<'a>>,
+        uncommitted: Option<Changes<'a>>,
         range: Range<'_>,
         limit: usize,
     ) -> Result<Vec<KeyValue>, StorageError> {
         let memtables = self.memtables().map(|memtable| memtable.changes(range));
-        let above = above.into_iter().chain(memtables).collect();
-        self.tables.scan(blobs, above, range, limit)
+        let in_memory = uncommitted.into_iter().chain(memtables).collect();
+        self.tables.scan(blobs, in_memory, range, limit)
     }
 
-    /// Every memtable, the newest first.
+    /// Returns every memtable, the newest first.
     fn memtables(&self) -> impl Iterator<Item = &Memtable> {
         let frozen = self.frozen.iter().rev().map(|frozen| &frozen.memtable);
         std::iter::once(&self.active).chain(frozen)
     }
 
-    /// Closes the active memtable, if anything was committed since the last one was closed.
+    /// Freezes the active memtable, if anything was committed since the last one was frozen.
     pub(super) fn freeze(&mut self) {
-        let newest = self.frozen.back().map(|frozen| frozen.head.applied.index);
-        let closed = newest.or(self.persisted);
-        if !self.begun || closed == Some(self.head.applied.index) {
+        // The indexes decide, because an empty memtable must be flushed too if the applied index has advanced.
+        let newest_frozen = self.frozen.back().map(|frozen| frozen.head.applied.index);
+        let frozen_to = newest_frozen.or(self.persisted);
+        if !self.has_applied || frozen_to == Some(self.head.applied.index) {
             return;
         }
+
         self.frozen.push_back(Arc::new(FrozenMemtable {
             memtable: std::mem::take(&mut self.active),
             head: self.head.clone(),
         }));
     }
 
-    /// Closes the active memtable if it is full and nothing waits for the writer.
+    /// Freezes the active memtable if it is full and no other one waits for the writer. Returns whether that is so.
     pub(super) fn freeze_if_full(&mut self) -> bool {
         let full = self.active.bytes() >= self.max_memtable_bytes && self.frozen.is_empty();
         if full {
@@ -150,17 +158,19 @@ impl Live {
         full
     }
 
-    /// Whether commits may go on.
+    /// Returns whether commits may go on without waiting for the writer.
     pub(super) fn has_room(&self) -> bool {
         self.frozen.len() < MAX_FROZEN && self.bytes() < 2 * self.max_memtable_bytes
     }
 
+    /// Returns the size of all memtables.
     pub(super) fn bytes(&self) -> usize {
         self.memtables().map(Memtable::bytes).sum()
     }
 
     /// Replaces this state with the imported one. Returns the old state, because dropping it takes a while.
     pub(super) fn replace(&mut self, mut imported: Live) -> Live {
+        // The higher count invalidates every transaction on the old state.
         imported.commits = self.commits + 1;
         imported.failed = self.failed.take();
         std::mem::replace(self, imported)

@@ -1,8 +1,8 @@
 //! The memtable: sorted changes in memory that are not flushed to tables yet.
 //!
 //! Most entries are small and written once. They lie in one arena and are freed together, which spares the allocator. A value that is
-//! large or has grown has an allocation of its own, so that rewriting it leaves no garbage: a memtable full of garbage would be
-//! flushed early. A hash table finds one key; only a scan or a new key needs the B-tree.
+//! large or has changed its length has an allocation of its own, so that rewriting it leaves no garbage: a memtable full of garbage
+//! would be flushed early. A hash table finds one key; only a scan or a new key needs the B-tree.
 
 use std::collections::BTreeMap;
 
@@ -19,22 +19,25 @@ const MAX_ARENA_VALUE_BYTES: usize = 256;
 /// Keys with their values, or with `None` where they were removed.
 #[derive(Default)]
 pub(super) struct Memtable {
+    /// The bytes of all keys, and of the small values.
     arena: Vec<u8>,
-    slots: Vec<HashSlot>,
-    /// Positions in `slots`, like the values of `sorted`.
+    /// One slot for each key, in the order of their first writes.
+    slots: Vec<Slot>,
+    /// The positions in `slots`, by the hash of the key.
     by_hash: HashTable<u32>,
+    /// The positions in `slots`, in key order.
     sorted: BTreeMap<Key, u32>,
     /// The bytes of the values outside the arena.
     owned_bytes: usize,
 }
 
-struct HashSlot {
+struct Slot {
     hash: u64,
     key: Span,
     value: MemtableValue,
 }
 
-/// Some bytes of the arena.
+/// A range of bytes in the arena.
 #[derive(Clone, Copy)]
 struct Span {
     at: u32,
@@ -48,16 +51,21 @@ enum MemtableValue {
 }
 
 impl Memtable {
+    /// Sets the value of `key`. `None` sets a tombstone.
     pub(super) fn set(&mut self, key: Hashed<'_>, value: Option<Vec<u8>>) {
         let Some(position) = self.find(key) else {
             return self.add(key, value);
         };
+
         let old = &mut self.slots[position as usize].value;
         if let MemtableValue::Owned(old) = old {
             self.owned_bytes -= old.capacity();
         }
+
         *old = match (&*old, value) {
             (_, None) => MemtableValue::Tombstone,
+
+            // A value of the same length is overwritten in place.
             (MemtableValue::InArena(span), Some(value)) if value.len() == usize::from(span.len) => {
                 self.arena[span.range()].copy_from_slice(&value);
                 return;
@@ -75,29 +83,30 @@ impl Memtable {
         Some(self.value(&self.slots[position as usize]))
     }
 
+    /// Returns the values and tombstones in `range`, in its order.
     pub(super) fn changes<'a>(&'a self, range: Range<'_>) -> Changes<'a> {
-        range.of(&self.sorted, |position| self.value(&self.slots[*position as usize]))
+        range.changes_in(&self.sorted, |position| self.value(&self.slots[*position as usize]))
     }
 
-    /// All entries, in no order.
+    /// Returns all values and tombstones, unsorted.
     pub(super) fn entries(&self) -> impl ExactSizeIterator<Item = (Hashed<'_>, Option<&[u8]>)> {
-        let slots = self.slots.iter();
-        slots.map(|slot| (self.key(slot), self.value(slot)))
+        self.slots.iter().map(|slot| (self.key(slot), self.value(slot)))
     }
 
-    /// About the memory that it takes.
+    /// Returns an estimate of the memory that the memtable takes.
     pub(super) fn bytes(&self) -> usize {
         self.arena.len() + self.owned_bytes + self.slots.len() * ENTRY_OVERHEAD_BYTES
     }
 
+    /// Returns the position of the slot of `key`.
     fn find(&self, key: Hashed<'_>) -> Option<u32> {
-        let is_it = |position: &u32| self.key(&self.slots[*position as usize]) == key;
-        self.by_hash.find(key.hash, is_it).copied()
+        let has_key = |position: &u32| self.key(&self.slots[*position as usize]) == key;
+        self.by_hash.find(key.hash, has_key).copied()
     }
 
     /// Adds a key that is not there yet.
     fn add(&mut self, key: Hashed<'_>, value: Option<Vec<u8>>) {
-        let slot = HashSlot {
+        let slot = Slot {
             hash: key.hash,
             key: self.append(key.bytes),
             value: match value {
@@ -111,13 +120,16 @@ impl Memtable {
                 }
             },
         };
+
         let position = offset(self.slots.len());
         self.slots.push(slot);
+
         let hash_of = |position: &u32| self.slots[*position as usize].hash;
         self.by_hash.insert_unique(key.hash, position, hash_of);
         self.sorted.insert(Key::from(key.bytes), position);
     }
 
+    /// Copies `bytes` to the end of the arena.
     fn append(&mut self, bytes: &[u8]) -> Span {
         let at = offset(self.arena.len());
         self.arena.extend_from_slice(bytes);
@@ -125,11 +137,11 @@ impl Memtable {
         Span { at, len }
     }
 
-    fn key(&self, slot: &HashSlot) -> Hashed<'_> {
+    fn key(&self, slot: &Slot) -> Hashed<'_> {
         Hashed { hash: slot.hash, bytes: &self.arena[slot.key.range()] }
     }
 
-    fn value<'a>(&'a self, slot: &'a HashSlot) -> Option<&'a [u8]> {
+    fn value<'a>(&'a self, slot: &'a Slot) -> Option<&'a [u8]> {
         match &slot.value {
             MemtableValue::Tombstone => None,
             MemtableValue::InArena(span) => Some(&self.arena[span.range()]),

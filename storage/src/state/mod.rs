@@ -17,24 +17,29 @@
 //! To *flush a memtable* is to write it into the engine as tables. They are durable only after
 //! [`Engine::flush`], which syncs the disk.
 //!
+//! # Where to read on
+//! A write goes from a transaction (`transaction.rs`) through [`State::commit`] into a memtable
+//! (`live.rs`, `memtable.rs`). The writer (`writer.rs`) later merges the memtable into the tables
+//! (`tables/`), and stores a head that names them (`head.rs`).
+//!
 //! # Invariants
-//! - In memory, each commit is one step: entries, applied record and digest. In the engine each
-//!   memtable is one step (`head.rs`), so what a crash leaves is a commit that was.
+//! - In memory, a commit changes the entries, the applied record and the digest in one step. In the
+//!   engine, a whole memtable takes effect in one step, so a crash always leaves a complete commit.
 //! - The engine is never given what the log has not made durable: the writer waits for
 //!   [`crate::Log::when_durable`]. Records may be purged only as far as the state is persisted
 //!   ([`State::persist_to`]), and a purge flushes the state first.
-//! - One writer of commits: a transaction that did not see the last cannot be committed.
+//! - Commits come one at a time: a transaction that did not see the last one cannot be committed.
 //! - A table is written once, and removed only when neither the head nor a read snapshot needs it.
 //!
 //! # Bounds
-//! Memtables hold some [`StateOptions::max_memtable_bytes`] twice; a caller that commits waits for [`State::when_room`]
-//! first. Replay after a crash is bounded by the same, and so are the memtables that a read snapshot keeps. Only the
-//! list of tables grows with the data, by some hundred bytes a megabyte.
+//! The memtables hold about twice [`StateOptions::max_memtable_bytes`], because a caller waits for [`State::when_room`]
+//! before it commits. That also bounds the replay after a crash, and the memtables that a read snapshot keeps. Only the
+//! list of tables grows with the data, by a few hundred bytes for each megabyte.
 //!
 //! # Locks
-//! `head_turn`, then `live`, then `waiting`, never the other way round. Readers hold `live` shared,
-//! so they must not read inside a read. A commit holds it for a moment, the writer only to
-//! exchange memtables.
+//! The order is `head_lock`, then `live`, then `waiting`. Readers hold the read lock of `live`, so
+//! they must not begin another read inside it. A commit takes its write lock for a moment, and the
+//! writer only to exchange a memtable for its tables.
 //!
 //! # Not here
 //! The meaning of keys and values; values above [`crate::MAX_VALUE_BYTES`], which are refused.
@@ -52,14 +57,15 @@ mod memtable;
 mod merge;
 mod read_snapshot;
 mod scrubber;
+mod shared;
 mod stored;
 mod tables;
 mod transaction;
 mod writer;
 
 use std::cell::OnceCell;
+use std::sync::Arc;
 use std::sync::atomic::Ordering;
-use std::sync::{Arc, Weak};
 use std::time::Duration;
 
 use parking_lot::{Condvar, Mutex, RwLock};
@@ -71,19 +77,20 @@ use self::key::Hashed;
 use self::live::Live;
 use self::merge::{KeyChange, Range};
 pub use self::read_snapshot::ReadSnapshot;
+use self::shared::{Counts, Shared};
 pub(crate) use self::stored::{gap, recompute};
 use self::tables::BlobStore;
 pub use self::transaction::Transaction;
 pub use self::writer::StateWriter;
-use self::writer::{Counts, Waiting};
 use crate::{Done, Engine, KeyValue, Log, MAX_KEY_BYTES, MAX_VALUE_BYTES, Order, StorageError};
 
+/// The most bytes in [`Applied::record`].
 pub const MAX_APPLIED_RECORD_BYTES: usize = 4 * 1024;
 
+/// How far the log has been applied to the state.
 #[derive(Clone, PartialEq, Eq, Default)]
 pub struct Applied {
-    /// The log index of the last log entry that the state contains. 0 with an empty `record`:
-    /// nothing was applied yet.
+    /// The index of the last log entry that the state contains. It is 0, with an empty `record`, if nothing was applied yet.
     pub index: u64,
     /// The replicated clock at that log entry, in milliseconds.
     pub now_ms: u64,
@@ -107,7 +114,7 @@ impl std::fmt::Debug for Applied {
 pub struct StateOptions {
     /// Bytes of changes after which they are flushed into the engine. Twice as much may be in
     /// memory, and is to be applied again from the log after a crash. Every flush writes the keys that change all the time
-    /// again, so this should be a few times their size: a day's sheets of 1,000 desks and users take up to 6 MiB.
+    /// again, so this should be a few times their size: a day's timetables of 1,000 desks and users take up to 6 MiB.
     pub max_memtable_bytes: usize,
     /// Bytes that are kept in memory after they were read: a third each of entries, blocks and filters.
     pub cache_bytes: usize,
@@ -115,7 +122,7 @@ pub struct StateOptions {
     pub step_entries: usize,
     /// How long [`StateWriter::run`] waits after it has read all tables for damage, until it does so again.
     pub scrub_interval: Duration,
-    /// Which keys belong together, for [`StateView::changed_at`], if anybody is to ask that.
+    /// Assigns keys to groups, for [`StateView::changed_at`]. Without it, no changes are tracked.
     pub mark: Option<Mark>,
     /// Read snapshots leave out the keys that begin with this byte. It exists so that a simulation can show that it would notice;
     /// production never sets it.
@@ -146,19 +153,21 @@ impl Default for StateOptions {
 pub struct StateStats {
     /// Memtables of changes in memory.
     pub memtables: usize,
-    /// Their bytes, the map's own included.
+    /// Their size in bytes, including the overhead of their indexes.
     pub memtable_bytes: usize,
     /// Tables in the engine.
     pub tables: usize,
-    /// The index that a crash would come back with.
+    /// The applied index of the state in the engine.
     pub persisted_index: u64,
     /// Memtables flushed into the engine.
     pub flushed_memtables: u64,
+    /// The entries in those memtables.
     pub flushed_entries: u64,
     /// Microseconds that the writer has worked.
     pub flush_us: u64,
     /// How often all tables were read and found sound.
     pub scrubs: u64,
+    /// Whether a failure has stopped the state.
     pub failed: bool,
 }
 
@@ -166,40 +175,16 @@ pub struct StateStats {
 /// is gone.
 #[derive(Clone)]
 pub struct State {
-    inner: Arc<Inner>,
+    shared: Arc<Shared>,
     _alive: Arc<Alive>,
 }
 
-struct Inner {
-    engine: Arc<dyn Engine>,
-    options: StateOptions,
-    blobs: BlobStore,
-    /// Held from before the engine's head is written until `live` agrees with it.
-    head_turn: Mutex<()>,
-    live: RwLock<Live>,
-    waiting: Mutex<Waiting>,
-    work: Condvar,
-    wake: Mutex<Option<Arc<dyn Fn() + Send + Sync>>>,
-    counts: Counts,
-    /// Alive while an import is.
-    importing: Mutex<Weak<()>>,
-}
-
-/// Dropped with the last handle.
-struct Alive(Arc<Inner>);
+/// Stops the writer when the last handle is dropped. `Shared` cannot do that, because the writer holds it too.
+struct Alive(Arc<Shared>);
 
 impl Drop for Alive {
     fn drop(&mut self) {
         self.0.close();
-    }
-}
-
-/// The last field of whatever holds tables: when those before it are dropped, it wakes the writer to remove what is left over.
-struct WakeOnDrop(Arc<Inner>);
-
-impl Drop for WakeOnDrop {
-    fn drop(&mut self) {
-        self.0.notify();
     }
 }
 
@@ -208,26 +193,29 @@ impl State {
     /// from, in the same engine.
     ///
     /// # Errors
-    /// `Corruption` when head or manifest is damaged, one of them or a table is missing, or the log has
-    /// purged records that the state lacks; `Io` or `Poisoned` of the engine.
+    /// `Corruption` when the head, the manifest or a table is damaged or missing, or the log has purged records that the
+    /// state lacks; `Io` or `Poisoned` of the engine.
     pub fn open(
         engine: Arc<dyn Engine>,
         log: &Log,
         options: StateOptions,
     ) -> Result<(State, StateWriter), StorageError> {
-        let stored = stored::open(&engine, options.cache_bytes - options.entry_cache_bytes())?;
+        let table_cache_bytes = options.cache_bytes - options.entry_cache_bytes();
+        let stored = stored::open(&engine, table_cache_bytes)?;
         if stored.blobs.has_leftovers() {
             tracing::info!("tables of the state are left over from the last run, and are removed");
         }
+
         let live = Live::new(stored.head, stored.tables, &options);
         if let Some(gap) = gap(live.head.applied.index, log.purged_index()) {
             return Err(StorageError::corruption(gap));
         }
-        let inner = Arc::new(Inner {
+
+        let shared = Arc::new(Shared {
             engine,
             options,
             blobs: stored.blobs,
-            head_turn: Mutex::new(()),
+            head_lock: Mutex::new(()),
             live: RwLock::new(live),
             waiting: Mutex::default(),
             work: Condvar::new(),
@@ -235,104 +223,113 @@ impl State {
             counts: Counts::default(),
             importing: Mutex::default(),
         });
-        let writer = StateWriter::new(Arc::clone(&inner), log.clone());
-        let alive = Arc::new(Alive(Arc::clone(&inner)));
-        let state = State { inner, _alive: alive };
-        Ok((state, writer))
+
+        let writer = StateWriter::new(Arc::clone(&shared), log.clone());
+        let alive = Arc::new(Alive(Arc::clone(&shared)));
+        Ok((State { shared, _alive: alive }, writer))
     }
 
-    /// Runs `f` on a view that no commit changes meanwhile. Keep `f` short, since commits wait
-    /// for it, and never read inside a read. A read that fails ends the state, as a failed write
-    /// does: a replica that cannot read all that it has decides wrongly some day.
+    /// Runs `f` on a view that no commit changes meanwhile. Keep `f` short, because commits wait for it, and never begin
+    /// another read inside it.
+    ///
+    /// A read that fails stops the state, as a failed write does: a replica that cannot read all of its data would sooner or
+    /// later decide differently from the others.
     pub fn read<T>(&self, f: impl FnOnce(&StateView<'_>) -> T) -> T {
-        let live = self.inner.live.read();
-        let view = StateView { blobs: &self.inner.blobs, live: &live, failed: OnceCell::new() };
+        let live = self.shared.live.read();
+        let view = StateView { blobs: &self.shared.blobs, live: &live, failed: OnceCell::new() };
         let outcome = f(&view);
+
+        // `fail` takes the write lock, so the read lock must be released first.
         let failed = view.failed.into_inner();
         drop(live);
         if let Some(error) = failed {
-            self.inner.fail(&error);
+            self.shared.fail(&error);
         }
         outcome
     }
 
     /// Compresses the tables that are written from now on, until the state is closed. Version 0.1.0 cannot read them.
     pub fn enable_compression(&self) {
-        self.inner.blobs.compresses.store(true, Ordering::Relaxed);
+        self.shared.blobs.compresses.store(true, Ordering::Relaxed);
     }
 
-    /// Ends the state because a reader has found it damaged.
+    /// Stops the state because a reader has found it damaged.
     pub fn fail(&self, error: &StorageError) {
-        self.inner.fail(error);
+        self.shared.fail(error);
     }
 
-    /// The failure that has ended the state, if one has.
+    /// Returns the failure that has stopped the state, if there is one.
     #[must_use]
     pub fn failure(&self) -> Option<StorageError> {
-        self.inner.live.read().failed.clone()
+        self.shared.live.read().failed.clone()
     }
 
     #[must_use]
     pub fn applied(&self) -> Applied {
-        self.inner.live.read().head.applied.clone()
+        self.shared.live.read().head.applied.clone()
     }
 
     #[must_use]
     pub fn digest(&self) -> Digest {
-        self.inner.live.read().head.digest
+        self.shared.live.read().head.digest
     }
 
-    /// How far the state has been applied and the digest of it, as of one moment.
+    /// Returns the applied position and the digest, both of the same commit.
     #[must_use]
     pub fn applied_and_digest(&self) -> (Applied, Digest) {
-        let live = self.inner.live.read();
+        let live = self.shared.live.read();
         (live.head.applied.clone(), live.head.digest)
     }
 
-    /// Begins a group of changes on top of the last commit. Take one at a time.
+    /// Begins a group of changes on top of the last commit. Use one at a time: a commit invalidates all others.
     #[must_use]
     pub fn transaction(&self) -> Transaction {
-        let live = self.inner.live.read();
-        Transaction::new(Arc::clone(&self.inner), live.head.digest, live.commits)
+        let live = self.shared.live.read();
+        Transaction::new(Arc::clone(&self.shared), live.head.digest, live.commits)
     }
 
-    /// Makes the changes of `transaction` take effect, together with `applied`, in one step and
-    /// in memory. It reads the old values and writes no file; wait for [`State::when_room`] before.
+    /// Makes the changes of `transaction` take effect, together with `applied`, in one step and in memory.
+    ///
+    /// It reads the old values and writes no file. Wait for [`State::when_room`] before calling it.
     ///
     /// # Errors
     /// The first storage error that the transaction met; `Misuse` when another commit came in
     /// between or `applied` does not advance; `TooLarge` for the applied record; the failure that
     /// ended the writer.
     pub fn commit(&self, transaction: Transaction, applied: Applied) -> Result<(), StorageError> {
+        // Reading the old values may go to the disk, so it is done before the write lock is taken.
         let prepared = transaction.prepare()?;
         head::check_record(&applied)?;
-        let mut live = self.inner.live.write();
+
+        let mut live = self.shared.live.write();
         if let Some(failed) = &live.failed {
             return Err(failed.clone());
         }
         if live.commits != prepared.commits {
             return Err(StorageError::misuse("another commit came between"));
         }
-        if live.begun && applied.index <= live.head.applied.index {
+        if live.has_applied && applied.index <= live.head.applied.index {
             return Err(StorageError::misuse(format!(
                 "the applied index would go from {} to {}",
                 live.head.applied.index, applied.index
             )));
         }
+
+        // Readers see all of this or none of it, because the write lock is held throughout.
         for (key, write) in prepared.writes {
             live.tracker.note(&key, applied.index);
-            let hash = write.hash;
-            let bytes = &*key;
-            live.active.set(Hashed { hash, bytes }, write.value);
+            live.active.set(Hashed { hash: write.hash, bytes: &key }, write.value);
         }
         live.head.digest = prepared.digest;
         live.head.applied = applied;
-        live.begun = true;
+        live.has_applied = true;
         live.commits += 1;
-        let frozen = live.freeze_if_full();
+
+        // The writer has work only once a memtable is frozen.
+        let is_frozen = live.freeze_if_full();
         drop(live);
-        if frozen {
-            self.inner.notify();
+        if is_frozen {
+            self.shared.notify();
         }
         Ok(())
     }
@@ -342,65 +339,76 @@ impl State {
     ///
     /// `done` gets the failure that ended the writer.
     pub fn when_room(&self, done: Done) {
-        let live = self.inner.live.read();
+        let live = self.shared.live.read();
         let outcome = match &live.failed {
             Some(failed) => Err(failed.clone()),
             None if live.has_room() => Ok(()),
             None => {
-                self.inner.waiting.lock().for_room(done);
+                // `live` is still locked, so the writer cannot make room before `done` is
+                // registered.
+                self.shared.waiting.lock().for_room(done);
                 return;
             }
         };
+
+        // `done` may call the state.
         drop(live);
         done(outcome);
     }
 
-    /// Calls `done` once the engine has, though not necessarily synced, everything that was
-    /// committed by now up to `index`. Records up to there may be purged after it, since a purge
-    /// flushes before it removes anything.
+    /// Calls `done` once the engine has everything up to `index` that is committed by now.
+    ///
+    /// It is written then, but not necessarily synced. That is enough to purge the log up to there, because a purge flushes the
+    /// engine before it removes anything.
     ///
     /// `done` gets the failure that ended the writer.
     pub fn persist_to(&self, index: u64, done: Done) {
-        let mut live = self.inner.live.write();
+        let mut live = self.shared.live.write();
         let index = index.min(live.head.applied.index);
-        let persisted = live.persisted.is_some_and(|persisted| index <= persisted);
+        let is_persisted = live.persisted.is_some_and(|persisted| index <= persisted);
+
         let outcome = match &live.failed {
             Some(failed) => Err(failed.clone()),
-            None if persisted || !live.begun => Ok(()),
+            None if is_persisted || !live.has_applied => Ok(()),
             None => {
+                // The writer flushes only frozen memtables, and `index` may be in the active one.
                 let newest = live.frozen.back();
                 if newest.is_none_or(|newest| newest.head.applied.index < index) {
                     live.freeze();
                 }
-                self.inner.waiting.lock().for_index(index, done);
+
+                // `live` is still locked, so the writer cannot finish before `done` is registered.
+                self.shared.waiting.lock().for_index(index, done);
                 drop(live);
-                self.inner.notify();
+                self.shared.notify();
                 return;
             }
         };
+
+        // `done` may call the state.
         drop(live);
         done(outcome);
     }
 
-    /// [`State::persist_to`] for all that was committed by now.
+    /// Like [`State::persist_to`], for everything that is committed by now.
     pub fn persist(&self, done: Done) {
         self.persist_to(u64::MAX, done);
     }
 
     #[must_use]
     pub fn stats(&self) -> StateStats {
-        self.inner.stats()
+        self.shared.stats()
     }
 
     /// Makes what was persisted so far durable. Blocks.
     pub fn flush(&self) -> Result<(), StorageError> {
-        self.inner.engine.flush()
+        self.shared.engine.flush()
     }
 
-    /// A read snapshot of the state as it is now, to be read page by page while commits go on.
+    /// Returns a read snapshot of the state as it is now, to be read page by page while commits go on.
     #[must_use]
     pub fn read_snapshot(&self) -> ReadSnapshot {
-        ReadSnapshot::begin(&self.inner)
+        ReadSnapshot::begin(&self.shared)
     }
 
     /// Begins to write another state beside the live one.
@@ -408,10 +416,11 @@ impl State {
     /// # Errors
     /// `Misuse` while another import is alive; `Io` or `Poisoned` of the engine.
     pub fn import(&self) -> Result<Import, StorageError> {
-        Import::begin(&self.inner)
+        Import::begin(&self.shared)
     }
 }
 
+/// The state as of one commit, inside [`State::read`].
 pub struct StateView<'a> {
     blobs: &'a BlobStore,
     live: &'a Live,
@@ -420,22 +429,22 @@ pub struct StateView<'a> {
 }
 
 impl StateView<'_> {
-    /// The value of `key`, if any.
+    /// Returns the value of `key`, if it has one.
     pub fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, StorageError> {
         self.get_with(key, <[u8]>::to_vec)
     }
 
-    /// As [`StateView::get`], without a copy.
+    /// Like [`StateView::get`], but passes the value to `read` instead of copying it.
     pub fn get_with<T>(
         &self,
         key: &[u8],
         read: impl FnOnce(&[u8]) -> T,
     ) -> Result<Option<T>, StorageError> {
-        let read = |value: Option<&[u8]>| value.map(read);
-        self.noted(self.live.get(self.blobs, Hashed::new(key), read))
+        let found = self.live.get(self.blobs, Hashed::new(key), |value| value.map(read));
+        self.note_failure(found)
     }
 
-    /// At most `limit` entries with keys in `[from, to)`, in `order`; an empty `to` means no bound.
+    /// Returns at most `limit` entries with keys in `[from, to)`, in `order`. An empty `to` means no upper bound.
     pub fn scan(
         &self,
         from: &[u8],
@@ -444,18 +453,21 @@ impl StateView<'_> {
         limit: usize,
     ) -> Result<Vec<KeyValue>, StorageError> {
         let range = Range { from, to, order };
-        self.noted(self.live.scan(self.blobs, None, range, limit))
+        self.note_failure(self.live.scan(self.blobs, None, range, limit))
     }
 
-    fn noted<T>(&self, read: Result<T, StorageError>) -> Result<T, StorageError> {
-        if let Err(error) = &read {
+    /// Passes `result` on, and keeps the first error, with which [`State::read`] stops the state.
+    fn note_failure<T>(&self, result: Result<T, StorageError>) -> Result<T, StorageError> {
+        if let Err(error) = &result {
             self.failed.get_or_init(|| error.clone());
         }
-        read
+        result
     }
 
-    /// The log index at which a key of this group ([`StateOptions::mark`]) last changed, or a later one: a result
-    /// computed from the group's keys at that index or after it still holds. `None` where groups are not told apart.
+    /// Returns the log index at which a key of the group `mark` last changed, or a later one. A result that was computed
+    /// from the group's keys at that index or after it still holds.
+    ///
+    /// Returns `None` if [`StateOptions::mark`] is not set.
     #[must_use]
     pub fn changed_at(&self, mark: &[u8]) -> Option<u64> {
         self.live.tracker.changed_at(mark)
@@ -472,6 +484,7 @@ impl StateView<'_> {
     }
 }
 
+/// Refuses a key or a value above its limit.
 fn check_change((key, value): KeyChange<'_>) -> Result<(), StorageError> {
     StorageError::check_length("key", key, MAX_KEY_BYTES)?;
     StorageError::check_length("value", value.unwrap_or_default(), MAX_VALUE_BYTES)

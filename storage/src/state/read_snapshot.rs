@@ -10,8 +10,9 @@ use super::head::Head;
 use super::key::successor;
 use super::live::FrozenMemtable;
 use super::merge::Range;
+use super::shared::{Shared, WakeOnDrop};
 use super::tables::Tables;
-use super::{Applied, Digest, Inner, WakeOnDrop};
+use super::{Applied, Digest};
 use crate::{KeyValue, StorageError};
 
 /// All entries as of the commit at which it was begun, in key order, page by page.
@@ -20,24 +21,26 @@ pub struct ReadSnapshot {
     /// The newest first.
     memtables: Vec<Arc<FrozenMemtable>>,
     tables: Arc<Tables>,
-    /// Keys below this were given out.
+    /// The key at which the next page begins.
     cursor: Vec<u8>,
-    of: WakeOnDrop,
+    state: WakeOnDrop,
 }
 
 impl ReadSnapshot {
-    pub(super) fn begin(inner: &Arc<Inner>) -> ReadSnapshot {
-        let mut live = inner.live.write();
+    pub(super) fn begin(shared: &Arc<Shared>) -> ReadSnapshot {
+        let mut live = shared.live.write();
         live.freeze();
         let snapshot = ReadSnapshot {
             head: live.head.clone(),
             memtables: live.frozen.iter().rev().cloned().collect(),
             tables: Arc::clone(&live.tables),
             cursor: Vec::new(),
-            of: WakeOnDrop(Arc::clone(inner)),
+            state: WakeOnDrop(Arc::clone(shared)),
         };
         drop(live);
-        inner.notify();
+
+        // The writer may have a newly frozen memtable to flush.
+        shared.notify();
         snapshot
     }
 
@@ -51,14 +54,15 @@ impl ReadSnapshot {
         self.head.digest
     }
 
-    /// The next entries, up to the one with which keys and values come to `bytes`; `None` after the last.
+    /// Returns the next entries, until their keys and values reach `bytes`. Returns `None` after the last entry.
     pub fn next_page(&mut self, bytes: usize) -> Result<Option<Vec<KeyValue>>, StorageError> {
-        let Inner { blobs, options, .. } = &*self.of.0;
+        let Shared { blobs, options, .. } = &*self.state.0;
         let range = Range::upwards(&self.cursor);
-        let above = self.memtables.iter().map(|it| it.memtable.changes(range));
+        let in_memory = self.memtables.iter().map(|frozen| frozen.memtable.changes(range));
+
         let mut entries = Vec::new();
         let mut taken = 0;
-        self.tables.visit(blobs, above.collect(), range, |key, value| {
+        self.tables.visit(blobs, in_memory.collect(), range, |key, value| {
             if options.planted_bug_snapshot_without.is_some_and(|kind| key.starts_with(&[kind])) {
                 return true;
             }
@@ -66,6 +70,7 @@ impl ReadSnapshot {
             taken += key.len() + value.len();
             taken < bytes
         })?;
+
         let Some((last, _)) = entries.last() else {
             return Ok(None);
         };

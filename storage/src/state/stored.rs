@@ -8,19 +8,23 @@ use super::tables::{BlobStore, Scrub, Tables};
 use super::{Applied, Digest};
 use crate::{Engine, StorageError};
 
+/// The state as it was found in the engine.
 pub(super) struct Stored {
     pub(super) blobs: BlobStore,
-    /// `None` where nothing was stored yet.
+    /// `None` if nothing was stored yet.
     pub(super) head: Option<Head>,
     pub(super) tables: Tables,
 }
 
 /// Reads the head and the manifest that it names.
 pub(super) fn open(engine: &Arc<dyn Engine>, cache_bytes: usize) -> Result<Stored, StorageError> {
-    let head = StoredHead::read(engine.as_ref())?;
+    let stored_head = StoredHead::read(engine.as_ref())?;
     let blobs = BlobStore::open(Arc::clone(engine), cache_bytes)?;
-    let (head, tables) = match head {
+
+    let (head, tables) = match stored_head {
         Some(StoredHead::Of { head, manifest }) => (Some(head), Tables::open(&blobs, manifest)?),
+
+        // A blank head is written before the first table, so no crash explains this.
         None if blobs.has_leftovers() => {
             return Err(StorageError::corruption("the state has tables, but its head is missing"));
         }
@@ -38,6 +42,7 @@ pub(crate) fn gap(applied: u64, purged: Option<u64>) -> Option<String> {
     ))
 }
 
+/// The stored digest beside the one that the entries really have.
 pub(crate) struct Recomputed {
     pub(crate) applied: Applied,
     pub(crate) stored: Digest,
@@ -51,16 +56,20 @@ pub(crate) fn recompute(
     visit: &mut dyn FnMut(&[u8], &[u8]),
 ) -> Result<Recomputed, StorageError> {
     let Stored { blobs, head, tables } = open(engine, 0)?;
-    let stored = head.unwrap_or_default();
-    let mut digest = Digest::EMPTY;
-    let mut entries = 0;
+    let head = head.unwrap_or_default();
+
+    // The visit below reads no Bloom filter. The scrub also checks that a lookup would find each key.
     let mut scrub = Scrub::of(&tables);
     while scrub.step(&blobs)? {}
+
+    let mut digest = Digest::EMPTY;
+    let mut entries = 0;
     tables.visit(&blobs, Vec::new(), Range::upwards(&[]), |key, value| {
         digest.add(key, value);
         visit(key, value);
         entries += 1;
         true
     })?;
-    Ok(Recomputed { applied: stored.applied, stored: stored.digest, computed: digest, entries })
+
+    Ok(Recomputed { applied: head.applied, stored: head.digest, computed: digest, entries })
 }

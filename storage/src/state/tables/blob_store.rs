@@ -12,7 +12,7 @@
 //! LZ4 decompresses a block in about a microsecond, so reads hardly notice it.
 //!
 //! # Invariant
-//! The blobs under an id are kept as long as its [`Lease`] lives, and are garbage after that. The live state holds the
+//! The blobs under an id are kept as long as its [`Lease`] lives, and are *leftovers* after that. The live state holds the
 //! leases of all ids that the stored head refers to, and releases them only after another head was written. The engine
 //! preserves the order of writes, so no crash leaves a head that refers to a removed blob.
 
@@ -33,19 +33,19 @@ use crate::{Engine, Order, StorageError, Tree};
 const PREFIX: u8 = 1;
 /// The longest piece. sled keeps up to some twenty values in a page, and reads a page whole.
 pub(super) const PIECE_BYTES: usize = 4 * 1024;
-/// The last byte of a piece.
+// The values of a piece's last byte.
 const LAST: u8 = 0;
 const MORE: u8 = 1;
 const LAST_COMPRESSED: u8 = 2;
-/// LZ4 cannot shrink anything by more.
+/// LZ4 cannot shrink anything by a greater factor.
 const MAX_RATIO: usize = 255;
-/// How many are removed at a time.
+/// The least and the most pieces that one call of [`BlobStore::remove_leftovers`] aims to remove.
 const REMOVED_PIECES: RangeInclusive<usize> = 16..=2048;
 
-/// The ids that nobody holds.
+/// The ids that have no lease, and whose blobs are to be removed.
 type Leftovers = Arc<Mutex<BTreeSet<u64>>>;
 
-/// Keeps what lies under an id from being removed.
+/// Keeps the blobs under an id from being removed, until it is dropped.
 pub(super) struct Lease {
     pub(super) id: u64,
     leftovers: Leftovers,
@@ -57,7 +57,7 @@ impl Drop for Lease {
     }
 }
 
-/// The blobs in an engine, and those that were read lately.
+/// The blobs in an engine, with caches of those that were read recently.
 pub(in crate::state) struct BlobStore {
     engine: Arc<dyn Engine>,
     next_id: AtomicU64,
@@ -67,27 +67,29 @@ pub(in crate::state) struct BlobStore {
     written: AtomicUsize,
     leftovers: Leftovers,
     blocks: Cache<(u64, u32), Arc<Block>>,
-    /// Apart from the blocks, so that no long scan pushes them out.
+    /// A cache of its own, so that a long scan of blocks does not evict the filters.
     filters: Cache<(u64, u32), Arc<BloomFilter>>,
 }
 
 impl BlobStore {
-    /// Finds the ids that the engine has. All are left over until they are [claimed](Blob store::claim).
+    /// Finds the ids that the engine has. All are leftovers until they are [claimed](BlobStore::claim).
     pub(in crate::state) fn open(
         engine: Arc<dyn Engine>,
         cache_bytes: usize,
     ) -> Result<BlobStore, StorageError> {
         let mut found = BTreeSet::new();
         let mut next_id = 0;
+
+        // Each scan reads one key, and the next one skips the rest of its id.
         let first_from = |id| engine.scan(Tree::State, &key(id, 0, 0), &[], Order::Ascending, 1);
-        while let Some((stored, _)) = first_from(next_id)?.pop() {
-            let id = stored.strip_prefix(&[PREFIX]).and_then(<[u8]>::first_chunk);
-            let id = id.map(|id| u64::from_be_bytes(*id));
-            let id = id.filter(|id| (next_id..u64::MAX / 2).contains(id));
-            let id = id.ok_or_else(|| damaged(&stored, "belongs to no table"))?;
+        while let Some((stored_key, _)) = first_from(next_id)?.pop() {
+            let id = id_of(&stored_key)
+                .filter(|id| (next_id..u64::MAX / 2).contains(id))
+                .ok_or_else(|| damaged(&stored_key, "belongs to no table"))?;
             found.insert(id);
             next_id = id + 1;
         }
+
         Ok(BlobStore {
             engine,
             next_id: AtomicU64::new(next_id),
@@ -99,12 +101,12 @@ impl BlobStore {
         })
     }
 
-    /// An id under which nothing lies.
+    /// Leases a new id, which has no blobs.
     pub(super) fn lease(&self) -> Lease {
         self.lease_of(self.next_id.fetch_add(1, Ordering::Relaxed))
     }
 
-    /// An id that was found when the blob store was opened; each once.
+    /// Leases an id that was found when the blob store was opened. Each can be claimed once.
     pub(super) fn claim(&self, id: u64) -> Result<Lease, StorageError> {
         if !self.leftovers.lock().remove(&id) {
             return Err(damaged(&key(id, 0, 0), "is missing"));
@@ -112,6 +114,7 @@ impl BlobStore {
         Ok(self.lease_of(id))
     }
 
+    /// Writes the blob `number` under the leased id, uncompressed.
     pub(super) fn write(
         &self,
         lease: &Lease,
@@ -129,26 +132,32 @@ impl BlobStore {
         number: u32,
         bytes: &[u8],
     ) -> Result<(), StorageError> {
-        let compresses = self.compresses.load(Ordering::Relaxed);
-        match compresses.then(|| compress(bytes)).flatten() {
-            Some(compressed) => self.write_pieces(lease, number, &compressed, LAST_COMPRESSED),
-            None => self.write(lease, number, bytes),
+        if self.compresses.load(Ordering::Relaxed)
+            && let Some(compressed) = compress(bytes)
+        {
+            return self.write_pieces(lease, number, &compressed, LAST_COMPRESSED);
         }
+        self.write(lease, number, bytes)
     }
 
+    /// Writes a blob as pieces, the last of which ends with `last_marker`. An empty blob has one
+    /// piece too.
     fn write_pieces(
         &self,
         lease: &Lease,
         number: u32,
         mut rest: &[u8],
-        last: u8,
+        last_marker: u8,
     ) -> Result<(), StorageError> {
         for piece in 0.. {
-            let (content, after) = rest.split_at(rest.len().min(PIECE_BYTES));
-            let content = [content, &[if after.is_empty() { last } else { MORE }]].concat();
+            let (part, after) = rest.split_at(rest.len().min(PIECE_BYTES));
+            let marker = if after.is_empty() { last_marker } else { MORE };
+            let content = [part, &[marker]].concat();
+
             let key = key(lease.id, number, piece);
             self.engine.insert(Tree::State, &key, frame(&key, &content)?)?;
             self.written.fetch_add(1, Ordering::Relaxed);
+
             rest = after;
             if rest.is_empty() {
                 break;
@@ -168,9 +177,11 @@ impl BlobStore {
         let mut piece = 0;
         let whole = loop {
             let key = key(lease.id, number, piece);
-            let value = self.engine.get(Tree::State, &key)?;
-            let value = value.ok_or_else(|| damaged(&key, "is missing"))?;
+            let value =
+                self.engine.get(Tree::State, &key)?.ok_or_else(|| damaged(&key, "is missing"))?;
             bytes.extend(unframe(Tree::State, &key, &value)?);
+
+            // The last byte of a piece is its marker, and no part of the blob.
             match bytes.pop() {
                 Some(MORE) => piece += 1,
                 Some(LAST) => break Some(bytes),
@@ -178,16 +189,17 @@ impl BlobStore {
                 _ => break None,
             }
         };
-        let decoded = whole.and_then(decode);
-        decoded.ok_or_else(|| damaged(&key(lease.id, number, 0), "is malformed"))
+
+        whole.and_then(decode).ok_or_else(|| damaged(&key(lease.id, number, 0), "is malformed"))
     }
 
-    /// A block with at least one change.
+    /// Reads a block, bypassing the cache. An empty block is `Corruption`.
     pub(super) fn read_block(&self, lease: &Lease, number: u32) -> Result<Block, StorageError> {
         let decode = |bytes| Block::decode(bytes).filter(|block| block.len() > 0);
         self.read(lease, number, decode)
     }
 
+    /// Reads a Bloom filter, bypassing the cache.
     pub(super) fn read_filter(
         &self,
         lease: &Lease,
@@ -216,31 +228,34 @@ impl BlobStore {
         !self.leftovers.lock().is_empty()
     }
 
-    /// Removes some pieces that are left over: more than were written since the last time, so that they cannot pile up.
+    /// Removes some leftover pieces. It aims at twice as many as were written since the last call, so that they do not pile up.
     pub(in crate::state) fn remove_leftovers(&self) -> Result<(), StorageError> {
         let written = self.written.swap(0, Ordering::Relaxed);
-        let mut pieces = (2 * written).clamp(*REMOVED_PIECES.start(), *REMOVED_PIECES.end());
-        while pieces > 0 {
+        let mut budget = (2 * written).clamp(*REMOVED_PIECES.start(), *REMOVED_PIECES.end());
+
+        while budget > 0 {
             let Some(id) = self.leftovers.lock().first().copied() else {
                 break;
             };
+
             let from = key(id, 0, 0);
             let to = key(id + 1, 0, 0);
-            let found = self.engine.scan(Tree::State, &from, &to, Order::Ascending, pieces)?;
+            let found = self.engine.scan(Tree::State, &from, &to, Order::Ascending, budget)?;
             for (key, _) in &found {
                 self.engine.remove(Tree::State, key)?;
             }
-            if found.len() < pieces {
+
+            // A scan that ends below its limit has found the id's last piece.
+            if found.len() < budget {
                 self.leftovers.lock().remove(&id);
             }
-            pieces -= found.len();
+            budget -= found.len();
         }
         Ok(())
     }
 
     fn lease_of(&self, id: u64) -> Lease {
-        let leftovers = Arc::clone(&self.leftovers);
-        Lease { id, leftovers }
+        Lease { id, leftovers: Arc::clone(&self.leftovers) }
     }
 }
 
@@ -256,23 +271,33 @@ impl Weight<(u64, u32)> for Arc<BloomFilter> {
     }
 }
 
-/// `None` where it saves less than an eighth.
+/// Compresses `bytes`. Returns `None` unless that saves more than an eighth.
 fn compress(bytes: &[u8]) -> Option<Vec<u8>> {
     let compressed = lz4_flex::block::compress_prepend_size(bytes);
     (compressed.len() < bytes.len() - bytes.len() / 8).then_some(compressed)
 }
 
+/// Returns `None` if `stored` is malformed.
 fn decompress(stored: &[u8]) -> Option<Vec<u8>> {
     let (length, block) = lz4_flex::block::uncompressed_size(stored).ok()?;
+
+    // A damaged length must not cause a huge allocation.
     if length > MAX_RATIO * block.len() {
         return None;
     }
+
     let bytes = lz4_flex::block::decompress(block, length).ok()?;
     (bytes.len() == length).then_some(bytes)
 }
 
 fn key(id: u64, number: u32, piece: u32) -> Vec<u8> {
     [&[PREFIX][..], &id.to_be_bytes(), &number.to_be_bytes(), &piece.to_be_bytes()].concat()
+}
+
+/// Returns the id in the key of a piece.
+fn id_of(key: &[u8]) -> Option<u64> {
+    let id = key.strip_prefix(&[PREFIX])?.first_chunk()?;
+    Some(u64::from_be_bytes(*id))
 }
 
 fn damaged(key: &[u8], what: &str) -> StorageError {

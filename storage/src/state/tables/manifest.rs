@@ -1,4 +1,5 @@
-//! The manifest: which tables make up the state. One block, blob 0 under an id of its own, which the head names.
+//! The manifest: the list of the tables that make up the state. It is one block, stored as blob 0 under an id of its own,
+//! which the head names.
 //!
 //! ```text
 //! key     the first key of a partition
@@ -15,12 +16,14 @@ use crate::state::key::Key;
 pub(in crate::state) struct Listed {
     pub(super) first: Key,
     pub(super) last: Key,
+    /// The id and the size of each table, the newest first.
     pub(super) tables: Vec<(u64, TableSize)>,
 }
 
 pub(in crate::state) fn encode(partitions: &[Listed]) -> Vec<u8> {
     let mut block = BlockWriter::default();
     let mut value = Vec::new();
+
     for partition in partitions {
         value.clear();
         put_number(&mut value, partition.last.len() as u64);
@@ -31,6 +34,7 @@ pub(in crate::state) fn encode(partitions: &[Listed]) -> Vec<u8> {
                 put_number(&mut value, number as u64);
             }
         }
+
         block.add((&partition.first, Some(&value)));
     }
     block.bytes().to_vec()
@@ -38,13 +42,14 @@ pub(in crate::state) fn encode(partitions: &[Listed]) -> Vec<u8> {
 
 pub(in crate::state) fn decode(bytes: Vec<u8>) -> Option<Vec<Listed>> {
     let block = Block::decode(bytes)?;
-    block.changes().map(|(first, value)| listed(first, value?)).collect()
+    block.changes().map(|(first, value)| decode_partition(first, value?)).collect()
 }
 
-fn listed(first: &[u8], mut value: &[u8]) -> Option<Listed> {
-    let length = take_size(&mut value)?;
+fn decode_partition(first: &[u8], mut value: &[u8]) -> Option<Listed> {
+    let last_length = take_size(&mut value)?;
     let first = Key::from(first);
-    let last = Key::from(value.split_off(..length)?);
+    let last = Key::from(value.split_off(..last_length)?);
+
     let mut tables = Vec::new();
     while !value.is_empty() {
         let id = take_number(&mut value)?;
@@ -55,5 +60,6 @@ fn listed(first: &[u8], mut value: &[u8]) -> Option<Listed> {
         };
         tables.push((id, size));
     }
+
     Some(Listed { first, last, tables })
 }

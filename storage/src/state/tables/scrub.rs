@@ -1,8 +1,8 @@
-//! Scrubbing: every table is read once, so that damage is found before somebody needs what it has hit, and while other nodes still
+//! Scrubbing: every table is read once, so that damage is found before the data is needed, and while other nodes still
 //! have their copies.
 //!
-//! A scrub also makes sure that a look for each key would come upon it: by the bounds of its partition, the filter and the index. It
-//! goes past the caches of the blob store, and keeps no table alive: one that is replaced meanwhile is left out.
+//! A scrub also checks that a lookup would find each key, through the bounds of its partition, the filter and the index. It
+//! bypasses the caches of the blob store, and keeps no table alive: one that is replaced meanwhile is skipped.
 
 use std::ops::RangeInclusive;
 use std::sync::{Arc, Weak};
@@ -17,51 +17,57 @@ use crate::state::merge::KeyChange;
 
 /// One pass over the tables of one commit, a block at a time.
 pub(in crate::state) struct Scrub {
-    /// With the bounds of their partitions. The last one has its turn.
+    /// The tables that are left, each with the bounds of its partition. They are checked from the last to the first.
     tables: Vec<(Weak<Table>, RangeInclusive<Key>)>,
-    open: Option<Open>,
+    /// The progress in the last of `tables`.
+    progress: Option<TableProgress>,
 }
 
-/// The table that has its turn.
-struct Open {
+/// The table that is being checked.
+struct TableProgress {
     filter: BloomFilter,
     index: Block,
-    next: usize,
+    next_block: usize,
 }
 
 impl Scrub {
     pub(in crate::state) fn of(tables: &Tables) -> Scrub {
         let tables = tables.partitions.iter().flat_map(|partition| {
             let bounds = || partition.first.clone()..=partition.last.clone();
-            let tables = partition.tables.iter();
-            tables.map(move |table| (Arc::downgrade(table), bounds()))
+            partition.tables.iter().map(move |table| (Arc::downgrade(table), bounds()))
         });
-        Scrub { tables: tables.collect(), open: None }
+        Scrub { tables: tables.collect(), progress: None }
     }
 
-    /// Checks one block. `false` when none was left.
+    /// Checks one block. Returns `false` if none was left.
     pub(in crate::state) fn step(&mut self, blobs: &BlobStore) -> Result<bool, StorageError> {
         let Some((table, bounds)) = self.tables.last() else {
             return Ok(false);
         };
-        let open = self.open.take();
+
+        let progress = self.progress.take();
         if let Some(table) = table.upgrade() {
-            let open = open.map_or_else(|| Open::read(blobs, &table), Ok)?;
-            self.open = open.check_next(blobs, &table, bounds)?;
+            let progress = match progress {
+                Some(progress) => progress,
+                None => TableProgress::begin(blobs, &table)?,
+            };
+            self.progress = progress.check_next(blobs, &table, bounds)?;
         }
-        if self.open.is_none() {
+
+        // The table is finished, or has been replaced.
+        if self.progress.is_none() {
             self.tables.pop();
         }
         Ok(true)
     }
 }
 
-impl Open {
-    fn read(blobs: &BlobStore, table: &Table) -> Result<Open, StorageError> {
-        Ok(Open {
+impl TableProgress {
+    fn begin(blobs: &BlobStore, table: &Table) -> Result<TableProgress, StorageError> {
+        Ok(TableProgress {
             filter: blobs.read_filter(&table.lease, FILTER)?,
             index: blobs.read_block(&table.lease, INDEX)?,
-            next: 0,
+            next_block: 0,
         })
     }
 
@@ -71,20 +77,25 @@ impl Open {
         blobs: &BlobStore,
         table: &Table,
         bounds: &RangeInclusive<Key>,
-    ) -> Result<Option<Open>, StorageError> {
-        let block = blobs.read_block(&table.lease, block_number(self.next))?;
+    ) -> Result<Option<TableProgress>, StorageError> {
+        let block = blobs.read_block(&table.lease, block_number(self.next_block))?;
+
+        // A lookup needs each key within the bounds and in the filter, and the block's last key in
+        // the index.
         let bounds = &**bounds.start()..=&**bounds.end();
         let is_found =
             |(key, _): KeyChange<'_>| bounds.contains(&key) && self.filter.may_hold(hash(key));
-        let last = block.at(block.len() - 1).0;
-        if last != self.index.at(self.next).0 || !block.changes().all(is_found) {
+        let (last_key, _) = block.at(block.len() - 1);
+        let (indexed_key, _) = self.index.at(self.next_block);
+        if last_key != indexed_key || !block.changes().all(is_found) {
             let id = table.lease.id;
             return Err(StorageError::corruption(format!(
                 "table {id} of the state has keys that would not be found"
             )));
         }
-        self.next += 1;
-        Ok((self.next < self.index.len()).then_some(self))
+
+        self.next_block += 1;
+        Ok(if self.next_block < self.index.len() { Some(self) } else { None })
     }
 }
 
