@@ -1,10 +1,13 @@
-//! Admission: the one way by which a booking is made, moved or restored, and by which a dry run asks.
+//! Admission: the checks that every new, moved or restored booking passes, and every dry run.
 //!
-//! ```text
-//! who may act for whom ─▶ Admission ─ desk, placement ─▶ the host's limits ─▶ Case ─ the origin's rules ─▶ Admitted
-//! ```
+//! 1. An [`Admission`] says who books for whom. [`Admission::of_new`] and [`Admission::of_move`]
+//!    make one only if the caller may act for that user (rule 1).
+//! 2. [`Admission::check_people`] checks the limits of a guest's host, and a room's capacity.
+//! 3. [`Admission::case`] adds the desk and the time, which gives a [`Case`].
+//! 4. [`Case::admit`] judges it by the rules of its [`Origin`], and returns an [`Admitted`].
 //!
-//! Only a [`Case`] makes an [`Admitted`], and `apply` gives a booking a place only with one.
+//! [`Admission::admit`] runs the last three steps. Only a [`Case`] makes an [`Admitted`], and
+//! `apply` needs one to give a booking a place, so no command can skip the rules by mistake.
 
 use super::{
     booking::Booking,
@@ -13,7 +16,7 @@ use super::{
         guests::{Hosting, check_room_for},
         may_move, only_shrinks,
     },
-    origin::Origin,
+    origin::{Origin, Policy},
 };
 use crate::{
     View,
@@ -28,7 +31,7 @@ use crate::{
     spaces::layout::Desk,
 };
 
-/// The user that a new booking is wanted for. `None` is the caller.
+/// Who a new booking is for: a user, or that user's guest. `None` means the caller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Seated {
     User(Option<UserId>),
@@ -41,17 +44,20 @@ impl Seated {
     }
 }
 
+/// How an admission finds its [`Origin`].
 #[derive(Clone, Copy)]
-enum AdmissionSource {
-    /// A caller, whose origin depends on the desk's space.
+enum OriginSource {
+    /// From the caller's role. A front desk is staff in one space only, so the origin depends on the
+    /// desk.
     Caller(Authority),
+    /// It is the same in every space.
     Known(Origin),
 }
 
-/// A user who may book, and who asks for them.
+/// Who books for whom. It names no desk and no time, so one admission can try many.
 pub(crate) struct Admission<'a> {
     view: View<'a>,
-    source: AdmissionSource,
+    source: OriginSource,
     /// The booking's user: its occupant, or the host of a guest.
     user: UserId,
     is_guest: bool,
@@ -62,11 +68,12 @@ pub(crate) struct Admission<'a> {
 }
 
 impl<'a> Admission<'a> {
-    /// For a user whose right to book is already settled, or does not matter.
+    /// Starts an admission with a known origin. It does not check rule 1: the user's right to book
+    /// is settled already, or does not matter.
     pub(crate) fn new(view: View<'a>, origin: Origin, user: UserId) -> Self {
         Admission {
             view,
-            source: AdmissionSource::Known(origin),
+            source: OriginSource::Known(origin),
             user,
             is_guest: false,
             account: None,
@@ -74,37 +81,45 @@ impl<'a> Admission<'a> {
         }
     }
 
-    /// As [`Self::new`], for the origin that a caller's role gives.
+    /// As [`Self::new`], but the origin follows from the caller's authority.
     pub(crate) fn by(view: View<'a>, authority: Authority, user: UserId) -> Self {
         Admission {
-            source: AdmissionSource::Caller(authority),
+            source: OriginSource::Caller(authority),
             ..Self::new(view, Origin::Member, user)
         }
     }
 
-    /// For a caller's new booking. Checks rule 1.
+    /// Starts the admission of a new booking, if the caller may make it for that user (rule 1).
     pub(crate) fn of_new(
         view: View<'a>,
         actor: Actor,
         seated: Seated,
         desk: DeskId,
     ) -> Result<Self, Refusal> {
-        let authority = || authorization::authority(view.store, actor);
         match seated {
             Seated::GuestOf(host) => {
                 let host = host_booked_for(view, actor, host, desk)?;
-                Ok(Self::by(view, authority()?, host).for_guest(true))
+                let authority = authorization::authority(view.store, actor)?;
+                Ok(Self::by(view, authority, host).for_guest(true))
             }
             Seated::User(user) => {
                 let account = account_to_seat(view.store, actor, user, desk)?;
-                let own = (actor == Actor::Member(account.id)).then(|| Authority::of(&account));
-                let admission = Self::by(view, own.map_or_else(authority, Ok)?, account.id);
+
+                // A member who books for themselves needs no second read of their account, neither
+                // here nor in the rules about their plan.
+                let authority = if actor == Actor::Member(account.id) {
+                    Authority::of(&account)
+                } else {
+                    authorization::authority(view.store, actor)?
+                };
+                let admission = Self::by(view, authority, account.id);
                 Ok(Admission { account: Some(account), ..admission })
             }
         }
     }
 
-    /// For a move of a booking that the caller may act on. Checks rule 1.
+    /// Starts the admission of a move, if the caller may move the booking there (rule 1). The caller
+    /// must be known to have the right to act on the booking itself.
     pub(crate) fn of_move(
         view: View<'a>,
         actor: Actor,
@@ -113,51 +128,60 @@ impl<'a> Admission<'a> {
         interval: Interval,
     ) -> Result<Self, Refusal> {
         may_move_to(view, actor, &booking, desk, interval)?;
+
         let authority = authorization::authority(view.store, actor)?;
         let admission = Self::by(view, authority, booking.user).for_guest(booking.is_guest());
         Ok(Admission { moving: Some(booking), ..admission })
     }
 
-    /// For a caller who is known to have the right to this origin.
+    /// Replaces the origin. The caller must be known to have the right to the new one.
     pub(crate) fn with_origin(self, origin: Origin) -> Self {
-        Admission { source: AdmissionSource::Known(origin), ..self }
+        Admission { source: OriginSource::Known(origin), ..self }
     }
 
-    /// With `is_guest`, the user is a host.
+    /// Sets whether the booking is for a guest. If so, the admission's user is the host.
     pub(crate) fn for_guest(self, is_guest: bool) -> Self {
         Admission { is_guest, ..self }
     }
 
+    /// The booking that moves, or `None` for a new one.
     pub(crate) fn moving(&self) -> Option<&Booking> {
         self.moving.as_ref()
     }
 
-    fn origin_in(&self, space: SpaceId) -> Origin {
-        match self.source {
-            AdmissionSource::Caller(it) => {
-                Origin::of_caller(it.manages(space), it.covers(self.user))
+    /// The rules and exemptions that apply to this admission in a space.
+    fn policy_in(&self, space: SpaceId) -> Policy {
+        let origin = match self.source {
+            OriginSource::Caller(authority) => {
+                Origin::of_caller(authority.manages(space), authority.covers(self.user))
             }
-            AdmissionSource::Known(origin) => origin,
-        }
+            OriginSource::Known(origin) => origin,
+        };
+        origin.policy()
     }
 
-    /// The place of the booking, if nothing forbids it.
+    /// Judges the booking at this desk and time.
+    ///
+    /// # Errors
+    /// The refusal of the first check that fails.
     pub(crate) fn admit(&self, desk: DeskId, placement: &Placement) -> Result<Admitted, Refusal> {
+        // A booking that cannot move at all is refused for that, whatever its target is.
         if let Some(booking) = &self.moving {
             may_move(booking, self.view)?;
         }
+
         self.check_people(desk, placement)?;
         self.case(desk, placement)?.admit()
     }
 
-    /// The case that the rules judge. Fails if the desk does not exist.
+    /// Reads the desk, and makes the case that the rules judge. Fails if the desk does not exist.
     pub(crate) fn case<'c>(
         &'c self,
         desk: DeskId,
         placement: &'c Placement,
     ) -> Result<Case<'c>, Refusal> {
-        let desk = keys::DESK.get(self.view.store, desk);
-        let desk = desk.ok_or(Refusal::NotFound(RecordKind::Desk))?;
+        let desk =
+            keys::DESK.get(self.view.store, desk).ok_or(Refusal::NotFound(RecordKind::Desk))?;
         let case = Case::of(self.view, self.candidate(&desk, placement), desk);
         Ok(case.with_account(self.account.as_ref()))
     }
@@ -173,40 +197,59 @@ impl<'a> Admission<'a> {
     }
 
     fn candidate<'c>(&'c self, desk: &Desk, placement: &'c Placement) -> Candidate<'c> {
-        let moving = |booking: &'c Booking| Moving {
+        // The cancellation deadline belongs to the space that the booking leaves, and all other
+        // rules to the space of its new desk.
+        let moving = self.moving.as_ref().map(|booking| Moving {
             booking,
-            at_any_time: !self.origin_in(booking.space).policy().has_member_limits,
-        };
+            at_any_time: !self.policy_in(booking.space).has_member_limits,
+        });
+
         Candidate {
             user: if self.is_guest { UserId::NOBODY } else { self.user },
             host: self.is_guest.then_some(self.user),
-            policy: self.origin_in(desk.space).policy(),
+            policy: self.policy_in(desk.space),
             placement,
-            moving: self.moving.as_ref().map(moving),
+            moving,
         }
     }
 
-    /// Checks that a guest may be seated there, and that the attendees of a booking that moves fit. Anybody may shorten a booking.
+    /// Checks the people who come with the booking: its attendees, and its guest.
     pub(crate) fn check_people(&self, desk: DeskId, placement: &Placement) -> Result<(), Refusal> {
-        let store = self.view.store;
-        let old = self.moving.as_ref();
-        if let Some(old) = old.filter(|old| old.desk != desk) {
+        // Attendees move with their booking, so another room must hold them.
+        if let Some(old) = &self.moving
+            && old.desk != desk
+        {
             check_room_for(self.view, desk, old)?;
         }
-        if !self.is_guest || old.is_some_and(|old| only_shrinks(old, desk, placement.interval)) {
+
+        if self.is_guest {
+            self.check_host(desk, placement)?;
+        }
+        Ok(())
+    }
+
+    /// Checks that the user may host a guest at this desk.
+    fn check_host(&self, desk: DeskId, placement: &Placement) -> Result<(), Refusal> {
+        // No limit of a host prevents shortening a booking.
+        let old = self.moving.as_ref();
+        if old.is_some_and(|old| only_shrinks(old, desk, placement.interval)) {
             return Ok(());
         }
-        let desk = keys::DESK.get(store, desk).ok_or(Refusal::NotFound(RecordKind::Desk))?;
+
+        let desk =
+            keys::DESK.get(self.view.store, desk).ok_or(Refusal::NotFound(RecordKind::Desk))?;
         let hosting = Hosting {
             host: self.user,
             moving: old.map(|old| old.id),
-            has_member_limits: self.origin_in(desk.space).policy().has_member_limits,
+            has_member_limits: self.policy_in(desk.space).has_member_limits,
         };
+
+        // A move within one zone adds no guest, so it passes even if the host's quota is full.
         let adds_no_guest = gate::JUDGES_CHANGES_ON_WHAT_THEY_ADD.is_enabled(self.view.format)
-            && old.is_some_and(|old| (old.space, old.zone) == (desk.space, desk.zone));
+            && old.is_some_and(|old| old.space == desk.space && old.zone == desk.zone);
         match hosting.check(self.view, &desk, placement.month()) {
             Err(Refusal::QuotaExceeded(_)) if adds_no_guest => Ok(()),
-            verdict => verdict,
+            result => result,
         }
     }
 }

@@ -1,4 +1,4 @@
-//! The rule for hosts: who may book a desk for a guest, and for how many at a time.
+//! The rules for guests and attendees: who may host a guest, how many, and whether a room is full.
 
 use crate::{
     View,
@@ -16,42 +16,61 @@ use crate::{
 /// A host who wants a desk for a guest.
 pub(crate) struct Hosting {
     pub(crate) host: UserId,
-    /// A booking that does not count.
+    /// The guest's booking that moves, which does not count against the limits.
     pub(crate) moving: Option<BookingId>,
-    /// If so, the rule of the zone or space must allow guests, and the host's plan of that month and team must allow the desk.
+    /// Whether the limits of members apply to the host. They do not apply to staff.
     pub(crate) has_member_limits: bool,
 }
 
 impl Hosting {
+    /// Checks that the host may have one more guest, at this desk and in this month.
     pub(crate) fn check(&self, view: View<'_>, desk: &Desk, month: Month) -> Result<(), Refusal> {
-        let store = view.store;
-        let host = self.host;
-        let mut open =
-            keys::guest_of_host::ending_after(store, host, view.now, MAX_OPEN_GUESTS.into());
+        let limit = MAX_OPEN_GUESTS.into();
+        let mut open = keys::guest_of_host::ending_after(view.store, self.host, view.now, limit);
         open.retain(|stay| Some(stay.booking) != self.moving);
-        let within = |count: usize, max: u16| {
-            let refusal = Refusal::QuotaExceeded(Quota::Guests { max });
-            (count < usize::from(max)).then_some(()).ok_or(refusal)
-        };
+
+        // A member's limit counts their guests in this space.
         if self.has_member_limits {
-            let plan = crate::query::plan_in_month(store, host, month, view.format);
-            if plan.is_some_and(|plan| !plan.allows(Some(host), desk)) {
-                return Err(Refusal::NotInPlan);
-            }
-            if is_kept_from(store, host, desk) {
-                return Err(Refusal::TeamsOnly);
-            }
-            let space = keys::SPACE.get(store, desk.space).expect("a desk's space exists");
-            let rules = keys::zone_rules::limits_of_desk(store, &space, desk);
-            let max = rules.guests_per_member.filter(|max| *max > 0);
-            let here = open.iter().filter(|stay| stay.space == desk.space);
-            within(here.count(), max.ok_or(Refusal::GuestsNotAllowed)?)?;
+            let max = self.guests_allowed(view, desk, month)?;
+            let in_space = open.iter().filter(|stay| stay.space == desk.space).count();
+            check_guest_quota(in_space, max)?;
         }
-        within(open.len(), MAX_OPEN_GUESTS)
+
+        // Every host has a limit on their guests in all spaces together.
+        check_guest_quota(open.len(), MAX_OPEN_GUESTS)
+    }
+
+    /// How many guests a member may have in the desk's space.
+    ///
+    /// # Errors
+    /// The host's plan or team excludes the desk, or its zone or space allows no guests.
+    fn guests_allowed(&self, view: View<'_>, desk: &Desk, month: Month) -> Result<u16, Refusal> {
+        let store = view.store;
+
+        // A guest may sit only where the host's own plan and team allow.
+        let plan = crate::query::plan_in_month(store, self.host, month, view.format);
+        if plan.is_some_and(|plan| !plan.allows(Some(self.host), desk)) {
+            return Err(Refusal::NotInPlan);
+        }
+        if is_kept_from(store, self.host, desk) {
+            return Err(Refusal::TeamsOnly);
+        }
+
+        let space = keys::SPACE.get(store, desk.space).expect("a desk's space exists");
+        let limits = keys::zone_rules::limits_of_desk(store, &space, desk);
+        limits.guests_per_member.filter(|max| *max > 0).ok_or(Refusal::GuestsNotAllowed)
     }
 }
 
-/// Whether a desk holds these attendees beside their organiser, who may be among them.
+/// Checks that a host who has `guests` already may have one more.
+fn check_guest_quota(guests: usize, max: u16) -> Result<(), Refusal> {
+    if guests >= usize::from(max) {
+        return Err(Refusal::QuotaExceeded(Quota::Guests { max }));
+    }
+    Ok(())
+}
+
+/// Checks that a desk is a room, and holds these attendees beside their organiser, who may be among them.
 pub(crate) fn check_capacity<'a>(
     View { store, format, .. }: View<'_>,
     desk: DeskId,
@@ -62,18 +81,25 @@ pub(crate) fn check_capacity<'a>(
     if people.is_empty() {
         return Ok(());
     }
+
     let desk = keys::DESK.get(store, desk).ok_or(Refusal::NotFound(RecordKind::Desk))?;
-    let organiser =
-        keys::USER.get(store, organiser).filter(|_| gate::SEATS_ORGANISERS_ONCE.is_enabled(format));
-    let own = organiser.and_then(|it| it.email);
-    let others = people.iter().filter(|it| own.is_none() || it.email != own);
-    match desk.capacity.get() {
-        _ if desk.kind() != DeskKind::Room => Err(Refusal::Invalid(Invalid::AttendeesOutsideRoom)),
-        Some(capacity) if others.count() >= usize::from(capacity) => {
-            Err(Refusal::OverCapacity { capacity })
-        }
-        _ => Ok(()),
+    let organiser_email = match keys::USER.get(store, organiser) {
+        Some(organiser) if gate::SEATS_ORGANISERS_ONCE.is_enabled(format) => organiser.email,
+        _ => None,
+    };
+    if desk.kind() != DeskKind::Room {
+        return Err(Refusal::Invalid(Invalid::AttendeesOutsideRoom));
     }
+
+    // The organiser takes one seat, so the others must be fewer than the capacity.
+    let others =
+        people.iter().filter(|person| organiser_email.is_none() || person.email != organiser_email);
+    if let Some(capacity) = desk.capacity.get()
+        && others.count() >= usize::from(capacity)
+    {
+        return Err(Refusal::OverCapacity { capacity });
+    }
+    Ok(())
 }
 
 /// As [`check_capacity`], for those who are invited to a booking.
@@ -83,5 +109,5 @@ pub(crate) fn check_room_for(
     booking: &Booking,
 ) -> Result<(), Refusal> {
     let invited = crate::query::invited(view.store, booking);
-    check_capacity(view, desk, booking.user, invited.iter().map(|it| &it.person))
+    check_capacity(view, desk, booking.user, invited.iter().map(|attendee| &attendee.person))
 }

@@ -1,6 +1,6 @@
-//! The rules of memberships: the user's plan, team and allowances (rule 5), and assigned desks (rule 6).
+//! The rules of memberships (rule 5): the user's plan, team and allowances.
 
-use super::{Case, Verdict, kept, only_shrinks};
+use super::{Case, Verdict, only_shrinks, require};
 use crate::{
     accounts::account::User,
     bookings::origin::Applies,
@@ -9,19 +9,20 @@ use crate::{
     instant::{HOUR_MS, Interval},
     keys,
     meetings::approval::charged_while_waiting,
-    memberships::terms::plan_in_force,
     memberships::{
         balance::{self, PROPOSED, Proposal},
-        charges::Cover,
+        charges::{AllowanceKey, Cover},
         month::{CountedBooking, booked_ms, part_in},
         plan::MembershipPlan,
         settlement,
         team::is_kept_from,
+        terms::plan_in_force,
     },
     reply::{Quota, Refusal},
     scratch_store::ScratchStore,
     statistics::Month,
 };
+use std::cell::OnceCell;
 
 /// The membership of a user who has a plan or a team.
 pub(super) struct Membership {
@@ -30,183 +31,272 @@ pub(super) struct Membership {
 }
 
 impl Case<'_> {
-    /// Saves reading the candidate's user again.
+    /// Takes the membership from an account that the caller has read, which saves reading it again.
     pub(crate) fn with_account(mut self, account: Option<&User>) -> Self {
         if let Some(account) = account {
-            self.membership = self.membership_of(account).into();
+            self.membership = OnceCell::from(self.membership_of(account));
         }
         self
     }
 
-    /// The host whose allowances and assigned desk a guest may use.
-    fn host(&self) -> Option<UserId> {
-        self.candidate.host.filter(|_| gate::TREATS_GUESTS_AS_THEIR_HOSTS.is_enabled(self.format))
-    }
-
-    /// The user whose allowances the candidate may use: its own, or a guest's host.
-    pub(crate) fn payer(&self) -> Option<UserId> {
-        Some(self.host().unwrap_or(self.candidate.user)).filter(|it| *it != UserId::NOBODY)
-    }
-
-    fn membership_of(&self, user: &User) -> Option<Box<Membership>> {
-        let month = self.candidate.placement.month();
-        let mut ids = [month, month.next()].map(|month| user.plan_in(month));
-        // Promotion counts the keys that it reads, so an older format must read no more than it did.
-        if ids.contains(&None) && gate::HAS_ALLOWANCES.is_enabled(self.format) {
-            let defaults = keys::settings::read(self.store, |it| {
-                [month, month.next()].map(|month| it.default_plan_in(month))
-            });
-            ids = [ids[0].or(defaults[0]), ids[1].or(defaults[1])];
+    /// The user whose allowances and assigned desk the candidate may use. For a guest that is the
+    /// host, or [`UserId::NOBODY`] before format 8.
+    pub(super) fn host_or_user(&self) -> UserId {
+        match self.candidate.host {
+            Some(host) if gate::TREATS_GUESTS_AS_THEIR_HOSTS.is_enabled(self.format) => host,
+            _ => self.candidate.user,
         }
-        (ids != [None, None] || user.team().is_some() || user.next_team.is_some()).then(|| {
-            let plans = [(ids[0], month), (ids[1], month.next())]
-                .map(|(id, month)| plan_in_force(self.store, id?, month, self.format));
-            Box::new(Membership { plans })
-        })
     }
 
+    /// The user who is charged for the candidate, if anybody is.
+    pub(crate) fn payer(&self) -> Option<UserId> {
+        let user = self.host_or_user();
+        (user != UserId::NOBODY).then_some(user)
+    }
+
+    /// The payer's membership, which is read on first use.
     fn membership(&self) -> Option<&Membership> {
         let read = || {
-            let user = self.host().unwrap_or(self.candidate.user);
-            let user = gate::HAS_MEMBERSHIP_PLANS.is_enabled(self.format).then_some(user)?;
-            self.membership_of(&keys::USER.get(self.store, user)?)
+            if !gate::HAS_MEMBERSHIP_PLANS.is_enabled(self.format) {
+                return None;
+            }
+            let account = keys::USER.get(self.store, self.host_or_user())?;
+            self.membership_of(&account)
         };
         self.membership.get_or_init(read).as_deref()
     }
 
-    /// The months that the candidate can touch, with the user's plans then. A guest is held to none.
-    fn plans(&self) -> impl Iterator<Item = (Month, &MembershipPlan)> {
-        let month = self.candidate.placement.month();
-        let own = self.membership().filter(|_| self.candidate.user != UserId::NOBODY);
-        let plans =
-            own.into_iter().flat_map(move |it| [month, month.next()].into_iter().zip(&it.plans));
-        plans.filter_map(|(month, plan)| Some((month, plan.as_ref()?)))
+    /// Reads a user's plans. Returns `None` if they have neither a plan nor a team.
+    fn membership_of(&self, user: &User) -> Option<Box<Membership>> {
+        let months = self.months();
+        let mut plan_ids = months.map(|month| user.plan_in(month));
+
+        // A month without a plan has the default one. Waitlist promotion counts the keys that it
+        // reads, so a format without default plans must not read the settings.
+        if plan_ids.contains(&None) && gate::HAS_ALLOWANCES.is_enabled(self.format) {
+            let defaults = keys::settings::read(self.store, |settings| {
+                months.map(|month| settings.default_plan_in(month))
+            });
+            plan_ids = [plan_ids[0].or(defaults[0]), plan_ids[1].or(defaults[1])];
+        }
+
+        if plan_ids == [None, None] && user.team().is_none() && user.next_team.is_none() {
+            return None;
+        }
+
+        let plans = [(plan_ids[0], months[0]), (plan_ids[1], months[1])]
+            .map(|(id, month)| plan_in_force(self.store, id?, month, self.format));
+        Some(Box::new(Membership { plans }))
     }
 
-    /// A plan or a team's zone that came after a booking does not prevent shortening it.
+    /// The months that the candidate can touch: the one in which it starts, and the next.
+    fn months(&self) -> [Month; 2] {
+        let first = self.candidate.placement.month();
+        [first, first.next()]
+    }
+
+    /// The user's plan in each month that the candidate can touch.
+    fn plans(&self) -> impl Iterator<Item = (Month, &MembershipPlan)> {
+        // A guest is held to no plan here. `guests.rs` checks the host's.
+        let plans: &[Option<MembershipPlan>] = match self.membership() {
+            Some(membership) if self.has_user() => &membership.plans,
+            _ => &[],
+        };
+
+        let by_month = self.months().into_iter().zip(plans);
+        by_month.filter_map(|(month, plan)| Some((month, plan.as_ref()?)))
+    }
+
+    /// The user's plan must include the desk, and its zone must not be kept for other teams.
+    ///
+    /// Either may have changed since a booking was made, so neither prevents shortening it.
     pub(super) fn in_plan(&self) -> Verdict {
         let user = self.candidate.user;
         let local = self.candidate.placement.local;
-        let refuses = |(month, plan): (Month, &MembershipPlan)| {
-            !plan.allows(Some(user), &self.desk)
-                && (month == Month::of(local.date)
-                    || part_in(month, self.interval(), local).is_some())
+
+        // The next month's plan matters only if the candidate reaches into that month.
+        let touches = |month: Month| {
+            month == Month::of(local.date) || part_in(month, self.interval(), local).is_some()
         };
-        if self.plans().any(refuses) {
-            return kept(self.only_shrinks(), || Refusal::NotInPlan);
+        let is_outside_plan = self
+            .plans()
+            .any(|(month, plan)| !plan.allows(Some(user), &self.desk) && touches(month));
+        if is_outside_plan {
+            return require(self.only_shrinks(), || Refusal::NotInPlan);
         }
-        let is_kept = gate::HAS_ALLOWANCES.is_enabled(self.format)
-            && user != UserId::NOBODY
+
+        let is_for_other_teams = gate::HAS_ALLOWANCES.is_enabled(self.format)
+            && self.has_user()
             && is_kept_from(self.store, user, &self.desk);
-        kept(!is_kept || self.only_shrinks(), || Refusal::TeamsOnly)
+        require(!is_for_other_teams || self.only_shrinks(), || Refusal::TeamsOnly)
     }
 
-    /// A change that adds no time to a month passes, even if the user is over a limit that was lowered.
     pub(super) fn hours_per_month(&self) -> Verdict {
-        let local = self.candidate.placement.local;
-        let fits = |month: Month, max: u16| {
-            let ms =
-                |interval, local| part_in(month, interval, local).map_or(0, Interval::length_ms);
-            let old = self.candidate.moving.map(|moving| moving.booking);
-            let old_ms = old.map_or(0, |old| ms(old.interval, old.local));
-            // After a change of desks, the slots that have passed remain as a booking of their own.
-            let used_ms = old.zip(self.used()).map_or(0, |(old, used)| ms(used, old.local));
-            let added_ms = (used_ms + ms(self.interval(), local)).saturating_sub(old_ms);
-            added_ms == 0
-                || booked_ms(self.store, self.candidate.user, month) + added_ms
-                    <= u64::from(max) * HOUR_MS
+        for (month, plan) in self.plans() {
+            if let Some(max) = plan.hours_per_month
+                && !self.fits_month(month, max)
+            {
+                return Verdict::Broken(Refusal::QuotaExceeded(Quota::HoursPerMonth { max }));
+            }
+        }
+        Verdict::Satisfied
+    }
+
+    /// Whether the candidate keeps the user within `max_hours` in a month.
+    fn fits_month(&self, month: Month, max_hours: u16) -> bool {
+        let ms_in_month =
+            |interval, local| part_in(month, interval, local).map_or(0, Interval::length_ms);
+        let mut added_ms = ms_in_month(self.interval(), self.candidate.placement.local);
+
+        // A move gives the old time back, except for the used time of a running booking.
+        if let Some(old) = self.moving_booking() {
+            let used_ms = self.used_time().map_or(0, |used| ms_in_month(used, old.local));
+            added_ms = (added_ms + used_ms).saturating_sub(ms_in_month(old.interval, old.local));
+        }
+
+        // A change that adds no time passes, even if the user is over a limit that was lowered.
+        added_ms == 0
+            || booked_ms(self.store, self.candidate.user, month) + added_ms
+                <= u64::from(max_hours) * HOUR_MS
+    }
+
+    /// The candidate must not add overage that no allowance permits.
+    pub(super) fn allowances(&self) -> Verdict {
+        if !gate::HAS_ALLOWANCES.is_enabled(self.format) {
+            return Verdict::Satisfied;
+        }
+        let Some(payer) = self.payer() else {
+            return Verdict::Satisfied;
         };
-        let exceeded = self
-            .plans()
-            .find_map(|(month, plan)| plan.hours_per_month.filter(|max| !fits(month, *max)));
-        exceeded.map_or(Verdict::Satisfied, |max| {
-            Verdict::Broken(Refusal::QuotaExceeded(Quota::HoursPerMonth { max }))
+        if self.membership().is_none() {
+            return Verdict::Satisfied;
+        }
+
+        let verdict = self.fits_allowances(payer, &Vec::from_iter(self.as_booked()));
+
+        // A change that waits for approval is charged differently until then, and must fit both
+        // ways.
+        if verdict == Verdict::Satisfied
+            && let Some(charged) = self.while_waiting()
+        {
+            return self.fits_allowances(payer, &charged);
+        }
+        verdict
+    }
+
+    /// Judges the charges that `user` would have with `added` in place of the booking that moves.
+    /// It also notes in `is_charged` whether there would be any.
+    fn fits_allowances(&self, user: UserId, added: &[CountedBooking]) -> Verdict {
+        let replaced = self.moving_booking().map(CountedBooking::from);
+        let proposal = Proposal { user, replaced, added, now: self.now, format: self.format };
+
+        // This is the settlement that charges a real booking, run on a store that is thrown away.
+        for (month, settled) in proposal.settle(&mut ScratchStore::over(self.store)) {
+            if !settled.after.is_empty() {
+                self.is_charged.set(true);
+            }
+
+            let added_excess = settled
+                .changes()
+                .find(|(_, cover, difference)| *cover == Cover::Excess && *difference > 0);
+            if let Some((key, ..)) = added_excess
+                && !self.candidate.policy.exceeds_allowances
+            {
+                return Verdict::Broken(self.allowance_exceeded(user, added[0], month, key));
+            }
+        }
+        Verdict::Satisfied
+    }
+
+    /// The refusal of a booking that exceeds the allowance `key`. It tells how much is left on the
+    /// booking's first date in that month.
+    fn allowance_exceeded(
+        &self,
+        user: UserId,
+        booking: CountedBooking,
+        month: Month,
+        key: AllowanceKey,
+    ) -> Refusal {
+        let start_date = self.candidate.placement.local.date;
+        let date = booking.days_in(month).next().map_or(start_date, |(date, _)| date);
+
+        Refusal::QuotaExceeded(Quota::Allowance {
+            kind: booking.kind,
+            month,
+            unit: key.unit,
+            max: settlement::terms(self.store, user, month).amount(key),
+            left: balance::left_on(self.store, user, booking.kind, date).unwrap_or_default(),
         })
     }
 
-    /// The bookings that the candidate becomes: itself, and the part of a running booking that stays at its old desk.
+    /// The bookings that the candidate becomes: itself, and then the part of a running booking that
+    /// stays at its old desk.
     pub(crate) fn as_booked(&self) -> impl Iterator<Item = CountedBooking> + use<> {
-        let old = self.candidate.moving.map(|moving| CountedBooking::from(moving.booking));
+        let old = self.moving_booking();
+        let used_time = self.used_time();
+
+        // A booking that only shrinks keeps its kind, even if its desk has another by now.
+        let kind = match old {
+            Some(old) if self.only_shrinks() => old.kind(),
+            _ => self.desk.kind(),
+        };
+
+        // A waiver does not pass to another kind.
+        let waived_minutes = match old {
+            Some(old) if old.kind() == kind => old.waiver_after(used_time).unwrap_or(0),
+            _ => 0,
+        };
+
         let new = CountedBooking {
             id: old.map_or(PROPOSED, |old| old.id),
-            kind: old.filter(|_| self.only_shrinks()).map_or(self.desk.kind(), |old| old.kind),
+            kind,
             interval: self.interval(),
             local: self.candidate.placement.local,
-            is_guest: self.candidate.user == UserId::NOBODY,
-            waived_minutes: (self.candidate.moving.map(|it| it.booking))
-                .filter(|old| self.only_shrinks() || old.kind() == self.desk.kind())
-                .and_then(|old| old.waiver_after(self.used()))
-                .unwrap_or(0),
+            is_guest: !self.has_user(),
+            waived_minutes,
             released_index: None,
         };
-        let used = old.zip(self.used()).map(|(old, interval)| CountedBooking {
+        let used = old.zip(used_time).map(|(old, interval)| CountedBooking {
             id: PROPOSED,
             interval,
-            ..old
+            ..CountedBooking::from(old)
         });
         std::iter::once(new).chain(used)
     }
 
     /// The bookings that are charged until staff decide, if the candidate is a change that waits.
     pub(crate) fn while_waiting(&self) -> Option<Vec<CountedBooking>> {
-        let old = self.candidate.moving?.booking;
-        let approved = if let Some(approved) = old.as_approved() {
+        let approved = self.place_kept_while_waiting()?;
+        let new = self.as_booked().next()?;
+
+        let (charged_part, is_approved_charged) = charged_while_waiting(new, approved);
+        let charged_approved = is_approved_charged.then_some(approved);
+        Some(charged_part.into_iter().chain(charged_approved).collect())
+    }
+
+    /// The approved place that stays reserved, if the candidate is a change that waits for staff.
+    fn place_kept_while_waiting(&self) -> Option<CountedBooking> {
+        let old = self.moving_booking()?;
+
+        // An earlier change waits already. That ends if a member moves to a desk that needs no
+        // approval, or if the booking returns to its approved place.
+        if let Some(approved) = old.as_approved() {
             let is_by_member = self.candidate.policy.needs_approval != Applies::Never;
             let leaves = is_by_member && !self.needs_approval() && !self.only_shrinks();
             let returns = only_shrinks(&approved, self.desk.id, self.interval());
-            (!leaves && !returns).then(|| CountedBooking::from(&approved))?
-        } else {
-            let waits = self.needs_approval() && !old.is_pending() && old.hold.is_none();
-            (waits && gate::REMEMBERS_APPROVALS.is_enabled(self.format))
-                .then(|| CountedBooking::from(old))?
-        };
-        let new = self.as_booked().next()?;
-        let (own, is_held) = charged_while_waiting(new, approved);
-        Some(Vec::from_iter(own.into_iter().chain(is_held.then_some(approved))))
-    }
-
-    /// A candidate is refused if it adds to the overage that no allowance permits, while it waits or afterwards.
-    pub(super) fn allowances(&self) -> Verdict {
-        let payer = self.payer().filter(|_| gate::HAS_ALLOWANCES.is_enabled(self.format));
-        let Some(user) = payer.filter(|_| self.membership().is_some()) else {
-            return Verdict::Satisfied;
-        };
-        let verdict = self.fits_allowances(user, &Vec::from_iter(self.as_booked()));
-        match (verdict, self.while_waiting()) {
-            (Verdict::Satisfied, Some(added)) => self.fits_allowances(user, &added),
-            (verdict, _) => verdict,
-        }
-    }
-
-    fn fits_allowances(&self, user: UserId, added: &[CountedBooking]) -> Verdict {
-        let replaced = self.candidate.moving.map(|it| CountedBooking::from(it.booking));
-        let proposal = Proposal { user, replaced, added, now: self.now, format: self.format };
-        for (month, settled) in proposal.settle(&mut ScratchStore::over(self.store)) {
-            self.is_charged.set(self.is_charged.get() || !settled.after.is_empty());
-            let mut changes = settled.changes();
-            if let Some((key, ..)) =
-                changes.find(|(_, cover, more)| *cover == Cover::Excess && *more > 0)
-                && !self.candidate.policy.exceeds_allowances
-            {
-                let new = added[0];
-                let first = self.candidate.placement.local.date;
-                let date = new.days_in(month).next().map_or(first, |(date, _)| date);
-                return Verdict::Broken(Refusal::QuotaExceeded(Quota::Allowance {
-                    kind: new.kind,
-                    month,
-                    unit: key.unit,
-                    max: settlement::terms(self.store, user, month).amount(key),
-                    left: balance::left_on(self.store, user, new.kind, date).unwrap_or_default(),
-                }));
+            if leaves || returns {
+                return None;
             }
+            return Some(CountedBooking::from(&approved));
         }
-        Verdict::Satisfied
-    }
 
-    pub(super) fn not_assigned(&self) -> Verdict {
-        let user = Some(self.host().unwrap_or(self.candidate.user));
-        let mut added = self.added_time();
-        let is_reserved = added.any(|part| self.desk.is_reserved_from(self.now, user, part));
-        kept(!is_reserved || self.only_shrinks(), || Refusal::DeskAssigned)
+        // Otherwise only a booking that was certain has a place to keep. A request or a hold has
+        // none.
+        let begins_to_wait = self.needs_approval() && !old.is_pending() && old.hold.is_none();
+        if begins_to_wait && gate::REMEMBERS_APPROVALS.is_enabled(self.format) {
+            Some(CountedBooking::from(old))
+        } else {
+            None
+        }
     }
 }

@@ -1,6 +1,9 @@
-//! Booking quotas (rule 5): a user's open bookings, and hours in the local week. Each kind of desk is counted separately.
+//! Booking quotas (rule 5): a user's open bookings, and their hours in the local week.
+//!
+//! Each kind of desk is counted separately. So is each zone that sets the quota itself. All other
+//! desks of the space share the space's quota.
 
-use super::{Case, Verdict, WEEK_MS, kept};
+use super::{Case, Verdict, require, time::WEEK_MS};
 use crate::{
     bookings::booking::Booking,
     gate,
@@ -14,124 +17,161 @@ use crate::{
 /// The most timetables read to count a user's open bookings.
 const MAX_OPEN_TIMETABLES: usize = MAX_DAYS_AHEAD as usize + 31;
 
+/// Tells whether a zone sets the quota that is being judged.
+type SetsQuota = fn(&ZoneRules) -> bool;
+
+fn sets_open_bookings(zone: &ZoneRules) -> bool {
+    zone.open_bookings_per_user.is_some()
+}
+
+fn sets_hours_per_week(zone: &ZoneRules) -> bool {
+    zone.hours_per_week.is_some()
+}
+
 impl Case<'_> {
-    fn stays(&self, first: UtcDay, timetables: usize) -> Vec<Stay> {
-        let user = self.candidate.user;
-        let kind = self.desk.kind();
-        keys::user_timetable::of_kind_from_day(self.store, user, kind, first, timetables)
-    }
-
-    /// Returns the stays that count towards the user's quota here. The booking that is being moved does not count.
-    ///
-    /// A zone that sets the quota (`sets`) has an account of its own; all other zones, and desks without one, share the
-    /// space's. Each other zone among the stays is one key more to read.
-    fn counted<'s>(
-        &self,
-        stays: &'s [Stay],
-        sets: fn(&ZoneRules) -> bool,
-    ) -> impl Iterator<Item = &'s Stay> {
-        let mut zones: Vec<ZoneId> = stays.iter().filter_map(|stay| stay.zone).collect();
-        zones.sort_unstable();
-        zones.dedup();
-        let has_own = |zone: &ZoneId| {
-            keys::zone_rules::get(self.store, self.context.space.id, *zone)
-                .is_some_and(|own| sets(&own))
-        };
-        let own = if sets(&self.context.zone) { self.desk.zone } else { None };
-        if own.is_some() {
-            zones.retain(|zone| Some(*zone) == own);
-        } else {
-            zones.retain(|zone| Some(*zone) != self.desk.zone && has_own(zone));
-        }
-        let space = self.context.space.id;
-        let moving = self.candidate.moving.map(|moving| moving.booking.id);
-        let is_listed =
-            move |stay: &Stay| stay.zone.is_some_and(|zone| zones.binary_search(&zone).is_ok());
-        stays.iter().filter(move |stay| {
-            stay.space == space && Some(stay.booking) != moving && is_listed(stay) == own.is_some()
-        })
-    }
-
-    /// The booking that moves, if it counts towards this quota already.
-    fn counted_before(&self, sets: fn(&ZoneRules) -> bool) -> Option<&Booking> {
-        let space = self.desk.space;
-        let account = |zone: Option<ZoneId>| {
-            zone.filter(|zone| {
-                keys::zone_rules::get(self.store, space, *zone).is_some_and(|it| sets(&it))
-            })
-        };
-        self.changed().filter(|old| {
-            (old.space, old.kind()) == (space, self.desk.kind())
-                && account(old.zone) == account(self.desk.zone)
-        })
-    }
-
     pub(super) fn open_bookings(&self) -> Verdict {
-        let Some(max) = self.rules.open_bookings_per_user else {
+        let Some(max) = self.limits.open_bookings_per_user else {
             return Verdict::Satisfied;
         };
-        let today = self.now.day();
-        let stays = self.stays(today, MAX_OPEN_TIMETABLES);
-        let sets = |zone: &ZoneRules| zone.open_bookings_per_user.is_some();
-        let counted = self.counted(&stays, sets);
-        let open = counted.filter(|stay| stay.interval.ends() > self.now);
-        // A booking whose change waits has several stays.
-        let mut open = Vec::from_iter(open.map(|stay| stay.booking));
+
+        let stays = self.stays_from(self.now.day(), MAX_OPEN_TIMETABLES);
+        let mut open: Vec<BookingId> = self
+            .counted_stays(&stays, sets_open_bookings)
+            .filter(|stay| stay.interval.ends() > self.now)
+            .map(|stay| stay.booking)
+            .collect();
+
+        // A booking whose change waits has several stays, and counts once.
         open.sort_unstable();
         open.dedup();
-        kept(open.len() < usize::from(max) || self.counted_before(sets).is_some(), || {
-            Refusal::QuotaExceeded(Quota::OpenBookings { max })
-        })
+
+        // A move within one quota adds no booking to it, so it passes even if the quota is full.
+        let fits =
+            open.len() < usize::from(max) || self.counted_already(sets_open_bookings).is_some();
+        require(fits, || Refusal::QuotaExceeded(Quota::OpenBookings { max }))
     }
 
     pub(super) fn hours_per_week(&self) -> Verdict {
-        let Some(max) = self.rules.hours_per_week else {
+        let Some(max) = self.limits.hours_per_week else {
             return Verdict::Satisfied;
         };
-        let week = self.candidate.placement.week;
-        // A placement has only the week of its start, so a clock change within the next week is not known here.
-        let next = Interval::new(week.ends(), week.ends().plus_ms(WEEK_MS)).ok();
-        let next = next.filter(|next| {
-            gate::FOLLOWS_LOCAL_WEEKS.is_enabled(self.format) && next.overlaps(self.interval())
-        });
-        let mut weeks = std::iter::once(week).chain(next);
-        kept(
-            weeks.all(|week| {
-                self.booked_ms(week) <= u64::from(max) * HOUR_MS || !self.adds_time_to(week)
-            }),
-            || Refusal::QuotaExceeded(Quota::HoursPerWeek { max }),
-        )
+
+        // A change that adds no time to a week passes, even if the user is over the limit there.
+        let fits = |week: Interval| {
+            self.booked_ms(week) <= u64::from(max) * HOUR_MS || !self.adds_time_to(week)
+        };
+        let fits_all = fits(self.candidate.placement.week) && self.second_week().is_none_or(fits);
+        require(fits_all, || Refusal::QuotaExceeded(Quota::HoursPerWeek { max }))
     }
 
+    /// The week after the one in which the candidate starts, if the candidate counts in it too.
+    fn second_week(&self) -> Option<Interval> {
+        if !gate::FOLLOWS_LOCAL_WEEKS.is_enabled(self.format) {
+            return None;
+        }
+
+        // A placement has only the week of its start, so a clock change within the next week is
+        // not known here.
+        let starts = self.candidate.placement.week.ends();
+        let week = Interval::new(starts, starts.plus_ms(WEEK_MS)).ok()?;
+        week.overlaps(self.interval()).then_some(week)
+    }
+
+    /// Whether the user has more time in this week with the candidate than without it.
     fn adds_time_to(&self, week: Interval) -> bool {
-        let ms = |interval: Interval| interval.intersection(week).map_or(0, Interval::length_ms);
-        self.counted_before(|zone| zone.hours_per_week.is_some())
-            .is_none_or(|old| ms(self.interval()) + self.used().map_or(0, ms) > ms(old.interval))
+        let Some(old) = self.counted_already(sets_hours_per_week) else {
+            return true;
+        };
+
+        let ms_in_week =
+            |interval: Interval| interval.intersection(week).map_or(0, Interval::length_ms);
+        let new_ms = ms_in_week(self.interval()) + self.used_time().map_or(0, ms_in_week);
+        new_ms > ms_in_week(old.interval)
     }
 
-    /// The user's time in a week, with the candidate. In format 6, a booking counts whole in the week in which it starts.
+    /// The user's time in a week, including the candidate.
     fn booked_ms(&self, week: Interval) -> u64 {
-        let in_week = |interval: Interval| {
+        let mut stays = self.stays_from(week.starts().day(), week.days().count());
+
+        // The used time of a running booking remains as a booking of its own. A placeholder id
+        // keeps it from being left out with the booking that moves.
+        if let Some(used) = self.used_time() {
+            for stay in stays.iter_mut().filter(|stay| self.is_moving(stay.booking)) {
+                stay.booking = BookingId::from_number(0);
+                stay.interval = used;
+            }
+        }
+
+        // In format 6, a booking counts whole in the week in which it starts.
+        let part_in_week = |interval: Interval| {
             if gate::FOLLOWS_LOCAL_WEEKS.is_enabled(self.format) {
                 interval.intersection(week)
             } else {
                 week.contains(interval.starts()).then_some(interval)
             }
         };
-        let first = week.starts().day();
-        let timetables = week.days().count();
-        let mut stays = self.stays(first, timetables);
-        if let Some(used) = self.used() {
-            // The used part at the old desk becomes a separate booking.
-            for stay in stays.iter_mut().filter(|stay| !self.is_other(stay.booking)) {
-                (stay.booking, stay.interval) = (BookingId::from_number(0), used);
-            }
-        }
-        self.counted(&stays, |zone| zone.hours_per_week.is_some())
+        self.counted_stays(&stays, sets_hours_per_week)
             .map(|stay| stay.interval)
             .chain([self.interval()])
-            .filter_map(in_week)
+            .filter_map(part_in_week)
             .map(Interval::length_ms)
             .sum()
+    }
+
+    /// Reads the user's stays of the desk's kind, in all spaces, from the day `first` on.
+    fn stays_from(&self, first: UtcDay, max_timetables: usize) -> Vec<Stay> {
+        let user = self.candidate.user;
+        let kind = self.desk.kind();
+        keys::user_timetable::of_kind_from_day(self.store, user, kind, first, max_timetables)
+    }
+
+    /// The stays that share a quota with the candidate, without the booking that moves.
+    fn counted_stays<'s>(
+        &self,
+        stays: &'s [Stay],
+        sets_quota: SetsQuota,
+    ) -> impl Iterator<Item = &'s Stay> {
+        let space = self.context.space.id;
+        let own_zone = if sets_quota(&self.context.zone) { self.desk.zone } else { None };
+
+        // The space's quota leaves out the zones that have their own. Finding them costs one read
+        // for each zone among the stays, except the desk's, whose rules are known.
+        let mut separate_zones: Vec<ZoneId> = Vec::new();
+        if own_zone.is_none() {
+            separate_zones.extend(stays.iter().filter_map(|stay| stay.zone));
+            separate_zones.sort_unstable();
+            separate_zones.dedup();
+            separate_zones.retain(|zone| {
+                Some(*zone) != self.desk.zone && self.has_own_quota(*zone, sets_quota)
+            });
+        }
+
+        let shares_quota = move |stay: &Stay| match own_zone {
+            Some(zone) => stay.zone == Some(zone),
+            None => stay.zone.is_none_or(|zone| separate_zones.binary_search(&zone).is_err()),
+        };
+        let moving = self.moving_booking().map(|booking| booking.id);
+        stays.iter().filter(move |stay| {
+            stay.space == space && Some(stay.booking) != moving && shares_quota(stay)
+        })
+    }
+
+    /// The changed booking, if it counts towards the same quota as the candidate already.
+    fn counted_already(&self, sets_quota: SetsQuota) -> Option<&Booking> {
+        let old = self.changed_booking()?;
+        if old.space != self.desk.space || old.kind() != self.desk.kind() {
+            return None;
+        }
+
+        // `None` stands for the space's quota.
+        let quota_of =
+            |zone: Option<ZoneId>| zone.filter(|zone| self.has_own_quota(*zone, sets_quota));
+        (quota_of(old.zone) == quota_of(self.desk.zone)).then_some(old)
+    }
+
+    /// Reads whether a zone of the candidate's space sets the quota itself.
+    fn has_own_quota(&self, zone: ZoneId, sets_quota: SetsQuota) -> bool {
+        keys::zone_rules::get(self.store, self.desk.space, zone)
+            .is_some_and(|rules| sets_quota(&rules))
     }
 }

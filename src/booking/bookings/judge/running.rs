@@ -1,8 +1,11 @@
-//! Rules about time that has started: booking the running slot, and changing a running booking. All of it is from format 7 on.
+//! The rules about time that has started (rule 4): booking the running slot, and changing a
+//! running booking. Both are possible from format 7 on.
+//!
+//! A running booking that moves to another desk is split. The time that has passed, its *used
+//! time*, stays at the old desk as a booking of its own.
 
-use super::{Case, MIN_BOOKING_MS, may_change};
+use super::{Case, MIN_BOOKING_MS, Verdict, require};
 use crate::{
-    View,
     bookings::{booking::Booking, origin::Applies},
     gate,
     instant::{Interval, MINUTE_MS},
@@ -12,118 +15,136 @@ use crate::{
 /// A new booking that has started needs no check-in if less than this is left of it.
 const MIN_LEFT_TO_CHECK_IN_MS: u64 = 5 * MINUTE_MS;
 
-/// Whether a booking can be moved at all.
-///
-/// # Errors
-/// It is cancelled, or it has started and is not running.
-pub(crate) fn may_move(
-    booking: &Booking,
-    View { now, format, .. }: View<'_>,
-) -> Result<(), Refusal> {
-    if gate::ALLOWS_RUNNING_BOOKINGS.is_enabled(format) && booking.is_running(now) {
-        return Ok(());
-    }
-    may_change(booking, now)
-}
-
 /// The part of a running booking that stays at its old desk when the rest starts at another.
 pub(crate) fn used_before(booking: &Booking, rest: Interval) -> Option<Interval> {
-    let used = Interval::new(booking.interval.starts(), rest.starts()).ok();
-    // A shorter part arises only between two slot grids, and timetables have no room for many of them.
-    used.filter(|used| used.length_ms() >= MIN_BOOKING_MS)
+    let used = Interval::new(booking.interval.starts(), rest.starts()).ok()?;
+
+    // A shorter part arises only between two slot grids, and timetables have no room for many of
+    // them.
+    (used.length_ms() >= MIN_BOOKING_MS).then_some(used)
 }
 
 impl<'a> Case<'a> {
-    /// The booking that moves, if it is running.
-    pub(super) fn running(&self) -> Option<&'a Booking> {
-        let booking = self.candidate.moving?.booking;
-        (gate::ALLOWS_RUNNING_BOOKINGS.is_enabled(self.format) && booking.is_running(self.now))
-            .then_some(booking)
-    }
-
-    /// The part of the booking that moves which stays at its old desk.
-    pub(super) fn used(&self) -> Option<Interval> {
-        used_before(self.running()?, self.interval())
-    }
-
-    /// Whether the candidate continues a running booking without a break: from its start at its desk, or from the running slot at
-    /// another desk of its space and kind.
-    pub(super) fn continues(&self, booking: &Booking) -> bool {
-        let starts = self.interval().starts();
-        if booking.desk == self.desk.id {
-            starts == booking.interval.starts()
-        } else {
-            // With long slots, the running one may have begun hours ago, and those hours were spent at the old desk.
-            let rewritten_ms = self.now.ms_since(starts.max(booking.interval.starts()));
-            let slot_ms = booking.interval.length_ms() / u64::from(booking.slots.max(1));
-            let keeps_history = booking.zone == self.desk.zone || rewritten_ms < slot_ms;
-            let is_alike = booking.space == self.desk.space && booking.kind() == self.desk.kind();
-            is_alike && starts <= self.now && keeps_history
+    pub(super) fn not_started(&self) -> Verdict {
+        if self.interval().starts() > self.now {
+            return Verdict::Satisfied;
         }
+        if !self.may_have_started() {
+            return Verdict::Broken(Refusal::InThePast);
+        }
+
+        // A request expires at its start, so time that has started cannot wait for approval. That
+        // also holds for a move by staff, which leaves a request pending.
+        if let Some(moving) = self.candidate.moving
+            && moving.at_any_time
+            && moving.booking.is_pending()
+        {
+            return Verdict::Broken(Refusal::ApprovalPending);
+        }
+        require(!self.needs_approval(), || Refusal::ApprovalRequired)
     }
 
-    /// Rule 4 for an interval that has started.
-    pub(super) fn may_have_started(&self) -> bool {
-        let is_allowed = match self.running() {
-            Some(booking) if booking.desk == self.desk.id => {
-                return self.interval().ends() > self.now;
-            }
-            Some(booking) => {
-                booking.zone == self.desk.zone
-                    || self.context.zone.own_running_slot() != Some(false)
-                    || self.always_has_running_slot()
-            }
-            None => self.may_book_running_slot(),
+    /// Whether the candidate is allowed although its interval has started.
+    fn may_have_started(&self) -> bool {
+        // A new booking, or one that is not running, can begin with the running slot at most.
+        let Some(running) = self.running_booking() else {
+            return self.may_book_running_slot() && self.is_in_first_slot();
         };
+
+        // At its own desk, a running booking keeps its start, however long ago that was.
+        if running.desk == self.desk.id {
+            return self.interval().ends() > self.now;
+        }
+
+        // Its user is here already, so only another zone's own rule forbids the running slot.
+        let is_allowed = running.zone == self.desk.zone
+            || self.context.zone.own_running_slot() != Some(false)
+            || self.always_has_running_slot();
         is_allowed && self.is_in_first_slot()
     }
 
-    /// Whether the caller is allowed the running slot at this desk, as far as rule 4 goes.
+    /// Whether the candidate's origin and the desk's limits allow booking the running slot.
     pub(crate) fn may_book_running_slot(&self) -> bool {
+        let by_rules = self.limits.book_running_slot.get() == Some(true);
         gate::ALLOWS_RUNNING_BOOKINGS.is_enabled(self.format)
-            && (self.candidate.policy.running_slot)
-                .holds(self.rules.book_running_slot.get() == Some(true))
+            && self.candidate.policy.running_slot.holds(by_rules)
     }
 
-    /// Staff give no notice for the running slot. Nor does a user who is here already, unless another zone asks for its own.
-    pub(super) fn needs_no_notice(&self) -> bool {
-        let is_here = |booking: &Booking| {
-            booking.desk == self.desk.id
-                || booking.zone == self.desk.zone
-                || self.context.zone.minimum_notice_minutes.is_none()
-        };
-        gate::ALLOWS_RUNNING_BOOKINGS.is_enabled(self.format)
-            && self.interval().starts() <= self.now
-            && (self.running().is_some_and(is_here) || self.always_has_running_slot())
+    /// Whether the origin may book the running slot whatever the limits say, as staff may.
+    fn always_has_running_slot(&self) -> bool {
+        self.candidate.policy.running_slot == Applies::Always
     }
 
-    /// The check-in window of the candidate. If it has started, the time to check in counts from now.
-    pub(super) fn check_in_window(&self) -> Option<Interval> {
-        let rule = self.rules.check_in?;
-        let interval = self.interval();
-        if interval.starts() > self.now {
-            return Some(rule.window(interval));
-        }
-        let left = Interval::new(self.now, interval.ends()).ok()?;
-        (left.length_ms() >= MIN_LEFT_TO_CHECK_IN_MS && !self.candidate.policy.is_history)
-            .then(|| rule.window(left))
-    }
-
-    /// A placement does not say where its slots end, so they are taken to be equally long. They are, unless the clocks change by
-    /// a part of a slot within the interval.
+    /// Whether the candidate's first slot has not ended yet.
     fn is_in_first_slot(&self) -> bool {
+        // A placement does not say where its slots end, so they are taken to be equally long. They
+        // are, unless the clocks change by a part of a slot within the interval.
         let interval = self.interval();
         let slot_ms = interval.length_ms() / u64::from(self.slots().unwrap_or(1));
         self.now.ms_since(interval.starts()) < slot_ms
     }
 
-    /// Whether staff must approve the candidate. Giving time back needs no approval.
-    pub(super) fn needs_approval(&self) -> bool {
-        (self.candidate.policy.needs_approval)
-            .holds(self.rules.approval.is_some() && !self.only_shrinks())
+    /// The booking that moves, if it is running.
+    pub(super) fn running_booking(&self) -> Option<&'a Booking> {
+        self.moving_booking().filter(|booking| {
+            gate::ALLOWS_RUNNING_BOOKINGS.is_enabled(self.format) && booking.is_running(self.now)
+        })
     }
 
-    fn always_has_running_slot(&self) -> bool {
-        self.candidate.policy.running_slot == Applies::Always
+    /// The part of the running booking that stays at its old desk.
+    pub(super) fn used_time(&self) -> Option<Interval> {
+        used_before(self.running_booking()?, self.interval())
+    }
+
+    /// Whether the candidate continues a running booking without a break: from its start at its
+    /// desk, or from the running slot at another desk of its space and kind.
+    pub(super) fn continues(&self, booking: &Booking) -> bool {
+        let starts = self.interval().starts();
+        if booking.desk == self.desk.id {
+            return starts == booking.interval.starts();
+        }
+
+        // Another zone may have longer slots. Its running slot may then have begun hours ago, and
+        // those hours were spent at the old desk.
+        let rewritten_ms = self.now.ms_since(starts.max(booking.interval.starts()));
+        let slot_ms = booking.interval.length_ms() / u64::from(booking.slots.max(1));
+        let keeps_history = booking.zone == self.desk.zone || rewritten_ms < slot_ms;
+
+        let is_alike = booking.space == self.desk.space && booking.kind() == self.desk.kind();
+        is_alike && starts <= self.now && keeps_history
+    }
+
+    /// Whether the candidate has started, and is exempt from the minimum notice.
+    pub(super) fn needs_no_notice(&self) -> bool {
+        if !gate::ALLOWS_RUNNING_BOOKINGS.is_enabled(self.format)
+            || self.interval().starts() > self.now
+        {
+            return false;
+        }
+
+        // A user who is here already gives no notice, unless they move to another zone that sets
+        // its own. Staff never give notice for the running slot.
+        let is_here_already = self.running_booking().is_some_and(|booking| {
+            booking.desk == self.desk.id
+                || booking.zone == self.desk.zone
+                || self.context.zone.minimum_notice_minutes.is_none()
+        });
+        is_here_already || self.always_has_running_slot()
+    }
+
+    /// The check-in window of the candidate, or `None` if it needs no check-in.
+    pub(super) fn check_in_window(&self) -> Option<Interval> {
+        let check_in = self.limits.check_in?;
+        let interval = self.interval();
+        if interval.starts() > self.now {
+            return Some(check_in.window(interval));
+        }
+
+        // It has started, so the time to check in counts from now.
+        let left = Interval::new(self.now, interval.ends()).ok()?;
+        if left.length_ms() < MIN_LEFT_TO_CHECK_IN_MS || self.candidate.policy.is_history {
+            return None;
+        }
+        Some(check_in.window(left))
     }
 }
