@@ -14,8 +14,8 @@ use crate::util::sync_directory;
 
 const TEMP_SUFFIX: &str = ".aside";
 const MAX_NAME_BYTES: usize = 128;
-/// A file is synced whenever so much was added to it. Left to the end, a large one would keep everyone who syncs another file
-/// of this disk, and so every write of the cluster, waiting for all of it.
+/// A file is synced whenever this many bytes were added to it. One sync of a large file at its end would hold up the syncs of
+/// other files on the disk, and so every write of the cluster.
 const SYNC_EVERY_BYTES: usize = 2 * 1024 * 1024;
 
 /// The space that large files must leave free on their disk. The log and the state grow meanwhile, by some mebibytes at
@@ -37,11 +37,11 @@ pub trait SnapshotFiles: Send + Sync + 'static {
     /// `Misuse` for a malformed name; `Io`, of the kind `NotFound` when there is none.
     fn open(&self, name: &str) -> Result<Arc<dyn SnapshotReader>, StorageError>;
 
-    /// The names of all committed files, sorted.
+    /// Returns the names of all committed files, sorted.
     fn list(&self) -> Result<Vec<String>, StorageError>;
 
-    /// Fails as a full disk would, while there is still room for everything else, if writing should stop after
-    /// `written_bytes` bytes of one file, or of the state that a file is imported into.
+    /// Checks that a large write may go on after `written_bytes` bytes, of one file or of the state that a file is imported into.
+    /// It fails as a full disk would, but while there is still room for the log and the state.
     ///
     /// # Errors
     /// `Io`, of the kind `StorageFull`.
@@ -72,6 +72,7 @@ pub trait SnapshotWriter: Send {
     fn commit(self: Box<Self>) -> Result<(), StorageError>;
 }
 
+/// An open snapshot file.
 pub trait SnapshotReader: Send + Sync {
     /// Its length, in bytes.
     fn len(&self) -> u64;
@@ -87,6 +88,7 @@ pub trait SnapshotReader: Send + Sync {
     fn read_at(&self, offset: u64, buffer: &mut [u8]) -> Result<(), StorageError>;
 }
 
+/// Snapshot files in a directory.
 #[derive(Debug, Clone)]
 pub struct DirSnapshots {
     directory: PathBuf,
@@ -98,6 +100,7 @@ impl DirSnapshots {
     pub fn open(directory: &Path) -> Result<DirSnapshots, StorageError> {
         fs::create_dir_all(directory)
             .map_err(|error| StorageError::file("create", directory, error))?;
+
         for entry in file_names(directory)? {
             if entry.to_string_lossy().ends_with(TEMP_SUFFIX) {
                 let path = directory.join(&entry);
@@ -105,6 +108,7 @@ impl DirSnapshots {
                     .map_err(|error| StorageError::file("remove", &path, error))?;
             }
         }
+
         sync_directory(directory)?;
         Ok(DirSnapshots::existing(directory))
     }
@@ -122,7 +126,7 @@ impl DirSnapshots {
         let _ = fs::create_dir(&self.directory);
     }
 
-    /// The files in `directory`, which is left as it is.
+    /// Returns the files in `directory`, without creating or removing anything.
     pub(crate) fn existing(directory: &Path) -> DirSnapshots {
         DirSnapshots { directory: directory.to_owned(), reserve_bytes: RESERVE_BYTES }
     }
@@ -130,12 +134,13 @@ impl DirSnapshots {
 
 impl SnapshotFiles for DirSnapshots {
     fn check_room(&self, written_bytes: u64) -> Result<(), StorageError> {
-        // A file system that does not say fails when it is full.
+        // If the file system reports no size, the write goes on and fails when the disk is really full.
         let Ok(room) = rustix::fs::statvfs(&self.directory) else {
             return Ok(());
         };
-        let least = self.reserve_bytes.min(written_bytes);
-        if room.f_blocks == 0 || room.f_bavail.saturating_mul(room.f_frsize) >= least {
+
+        let required_bytes = self.reserve_bytes.min(written_bytes);
+        if room.f_blocks == 0 || room.f_bavail.saturating_mul(room.f_frsize) >= required_bytes {
             return Ok(());
         }
         let full = io::Error::from(io::ErrorKind::StorageFull);
@@ -147,6 +152,7 @@ impl SnapshotFiles for DirSnapshots {
         let temp = self.directory.join(format!("{name}{TEMP_SUFFIX}"));
         let file =
             File::create(&temp).map_err(|error| StorageError::file("create", &temp, error))?;
+
         Ok(Box::new(FileWriter {
             file,
             temp,
@@ -206,6 +212,7 @@ impl SnapshotWriter for FileWriter {
         self.file
             .write_all(bytes)
             .map_err(|error| StorageError::file("write", &self.temp, error))?;
+
         self.bytes += bytes.len() as u64;
         self.unsynced_bytes += bytes.len();
         if self.unsynced_bytes >= SYNC_EVERY_BYTES {
@@ -231,7 +238,11 @@ impl Drop for FileWriter {
             && let Err(error) = fs::remove_file(&self.temp)
         {
             // The next open removes it.
-            tracing::warn!(file = %self.temp.display(), %error, "could not remove a half-written snapshot");
+            tracing::warn!(
+                file = %self.temp.display(),
+                %error,
+                "could not remove a half-written snapshot"
+            );
         }
     }
 }

@@ -13,10 +13,10 @@
 //! ```text
 //! DIR/0000000000000003.seg   oldest segment that holds something live
 //! DIR/0000000000000004.seg   the active one, zeroed ahead of its end
-//! DIR/retired                a segment whose turn is over, to be used again
+//! DIR/retired                a segment that is no longer needed, kept to be used again
 //! ```
 //!
-//! # What holds
+//! # Invariants
 //!
 //! - **One order.** After a power cut there is what was flushed, and some prefix of the rest. The
 //!   first record that is not valid ends what is read; a new segment begins there, and notes where
@@ -26,12 +26,12 @@
 //!   damaged, and the open is refused.
 //! - **Syncing is cheap.** A segment is extended with zeros some way ahead, and a retired one is
 //!   used again as it is, so that a sync rarely has to write the file's length and extents.
-//! - **Space is bounded.** The oldest segment goes as soon as nothing in it is live; metadata values that
-//!   still stand in it are written again first.
+//! - **Space is bounded.** The oldest segment is removed (*trimmed*) as soon as no value of the log in
+//!   it is live. Metadata values that it still holds are written again first.
 //!
-//! Not here: what the keys mean; batches across more than one record; the last group that was
-//! synced before a kill, when just that part of the file is damaged afterwards (nothing later
-//! vouches for it; the seals of `data_dir.rs` do after a few seconds).
+//! Not here: what the keys mean; batches across more than one record. Damage to the last group that
+//! was synced before a kill goes unnoticed, because no later record vouches for it; the seals of
+//! `data_dir.rs` do after a few seconds.
 
 pub(crate) mod fuzzing;
 mod recovery;
@@ -64,6 +64,7 @@ const BUFFER_BYTES: usize = 256 << 10;
 const OVERFLOW_BYTES: u32 = 4 << 20;
 const RETIRED: &str = "retired";
 
+/// Where a value lies: `length` bytes at the offset `at` of the segment `sequence`.
 #[derive(Debug, Clone, Copy)]
 struct Location {
     sequence: u64,
@@ -74,7 +75,7 @@ struct Location {
 struct Segment {
     file: Arc<File>,
     path: PathBuf,
-    /// Values of the log tree in it that are live.
+    /// The number of live values of the `Log` tree in it.
     live: u64,
 }
 
@@ -87,7 +88,9 @@ struct MetaValue {
 struct Inner {
     directory: PathBuf,
     segment_bytes: u32,
+    /// The index of the `Log` tree, whose values are read from the segments.
     log: BTreeMap<Box<[u8]>, Location>,
+    /// The `Meta` tree, with its values.
     metadata: BTreeMap<Box<[u8]>, MetaValue>,
     segments: BTreeMap<u64, Segment>,
     /// The sequence number of the segment that is written to.
@@ -97,9 +100,11 @@ struct Inner {
     buffer_at: u32,
     /// How far the active segment is filled with zeros, or with data from an earlier use.
     filled_to: u32,
+    /// How far the active segment is known to be synced. Each record carries this offset.
     synced_to: u32,
-    /// Something was written since the last sync.
+    /// Whether something was handed to the kernel since the last sync began.
     dirty: bool,
+    /// The file of a trimmed segment, which the next segment uses again.
     retired: Option<PathBuf>,
     /// The first disk failure, which is permanent. The kernel reports a failed sync only once, so a later caller that
     /// finds nothing left to sync must not take that for success.
@@ -110,14 +115,15 @@ struct Inner {
 /// An append-only store of the trees `Log` and `Meta`.
 pub(crate) struct Journal {
     inner: Mutex<Inner>,
+    /// Held for a whole flush, also while `inner` is released for the sync.
     one_flush: Mutex<()>,
     /// The first file of the store that was found gone. From then on, nothing is created, renamed or removed by path.
     pub(crate) lost_file: Arc<OnceLock<PathBuf>>,
 }
 
 impl Journal {
-    /// Opens or creates the journal in `directory`. New segments get this size; those that are
-    /// there may have another.
+    /// Opens or creates the journal in `directory`. New segments get the size `segment_bytes`; existing ones
+    /// may have another.
     ///
     /// # Errors
     /// `Corruption` where something that was synced is missing or damaged; `Io`.
@@ -125,6 +131,7 @@ impl Journal {
         fs::create_dir_all(directory)
             .map_err(|error| StorageError::file("create", directory, error))?;
         let found = recovery::read(directory)?;
+
         let mut inner = Inner {
             directory: directory.to_owned(),
             segment_bytes,
@@ -141,6 +148,9 @@ impl Journal {
             failed: None,
             lost_file: Arc::default(),
         };
+
+        // A recovered segment is never appended to. The new one records where its valid records
+        // end.
         inner.begin_segment()?;
         Ok(Journal {
             lost_file: Arc::clone(&inner.lost_file),
@@ -158,10 +168,12 @@ impl Journal {
         if tree == Tree::Meta {
             return Ok(inner.metadata.get(key).map(|meta_value| meta_value.value.clone()));
         }
-        let Some(place) = inner.log.get(key).copied() else {
+
+        // The location is looked up under the lock, and the file is read without it.
+        let Some(location) = inner.log.get(key).copied() else {
             return Ok(None);
         };
-        let source = inner.source(place);
+        let source = inner.source(location);
         drop(inner);
         source.read().map(Some)
     }
@@ -178,6 +190,7 @@ impl Journal {
         }
         let upper = if to.is_empty() { Bound::Unbounded } else { Bound::Excluded(to) };
         let range = (Bound::Included(from), upper);
+
         let inner = self.inner.lock();
         if tree == Tree::Meta {
             let entries = inner.metadata.range::<[u8], _>(range);
@@ -187,17 +200,19 @@ impl Journal {
                 Order::Descending => entries.rev().take(limit).collect(),
             });
         }
-        let places = inner.log.range::<[u8], _>(range);
-        let places = places.map(|(key, place)| (key.to_vec(), inner.source(*place)));
+
+        // The locations are looked up under the lock, and the files are read without it.
+        let locations = inner.log.range::<[u8], _>(range);
+        let locations = locations.map(|(key, location)| (key.to_vec(), inner.source(*location)));
         let sources: Vec<_> = match order {
-            Order::Ascending => places.take(limit).collect(),
-            Order::Descending => places.rev().take(limit).collect(),
+            Order::Ascending => locations.take(limit).collect(),
+            Order::Descending => locations.rev().take(limit).collect(),
         };
         drop(inner);
         sources.into_iter().map(|(key, source)| Ok((key, source.read()?))).collect()
     }
 
-    /// Writes in one record: all of them are there after a crash, or none.
+    /// Sets or, with `None`, removes keys in one record, so that a crash keeps all of these writes or none.
     pub(crate) fn write(
         &self,
         tree: Tree,
@@ -206,6 +221,7 @@ impl Journal {
         if writes.is_empty() {
             return Ok(());
         }
+
         let mut inner = self.inner.lock();
         inner.healthy()?;
         let outcome = inner.write(tree, writes);
@@ -217,24 +233,30 @@ impl Journal {
     /// # Errors
     /// `Io`, or `TooLarge` for a record that fits no segment; after an `Io` nothing succeeds.
     pub(crate) fn flush(&self) -> Result<(), StorageError> {
-        let _one = self.one_flush.lock();
+        let _flush_guard = self.one_flush.lock();
         let mut inner = self.inner.lock();
         inner.healthy()?;
+
+        // A trim is a record, so it is added before the buffer is written, and shares the sync.
         let prepared = inner.prepare_trim();
-        let doomed = inner.latched(prepared)?;
+        let trim_before = inner.latched(prepared)?;
         let written = inner.write_out();
         inner.latched(written)?;
         if !inner.dirty {
             return Ok(());
         }
+
+        // Note what the sync covers. Writes that arrive during it are left to the next flush.
         inner.dirty = false;
         let sequence = inner.active;
         let end = inner.buffer_at;
         let (file, path) = inner.active_file();
-        drop(inner);
+
         // Sync without the lock, so that readers, and writers whom a later flush covers, do not wait for the disk.
+        drop(inner);
         let synced = sync(&file, &path);
         let mut inner = self.inner.lock();
+
         // Check before another thread may flush. The kernel reports a failed sync only once, and may have reported it
         // to a thread that began another segment meanwhile.
         inner.healthy()?;
@@ -242,8 +264,11 @@ impl Journal {
         if inner.active == sequence {
             inner.synced_to = end;
         }
-        if !inner.detect_loss(sequence) {
-            inner.remove(doomed);
+
+        // The trim is durable now, so its segments can go. In a lost directory, nothing is removed by path.
+        let is_lost = inner.detect_loss(sequence);
+        if !is_lost && let Some(oldest) = trim_before {
+            inner.remove_segments_before(oldest);
         }
         Ok(())
     }
@@ -260,8 +285,9 @@ impl Journal {
     }
 }
 
-/// The location of a value's bytes.
+/// Where to get a value's bytes from, once the journal's lock is released.
 enum ValueSource {
+    /// A copy from the buffer.
     Bytes(Vec<u8>),
     File(Arc<File>, PathBuf, Location),
 }
@@ -270,9 +296,9 @@ impl ValueSource {
     fn read(self) -> Result<Vec<u8>, StorageError> {
         match self {
             ValueSource::Bytes(bytes) => Ok(bytes),
-            ValueSource::File(file, path, place) => {
-                let mut bytes = vec![0; usize::try_from(place.length).unwrap_or(usize::MAX)];
-                file.read_exact_at(&mut bytes, place.at.into())
+            ValueSource::File(file, path, location) => {
+                let mut bytes = vec![0; usize::try_from(location.length).unwrap_or(usize::MAX)];
+                file.read_exact_at(&mut bytes, location.at.into())
                     .map_err(|error| StorageError::file("read", &path, error))?;
                 Ok(bytes)
             }
@@ -281,10 +307,12 @@ impl ValueSource {
 }
 
 impl Inner {
+    /// Returns the latched failure, if there is one.
     fn healthy(&self) -> Result<(), StorageError> {
         self.failed.clone().map_or(Ok(()), Err)
     }
 
+    /// Passes `outcome` on, and latches it if it is the first failure.
     fn latched<T>(&mut self, outcome: Result<T, StorageError>) -> Result<T, StorageError> {
         // A record that is too long is refused before anything is written.
         if let Err(error) = &outcome
@@ -304,14 +332,16 @@ impl Inner {
         self.lost_file.get().is_some()
     }
 
-    fn source(&self, place: Location) -> ValueSource {
-        if place.sequence == self.active && place.at >= self.buffer_at {
-            let start = usize::try_from(place.at - self.buffer_at).unwrap_or(usize::MAX);
-            let end = start + usize::try_from(place.length).unwrap_or(usize::MAX);
+    fn source(&self, location: Location) -> ValueSource {
+        // A value that is still in the buffer is not in the file yet.
+        if location.sequence == self.active && location.at >= self.buffer_at {
+            let start = usize::try_from(location.at - self.buffer_at).unwrap_or(usize::MAX);
+            let end = start + usize::try_from(location.length).unwrap_or(usize::MAX);
             return ValueSource::Bytes(self.buffer[start..end].to_vec());
         }
-        let segment = &self.segments[&place.sequence];
-        ValueSource::File(Arc::clone(&segment.file), segment.path.clone(), place)
+
+        let segment = &self.segments[&location.sequence];
+        ValueSource::File(Arc::clone(&segment.file), segment.path.clone(), location)
     }
 
     fn active_file(&self) -> (Arc<File>, PathBuf) {
@@ -319,11 +349,12 @@ impl Inner {
         (Arc::clone(&segment.file), segment.path.clone())
     }
 
-    /// Where the next record goes.
+    /// Returns the offset of the next record in the active segment.
     fn end(&self) -> u32 {
         self.buffer_at + u32::try_from(self.buffer.len()).expect("the buffer is bounded")
     }
 
+    /// Appends one record with all `writes`, and updates the index.
     fn write(
         &mut self,
         tree: Tree,
@@ -335,50 +366,55 @@ impl Inner {
             let value = value.as_ref().map(Value::as_bytes);
             values_at.push(builder.write(tree, key, value));
         }
+
+        // The append may begin a new segment, so the values' locations are known only after it.
         let at = self.append(builder)?;
         for ((key, value), value_at) in writes.iter().zip(values_at) {
             let Some(value) = value else {
-                self.forget(tree, key);
+                self.remove_from_index(tree, key);
                 continue;
             };
             let length = u32::try_from(value.as_bytes().len()).expect("values are short");
-            let place = Location {
+            let location = Location {
                 sequence: self.active,
                 at: at + u32::try_from(value_at).expect("a record fits a segment"),
                 length,
             };
-            self.learn(tree, key, place, value.as_bytes());
+            self.add_to_index(tree, key, location, value.as_bytes());
         }
         Ok(())
     }
 
-    fn learn(&mut self, tree: Tree, key: &[u8], place: Location, value: &[u8]) {
+    fn add_to_index(&mut self, tree: Tree, key: &[u8], location: Location, value: &[u8]) {
         if tree == Tree::Meta {
-            let meta_value = MetaValue { sequence: place.sequence, value: value.to_vec() };
+            let meta_value = MetaValue { sequence: location.sequence, value: value.to_vec() };
             self.metadata.insert(key.into(), meta_value);
             return;
         }
-        self.forget(tree, key);
-        self.log.insert(key.into(), place);
-        self.count(place.sequence, 1);
+
+        // An earlier value of the key must stop counting as live in its segment.
+        self.remove_from_index(tree, key);
+        self.log.insert(key.into(), location);
+        self.count_live(location.sequence, 1);
     }
 
-    fn forget(&mut self, tree: Tree, key: &[u8]) {
+    fn remove_from_index(&mut self, tree: Tree, key: &[u8]) {
         if tree == Tree::Meta {
             self.metadata.remove(key);
-        } else if let Some(place) = self.log.remove(key) {
-            self.count(place.sequence, -1);
+        } else if let Some(location) = self.log.remove(key) {
+            self.count_live(location.sequence, -1);
         }
     }
 
-    fn count(&mut self, sequence: u64, change: i64) {
+    /// Adds `change` to the number of live values in the segment `sequence`.
+    fn count_live(&mut self, sequence: u64, change: i64) {
         if let Some(segment) = self.segments.get_mut(&sequence) {
             segment.live =
                 segment.live.checked_add_signed(change).expect("what is removed was counted");
         }
     }
 
-    /// Puts a record at the end and returns its place in the active segment.
+    /// Appends a record, in a new segment if the active one is full. Returns its offset in the active segment.
     fn append(&mut self, builder: RecordBuilder) -> Result<u32, StorageError> {
         let room = self.segment_bytes - HEADER_BYTES;
         let length = u32::try_from(builder.len()).unwrap_or(u32::MAX);
@@ -389,9 +425,11 @@ impl Inner {
                 limit_bytes: usize::try_from(room).unwrap_or(usize::MAX),
             });
         }
+
         if self.end() + length > self.segment_bytes {
             self.roll_over()?;
         }
+
         let at = self.end();
         builder.finish(&mut self.buffer, self.active, at, self.synced_to);
         if self.buffer.len() >= BUFFER_BYTES {
@@ -405,9 +443,13 @@ impl Inner {
         if self.buffer.is_empty() {
             return Ok(());
         }
+
         let (file, path) = self.active_file();
         let failed = |error| StorageError::file("write", &path, error);
         let end = self.end();
+
+        // Zeros ahead of the end grow the file now, so that the next syncs need not write its
+        // length.
         if end > self.filled_to {
             let ahead = end.saturating_add(ZEROS_AHEAD_BYTES).min(self.segment_bytes);
             let mut at = end;
@@ -419,6 +461,7 @@ impl Inner {
             }
             self.filled_to = ahead;
         }
+
         file.write_all_at(&self.buffer, self.buffer_at.into()).map_err(failed)?;
         self.buffer.clear();
         self.buffer_at = end;
@@ -447,7 +490,7 @@ impl Inner {
         Ok(())
     }
 
-    /// Makes the active segment durable to its end: all but the last one always are.
+    /// Makes the active segment durable to its end. Recovery relies on this for every segment but the last.
     fn finish_segment(&mut self) -> Result<(), StorageError> {
         self.write_out()?;
         let (file, path) = self.active_file();
@@ -460,6 +503,7 @@ impl Inner {
     fn begin_segment(&mut self) -> Result<(), StorageError> {
         let sequence = self.active + 1;
         let path = self.directory.join(recovery::file_name(sequence));
+
         let (temp, reused) = match self.retired.take() {
             Some(retired) => {
                 // The file's rename must be durable before its header identifies it as another segment.
@@ -468,6 +512,7 @@ impl Inner {
             }
             None => (self.directory.join(recovery::TEMP_NAME), false),
         };
+
         let failed = |error| StorageError::file("begin", &path, error);
         let file = File::options()
             .read(true)
@@ -476,12 +521,17 @@ impl Inner {
             .truncate(!reused)
             .open(&temp)
             .map_err(failed)?;
+
+        // Write and sync the header under the temporary name.
         let header = Header { sequence, previous_end: self.buffer_at };
         file.write_all_at(&header.encode(), 0).map_err(failed)?;
         self.filled_to = if reused { self.segment_bytes } else { HEADER_BYTES };
         sync(&file, &temp)?;
+
+        // Give the file its name, and make that durable before any record goes into it.
         fs::rename(&temp, &path).map_err(failed)?;
         sync_directory(&self.directory)?;
+
         let segment = Segment { file: Arc::new(file), path, live: 0 };
         self.segments.insert(sequence, segment);
         self.active = sequence;
@@ -490,33 +540,36 @@ impl Inner {
         Ok(())
     }
 
-    /// If the oldest segments hold nothing live, writes what makes them dispensable, and returns
-    /// the oldest that stays: once that is synced, the older ones may go.
+    /// If the oldest segments hold no live value of the log, appends a record that makes them dispensable. Returns the oldest
+    /// segment that stays: once the record is synced, the older ones may go.
     fn prepare_trim(&mut self) -> Result<Option<u64>, StorageError> {
-        let active = self.active;
-        let needed = |(sequence, segment): (&u64, &Segment)| {
-            (segment.live > 0 || *sequence == active).then_some(*sequence)
-        };
-        let Some(oldest) = self.segments.iter().find_map(needed) else {
+        let oldest_needed = self
+            .segments
+            .iter()
+            .find(|(sequence, segment)| segment.live > 0 || **sequence == self.active);
+        let Some((&oldest, _)) = oldest_needed else {
             return Ok(None);
         };
         if self.segments.first_key_value().is_none_or(|(first, _)| *first == oldest) {
             return Ok(None);
         }
-        let standing: Vec<(Box<[u8]>, Vec<u8>)> = self
+
+        // The metadata in the older segments is written again, in the same record as the trim.
+        let moved: Vec<(Box<[u8]>, Vec<u8>)> = self
             .metadata
             .iter()
             .filter(|(_, meta_value)| meta_value.sequence < oldest)
             .map(|(key, meta_value)| (key.clone(), meta_value.value.clone()))
             .collect();
         let mut builder = RecordBuilder::new();
-        for (key, value) in &standing {
+        for (key, value) in &moved {
             builder.write(Tree::Meta, key, Some(value));
         }
         builder.trim(oldest);
         self.append(builder)?;
+
         let active = self.active;
-        for (key, _) in standing {
+        for (key, _) in moved {
             if let Some(meta_value) = self.metadata.get_mut(&key) {
                 meta_value.sequence = active;
             }
@@ -524,24 +577,33 @@ impl Inner {
         Ok(Some(oldest))
     }
 
-    /// Removes the segments before `oldest`, and keeps one of them for the next turn. A file that
-    /// cannot be removed is only in the way: the next open removes it.
-    fn remove(&mut self, oldest: Option<u64>) {
-        let Some(oldest) = oldest else { return };
+    /// Removes the segments before `oldest`, and keeps one of their files to be used again. A file that cannot be removed does
+    /// no harm: the next open removes it.
+    fn remove_segments_before(&mut self, oldest: u64) {
         let kept = self.segments.split_off(&oldest);
-        for segment in std::mem::replace(&mut self.segments, kept).into_values() {
-            let whole = u64::from(self.segment_bytes);
-            let whole = segment.file.metadata().is_ok_and(|data| data.len() == whole);
+        let trimmed = std::mem::replace(&mut self.segments, kept);
+
+        for segment in trimmed.into_values() {
+            // A reused file is taken to be filled to its end, so only one of the full size is kept.
+            let full_size = u64::from(self.segment_bytes);
+            let has_full_size = segment.file.metadata().is_ok_and(|data| data.len() == full_size);
             let retired = self.directory.join(RETIRED);
-            let outcome = if whole && self.retired.is_none() {
+            let outcome = if has_full_size && self.retired.is_none() {
                 let renamed = fs::rename(&segment.path, &retired);
-                self.retired = renamed.is_ok().then_some(retired);
+                if renamed.is_ok() {
+                    self.retired = Some(retired);
+                }
                 renamed
             } else {
                 fs::remove_file(&segment.path)
             };
+
             if let Err(error) = outcome {
-                tracing::warn!(%error, file = %segment.path.display(), "cannot remove a segment of the journal");
+                tracing::warn!(
+                    %error,
+                    file = %segment.path.display(),
+                    "cannot remove a segment of the journal"
+                );
             }
         }
     }

@@ -13,11 +13,12 @@ const SUFFIX: &str = ".seg";
 /// The name of a segment that is being begun.
 pub(super) const TEMP_NAME: &str = "next.aside";
 
+/// The journal's index and segments, as they were found.
 pub(super) struct Recovered {
     pub(super) log: BTreeMap<Box<[u8]>, Location>,
     pub(super) metadata: BTreeMap<Box<[u8]>, MetaValue>,
     pub(super) segments: BTreeMap<u64, Segment>,
-    /// The last segment; 0 where there is none.
+    /// The sequence number of the last segment, or 0 if there is none.
     pub(super) last_sequence: u64,
     /// Where its records end.
     pub(super) last_end: u32,
@@ -27,7 +28,7 @@ pub(super) fn file_name(sequence: u64) -> String {
     format!("{sequence:016x}{SUFFIX}")
 }
 
-/// The segments in `directory`, by sequence number.
+/// Lists the segments in `directory`, by sequence number.
 pub(super) fn list(directory: &Path) -> Result<BTreeMap<u64, PathBuf>, StorageError> {
     let failed = |error| StorageError::file("list", directory, error);
     let mut segments = BTreeMap::new();
@@ -36,7 +37,10 @@ pub(super) fn list(directory: &Path) -> Result<BTreeMap<u64, PathBuf>, StorageEr
         let name = path.file_name().unwrap_or_default().to_string_lossy();
         let sequence =
             name.strip_suffix(SUFFIX).and_then(|digits| u64::from_str_radix(digits, 16).ok());
-        if let Some(sequence) = sequence.filter(|sequence| file_name(*sequence) == name) {
+        // Only the exact name counts: parsing also accepts other spellings of the number.
+        if let Some(sequence) = sequence
+            && file_name(sequence) == name
+        {
             segments.insert(sequence, path);
         }
     }
@@ -54,35 +58,39 @@ pub(super) fn read(directory: &Path) -> Result<Recovered, StorageError> {
             fs::remove_file(&path).map_err(|error| StorageError::file("remove", &path, error))?;
         }
     }
+
     let paths = list(directory)?;
     let mut headers = Vec::with_capacity(paths.len());
     for (sequence, path) in paths {
         headers.push(open(sequence, path)?);
     }
-    let mut doomed = Vec::new();
-    let (mut found, mut oldest) = replayed(&headers, 0)?;
+
+    let mut trimmed = Vec::new();
+    let (mut found, mut oldest) = replay_all(&headers, 0)?;
     if headers.first().is_some_and(|(header, _)| header.sequence < oldest) {
         // A trimmed segment that reappeared must be ignored. The segments after it may be gone, so its values could
         // appear to be live.
         let needed = headers.partition_point(|(header, _)| header.sequence < oldest);
-        doomed.extend(headers.drain(..needed).map(|(_, segment)| segment.path));
-        (found, oldest) = replayed(&headers, oldest)?;
+        trimmed.extend(headers.drain(..needed).map(|(_, segment)| segment.path));
+        (found, oldest) = replay_all(&headers, oldest)?;
     }
+
     // The data just read may be only in the page cache. The next segment will record it as synced, and the segments
     // that it makes obsolete may be removed only once that is true.
     if let Some((_, last)) = headers.last() {
         sync(&last.file, &last.path)?;
     }
-    for path in doomed {
+    for path in trimmed {
         fs::remove_file(&path).map_err(|error| StorageError::file("remove", &path, error))?;
     }
-    found.keep(headers, oldest)?;
+
+    found.keep_segments(headers, oldest)?;
     Ok(found)
 }
 
 /// Replays the segments. Returns their combined contents and the oldest segment still needed, which is at least
 /// `oldest`.
-fn replayed(
+fn replay_all(
     headers: &[(Header, Segment)],
     mut oldest: u64,
 ) -> Result<(Recovered, u64), StorageError> {
@@ -93,20 +101,26 @@ fn replayed(
         last_sequence: 0,
         last_end: 0,
     };
+
     for (number, (header, segment)) in headers.iter().enumerate() {
-        let next = headers.get(number + 1).map(|(header, _)| header);
-        let limit =
-            next.filter(|next| next.sequence == header.sequence + 1).map(|next| next.previous_end);
-        let last = number + 1 == headers.len();
+        // A segment's header says where its direct predecessor ends.
+        let limit = match headers.get(number + 1) {
+            Some((next, _)) if next.sequence == header.sequence + 1 => Some(next.previous_end),
+            _ => None,
+        };
+        let is_last = number + 1 == headers.len();
+
         found.last_sequence = header.sequence;
-        found.last_end = found.replay(*header, segment, limit, last, &mut oldest)?;
+        found.last_end = found.replay(*header, segment, limit, is_last, &mut oldest)?;
     }
     Ok((found, oldest))
 }
 
+/// Opens a segment, and checks that its header has the `sequence` of its name.
 fn open(sequence: u64, path: PathBuf) -> Result<(Header, Segment), StorageError> {
     let failed = |error| StorageError::file("open", &path, error);
     let file = File::options().read(true).write(true).open(&path).map_err(failed)?;
+
     let mut start = [0; HEADER_BYTES as usize];
     let header = match std::os::unix::fs::FileExt::read_exact_at(&file, &mut start, 0) {
         Ok(()) => Header::decode(&start).filter(|header| header.sequence == sequence),
@@ -116,19 +130,20 @@ fn open(sequence: u64, path: PathBuf) -> Result<(Header, Segment), StorageError>
     let header = header.ok_or_else(|| {
         StorageError::corruption(format!("the header of {} is not readable", path.display()))
     })?;
+
     let segment = Segment { file: Arc::new(file), path, live: 0 };
     Ok((header, segment))
 }
 
 impl Recovered {
-    /// Takes in the records of one segment and returns where they end. `limit`: where the next
-    /// segment says that they do.
+    /// Applies the records of one segment to the index, and returns where they end. `limit` is where they end according to the
+    /// next segment. A trim raises `oldest`.
     fn replay(
         &mut self,
         header: Header,
         segment: &Segment,
         limit: Option<u32>,
-        last: bool,
+        is_last: bool,
         oldest: &mut u64,
     ) -> Result<u32, StorageError> {
         let bytes = fs::read(&segment.path)
@@ -136,27 +151,32 @@ impl Recovered {
         let damaged = |at: u32| {
             StorageError::corruption(format!("the journal {} at byte {at}", segment.path.display()))
         };
+
         let sequence = header.sequence;
         let mut at = HEADER_BYTES;
         while limit.is_none_or(|limit| at < limit) {
             let Some(record) = JournalRecord::read(&bytes, sequence, at) else {
                 break;
             };
-            for step in record.steps().flatten() {
-                self.take(sequence, &step, oldest);
+            for operation in record.steps().flatten() {
+                self.apply(sequence, &operation, oldest);
             }
             at = record.end;
         }
-        // A torn end is where the power went; a damaged one was synced, as something later proves.
-        let whole = limit.map_or_else(
-            || !last || proof_of_damage(&bytes, sequence, at).is_none(),
-            |limit| limit == at,
-        );
-        if whole { Ok(at) } else { Err(damaged(at)) }
+
+        let is_whole = match limit {
+            Some(limit) => limit == at,
+            // The segment's successor is missing, which `keep_segments` reports unless this one is trimmed.
+            None if !is_last => true,
+            // A power cut may tear the last segment. It is damaged only if a later record proves that this offset was synced.
+            None => proof_of_damage(&bytes, sequence, at).is_none(),
+        };
+        if is_whole { Ok(at) } else { Err(damaged(at)) }
     }
 
-    fn take(&mut self, sequence: u64, step: &RecordOperation<'_>, oldest: &mut u64) {
-        match *step {
+    /// Applies one operation of the segment `sequence` to the index.
+    fn apply(&mut self, sequence: u64, operation: &RecordOperation<'_>, oldest: &mut u64) {
+        match *operation {
             RecordOperation::Trim(needed) => *oldest = (*oldest).max(needed),
             RecordOperation::Put { tree: Tree::Meta, key, value, .. } => {
                 let value = value.to_vec();
@@ -164,8 +184,7 @@ impl Recovered {
             }
             RecordOperation::Put { key, value, value_at: at, .. } => {
                 let length = u32::try_from(value.len()).expect("values are short");
-                let place = Location { sequence, at, length };
-                self.log.insert(key.into(), place);
+                self.log.insert(key.into(), Location { sequence, at, length });
             }
             RecordOperation::Remove { tree: Tree::Meta, key } => {
                 self.metadata.remove(key);
@@ -176,25 +195,29 @@ impl Recovered {
         }
     }
 
-    /// Keeps the segments, none of which may be missing from `oldest` on.
-    fn keep(&mut self, headers: Vec<(Header, Segment)>, oldest: u64) -> Result<(), StorageError> {
-        let mut expected = None;
+    /// Takes over the segments, which must be consecutive from `oldest` on, and counts the live values in each.
+    fn keep_segments(
+        &mut self,
+        headers: Vec<(Header, Segment)>,
+        oldest: u64,
+    ) -> Result<(), StorageError> {
+        // A journal that was never trimmed begins with segment 1.
+        let mut expected = if oldest == 0 { 1 } else { oldest };
         for (header, segment) in headers {
-            let first = if oldest == 0 { 1 } else { oldest };
-            if header.sequence != *expected.get_or_insert(first) {
-                return Err(missing(&segment.path, expected.unwrap_or(first)));
+            if header.sequence != expected {
+                return Err(missing(&segment.path, expected));
             }
-            expected = Some(header.sequence + 1);
+            expected = header.sequence + 1;
             self.segments.insert(header.sequence, segment);
         }
-        for place in self.log.values() {
-            if let Some(segment) = self.segments.get_mut(&place.sequence) {
-                segment.live += 1;
-            } else {
+
+        for location in self.log.values() {
+            let Some(segment) = self.segments.get_mut(&location.sequence) else {
                 return Err(StorageError::corruption(
                     "the journal holds values that only a trimmed segment had",
                 ));
-            }
+            };
+            segment.live += 1;
         }
         Ok(())
     }

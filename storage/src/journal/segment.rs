@@ -48,12 +48,13 @@ impl Header {
         bytes[8..12].copy_from_slice(&VERSION.to_le_bytes());
         bytes[12..20].copy_from_slice(&self.sequence.to_le_bytes());
         bytes[20..24].copy_from_slice(&self.previous_end.to_le_bytes());
+
         let sum = crc32c::crc32c(&bytes[..24]);
         bytes[24..28].copy_from_slice(&sum.to_le_bytes());
         bytes
     }
 
-    /// `None` where the bytes are no header of this version, or damaged.
+    /// Decodes a header. Returns `None` if it is damaged, or has another version.
     pub(super) fn decode(bytes: &[u8]) -> Option<Header> {
         let header = Header {
             sequence: u64::from_le_bytes(*bytes.get(12..)?.first_chunk()?),
@@ -82,6 +83,7 @@ pub(super) enum RecordOperation<'a> {
     Trim(u64),
 }
 
+/// Encodes one record.
 pub(super) struct RecordBuilder {
     bytes: Vec<u8>,
 }
@@ -91,7 +93,7 @@ impl RecordBuilder {
         RecordBuilder { bytes: vec![0; RECORD_HEADER_BYTES] }
     }
 
-    /// Adds a write and returns where its value begins, from the record's beginning.
+    /// Adds a put or, with `None`, a removal. Returns the offset of its value in the record.
     pub(super) fn write(&mut self, tree: Tree, key: &[u8], value: Option<&[u8]>) -> usize {
         let number = u8::try_from(tree.number()).expect("there are three trees");
         self.header(number, value.is_some(), key.len(), value.map_or(0, <[u8]>::len));
@@ -108,36 +110,42 @@ impl RecordBuilder {
         builder
     }
 
+    /// Adds a trim, which says that no segment before `oldest` is needed.
     pub(super) fn trim(&mut self, oldest: u64) {
         self.header(TRIM, false, 0, 8);
         self.bytes.extend_from_slice(&oldest.to_le_bytes());
     }
 
-    fn header(&mut self, tree: u8, put: bool, key: usize, value: usize) {
-        let key = u16::try_from(key).expect("keys are at most 1 KiB");
-        let value = u32::try_from(value).expect("values are at most 7 KiB");
-        self.bytes.extend_from_slice(&[tree, u8::from(put)]);
-        self.bytes.extend_from_slice(&key.to_le_bytes());
-        self.bytes.extend_from_slice(&value.to_le_bytes());
+    /// Adds the header of one write.
+    fn header(&mut self, tree: u8, is_put: bool, key_length: usize, value_length: usize) {
+        let key_length = u16::try_from(key_length).expect("keys are at most 1 KiB");
+        let value_length = u32::try_from(value_length).expect("values are at most 7 KiB");
+        self.bytes.extend_from_slice(&[tree, u8::from(is_put)]);
+        self.bytes.extend_from_slice(&key_length.to_le_bytes());
+        self.bytes.extend_from_slice(&value_length.to_le_bytes());
     }
 
+    /// Returns the record's length, with its padding.
     pub(super) fn len(&self) -> usize {
         self.bytes.len().next_multiple_of(ALIGNMENT)
     }
 
-    /// Appends the finished record to `out`, for a place at `at` of segment `sequence`.
+    /// Appends the finished record to `out`. It is valid only at the offset `at` of the segment `sequence`.
     pub(super) fn finish(mut self, out: &mut Vec<u8>, sequence: u64, at: u32, synced_to: u32) {
-        let body = u32::try_from(self.bytes.len() - RECORD_HEADER_BYTES);
-        let body = body.expect("a record fits a segment");
-        self.bytes[4..8].copy_from_slice(&body.to_le_bytes());
+        let body_length =
+            u32::try_from(self.bytes.len() - RECORD_HEADER_BYTES).expect("a record fits a segment");
+        self.bytes[4..8].copy_from_slice(&body_length.to_le_bytes());
         self.bytes[8..12].copy_from_slice(&synced_to.to_le_bytes());
+
         let sum = checksum(sequence, at, &self.bytes[4..]);
         self.bytes[..4].copy_from_slice(&sum.to_le_bytes());
+
         self.bytes.resize(self.len(), 0);
         out.extend_from_slice(&self.bytes);
     }
 }
 
+/// A valid record in the bytes of a segment.
 #[derive(Debug)]
 pub(super) struct JournalRecord<'a> {
     /// Where the next record begins.
@@ -147,22 +155,29 @@ pub(super) struct JournalRecord<'a> {
 }
 
 impl<'a> JournalRecord<'a> {
-    /// The record at `at` of a segment's bytes; `None` where there is none that is valid.
+    /// Reads the record at the offset `at` of a segment's bytes. Returns `None` if there is no valid one.
     pub(super) fn read(segment: &'a [u8], sequence: u64, at: u32) -> Option<JournalRecord<'a>> {
         let start = usize::try_from(at).ok()?;
         let bytes = segment.get(start..)?;
         let sum = u32::from_le_bytes(*bytes.first_chunk()?);
-        let length = u32::from_le_bytes(*bytes.get(4..)?.first_chunk()?);
-        let length = usize::try_from(length).ok()?;
+        let length = usize::try_from(u32::from_le_bytes(*bytes.get(4..)?.first_chunk()?)).ok()?;
+
+        // No record is empty, but the zeros after the last one read as that.
+        if length == 0 {
+            return None;
+        }
+
         let total = RECORD_HEADER_BYTES.checked_add(length)?;
-        let checked = bytes.get(4..total).filter(|_| length > 0)?;
+        let checked = bytes.get(4..total)?;
         let end = start.checked_add(total)?.next_multiple_of(ALIGNMENT);
         let record = JournalRecord {
             end: u32::try_from(end).ok()?,
             body_at: u32::try_from(start + RECORD_HEADER_BYTES).ok()?,
             body: &bytes[RECORD_HEADER_BYTES..total],
         };
-        // The body comes first: bytes that are no record may claim any length, and nearly always fail at their first step.
+
+        // The structure is checked before the checksum. Bytes that are no record may claim any length, but nearly always fail at
+        // their first operation.
         let is_valid = record.steps().all(|step| step.is_some());
         (is_valid && checksum(sequence, at, checked) == sum).then_some(record)
     }
@@ -172,20 +187,23 @@ impl<'a> JournalRecord<'a> {
         let body = self.body;
         let body_at = self.body_at;
         let mut at = 0;
+
         std::iter::from_fn(move || {
             if at == body.len() {
                 return None;
             }
-            let Some((step, next)) = step(body, at, body_at) else {
+            let Some((operation, next)) = step(body, at, body_at) else {
                 at = body.len();
                 return Some(None);
             };
             at = next;
-            Some(Some(step))
+            Some(Some(operation))
         })
     }
 }
 
+/// Decodes the operation at the offset `at` of a record's body, and returns it with the offset of
+/// the next one. `body_at` is the body's offset in the segment.
 fn step(body: &[u8], at: usize, body_at: u32) -> Option<(RecordOperation<'_>, usize)> {
     let header: &[u8; WRITE_HEADER_BYTES] = body.get(at..)?.first_chunk()?;
     let key_length = usize::from(u16::from_le_bytes([header[2], header[3]]));
@@ -194,17 +212,20 @@ fn step(body: &[u8], at: usize, body_at: u32) -> Option<(RecordOperation<'_>, us
     if key_length > MAX_KEY_BYTES || value_length > MAX_VALUE_BYTES {
         return None;
     }
+
     let key_at = at + WRITE_HEADER_BYTES;
     let value_at = key_at + key_length;
     let end = value_at + value_length;
     let key = body.get(key_at..value_at)?;
     let value = body.get(value_at..end)?;
+
     if header[0] == TRIM {
         let oldest = u64::from_le_bytes(value.try_into().ok()?);
         return Some((RecordOperation::Trim(oldest), end));
     }
+
     let tree = *Tree::ALL.get(usize::from(header[0]))?;
-    let step = match header[1] {
+    let operation = match header[1] {
         1 => RecordOperation::Put {
             tree,
             key,
@@ -214,21 +235,22 @@ fn step(body: &[u8], at: usize, body_at: u32) -> Option<(RecordOperation<'_>, us
         0 => RecordOperation::Remove { tree, key },
         _ => return None,
     };
-    Some((step, end))
+    Some((operation, end))
 }
 
-/// The first place after `from` that holds a valid record which proves that `from` was synced:
-/// the record was written when more than `from` was.
+/// Looks for a valid record after the offset `from` that was written when `from` was already synced. If there is one, an
+/// invalid record at `from` is damage, and not a torn write. Returns that record's offset.
 ///
-/// A file that is used again has megabytes of old records after `from`. Each of them is checksummed once at most, and the places
-/// within them are passed over by their would-be header.
+/// A reused file has megabytes of old records after `from`. Each of them is checksummed once at most, because the offsets
+/// inside them are ruled out by what would be their header.
 pub(super) fn proof_of_damage(segment: &[u8], sequence: u64, from: u32) -> Option<u32> {
     let first = from.checked_add(1)?.next_multiple_of(8);
     let words = segment.as_chunks::<ALIGNMENT>().0.iter();
+
     // `synced_to` begins the second word of a record, and is never beyond the record's own offset.
     let second_words = words.skip(first as usize / ALIGNMENT + 1);
-    let mut places = (first..u32::MAX).step_by(ALIGNMENT).zip(second_words);
-    let found = places.find(|(at, [a, b, c, d, ..])| {
+    let mut candidates = (first..u32::MAX).step_by(ALIGNMENT).zip(second_words);
+    let found = candidates.find(|(at, [a, b, c, d, ..])| {
         let synced_to = u32::from_le_bytes([*a, *b, *c, *d]);
         from < synced_to
             && synced_to <= *at

@@ -9,8 +9,10 @@ const PAGE_BYTES: usize = 64 * 1024;
 /// A snapshot file being built. Dropped before it is complete, the file disappears.
 pub struct SnapshotBuild {
     snapshot: ReadSnapshot,
+    /// `None` once the file is committed.
     writer: Option<Box<dyn SnapshotWriter>>,
     header: SnapshotHeader,
+    /// The digest of the entries written so far.
     digest: Digest,
     next_block: u64,
     footer: Footer,
@@ -41,18 +43,18 @@ impl SnapshotBuild {
             footer: Footer::default(),
             bytes: 0,
         };
+
         build.write(MAGIC)?;
         let payload = encode_header(&build.header);
         build.write_block(BlockKind::Header, &payload)?;
         Ok(build)
     }
 
-    /// Writes one page. `true` once the file is complete, durable and visible.
+    /// Writes one page. Returns `true` once the file is complete, durable and visible.
     ///
     /// # Errors
-    /// `Corruption` when the entries do
-    /// not have the digest that was kept with them; `Io`. After an error there is no file, or
-    /// a complete one of which a power cut may leave nothing.
+    /// `Corruption` when the entries do not have the state's digest; `Io`. After an error there is either no file, or a complete
+    /// one that a power cut may still remove.
     pub fn step(&mut self) -> Result<bool, StorageError> {
         if self.writer.is_none() {
             return Ok(true);
@@ -61,6 +63,7 @@ impl SnapshotBuild {
             self.complete()?;
             return Ok(true);
         };
+
         for (key, value) in &entries {
             self.digest.add(key, value);
         }
@@ -75,12 +78,14 @@ impl SnapshotBuild {
         &self.header
     }
 
-    /// Bytes written so far; the file's length once it is complete.
+    /// Returns the bytes written so far, which is the file's length once it is complete.
     #[must_use]
     pub fn bytes(&self) -> u64 {
         self.bytes
     }
 
+    /// Checks the digest, so that a damaged state never becomes a snapshot. Then writes the footer
+    /// and commits the file.
     fn complete(&mut self) -> Result<(), StorageError> {
         if self.digest != self.header.digest {
             return Err(StorageError::corruption(format!(
@@ -88,6 +93,7 @@ impl SnapshotBuild {
                 self.digest, self.header.digest, self.header.applied.index
             )));
         }
+
         let footer = self.footer.encode();
         self.write_block(BlockKind::Footer, &footer)?;
         let writer = self.writer.take().expect("a build completes once");

@@ -4,16 +4,17 @@ use crate::{Applied, Digest, KeyValue, SnapshotReader, StorageError};
 
 pub(super) const MAGIC: &[u8; 8] = b"MESTOSN2";
 /// The magic number of files whose digest uses another hash.
-const MAGIC_BEFORE: &[u8; 8] = b"MESTOSN1";
+const MAGIC_VERSION_1: &[u8; 8] = b"MESTOSN1";
 /// The largest payload of a block, in bytes.
 pub(super) const MAX_BLOCK_BYTES: usize = 4 * 1024 * 1024;
 pub(super) const BLOCK_HEADER_BYTES: usize = 9;
 
+/// The first block of a snapshot file, which describes the state in it.
 #[derive(Clone, PartialEq, Eq)]
 pub struct SnapshotHeader {
     pub applied: Applied,
     pub digest: Digest,
-    /// Whatever the caller put there.
+    /// The caller's bytes, which the store does not interpret.
     pub caller: Vec<u8>,
 }
 
@@ -74,6 +75,7 @@ pub(super) fn block(number: u64, kind: BlockKind, payload: &[u8]) -> Result<Vec<
             });
         }
     };
+
     let mut bytes = Vec::with_capacity(BLOCK_HEADER_BYTES + payload.len());
     bytes.push(kind.code());
     bytes.extend_from_slice(&length.to_le_bytes());
@@ -90,6 +92,7 @@ fn checksum(number: u64, kind: BlockKind, payload: &[u8]) -> u32 {
 pub(super) fn encode_header(header: &SnapshotHeader) -> Vec<u8> {
     let record = &header.applied.record;
     let length = u32::try_from(record.len()).expect("the applied record is at most 4 KiB");
+
     let mut payload = Vec::with_capacity(36 + record.len() + header.caller.len());
     payload.extend_from_slice(&header.applied.index.to_le_bytes());
     payload.extend_from_slice(&header.applied.now_ms.to_le_bytes());
@@ -107,6 +110,7 @@ fn decode_header(payload: &[u8]) -> Option<SnapshotHeader> {
     let (length, rest) = rest.split_first_chunk::<4>()?;
     let length = usize::try_from(u32::from_le_bytes(*length)).ok()?;
     let (record, caller) = rest.split_at_checked(length)?;
+
     Some(SnapshotHeader {
         applied: Applied {
             index: u64::from_le_bytes(*index),
@@ -146,6 +150,7 @@ pub(super) fn decode_page(payload: &[u8]) -> Option<Vec<KeyValue>> {
     Some(entries)
 }
 
+/// The last block of a snapshot file, which counts what came before it.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(super) struct Footer {
     pub(super) pages: u64,
@@ -164,21 +169,27 @@ impl Footer {
     }
 }
 
+/// Reads the blocks of a snapshot file in order, and checks each.
 pub(super) struct BlockReader {
+    /// The offset of the next block.
     offset: u64,
+    /// The number of the next block.
     number: u64,
 }
 
 impl BlockReader {
+    /// Checks the magic number, and returns a reader at the first block.
     pub(super) fn begin(reader: &dyn SnapshotReader) -> Result<BlockReader, StorageError> {
-        let mut magic = [0; MAGIC.len()];
         if reader.len() < 8 {
             return Err(StorageError::corruption("a snapshot file is cut off at its beginning"));
         }
+
+        let mut magic = [0; MAGIC.len()];
         reader.read_at(0, &mut magic)?;
-        if &magic == MAGIC_BEFORE {
+        if &magic == MAGIC_VERSION_1 {
             return Err(StorageError::refused(
-                "the file is a snapshot of version 1, and this build reads version 2: use the build that wrote it",
+                "the file is a snapshot of version 1, and this build reads version 2: use the \
+                 build that wrote it",
             ));
         }
         if &magic != MAGIC {
@@ -187,6 +198,7 @@ impl BlockReader {
         Ok(BlockReader { offset: 8, number: 0 })
     }
 
+    /// Reads the next block, which must be the header.
     pub(super) fn header(
         &mut self,
         reader: &dyn SnapshotReader,
@@ -199,41 +211,49 @@ impl BlockReader {
         }
     }
 
-    /// The next block, which must be there.
+    /// Reads the next block. The end of the file is an error, because a file ends with its footer.
     pub(super) fn next(
         &mut self,
         reader: &dyn SnapshotReader,
     ) -> Result<(BlockKind, Vec<u8>), StorageError> {
+        let header_bytes = BLOCK_HEADER_BYTES as u64;
         let rest = reader.len().saturating_sub(self.offset);
-        if rest < 9 {
+        if rest < header_bytes {
             return Err(self.damaged("the file is cut off"));
         }
+
         let mut header = [0; BLOCK_HEADER_BYTES];
         reader.read_at(self.offset, &mut header)?;
-        let [code, a, b, c, d, stored @ ..] = header;
+        let [code, a, b, c, d, stored_checksum @ ..] = header;
         let kind = BlockKind::from_code(code).ok_or_else(|| self.damaged("an unknown kind"))?;
         let length = u32::from_le_bytes([a, b, c, d]);
-        let bytes = usize::try_from(length).ok().filter(|bytes| *bytes <= MAX_BLOCK_BYTES);
-        let bytes = bytes.ok_or_else(|| self.damaged("an impossible length"))?;
-        if rest - 9 < u64::from(length) {
+
+        // The length may be damaged, so it is checked before memory is allocated for it.
+        let payload_bytes = usize::try_from(length)
+            .ok()
+            .filter(|bytes| *bytes <= MAX_BLOCK_BYTES)
+            .ok_or_else(|| self.damaged("an impossible length"))?;
+        if rest - header_bytes < u64::from(length) {
             return Err(self.damaged("the file is cut off"));
         }
-        let mut payload = vec![0; bytes];
-        reader.read_at(self.offset + 9, &mut payload)?;
-        if checksum(self.number, kind, &payload) != u32::from_le_bytes(stored) {
+
+        let mut payload = vec![0; payload_bytes];
+        reader.read_at(self.offset + header_bytes, &mut payload)?;
+        if checksum(self.number, kind, &payload) != u32::from_le_bytes(stored_checksum) {
             return Err(self.damaged("a wrong checksum"));
         }
-        self.offset += 9 + u64::from(length);
+
+        self.offset += header_bytes + u64::from(length);
         self.number += 1;
         Ok((kind, payload))
     }
 
-    /// The bytes before the next block.
+    /// Returns the offset of the next block.
     pub(super) fn offset(&self) -> u64 {
         self.offset
     }
 
-    /// Whether the whole file was read.
+    /// Returns whether the whole file was read.
     pub(super) fn at_end(&self, reader: &dyn SnapshotReader) -> bool {
         self.offset == reader.len()
     }

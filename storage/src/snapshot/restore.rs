@@ -5,12 +5,13 @@ use std::sync::Arc;
 use super::format::{BlockKind, BlockReader, Footer, SnapshotHeader, decode_page};
 use crate::{Digest, Import, KeyValue, SnapshotReader, State, StorageError};
 
-/// A snapshot being read into a state, one page a step. The live state
-/// is untouched until the last step, and for good when this is dropped before.
+/// A snapshot that is being read into a state, one page a step. The live state changes only in the last step, so dropping this
+/// earlier leaves it untouched.
 pub struct SnapshotRestore {
     reader: Arc<dyn SnapshotReader>,
     pages: PageReader,
     header: SnapshotHeader,
+    /// `None` once the import is finished.
     import: Option<Import>,
 }
 
@@ -41,11 +42,12 @@ impl SnapshotRestore {
             import.put_page(entries)?;
             return Ok(false);
         }
+
         import.check(self.header.digest)?;
         Ok(true)
     }
 
-    /// Reads one page. `true` once the state is, atomically and durably, what the file holds.
+    /// Imports one page. Returns `true` once the file's content has replaced the live state, atomically and durably.
     ///
     /// # Errors
     /// `Corruption` that names the block; `Io` or `Poisoned`. The live state is unchanged then.
@@ -59,6 +61,7 @@ impl SnapshotRestore {
         Ok(true)
     }
 
+    /// Returns how many bytes of the file were read so far.
     #[must_use]
     pub fn read_bytes(&self) -> u64 {
         self.pages.blocks.offset()
@@ -70,6 +73,7 @@ impl SnapshotRestore {
     }
 }
 
+/// What [`check`] found in a sound snapshot file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SnapshotSummary {
     pub header: SnapshotHeader,
@@ -100,16 +104,17 @@ impl Check {
         Ok(Check { pages, header, digest: Digest::EMPTY, last_key: None })
     }
 
-    /// The bytes before the next block.
+    /// Returns the offset of the next block.
     pub(super) fn offset(&self) -> u64 {
         self.pages.blocks.offset()
     }
 
-    /// Checks one block. `false` once the footer was read.
+    /// Checks one block. Returns `false` once the footer was read.
     pub(super) fn step(&mut self, reader: &dyn SnapshotReader) -> Result<bool, StorageError> {
         let Some(entries) = self.pages.next(reader)? else {
             return Ok(false);
         };
+
         for (key, value) in entries {
             if self.last_key.as_ref().is_some_and(|last| *last >= key) {
                 return Err(StorageError::corruption(format!(
@@ -123,17 +128,20 @@ impl Check {
         Ok(true)
     }
 
+    /// Checks the remaining blocks, and then the digest.
     pub(super) fn finish(
         mut self,
         reader: &dyn SnapshotReader,
     ) -> Result<SnapshotSummary, StorageError> {
         while self.step(reader)? {}
+
         if self.digest != self.header.digest {
             return Err(StorageError::corruption(format!(
                 "the snapshot's entries have the digest {}, but its header says {}",
                 self.digest, self.header.digest
             )));
         }
+
         Ok(SnapshotSummary {
             header: self.header,
             entries: self.pages.counted.entries,
@@ -145,6 +153,7 @@ impl Check {
 /// Walks the pages and checks the footer.
 struct PageReader {
     blocks: BlockReader,
+    /// The pages and entries read so far, which the footer must confirm.
     counted: Footer,
     ended: bool,
 }
@@ -156,10 +165,12 @@ impl PageReader {
         Ok((PageReader { blocks, counted: Footer::default(), ended: false }, header))
     }
 
+    /// Returns the entries of the next page, or `None` once the footer was read and checked.
     fn next(&mut self, reader: &dyn SnapshotReader) -> Result<Option<Vec<KeyValue>>, StorageError> {
         if self.ended {
             return Ok(None);
         }
+
         match self.blocks.next(reader)? {
             (BlockKind::Page, payload) => {
                 let entries = decode_page(&payload)

@@ -10,7 +10,9 @@ const LOOKAHEAD_BYTES: usize = MAGIC.len() + BLOCK_HEADER_BYTES + MAX_BLOCK_BYTE
 /// Makes the checks of [`check`](super::check) on bytes that pass only once.
 #[derive(Default)]
 pub struct StreamCheck {
+    /// The bytes that have arrived and are not checked yet.
     window: Window,
+    /// The beginning of the stream, up to the end of its header.
     head: Window,
     check: Option<Check>,
 }
@@ -26,10 +28,13 @@ impl StreamCheck {
         if self.window.bytes.len() < 2 * LOOKAHEAD_BYTES {
             return Ok(());
         }
+
         let mut check = self.resume()?;
         while self.window.len() - check.offset() > LOOKAHEAD_BYTES as u64 {
             check.step(&self.window)?;
         }
+
+        // Forget the bytes that are checked.
         let checked = self.window.position(check.offset());
         self.window.bytes.drain(..checked);
         self.window.start = check.offset();
@@ -51,6 +56,7 @@ impl StreamCheck {
         &self.head
     }
 
+    /// Takes the check that is under way, or begins it by reading the header.
     fn resume(&mut self) -> Result<Check, StorageError> {
         if let Some(check) = self.check.take() {
             return Ok(check);
@@ -61,6 +67,7 @@ impl StreamCheck {
     }
 }
 
+/// A part of the stream, from the offset `start` on, which can be read like a file.
 #[derive(Default)]
 struct Window {
     start: u64,
@@ -68,7 +75,7 @@ struct Window {
 }
 
 impl Window {
-    /// Where an offset lies in `bytes`; beyond their end if the window has passed it.
+    /// Returns the position of the stream's `offset` in `bytes`, or one beyond their end if the window has passed it.
     fn position(&self, offset: u64) -> usize {
         let position = offset.checked_sub(self.start);
         position.and_then(|position| usize::try_from(position).ok()).unwrap_or(usize::MAX)
@@ -81,9 +88,11 @@ impl SnapshotReader for Window {
     }
 
     fn read_at(&self, offset: u64, buffer: &mut [u8]) -> Result<(), StorageError> {
-        let rest = self.bytes.get(self.position(offset)..);
-        let bytes = rest.and_then(|rest| rest.get(..buffer.len()));
-        let bytes = bytes.ok_or_else(|| StorageError::corruption("the stream is cut off"))?;
+        let bytes = self
+            .bytes
+            .get(self.position(offset)..)
+            .and_then(|rest| rest.get(..buffer.len()))
+            .ok_or_else(|| StorageError::corruption("the stream is cut off"))?;
         buffer.copy_from_slice(bytes);
         Ok(())
     }
