@@ -25,15 +25,15 @@ use crate::{
 /// On whose behalf the caller may act.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Authority {
-    /// Everyone's: the operator, the cluster itself, admins.
+    /// For everyone. The operator, the cluster itself and admins have this authority.
     All,
-    /// Their own, and everyone's as far as it is about desks of one space: its front desk.
+    /// For themselves, and for everyone at the desks of one space. A front desk has this authority.
     Space {
         /// The user's own id.
         own: UserId,
         space: SpaceId,
     },
-    /// Their own only.
+    /// For themselves only.
     Own(UserId),
 }
 
@@ -63,7 +63,7 @@ impl Authority {
         }
     }
 
-    /// Whether it covers everyone's bookings, and the blocks, of that space.
+    /// Whether the caller may act on all bookings and blocks of that space.
     pub(crate) fn manages(self, space: SpaceId) -> bool {
         match self {
             Authority::All => true,
@@ -72,7 +72,7 @@ impl Authority {
         }
     }
 
-    /// Whether it covers that booking.
+    /// Whether the caller may act on that booking.
     pub(crate) fn covers_booking(self, booking: &Booking) -> bool {
         self.covers(booking.user) || self.manages(booking.space)
     }
@@ -83,11 +83,11 @@ pub(crate) fn authority(store: &dyn Store, actor: Actor) -> Result<Authority, Re
     let Actor::Member(id) = actor else {
         return Ok(Authority::All);
     };
-    let user = keys::USER.get(store, id).filter(User::is_active);
-    user.as_ref().map(Authority::of).ok_or(Refusal::Forbidden)
+    let user = keys::USER.get(store, id).filter(User::is_active).ok_or(Refusal::Forbidden)?;
+    Ok(Authority::of(&user))
 }
 
-/// Only the operator and admins.
+/// Checks that the caller is the operator or an admin.
 pub(crate) fn require_admin(store: &dyn Store, actor: Actor) -> Result<(), Refusal> {
     match (actor, authority(store, actor)?) {
         (Actor::Member(_) | Actor::Operator, Authority::All) => Ok(()),
@@ -95,7 +95,7 @@ pub(crate) fn require_admin(store: &dyn Store, actor: Actor) -> Result<(), Refus
     }
 }
 
-/// Only the operator, admins, and the front desk of that space.
+/// Checks that the caller is the operator, an admin, or the front desk of that space.
 pub(crate) fn require_staff_of(
     store: &dyn Store,
     actor: Actor,
@@ -105,11 +105,12 @@ pub(crate) fn require_staff_of(
     if manages && actor != Actor::System { Ok(()) } else { Err(Refusal::Forbidden) }
 }
 
-/// The space of a front desk must exist, and not be archived.
+/// Checks that a role can be given: the space of a front desk must exist, and not be archived.
 pub(crate) fn check_role(store: &dyn Store, role: Role) -> Result<(), Refusal> {
     let Role::FrontDesk(space) = role else {
         return Ok(());
     };
+
     let space = keys::SPACE.get(store, space).ok_or(Refusal::NotFound(RecordKind::Space))?;
     if space.is_archived() {
         return Err(Refusal::Archived(RecordKind::Space));
@@ -131,14 +132,16 @@ pub(crate) fn admission(
             Err(Closed::Domain) => Err(Refusal::EmailDomainRefused),
         };
     };
-    // A later state may no longer have the space.
+
+    // The space of a front desk may have been removed since the invitation was made.
     let has_its_space = |invite: &Invite| match invite.role {
         Role::FrontDesk(space) => keys::SPACE.get(store, space).is_some(),
         Role::Member | Role::Admin => true,
     };
-    let invite = crate::query::invite_by_token(store, token)
-        .filter(|invite| invite.admits(email, now) && has_its_space(invite));
-    invite.map(Some).ok_or(Refusal::InviteInvalid)
+    match crate::query::invite_by_token(store, token) {
+        Some(invite) if invite.admits(email, now) && has_its_space(&invite) => Ok(Some(invite)),
+        _ => Err(Refusal::InviteInvalid),
+    }
 }
 
 /// Returns the account if the caller may act for it. Erased accounts count as missing.
@@ -146,18 +149,21 @@ pub(crate) fn account(store: &dyn Store, actor: Actor, id: UserId) -> Result<Use
     if !authority(store, actor)?.covers(id) {
         return Err(Refusal::Forbidden);
     }
-    existing(store, id)
+    existing_account(store, id)
 }
 
-fn existing(store: &dyn Store, id: UserId) -> Result<User, Refusal> {
+/// Reads an account that has not been erased.
+fn existing_account(store: &dyn Store, id: UserId) -> Result<User, Refusal> {
     match keys::USER.get(store, id) {
         Some(user) if user.status != UserStatus::Erased => Ok(user),
         _ => Err(Refusal::NotFound(RecordKind::User)),
     }
 }
 
-/// The user who is to sit at a desk: the caller, unless another is named. The caller may act for that user there, who may
-/// book.
+/// Returns the user who is to sit at a desk: `for_user`, or else the caller.
+///
+/// # Errors
+/// The caller may not act for that user at this desk, or the user may not book.
 pub(crate) fn user_booked_for(
     store: &dyn Store,
     actor: Actor,
@@ -178,13 +184,15 @@ pub(crate) fn account_booked_for(
         (Some(user), _) | (None, Actor::Member(user)) => user,
         (None, Actor::Operator | Actor::System) => return Err(Refusal::BadCommand),
     };
+
     let account = if actor == Actor::Member(user) {
         keys::USER.get(store, user).ok_or(Refusal::Forbidden)?
     } else if manages_desk(store, authority(store, actor)?, desk) {
-        existing(store, user)?
+        existing_account(store, user)?
     } else {
         return Err(Refusal::Forbidden);
     };
+
     if !account.is_active() {
         return Err(Refusal::Forbidden);
     }
@@ -199,17 +207,25 @@ pub(crate) fn account_to_seat(
     for_user: Option<UserId>,
     desk: DeskId,
 ) -> Result<User, Refusal> {
-    account_booked_for(store, actor, for_user, desk).or_else(|refusal| {
-        let team = managed_team(store, actor).filter(|_| refusal == Refusal::Forbidden);
-        let member = for_user.and_then(|id| keys::USER.get(store, id));
-        let member = member.filter(|it| team.is_some() && it.team() == team && it.is_active());
-        let member = member.ok_or(refusal)?;
-        // A manager vouches for nobody.
-        if is_stranger(store, &member) {
-            return Err(Refusal::EmailUnverified);
-        }
-        Ok(member)
-    })
+    let refusal = match account_booked_for(store, actor, for_user, desk) {
+        Ok(account) => return Ok(account),
+        Err(refusal) => refusal,
+    };
+
+    // Managing the user's team makes up for a missing right, but for no other refusal.
+    let team = managed_team(store, actor);
+    let member = for_user.and_then(|id| keys::USER.get(store, id));
+    if refusal != Refusal::Forbidden || team.is_none() {
+        return Err(refusal);
+    }
+    let member =
+        member.filter(|member| member.team() == team && member.is_active()).ok_or(refusal)?;
+
+    // Unlike staff, a manager cannot vouch for an unverified address.
+    if is_stranger(store, &member) {
+        return Err(Refusal::EmailUnverified);
+    }
+    Ok(member)
 }
 
 /// The team that the caller manages. A manager who must still verify their address manages none.
@@ -218,8 +234,10 @@ pub fn managed_team(store: &dyn Store, actor: Actor) -> Option<TeamId> {
     let Actor::Member(id) = actor else {
         return None;
     };
+
     let user = keys::USER.get(store, id)?;
-    user.managed_team().filter(|_| !is_stranger(store, &user))
+    let team = user.managed_team()?;
+    if is_stranger(store, &user) { None } else { Some(team) }
 }
 
 /// As [`user_booked_for`], for the host of a guest. Staff can name [`UserId::NOBODY`] for a guest without a host.
@@ -232,8 +250,9 @@ pub(crate) fn host_booked_for(
     if for_user != Some(UserId::NOBODY) || !gate::HAS_GUESTS_WITHOUT_HOSTS.is_enabled(format) {
         return user_booked_for(store, actor, for_user, desk);
     }
+
     let is_staff = manages_desk(store, authority(store, actor)?, desk);
-    is_staff.then_some(UserId::NOBODY).ok_or(Refusal::Forbidden)
+    if is_staff { Ok(UserId::NOBODY) } else { Err(Refusal::Forbidden) }
 }
 
 /// If the settings require it, a user who acts for themselves needs a verified address. A caller who acts for another user
@@ -242,13 +261,14 @@ fn check_verified(store: &dyn Store, actor: Actor, user: &User) -> Result<(), Re
     let is_for_oneself = actor == Actor::Member(user.id);
     if is_for_oneself
         && user.email_verified_at.is_none()
-        && keys::settings::read(store, |it| it.verify_email)
+        && keys::settings::read(store, |settings| settings.verify_email)
     {
         return Err(Refusal::EmailUnverified);
     }
     Ok(())
 }
 
+/// Whether the caller is staff of the desk's space. Only a front desk needs the desk to be read.
 fn manages_desk(store: &dyn Store, authority: Authority, desk: DeskId) -> bool {
     let Authority::Space { space, .. } = authority else {
         return authority == Authority::All;
@@ -256,7 +276,7 @@ fn manages_desk(store: &dyn Store, authority: Authority, desk: DeskId) -> bool {
     keys::DESK.get(store, desk).is_some_and(|desk| desk.space == space)
 }
 
-/// Moving another user's booking requires managing the target desk too. A move that adds anything requires that its user may book.
+/// Checks that the caller may move a booking to this desk and interval, and that its user may book.
 pub(crate) fn may_move_to(
     View { store, format, .. }: View<'_>,
     actor: Actor,
@@ -264,19 +284,23 @@ pub(crate) fn may_move_to(
     desk: DeskId,
     interval: Interval,
 ) -> Result<(), Refusal> {
-    let stays = desk == booking.desk;
+    // Moving another user's booking requires managing the new desk too.
+    let keeps_desk = desk == booking.desk;
     let is_own = actor == Actor::Member(booking.user);
-    if !stays && !is_own && !manages_desk(store, authority(store, actor)?, desk) {
+    if !keeps_desk && !is_own && !manages_desk(store, authority(store, actor)?, desk) {
         return Err(Refusal::Forbidden);
     }
+
+    // The user's right to book matters only if the move adds something, and there is a user.
     let judges_additions = gate::JUDGES_CHANGES_ON_WHAT_THEY_ADD.is_enabled(format);
-    if stays && interval == booking.interval
-        || judges_additions && only_shrinks(booking, desk, interval)
-        || booking.has_no_host() && gate::HAS_GUESTS_WITHOUT_HOSTS.is_enabled(format)
-    {
+    let stays_put = keeps_desk && interval == booking.interval;
+    let adds_nothing = stays_put || (judges_additions && only_shrinks(booking, desk, interval));
+    let has_no_user = booking.has_no_host() && gate::HAS_GUESTS_WITHOUT_HOSTS.is_enabled(format);
+    if adds_nothing || has_no_user {
         return Ok(());
     }
-    let user = existing(store, booking.user)?;
+
+    let user = existing_account(store, booking.user)?;
     if judges_additions && !user.is_active() {
         return Err(Refusal::Forbidden);
     }

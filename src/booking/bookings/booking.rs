@@ -126,7 +126,7 @@ impl Booking {
     /// Its series, if calendars get that as one recurring event. A series from before format 9 has an event for each date.
     #[must_use]
     pub fn recurring_event(&self) -> Option<SeriesId> {
-        self.is_recurring.and(self.series)
+        if self.is_recurring.is_some() { self.series } else { None }
     }
 
     #[must_use]
@@ -134,16 +134,18 @@ impl Booking {
         self.waived_minutes.is_some()
     }
 
-    /// The rest of its waiver once a part stays behind at its old desk.
+    /// The waived minutes that are left, if any, when the time `used` stays behind at its old desk.
     pub(crate) fn waiver_after(&self, used: Option<Interval>) -> Option<u16> {
-        let used = used.map_or(0, |it| it.length_ms() / MINUTE_MS);
-        let left = u64::from(self.waived_minutes.get()?).checked_sub(used)?;
-        u16::try_from(left).ok().filter(|it| *it > 0)
+        let used_minutes = used.map_or(0, |used| used.length_ms() / MINUTE_MS);
+        let left = u64::from(self.waived_minutes.get()?).checked_sub(used_minutes)?;
+        u16::try_from(left).ok().filter(|minutes| *minutes > 0)
     }
 
     /// Keeps an awaited check-in open until the end, for a booking whose user may find the place closed at its start.
     pub(crate) fn extend_check_in(&mut self) {
-        if let Some(window) = self.check_in.filter(|_| self.checked_in_at.is_none()) {
+        if let Some(window) = self.check_in
+            && self.checked_in_at.is_none()
+        {
             self.check_in = Interval::new(window.starts(), self.interval.ends()).ok();
         }
     }

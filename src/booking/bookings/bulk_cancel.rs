@@ -15,7 +15,7 @@ pub const MAX_BULK_CANCEL_DESKS: usize = 64;
 pub const MAX_BULK_CANCEL_DAYS: u64 = 400;
 /// The most bookings that one entry cancels.
 pub const MAX_BULK_CANCEL_BOOKINGS: usize = 100;
-/// After how many timetables of desks an entry stops looking, once the day it is at is through.
+/// How many desk timetables one entry reads before it stops. It still finishes the current day.
 pub const MAX_TIMETABLES_READ: usize = 2_048;
 
 /// The bookings of a space to cancel, and the notice for their users.

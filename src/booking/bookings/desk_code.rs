@@ -31,7 +31,7 @@ impl DeskCode {
     }
 }
 
-/// The secret for codes, given the first that signs access tokens.
+/// Derives the secret of desk codes from the first key that signs access tokens.
 pub(crate) fn secret_from(signing: &KeySecret) -> KeySecret {
     let context = "mesto 2026 check-in codes of desks";
     KeySecret::new(blake3::derive_key(context, signing.expose()))
@@ -42,6 +42,8 @@ impl fmt::Display for DeskCode {
         let mut bytes = [0; 16];
         bytes[6..].copy_from_slice(&self.0);
         let number = u128::from_be_bytes(bytes);
+
+        // Each character holds five bits, the most significant first.
         for place in (0..DIGITS).rev() {
             let digit = usize::try_from((number >> (place * 5)) & 31).expect("five bits fit");
             fmt::Write::write_char(f, char::from(ALPHABET[digit]))?;
@@ -64,11 +66,13 @@ impl FromStr for DeskCode {
         if text.len() != DIGITS {
             return Err(DeskCodeError);
         }
+
         let mut number = 0u128;
         for byte in text.bytes() {
-            let digit = ALPHABET.iter().position(|&known| known == byte);
-            number = number << 5 | digit.ok_or(DeskCodeError)? as u128;
+            let digit = ALPHABET.iter().position(|&known| known == byte).ok_or(DeskCodeError)?;
+            number = number << 5 | digit as u128;
         }
+
         let bytes = number.to_be_bytes();
         let (_, code) = bytes.split_last_chunk().expect("a number of 128 bits has 16 bytes");
         Ok(DeskCode(*code))

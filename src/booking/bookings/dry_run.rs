@@ -48,7 +48,7 @@ pub struct RuleResult {
 }
 
 impl DryRun {
-    /// About a new booking of a user's own.
+    /// A dry run of a new booking for a user, not for a guest.
     #[must_use]
     pub fn new(actor: Actor, for_user: Option<UserId>, desk: DeskId) -> Self {
         Self { actor, for_user, desk, moving: None, for_guest: false }
@@ -59,6 +59,7 @@ impl DryRun {
             let seated = Seated::of(self.for_user, self.for_guest);
             return Admission::of_new(view, self.actor, seated, self.desk);
         };
+
         let booking = own_booking(view.store, self.actor, moving)?;
         Admission::of_move(view, self.actor, booking, self.desk, interval)
     }
@@ -68,14 +69,14 @@ impl DryRun {
 pub struct DeskFilter<'a> {
     store: &'a dyn Store,
     admission: Admission<'a>,
-    /// The rules that are not asked.
-    waived: &'static [Rule],
+    /// The rules that are not checked.
+    skipped: &'static [Rule],
     contexts: BTreeMap<(SpaceId, Option<ZoneId>), ZoneContext>,
 }
 
 impl<'a> DeskFilter<'a> {
-    fn new(view: View<'a>, admission: Admission<'a>, waived: &'static [Rule]) -> Self {
-        DeskFilter { store: view.store, admission, waived, contexts: BTreeMap::new() }
+    fn new(view: View<'a>, admission: Admission<'a>, skipped: &'static [Rule]) -> Self {
+        DeskFilter { store: view.store, admission, skipped, contexts: BTreeMap::new() }
     }
 
     /// For a user without other bookings: skips the rules about the person.
@@ -89,44 +90,50 @@ impl<'a> DeskFilter<'a> {
     /// unless they already have a desk at that time: then the search is for colleagues, who have their own quotas.
     #[must_use]
     pub fn for_organiser(view: View<'a>, user: UserId, space: SpaceId, interval: Interval) -> Self {
-        if authority(view.store, Actor::Member(user)).is_ok_and(|it| it.manages(space)) {
+        if authority(view.store, Actor::Member(user))
+            .is_ok_and(|authority| authority.manages(space))
+        {
             let admission = Admission::new(view, Origin::Staff, UserId::NOBODY);
             return Self::new(view, admission, Rule::OF_PEOPLE);
         }
+
         let has_desk = interval.days().take(MAX_DAYS_TOUCHED).any(|day| {
             let timetable = keys::user_timetable::get(view.store, user, DeskKind::Desk, day);
             timetable.overlapping(interval).next().is_some()
         });
-        let waived = if has_desk { Rule::OF_OTHER_BOOKINGS } else { &[] };
-        Self::new(view, Admission::new(view, Origin::Member, user), waived)
+        let skipped = if has_desk { Rule::OF_OTHER_BOOKINGS } else { &[] };
+        Self::new(view, Admission::new(view, Origin::Member, user), skipped)
     }
 
-    /// For the user that the question names, with all rules. Rights are checked at the question's desk, so the result is valid
+    /// For the user that a dry run names, with all rules. Rights are checked at the dry run's desk, so the result is valid
     /// for the desks of that space.
     ///
     /// # Errors
     /// Fails if the caller may not ask this, or if the user or booking does not exist.
     pub fn for_question(
         view: View<'a>,
-        question: &DryRun,
+        dry_run: &DryRun,
         interval: Interval,
     ) -> Result<Self, Refusal> {
-        Ok(Self::new(view, question.admission(view, interval)?, &[]))
+        Ok(Self::new(view, dry_run.admission(view, interval)?, &[]))
     }
 
-    /// Whether this desk could be booked so.
+    /// Whether this desk could be booked for this placement.
     pub fn passes(&mut self, desk: &Desk, placement: &Placement) -> bool {
-        let context = self.contexts.entry((desk.space, desk.zone));
-        let context = &*context.or_insert_with(|| ZoneContext::of_desk(self.store, desk));
+        let context = self
+            .contexts
+            .entry((desk.space, desk.zone))
+            .or_insert_with(|| ZoneContext::of_desk(self.store, desk));
         let case = self.admission.case_at(desk, context, placement);
-        let is_kept = |rule| self.waived.contains(rule) || case.judge(*rule) == Verdict::Satisfied;
+
+        let holds = |rule| self.skipped.contains(rule) || case.judge(*rule) == Verdict::Satisfied;
         check_coherent(placement).is_ok()
-            && Rule::ALL.iter().all(is_kept)
+            && Rule::ALL.iter().all(holds)
             && self.admission.check_people(desk.id, placement).is_ok()
     }
 }
 
-/// Whether an anonymous caller could register with this address, by the state as it is.
+/// Checks that an anonymous caller could register with this address in the present state.
 ///
 /// # Errors
 /// The refusal that apply would give.
@@ -150,25 +157,28 @@ pub fn check_registration(
 /// Fails before any rule is checked if the caller may not ask this, or if the user, booking or desk does not exist.
 pub fn check(
     view: View<'_>,
-    question: &DryRun,
+    dry_run: &DryRun,
     placement: &Placement,
 ) -> Result<Vec<RuleResult>, Refusal> {
     check_coherent(placement)?;
-    let admission = question.admission(view, placement.interval)?;
-    let booking = admission.moving();
-    // A booking that cannot move at all is refused for that.
-    let can_move = booking.map_or(Ok(()), |it| may_move(it, view));
-    if can_move.is_ok() {
-        admission.check_people(question.desk, placement)?;
+    let admission = dry_run.admission(view, placement.interval)?;
+
+    // `apply` refuses a booking that cannot move before it looks at its people or its new desk, so
+    // neither may hide that refusal here.
+    let moving = admission.moving();
+    let cannot_move = moving.and_then(|booking| may_move(booking, view).err());
+    if cannot_move.is_none() {
+        admission.check_people(dry_run.desk, placement)?;
     }
-    let case = admission.case(question.desk, placement);
-    let case = case.map_err(|missing| can_move.err().unwrap_or(missing))?;
-    let rules = Rule::ALL.iter();
-    let applies = |rule: &&Rule| booking.is_some() || !Rule::OF_MOVES.contains(rule);
-    Ok(rules
-        .filter(applies)
-        .map(|rule| RuleResult { rule: *rule, verdict: case.judge(*rule) })
-        .collect())
+    let case = admission
+        .case(dry_run.desk, placement)
+        .map_err(|no_desk| cannot_move.unwrap_or(no_desk))?;
+
+    let results = Rule::ALL
+        .iter()
+        .filter(|rule| moving.is_some() || !Rule::OF_MOVES.contains(rule))
+        .map(|&rule| RuleResult { rule, verdict: case.judge(rule) });
+    Ok(results.collect())
 }
 
 /// The allowances that these bookings, or this move, would use.
@@ -177,28 +187,34 @@ pub fn check(
 /// As [`check`].
 pub fn uses(
     view: View<'_>,
-    question: &DryRun,
+    dry_run: &DryRun,
     placements: &[Placement],
 ) -> Result<Vec<AllowanceUse>, Refusal> {
     let store = view.store;
+
+    // Collect the bookings that would be charged. All have the same payer.
     let mut added = Vec::new();
     let mut payer = None;
+    let mut replaced = None;
     for placement in placements {
-        let admission = question.admission(view, placement.interval)?;
-        let case = admission.case(question.desk, placement)?;
+        let admission = dry_run.admission(view, placement.interval)?;
+        let case = admission.case(dry_run.desk, placement)?;
         added.extend(case.while_waiting().unwrap_or_else(|| case.as_booked().collect()));
-        payer = case.payer().map(|user| (user, admission.moving().map(CountedBooking::from)));
+        payer = case.payer();
+        replaced = admission.moving().map(CountedBooking::from);
     }
-    let Some((user, replaced)) = payer else {
+    let Some(user) = payer else {
         return Ok(Vec::new());
     };
-    let mut uses =
-        Proposal { user, replaced, added: &added, now: view.now, format: view.format }.uses(store);
+
+    let proposal = Proposal { user, replaced, added: &added, now: view.now, format: view.format };
+    let mut uses = proposal.uses(store);
+
     // A team's manager does not see a member's own passes.
-    let authority = authority(store, question.actor)?;
-    let desk = keys::DESK.get(store, question.desk);
+    let authority = authority(store, dry_run.actor)?;
+    let desk = keys::DESK.get(store, dry_run.desk);
     if !authority.covers(user) && !desk.is_some_and(|desk| authority.manages(desk.space)) {
-        uses.retain(|it| !matches!(it.after.source, AllowanceSource::Pass(_)));
+        uses.retain(|usage| !matches!(usage.after.source, AllowanceSource::Pass(_)));
     }
     Ok(uses)
 }

@@ -95,7 +95,7 @@ pub struct NewDates {
     /// See [`Series::first`].
     pub first: LocalDate,
     pub rule: Recurrence,
-    /// Those of the change's bookings that are cancelled instead.
+    /// The bookings that the change cancels instead of changing them.
     pub dropped: Vec<BookingId>,
     /// The booking whose desk and details the added ones get, once it is changed.
     pub template: BookingId,
@@ -133,25 +133,26 @@ impl SeriesChange {
 impl Group {
     /// Its bookings, in the order of its seats.
     pub fn bookings(&self) -> impl Iterator<Item = BookingId> + use<> {
-        following(self.id.number(), self.size)
+        ids_after(self.id.number(), self.size)
     }
 }
 
 impl Series {
-    /// Puts the added ones of its bookings in their places.
+    /// Sorts its bookings by time. They are in order already, unless a change has added some.
     pub(crate) fn sort(&self, bookings: &mut [Booking]) {
         if self.added.is_some() {
-            bookings.sort_by_key(|it| (it.interval.starts(), it.id));
+            bookings.sort_by_key(|booking| (booking.interval.starts(), booking.id));
         }
     }
 
     /// Its bookings, in order of time as it was made, and then the added ones.
     pub fn bookings(&self) -> impl Iterator<Item = BookingId> + use<> {
-        following(self.id.number(), self.size).chain(self.added.cloned().unwrap_or_default())
+        ids_after(self.id.number(), self.size).chain(self.added.cloned().unwrap_or_default())
     }
 }
 
-fn following(number: u64, size: u16) -> impl Iterator<Item = BookingId> + use<> {
+/// The ids of the `size` bookings that were made right after the group or series `number`.
+fn ids_after(number: u64, size: u16) -> impl Iterator<Item = BookingId> + use<> {
     (1..=u64::from(size)).map(move |ordinal| BookingId::from_number(number + ordinal))
 }
 

@@ -1,12 +1,20 @@
 //! Finding sets of nearby desks, for group suggestions.
 //!
-//! How far apart a set of places is, its spread, is the sum of the distances between any two of it. To find the set of `n` with
-//! the least spread is hard in general; here, every place is tried as a centre with its `n - 1` nearest, and the best of these
-//! sets are taken. That costs little more than a table of all distances, and is off by less than a factor of two: in the best
-//! set, of spread `P`, the distances from one place to the others add up to `2P / n` on average, so to no more than that from
-//! some place; the nearest of that place are no farther from it; and no two of them are farther apart than by way of it, which
-//! adds up to `(n - 1) * 2P / n`. (Stars instead of cliques: compare A. Aggarwal, H. Imai, N. Katoh, S. Suri, "Finding k points
-//! with minimum diameter and related problems", Journal of Algorithms 12, 1991, which does the same for the diameter.)
+//! The *spread* of a set of places is the sum of the distances between all its pairs. Finding the
+//! set of `n` places with the least spread is hard in general. Here, every place is tried as a
+//! centre with its `n - 1` nearest neighbours, and the best of these *stars* are taken.
+//!
+//! That costs little more than a table of all distances, and is off by less than a factor of two.
+//! Let `P` be the spread of the best set:
+//!
+//! 1. In that set, the distances from one place to the others add up to `2P / n` on average. So for
+//!    some place they add up to no more than that.
+//! 2. The same bound holds for that place's nearest neighbours, which form its star.
+//! 3. No two places of the star are farther apart than by way of its centre, so its spread is at
+//!    most `(n - 1) * 2P / n`.
+//!
+//! Compare A. Aggarwal, H. Imai, N. Katoh, S. Suri, "Finding k points with minimum diameter and
+//! related problems", Journal of Algorithms 12, 1991, which does the same for the diameter.
 
 use crate::spaces::layout::Point;
 use std::collections::BTreeSet;
@@ -16,44 +24,49 @@ use std::collections::BTreeSet;
 pub struct Cluster {
     /// The sum of the distances between any two, in plan units.
     pub spread: u64,
-    /// The numbers of the places, in order.
+    /// The indices of the places, in order.
     pub members: Vec<usize>,
 }
 
-/// At most `most` sets of `size` of these places, the nearest together first. Sets without a place in common come before
-/// others, so that they are a choice and not one set over and over.
+/// Returns at most `most` sets of `size` places, the least spread first. Sets that share no place
+/// come before the others, so that the suggestions are real alternatives.
 #[must_use]
 pub fn clusters(places: &[Point], size: usize, most: usize) -> Vec<Cluster> {
     if size == 0 || size > places.len() {
         return Vec::new();
     }
+
     let stars = (0..places.len()).map(|centre| star(places, centre, size));
     let ranked: BTreeSet<Cluster> = stars.collect();
+
     let mut used: BTreeSet<usize> = BTreeSet::new();
-    let mut apart = Vec::new();
-    let mut others = Vec::new();
+    let mut disjoint = Vec::new();
+    let mut overlapping = Vec::new();
     for cluster in ranked {
         if cluster.members.iter().any(|member| used.contains(member)) {
-            others.push(cluster);
+            overlapping.push(cluster);
         } else {
             used.extend(&cluster.members);
-            apart.push(cluster);
+            disjoint.push(cluster);
         }
     }
-    apart.into_iter().chain(others).take(most).collect()
+
+    disjoint.into_iter().chain(overlapping).take(most).collect()
 }
 
-/// A place with those nearest to it.
+/// The cluster of the place `centre` and its `size - 1` nearest neighbours.
 fn star(places: &[Point], centre: usize, size: usize) -> Cluster {
     let mut nearest: Vec<(u64, usize)> =
-        places.iter().map(|place| squared(places[centre], *place)).zip(0..).collect();
+        places.iter().map(|place| squared_distance(places[centre], *place)).zip(0..).collect();
+
     // The centre comes first even if other desks have the same position.
     nearest[centre].0 = 0;
     nearest.swap(0, centre);
     if size > 1 {
         nearest[1..].select_nth_unstable(size - 2);
     }
-    let mut members: Vec<usize> = nearest[..size].iter().map(|(_, number)| *number).collect();
+
+    let mut members: Vec<usize> = nearest[..size].iter().map(|(_, index)| *index).collect();
     members.sort_unstable();
     Cluster { spread: spread(places, &members), members }
 }
@@ -61,12 +74,12 @@ fn star(places: &[Point], centre: usize, size: usize) -> Cluster {
 fn spread(places: &[Point], members: &[usize]) -> u64 {
     let pairs = members.iter().enumerate().flat_map(|(at, one)| {
         let others = members[at + 1..].iter();
-        others.map(|other| squared(places[*one], places[*other]).isqrt())
+        others.map(|other| squared_distance(places[*one], places[*other]).isqrt())
     });
     pairs.sum()
 }
 
-fn squared(one: Point, other: Point) -> u64 {
+fn squared_distance(one: Point, other: Point) -> u64 {
     let dx = u64::from(one.x.abs_diff(other.x));
     let dy = u64::from(one.y.abs_diff(other.y));
     dx * dx + dy * dy
@@ -97,7 +110,7 @@ mod tests {
     #[test]
     fn distances_follow_the_plan() {
         let corners = places(&[(3, 0), (0, 4), (0, 0)]);
-        assert_eq!(squared(corners[0], corners[1]), 25);
+        assert_eq!(squared_distance(corners[0], corners[1]), 25);
         assert_eq!(spread(&corners, &[0, 1, 2]), 5 + 3 + 4);
     }
 

@@ -10,7 +10,7 @@ pub enum Origin {
     Manager,
     /// An administrator, the operator, or the front desk of the desk's space.
     Staff,
-    /// The same, with the leave to go beyond an allowance that permits no overage.
+    /// Staff who choose to exceed an allowance that permits no overage.
     StaffWithOverage,
     /// A visit that staff record after it has begun.
     Visit,
@@ -37,14 +37,16 @@ pub(crate) enum Applies {
 }
 
 impl Applies {
+    /// Whether it applies, given whether the rules say so.
     pub(crate) fn holds(self, by_rules: bool) -> bool {
-        self == Self::Always || self == Self::ByRules && by_rules
+        self == Self::Always || (self == Self::ByRules && by_rules)
     }
 }
 
 /// How an origin is treated.
 #[derive(Clone, Copy, Debug)]
 pub struct Policy {
+    /// The rules that its bookings are judged by, in order.
     pub(crate) rules: &'static [Rule],
     /// Whether it may book the slot that has begun.
     pub(crate) running_slot: Applies,
@@ -73,6 +75,7 @@ impl Origin {
         }
     }
 
+    /// The table of each origin's rules and exemptions.
     #[must_use]
     #[rustfmt::skip]
     pub const fn policy(self) -> Policy {
@@ -81,7 +84,11 @@ impl Origin {
         let imports = Rule::OF_IMPORTS;
         let past = Rule::OF_PAST_IMPORTS;
         let visits = Rule::OF_VISITS;
-        let (rules, running_slot, needs_approval, emails_guest, has_member_limits, must_answer, is_history) = match self {
+
+        let (
+            rules, running_slot, needs_approval, emails_guest, has_member_limits, must_answer,
+            is_history,
+        ) = match self {
             //                                     rules    running  approval emails   limits answers history
             Self::Member                       => (all,     ByRules, ByRules, ByRules, true,  true,   false),
             Self::Manager                      => (all,     ByRules, ByRules, ByRules, true,  false,  false),
@@ -96,6 +103,10 @@ impl Origin {
             Self::Public                       => (all,     Never,   Always,  Always,  false, true,   false),
         };
         let exceeds_allowances = matches!(self, Self::StaffWithOverage | Self::Visit);
-        Policy { rules, running_slot, needs_approval, emails_guest, has_member_limits, must_answer, is_history, exceeds_allowances }
+
+        Policy {
+            rules, running_slot, needs_approval, emails_guest, has_member_limits, must_answer,
+            is_history, exceeds_allowances,
+        }
     }
 }

@@ -36,7 +36,8 @@ pub enum MonthDay {
 impl MonthDay {
     pub const LAST: i8 = -1;
 
-    /// Whether a date has this place in its month, whatever its weekday.
+    /// Whether a date is at this position in its month. For [`MonthDay::Weekday`], the caller checks
+    /// the weekday itself.
     #[must_use]
     pub fn is(self, date: LocalDate) -> bool {
         let is_within_last =
@@ -50,21 +51,21 @@ impl MonthDay {
     }
 }
 
-/// Some days of the week; never none.
+/// A non-empty set of weekdays, with one bit for each, from Monday in bit 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "u8", into = "u8")]
 pub struct Weekdays(u8);
 
-/// A set of weekdays without one, or with one that there is not.
+/// The error for a set of weekdays that is empty, or has a number above 6.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("name at least one weekday")]
 pub struct NoWeekday;
 
 impl Weekdays {
-    /// All seven.
+    /// All seven days.
     pub const ALL: Weekdays = Weekdays(0x7f);
 
-    /// These days, 0 for Monday to 6 for Sunday.
+    /// Makes a set from day numbers, 0 for Monday to 6 for Sunday.
     ///
     /// # Errors
     /// Fails if there are no days, or a number is not a weekday.
@@ -76,7 +77,7 @@ impl Weekdays {
         Weekdays::try_from(set)
     }
 
-    /// The one on which a date falls.
+    /// The set that has only this date's weekday.
     #[must_use]
     pub fn of(date: LocalDate) -> Weekdays {
         Weekdays(1 << date.weekday())
@@ -110,17 +111,17 @@ impl From<Weekdays> for u8 {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Recurrence {
     pub frequency: Frequency,
-    /// How many of them from one time to the next.
+    /// How many days, weeks or months lie between two repetitions.
     pub interval: u8,
-    /// On these only.
+    /// The weekdays on which it occurs.
     pub weekdays: Weekdays,
-    /// The local date of the last time.
+    /// The local date of the last occurrence.
     pub until: LocalDate,
     /// The day on which its weeks begin, if that is not Monday and makes a difference.
     pub week_start: Added<9, u8>,
 }
 
-/// The RRULE. Its `UNTIL` is a local date, as in the calendars of people. The alternate form (`{:#}`) has no end.
+/// Writes the RRULE, with `UNTIL` as a local date. The alternate form (`{:#}`) omits `UNTIL`.
 impl fmt::Display for Recurrence {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self.frequency {

@@ -41,9 +41,9 @@ pub struct ReviewProgress {
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReviewStep {
-    /// The step does nothing unless the review stands here.
+    /// The progress that the proposer saw. The step does nothing if the review has moved on.
     pub from: ReviewProgress,
-    /// `None` ends the review.
+    /// The last booking that this step examined. `None` ends the review.
     pub reached: Option<StartCursor>,
     pub findings: Vec<ReviewFinding>,
 }
@@ -52,7 +52,7 @@ pub struct ReviewStep {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReviewFinding {
     pub booking: BookingId,
-    /// A booking that has left this desk or time was judged by its move.
+    /// The place that was examined. A booking that has left it since was judged by its move.
     pub desk: DeskId,
     pub interval: Interval,
     pub unavailable: Option<Unavailable>,

@@ -5,7 +5,7 @@
 //! then    lines of one length: start 6, end 6 (milliseconds, big-endian), and what the kind of line adds
 //! ```
 //!
-//! Lines are found by bisection and put in between the others, so a full day costs hardly more than an empty one.
+//! Lines are found by binary search and inserted without decoding the others, so a full day costs hardly more than an empty one.
 
 use crate::{
     codec::DecodeError,
@@ -13,9 +13,9 @@ use crate::{
 };
 use std::marker::PhantomData;
 
-/// One that [`codec`](crate::codec) does not use.
+/// The first byte of a stored timetable.
 const VERSION: u8 = 3;
-/// Enough for [`Instant::MAX`].
+/// The bytes of a stored instant, which are enough for [`Instant::MAX`].
 const INSTANT_BYTES: usize = 6;
 
 /// A line of a timetable: an interval and some numbers.
@@ -27,7 +27,7 @@ pub trait TimetableRow: Copy + Eq {
 
     fn numbers(&self) -> impl IntoIterator<Item = u64>;
 
-    /// The line of an interval and its numbers, which are asked for by their places.
+    /// Builds a line from its interval. `number` returns each of its numbers by index.
     fn from_parts(interval: Interval, number: impl Fn(usize) -> u64) -> Self;
 }
 
@@ -47,7 +47,7 @@ impl<L> Default for Timetable<L> {
 impl<L: TimetableRow> Timetable<L> {
     pub(crate) const LINE_BYTES: usize = 2 * INSTANT_BYTES + 8 * L::NUMBERS;
 
-    /// Takes stored bytes. A line is looked at when it is read.
+    /// Wraps stored bytes. A line is decoded only when it is read.
     ///
     /// # Errors
     /// They aren't whole lines of a known version.
@@ -67,24 +67,26 @@ impl<L: TimetableRow> Timetable<L> {
     /// # Panics
     /// One ends before it starts: the state is damaged.
     pub fn lines(&self) -> impl Iterator<Item = L> {
-        (0..self.len()).map(|place| self.line(place))
+        (0..self.len()).map(|index| self.line(index))
     }
 
     /// The lines that overlap an interval, in order.
     pub(crate) fn overlapping(&self, interval: Interval) -> impl Iterator<Item = L> {
-        let later = self.ended_by(interval.starts())..self.len();
-        let later = later.map(|place| self.line(place));
-        later.take_while(move |line| line.interval().overlaps(interval))
+        (self.count_ended_by(interval.starts())..self.len())
+            .map(|index| self.line(index))
+            .take_while(move |line| line.interval().overlaps(interval))
     }
 
-    /// Enters a line. `false`, and nothing changes, where another overlaps it.
+    /// Inserts a line. Returns `false`, and changes nothing, if another line overlaps it.
     #[must_use]
     pub(crate) fn insert(&mut self, line: L) -> bool {
         let interval = line.interval();
         if self.overlapping(interval).next().is_some() {
             return false;
         }
-        let at = Self::offset(self.ended_by(interval.starts()));
+
+        // Append the line's bytes, and then rotate them into place.
+        let at = Self::offset(self.count_ended_by(interval.starts()));
         self.bytes.reserve_exact(Self::LINE_BYTES);
         for instant in [interval.starts(), interval.ends()] {
             self.bytes.extend(&instant.as_ms().to_be_bytes()[8 - INSTANT_BYTES..]);
@@ -96,13 +98,13 @@ impl<L: TimetableRow> Timetable<L> {
         true
     }
 
-    /// Takes a line off. `false` where it isn't there.
+    /// Removes a line. Returns `false` if it is not there.
     #[must_use]
     pub(crate) fn remove(&mut self, line: L) -> bool {
-        let place = self.ended_by(line.interval().starts());
-        let is_there = place < self.len() && self.line(place) == line;
+        let index = self.count_ended_by(line.interval().starts());
+        let is_there = index < self.len() && self.line(index) == line;
         if is_there {
-            self.bytes.drain(Self::offset(place)..Self::offset(place + 1));
+            self.bytes.drain(Self::offset(index)..Self::offset(index + 1));
         }
         is_there
     }
@@ -116,20 +118,21 @@ impl<L: TimetableRow> Timetable<L> {
         (self.bytes.len() - 1) / Self::LINE_BYTES
     }
 
-    fn offset(place: usize) -> usize {
-        1 + place * Self::LINE_BYTES
+    /// The position of a line's first byte. Byte 0 is the version.
+    fn offset(index: usize) -> usize {
+        1 + index * Self::LINE_BYTES
     }
 
-    fn line(&self, place: usize) -> L {
-        let (interval, numbers) = self.bytes[Self::offset(place)..].split_at(2 * INSTANT_BYTES);
-        let instant = |at: usize| Instant::from_ms(number(&interval[at..at + INSTANT_BYTES]));
-        let interval = Interval::new(instant(0), instant(INSTANT_BYTES));
-        let interval = interval.expect("what stands on a timetable ends after it starts");
-        L::from_parts(interval, |place| number(&numbers[8 * place..][..8]))
+    fn line(&self, index: usize) -> L {
+        let (times, numbers) = self.bytes[Self::offset(index)..].split_at(2 * INSTANT_BYTES);
+        let instant = |at: usize| Instant::from_ms(read_number(&times[at..at + INSTANT_BYTES]));
+        let interval = Interval::new(instant(0), instant(INSTANT_BYTES))
+            .expect("what stands on a timetable ends after it starts");
+        L::from_parts(interval, |nth| read_number(&numbers[8 * nth..][..8]))
     }
 
-    /// How many lines have ended by a moment.
-    fn ended_by(&self, moment: Instant) -> usize {
+    /// How many lines have ended by a moment. That is also the index of the first that has not.
+    fn count_ended_by(&self, moment: Instant) -> usize {
         let mut low = 0;
         let mut high = self.len();
         while low < high {
@@ -144,8 +147,9 @@ impl<L: TimetableRow> Timetable<L> {
     }
 }
 
+/// Reads a big-endian number of at most eight bytes.
 #[inline]
-fn number(bytes: &[u8]) -> u64 {
+fn read_number(bytes: &[u8]) -> u64 {
     let mut whole = [0; 8];
     whole[8 - bytes.len()..].copy_from_slice(bytes);
     u64::from_be_bytes(whole)

@@ -17,7 +17,7 @@ use crate::{
     store::Store,
 };
 
-/// How long after its creation whoever made a booking can undo it.
+/// How long after making a booking its maker can undo it.
 pub const MAKER_UNDO_WITHIN_MS: u64 = 2 * MINUTE_MS;
 
 /// The last moment of a booking's Undo.
@@ -36,9 +36,11 @@ pub fn is_open(View { store, now, format }: View<'_>, booking: &Booking) -> bool
         && !keys::OPENED_DOOR.contains(store, booking.id)
 }
 
-/// The bookings that `actor` made in the same step as this one: itself, its series or its group. A desk from the waitlist has no maker.
+/// The bookings that `actor` made together with this one: itself, its series or its group. The list
+/// is empty if `actor` did not make this one.
 fn made_with(store: &dyn Store, actor: Actor, id: BookingId) -> Vec<BookingId> {
     let index = index_of(id.number());
+
     let mut made = Vec::new();
     let mut promoted = Vec::new();
     for event in query::events_of_entry(store, index) {
@@ -50,7 +52,9 @@ fn made_with(store: &dyn Store, actor: Actor, id: BookingId) -> Vec<BookingId> {
             _ => {}
         }
     }
-    made.retain(|it| index_of(it.number()) == index && !promoted.contains(it));
+
+    // The same entry may have promoted somebody from the waitlist. Such a booking has no maker.
+    made.retain(|booking| index_of(booking.number()) == index && !promoted.contains(booking));
     if made.contains(&id) { made } else { Vec::new() }
 }
 
@@ -60,15 +64,18 @@ pub fn by_maker(view: View<'_>, actor: Actor, id: BookingId) -> Option<Vec<Booki
     let authority = authority(view.store, actor).ok()?;
     let made = made_with(view.store, actor, id)
         .into_iter()
-        .filter_map(|it| query::booking(view.store, it));
-    let left = Vec::from_iter(made.filter(|it| it.cancelled_at.is_none()));
-    let has_had_one = |it: &Booking| {
-        it.is_running(view.now)
-            && !authority.manages(it.space)
-            && keys::RUNNING_UNDO.get(view.store, it.user) == Some(it.local.date)
+        .filter_map(|id| query::booking(view.store, id));
+    let remaining = Vec::from_iter(made.filter(|booking| booking.cancelled_at.is_none()));
+
+    // A user can undo one running booking a day. Staff have no such limit.
+    let exceeds_daily_limit = |booking: &Booking| {
+        booking.is_running(view.now)
+            && !authority.manages(booking.space)
+            && keys::RUNNING_UNDO.get(view.store, booking.user) == Some(booking.local.date)
     };
-    let is_allowed = left.iter().all(|it| is_open(view, it) && !has_had_one(it));
-    (is_allowed && !left.is_empty()).then_some(left)
+    let is_allowed =
+        remaining.iter().all(|booking| is_open(view, booking) && !exceeds_daily_limit(booking));
+    (is_allowed && !remaining.is_empty()).then_some(remaining)
 }
 
 /// Whether a display may undo a booking. Anybody can stand in front of it, so it undoes its own bookings only, and one for each room
@@ -77,9 +84,10 @@ pub fn by_maker(view: View<'_>, actor: Actor, id: BookingId) -> Option<Vec<Booki
 pub fn is_open_at_display(view: View<'_>, display: DeviceId, booking: &Booking) -> bool {
     let was_made_here = || {
         let mut events = query::events_of_entry(view.store, index_of(booking.id.number()));
-        events.any(|it| it.kind == EventKind::DeviceUsed { device: display })
+        events.any(|event| event.kind == EventKind::DeviceUsed { device: display })
             && !made_with(view.store, Actor::System, booking.id).is_empty()
     };
+
     is_open(view, booking)
         && keys::DISPLAY_UNDO.get(view.store, booking.desk) != Some(booking.interval.starts())
         && was_made_here()

@@ -48,7 +48,7 @@ pub struct Wait {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Held {
     pub booking: BookingId,
-    /// Until then it has to be confirmed.
+    /// The deadline for confirming it.
     pub until: Instant,
 }
 
@@ -62,7 +62,7 @@ pub struct WantedDesks {
     pub desk: Option<DeskId>,
     /// Only desks with all of these amenities; at most [`MAX_FEATURES`].
     pub features: BTreeSet<Amenity>,
-    /// See [`Wanted::kind()`].
+    /// See [`WantedDesks::kind()`].
     pub kind: Added<7, DeskKind>,
 }
 
@@ -110,14 +110,20 @@ impl WantedDesks {
         if self.kind != other.kind {
             return false;
         }
+
+        // The zones decide the rest. An entry for one desk has the zone of that desk.
         let zone = |wanted: &WantedDesks| wanted.zone.or_else(|| wanted.desk.and_then(&zone_of));
         match (zone(self), zone(other)) {
             (Some(one), Some(another)) => one == another,
-            // A desk without a zone never matches a wait for a zone.
+            // An entry for the whole hall competes with any other. But a desk without a zone never
+            // matches an entry for a zone.
             _ => {
-                let outside =
+                let is_for_unzoned_desk =
                     |wanted: &WantedDesks| wanted.desk.is_some() && zone(wanted).is_none();
-                !(outside(self) && other.zone.is_some() || outside(other) && self.zone.is_some())
+                let excludes = |one: &WantedDesks, another: &WantedDesks| {
+                    is_for_unzoned_desk(one) && another.zone.is_some()
+                };
+                !excludes(self, other) && !excludes(other, self)
             }
         }
     }
@@ -126,9 +132,9 @@ impl WantedDesks {
 /// One interval, placed for desks under the space's own rules, and for those of each zone with rules of its own.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ZonePlacements {
-    /// For desks that are in no zone below.
+    /// The placement for desks that are in none of `zones`.
     pub space: Placement,
-    /// For those that are, in order of zone, each once.
+    /// The placements for zones with rules of their own, sorted by zone, each zone once.
     pub zones: Vec<(ZoneId, Placement)>,
 }
 
@@ -143,14 +149,15 @@ impl ZonePlacements {
         self.space.schedule_revision
     }
 
-    /// For desks of a zone.
+    /// The placement for the desks of a zone.
     #[must_use]
     pub fn of(&self, zone: Option<ZoneId>) -> &Placement {
-        let found = zone.and_then(|zone| {
-            let at = self.zones.binary_search_by_key(&zone, |(zone, _)| *zone);
-            at.ok()
-        });
-        found.map_or(&self.space, |at| &self.zones[at].1)
+        if let Some(zone) = zone
+            && let Ok(index) = self.zones.binary_search_by_key(&zone, |(zone, _)| *zone)
+        {
+            return &self.zones[index].1;
+        }
+        &self.space
     }
 
     pub fn all(&self) -> impl Iterator<Item = &Placement> {
@@ -158,7 +165,7 @@ impl ZonePlacements {
         std::iter::once(&self.space).chain(zones)
     }
 
-    /// Whether they are about one interval in one space by one schedule; no honest proposer makes others.
+    /// Checks that all placements have the same interval, space and schedule, and that the zones are sorted. A correct proposer makes no others.
     pub fn check(&self) -> Result<(), Refusal> {
         let first = &self.space;
         let agree = self.all().all(|placement| {
@@ -166,6 +173,7 @@ impl ZonePlacements {
                 == (first.space, first.schedule_revision, first.interval)
         });
         let in_order = self.zones.windows(2).all(|pair| pair[0].0 < pair[1].0);
+
         if agree && in_order && self.zones.len() <= MAX_ZONES {
             Ok(())
         } else {
