@@ -24,14 +24,13 @@
 //! a process that was killed) are not covered.
 //!
 //! A directory that is filled from elsewhere, from a backup for instance, is of no use until that is
-//! done. It holds a file that says so from before anything else is in it, and no node opens it
-//! before that file is gone.
+//! done. So `mesto.unfinished` is created in it before any data, and no node opens it while that
+//! file is there.
 //!
 //! Not here: whether the storage belongs to the right node and cluster; the callers store
 //! that as metadata values of their own.
 
 use std::fs::{self, DirBuilder, File, TryLockError};
-use std::io::{self, Write};
 use std::os::unix::fs::DirBuilderExt;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -42,34 +41,23 @@ use crate::disk_engine::DiskEngine;
 use crate::frame::{frame, unframe};
 use crate::guarded_snapshots::GuardedSnapshots;
 use crate::journal::SEGMENT_BYTES;
+use crate::marker::{MARKER_FILE, Marker, read_marker, write_marker};
 use crate::presence::lost_error;
 use crate::snapshot_files::{DirSnapshots, SnapshotFiles};
 use crate::util::{remove_directory, sync_directory};
 use crate::{Engine, Order, StorageError, Tree};
 
 const LOCK_FILE: &str = "lock";
-const MARKER_FILE: &str = "mesto.marker";
 const UNFINISHED_FILE: &str = "mesto.unfinished";
 const DATABASE: &str = "db";
 pub(crate) const SPARE_DATABASE: &str = "db.aside";
 const SNAPSHOTS: &str = "snapshots";
 const ID_KEY: &[u8] = b"storage.id";
 const SEAL_KEY: &[u8] = b"storage.seal";
-/// The prefix of the marker file, which is followed by [`FORMAT`].
-const MARKER_TITLE: &str = "mesto storage ";
-/// The number of the format in which everything in a data directory is stored, its layout included. The bytes of the callers
-/// have a number of their own, which they check themselves.
-const FORMAT: u32 = 2;
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Marker {
-    pub(crate) storage_id: u128,
-    /// How often the store was sealed.
-    pub(crate) seals: u64,
-}
 
 #[derive(Debug, Clone)]
 pub struct DataDirOptions {
+    /// The size of sled's page cache.
     pub cache_bytes: u64,
     /// The size of the log's segments, in bytes. For tests, in which segments are to end soon; segments of several
     /// sizes may stand side by side.
@@ -95,11 +83,11 @@ pub struct DataDir {
 }
 
 impl DataDir {
-    /// Opens `path`, or makes a new store there when nothing is.
+    /// Opens the store in `path`, or creates one if there is none.
     ///
     /// # Errors
-    /// `Locked` while another process has it open; `Refused` when what is there is not what was
-    /// left, or flushes do not reach the disk; `Corruption` or `Io`.
+    /// `Locked` while another process has it open; `Refused` when it is unfinished, the database does not match its marker, or
+    /// flushes do not reach the disk; `Corruption` or `Io`.
     pub fn open(path: &Path, options: &DataDirOptions) -> Result<DataDir, StorageError> {
         make_directory(path)?;
         let lock = lock(path)?;
@@ -112,16 +100,17 @@ impl DataDir {
         DataDir::open_locked(path, options, lock)
     }
 
-    /// Whether a store was made in `path` at some time.
+    /// Returns whether a store was ever created in `path`.
     #[must_use]
     pub fn exists(path: &Path) -> bool {
         path.join(MARKER_FILE).exists()
     }
 
-    /// The id of the store in `path`, if it has a readable marker.
+    /// Returns the id of the store in `path`, if it has a readable marker.
     #[must_use]
     pub fn storage_id_in(path: &Path) -> Option<u128> {
-        Some(read_marker(path).ok()??.storage_id)
+        let marker = read_marker(path).ok().flatten()?;
+        Some(marker.storage_id)
     }
 
     /// Looks for the files of the log and the state, and returns the first that was ever found gone from its path. From then on
@@ -131,7 +120,7 @@ impl DataDir {
         self.engine.find_lost_file()
     }
 
-    /// Refuses a directory in which anything is; one that does not exist is as good as an empty one.
+    /// Refuses a directory that is not empty. One that does not exist counts as empty.
     ///
     /// # Errors
     /// `Refused`; `Io`.
@@ -148,27 +137,32 @@ impl DataDir {
         make_directory(path)?;
         let lock = lock(path)?;
         refuse_unless_empty(path)?;
+
+        // The file must be durable before any data is written.
         let unfinished = path.join(UNFINISHED_FILE);
         File::create_new(&unfinished)
             .and_then(|file| file.sync_all())
             .map_err(|error| StorageError::file("create", &unfinished, error))?;
         sync_directory(path)?;
+
         DataDir::open_locked(path, options, lock)
     }
 
-    /// Ends what [`DataDir::begin`] began: all of it is durable and sealed, and from now on a node may open it.
+    /// Completes what [`DataDir::begin`] began: makes everything durable and seals it. From then on a node may open the directory.
     ///
     /// # Errors
     /// `Io` or `Poisoned`; the directory stays unfinished then.
     pub fn finish(&self) -> Result<(), StorageError> {
         self.seal()?;
         sync_directories(&self.path.join(DATABASE))?;
+
         let unfinished = self.path.join(UNFINISHED_FILE);
         fs::remove_file(&unfinished)
             .map_err(|error| StorageError::file("remove", &unfinished, error))?;
         sync_directory(&self.path)
     }
 
+    /// Opens the store in a directory whose `lock` is held, or creates it if there is no marker.
     fn open_locked(
         path: &Path,
         options: &DataDirOptions,
@@ -176,7 +170,11 @@ impl DataDir {
     ) -> Result<DataDir, StorageError> {
         let database = path.join(DATABASE);
         let marker = read_marker(path)?;
-        if let Some(part) = marker.and_then(|_| DiskEngine::missing(&database)) {
+
+        // Opening would create the missing part anew, so this check comes first.
+        if marker.is_some()
+            && let Some(part) = DiskEngine::missing(&database)
+        {
             return Err(StorageError::refused(format!(
                 "{} says that a database was made, but {} is missing; restore it, or replace \
                  this node under a new id",
@@ -184,14 +182,20 @@ impl DataDir {
                 database.join(part).display()
             )));
         }
+
         let engine = Arc::new(open_database(path, options, marker)?);
         let created = marker.is_none();
-        let marker = marker.map_or_else(|| initialise(path, &engine), Ok)?;
+        let marker = match marker {
+            Some(marker) => marker,
+            None => initialise(path, &engine)?,
+        };
+
         let snapshots = Arc::new(GuardedSnapshots {
             files: DirSnapshots::open(&path.join(SNAPSHOTS))?,
             engine: Arc::downgrade(&engine),
         });
         sync_directory(path)?;
+
         Ok(DataDir {
             path: path.to_owned(),
             storage_id: marker.storage_id,
@@ -209,9 +213,13 @@ impl DataDir {
     pub fn seal(&self) -> Result<(), StorageError> {
         let mut seals = self.seals.lock();
         let next = Marker { storage_id: self.storage_id, seals: *seals + 1 };
+
+        // The new count must be durable in the database before the marker demands it.
         let meta_value = frame(SEAL_KEY, &next.seals.to_be_bytes())?;
         self.engine.stamp(SEAL_KEY, &meta_value)?;
         self.engine.flush()?;
+
+        // If the directory is lost, its path may lead to another store, whose marker must stay.
         if self.find_lost_file().is_some() {
             return Err(lost_error("seal the store"));
         }
@@ -220,13 +228,13 @@ impl DataDir {
         Ok(())
     }
 
-    /// A number drawn when the store was made; the same for ever.
+    /// Returns the random number that was drawn when the store was created.
     #[must_use]
     pub fn storage_id(&self) -> u128 {
         self.storage_id
     }
 
-    /// Whether this open made the store.
+    /// Returns whether this open created the store.
     #[must_use]
     pub fn created(&self) -> bool {
         self.created
@@ -251,7 +259,7 @@ impl Drop for DataDir {
     }
 }
 
-/// The paths of a data directory's parts, for the checker.
+/// Returns the path of the database in the data directory `path`.
 pub(crate) fn database_path(path: &Path) -> PathBuf {
     path.join(DATABASE)
 }
@@ -260,7 +268,9 @@ pub(crate) fn snapshots_path(path: &Path) -> PathBuf {
     path.join(SNAPSHOTS)
 }
 
-/// Opens the database, and checks it against its marker. A spare one is removed only after that, unless it fills the disk.
+/// Opens the database, and checks it against its marker.
+///
+/// A spare database that a rewrite has left is removed only after the check, unless the disk is too full to open the real one.
 pub(crate) fn open_database(
     path: &Path,
     options: &DataDirOptions,
@@ -274,8 +284,10 @@ pub(crate) fn open_database(
         }
         opened => opened,
     }?;
+
     // The database renames files of its own when it opens.
     sync_directories(&database)?;
+
     if let Some(marker) = marker {
         check_belongs(&engine, marker)?;
         remove_spare(path)?;
@@ -294,19 +306,19 @@ pub(crate) fn remove_spare(path: &Path) -> Result<(), StorageError> {
     Ok(())
 }
 
-/// Makes a new database fit an existing marker.
+/// Writes the storage id and the count of seals of `marker` into a new database, so that the marker fits it.
 pub(crate) fn stamp(engine: &DiskEngine, marker: Marker) -> Result<(), StorageError> {
     engine.stamp(ID_KEY, &frame(ID_KEY, &marker.storage_id.to_be_bytes())?)?;
     engine.stamp(SEAL_KEY, &frame(SEAL_KEY, &marker.seals.to_be_bytes())?)
 }
 
-/// Whether the directory was to be filled, and that did not come to its end.
+/// Returns whether the directory was begun with [`DataDir::begin`] and never finished.
 pub(crate) fn is_unfinished(path: &Path) -> bool {
-    // A file that cannot be looked at is there.
+    // In doubt the directory counts as unfinished.
     path.join(UNFINISHED_FILE).try_exists().unwrap_or(true)
 }
 
-/// A file system of its own begins with a `lost+found`.
+/// Refuses a directory with anything but the lock file, and the `lost+found` that a new file system has.
 fn refuse_unless_empty(path: &Path) -> Result<(), StorageError> {
     let failed = |error| StorageError::file("list", path, error);
     for entry in fs::read_dir(path).map_err(failed)? {
@@ -331,6 +343,7 @@ pub(crate) fn lock(path: &Path) -> Result<File, StorageError> {
         .write(true)
         .open(&lock_path)
         .map_err(|error| StorageError::file("open", &lock_path, error))?;
+
     match file.try_lock() {
         Ok(()) => Ok(file),
         Err(TryLockError::WouldBlock) => {
@@ -340,10 +353,10 @@ pub(crate) fn lock(path: &Path) -> Result<File, StorageError> {
     }
 }
 
-/// Whether the database is the one that the marker speaks of, and whole up to the last seal.
+/// Checks that the database has the marker's storage id, and is complete up to the marker's last seal.
 ///
 /// # Errors
-/// `Refused` when it is not; `Corruption`, `Io`.
+/// `Refused` if not; `Corruption`, `Io`.
 pub(crate) fn check_belongs(engine: &DiskEngine, marker: Marker) -> Result<(), StorageError> {
     let ids = stored_numbers::<16>(engine, ID_KEY)?;
     let seals = stored_numbers::<8>(engine, SEAL_KEY)?;
@@ -353,7 +366,7 @@ pub(crate) fn check_belongs(engine: &DiskEngine, marker: Marker) -> Result<(), S
     Ok(())
 }
 
-/// The same for one of the database's parts.
+/// Makes the check of [`check_belongs`] for one part of the database: the journal or the state.
 fn check_part(id: Option<u128>, seals: u64, marker: Marker) -> Result<(), StorageError> {
     match id {
         None => Err(StorageError::refused(
@@ -372,7 +385,7 @@ fn check_part(id: Option<u128>, seals: u64, marker: Marker) -> Result<(), Storag
     }
 }
 
-/// A stamped number, as the journal and the state have it.
+/// Reads the number that was stamped under `key`, from the journal and from the state.
 fn stored_numbers<const BYTES: usize>(
     engine: &DiskEngine,
     key: &[u8],
@@ -388,6 +401,7 @@ fn stored_number<const BYTES: usize>(
     let Some(value) = stored else {
         return Ok(None);
     };
+
     let content = unframe(Tree::Meta, key, &value)?;
     match <[u8; BYTES]>::try_from(content.as_slice()) {
         Ok(bytes) => Ok(Some(bytes)),
@@ -396,51 +410,6 @@ fn stored_number<const BYTES: usize>(
             String::from_utf8_lossy(key)
         ))),
     }
-}
-
-/// Reads the marker file. Returns `None` if there is none.
-pub(crate) fn read_marker(path: &Path) -> Result<Option<Marker>, StorageError> {
-    let marker = path.join(MARKER_FILE);
-    let bytes = match fs::read(&marker) {
-        Ok(bytes) => bytes,
-        Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(None),
-        Err(error) => return Err(StorageError::file("read", &marker, error)),
-    };
-    let text = std::str::from_utf8(&bytes).ok();
-    if let Some(other) = text.and_then(stored_format).filter(|it| *it != FORMAT) {
-        return Err(StorageError::refused(format!(
-            "{} was written by a build that stores by format {other}, and this build does so by format {FORMAT}: use a build \
-             of format {other}, or begin with an empty directory",
-            path.display()
-        )));
-    }
-    match text.and_then(parse_marker) {
-        Some(marker) => Ok(Some(marker)),
-        None => Err(StorageError::corruption(format!("{} is malformed", marker.display()))),
-    }
-}
-
-/// The number in the marker's title. The title of every format begins alike.
-fn stored_format(text: &str) -> Option<u32> {
-    let title = text.lines().next()?;
-    title.strip_prefix(MARKER_TITLE)?.parse().ok()
-}
-
-fn parse_marker(text: &str) -> Option<Marker> {
-    let mut lines = text.lines().skip(1);
-    let storage_id = u128::from_str_radix(lines.next()?, 16).ok()?;
-    let seals = lines.next()?.strip_prefix("sealed ")?.parse().ok()?;
-    let marker = Marker { storage_id, seals };
-    // Title and checksum are right if writing the same fields gives the same text.
-    (text == marker_text(marker)).then_some(marker)
-}
-
-/// The marker: a title, the id, the count of seals, and a checksum of these, each on a line.
-fn marker_text(marker: Marker) -> String {
-    let Marker { storage_id, seals } = marker;
-    let body = format!("{MARKER_TITLE}{FORMAT}\n{storage_id:032x}\nsealed {seals}\n");
-    let sum = crc32c::crc32c(body.as_bytes());
-    format!("{body}{sum:08x}\n")
 }
 
 /// Stamps a new database and then, once that is durable, writes the marker.
@@ -454,28 +423,22 @@ fn initialise(path: &Path, engine: &DiskEngine) -> Result<Marker, StorageError> 
             )));
         }
     }
+
     // A crash between stamp and marker leaves a stamp, which is as good as a new one.
     let storage_id = match stored_numbers(engine, ID_KEY)? {
         [Some(stored), _] | [None, Some(stored)] => u128::from_be_bytes(stored),
         [None, None] => rand::random::<u128>(),
     };
+
     engine.stamp(ID_KEY, &frame(ID_KEY, &storage_id.to_be_bytes())?)?;
     engine.flush()?;
     sync_directories(&path.join(DATABASE))?;
     sync_directory(path)?;
+
+    // The marker comes last, because from then on an empty database is refused.
     let marker = Marker { storage_id, seals: 0 };
     write_marker(path, marker)?;
     Ok(marker)
-}
-
-fn write_marker(path: &Path, marker: Marker) -> Result<(), StorageError> {
-    let temp = path.join(format!("{MARKER_FILE}.aside"));
-    let failed = |error| StorageError::file("write", &temp, error);
-    let mut file = File::create(&temp).map_err(failed)?;
-    file.write_all(marker_text(marker).as_bytes()).map_err(failed)?;
-    file.sync_all().map_err(failed)?;
-    fs::rename(&temp, path.join(MARKER_FILE)).map_err(failed)?;
-    sync_directory(path)
 }
 
 /// Syncs everything in `directory` and below, since sled never syncs its `conf`, nor the names of its files.
@@ -499,6 +462,8 @@ fn make_directory(path: &Path) -> Result<(), StorageError> {
         .mode(0o700)
         .create(path)
         .map_err(|error| StorageError::file("create", path, error))?;
+
+    // The new directory's name is durable only once its parent is synced.
     match path.parent() {
         Some(parent) if !parent.as_os_str().is_empty() => sync_directory(parent),
         _ => Ok(()),

@@ -1,10 +1,10 @@
 //! The on-disk engine: the journal for the log and its metadata, sled for the state.
 //!
-//! They are different in what they are asked for. The log is appended, synced before anybody is
-//! answered, read from its end and soon purged; the state is large, read at random, and need not
-//! be synced before the log that can rebuild it is purged. So each has files of its own, and an
-//! order of writes of its own; [`Engine::flush`] makes both durable, [`Engine::flush_log`] the
-//! log and the metadata only.
+//! The two are used differently. The log is appended, synced before any caller is answered, read
+//! from its end and soon purged. The state is large, is read at random, and needs syncing only
+//! before the log that can rebuild it is purged. So each has its own files and its own order of
+//! writes. [`Engine::flush`] makes both durable, and [`Engine::flush_log`] only the log and the
+//! metadata.
 //!
 //! Both stores hold the storage id and the count of seals, so that each is noticed when it is
 //! missing, exchanged or cut off.
@@ -27,6 +27,7 @@ const JOURNAL: &str = "journal";
 pub(crate) struct DiskEngine {
     journal: Journal,
     state: SledEngine,
+    /// The number of writes to the state so far.
     state_writes: AtomicU64,
     /// How many of them are durable. Held while the state is flushed, since a caller that finds nothing left to flush
     /// must wait for the flush that is under way.
@@ -58,7 +59,7 @@ impl DiskEngine {
         })
     }
 
-    /// Which of the two stores `path` lacks.
+    /// Returns the name of a store that `path` lacks, if it lacks one.
     pub(crate) fn missing(path: &Path) -> Option<&'static str> {
         if !SledEngine::exists(&path.join(STATE)) {
             Some(STATE)
@@ -89,6 +90,7 @@ impl DiskEngine {
         Ok([self.get(Tree::Meta, key)?, self.state.get(Tree::Meta, key)?])
     }
 
+    /// Returns the latched failure, if there is one.
     fn healthy(&self) -> Result<(), StorageError> {
         match self.failure.read().as_ref() {
             None => Ok(()),
@@ -96,7 +98,7 @@ impl DiskEngine {
         }
     }
 
-    /// Latches the first failure of a write or flush.
+    /// Passes `outcome` on, and latches it if it is the first failure of a write or flush.
     fn latched<T>(&self, outcome: Result<T, StorageError>) -> Result<T, StorageError> {
         // A record that is too long is refused before anything is written.
         if let Err(error) = &outcome
@@ -119,14 +121,16 @@ impl DiskEngine {
         self.latched(self.journal.write(tree, &[(key.to_vec(), value)]))
     }
 
-    /// Counts the write once it has taken effect: a flush between the two must not take it for
-    /// done.
+    /// Runs `write` on the state, and counts it for [`Engine::flush`].
     fn write_state(
         &self,
         write: impl FnOnce(&SledEngine) -> Result<(), StorageError>,
     ) -> Result<(), StorageError> {
         self.healthy()?;
         let outcome = self.latched(write(&self.state));
+
+        // Counted only now: a flush that saw the count before the write took effect would take it
+        // for durable.
         self.state_writes.fetch_add(1, Ordering::SeqCst);
         outcome
     }
@@ -172,9 +176,13 @@ impl Engine for DiskEngine {
 
     fn flush(&self) -> Result<(), StorageError> {
         self.flush_log()?;
+
         let mut durable = self.state_durable.lock();
         // The flush that was waited for may have failed; the kernel would not say so again.
         self.healthy()?;
+
+        // The count is read before the flush, because writes during the flush may not be covered
+        // by it.
         let written = self.state_writes.load(Ordering::SeqCst);
         if *durable != written {
             self.latched(self.state.flush())?;

@@ -1,22 +1,23 @@
 //! The [`Engine`] trait: an ordered key-value store under the log and the state.
 //!
-//! There are two: the real one (`disk_engine.rs`) and the in-memory one that can lose, tear and
-//! fail writes (`memory.rs`). Whatever is built above (log, state, snapshots) sees only this.
+//! There are two engines: the real one (`disk_engine.rs`), and an in-memory one that can lose, tear
+//! and fail writes (`memory.rs`). The log, the state and snapshots see only this trait.
 //!
 //! # Invariants that an engine keeps
 //!
 //! - **Two orders.** Writes of `Log` and `Meta` become durable in the order in which they were
 //!   made, and so do those of `State`: after a power cut the engine holds what was flushed plus
-//!   *some prefix* of the rest of each. Between the two nothing is promised but by a flush.
+//!   *some prefix* of the rest of each. Only a flush orders one against the other.
 //! - **One write is atomic**, also across a power cut. Nothing ties several together.
 //! - **A failed write or flush is final.** The engine latches it and refuses every later call.
 
 use crate::StorageError;
 
-/// The largest value, in bytes. Above this sled would in time put a page into a file of its
-/// own which nothing ever syncs.
+/// The largest value, in bytes. With larger ones, sled would sooner or later put a page into a file of its
+/// own, which is never synced.
 pub const MAX_VALUE_BYTES: usize = 7 * 1024;
 
+/// The largest key, in bytes.
 pub const MAX_KEY_BYTES: usize = 1024;
 
 /// The three ordered maps of the store.
@@ -26,6 +27,7 @@ pub enum Tree {
     Log,
     /// Metadata: vote, purge mark, storage id.
     Meta,
+    /// The state's head and tables.
     State,
 }
 
@@ -107,10 +109,10 @@ pub struct EngineStats {
 /// An ordered key-value engine with three trees. Calls block; none may be made from an async
 /// task that must not block.
 pub trait Engine: Send + Sync + 'static {
-    /// The value of `key`, if any.
+    /// Returns the value of `key`, if it has one.
     fn get(&self, tree: Tree, key: &[u8]) -> Result<Option<Vec<u8>>, StorageError>;
 
-    /// At most `limit` entries whose keys lie in `[from, to)`, in `order`. An empty `to` means no
+    /// Returns at most `limit` entries whose keys lie in `[from, to)`, in `order`. An empty `to` means no
     /// upper bound.
     fn scan(
         &self,
@@ -139,7 +141,7 @@ pub trait Engine: Send + Sync + 'static {
     /// `Io` or `Poisoned`; final, since after a failed sync nobody knows what is on the disk.
     fn flush(&self) -> Result<(), StorageError>;
 
-    /// The same for the trees `Log` and `Meta` only, and cheaper.
+    /// Like [`Engine::flush`], but only for the trees `Log` and `Meta`, and cheaper.
     fn flush_log(&self) -> Result<(), StorageError> {
         self.flush()
     }
@@ -156,8 +158,8 @@ pub trait Engine: Send + Sync + 'static {
     fn stats(&self) -> EngineStats;
 }
 
-/// An engine over another, for tests that spoil something: it overrides what it does differently,
-/// and everything else reaches the engine below.
+/// A wrapper around an engine, for tests that inject faults. It overrides the calls that it changes, and all others reach the
+/// engine below.
 pub trait EngineLayer: Send + Sync + 'static {
     fn below(&self) -> &dyn Engine;
 

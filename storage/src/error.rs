@@ -17,7 +17,7 @@ pub enum StorageError {
     Io {
         /// The attempted operation and its file.
         action: Arc<str>,
-        /// The system's own answer.
+        /// The operating system's error.
         source: Arc<io::Error>,
     },
     /// Stored bytes are not what was written. Names the tree, key, index or file.
@@ -26,7 +26,7 @@ pub enum StorageError {
         /// A description of the damage and its location.
         what: Arc<str>,
     },
-    /// An earlier write or flush failed. That is final: the store answers nothing any more.
+    /// An earlier write or flush failed. That is final: the store refuses every later call.
     #[error("the store stopped after an earlier failure: {reason}")]
     Poisoned {
         /// The first failure.
@@ -70,7 +70,7 @@ impl StorageError {
         StorageError::Misuse { reason: Arc::from(reason.into()) }
     }
 
-    /// Refuses `what` where it is longer than it may be.
+    /// Returns `TooLarge` if `bytes` is longer than `limit_bytes`. `what` names it in the error.
     pub(crate) fn check_length(
         what: &'static str,
         bytes: &[u8],
@@ -83,13 +83,14 @@ impl StorageError {
         Ok(())
     }
 
+    /// Returns whether the disk is full, or the quota is used up.
     #[must_use]
     pub fn is_full(&self) -> bool {
         let full = [io::ErrorKind::StorageFull, io::ErrorKind::QuotaExceeded];
         matches!(self, StorageError::Io { source, .. } if full.contains(&source.kind()))
     }
 
-    /// This failure as the latched reason of everything that is refused after it.
+    /// Returns the error that later calls get, once this failure has stopped the store.
     pub(crate) fn poison(&self) -> StorageError {
         match self {
             StorageError::Poisoned { .. } | StorageError::Closed => self.clone(),

@@ -36,10 +36,12 @@ pub(crate) fn unframe(tree: Tree, key: &[u8], value: &[u8]) -> Result<Vec<u8>, S
     let damaged = |what: &str| {
         StorageError::corruption(format!("{what} at key {} of tree {}", hex(key), tree.name()))
     };
+
     let (header, content) = value
         .split_first_chunk::<HEADER_BYTES>()
         .ok_or_else(|| damaged("a cut-off metadata value"))?;
     let [version, stored @ ..] = *header;
+
     if version != VERSION {
         return Err(damaged("an unknown version of a metadata value"));
     }

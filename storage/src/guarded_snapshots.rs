@@ -13,6 +13,8 @@ pub(crate) struct GuardedSnapshots {
 }
 
 impl GuardedSnapshots {
+    /// Returns the files, unless the data directory is lost and their path may lead somewhere
+    /// else.
     fn files(&self) -> Result<&DirSnapshots, StorageError> {
         let engine = self.engine.upgrade();
         if engine.is_some_and(|engine| engine.find_lost_file().is_some()) {

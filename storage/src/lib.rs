@@ -27,8 +27,8 @@
 //!    and caches each by an option. sled evicts late, and may hold some hundred megabytes more than it is told.
 //!
 //! The log lies in a journal of its own (`journal/`), one `fdatasync` away from a waiting caller. The state lies in
-//! sled 0.34, whose own flush does not reach the disk on Linux; how that is repaired, and proved at each open, is told
-//! in [`sync_repair`]. sled is named in one file, so that it can be replaced.
+//! sled 0.34, whose own flush does not reach the disk on Linux. [`sync_repair`] explains the repair, and how each open
+//! proves it. sled is named in one file, so that it can be replaced.
 //!
 //! [`MemoryDisk`] keeps the same contract in memory, and can lose, tear, fail, fill up and lie:
 //! whole nodes run on it in simulation, from a seed and without threads.
@@ -36,8 +36,8 @@
 //! # What it does not do
 //!
 //! - It knows no Raft and no booking: votes, log ids, memberships and commands are bytes.
-//! - It never blocks a caller for the disk but in the calls that say so; threads are the
-//!   caller's ([`LogWriter::run`], [`StateWriter::run`]).
+//! - It starts no thread for its writers ([`LogWriter::run`], [`StateWriter::run`]), and blocks a caller for the disk only
+//!   in the calls that say so.
 //! - It does not notice the loss of what was written after the last seal if a process was killed
 //!   *and* its files were then damaged; the other replicas have it.
 //! - It does not encrypt files, or shrink them while they are open: sled uses its space again. [`rewrite()`] shrinks a
@@ -54,6 +54,7 @@ pub mod fuzzing;
 mod guarded_snapshots;
 mod journal;
 mod log;
+mod marker;
 mod memory;
 mod panics;
 mod presence;

@@ -1,13 +1,12 @@
 //! An in-memory disk with fault injection, for tests and simulation: it can lose, tear and fail writes.
 //!
-//! It keeps the live content and, for log and metadata and for the state, a journal of how to undo
-//! each write since the last flush. A power cut undoes a random suffix of each, which is exactly
-//! what the contract of [`Engine`] allows: what was flushed stays, of the rest a prefix of either
-//! order. Nothing here has a thread, a clock or randomness of its own: equal calls
-//! and seeds give equal content.
+//! It keeps the live content, and an undo log of the writes since the last flush: one for the log
+//! and the metadata, and one for the state. A power cut undoes a random suffix of each, which is
+//! exactly what the contract of [`Engine`] allows. Nothing here has a thread, a clock or randomness
+//! of its own: equal calls and seeds give equal content.
 //!
-//! A cut or crash also kills every handle given out before it: a "dead" node that still holds
-//! one cannot write into its own future.
+//! A cut or crash also invalidates every handle given out before it, so that a "dead" node that
+//! still holds one cannot write to the disk of its successor.
 //!
 //! Snapshot files appear whole or not at all, as the real ones do (written aside, synced,
 //! renamed); an uncommitted one is lost in a cut.
@@ -79,13 +78,12 @@ impl TailLoss {
 #[derive(Default)]
 struct Disk {
     trees: [BTreeMap<Vec<u8>, Vec<u8>>; 3],
-    /// One entry per insert or removal since the last flush: the value that it replaced. First of
-    /// the log and the metadata, then of the state.
-    journals: [Vec<Undo>; 2],
+    /// The inserts and removals since the last flush, for each of the two orders of writes ([`order_of`]).
+    undo_logs: [Vec<Undo>; 2],
     files: BTreeMap<String, Arc<Vec<u8>>>,
-    /// Handles of an earlier life are dead.
+    /// Counts cuts and crashes. A handle works only in the life in which it was given out.
     life: u64,
-    /// Whether somebody has opened the database in this life.
+    /// Whether the database was opened in this life.
     opened: bool,
     failure: Option<StorageError>,
     fail_flush_after: Option<u64>,
@@ -96,6 +94,7 @@ struct Disk {
     counts: DiskCounts,
 }
 
+/// A write, with the value that it replaced.
 struct Undo {
     tree: Tree,
     key: Vec<u8>,
@@ -108,8 +107,10 @@ impl MemoryDisk {
         MemoryDisk::default()
     }
 
-    /// The database on this disk. Dead after the next cut or crash; ask again then. The first to ask after a crash
-    /// opens it, which makes durable what it finds, as the real engine's proof that flushes reach the disk does.
+    /// Returns the engine on this disk. It fails after the next cut or crash; call this again then.
+    ///
+    /// The first call after a crash opens the database, which makes everything in it durable, as the flush of the real engine's open
+    /// does.
     #[must_use]
     pub fn engine(&self) -> Arc<dyn Engine> {
         let mut disk = self.inner.lock();
@@ -120,7 +121,7 @@ impl MemoryDisk {
         Arc::new(Handle { inner: Arc::clone(&self.inner), life: disk.life })
     }
 
-    /// The snapshot files on this disk. Dead after the next cut or crash.
+    /// Returns the snapshot files on this disk. The handle fails after the next cut or crash.
     #[must_use]
     pub fn snapshots(&self) -> Arc<dyn SnapshotFiles> {
         Arc::new(Handle { inner: Arc::clone(&self.inner), life: self.inner.lock().life })
@@ -143,7 +144,7 @@ impl MemoryDisk {
         self.inner.lock().next_life();
     }
 
-    /// Another disk with all that was written to this one, as a copy of its directory would have.
+    /// Returns another disk with all that was written to this one, like a copy of its directory.
     #[must_use]
     pub fn copy(&self) -> MemoryDisk {
         let disk = self.inner.lock();
@@ -151,17 +152,17 @@ impl MemoryDisk {
         MemoryDisk { inner: Arc::new(Mutex::new(copy)) }
     }
 
-    /// The next flush fails, for good.
+    /// Makes the next flush fail, which stops the engine.
     pub fn fail_next_flush(&self) {
         self.fail_flush_after(0);
     }
 
-    /// The flush after `count` more fails, for good.
+    /// Lets `count` more flushes succeed, and makes the next one fail, which stops the engine.
     pub fn fail_flush_after(&self, count: u64) {
         self.inner.lock().fail_flush_after = Some(count);
     }
 
-    /// The write after `count` more fails, for good.
+    /// Lets `count` more writes succeed, and makes the next one fail, which stops the engine.
     pub fn fail_write_after(&self, count: u64) {
         self.inner.lock().fail_write_after = Some(count);
     }
@@ -212,7 +213,7 @@ impl MemoryDisk {
     }
 }
 
-/// Which of the two orders of writes a tree belongs to.
+/// Returns which of the two orders of writes a tree belongs to.
 fn order_of(tree: Tree) -> usize {
     match tree {
         Tree::Log | Tree::Meta => 0,
@@ -221,24 +222,29 @@ fn order_of(tree: Tree) -> usize {
 }
 
 impl Disk {
+    /// Makes all writes so far durable.
     fn forget_undo(&mut self) {
-        self.journals.iter_mut().for_each(Vec::clear);
+        self.undo_logs.iter_mut().for_each(Vec::clear);
     }
 
+    /// Undoes a suffix of the unflushed writes of one `order`. `seed` chooses its length.
     fn lose_tail(&mut self, order: u8, seed: u64) -> TailLoss {
         let order_seed = scramble(seed ^ u64::from(order));
-        let mut journal = std::mem::take(&mut self.journals[usize::from(order)]);
-        let unflushed = journal.len();
+        let mut undo_log = std::mem::take(&mut self.undo_logs[usize::from(order)]);
+        let unflushed = undo_log.len();
         let choices = u64::try_from(unflushed).expect("a length fits 64 bits") + 1;
         let keep = usize::try_from(order_seed % choices).expect("at most the journal's length");
+
         let mut loss = TailLoss { unflushed, lost: unflushed - keep, lost_entries: 0 };
-        for undo in journal.drain(keep..).rev() {
+        for undo in undo_log.drain(keep..).rev() {
             loss.lost_entries += usize::from(undo.previous.is_none());
             self.restore(undo);
         }
         loss
     }
 
+    /// Invalidates all handles, and forgets the failure and the pending faults of the process that
+    /// has ended.
     fn next_life(&mut self) {
         self.life += 1;
         self.opened = false;
@@ -276,28 +282,31 @@ impl Disk {
         if self.full {
             return Err(self.fail("write to the memory disk", io::ErrorKind::StorageFull));
         }
-        if due(&mut self.fail_write_after) {
+        if is_due(&mut self.fail_write_after) {
             return Err(self.fail("write to the memory disk", io::ErrorKind::Other));
         }
+
         let undo = self.change(tree, key.to_vec(), value);
-        self.journals[order_of(tree)].push(undo);
+        self.undo_logs[order_of(tree)].push(undo);
         self.counts.writes += 1;
         Ok(())
     }
 
     fn flush(&mut self, trees: &[Tree]) -> Result<(), StorageError> {
-        if due(&mut self.fail_flush_after) {
+        if is_due(&mut self.fail_flush_after) {
             return Err(self.fail("flush the memory disk", io::ErrorKind::Other));
         }
+
         if !self.lying {
             for tree in trees {
-                self.journals[order_of(*tree)].clear();
+                self.undo_logs[order_of(*tree)].clear();
             }
         }
         self.counts.flushes += 1;
         Ok(())
     }
 
+    /// Latches an injected failure, and returns it.
     fn fail(&mut self, action: &str, kind: io::ErrorKind) -> StorageError {
         let error = StorageError::io(action, io::Error::new(kind, "injected fault"));
         self.failure = Some(error.poison());
@@ -306,8 +315,8 @@ impl Disk {
     }
 }
 
-/// Counts a fault's distance down; `true` when it is reached.
-fn due(after: &mut Option<u64>) -> bool {
+/// Counts down to an injected fault. Returns `true`, once, when it is reached.
+fn is_due(after: &mut Option<u64>) -> bool {
     match after {
         Some(0) => {
             *after = None;
@@ -321,6 +330,7 @@ fn due(after: &mut Option<u64>) -> bool {
     }
 }
 
+/// Access to the disk during one life.
 #[derive(Clone)]
 struct Handle {
     inner: Arc<Mutex<Disk>>,
@@ -328,6 +338,7 @@ struct Handle {
 }
 
 impl Handle {
+    /// Locks the disk, unless it has failed or this handle's life has ended.
     fn disk(&self) -> Result<parking_lot::MutexGuard<'_, Disk>, StorageError> {
         let disk = self.inner.lock();
         if disk.life != self.life {
@@ -359,12 +370,13 @@ impl Engine for Handle {
         if !to.is_empty() && from >= to {
             return Ok(Vec::new());
         }
+
         let upper = if to.is_empty() { Bound::Unbounded } else { Bound::Excluded(to) };
         let range = disk.trees[tree.number()].range::<[u8], _>((Bound::Included(from), upper));
-        let own = |(key, value): (&Vec<u8>, &Vec<u8>)| (key.clone(), value.clone());
+        let copy = |(key, value): (&Vec<u8>, &Vec<u8>)| (key.clone(), value.clone());
         Ok(match order {
-            Order::Ascending => range.take(limit).map(own).collect(),
-            Order::Descending => range.rev().take(limit).map(own).collect(),
+            Order::Ascending => range.take(limit).map(copy).collect(),
+            Order::Descending => range.rev().take(limit).map(copy).collect(),
         })
     }
 
@@ -402,6 +414,8 @@ impl Engine for Handle {
 impl SnapshotFiles for Handle {
     fn create(&self, name: &str) -> Result<Box<dyn SnapshotWriter>, StorageError> {
         check_name(name)?;
+
+        // This only checks that the handle still works.
         drop(self.disk()?);
         Ok(Box::new(FileWriter { handle: self.clone(), name: name.to_owned(), bytes: Vec::new() }))
     }

@@ -15,7 +15,7 @@ thread_local! {
     static CATCHING: Cell<bool> = const { Cell::new(false) };
 }
 
-/// Whether a panic of this thread at this moment becomes an error of the store.
+/// Returns whether a panic of this thread, at this moment, would become an error of the store.
 #[must_use]
 pub fn panic_is_caught() -> bool {
     CATCHING.get()
@@ -27,6 +27,7 @@ pub(crate) fn catching<T>(work: impl FnOnce() -> T) -> Result<T, String> {
     let outer = CATCHING.replace(true);
     let result = catch_unwind(AssertUnwindSafe(work));
     CATCHING.set(outer);
+
     result.map_err(|panic| {
         let text = panic
             .downcast_ref::<String>()
@@ -37,7 +38,7 @@ pub(crate) fn catching<T>(work: impl FnOnce() -> T) -> Result<T, String> {
     })
 }
 
-/// Something of the store below whose panic while it is dropped is logged and goes no further.
+/// Holds a value whose drop may panic. Such a panic is logged, and goes no further.
 pub(crate) struct CatchOnDrop<T>(Option<T>);
 
 impl<T> CatchOnDrop<T> {

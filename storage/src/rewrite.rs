@@ -12,11 +12,12 @@ use std::sync::{Arc, mpsc};
 use rustix::fs::{CWD, RenameFlags, renameat_with};
 
 use crate::data_dir::{
-    Marker, SPARE_DATABASE, database_path, is_unfinished, lock, open_database, read_marker,
-    remove_spare, snapshots_path, stamp, sync_directories,
+    SPARE_DATABASE, database_path, is_unfinished, lock, open_database, remove_spare,
+    snapshots_path, stamp, sync_directories,
 };
 use crate::disk_engine::DiskEngine;
 use crate::journal::SEGMENT_BYTES;
+use crate::marker::{Marker, read_marker};
 use crate::panics::catching;
 use crate::snapshot_files::DirSnapshots;
 use crate::util::{remove_directory, sync_directory};
@@ -49,58 +50,80 @@ pub fn rewrite<E: From<StorageError>>(
     plan: impl FnOnce(&Log, &State) -> Result<RewritePlan, E>,
 ) -> Result<VerifyReport, E> {
     let database = database_path(path);
-    let spare = path.join(SPARE_DATABASE);
     let incomplete =
         || StorageError::refused(format!("{} holds no complete store", path.display()));
+
     check_owner(&database)?;
     if is_unfinished(path) || DiskEngine::missing(&database).is_some() {
         return Err(incomplete().into());
     }
+
     let _lock = lock(path)?;
     let marker = read_marker(path)?.ok_or_else(incomplete)?;
     check_movable(path, &database)?;
     remove_directory(&path.join(verify::TEMP_NAME))?;
-    let old = catching(|| open_database(path, &DataDirOptions::default(), Some(marker)));
-    let old = Arc::new(old.map_err(StorageError::corruption)??);
+
+    // sled may panic on damaged files.
+    let opened = catching(|| open_database(path, &DataDirOptions::default(), Some(marker)));
+    let old = Arc::new(opened.map_err(StorageError::corruption)??);
     let snapshots = DirSnapshots::open(&snapshots_path(path))?;
 
-    let replace = || -> Result<VerifyReport, E> {
-        let (log, _log_writer) = Log::open(old.clone(), LogOptions::default())?;
-        let (state, _state_writer) = State::open(old.clone(), &log, StateOptions::default())?;
-        // Only a snapshot that is being installed may be ahead of the log. The purge would hide any other cause.
-        let last = log.last().map(|it| it.index).max(log.purged_index());
-        if last.unwrap_or(0) < state.applied().index && snapshots.list()?.is_empty() {
-            return Err(StorageError::corruption("the log ends before the state").into());
-        }
-        let plan = plan(&log, &state)?;
-        let new = open(&spare)?;
-        stamp(&new, marker)?;
-        log::copy_meta(old.as_ref(), new.as_ref())?;
-        copy(&log, &state, plan, new, &snapshots)?;
-        let report = check(&spare, marker)?;
-        sync_directories(&spare)?;
-        sync_directory(path)?;
-        renameat_with(CWD, &spare, CWD, &database, RenameFlags::EXCHANGE)
-            .map_err(|error| StorageError::file("atomically replace", &database, error.into()))?;
-        Ok(report)
-    };
-    let replaced = catching(replace).map_err(StorageError::corruption);
+    // The spare database is removed in any case. It is the old one after a success, and the unfinished new one otherwise.
+    let replaced = catching(|| replace_database(path, marker, &old, &snapshots, plan))
+        .map_err(StorageError::corruption);
     let removed = remove_spare(path);
     let report = replaced??;
     removed?;
+
     for name in snapshots.list()? {
         snapshots.remove(&name)?;
     }
     Ok(report)
 }
 
-/// The node could not write to files that another user has made, such as root.
+/// Copies the database `old` into a new one beside it, checks the copy, and exchanges the two.
+fn replace_database<E: From<StorageError>>(
+    path: &Path,
+    marker: Marker,
+    old: &Arc<DiskEngine>,
+    snapshots: &DirSnapshots,
+    plan: impl FnOnce(&Log, &State) -> Result<RewritePlan, E>,
+) -> Result<VerifyReport, E> {
+    // The writers do not run. They are kept because dropping one stops its log or state.
+    let (log, _log_writer) = Log::open(old.clone(), LogOptions::default())?;
+    let (state, _state_writer) = State::open(old.clone(), &log, StateOptions::default())?;
+
+    // Only a snapshot that is being installed may be ahead of the log. The purge would hide any other cause.
+    let last = log.last().map(|record| record.index).max(log.purged_index());
+    if last.unwrap_or(0) < state.applied().index && snapshots.list()?.is_empty() {
+        return Err(StorageError::corruption("the log ends before the state").into());
+    }
+    let plan = plan(&log, &state)?;
+
+    let spare = path.join(SPARE_DATABASE);
+    let new = open(&spare)?;
+    stamp(&new, marker)?;
+    log::copy_meta(old.as_ref(), new.as_ref())?;
+    copy(&log, &state, plan, new, snapshots)?;
+    let report = check(&spare, marker)?;
+
+    // The new files must be durable before the exchange makes them the real ones.
+    sync_directories(&spare)?;
+    sync_directory(path)?;
+    let database = database_path(path);
+    renameat_with(CWD, &spare, CWD, &database, RenameFlags::EXCHANGE)
+        .map_err(|error| StorageError::file("atomically replace", &database, error.into()))?;
+    Ok(report)
+}
+
+/// Refuses to run as another user than the database's owner, such as root: the node could not write to the new files.
 fn check_owner(database: &Path) -> Result<(), StorageError> {
     let metadata =
         fs::metadata(database).map_err(|error| StorageError::file("open", database, error))?;
     if metadata.uid() == rustix::process::geteuid().as_raw() {
         return Ok(());
     }
+
     Err(StorageError::refused(format!(
         "{} belongs to the user with id {}: run this as that user",
         database.display(),
@@ -116,6 +139,7 @@ fn check_movable(path: &Path, part: &Path) -> Result<(), StorageError> {
     if metadata.is_file() {
         return Ok(());
     }
+
     if metadata.is_symlink()
         || metadata.dev() != fs::metadata(path).map_err(failed)?.dev()
         || is_mount_point(part)
@@ -125,16 +149,17 @@ fn check_movable(path: &Path, part: &Path) -> Result<(), StorageError> {
             part.display()
         )));
     }
+
     let mut entries = fs::read_dir(part).map_err(failed)?;
     entries.try_for_each(|entry| check_movable(path, &entry.map_err(failed)?.path()))
 }
 
-/// This also finds a bind mount within one file system.
+/// Returns whether `path` is a mount point. Unlike a comparison of devices, this also finds a bind mount within one file system.
 #[cfg(target_os = "linux")]
 fn is_mount_point(path: &Path) -> bool {
     use rustix::fs::{AtFlags, StatxAttributes, StatxFlags, statx};
     statx(CWD, path, AtFlags::empty(), StatxFlags::empty())
-        .is_ok_and(|it| it.stx_attributes.contains(StatxAttributes::MOUNT_ROOT))
+        .is_ok_and(|status| status.stx_attributes.contains(StatxAttributes::MOUNT_ROOT))
 }
 
 #[cfg(not(target_os = "linux"))]
@@ -159,6 +184,8 @@ fn copy(
     if plan.compresses {
         new_state.enable_compression();
     }
+
+    // Copy the state, if anything was applied, and begin the new log right after it.
     let mut next = 0;
     if let Some(mark) = plan.purge_mark {
         let mut entries = state.read_snapshot();
@@ -170,10 +197,13 @@ fn copy(
             import.put_page(page)?;
         }
         import.finish(state.applied(), state.digest())?;
+
         let applied = state.applied().index;
         write(&mut writer, |done| new_log.purge_to(applied, mark, done))?;
         next = applied + 1;
     }
+
+    // Copy the records that the state lacks.
     loop {
         let records = log.read(next, u64::MAX, PAGE_BYTES)?;
         let Some(last) = records.last() else {
@@ -184,7 +214,7 @@ fn copy(
     }
 }
 
-/// Makes one change of a log durable, on this thread.
+/// Makes one change of a log durable, by running its writer on this thread.
 fn write(writer: &mut LogWriter, change: impl FnOnce(Done)) -> Result<(), StorageError> {
     let (sender, result) = mpsc::channel();
     change(Box::new(move |outcome| drop(sender.send(outcome))));

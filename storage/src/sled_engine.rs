@@ -9,7 +9,7 @@
 //! - sled's own batches cost syncs and stop readers: none is used;
 //! - flushes go one at a time, blocking; many at once deadlock inside sled;
 //! - the first failed write or flush is latched: after it nobody knows what the disk holds;
-//! - sled panics if a sync fails while it is dropped: it is let go of where that is caught.
+//! - sled panics if a sync fails while it is dropped: that panic is caught.
 //!
 //! Not here: what the keys mean, and whether an empty database is a fresh one (`data_dir.rs`).
 
@@ -29,6 +29,7 @@ use crate::presence::is_gone;
 use crate::{Engine, EngineStats, KeyValue, Order, StorageError, Tree, Value, sync_repair};
 
 const FLUSH_EVERY_MS: u64 = 500;
+/// How long an open waits for sled's file lock, trying again after each [`LOCK_PAUSE`].
 const LOCK_PATIENCE: Duration = Duration::from_secs(5);
 const LOCK_PAUSE: Duration = Duration::from_millis(5);
 /// The file in which sled keeps all data.
@@ -36,13 +37,13 @@ const DATA_FILE: &str = "db";
 const PROBE_KEY: &[u8] = b"storage.probe";
 
 /// The open sled handles. Dropping the last of them closes the database.
-struct Open {
+struct Handles {
     db: sled::Db,
     trees: [sled::Tree; 3],
 }
 
 pub(crate) struct SledEngine {
-    open: CatchOnDrop<Open>,
+    handles: CatchOnDrop<Handles>,
     data_file: File,
     data_path: PathBuf,
     one_write: Mutex<()>,
@@ -70,7 +71,7 @@ impl SledEngine {
             .map_err(|error| StorageError::file("open", &data_path, error))?;
 
         let engine = SledEngine {
-            open: CatchOnDrop::new(Open { db, trees }),
+            handles: CatchOnDrop::new(Handles { db, trees }),
             data_file,
             data_path,
             one_write: Mutex::new(()),
@@ -87,18 +88,21 @@ impl SledEngine {
         path.join(DATA_FILE).is_file()
     }
 
+    /// Returns the path of sled's data file, if the open file is no longer there.
     pub(crate) fn find_lost_file(&self) -> Option<PathBuf> {
         is_gone(&self.data_file, &self.data_path).then(|| self.data_path.clone())
     }
 
-    /// Writes a probe and flushes it: the count of real syncs must move.
+    /// Writes a probe and flushes it, and checks that this has raised the count of real syncs.
     fn prove_sync(&self) -> Result<(), StorageError> {
         let before = sync_repair::syncs();
+
         // The value differs each time, else sled might find nothing to write.
         let previous = self.get(Tree::Meta, PROBE_KEY)?.unwrap_or_default();
         let turn = previous.first().map_or(0, |byte| byte.wrapping_add(1));
         self.insert(Tree::Meta, PROBE_KEY, Value::try_from(vec![turn])?)?;
         self.flush()?;
+
         if sync_repair::NEEDED && sync_repair::syncs() == before {
             return Err(StorageError::refused(
                 "a flush did not reach the disk: this build is linked against the C library's \
@@ -109,10 +113,12 @@ impl SledEngine {
         Ok(())
     }
 
+    /// Sets `key`, or removes it if `value` is `None`.
     fn set(&self, tree: Tree, key: &[u8], value: Option<Value>) -> Result<(), StorageError> {
         check_key(key)?;
-        let _one = self.one_write.lock();
+        let _write_guard = self.one_write.lock();
         self.healthy()?;
+
         self.writes.fetch_add(1, Ordering::Relaxed);
         let written = guarded(|| match value {
             Some(value) => self.tree(tree).insert(key, value.into_bytes()).map(drop),
@@ -122,9 +128,10 @@ impl SledEngine {
     }
 
     fn tree(&self, tree: Tree) -> &sled::Tree {
-        &self.open.trees[tree.number()]
+        &self.handles.trees[tree.number()]
     }
 
+    /// Returns the latched failure, if there is one.
     fn healthy(&self) -> Result<(), StorageError> {
         match self.failure.read().as_ref() {
             None => Ok(()),
@@ -147,7 +154,7 @@ impl Engine for SledEngine {
     fn get(&self, tree: Tree, key: &[u8]) -> Result<Option<Vec<u8>>, StorageError> {
         self.healthy()?;
         let found =
-            guarded(|| self.tree(tree).get(key)).map_err(|error| reading(tree, key, error))?;
+            guarded(|| self.tree(tree).get(key)).map_err(|error| read_failed(tree, key, error))?;
         Ok(found.map(|value| value.to_vec()))
     }
 
@@ -163,19 +170,21 @@ impl Engine for SledEngine {
         if !to.is_empty() && from >= to {
             return Ok(Vec::new());
         }
+
         let range = if to.is_empty() {
             self.tree(tree).range(from..)
         } else {
             self.tree(tree).range(from..to)
         };
-        let own = |item: sled::Result<(sled::IVec, sled::IVec)>| {
+
+        let copy = |item: sled::Result<(sled::IVec, sled::IVec)>| {
             item.map(|(key, value)| (key.to_vec(), value.to_vec()))
         };
         let found = guarded(|| match order {
-            Order::Ascending => range.take(limit).map(own).collect(),
-            Order::Descending => range.rev().take(limit).map(own).collect(),
+            Order::Ascending => range.take(limit).map(copy).collect(),
+            Order::Descending => range.rev().take(limit).map(copy).collect(),
         });
-        found.map_err(|error| reading(tree, from, error))
+        found.map_err(|error| read_failed(tree, from, error))
     }
 
     fn insert(&self, tree: Tree, key: &[u8], value: Value) -> Result<(), StorageError> {
@@ -187,9 +196,9 @@ impl Engine for SledEngine {
     }
 
     fn flush(&self) -> Result<(), StorageError> {
-        let _one = self.one_flush.lock();
+        let _flush_guard = self.one_flush.lock();
         self.healthy()?;
-        match self.open.db.flush() {
+        match self.handles.db.flush() {
             Ok(_bytes) => {
                 self.flushes.fetch_add(1, Ordering::Relaxed);
                 Ok(())
@@ -207,7 +216,7 @@ impl Engine for SledEngine {
             flushes: self.flushes.load(Ordering::Relaxed),
             syncs: sync_repair::syncs(),
             writes: self.writes.load(Ordering::Relaxed),
-            bytes_on_disk: self.open.db.size_on_disk().unwrap_or(0),
+            bytes_on_disk: self.handles.db.size_on_disk().unwrap_or(0),
         }
     }
 }
@@ -220,6 +229,7 @@ fn open_database(path: &Path, cache_bytes: u64) -> Result<sled::Db, StorageError
         .cache_capacity(cache_bytes)
         .flush_every_ms(Some(FLUSH_EVERY_MS))
         .mode(sled::Mode::LowSpace);
+
     let deadline = Instant::now() + LOCK_PATIENCE;
     loop {
         // On some damaged files sled panics instead of answering.
@@ -227,6 +237,7 @@ fn open_database(path: &Path, cache_bytes: u64) -> Result<sled::Db, StorageError
             let place = path.display();
             StorageError::corruption(format!("the database in {place} cannot be read: {panic}"))
         })?;
+
         match opened {
             Ok(db) => return Ok(db),
             Err(sled::Error::Io(error))
@@ -249,6 +260,7 @@ fn remove_generating(path: &Path) -> Result<(), StorageError> {
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(()),
         Err(error) => return Err(StorageError::file("list", path, error)),
     };
+
     for entry in entries {
         let entry = entry.map_err(|error| StorageError::file("list", path, error))?;
         let name = entry.file_name();
@@ -262,15 +274,17 @@ fn remove_generating(path: &Path) -> Result<(), StorageError> {
     Ok(())
 }
 
-/// A call that may read a page. sled asserts that pages fit together, which those of a damaged file may not.
+/// Runs a call that may read a page, and turns its panic into an error. sled asserts that pages fit together, which those of a
+/// damaged file may not.
 fn guarded<T>(call: impl FnOnce() -> sled::Result<T>) -> sled::Result<T> {
     catching(call).unwrap_or_else(|panic| Err(sled::Error::Io(std::io::Error::other(panic))))
 }
 
-fn reading(tree: Tree, key: &[u8], error: sled::Error) -> StorageError {
+fn read_failed(tree: Tree, key: &[u8], error: sled::Error) -> StorageError {
     failed(&format!("read {} at key {}", tree.name(), crate::util::hex(key)), error)
 }
 
+/// Converts sled's error in `action`.
 fn failed(action: &str, error: sled::Error) -> StorageError {
     match error {
         sled::Error::Io(source) => StorageError::io(action, source),

@@ -24,11 +24,16 @@ use std::sync::atomic::{AtomicU8, AtomicU64, Ordering};
 
 use parking_lot::RwLock;
 
+// The values of `MODE`, one for each variant of `Repair`.
+const MODE_ON: u8 = 0;
+const MODE_OFF: u8 = 1;
+const MODE_ABSENT: u8 = 2;
+
 static SYNCS: AtomicU64 = AtomicU64::new(0);
-static MODE: AtomicU8 = AtomicU8::new(0);
+static MODE: AtomicU8 = AtomicU8::new(MODE_ON);
 static OBSERVER: RwLock<Option<Observer>> = RwLock::new(None);
 
-/// How many times a sync has reached this file in this process.
+/// Returns the number of syncs that have gone through this module, in the whole process.
 pub(crate) fn syncs() -> u64 {
     SYNCS.load(Ordering::SeqCst)
 }
@@ -39,14 +44,15 @@ pub(crate) const NEEDED: bool = cfg!(target_os = "linux");
 /// Syncs a file of our own, in the same mode and with the same count as sled's.
 pub(crate) fn sync_data(file: &File) -> io::Result<()> {
     let mode = MODE.load(Ordering::SeqCst);
-    if mode != 2 {
+    if mode != MODE_ABSENT {
         SYNCS.fetch_add(1, Ordering::SeqCst);
     }
-    if mode != 0 {
+    if mode != MODE_ON {
         return Ok(());
     }
+
     #[cfg(target_os = "linux")]
-    observed(std::os::fd::AsRawFd::as_raw_fd(file));
+    notify_observer(std::os::fd::AsRawFd::as_raw_fd(file));
     file.sync_data()
 }
 
@@ -58,7 +64,7 @@ pub type Observer = Arc<dyn Fn(i32) + Send + Sync>;
 #[doc(hidden)]
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Repair {
-    /// Sync for good.
+    /// Sync durably.
     On,
     /// Count the call, but do what the kernel's `sync_file_range` does: nothing durable.
     Off,
@@ -70,28 +76,28 @@ pub enum Repair {
 #[doc(hidden)]
 pub fn set_repair_for_tests(repair: Repair) {
     let mode = match repair {
-        Repair::On => 0,
-        Repair::Off => 1,
-        Repair::Absent => 2,
+        Repair::On => MODE_ON,
+        Repair::Off => MODE_OFF,
+        Repair::Absent => MODE_ABSENT,
     };
     MODE.store(mode, Ordering::SeqCst);
 }
 
-/// Sets who is told of each sync that really happens.
+/// Sets a callback for each sync that really happens.
 #[doc(hidden)]
 pub fn observe_syncs_for_tests(observer: Option<Observer>) {
     *OBSERVER.write() = observer;
 }
 
 #[cfg(target_os = "linux")]
-fn observed(fd: i32) {
+fn notify_observer(fd: i32) {
     let observer = OBSERVER.read().clone();
     if let Some(observer) = observer {
         observer(fd);
     }
 }
 
-/// Replaces the C library's function of this name: syncs the whole file, for good.
+/// Replaces the C library's function of this name: syncs the whole file durably.
 ///
 /// Returns 0, or -1 with `errno` set by `fdatasync`.
 #[cfg(target_os = "linux")]
@@ -105,15 +111,16 @@ extern "C" fn sync_file_range(
     flags: libc::c_uint,
 ) -> libc::c_int {
     let mode = MODE.load(Ordering::SeqCst);
-    if mode != 2 {
+    if mode != MODE_ABSENT {
         SYNCS.fetch_add(1, Ordering::SeqCst);
     }
-    if mode != 0 {
+    if mode != MODE_ON {
         // SAFETY: a plain system call on plain integers; a bad descriptor gives an error.
         let result = unsafe { libc::syscall(libc::SYS_sync_file_range, fd, offset, bytes, flags) };
         return if result < 0 { -1 } else { 0 };
     }
-    observed(fd);
+
+    notify_observer(fd);
     // SAFETY: a plain system call on a plain integer; a bad descriptor gives an error.
     unsafe { libc::fdatasync(fd) }
 }

@@ -19,12 +19,11 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use crate::data_dir::{
-    Marker, check_belongs, database_path, is_unfinished, lock, read_marker, snapshots_path,
-};
+use crate::data_dir::{check_belongs, database_path, is_unfinished, lock, snapshots_path};
 use crate::disk_engine::DiskEngine;
 use crate::journal::SEGMENT_BYTES;
 use crate::log::inspect;
+use crate::marker::{Marker, read_marker};
 use crate::panics::catching;
 use crate::snapshot::{self, SnapshotSummary};
 use crate::snapshot_files::{DirSnapshots, SnapshotFiles};
@@ -34,6 +33,7 @@ use crate::{Digest, StorageError, state};
 pub(crate) const TEMP_NAME: &str = "verify.aside";
 const CACHE_BYTES: u64 = 64 * 1024 * 1024;
 
+/// What the check of a data directory has found.
 #[derive(Debug, Clone, Default)]
 #[non_exhaustive]
 pub struct VerifyReport {
@@ -41,6 +41,7 @@ pub struct VerifyReport {
     /// How often the store was sealed. Only what came before the last seal is sure to be noticed
     /// when it is missing.
     pub seals: Option<u64>,
+    /// The indexes of the log's first and last record.
     pub log: Option<(u64, u64)>,
     pub purged_index: Option<u64>,
     pub applied_index: u64,
@@ -49,7 +50,7 @@ pub struct VerifyReport {
     pub digest: Digest,
     /// Each sound snapshot file, with its name.
     pub snapshots: Vec<(String, SnapshotSummary)>,
-    /// Everything that is wrong, each named. Empty: the directory is sound.
+    /// A description of each damage. The directory is sound if there is none.
     pub damages: Vec<String>,
 }
 
@@ -73,6 +74,7 @@ impl fmt::Display for VerifyReport {
                  it wrote after the last seal cannot be noticed here"
             )?;
         }
+
         match self.log {
             Some((first, last)) => writeln!(f, "log       records {first} to {last}")?,
             None => writeln!(f, "log       no records")?,
@@ -80,12 +82,14 @@ impl fmt::Display for VerifyReport {
         if let Some(index) = self.purged_index {
             writeln!(f, "purged    up to {index}")?;
         }
+
         writeln!(f, "state     {} entries at index {}", self.entries, self.applied_index)?;
         writeln!(f, "digest    {}", self.digest)?;
         for (name, summary) in &self.snapshots {
             let index = summary.header.applied.index;
             writeln!(f, "snapshot  {name}: {} entries at index {index}", summary.entries)?;
         }
+
         for damage in &self.damages {
             writeln!(f, "DAMAGED   {damage}")?;
         }
@@ -116,10 +120,12 @@ pub fn verify_with(
         return Err(StorageError::refused(format!("{} is no data directory", path.display())));
     }
     let _lock = lock(path)?;
+
     let mut report = VerifyReport::default();
     if is_unfinished(path) {
         report.damages.push("it was to be filled, and that was broken off".to_owned());
     }
+
     let marker = match read_marker(path) {
         Ok(marker) => {
             report.seals = marker.map(|marker| marker.seals);
@@ -130,6 +136,8 @@ pub fn verify_with(
             None
         }
     };
+
+    // Opening the database changes it, so the check works on a copy.
     if let Some(part) = DiskEngine::missing(&database) {
         report.damages.push(format!("{} is missing", database.join(part).display()));
     } else {
@@ -138,12 +146,13 @@ pub fn verify_with(
         copy_directory(&database, &temp.0)?;
         check_database(&temp.0, marker, &mut report, visit);
     }
+
     check_snapshots(&snapshots_path(path), &mut report)?;
     check_reach(&mut report);
     Ok(report)
 }
 
-/// The copy, which goes however the check ends: it may be what has filled the disk.
+/// The copy of the database. It is removed however the check ends, because it may be what has filled the disk.
 struct TempCopy(PathBuf);
 
 impl Drop for TempCopy {
@@ -154,6 +163,7 @@ impl Drop for TempCopy {
     }
 }
 
+/// Opens, checks and closes the `copy` of the database, and reports each error or panic as damage.
 fn check_database(
     copy: &Path,
     marker: Option<Marker>,
@@ -171,15 +181,18 @@ fn check_database(
             return;
         }
     };
+
     if let Err(panic) = catching(|| check_contents(&engine, marker, report, visit)) {
         report.damages.push(format!("the database cannot be read: {panic}"));
     }
+
     // Closing writes to the copy, and may trip over the same damage.
     if let Err(panic) = catching(|| drop(engine)) {
         report.damages.push(format!("the database does not close: {panic}"));
     }
 }
 
+/// Checks an open database: that it belongs to its marker, its log, and its state.
 pub(crate) fn check_contents(
     engine: &Arc<DiskEngine>,
     marker: Option<Marker>,
@@ -193,17 +206,22 @@ pub(crate) fn check_contents(
         },
         None => report.damages.push("there is no readable marker".to_owned()),
     }
+
     check_log(engine, report);
     check_state(engine, report, visit);
 }
 
-/// The log is durable before the state is. Only an installed snapshot may be ahead of it, until the log is purged. And it is
-/// purged only up to where the state has come.
+/// Checks that the log and the state fit together. If there is other damage, their indexes prove nothing, and this is skipped.
 fn check_reach(report: &mut VerifyReport) {
     let applied = report.applied_index;
+
+    // The log is purged only as far as the state has come.
     if report.is_sound() {
         report.damages.extend(state::gap(applied, report.purged_index));
     }
+
+    // The log is durable before the state is. Only an installed snapshot may be ahead of it, until
+    // the log is purged.
     let last = report.log.map(|(_, last)| last).max(report.purged_index);
     let installed = |(_, summary): &(_, SnapshotSummary)| summary.header.applied.index == applied;
     if report.is_sound()
@@ -253,6 +271,7 @@ fn check_snapshots(directory: &Path, report: &mut VerifyReport) -> Result<(), St
     if !directory.is_dir() {
         return Ok(());
     }
+
     let files = DirSnapshots::existing(directory);
     for name in files.list()? {
         match files.open(&name).and_then(|reader| snapshot::check(reader.as_ref())) {
@@ -266,6 +285,7 @@ fn check_snapshots(directory: &Path, report: &mut VerifyReport) -> Result<(), St
 fn copy_directory(from: &Path, to: &Path) -> Result<(), StorageError> {
     let failed = |error| StorageError::file("copy", from, error);
     fs::create_dir(to).map_err(failed)?;
+
     for entry in fs::read_dir(from).map_err(failed)? {
         let entry = entry.map_err(failed)?;
         let target = to.join(entry.file_name());
