@@ -5,10 +5,9 @@ use crate::{
     format::Added,
     ids::{KeyId, MembershipPlanId, ProviderId, SessionId, SpaceId, UserId},
     instant::Instant,
-    memberships::terms::NextTeam,
     memberships::{
         team::TeamMembership,
-        terms::{MembershipChange, NextPlan},
+        terms::{MembershipChange, NextPlan, NextTeam},
     },
     secret::{KeySecret, PasswordHash, TokenHash},
     spaces::calendar::LocalDate,
@@ -199,7 +198,7 @@ impl SigningKey {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct AddressSearch {
     pub(crate) address_hash: [u8; 32],
-    /// The log index of the erasure. Whoever names the address later has had it from elsewhere.
+    /// The log index of the erasure. A later record with this address is kept, since it has another source.
     pub(crate) index: u64,
     /// The last booking and the last visitor that were looked at.
     pub(crate) booking: Option<(UserId, crate::ids::BookingId)>,

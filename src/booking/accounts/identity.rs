@@ -70,7 +70,7 @@ pub enum AccountEvent {
     SecondFactorOff {
         user: UserId,
     },
-    /// It was shown that the address is the user's.
+    /// The user proved that the address is theirs.
     EmailVerified {
         user: UserId,
     },

@@ -42,8 +42,8 @@ impl Invite {
     /// Whether this address may register with it now.
     #[must_use]
     pub fn admits(&self, email: &Email, now: Instant) -> bool {
-        let is_for = self.email.as_ref().is_none_or(|own| own == email);
-        is_for && self.is_open(now)
+        let is_for_address = self.email.as_ref().is_none_or(|own| own == email);
+        is_for_address && self.is_open(now)
     }
 
     /// Whether it can still be used.

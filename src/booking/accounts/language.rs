@@ -37,16 +37,10 @@ impl FromStr for Language {
     type Err = TextError;
 
     fn from_str(tag: &str) -> Result<Self, TextError> {
-        let mut subtags = tag.split('-');
-        let is_primary =
-            |it: &str| matches!(it.len(), 2 | 3) && it.bytes().all(|b| b.is_ascii_lowercase());
-        let is_subtag =
-            |it: &str| matches!(it.len(), 2..=8) && it.bytes().all(|b| b.is_ascii_alphanumeric());
-        let is_tag = subtags.next().is_some_and(is_primary) && subtags.all(is_subtag);
         match tag {
             "en" => Ok(Self::English),
             "ru" => Ok(Self::Russian),
-            _ if is_tag && tag.len() <= MAX_TAG_BYTES => {
+            _ if is_well_formed(tag) && tag.len() <= MAX_TAG_BYTES => {
                 let mut bytes = [0; MAX_TAG_BYTES];
                 bytes[..tag.len()].copy_from_slice(tag.as_bytes());
                 Ok(Self::Other(Since, LanguageTag(bytes)))
@@ -54,6 +48,19 @@ impl FromStr for Language {
             _ => Err(TextError::Malformed),
         }
     }
+}
+
+/// Whether `tag` is two or three lower-case letters, followed by any number of subtags.
+fn is_well_formed(tag: &str) -> bool {
+    let is_primary = |part: &str| {
+        matches!(part.len(), 2 | 3) && part.bytes().all(|byte| byte.is_ascii_lowercase())
+    };
+    let is_subtag = |part: &str| {
+        matches!(part.len(), 2..=8) && part.bytes().all(|byte| byte.is_ascii_alphanumeric())
+    };
+
+    let mut parts = tag.split('-');
+    parts.next().is_some_and(is_primary) && parts.all(is_subtag)
 }
 
 impl LanguageTag {

@@ -1,7 +1,7 @@
 //! Two-factor authentication (2FA): TOTP codes (RFC 6238) and recovery codes.
 //!
-//! The service layer computes which time step a code belongs to; that a step is used once, and never one before the last, is
-//! decided in apply. So the same code is good on one node only, and only once.
+//! The service layer computes which time step a code belongs to. `apply` then accepts only a step
+//! after the last one that was used, so a code works once in the whole cluster.
 
 use crate::{
     data_key::Wrappable,
@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 
 /// How long a code of an authenticator app is shown, in milliseconds.
 pub const STEP_MS: u64 = MINUTE_MS / 2;
-/// How far a code's step may be from the replicated time, in steps: more than honest clocks are apart.
+/// How far a code's step may be from the replicated time, in steps. Correct clocks differ by less.
 pub const MAX_STEPS_OFF: u64 = 20;
 pub const MAX_RECOVERY_CODES: usize = 16;
 
@@ -26,7 +26,7 @@ pub const FRESH_SIGN_IN_MS: u64 = 15 * MINUTE_MS;
 pub struct SecondFactor {
     /// The secret shared with the authenticator app.
     pub secret: Wrappable<TotpSecret>,
-    /// The index of the log entry that set it up: another one means another secret.
+    /// The index of the log entry that set it up, which identifies this secret.
     pub made: u64,
     /// The time at which a first code proved that the app has the secret. Until then, sign-in does not ask for a code.
     pub confirmed_at: Option<Instant>,
@@ -34,7 +34,7 @@ pub struct SecondFactor {
     pub last_step: u64,
     /// The hashes of the recovery codes that were not used yet.
     pub recovery: Vec<TokenHash>,
-    /// Set if the account had a verified address before staff changed it. Whoever holds the new one still needs a code.
+    /// Set if the account had a verified address before staff changed it. The holder of the new address still needs a code.
     pub is_owners: Added<8, ()>,
 }
 
@@ -57,15 +57,16 @@ impl SecondFactor {
     pub(crate) fn after(mut self, proof: FactorProof, now: Instant) -> Option<SecondFactor> {
         match proof {
             FactorProof::Code { made, step } => {
-                let near = step.abs_diff(now.as_ms() / STEP_MS) <= MAX_STEPS_OFF;
-                if made != self.made || step <= self.last_step || !near {
+                // The code must be for this secret, newer than the last one used, and current.
+                let is_current = step.abs_diff(now.as_ms() / STEP_MS) <= MAX_STEPS_OFF;
+                if made != self.made || step <= self.last_step || !is_current {
                     return None;
                 }
                 self.last_step = step;
             }
             FactorProof::Recovery(hash) => {
-                let at = self.recovery.iter().position(|known| *known == hash)?;
-                self.recovery.remove(at);
+                let index = self.recovery.iter().position(|known| *known == hash)?;
+                self.recovery.remove(index);
             }
         }
         Some(self)

@@ -7,6 +7,7 @@ use crate::{
     ledger::{Event, EventKind},
 };
 
+/// A change of an account that can end some of its credentials.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SecurityEvent {
     /// By the member, who knew the old one.
@@ -25,6 +26,7 @@ pub enum SecurityEvent {
     Readmitted,
 }
 
+/// Whether an event revokes a credential.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Revocation {
     Never,
@@ -33,6 +35,7 @@ pub enum Revocation {
     Always,
 }
 
+/// Who gets an email about an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Told {
     Nobody,
@@ -41,9 +44,10 @@ pub enum Told {
     FormerAddress,
 }
 
+/// One row of the table: what an event ends, and who is told.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SecurityEffects {
-    /// All but the one in which the member makes the change.
+    /// Whether the sessions end, except the one in which the member makes the change.
     pub ends_sessions: bool,
     pub api_tokens: Revocation,
     pub feed: Revocation,
@@ -62,9 +66,13 @@ impl SecurityEvent {
         use Revocation::{Always, IfUnproven, Never};
         use Told::{FormerAddress, Member, Nobody};
         const NONE: &[Purpose] = &[];
+        // The links that change how the member signs in.
         const ENTRY: &[Purpose] = &[Purpose::PasswordReset, Purpose::EmailChange];
         const ALL: &[Purpose] = &Purpose::ALL;
-        let (ends_sessions, api_tokens, feed, second_factor, links, ends_lockout, told) = match self {
+
+        let (
+            ends_sessions, api_tokens, feed, second_factor, links, ends_lockout, told,
+        ) = match self {
             //                                   sessions API tokens  feed        factor      links  lockout told
             Self::PasswordChanged            => (true,    Never,      Never,      Never,      ENTRY, true,   Member),
             Self::PasswordSetByStaff         => (true,    Never,      Never,      Never,      ENTRY, true,   Member),
@@ -78,22 +86,27 @@ impl SecurityEvent {
             Self::Suspended                  => (true,    Always,     Never,      Never,      ENTRY, false,  Member),
             Self::Readmitted                 => (false,   Never,      Never,      Never,      NONE,  true,   Nobody),
         };
-        SecurityEffects { ends_sessions, api_tokens, feed, second_factor, links, ends_lockout, told }
+
+        SecurityEffects {
+            ends_sessions, api_tokens, feed, second_factor, links, ends_lockout, told,
+        }
     }
 
     /// The security event that a ledger record tells of, and its account.
     #[must_use]
     pub fn of(event: &Event) -> Option<(Self, UserId)> {
         match &event.kind {
-            EventKind::Identity(what) => Self::of_change(what, event.actor),
+            EventKind::Identity(change) => Self::of_change(change, event.actor),
             _ => None,
         }
     }
 
-    pub(crate) fn of_change(what: &AccountEvent, actor: Actor) -> Option<(Self, UserId)> {
-        let user = what.user()?;
+    /// The security event that `actor`'s change of an account is, if any, and that account.
+    pub(crate) fn of_change(change: &AccountEvent, actor: Actor) -> Option<(Self, UserId)> {
+        let user = change.user()?;
         let is_own = actor == Actor::Member(user);
-        let event = match what {
+
+        let event = match change {
             AccountEvent::PasswordChanged { .. } if is_own => Self::PasswordChanged,
             AccountEvent::PasswordChanged { .. } => Self::PasswordSetByStaff,
             AccountEvent::PasswordReset { .. } => Self::PasswordReset,

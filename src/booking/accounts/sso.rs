@@ -168,11 +168,11 @@ pub struct ProviderSignIn {
     pub factor: Option<FactorProof>,
 }
 
-/// The number that the next provider gets; `None` if there are as many as there may be.
+/// The number that the next provider gets; `None` if there are [`MAX_PROVIDERS`] already.
 #[must_use]
 pub fn free_number(providers: &[Provider]) -> Option<u8> {
     let mut numbers = (1..=u8::MAX).take(MAX_PROVIDERS);
-    numbers.find(|number| providers.iter().all(|it| it.number != *number))
+    numbers.find(|number| providers.iter().all(|provider| provider.number != *number))
 }
 
 impl From<SsoCommand> for Command {

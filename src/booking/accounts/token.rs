@@ -24,6 +24,7 @@ pub enum Scope {
     Admin,
 }
 
+/// A set of scopes, with one bit for each.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Scopes(u8);
 
@@ -106,8 +107,8 @@ impl TryFrom<[u8; 4]> for LastFour {
     type Error = LastFourError;
 
     fn try_from(bytes: [u8; 4]) -> Result<Self, LastFourError> {
-        let good = |byte: &u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_');
-        bytes.iter().all(good).then_some(LastFour(bytes)).ok_or(LastFourError)
+        let is_allowed = |byte: &u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_');
+        if bytes.iter().all(is_allowed) { Ok(LastFour(bytes)) } else { Err(LastFourError) }
     }
 }
 
