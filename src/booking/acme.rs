@@ -84,11 +84,12 @@ pub struct Attempt {
 }
 
 impl AcmeRecord {
-    /// Whether the store can hold it.
+    /// Whether each value that the record is stored as is within the store's size limit.
     pub(crate) fn fits(&self) -> bool {
         fn fits(value: &impl Serialize) -> bool {
             codec::encode(value).len() <= MAX_VALUE_BYTES
         }
+
         match self {
             Self::Certificate(Certificate { directory, key, chain }) => {
                 (1..=MAX_CHAIN).contains(&chain.len())

@@ -91,29 +91,33 @@ impl ClusterConfig {
     ) -> (Self, Vec<ConfigSecret>) {
         let mut new = self.clone();
         new.version = self.version.wrapping_add(1);
-        let mut removed = Vec::new();
+
+        let mut removed_secrets = Vec::new();
         for (key, json) in values {
-            // An administrator's form repeats the values that it showed, and those stay the operator's.
-            if by_admin && self.values.get(key).map(|old| &old.json) == json.as_ref() {
-                continue;
-            }
-            let is_redirected = |it: &ConfigSecret| by_admin && it.recipients().contains(&&**key);
-            removed.extend(ConfigSecret::ALL.into_iter().filter(is_redirected));
-            match json.clone() {
-                Some(json) => {
-                    let value = ConfigValue { json, by_admin, index };
-                    new.values.insert(key.clone(), value)
+            if by_admin {
+                // An administrator's form repeats the values that it showed, and those stay the operator's.
+                if self.values.get(key).map(|old| &old.json) == json.as_ref() {
+                    continue;
                 }
+
+                // A stored secret must not follow an administrator's change to another server.
+                let is_redirected =
+                    |secret: &ConfigSecret| secret.recipients().contains(&key.as_str());
+                removed_secrets.extend(ConfigSecret::ALL.into_iter().filter(is_redirected));
+            }
+
+            match json.clone() {
+                Some(json) => new.values.insert(key.clone(), ConfigValue { json, by_admin, index }),
                 None => new.values.remove(key),
             };
         }
-        (new, removed)
+
+        (new, removed_secrets)
     }
 }
 
 impl From<ConfigChange> for crate::Command {
     fn from(change: ConfigChange) -> Self {
-        let since = Since;
-        Self::ChangeConfig { since, change }
+        Self::ChangeConfig { since: Since, change }
     }
 }

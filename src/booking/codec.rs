@@ -37,10 +37,10 @@ pub enum DecodeError {
     /// A format that this build does not have.
     #[error("cannot decode a value of format {0}")]
     UnknownFormat(u32),
-    /// The bytes don't spell a value of this kind.
+    /// The bytes are not a valid encoding of this type.
     #[error("the bytes do not spell a value of this kind")]
     Malformed,
-    /// A value, and then something more.
+    /// This many bytes follow a complete value.
     #[error("{0} bytes are left over after the value")]
     LeftOver(usize),
     /// More bytes than a value of this kind can have.
@@ -66,9 +66,12 @@ fn versioned<T: Serialize>(version: u8, value: &T) -> Vec<u8> {
     if needed == format::OLDEST {
         return bytes;
     }
-    // Fields before the one that needs the format were written without it.
+
+    // The first attempt wrote the fields before the one that needs a newer format in the old one, so
+    // encode the value again.
     let number = u8::try_from(needed).expect("formats are small numbers");
-    format::within(needed, || write(&[WITH_FORMAT, number, version], value)).0
+    let (bytes, _) = format::within(needed, || write(&[WITH_FORMAT, number, version], value));
+    bytes
 }
 
 /// A writer that appends single bytes, which most fields are, without a call of `memcpy`.
@@ -147,8 +150,8 @@ fn decode_body<T: DeserializeOwned, const LIMIT: usize>(
     body: &[u8],
 ) -> Result<T, DecodeError> {
     let config = bincode::config::standard().with_limit::<LIMIT>();
-    let (read, _) = format::within(format, || bincode::serde::decode_from_slice(body, config));
-    let (value, used) = read.map_err(|_| DecodeError::Malformed)?;
+    let (decoded, _) = format::within(format, || bincode::serde::decode_from_slice(body, config));
+    let (value, used) = decoded.map_err(|_| DecodeError::Malformed)?;
     if used == body.len() { Ok(value) } else { Err(DecodeError::LeftOver(body.len() - used)) }
 }
 

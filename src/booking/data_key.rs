@@ -116,6 +116,7 @@ impl<T: KeyBytes> Wrappable<T> {
         blake3::derive_key("mesto 2026 digest of a stored key", bytes)
     }
 
+    /// Converts the key to plain bytes, so that keys of all types fit in one list.
     pub(crate) fn untyped(self) -> Wrappable<PrivateKey> {
         match self {
             Self::Clear(clear) => Wrappable::Clear(PrivateKey::new(clear.as_bytes().to_vec())),
@@ -134,12 +135,14 @@ enum Tagged<C, W> {
 impl<T: Serialize> Serialize for Wrappable<T> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let tagged = match self {
+            // Format 6 has no tag, so a key in clear keeps the bytes that it has there.
             Self::Clear(clear) if !format::has(gate::HAS_DATA_KEY.format()) => {
                 return clear.serialize(serializer);
             }
             Self::Clear(clear) => Tagged::Clear(clear),
             Self::Wrapped(wrapped) => Tagged::Wrapped(wrapped),
         };
+
         format::require(gate::HAS_DATA_KEY.format());
         tagged.serialize(serializer)
     }
@@ -150,6 +153,7 @@ impl<'de, T: Deserialize<'de>> Deserialize<'de> for Wrappable<T> {
         if !format::has(gate::HAS_DATA_KEY.format()) {
             return T::deserialize(deserializer).map(Self::Clear);
         }
+
         Ok(match Tagged::deserialize(deserializer)? {
             Tagged::Clear(clear) => Self::Clear(clear),
             Tagged::Wrapped(wrapped) => Self::Wrapped(wrapped),
@@ -192,6 +196,7 @@ pub fn remove_unreadable(
 ) -> Option<Lost> {
     let mut places = crate::query::stored_keys(store, None, usize::MAX);
     places.retain(|(_, value)| value.data_key().is_some_and(&is_missing));
+
     let mut lost = Lost {
         data_key: places.first()?.1.data_key()?,
         second_factors: 0,
@@ -200,13 +205,16 @@ pub fn remove_unreadable(
         client_secrets: 0,
         config_secrets: Vec::new(),
     };
+
     for (place, _) in places {
         match place {
+            // All signing keys are removed below.
             KeyPlace::SigningKey(_) => {}
             KeyPlace::SecondFactor(user) => {
                 let factor = keys::SECOND_FACTOR.get(store, user);
-                lost.second_factors +=
-                    usize::from(factor.is_some_and(|it| it.confirmed_at.is_some()));
+                if factor.is_some_and(|factor| factor.confirmed_at.is_some()) {
+                    lost.second_factors += 1;
+                }
                 keys::SECOND_FACTOR.delete(store, user);
             }
             KeyPlace::ClientSecret(id) => {
@@ -232,7 +240,8 @@ pub fn remove_unreadable(
             }
         }
     }
-    // The cluster then sets up its keys as a new one does, with its next signing key.
+
+    // Without these, the cluster sets up its keys as a new one does, with its next signing key.
     keys::DATA_KEY.delete(store);
     for key in keys::SIGNING_KEY.all(store) {
         keys::SIGNING_KEY.delete(store, key.id);

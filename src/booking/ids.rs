@@ -14,7 +14,7 @@ const ALPHABET: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
 const DIGITS: usize = 13;
 const ORDINAL_BITS: u32 = 16;
 
-/// The index of the log entry that made the thing with this number.
+/// The index of the log entry that assigned the id with this number.
 #[must_use]
 pub const fn index_of(number: u64) -> u64 {
     number >> ORDINAL_BITS
@@ -63,7 +63,8 @@ macro_rules! id {
                 let (prefix, rest) = text.split_at_mut($prefix.len());
                 prefix.copy_from_slice($prefix.as_bytes());
                 rest.copy_from_slice(&digits(self.0));
-                f.write_str(std::str::from_utf8(&text).expect("prefixes and the alphabet are ASCII"))
+                let text = std::str::from_utf8(&text).expect("prefixes and the alphabet are ASCII");
+                f.write_str(text)
             }
         }
 
@@ -232,11 +233,13 @@ impl MessageId {
     }
 }
 
+/// Splits an id's number into the log index and the ordinal.
 fn origin(number: u64) -> (u64, u16) {
     let ordinal = number & u64::from(u16::MAX);
     (number >> ORDINAL_BITS, u16::try_from(ordinal).expect("sixteen bits fit"))
 }
 
+/// Joins a log index and an ordinal into an id's number.
 fn number(index: u64, ordinal: u16) -> u64 {
     assert!(index < 1 << (u64::BITS - ORDINAL_BITS), "log index {index} is beyond 48 bits");
     index << ORDINAL_BITS | u64::from(ordinal)
@@ -255,11 +258,18 @@ fn read_digits(text: &str) -> Option<u64> {
     if text.len() != DIGITS {
         return None;
     }
-    text.bytes().enumerate().try_fold(0u64, |number, (at, byte)| {
+
+    let mut number = 0u64;
+    for (position, byte) in text.bytes().enumerate() {
         let digit = ALPHABET.iter().position(|&known| known == byte)?;
+
         // Thirteen digits hold 65 bits: the first may only use four of its five.
-        (at > 0 || digit < 16).then_some(number << 5 | digit as u64)
-    })
+        if position == 0 && digit >= 16 {
+            return None;
+        }
+        number = number << 5 | digit as u64;
+    }
+    Some(number)
 }
 
 #[cfg(test)]

@@ -4,7 +4,7 @@
 macro_rules! named {
     ($type:ident: $($variant:pat => $name:literal,)* $(; $($holder:pat => $held:expr,)*)?) => {
         impl $type {
-            /// Every name that is its own, and not that of something it holds.
+            /// The names of the variants, without those that take the name of a value they hold.
             pub const NAMES: &'static [&'static str] = &[$($name,)*];
 
             /// Returns the stable snake-case name used in filters and on the wire.

@@ -7,7 +7,7 @@ use crate::store::{Order, Pair, Store};
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 
-/// A scan as it was asked for: from, to, whether it descends, limit.
+/// The arguments of a scan: from, to, whether it descends, limit.
 type Scan = (Vec<u8>, Vec<u8>, bool, usize);
 
 /// Cached reads. Drop it after any write.
@@ -45,10 +45,10 @@ impl Store for CachedStore<'_> {
         if let Some(known) = self.cache.values.borrow().get(key) {
             return known.clone();
         }
+
         let value = self.under.get(key);
         self.cache.count(1);
-        let mut values = self.cache.values.borrow_mut();
-        values.insert(key.to_vec(), value.clone());
+        self.cache.values.borrow_mut().insert(key.to_vec(), value.clone());
         value
     }
 
@@ -57,10 +57,10 @@ impl Store for CachedStore<'_> {
         if let Some(known) = self.cache.scans.borrow().get(&scan) {
             return known.clone();
         }
+
         let pairs = self.under.scan(from, to, order, limit);
         self.cache.count(1 + pairs.len());
-        let mut scans = self.cache.scans.borrow_mut();
-        scans.insert(scan, pairs.clone());
+        self.cache.scans.borrow_mut().insert(scan, pairs.clone());
         pairs
     }
 }

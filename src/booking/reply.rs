@@ -287,10 +287,10 @@ pub enum Refusal {
         /// The interval of the first conflict.
         taken: Interval,
     },
-    /// The user is somewhere else then (rule 7).
+    /// The user has another booking of that kind then (rule 7).
     #[error("the user has another booking at that time")]
     UserAlreadyBooked {
-        /// The first of those in the way.
+        /// The first conflicting booking.
         booking: BookingId,
     },
     /// Another hall of the space has that name. Comes before [`Self::LabelTaken`].
@@ -319,7 +319,7 @@ pub enum Refusal {
     /// The desk cannot be booked then (rule 6). Comes before [`Self::SlotTaken`].
     #[error("the desk cannot be booked at that time")]
     DeskBlocked {
-        /// For when the first of the blocks in the way blocks it.
+        /// The interval of the first conflicting block.
         blocked: Interval,
         reason: Option<Reason>,
     },
@@ -334,7 +334,7 @@ pub enum Refusal {
     /// The user books for themselves and hasn't shown yet that the address is theirs (rule 1).
     #[error("the e-mail address must be verified first")]
     EmailUnverified,
-    /// Only who was invited may register. Comes before [`Self::EmailTaken`], as the next two.
+    /// Registering needs an invitation. Comes before [`Self::EmailTaken`], as do the next two.
     #[error("registering takes an invitation")]
     InvitationNeeded,
     /// Only addresses of some domains may register.
@@ -365,19 +365,19 @@ pub enum Refusal {
     /// is not stored.
     #[error("what is due by now is still being done")]
     CatchingUp,
-    /// One does not check in to that booking.
+    /// The booking needs no check-in.
     #[error("this booking needs no check-in")]
     CheckInOff,
-    /// One cannot check in to it yet.
+    /// The booking's check-in window has not opened yet.
     #[error("it is too early to check in")]
     CheckInTooEarly {
-        /// From when on.
+        /// The start of the window.
         opens_at: Instant,
     },
     /// The booking's check-in window has closed.
     #[error("it is too late to check in")]
     CheckInTooLate {
-        /// Until when one could.
+        /// The end of the window.
         closed_at: Instant,
     },
     /// The code is not the desk's.
@@ -404,13 +404,13 @@ pub enum Refusal {
     /// A seat of a group is in another space than the first one. Comes after [`Self::NotFound`].
     #[error("the desks of a group are all in one space")]
     OtherSpace,
-    /// The webhook delivers nothing now.
+    /// The webhook is not active.
     #[error("the webhook is switched off")]
     WebhookOff,
     /// The user waits for the same desk, zone or hall already, at a time that overlaps. Comes after [`Self::SlotFree`].
     #[error("the user waits for that already at an overlapping time")]
     AlreadyWaiting {
-        /// By this entry.
+        /// The existing waitlist entry.
         wait: WaitId,
     },
     /// The item to remove has bookings that have not ended.
@@ -466,7 +466,7 @@ pub enum Refusal {
     AlreadyInTeam,
     #[error("this is the default plan; choose another one or none in the settings first")]
     PlanIsDefault,
-    /// With rule 4.
+    /// The interval has started, and would need approval (rule 4).
     #[error("staff must approve bookings here, so time that has started cannot be booked or added")]
     ApprovalRequired,
     #[error("the booking is not approved yet")]
@@ -672,6 +672,7 @@ pub enum Quota {
 }
 
 impl Quota {
+    /// What sets this limit, as the refusal's message names it.
     fn set_by(self) -> &'static str {
         match self {
             Quota::HoursPerMonth { .. } => "membership plan",

@@ -9,7 +9,7 @@ use std::ops::Bound;
 /// The written values by key; `None` marks a deletion.
 pub(crate) type Writes = BTreeMap<Vec<u8>, Option<Vec<u8>>>;
 
-/// Writes over a store that are seen here only.
+/// A store that shows its own writes over those of another, and never passes them on.
 pub(crate) struct ScratchStore<'a> {
     under: &'a dyn Store,
     written: Writes,
@@ -42,9 +42,11 @@ impl Store for ScratchStore<'_> {
         if !to.is_empty() && to <= from {
             return Vec::new();
         }
+
         let end = if to.is_empty() { Bound::Unbounded } else { Bound::Excluded(to) };
         let range = (Bound::Included(from), end);
         let written: Vec<_> = self.written.range::<[u8], _>(range).collect();
+
         // The writes here remove at most `written.len()` underlying entries, so this many include the first `limit` results.
         let enough = limit.saturating_add(written.len());
         let under = self.under.scan(from, to, order, enough);
@@ -55,6 +57,7 @@ impl Store for ScratchStore<'_> {
                 None => pairs.remove(key),
             };
         }
+
         match order {
             Order::Ascending => pairs.into_iter().take(limit).collect(),
             Order::Descending => pairs.into_iter().rev().take(limit).collect(),

@@ -93,7 +93,7 @@ impl TotpSecret {
         TotpSecret(bytes)
     }
 
-    /// The bytes, for the one who checks a code.
+    /// The bytes, for checking a code.
     #[must_use]
     pub const fn expose(&self) -> &[u8; 20] {
         &self.0
@@ -141,7 +141,7 @@ impl Seed {
         Seed(bytes)
     }
 
-    /// The bytes, for the one who derives a secret.
+    /// The bytes, for deriving a secret.
     #[must_use]
     pub const fn expose(&self) -> &[u8; 16] {
         &self.0

@@ -94,6 +94,7 @@ impl RetentionChange {
         let is_outside = |days: Option<u16>, range: RangeInclusive<u16>| {
             days.is_some_and(|days| !range.contains(&days))
         };
+
         if is_outside(self.guest_retention_days, GUEST_RETENTION_DAYS) {
             return Err(Invalid::GuestRetention);
         }
@@ -135,17 +136,18 @@ impl Registration {
             Registration::Open => Ok(()),
             Registration::Invitation => Err(Closed::Invitation),
             Registration::Domains(domains) => {
-                let admitted = domains.iter().any(|domain| email.is_of(domain));
-                admitted.then_some(()).ok_or(Closed::Domain)
+                let is_listed = domains.iter().any(|domain| email.is_of(domain));
+                if is_listed { Ok(()) } else { Err(Closed::Domain) }
             }
         }
     }
 
-    /// In order, each domain once, as many as there may be.
+    /// Sorts the domains and removes duplicates. Fails unless 1 to [`MAX_DOMAINS`] remain.
     pub(crate) fn normalized(self) -> Result<Registration, Invalid> {
         let Registration::Domains(mut domains) = self else {
             return Ok(self);
         };
+
         domains.sort_unstable();
         domains.dedup();
         if (1..=MAX_DOMAINS).contains(&domains.len()) {
@@ -158,7 +160,7 @@ impl Registration {
 
 /// The reason why an address may not register without an invitation.
 pub(crate) enum Closed {
-    /// Nobody may.
+    /// Everybody needs an invitation.
     Invitation,
     /// The address is of another domain.
     Domain,

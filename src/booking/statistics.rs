@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::str::FromStr;
 
-/// The hours of lead time below which each bucket but the first and the last lies.
+/// The upper bounds of the buckets of lead time, in hours. See [`LEADS`].
 pub const LEAD_HOURS: [u64; 7] = [1, 4, 24, 72, 168, 336, 720];
 /// How many buckets of lead time there are: made after the start, below each of [`LEAD_HOURS`], and above.
 pub const LEADS: usize = LEAD_HOURS.len() + 2;
@@ -39,7 +39,7 @@ impl Month {
         Month(u32::from(date.year() - 1970) * 12 + u32::from(date.month()) - 1)
     }
 
-    /// The month that it is in UTC.
+    /// The month in which a moment lies in UTC.
     #[must_use]
     pub fn in_utc_at(moment: Instant) -> Month {
         LocalDate::from_days(moment.day().number()).map_or(Month::LAST, Month::of)
@@ -95,7 +95,7 @@ impl FromStr for Month {
 pub struct Counts {
     /// Bookings that aren't cancelled.
     pub bookings: u32,
-    /// Bookings that are.
+    /// Cancelled bookings.
     pub cancelled: u32,
     /// Bookings whose users never came: given back after the start.
     pub no_shows: u32,
@@ -118,70 +118,82 @@ impl Counts {
             counts.cancelled = 1;
             return counts;
         }
+
         counts.bookings = 1;
         counts.no_shows = u32::from(booking.released_at.is_some());
-        counts.leads[lead(booking)] = 1;
-        counts.hold(booking);
+        counts.leads[lead_bucket(booking)] = 1;
+        counts.count_minutes(booking);
         counts
     }
 
-    fn hold(&mut self, booking: &Booking) {
-        // A desk may be given back after the booking's end, when the cluster was away at the time for it.
+    /// Counts the minutes for which a booking held its desk, by hour and weekday.
+    fn count_minutes(&mut self, booking: &Booking) {
+        // A no-show may be released after the booking's end, if the cluster was down when that was due.
         let ends = booking.interval.ends();
-        let ends = booking.released_at.map_or(ends, |at| at.min(ends));
-        let mut left = ends.ms_since(booking.interval.starts()) / MINUTE_MS;
-        let mut minute = u64::from(booking.local.minute);
+        let held_until = booking.released_at.map_or(ends, |at| at.min(ends));
+        self.minutes = held_until.ms_since(booking.interval.starts()) / MINUTE_MS;
+
+        // Go through the booking from its local start, to the end of one hour at a time.
+        let mut left = self.minutes;
+        let mut minute_of_day = u64::from(booking.local.minute);
         let mut weekday = usize::from(booking.local.date.weekday());
-        self.minutes = left;
         while left > 0 {
-            let held = left.min(60 - minute % 60);
-            let hour = usize::try_from(minute / 60).expect("an hour of the day");
+            let held = left.min(60 - minute_of_day % 60);
+            let hour = usize::try_from(minute_of_day / 60).expect("an hour of the day");
             self.by_hour[hour] += held;
             self.by_weekday[weekday] += held;
+
             left -= held;
-            minute += held;
-            if minute == 1_440 {
-                (minute, weekday) = (0, (weekday + 1) % 7);
+            minute_of_day += held;
+            if minute_of_day == 1_440 {
+                minute_of_day = 0;
+                weekday = (weekday + 1) % 7;
             }
         }
     }
 
     pub fn add(&mut self, more: &Counts) {
-        self.each(more, |mine, more| *mine += more);
+        self.combine(more, |mine, more| *mine += more);
     }
 
-    /// Counts these no more.
+    /// Subtracts counts that were added before.
     ///
     /// # Panics
     /// They weren't counted: bookings and statistics have come apart.
     pub fn take(&mut self, less: &Counts) {
-        self.each(less, |mine, less| {
+        self.combine(less, |mine, less| {
             *mine =
                 mine.checked_sub(less).expect("what is not counted any more was counted before");
         });
     }
 
-    fn each(&mut self, other: &Counts, change: impl Fn(&mut u64, u64)) {
-        let small = |mine: &mut u32, other: u32| {
+    /// Calls `change` with each counter, and the same counter of `other`.
+    fn combine(&mut self, other: &Counts, change: impl Fn(&mut u64, u64)) {
+        let change_u32 = |mine: &mut u32, other: u32| {
             let mut wide = u64::from(*mine);
             change(&mut wide, u64::from(other));
             *mine = u32::try_from(wide).unwrap_or(u32::MAX);
         };
-        small(&mut self.bookings, other.bookings);
-        small(&mut self.cancelled, other.cancelled);
-        small(&mut self.no_shows, other.no_shows);
+
+        change_u32(&mut self.bookings, other.bookings);
+        change_u32(&mut self.cancelled, other.cancelled);
+        change_u32(&mut self.no_shows, other.no_shows);
         change(&mut self.minutes, other.minutes);
-        let weekdays = self.by_weekday.iter_mut().zip(other.by_weekday);
-        weekdays.for_each(|(mine, other)| change(mine, other));
-        let hours = self.by_hour.iter_mut().zip(other.by_hour);
-        hours.for_each(|(mine, other)| change(mine, other));
-        let leads = self.leads.iter_mut().zip(other.leads);
-        leads.for_each(|(mine, other)| small(mine, other));
+
+        for (mine, &other) in self.by_weekday.iter_mut().zip(&other.by_weekday) {
+            change(mine, other);
+        }
+        for (mine, &other) in self.by_hour.iter_mut().zip(&other.by_hour) {
+            change(mine, other);
+        }
+        for (mine, &other) in self.leads.iter_mut().zip(&other.leads) {
+            change_u32(mine, other);
+        }
     }
 }
 
 /// The bucket of a booking's lead time.
-fn lead(booking: &Booking) -> usize {
+fn lead_bucket(booking: &Booking) -> usize {
     let starts = booking.interval.starts();
     if booking.created_at >= starts {
         return 0;

@@ -12,8 +12,10 @@ pub enum Order {
     Descending,
 }
 
+/// A key and its value.
 pub type Pair = (Vec<u8>, Vec<u8>);
 
+/// An ordered key-value store, for reading.
 pub trait Store {
     fn get(&self, key: &[u8]) -> Option<Vec<u8>>;
 
@@ -27,8 +29,8 @@ pub trait Store {
     /// At most `limit` pairs with keys in `[from, to)`; an empty `to` is no bound.
     fn scan(&self, from: &[u8], to: &[u8], order: Order, limit: usize) -> Vec<Pair>;
 
-    /// The log index at which a key that bears this [`mark`](crate::mark) last changed, or a later one; `None` where nobody
-    /// keeps track, or something could not be read.
+    /// The log index at which a key with this [`mark`](crate::mark) last changed, or a later one. `None` if the store does
+    /// not track changes, or could not read them.
     fn changed_at(&self, mark: &[u8]) -> Option<u64> {
         let _ = mark;
         None
@@ -82,6 +84,7 @@ impl Store for MemoryStore {
         if !to.is_empty() && to <= from {
             return Vec::new();
         }
+
         let end = if to.is_empty() { Bound::Unbounded } else { Bound::Excluded(to) };
         let range = self.map.range::<[u8], _>((Bound::Included(from), end));
         let owned = |(key, value): (&Vec<u8>, &Vec<u8>)| (key.clone(), value.clone());

@@ -29,7 +29,7 @@ pub enum TextError {
     Malformed,
 }
 
-/// Parses a string where it lies, without a copy.
+/// Parses a string in the deserializer's buffer, without a copy.
 struct Parser<T>(PhantomData<T>);
 
 impl<T: FromStr<Err = TextError>> Visitor<'_> for Parser<T> {
@@ -44,11 +44,13 @@ impl<T: FromStr<Err = TextError>> Visitor<'_> for Parser<T> {
     }
 }
 
+/// Declares a text type. `$parse` gets the trimmed text, and returns the value to store, or `None`
+/// if it is malformed.
 macro_rules! text {
     ($(#[$doc:meta])* $name:ident, $max_chars:literal, $parse:expr) => {
         text!($(#[$doc])* $name, $max_chars, $parse, is_wide);
     };
-    // `$is_new` tells the texts that format 6 does not have.
+    // `$is_new` tells whether a text needs format 7.
     ($(#[$doc:meta])* $name:ident, $max_chars:literal, $parse:expr, $is_new:ident) => {
         $(#[$doc])*
         #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -201,13 +203,13 @@ text!(
     Amenity,
     40,
     line,
-    is_no_slug
+    is_not_slug
 );
 text!(
     /// The name of a question in the API (`number_plate`): ASCII letters, digits, hyphens and underscores.
     QuestionKey,
     40,
-    |text| text.bytes().all(|it| it.is_ascii_alphanumeric() || b"-_".contains(&it)).then(|| text.to_owned())
+    question_key
 );
 text!(
     /// The name of an IANA time zone (`Europe/Moscow`). Only its form is checked: whether the
@@ -241,50 +243,66 @@ impl Email {
     }
 }
 
+/// Trims a text, and checks that it is neither empty nor too long.
 fn bounded(text: &str, max_chars: usize) -> Result<&str, TextError> {
     let text = text.trim();
     if text.is_empty() {
         return Err(TextError::Empty);
     }
+
+    // A text has no more characters than bytes, so a short one needs no counting.
     if text.len() > max_chars && text.chars().nth(max_chars).is_some() {
         return Err(TextError::TooLong { max_chars });
     }
     Ok(text)
 }
 
+/// Whether a text has more bytes than format 6 allows.
 fn is_wide(text: &str, max_chars: usize) -> bool {
     text.len() > max_chars * 2
 }
 
-fn is_no_slug(text: &str, _max_chars: usize) -> bool {
+fn is_not_slug(text: &str, _max_chars: usize) -> bool {
     !is_slug(text)
 }
 
+/// Accepts one line of text without hidden characters.
 fn line(text: &str) -> Option<String> {
-    // The invisible marks that reorder or hide text would let one name look like another.
-    let hidden = |c: char| {
-        c.is_control()
-            || matches!(c, '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}')
-    };
-    if text.bytes().all(|byte| matches!(byte, b' '..=b'~')) || !text.contains(hidden) {
+    let is_printable_ascii = text.bytes().all(|byte| matches!(byte, b' '..=b'~'));
+    if is_printable_ascii || !text.contains(is_hidden) {
         return Some(text.to_owned());
     }
-    // Persian and Indian words need joiners, and so do some emoji; between these they are seen.
-    let joins = |c: char| matches!(c, '\u{200c}' | '\u{200d}');
+
     let chars: Vec<char> = text.chars().collect();
-    let is_seen = |at: usize| {
-        let beside = |at: Option<usize>| at.and_then(|at| chars.get(at));
-        let beside = [beside(at.checked_sub(1)), beside(Some(at + 1))];
-        let is_joined = |c: Option<&char>| c.is_some_and(|c| *c >= '\u{600}' && !hidden(*c));
-        joins(chars[at]) && beside.into_iter().all(is_joined)
-    };
-    let mut all = chars.iter().enumerate();
-    all.all(|(at, c)| !hidden(*c) || is_seen(at)).then(|| text.to_owned())
+    let is_allowed = |index: usize| !is_hidden(chars[index]) || is_visible_joiner(&chars, index);
+    (0..chars.len()).all(is_allowed).then(|| text.to_owned())
 }
 
+/// Whether `c` is a control character, or an invisible mark that reorders or hides text. Such marks
+/// would let one name look like another.
+fn is_hidden(c: char) -> bool {
+    c.is_control()
+        || matches!(
+            c,
+            '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}'
+        )
+}
+
+/// Whether the character at `index` is a zero-width joiner or non-joiner where it can have a visible
+/// effect. Persian and Indian words need those, and so do some emoji.
+fn is_visible_joiner(chars: &[char], index: usize) -> bool {
+    // The Arabic script begins at U+0600, and the Indian scripts and emoji come after it.
+    let can_join = |c: &char| *c >= '\u{600}' && !is_hidden(*c);
+
+    matches!(chars[index], '\u{200c}' | '\u{200d}')
+        && chars[..index].last().is_some_and(can_join)
+        && chars.get(index + 1).is_some_and(can_join)
+}
+
+/// Accepts several lines. It turns every line ending into `\n`, and tabs into spaces.
 fn lines(text: &str) -> Option<String> {
     let text = text.replace("\r\n", "\n").replace('\r', "\n").replace('\t', " ");
-    text.lines().all(|it| line(it).is_some()).then_some(text)
+    text.lines().all(|part| line(part).is_some()).then_some(text)
 }
 
 fn slug(text: &str) -> Option<String> {
@@ -292,17 +310,23 @@ fn slug(text: &str) -> Option<String> {
 }
 
 fn is_slug(text: &str) -> bool {
-    let group =
-        |g: &str| !g.is_empty() && g.bytes().all(|b| b.is_ascii_lowercase() || b.is_ascii_digit());
-    text.starts_with(|c: char| c.is_ascii_lowercase()) && text.split('-').all(group)
+    let is_group = |group: &str| {
+        !group.is_empty() && group.bytes().all(|b| b.is_ascii_lowercase() || b.is_ascii_digit())
+    };
+    text.starts_with(|c: char| c.is_ascii_lowercase()) && text.split('-').all(is_group)
+}
+
+fn question_key(text: &str) -> Option<String> {
+    let is_allowed = |b: u8| b.is_ascii_alphanumeric() || matches!(b, b'-' | b'_');
+    text.bytes().all(is_allowed).then(|| text.to_owned())
 }
 
 fn time_zone(text: &str) -> Option<String> {
-    let part = |p: &str| {
-        p.starts_with(|c: char| c.is_ascii_alphabetic())
-            && p.bytes().all(|b| b.is_ascii_alphanumeric() || matches!(b, b'_' | b'-' | b'+'))
+    let is_part = |part: &str| {
+        part.starts_with(|c: char| c.is_ascii_alphabetic())
+            && part.bytes().all(|b| b.is_ascii_alphanumeric() || matches!(b, b'_' | b'-' | b'+'))
     };
-    text.split('/').all(part).then(|| text.to_owned())
+    text.split('/').all(is_part).then(|| text.to_owned())
 }
 
 /// The dot-atom form of RFC 5322 (no quoting, no comments), and a domain of host-name labels.
@@ -310,10 +334,12 @@ fn email(text: &str) -> Option<String> {
     let at = text.bytes().position(|byte| byte == b'@')?;
     let local = &text.as_bytes()[..at];
     let domain = &text[at + 1..];
+
     let is_allowed = |b: &u8| b.is_ascii_alphanumeric() || b"!#$%&'*+-/=?^_`{|}~".contains(b);
-    let atom = |a: &[u8]| !a.is_empty() && a.iter().all(is_allowed);
-    let good = local.len() <= 64 && local.split(|b| *b == b'.').all(atom) && is_domain(domain);
-    good.then(|| text.to_ascii_lowercase())
+    let is_atom = |atom: &[u8]| !atom.is_empty() && atom.iter().all(is_allowed);
+    let is_valid =
+        local.len() <= 64 && local.split(|b| *b == b'.').all(is_atom) && is_domain(domain);
+    is_valid.then(|| text.to_ascii_lowercase())
 }
 
 fn mail_domain(text: &str) -> Option<String> {
@@ -321,14 +347,15 @@ fn mail_domain(text: &str) -> Option<String> {
 }
 
 fn is_domain(text: &str) -> bool {
-    let host = |h: &[u8]| {
-        (1..=63).contains(&h.len())
-            && h.first() != Some(&b'-')
-            && h.last() != Some(&b'-')
-            && h.iter().all(|b| b.is_ascii_alphanumeric() || *b == b'-')
+    let is_label = |label: &[u8]| {
+        (1..=63).contains(&label.len())
+            && label.first() != Some(&b'-')
+            && label.last() != Some(&b'-')
+            && label.iter().all(|b| b.is_ascii_alphanumeric() || *b == b'-')
     };
+
     let bytes = text.as_bytes();
-    bytes.contains(&b'.') && bytes.split(|b| *b == b'.').all(host)
+    bytes.contains(&b'.') && bytes.split(|b| *b == b'.').all(is_label)
 }
 
 #[cfg(test)]

@@ -7,8 +7,8 @@
 //!
 //! A message takes its id from its ledger record ([`MessageId`]), so the id is the same for every attempt, node and webhook.
 //!
-//! The secret that signs is needed in clear, at every delivery, by whichever node leads. No command carries one and no record
-//! holds one: it follows by a keyed hash from a key of the state, the webhook's id and a number that counts rotations.
+//! Whichever node leads needs the signing secret in clear for every delivery. No command or record holds it. It is derived by a
+//! keyed hash from a key in the state, the webhook's id and a number that counts rotations.
 
 use crate::{
     codec,
@@ -105,7 +105,7 @@ const KINDS: [&str; 63] = [
     "month_closed",
 ];
 
-/// A non-empty set of event kinds that a webhook can subscribe to.
+/// A non-empty set of event kinds that a webhook can subscribe to. Bit `n` stands for `KINDS[n]`.
 #[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(try_from = "u64")]
 pub struct EventKinds(u64);
@@ -129,7 +129,7 @@ impl Serialize for EventKinds {
 pub struct KindsError;
 
 impl EventKinds {
-    /// The names of all there are.
+    /// The names of all kinds.
     pub const NAMES: &'static [&'static str] = &KINDS;
 
     /// The kinds of these names.
@@ -137,17 +137,17 @@ impl EventKinds {
     /// # Errors
     /// Fails if there are no names, or if a name is not an event kind that webhooks can receive.
     pub fn named<'a>(names: impl IntoIterator<Item = &'a str>) -> Result<EventKinds, KindsError> {
-        let bits = names.into_iter().try_fold(0_u64, |bits, name| {
-            let place = KINDS.iter().position(|known| *known == name);
-            place.map(|place| bits | 1 << place).ok_or(KindsError)
-        });
-        EventKinds::try_from(bits?)
+        let mut bits = 0_u64;
+        for name in names {
+            let position = KINDS.iter().position(|known| *known == name).ok_or(KindsError)?;
+            bits |= 1 << position;
+        }
+        EventKinds::try_from(bits)
     }
 
-    /// The oldest format that has all of them.
+    /// The oldest format that has all of them, or `u32::MAX` if a bit stands for no kind.
     pub(crate) fn format(self) -> u32 {
-        let mut formats = KINDS_OF_FORMAT.iter();
-        let oldest = formats.find(|(_, known)| self.0 >> known == 0);
+        let oldest = KINDS_OF_FORMAT.iter().find(|(_, kind_count)| self.0 >> kind_count == 0);
         oldest.map_or(u32::MAX, |(format, _)| *format)
     }
 
@@ -156,7 +156,7 @@ impl EventKinds {
         KINDS
             .into_iter()
             .enumerate()
-            .filter(move |(place, _)| self.0 & 1 << place != 0)
+            .filter(move |(position, _)| self.0 & (1 << position) != 0)
             .map(|(_, name)| name)
     }
 
@@ -172,7 +172,7 @@ impl TryFrom<u64> for EventKinds {
 
     fn try_from(bits: u64) -> Result<EventKinds, KindsError> {
         let is_known = bits != 0 && format::has(EventKinds(bits).format());
-        is_known.then_some(EventKinds(bits)).ok_or(KindsError)
+        if is_known { Ok(EventKinds(bits)) } else { Err(KindsError) }
     }
 }
 
@@ -191,8 +191,8 @@ pub struct WebhookUrl(String);
 /// The text is not a valid webhook URL.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error(
-    "must be an absolute http or https URL of at most {MAX_URL_BYTES} bytes, without credentials or a fragment, \
-     and in ASCII (an international host as xn--…)"
+    "must be an absolute http or https URL of at most {MAX_URL_BYTES} bytes, without credentials \
+     or a fragment, and in ASCII (an international host as xn--…)"
 )]
 pub struct WebhookUrlError;
 
@@ -207,10 +207,16 @@ impl FromStr for WebhookUrl {
     type Err = WebhookUrlError;
 
     fn from_str(text: &str) -> Result<WebhookUrl, WebhookUrlError> {
-        let rest = text.strip_prefix("https://").or_else(|| text.strip_prefix("http://"));
-        let authority = rest.and_then(|rest| rest.split(['/', '?', '\\']).next());
+        let rest = text
+            .strip_prefix("https://")
+            .or_else(|| text.strip_prefix("http://"))
+            .ok_or(WebhookUrlError)?;
+
+        // The authority is `[credentials@]host[:port]`, and must have a host and no credentials.
+        let authority = rest.split(['/', '?', '\\']).next().unwrap_or_default();
         let has_host =
-            authority.is_some_and(|it| !it.is_empty() && !it.starts_with(':') && !it.contains('@'));
+            !authority.is_empty() && !authority.starts_with(':') && !authority.contains('@');
+
         let is_plain = text.bytes().all(|byte| byte.is_ascii_graphic()) && !text.contains('#');
         if text.len() <= MAX_URL_BYTES && is_plain && has_host {
             Ok(WebhookUrl(text.to_owned()))
@@ -294,7 +300,7 @@ pub struct Webhook {
     pub generation: u16,
     /// Until when the secret before that signs too.
     pub old_secret_until: Option<Instant>,
-    /// The first record of the ledger that it has not passed has this number or a higher one, as of [`MessageId`].
+    /// Its position in the ledger: it has passed every record whose [`MessageId`] has a lower number.
     pub cursor: u64,
     /// Messages to redeliver before any other.
     pub again: Vec<MessageId>,
@@ -368,7 +374,7 @@ pub enum WebhookAction {
     SecretRotated,
     /// A test was requested. This record is delivered to the webhook.
     Pinged,
-    /// Something is delivered once more.
+    /// A replay of messages was requested.
     Replayed,
     /// It switched itself off.
     Disabled,
@@ -408,7 +414,7 @@ pub enum WebhookCommand {
     Delete {
         webhook: WebhookId,
     },
-    /// Gives one a new secret.
+    /// Gives a webhook a new secret.
     RotateSecret {
         webhook: WebhookId,
         /// How long the old secret signs too, at most [`MAX_OVERLAP_MS`].
@@ -479,14 +485,17 @@ impl Webhook {
     /// Whether the webhook subscribes to this event.
     #[must_use]
     pub fn wants(&self, event: &Event) -> bool {
-        if let EventKind::Webhook(it) = event.kind {
-            return it.webhook == self.id && it.what == WebhookAction::Pinged;
+        // Of the events about webhooks, it gets only its own pings.
+        if let EventKind::Webhook(WebhookEvent { webhook, what }) = event.kind {
+            return webhook == self.id && what == WebhookAction::Pinged;
         }
+
         let name = event.kind.name();
         let Some(space) = event.space else {
             // Events about accounts and memberships go only to a webhook that names them.
             return self.kinds.is_some_and(|kinds| kinds.contains(name));
         };
+
         KINDS.contains(&name)
             && self.space.is_none_or(|own| own == space)
             && self.kinds.is_none_or(|kinds| kinds.contains(name))
@@ -495,17 +504,19 @@ impl Webhook {
     /// The secrets that sign now, the newest first. `key` is the cluster's webhook key.
     #[must_use]
     pub fn secrets(&self, key: &KeySecret, now: Instant) -> Vec<SigningSecret> {
-        let old = self.old_secret_until.is_some_and(|until| until > now);
-        let old = old.then(|| self.generation - 1);
-        let generations = std::iter::once(self.generation).chain(old);
-        generations.map(|it| SigningSecret::of(key, self.id, it)).collect()
+        let is_overlapping = self.old_secret_until.is_some_and(|until| until > now);
+        let old_generation = is_overlapping.then(|| self.generation - 1);
+        std::iter::once(self.generation)
+            .chain(old_generation)
+            .map(|generation| SigningSecret::of(key, self.id, generation))
+            .collect()
     }
 
     /// Whether pending messages may be delivered now.
     #[must_use]
     pub fn is_ready(&self, now: Instant) -> bool {
-        let waits = self.failing.and_then(|failing| failing.retry_at);
-        self.state == WebhookState::Active && waits.is_none_or(|until| until <= now)
+        let retry_at = self.failing.and_then(|failing| failing.retry_at);
+        self.state == WebhookState::Active && retry_at.is_none_or(|at| at <= now)
     }
 }
 
