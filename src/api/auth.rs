@@ -1,4 +1,20 @@
 //! Authentication by bearer token, and the scope that an API token needs for each call.
+//!
+//! A handler says who may call it by taking one of these extractors as an argument. axum runs the
+//! extractor first, and its problem becomes the response if it fails.
+//!
+//! | extractor | accepts |
+//! |---|---|
+//! | [`SignedIn`] | a user's access token or API token |
+//! | [`SigningOut`] | the same, or a retry whose session is closed already |
+//! | [`Anyone`] | no token, a user's token, or the operator's token |
+//! | [`StaffMember`] | a front desk, an administrator or the operator |
+//! | [`Administrator`] | an administrator or the operator |
+//! | [`Operator`] | the operator's token |
+//! | [`AtDevice`] | the token of a display or a door |
+//!
+//! The service checks the token itself. This module finds it in the header, notes its holder for
+//! the request log, and checks the scope of an API token.
 
 use std::sync::Arc;
 
@@ -19,55 +35,29 @@ use crate::{
 #[derive(Debug, Clone, Copy)]
 pub struct SignedIn(pub Caller);
 
-/// A user who ends their own sessions. The first attempt of the same call may have closed the session already; such a retry may
-/// learn no more than that attempt did.
-#[derive(Debug, Clone, Copy)]
-pub enum SigningOut {
-    SignedIn(Caller),
-    /// With a valid token of a closed session.
-    SessionClosed(UserId),
-}
-
-/// Needs no token, but a token that is sent must be valid. An API token without the scope `read` sees what strangers see.
-#[derive(Debug, Clone, Copy)]
-pub struct Anyone(pub Viewer);
-
-/// An administrator or the operator.
-#[derive(Debug, Clone, Copy)]
-pub struct Administrator(pub Admin);
-
-/// A caller authenticated by the operator's token. No other token is accepted.
-#[derive(Debug, Clone, Copy)]
-pub struct Operator;
-
-/// The front desk of some space, an administrator or the operator.
-#[derive(Debug, Clone, Copy)]
-pub struct StaffMember(pub Staff);
-
-/// A display or a door, by its own token. No other call accepts that token.
-#[derive(Debug, Clone)]
-pub struct AtDevice(pub Device);
-
-impl FromRequestParts<Arc<App>> for AtDevice {
-    type Rejection = Problem;
-
-    async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
-        let device = app.service.authenticate_device(required_bearer(&parts.headers)?).await?;
-        note(parts, &device.id);
-        Ok(Self(device))
-    }
-}
-
 impl FromRequestParts<Arc<App>> for SignedIn {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
         let token = required_bearer(&parts.headers)?;
         let caller = app.service.authenticate(token).await?;
-        note(parts, &caller.user);
+
+        // The user is noted first, so that the log names them even if the scope is refused.
+        note_principal(parts, &caller.user);
         check_scope(parts, &caller)?;
         Ok(Self(caller))
     }
+}
+
+/// A user who ends their own sessions.
+///
+/// The first attempt of the same call may have closed the session already. Its retry is accepted,
+/// but may learn no more than that attempt did.
+#[derive(Debug, Clone, Copy)]
+pub enum SigningOut {
+    SignedIn(Caller),
+    /// The token is valid, but its session is closed.
+    SessionClosed(UserId),
 }
 
 impl FromRequestParts<Arc<App>> for SigningOut {
@@ -78,17 +68,27 @@ impl FromRequestParts<Arc<App>> for SigningOut {
             Ok(SignedIn(caller)) => return Ok(Self::SignedIn(caller)),
             Err(problem) => problem,
         };
-        // Without a key no response is remembered.
-        let may_be_retry = problem.code() == Code::Unauthenticated
-            && parts.headers.contains_key(crate::IDEMPOTENCY_KEY);
-        let token = bearer(&parts.headers)?.filter(|_| may_be_retry);
-        let Some(token) = token else {
+        let Some(token) = bearer(&parts.headers)? else {
             return Err(problem);
         };
-        let holder = app.service.holder(token).await;
-        holder.map(Self::SessionClosed).map_err(|_| problem)
+
+        // Without an idempotency key, there is no stored response that a retry could get.
+        let may_be_retry = problem.code() == Code::Unauthenticated
+            && parts.headers.contains_key(crate::IDEMPOTENCY_KEY);
+        if !may_be_retry {
+            return Err(problem);
+        }
+
+        match app.service.holder(token).await {
+            Ok(user) => Ok(Self::SessionClosed(user)),
+            Err(_) => Err(problem),
+        }
     }
 }
+
+/// Any client. It needs no token, but a token that it sends must be valid.
+#[derive(Debug, Clone, Copy)]
+pub struct Anyone(pub Viewer);
 
 impl FromRequestParts<Arc<App>> for Anyone {
     type Rejection = Problem;
@@ -100,11 +100,44 @@ impl FromRequestParts<Arc<App>> for Anyone {
         if app.service.is_operator_token(token) {
             return Ok(Self(Viewer::System));
         }
+
         let caller = app.service.authenticate(token).await?;
-        note(parts, &caller.user);
-        Ok(Self(caller.is_good_for(Some(Scope::Read)).then_some(&caller).into()))
+        note_principal(parts, &caller.user);
+
+        // An API token without the scope `read` is not refused, but sees what strangers see.
+        if caller.is_good_for(Some(Scope::Read)) {
+            Ok(Self(Viewer::User(caller)))
+        } else {
+            Ok(Self(Viewer::Stranger))
+        }
     }
 }
+
+/// The front desk of some space, an administrator or the operator.
+#[derive(Debug, Clone, Copy)]
+pub struct StaffMember(pub Staff);
+
+impl FromRequestParts<Arc<App>> for StaffMember {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
+        let token = required_bearer(&parts.headers)?;
+        let staff = app.service.authenticate_staff(token).await?;
+
+        match &staff {
+            Staff::User(caller) => {
+                note_principal(parts, &caller.user);
+                check_scope(parts, caller)?;
+            }
+            Staff::Operator => note_principal(parts, &"operator"),
+        }
+        Ok(Self(staff))
+    }
+}
+
+/// An administrator or the operator.
+#[derive(Debug, Clone, Copy)]
+pub struct Administrator(pub Admin);
 
 impl FromRequestParts<Arc<App>> for Administrator {
     type Rejection = Problem;
@@ -112,22 +145,28 @@ impl FromRequestParts<Arc<App>> for Administrator {
     async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
         let token = required_bearer(&parts.headers)?;
         let admin = app.service.authenticate_admin(token).await?;
+
         match &admin {
             Admin::User(caller) => {
-                note(parts, &caller.user);
+                note_principal(parts, &caller.user);
                 check_scope(parts, caller)?;
             }
-            Admin::Operator => note(parts, &"operator"),
+            Admin::Operator => note_principal(parts, &"operator"),
         }
         Ok(Self(admin))
     }
 }
 
+/// A caller authenticated by the operator's token. No other token is accepted.
+#[derive(Debug, Clone, Copy)]
+pub struct Operator;
+
 impl FromRequestParts<Arc<App>> for Operator {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
-        match Administrator::from_request_parts(parts, app).await?.0 {
+        let Administrator(admin) = Administrator::from_request_parts(parts, app).await?;
+        match admin {
             Admin::Operator => Ok(Self),
             Admin::User(_) => {
                 Err(Problem::new(Code::Forbidden, "only the operator's token allows this"))
@@ -136,118 +175,126 @@ impl FromRequestParts<Arc<App>> for Operator {
     }
 }
 
-impl FromRequestParts<Arc<App>> for StaffMember {
+/// A display or a door, authenticated by its own token. No other extractor accepts that token.
+#[derive(Debug, Clone)]
+pub struct AtDevice(pub Device);
+
+impl FromRequestParts<Arc<App>> for AtDevice {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
         let token = required_bearer(&parts.headers)?;
-        let staff = app.service.authenticate_staff(token).await?;
-        match &staff {
-            Staff::User(caller) => {
-                note(parts, &caller.user);
-                check_scope(parts, caller)?;
-            }
-            Staff::Operator => note(parts, &"operator"),
-        }
-        Ok(Self(staff))
+        let device = app.service.authenticate_device(token).await?;
+
+        note_principal(parts, &device.id);
+        Ok(Self(device))
     }
 }
 
-/// The scope that an API token needs for a call; `None` if the call is about the account itself and needs a session. Only this
-/// function maps methods and paths to scopes. Public calls do not consult it.
-pub(super) fn scope_of(method: &Method, path: &str) -> Option<Scope> {
-    let is_under = |prefix: &str| {
-        path.strip_prefix(prefix).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
-    };
-    let is_read = is_read(method) || READS_BY_POST.contains(&path);
-    let is_of_desk = is_under("/api/v1/desks");
-    let is_of_visitors = is_under("/api/v1/visitors")
-        || is_under("/api/v1/spaces") && path.split('/').nth(5) == Some("visitors");
-    // A desk's calendar reveals who sits there.
-    if is_under("/api/v1/admin") || is_under("/api/v1/cluster") || (is_of_desk && is_read) {
-        Some(Scope::Admin)
-    } else if is_read {
-        Some(Scope::Read)
-    } else if path.ends_with("/calendar-token") {
-        // The link would outlive the token.
-        None
-    } else if is_under("/api/v1/bookings")
-        || is_under("/api/v1/waitlist")
-        || is_of_desk
-        || is_of_visitors
-    {
-        Some(Scope::Book)
-    } else {
-        None
-    }
-}
-
-fn check_scope(parts: &Parts, caller: &Caller) -> Result<(), Problem> {
-    let scope = scope_of(&parts.method, parts.uri.path());
-    if caller.is_good_for(scope) {
-        return Ok(());
-    }
-    let problem = match scope {
-        Some(scope) => Problem::new(
-            Code::InsufficientScope,
-            format!("this call needs a token with the scope {}", scope.name()),
-        )
-        .with("scope", scope.name()),
-        None => Problem::new(
-            Code::InsufficientScope,
-            "this call is about the account itself and needs a session",
-        ),
-    };
-    Err(problem)
-}
-
-fn note(parts: &Parts, who: &dyn std::fmt::Display) {
+/// Tells the request log who is calling.
+fn note_principal(parts: &Parts, who: &dyn std::fmt::Display) {
     if let Some(principal) = parts.extensions.get::<Principal>() {
         principal.note(who);
     }
 }
 
+/// Refuses an API token that lacks the scope for this call. A session always passes.
+fn check_scope(parts: &Parts, caller: &Caller) -> Result<(), Problem> {
+    let needed = scope_of(&parts.method, parts.uri.path());
+    if caller.is_good_for(needed) {
+        return Ok(());
+    }
+
+    match needed {
+        Some(scope) => {
+            let detail = format!("this call needs a token with the scope {}", scope.name());
+            Err(Problem::new(Code::InsufficientScope, detail).with("scope", scope.name()))
+        }
+        None => Err(Problem::new(
+            Code::InsufficientScope,
+            "this call is about the account itself and needs a session",
+        )),
+    }
+}
+
+/// The scope that an API token needs for a call, or `None` if the call is about the account itself
+/// and needs a session.
+///
+/// Only this function maps methods and paths to scopes. Public calls do not consult it.
+pub(super) fn scope_of(method: &Method, path: &str) -> Option<Scope> {
+    let is_under = |prefix: &str| {
+        path.strip_prefix(prefix).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+    };
+
+    if is_under("/api/v1/admin") || is_under("/api/v1/cluster") {
+        return Some(Scope::Admin);
+    }
+
+    // Reading under a desk needs more than other reads, because its calendar reveals who sits there.
+    if is_read(method) || READS_BY_POST.contains(&path) {
+        return Some(if is_under("/api/v1/desks") { Scope::Admin } else { Scope::Read });
+    }
+
+    // A calendar link would outlive the API token that made it.
+    if path.ends_with("/calendar-token") {
+        return None;
+    }
+
+    // The second form is `/api/v1/spaces/{space}/visitors`.
+    let is_about_visitors = is_under("/api/v1/visitors")
+        || (is_under("/api/v1/spaces") && path.split('/').nth(5) == Some("visitors"));
+    let is_about_bookings =
+        is_under("/api/v1/bookings") || is_under("/api/v1/waitlist") || is_under("/api/v1/desks");
+    if is_about_bookings || is_about_visitors { Some(Scope::Book) } else { None }
+}
+
+/// As [`bearer`], but a request without a token is refused.
 fn required_bearer(headers: &HeaderMap) -> Result<&str, Problem> {
-    let missing = || {
+    bearer(headers)?.ok_or_else(|| {
         Problem::new(
             Code::Unauthenticated,
             "sign in and send the access token as Authorization: Bearer <token>",
         )
-    };
-    bearer(headers)?.ok_or_else(missing)
+    })
 }
 
-/// Whether a password gate in front of the node may have asked for these credentials. Browsers then send them with every request.
-fn is_for_a_gate(value: &HeaderValue) -> bool {
-    let scheme = value.as_bytes().split(|byte| *byte == b' ').next();
-    let is_named =
-        |name: &&str| scheme.is_some_and(|own| own.eq_ignore_ascii_case(name.as_bytes()));
-    ["Basic", "Digest", "Negotiate", "NTLM"].iter().any(is_named)
-}
-
-/// The token of `Authorization: Bearer <token>`.
+/// The token of `Authorization: Bearer <token>`, or `None` if the request has no such header.
+///
+/// A header that is malformed or repeated is refused.
 pub(crate) fn bearer(headers: &HeaderMap) -> Result<Option<&str>, Problem> {
-    let values = headers.get_all(header::AUTHORIZATION).iter();
-    let mut values = values.filter(|value| !is_for_a_gate(value));
-    let Some(value) = values.next() else {
-        return Ok(None);
-    };
-    let bad = || {
+    let malformed = || {
         Problem::new(
             Code::Unauthenticated,
             "the Authorization header must be: Bearer, a space, the token",
         )
     };
+
+    let mut values =
+        headers.get_all(header::AUTHORIZATION).iter().filter(|value| !is_for_proxy(value));
+    let Some(value) = values.next() else {
+        return Ok(None);
+    };
     if values.next().is_some() {
-        return Err(bad());
+        return Err(malformed());
     }
+
     let (scheme, token) =
-        value.to_str().ok().and_then(|text| text.split_once(' ')).ok_or_else(bad)?;
+        value.to_str().ok().and_then(|text| text.split_once(' ')).ok_or_else(malformed)?;
     let token = token.trim_matches(' ');
     if !scheme.eq_ignore_ascii_case("bearer") || token.is_empty() || token.contains(' ') {
-        return Err(bad());
+        return Err(malformed());
     }
+
     Ok(Some(token))
+}
+
+/// Whether these credentials have a scheme in which a proxy in front of the node may ask for a
+/// password. Browsers then send them with every request, so the node ignores them.
+fn is_for_proxy(value: &HeaderValue) -> bool {
+    let scheme = value.as_bytes().split(|byte| *byte == b' ').next().unwrap_or_default();
+    ["Basic", "Digest", "Negotiate", "NTLM"]
+        .iter()
+        .any(|name| scheme.eq_ignore_ascii_case(name.as_bytes()))
 }
 
 #[cfg(test)]

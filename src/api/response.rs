@@ -1,4 +1,8 @@
 //! Successful responses: JSON, no content, and file downloads.
+//!
+//! The service returns each result with the log index that it reflects. Every response here hands
+//! that index to the middleware, which sends it as `Mesto-Index`. A client that sends it back as
+//! `Mesto-Min-Index` then sees its own write on any node.
 
 use std::io;
 
@@ -13,8 +17,9 @@ use serde::Serialize;
 
 use crate::middleware::ResponseIndex;
 
-/// Room for a booking and for its headers, those of the middleware included, so that neither buffer has to grow.
+/// Room for the body of a booking, so that the buffer does not have to grow.
 const TYPICAL_BODY_BYTES: usize = 1024;
+/// Room for the headers of a booking, those of the middleware included.
 const TYPICAL_HEADERS: usize = 10;
 
 /// A JSON body with its status, and the log index that it reflects.
@@ -23,7 +28,9 @@ pub struct JsonResponse<T> {
     status: StatusCode,
     index: u64,
     body: T,
+    /// The path for the `Location` header.
     location: Option<String>,
+    /// The record's version, for the `ETag` header.
     version: Option<u32>,
 }
 
@@ -67,14 +74,14 @@ impl<T> JsonResponse<T> {
         Self { status: StatusCode::ACCEPTED, ..Self::ok(result, show) }
     }
 
-    /// Sets `Location`.
+    /// Sets `Location` to the path that `location` derives from the body.
     #[must_use]
     pub fn at(mut self, location: impl FnOnce(&T) -> String) -> Self {
         self.location = Some(location(&self.body));
         self
     }
 
-    /// Sets the `ETag` from a version.
+    /// Sets the `ETag` to the version that `version` reads from the body.
     #[must_use]
     pub fn version(mut self, version: impl FnOnce(&T) -> u32) -> Self {
         self.version = Some(version(&self.body));
@@ -116,18 +123,22 @@ impl<T: Serialize> IntoResponse for JsonResponse<T> {
         response.headers_mut().reserve(TYPICAL_HEADERS);
         *response.status_mut() = self.status;
         response.extensions_mut().insert(ResponseIndex(self.index));
+
         let headers = response.headers_mut();
         headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("application/json"));
-        if let Some(location) =
-            self.location.and_then(|location| HeaderValue::try_from(location).ok())
+        if let Some(location) = self.location
+            && let Ok(location) = HeaderValue::try_from(location)
         {
             headers.insert(header::LOCATION, location);
         }
-        if let Some(tag) =
-            self.version.and_then(|version| HeaderValue::try_from(format!("\"v{version}\"")).ok())
+
+        // A client sends this tag back in `If-Match`, where `IfMatch::version` parses it.
+        if let Some(version) = self.version
+            && let Ok(tag) = HeaderValue::try_from(format!("\"v{version}\""))
         {
             headers.insert(header::ETAG, tag);
         }
+
         response
     }
 }
@@ -145,12 +156,14 @@ impl IntoResponse for Download {
     fn into_response(self) -> Response<Body> {
         let mut response = Response::new(Body::from(self.text));
         response.extensions_mut().insert(ResponseIndex(self.index));
+
         let headers = response.headers_mut();
         headers.insert(header::CONTENT_TYPE, HeaderValue::from_static(self.kind));
         let disposition = format!("attachment; filename=\"{}\"", self.name);
         if let Ok(disposition) = HeaderValue::try_from(disposition) {
             headers.insert(header::CONTENT_DISPOSITION, disposition);
         }
+
         response
     }
 }

@@ -12,10 +12,15 @@ use crate::{
     operation::{Operation, operations},
 };
 
-/// The router is constant, so all nodes of a process share it.
+/// Returns the router of the API. It is constant, so all nodes of a process share it.
 pub(crate) fn api() -> Router<Arc<App>> {
-    static ROUTER: LazyLock<Router<Arc<App>>> =
-        LazyLock::new(|| table().iter().fold(Router::new(), |router, it| it.route(router)));
+    static ROUTER: LazyLock<Router<Arc<App>>> = LazyLock::new(|| {
+        let mut router = Router::new();
+        for operation in table() {
+            router = operation.route(router);
+        }
+        router
+    });
     ROUTER.clone()
 }
 
@@ -32,11 +37,16 @@ pub fn openapi_document() -> &'static str {
     &DOCUMENT
 }
 
+/// Every operation of the API.
+///
+/// `bookings::booking { create }` stands for the function `create` in `bookings/booking.rs`, whose
+/// `#[utoipa::path]` makes it the handler of `POST /api/v1/bookings`.
 fn table() -> Vec<Operation> {
     operations! {
         // Registering, signing in and out.
         accounts::sign_in { register, sign_in, sign_out_everywhere, refresh, sign_out }
         accounts::email_links { request_password_reset, reset_password, verify_email }
+
         // The user's own account.
         accounts::me { show, change, erase, change_password, export }
         memberships::plans { mine }
@@ -49,6 +59,7 @@ fn table() -> Vec<Operation> {
         accounts::email_links { request_email_verification, request_email_change }
         accounts::credentials { sessions, close_session, create_token, tokens, revoke_token }
         accounts::credentials { set_up_totp, totp, remove_totp, confirm_totp }
+
         // Spaces, availability and live changes.
         spaces::space { list, show }
         spaces::availability { show }
@@ -56,17 +67,22 @@ fn table() -> Vec<Operation> {
         spaces::people { list }
         branding::hall_image { show }
         branding { show_logo }
+
         // Bookings.
         bookings::booking { create, list, check, show, change, cancel, end }
         statements::waivers { waive, remove }
         bookings::check_ins { check_in, check_in_at_desk, record_arrival }
+
         // Waitlists.
         bookings::waitlist { join, list, show, leave, confirm }
+
         // Assigned desks.
         memberships::assignments { release, take_back }
+
         // Groups and series.
         bookings::groups { suggest, create, show, cancel }
         bookings::series { create, show, change, cancel }
+
         // Meetings.
         meetings::approval { approve, decline, approve_series, decline_series }
         meetings::attendees { decline, check_in, respond, arrive }
@@ -74,6 +90,7 @@ fn table() -> Vec<Operation> {
         meetings::visitors { create, list, remove, check_in }
         meetings::public_requests { create, confirm, withdraw, check_in }
         meetings::devices { create, list, change, delete, offer_pairing, enter }
+
         // Administrators.
         spaces::admin { list, create_space, put_space, change, export }
         spaces::removal { remove_space, remove_hall, remove_desk }
@@ -102,6 +119,7 @@ fn table() -> Vec<Operation> {
         bookings::admin { import }
         imports { members, desks, bookings, progress }
         reports::audit { list, prove }
+
         // Operators.
         cluster { show, init, transfer_leader, snapshot, upgrade }
         cluster { add_node, remove_node, update_node, unfence }
@@ -111,9 +129,11 @@ fn table() -> Vec<Operation> {
         cluster::join_tokens { create }
         cluster::secrets { rotate_secret, rotate_operator_token }
         cluster::rotation { signing_key, desk_codes, webhook_key, data_key }
+
         // Health.
         cluster::health { livez, readyz }
         cluster::metrics { show }
+
         // Documentation.
         docs { openapi, problems }
     }

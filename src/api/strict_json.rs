@@ -25,30 +25,41 @@ pub(super) struct Strict<D>(pub D);
 enum Shape {
     /// Whatever the visitor takes.
     Any,
-    /// No list.
+    /// An object, and not a list.
     Object,
     /// A list with no elements beyond those that the visitor reads.
-    Whole,
+    Tuple,
     /// An object with each key once. serde would keep the last value and drop the others.
     Map,
 }
 
-/// A visitor that sees to the shape.
-struct Shaped<V>(V, Shape);
+/// A visitor that enforces a shape, and keeps nested values strict.
+struct Shaped<V> {
+    visitor: V,
+    shape: Shape,
+}
 
-/// A visitor of a choice, which is a name.
-struct Name<V>(V);
+/// A visitor that reads an enum variant from a string, and from nothing else.
+struct VariantName<V>(V);
 
-/// A wrapper for access to the contents of a list or an object.
+/// Wraps the contents of a list or an object, so that each value is read through [`Strict`].
 struct Nested<A>(A);
 
-/// The members of an object, and the keys that it has had so far.
-struct UniqueKeys<A>(A, BTreeSet<String>);
+/// The members of an object, which refuse a key that has been seen before.
+struct UniqueKeys<A> {
+    members: A,
+    seen: BTreeSet<String>,
+}
 
+/// Forwards each of these methods of `Deserializer`, with a visitor that enforces the shape.
 macro_rules! read {
     ($($method:ident($($name:ident: $type:ty),*) $shape:ident;)*) => {$(
-        fn $method<V: Visitor<'de>>(self, $($name: $type,)* visitor: V) -> Result<V::Value, D::Error> {
-            self.0.$method($($name,)* Shaped(visitor, Shape::$shape))
+        fn $method<V: Visitor<'de>>(
+            self,
+            $($name: $type,)*
+            visitor: V,
+        ) -> Result<V::Value, D::Error> {
+            self.0.$method($($name,)* Shaped { visitor, shape: Shape::$shape })
         }
     )*};
 }
@@ -58,8 +69,8 @@ impl<'de, D: Deserializer<'de>> Deserializer<'de> for Strict<D> {
 
     read! {
         deserialize_struct(name: &'static str, fields: &'static [&'static str]) Object;
-        deserialize_tuple(length: usize) Whole;
-        deserialize_tuple_struct(name: &'static str, length: usize) Whole;
+        deserialize_tuple(length: usize) Tuple;
+        deserialize_tuple_struct(name: &'static str, length: usize) Tuple;
         deserialize_any() Any;
         deserialize_bool() Any;
         deserialize_i8() Any;
@@ -95,7 +106,7 @@ impl<'de, D: Deserializer<'de>> Deserializer<'de> for Strict<D> {
         _variants: &'static [&'static str],
         visitor: V,
     ) -> Result<V::Value, D::Error> {
-        self.0.deserialize_any(Name(visitor))
+        self.0.deserialize_any(VariantName(visitor))
     }
 
     fn is_human_readable(&self) -> bool {
@@ -103,10 +114,11 @@ impl<'de, D: Deserializer<'de>> Deserializer<'de> for Strict<D> {
     }
 }
 
+/// Forwards each of these methods of `Visitor` unchanged.
 macro_rules! visit {
     ($($method:ident($type:ty);)*) => {$(
         fn $method<E: Error>(self, value: $type) -> Result<V::Value, E> {
-            self.0.$method(value)
+            self.visitor.$method(value)
         }
     )*};
 }
@@ -138,38 +150,40 @@ impl<'de, V: Visitor<'de>> Visitor<'de> for Shaped<V> {
     }
 
     fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.expecting(formatter)
+        self.visitor.expecting(formatter)
     }
 
     fn visit_none<E: Error>(self) -> Result<V::Value, E> {
-        self.0.visit_none()
+        self.visitor.visit_none()
     }
 
     fn visit_unit<E: Error>(self) -> Result<V::Value, E> {
-        self.0.visit_unit()
+        self.visitor.visit_unit()
     }
 
     fn visit_some<D: Deserializer<'de>>(self, value: D) -> Result<V::Value, D::Error> {
-        self.0.visit_some(Strict(value))
+        self.visitor.visit_some(Strict(value))
     }
 
     fn visit_newtype_struct<D: Deserializer<'de>>(self, value: D) -> Result<V::Value, D::Error> {
-        self.0.visit_newtype_struct(Strict(value))
+        self.visitor.visit_newtype_struct(Strict(value))
     }
 
     fn visit_map<A: MapAccess<'de>>(self, members: A) -> Result<V::Value, A::Error> {
-        match self.1 {
-            Shape::Map => self.0.visit_map(UniqueKeys(Nested(members), BTreeSet::new())),
-            _ => self.0.visit_map(Nested(members)),
+        match self.shape {
+            Shape::Map => self
+                .visitor
+                .visit_map(UniqueKeys { members: Nested(members), seen: BTreeSet::new() }),
+            _ => self.visitor.visit_map(Nested(members)),
         }
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<V::Value, A::Error> {
-        match self.1 {
-            Shape::Any | Shape::Map => self.0.visit_seq(Nested(items)),
+        match self.shape {
+            Shape::Any | Shape::Map => self.visitor.visit_seq(Nested(items)),
             Shape::Object => Err(A::Error::invalid_type(Unexpected::Seq, &self)),
-            Shape::Whole => {
-                let value = self.0.visit_seq(Nested(&mut items))?;
+            Shape::Tuple => {
+                let value = self.visitor.visit_seq(Nested(&mut items))?;
                 match items.next_element::<IgnoredAny>()? {
                     None => Ok(value),
                     Some(_) => Err(A::Error::custom("the list is too long")),
@@ -179,7 +193,7 @@ impl<'de, V: Visitor<'de>> Visitor<'de> for Shaped<V> {
     }
 }
 
-impl<'de, V: Visitor<'de>> Visitor<'de> for Name<V> {
+impl<'de, V: Visitor<'de>> Visitor<'de> for VariantName<V> {
     type Value = V::Value;
 
     fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -232,17 +246,19 @@ impl<'de, A: MapAccess<'de>> MapAccess<'de> for UniqueKeys<A> {
         &mut self,
         seed: S,
     ) -> Result<Option<S::Value>, A::Error> {
-        let Some(key) = self.0.next_key::<String>()? else {
+        let Some(key) = self.members.next_key::<String>()? else {
             return Ok(None);
         };
-        if !self.1.insert(key.clone()) {
+        if !self.seen.insert(key.clone()) {
+            // This is serde's wording for a struct's field, which `bad_field` recognizes.
             return Err(A::Error::custom(format!("duplicate field `{key}`")));
         }
+
         seed.deserialize(key.into_deserializer()).map(Some)
     }
 
     fn next_value_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<S::Value, A::Error> {
-        self.0.next_value_seed(seed)
+        self.members.next_value_seed(seed)
     }
 }
 

@@ -43,6 +43,7 @@ impl FromRequestParts<Arc<App>> for ClientAddress {
         let connected = parts.extensions.get::<ConnectInfo<SocketAddr>>();
         let address =
             connected.map_or(IpAddr::from([0, 0, 0, 0]), |ConnectInfo(address)| address.ip());
+
         let trusted = &app.settings.trusted_proxies;
         let client = behind_proxies(address, &parts.headers, trusted);
         Ok(Self(network_of(client)))
@@ -64,22 +65,28 @@ fn network_of(address: IpAddr) -> IpAddr {
 /// The nearest address that is not a trusted proxy. Each proxy appends its own client to `X-Forwarded-For`, so the entries before
 /// that address could be forged.
 fn behind_proxies(connected: IpAddr, headers: &HeaderMap, trusted: &[IpNetwork]) -> IpAddr {
-    let mut nearest = connected.to_canonical();
+    // The entries are read from the last to the first, for as long as a trusted proxy has added them.
     let lines = headers.get_all("x-forwarded-for").iter().rev();
-    let mut before = lines.flat_map(|line| line.as_bytes().rsplit(|byte| *byte == b','));
+    let mut entries = lines.flat_map(|line| line.as_bytes().rsplit(|byte| *byte == b','));
+
+    let mut nearest = connected.to_canonical();
     while trusted.iter().any(|network| network.contains(nearest)) {
-        let Some(Ok(named)) = before.next().map(str::from_utf8) else {
-            break;
-        };
-        let named = named.trim();
-        // Some proxies name the port, too.
-        let with_port = || named.parse::<SocketAddr>().map(|address| address.ip());
-        let Ok(address) = named.parse().or_else(|_| with_port()) else {
+        let Some(address) = entries.next().and_then(parse_forwarded) else {
             break;
         };
         nearest = address.to_canonical();
     }
+
     nearest
+}
+
+/// Parses one entry of `X-Forwarded-For`.
+fn parse_forwarded(entry: &[u8]) -> Option<IpAddr> {
+    let text = str::from_utf8(entry).ok()?.trim();
+
+    // Some proxies name the port, too.
+    let with_port = || text.parse::<SocketAddr>().map(|address| address.ip());
+    text.parse().or_else(|_| with_port()).ok()
 }
 
 /// The `User-Agent`, cut to the length that is stored; `None` if it is not a valid label.

@@ -17,29 +17,36 @@ use crate::{
 /// The client's key for safe retries.
 pub const IDEMPOTENCY_KEY: HeaderName = HeaderName::from_static("idempotency-key");
 
+/// The request's idempotency key, if it has one.
 pub(super) fn idempotency_key(headers: &HeaderMap) -> Result<Option<IdempotencyKey>, Problem> {
     let mut values = headers.get_all(IDEMPOTENCY_KEY).iter();
     let Some(value) = values.next() else {
         return Ok(None);
     };
-    let key =
-        value.to_str().ok().and_then(IdempotencyKey::parse).filter(|_| values.next().is_none());
-    key.map(Some).ok_or_else(|| {
-        Problem::new(
-            Code::InvalidHeader,
-            "Idempotency-Key must be sent once, 1 to 255 visible ASCII characters",
-        )
-    })
+
+    if let Some(key) = value.to_str().ok().and_then(IdempotencyKey::parse)
+        && values.next().is_none()
+    {
+        return Ok(Some(key));
+    }
+
+    Err(Problem::new(
+        Code::InvalidHeader,
+        "Idempotency-Key must be sent once, 1 to 255 visible ASCII characters",
+    ))
 }
 
-/// The log index in the header of this name, as the documentation writes it, if there is one.
+/// The log index in the header `name`, if it was sent. The error repeats `name`, so spell it as the
+/// documentation does.
 ///
 /// # Errors
-/// `invalid_header` where it is no whole number.
+/// `invalid_header` if the value is not a whole number.
 pub fn log_index(headers: &HeaderMap, name: &str) -> Result<Option<u64>, Problem> {
     let Some(value) = headers.get(name) else {
         return Ok(None);
     };
+
+    // `parse` alone would also accept a leading `+`.
     let digits = value.to_str().ok().filter(|text| text.bytes().all(|byte| byte.is_ascii_digit()));
     match digits.and_then(|text| text.parse().ok()) {
         Some(index) => Ok(Some(index)),
@@ -75,29 +82,33 @@ impl IfMatch {
 
     /// The version that the header asks for. `*` asks for none; a tag that is not one of ours matches nothing.
     pub fn version(&self) -> Result<Option<u32>, Problem> {
-        let bad = || {
+        let invalid = || {
             Problem::new(
                 Code::InvalidHeader,
                 "If-Match must be one entity tag, as the ETag header gave it",
             )
         };
+
         let text = match &self.0[..] {
             [] => return Ok(None),
-            [value] => value.to_str().map_err(|_| bad())?.trim(),
-            _ => return Err(bad()),
+            [value] => value.to_str().map_err(|_| invalid())?.trim(),
+            _ => return Err(invalid()),
         };
         if text == "*" {
             return Ok(None);
         }
-        // Ours are strong. A proxy that compresses responses makes them weak or adds a suffix, with the same version.
-        let tag = text.strip_prefix("W/").unwrap_or(text);
-        let inner = tag
+
+        // Our tags are strong. A proxy that compresses responses makes them weak or adds a suffix, with
+        // the same version.
+        let quoted = text.strip_prefix("W/").unwrap_or(text);
+        let content = quoted
             .strip_prefix('"')
-            .and_then(|tag| tag.strip_suffix('"'))
-            .filter(|tag| !tag.contains('"'));
-        let inner = inner.ok_or_else(bad)?;
-        // A tag in another format matches nothing, because no version gets that high.
-        let version = without_coding(inner.as_bytes())
+            .and_then(|rest| rest.strip_suffix('"'))
+            .filter(|content| !content.contains('"'))
+            .ok_or_else(invalid)?;
+
+        // A tag in another format becomes `u32::MAX`, which matches nothing: no version gets that high.
+        let version = without_coding(content.as_bytes())
             .strip_prefix(b"v")
             .and_then(|digits| str::from_utf8(digits).ok()?.parse().ok());
         Ok(Some(version.unwrap_or(u32::MAX)))

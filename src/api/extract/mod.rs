@@ -4,6 +4,7 @@
 //! query string and may carry an `Idempotency-Key`; a read takes the consistency parameters and its own, and no other.
 //! Two bodies under the same key are compared in a canonical form, which ignores white space and the order of members.
 
+mod body;
 mod client;
 mod headers;
 mod json;
@@ -18,7 +19,12 @@ use axum::{
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-pub use self::json::{has_media_type, read, read_upload};
+pub use self::body::{has_media_type, read, read_upload};
+use self::{
+    body::read_text,
+    headers::idempotency_key,
+    json::{bounded, canonical, is_json, json_body, malformed, parse},
+};
 pub use self::{
     client::{ClientAddress, ClientName, host_of, is_forwarded_https},
     headers::{IDEMPOTENCY_KEY, IfMatch, log_index},
@@ -26,10 +32,6 @@ pub use self::{
         LOG_INDEXES, NoParameters, PageOf, Paging, Parameters, Query, RawQuery, address_in_query,
         bad_query, time_in_query,
     },
-};
-use self::{
-    headers::idempotency_key,
-    json::{bounded, canonical, is_json, json_body, malformed, parse, read_text},
 };
 pub use crate::auth::{
     Administrator, Anyone, AtDevice, Operator, SignedIn, SigningOut, StaffMember,
@@ -84,10 +86,13 @@ impl<T> Document<T> {
     }
 }
 
+/// Adds its line in the TOML text to each invalid field of a problem.
 fn with_lines(problem: Problem, toml: &str) -> Problem {
+    // The problem is built anew below, which would lose an unknown outcome.
     if problem.code() != Code::InvalidFields || problem.outcome() == Outcome::Unknown {
         return problem;
     }
+
     let line_of = line_in_toml(toml);
     let mut errors = problem.errors().to_vec();
     for error in &mut errors {
@@ -95,6 +100,7 @@ fn with_lines(problem: Problem, toml: &str) -> Problem {
             error.detail = format!("{} (line {line})", error.detail);
         }
     }
+
     Problem::fields(errors)
 }
 
@@ -117,7 +123,8 @@ impl<T: DeserializeOwned> FromRequest<Arc<App>> for Json<T> {
     type Rejection = Problem;
 
     async fn from_request(request: Request, app: &Arc<App>) -> Result<Self, Problem> {
-        json(request, app.service.limits(), app.service.limits().body_bytes).await
+        let limits = app.service.limits();
+        read_json(request, limits, limits.body_bytes).await
     }
 }
 
@@ -128,6 +135,7 @@ impl<T: DeserializeOwned> FromRequest<Arc<App>> for JsonRead<T> {
         let (mut parts, body) = request.into_parts();
         let query = Query::<NoParameters>::from_request_parts(&mut parts, app).await?;
         let context = context_of(&parts.extensions);
+
         let request = Request::from_parts(parts, body);
         let limits = app.service.limits();
         let body = json_body(request, limits, limits.body_bytes).await?;
@@ -139,7 +147,8 @@ impl<T: DeserializeOwned> FromRequest<Arc<App>> for LargeJson<T> {
     type Rejection = Problem;
 
     async fn from_request(request: Request, app: &Arc<App>) -> Result<Self, Problem> {
-        json(request, app.service.limits(), app.service.limits().page_body_bytes).await.map(Self)
+        let limits = app.service.limits();
+        read_json(request, limits, limits.page_body_bytes).await.map(Self)
     }
 }
 
@@ -148,21 +157,20 @@ impl<T: DeserializeOwned> FromRequest<Arc<App>> for Document<T> {
 
     async fn from_request(request: Request, app: &Arc<App>) -> Result<Self, Problem> {
         if !has_media_type(request.headers(), "application/toml") {
-            return LargeJson::from_request(request, app)
-                .await
-                .map(|LargeJson(json)| Self { json, toml: None });
+            let LargeJson(json) = LargeJson::from_request(request, app).await?;
+            return Ok(Self { json, toml: None });
         }
+
         let head = write_head(&request)?;
         let limits = app.service.limits();
         let text = read_text(request, limits, limits.page_body_bytes, Code::MalformedToml).await?;
-        let json = json_of_toml(&text).map_err(|why| Problem::new(Code::MalformedToml, why))?;
+        let document = json_of_toml(&text).map_err(|why| Problem::new(Code::MalformedToml, why))?;
+
         // The same document is the same request, whichever way it is written.
-        let canonical = json.to_string();
-        let json = Json {
-            value: parse(canonical.as_bytes()).map_err(|problem| with_lines(problem, &text))?,
-            write: head.write(canonical.as_bytes()),
-        };
-        Ok(Self { json, toml: Some(text) })
+        let canonical = document.to_string();
+        let value = parse(canonical.as_bytes()).map_err(|problem| with_lines(problem, &text))?;
+        let write = head.into_write(canonical.as_bytes());
+        Ok(Self { json: Json { value, write }, toml: Some(text) })
     }
 }
 
@@ -172,8 +180,10 @@ impl<T: DeserializeOwned + Default> FromRequest<Arc<App>> for JsonOrNothing<T> {
     async fn from_request(request: Request, app: &Arc<App>) -> Result<Self, Problem> {
         let limits = app.service.limits();
         if is_json(request.headers()) {
-            return json(request, limits, limits.body_bytes).await.map(Self);
+            return read_json(request, limits, limits.body_bytes).await.map(Self);
         }
+
+        // Under any other media type, the body must be empty, and counts as `{}`.
         let head = write_head(&request)?;
         if !read(request, limits, limits.body_bytes).await?.is_empty() {
             return Err(Problem::new(
@@ -181,7 +191,8 @@ impl<T: DeserializeOwned + Default> FromRequest<Arc<App>> for JsonOrNothing<T> {
                 "send the body as application/json",
             ));
         }
-        Ok(Self(Json { value: T::default(), write: head.write(b"{}") }))
+
+        Ok(Self(Json { value: T::default(), write: head.into_write(b"{}") }))
     }
 }
 
@@ -192,12 +203,14 @@ impl<T: DeserializeOwned> FromRequest<Arc<App>> for OptionalBody<T> {
         let head = write_head(&request)?;
         let limits = app.service.limits();
         let text = read_text(request, limits, limits.body_bytes, Code::MalformedJson).await?;
+
         let body = if text.is_empty() { b"{}" } else { text.as_bytes() };
         let value = parse(body)?;
         let canonical = canonical(body)?;
+
         // The fingerprint of no fields is that of `NoBody`, which such a route may have had before an upgrade.
         let canonical = if canonical == "{}" { "" } else { &canonical };
-        Ok(Self(Json { value, write: head.write(canonical.as_bytes()) }))
+        Ok(Self(Json { value, write: head.into_write(canonical.as_bytes()) }))
     }
 }
 
@@ -206,27 +219,34 @@ impl FromRequest<Arc<App>> for NoBody {
 
     async fn from_request(request: Request, app: &Arc<App>) -> Result<Self, Problem> {
         let head = write_head(&request)?;
-        let body = read(request, app.service.limits(), app.service.limits().body_bytes).await?;
+        let limits = app.service.limits();
+        let body = read(request, limits, limits.body_bytes).await?;
+
         if !body.is_empty() {
-            let value: Value =
-                serde_json::from_slice(&body).map_err(|error| malformed(&body, &error))?;
-            match value {
-                Value::Object(members) if members.is_empty() => {}
-                Value::Object(members) => {
-                    let unknown = members.keys().map(|name| {
-                        FieldError::new(
-                            &format!("/{}", bounded(name)),
-                            "unknown_field",
-                            "this call takes no fields",
-                        )
-                    });
-                    return Err(Problem::fields(unknown.take(8).collect()));
-                }
-                _ => return Err(Problem::field("", "wrong_type", "this call takes no body")),
-            }
+            require_empty_object(&body)?;
         }
-        Ok(Self { write: head.write(b"") })
+        Ok(Self { write: head.into_write(b"") })
     }
+}
+
+/// Refuses any body but `{}`, and names its first few fields.
+fn require_empty_object(body: &[u8]) -> Result<(), Problem> {
+    let value: Value = serde_json::from_slice(body).map_err(|error| malformed(body, &error))?;
+    let Value::Object(members) = value else {
+        return Err(Problem::field("", "wrong_type", "this call takes no body"));
+    };
+    if members.is_empty() {
+        return Ok(());
+    }
+
+    let errors = members.keys().take(8).map(|name| {
+        FieldError::new(
+            &format!("/{}", bounded(name)),
+            "unknown_field",
+            "this call takes no fields",
+        )
+    });
+    Err(Problem::fields(errors.collect()))
 }
 
 /// A write whose body is an image file, under any media type. A handler must extract the caller before it.
@@ -245,8 +265,9 @@ impl FromRequest<Arc<App>> for ImageUpload {
             let why = "send the file itself as the body, not a form";
             return Err(Problem::new(Code::UnsupportedMediaType, why));
         }
+
         let file = read_upload(request, mesto_service::limits::IMAGE_FILE_BYTES).await?;
-        let write = head.write(&file);
+        let write = head.into_write(&file);
         Ok(Self { file, write })
     }
 }
@@ -260,7 +281,9 @@ struct WriteHead {
 }
 
 impl WriteHead {
-    fn write(self, canonical: &[u8]) -> Write {
+    /// Completes the write with the canonical form of its body. The fingerprint tells a retry from
+    /// another request under the same key.
+    fn into_write(self, canonical: &[u8]) -> Write {
         let fingerprint =
             Fingerprint::of(&[self.method.as_bytes(), self.path.as_bytes(), canonical]);
         Write { terms_start: Default::default(), context: self.context, key: self.key, fingerprint }
@@ -273,11 +296,14 @@ pub fn context_of(extensions: &Extensions) -> Context {
     context.unwrap_or_else(|| Context::new("none"))
 }
 
+/// Checks and keeps what a write has besides its body, before reading the body consumes the
+/// request.
 fn write_head(request: &Request) -> Result<WriteHead, Problem> {
     let query = request.uri().query().unwrap_or("").as_bytes();
     if let Some((name, _)) = form_urlencoded::parse(query).next() {
         return Err(bad_query(&bounded(&name), "a write takes no query parameters"));
     }
+
     Ok(WriteHead {
         context: context_of(request.extensions()),
         method: request.method().to_string(),
@@ -286,14 +312,18 @@ fn write_head(request: &Request) -> Result<WriteHead, Problem> {
     })
 }
 
-async fn json<T: DeserializeOwned>(
+/// Reads and parses the JSON body of a write.
+async fn read_json<T: DeserializeOwned>(
     request: Request,
     limits: &Limits,
     max_bytes: usize,
 ) -> Result<Json<T>, Problem> {
     let head = write_head(&request)?;
     let body = json_body(request, limits, max_bytes).await?;
-    Ok(Json { value: parse(&body)?, write: head.write(canonical(&body)?.as_bytes()) })
+
+    let value = parse(&body)?;
+    let write = head.into_write(canonical(&body)?.as_bytes());
+    Ok(Json { value, write })
 }
 
 /// Parses an id in a path. A malformed id is `not_found`.
@@ -309,9 +339,9 @@ impl FromRequestParts<Arc<App>> for PathText {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
-        let path = Path::<String>::from_request_parts(parts, app).await;
-        let Path(text) =
-            path.map_err(|_| Problem::new(Code::NotFound, "there is nothing at this path"))?;
+        let Path(text) = Path::<String>::from_request_parts(parts, app)
+            .await
+            .map_err(|_| Problem::new(Code::NotFound, "there is nothing at this path"))?;
         Ok(Self(text))
     }
 }
@@ -324,13 +354,14 @@ impl FromRequestParts<Arc<App>> for PathTexts {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
-        let path = Path::<(String, String)>::from_request_parts(parts, app).await;
-        let Path((first, second)) =
-            path.map_err(|_| Problem::new(Code::NotFound, "there is nothing at this path"))?;
+        let Path((first, second)) = Path::<(String, String)>::from_request_parts(parts, app)
+            .await
+            .map_err(|_| Problem::new(Code::NotFound, "there is nothing at this path"))?;
         Ok(Self(first, second))
     }
 }
 
+/// As [`Fields::finish`], with the failure as a problem.
 pub fn finish<T>(fields: Fields, value: Option<T>) -> Result<T, Problem> {
     fields.finish(value).map_err(Problem::from)
 }

@@ -36,7 +36,7 @@ pub trait Parameters: Sized {
 #[derive(Debug)]
 pub struct NoParameters;
 
-/// A page of a list.
+/// The page of a list that a client asks for.
 #[derive(Debug)]
 pub struct PageOf<C> {
     pub cursor: Option<C>,
@@ -51,9 +51,12 @@ impl<C: Ord + Display> PageOf<C> {
         key: impl Fn(&T) -> C,
         show: impl Fn(&T) -> B,
     ) -> ListBody<B> {
-        let rest = &all[all.partition_point(|it| Some(key(it)) <= self.cursor)..];
+        // `None` is less than any `Some`, so without a cursor the page begins at the first item.
+        let start = all.partition_point(|item| Some(key(item)) <= self.cursor);
+        let rest = &all[start..];
         let (page, more) = rest.split_at(self.limit.min(rest.len()));
-        let next = page.last().filter(|_| !more.is_empty()).map(key);
+
+        let next = if more.is_empty() { None } else { page.last().map(key) };
         ListBody::new(page, next, show)
     }
 }
@@ -72,17 +75,18 @@ pub struct Paging {
 /// The log indexes that may be asked about: those that the document's `int64` can name.
 pub const LOG_INDEXES: RangeInclusive<u64> = 0..=i64::MAX.cast_unsigned();
 
-/// Parameters as they were sent.
+/// Parameters as they were sent. Each method removes the one that it reads.
 #[derive(Debug, Default)]
 pub struct RawQuery(BTreeMap<String, Vec<String>>);
 
 impl RawQuery {
-    /// A parameter that may be sent once.
+    /// Takes a parameter that may be sent once.
     pub fn one(&mut self, name: &str) -> Option<String> {
         self.0.remove(name).and_then(|mut values| values.pop())
     }
 
-    /// Forgets a parameter that was sent without a value, as forms and programs do that have none: it is as good as left out.
+    /// Treats a parameter without a value as left out. Forms and programs send one when they have
+    /// nothing to put there.
     pub fn skip_empty(&mut self, name: &str) {
         let is_empty = |values: &Vec<String>| values.iter().all(String::is_empty);
         if self.0.get(name).is_some_and(is_empty) {
@@ -90,25 +94,26 @@ impl RawQuery {
         }
     }
 
-    /// A parameter that may be repeated.
+    /// Takes a parameter that may be repeated.
     pub fn all(&mut self, name: &str) -> Vec<String> {
         self.0.remove(name).unwrap_or_default()
     }
 
-    /// A bound of a period, in RFC 3339.
+    /// Takes a bound of a period, in RFC 3339.
     pub fn moment(&mut self, name: &str) -> Result<Option<mesto_booking::Instant>, Problem> {
         let parsed = self.one(name).map(|text| crate::wire::parse_bound(&time_in_query(&text)));
         parsed.transpose().map_err(|why| bad_query(name, why))
     }
 
+    /// Takes an id.
     pub fn id<T: std::str::FromStr>(&mut self, name: &str) -> Result<Option<T>, Problem> {
         let Some(text) = self.one(name) else {
             return Ok(None);
         };
-        let id = text.parse().map(Some);
-        id.map_err(|_| bad_query(name, "it must be an id of this kind"))
+        text.parse().map(Some).map_err(|_| bad_query(name, "it must be an id of this kind"))
     }
 
+    /// Takes a whole number within `bounds`.
     pub fn number(
         &mut self,
         name: &str,
@@ -117,20 +122,25 @@ impl RawQuery {
         let Some(text) = self.one(name) else {
             return Ok(None);
         };
-        let digits =
+
+        // `parse` alone would also accept a leading `+`.
+        let is_digits =
             (1..=20).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_digit());
-        match text.parse::<u64>() {
-            Ok(number) if digits && bounds.contains(&number) => Ok(Some(number)),
-            _ => {
-                let (from, to) = bounds.into_inner();
-                let range = if to >= *LOG_INDEXES.end() {
-                    "a whole number".to_owned()
-                } else {
-                    format!("{from} to {to}")
-                };
-                Err(bad_query(name, &format!("it must be {range}")))
-            }
+        if is_digits
+            && let Ok(number) = text.parse::<u64>()
+            && bounds.contains(&number)
+        {
+            return Ok(Some(number));
         }
+
+        // An upper bound that only the number's type sets would not help the client.
+        let (min, max) = bounds.into_inner();
+        let range = if max >= *LOG_INDEXES.end() {
+            "a whole number".to_owned()
+        } else {
+            format!("{min} to {max}")
+        };
+        Err(bad_query(name, &format!("it must be {range}")))
     }
 }
 
@@ -152,6 +162,7 @@ pub fn time_in_query(decoded: &str) -> String {
     }
 }
 
+/// Returns `invalid_query` for the parameter `name`.
 pub fn bad_query(name: &str, why: &str) -> Problem {
     Problem::new(Code::InvalidQuery, format!("{name}: {why}")).with("parameter", name)
 }
@@ -159,7 +170,7 @@ pub fn bad_query(name: &str, why: &str) -> Problem {
 impl Parameters for NoParameters {
     const NAMES: &'static [(&'static str, bool)] = &[];
 
-    fn take(_given: &mut RawQuery) -> Result<Self, Problem> {
+    fn take(_query: &mut RawQuery) -> Result<Self, Problem> {
         Ok(Self)
     }
 }
@@ -168,17 +179,20 @@ impl<C: std::str::FromStr> Parameters for PageOf<C> {
     const NAMES: &'static [(&'static str, bool)] = &[("cursor", false), ("limit", false)];
 
     fn take(query: &mut RawQuery) -> Result<Self, Problem> {
+        let max_limit = u64::try_from(PAGE_ITEMS_MAX).unwrap_or(u64::MAX);
+        let limit = query
+            .number("limit", 1..=max_limit)?
+            .and_then(|limit| usize::try_from(limit).ok())
+            .unwrap_or(PAGE_ITEMS_DEFAULT);
+
         query.skip_empty("cursor");
-        let most = u64::try_from(PAGE_ITEMS_MAX).unwrap_or(u64::MAX);
-        let limit = query.number("limit", 1..=most)?;
-        let limit =
-            limit.and_then(|limit| usize::try_from(limit).ok()).unwrap_or(PAGE_ITEMS_DEFAULT);
         let cursor = match query.one("cursor") {
             None => None,
             Some(text) => Some(text.parse().map_err(|_| {
                 Problem::new(Code::InvalidCursor, "the cursor is not one that this API gave")
             })?),
         };
+
         Ok(Self { cursor, limit })
     }
 }
@@ -187,25 +201,36 @@ impl<T: Parameters> FromRequestParts<Arc<App>> for Query<T> {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, _app: &Arc<App>) -> Result<Self, Problem> {
-        let mut query = RawQuery::default();
-        for (name, value) in form_urlencoded::parse(parts.uri.query().unwrap_or("").as_bytes()) {
-            let known = T::NAMES.iter().find(|(known, _)| *known == name);
-            let repeatable = known.is_some_and(|(_, repeatable)| *repeatable);
-            if known.is_none() && name != "consistency" && name != "max_staleness_ms" {
-                return Err(bad_query(&bounded(&name), "this call does not take it"));
-            }
-            let values = query.0.entry(name.clone().into_owned()).or_default();
-            values.push(value.into_owned());
-            if values.len() > 1 && !repeatable {
-                return Err(bad_query(&name, "it may be sent once"));
-            }
-        }
-        let consistency = consistency(&mut query)?;
+        let mut query = split_query(parts.uri.query().unwrap_or(""), T::NAMES)?;
+        let consistency = take_consistency(&mut query)?;
         Ok(Self { value: T::take(&mut query)?, consistency })
     }
 }
 
-fn consistency(query: &mut RawQuery) -> Result<Consistency, Problem> {
+/// Splits a query string into its parameters, and refuses those that are unknown or wrongly
+/// repeated. `names` is the call's [`Parameters::NAMES`].
+fn split_query(text: &str, names: &[(&str, bool)]) -> Result<RawQuery, Problem> {
+    let mut query = RawQuery::default();
+    for (name, value) in form_urlencoded::parse(text.as_bytes()) {
+        let is_repeatable = match names.iter().find(|(known, _)| *known == name) {
+            Some((_, is_repeatable)) => *is_repeatable,
+            // Every read takes the consistency parameters.
+            None if name == "consistency" || name == "max_staleness_ms" => false,
+            None => return Err(bad_query(&bounded(&name), "this call does not take it")),
+        };
+
+        let values = query.0.entry(name.clone().into_owned()).or_default();
+        values.push(value.into_owned());
+        if values.len() > 1 && !is_repeatable {
+            return Err(bad_query(&name, "it may be sent once"));
+        }
+    }
+
+    Ok(query)
+}
+
+/// Takes `consistency` and `max_staleness_ms`. A read is linearizable unless it asks otherwise.
+fn take_consistency(query: &mut RawQuery) -> Result<Consistency, Problem> {
     let max_staleness_ms = query.number("max_staleness_ms", 0..=u64::MAX)?;
     match (query.one("consistency").as_deref(), max_staleness_ms) {
         (Some("local"), max_staleness_ms) => Ok(Consistency::Local { max_staleness_ms }),

@@ -26,6 +26,7 @@ impl Document {
         let bytes = bytes.into();
         let hash = blake3::hash(&bytes).to_hex();
         let tag = format!("W/\"{}\"", &hash[..20]);
+
         Self {
             media_type,
             compressed: gzip(&bytes, Compression::best()),
@@ -37,22 +38,29 @@ impl Document {
     /// The document in an encoding that the client accepts, or 304 if the client has it.
     pub(crate) fn respond(&self, request_headers: &HeaderMap) -> Response<Body> {
         let mut response = Response::new(Body::empty());
+
+        // A 304 carries these headers too.
         let headers = response.headers_mut();
         headers.insert(header::ETAG, self.tag.clone());
         headers.insert(header::VARY, HeaderValue::from_static("Accept-Encoding"));
-        let check = HeaderValue::from_static("public, no-cache");
-        headers.insert(header::CACHE_CONTROL, check);
+        headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("public, no-cache"));
+
         if etag::is_known(request_headers, &self.tag) {
             *response.status_mut() = StatusCode::NOT_MODIFIED;
             return response;
         }
+
         headers.insert(header::CONTENT_TYPE, HeaderValue::from_static(self.media_type));
-        let compressed = self.compressed.as_ref().filter(|_| accepts_gzip(request_headers));
-        if compressed.is_some() {
-            let encoding = HeaderValue::from_static("gzip");
-            headers.insert(header::CONTENT_ENCODING, encoding);
-        }
-        *response.body_mut() = Body::from(compressed.unwrap_or(&self.bytes).clone());
+        let body = if let Some(compressed) = &self.compressed
+            && accepts_gzip(request_headers)
+        {
+            headers.insert(header::CONTENT_ENCODING, HeaderValue::from_static("gzip"));
+            compressed
+        } else {
+            &self.bytes
+        };
+
+        *response.body_mut() = Body::from(body.clone());
         response
     }
 }
@@ -69,20 +77,29 @@ pub fn gzip(bytes: &[u8], level: Compression) -> Option<Bytes> {
 pub fn accepts_gzip(headers: &HeaderMap) -> bool {
     let lines = headers.get_all(header::ACCEPT_ENCODING).iter();
     let items = lines.filter_map(|line| line.to_str().ok()).flat_map(|line| line.split(','));
-    let mut any = false;
+
+    // An item that names gzip decides. `*` counts only if there is no such item.
+    let mut accepts_any = false;
     for item in items {
         let mut parts = item.split(';').map(str::trim);
-        let name = parts.next().unwrap_or("");
-        let ruled_out = parts.any(|part| {
-            let weight = part.strip_prefix("q=").or_else(|| part.strip_prefix("Q="));
-            weight.is_some_and(|weight| weight.parse::<f32>().is_ok_and(|weight| weight <= 0.0))
-        });
-        if name.eq_ignore_ascii_case("gzip") || name.eq_ignore_ascii_case("x-gzip") {
-            return !ruled_out;
+        let coding = parts.next().unwrap_or("");
+        let is_refused = parts.any(is_zero_weight);
+
+        if coding.eq_ignore_ascii_case("gzip") || coding.eq_ignore_ascii_case("x-gzip") {
+            return !is_refused;
         }
-        any |= name == "*" && !ruled_out;
+        if coding == "*" && !is_refused {
+            accepts_any = true;
+        }
     }
-    any
+
+    accepts_any
+}
+
+/// Whether a parameter of a coding is a weight that rules it out, such as `q=0`.
+fn is_zero_weight(parameter: &str) -> bool {
+    let weight = parameter.strip_prefix("q=").or_else(|| parameter.strip_prefix("Q="));
+    weight.is_some_and(|text| text.parse::<f32>().is_ok_and(|weight| weight <= 0.0))
 }
 
 #[cfg(test)]

@@ -2,7 +2,7 @@
 
 use axum::http::{HeaderMap, HeaderValue, header};
 
-/// Whether the client names this entity tag: in a list, in several lines, weakly or not, or as `*`, which is any.
+/// Whether `If-None-Match` names this entity tag, in any of its lines, or is `*`.
 ///
 /// The comparison is the weak one: `W/"a"` and `"a"` are the same content. A malformed list is read up to the first error.
 #[must_use]
@@ -10,17 +10,22 @@ pub fn is_known(headers: &HeaderMap, tag: &HeaderValue) -> bool {
     let Some((wanted, _)) = next_tag(tag.as_bytes()) else {
         return false;
     };
-    let mut lines = headers.get_all(header::IF_NONE_MATCH).iter();
-    lines.any(|line| {
+
+    headers.get_all(header::IF_NONE_MATCH).iter().any(|line| {
         let list = line.as_bytes().trim_ascii();
-        let mut rest = list;
-        let mut tags = std::iter::from_fn(|| {
-            let (tag, after) = next_tag(rest)?;
-            rest = after;
-            Some(tag)
-        });
-        list == b"*" || tags.any(|tag| without_coding(tag) == wanted)
+        list == b"*" || list_contains(list, wanted)
     })
+}
+
+/// Whether a list of entity tags has one with this content.
+fn list_contains(mut list: &[u8], wanted: &[u8]) -> bool {
+    while let Some((tag, rest)) = next_tag(list) {
+        if without_coding(tag) == wanted {
+            return true;
+        }
+        list = rest;
+    }
+    false
 }
 
 /// The content of a tag without the suffix that Caddy and Apache append when they compress a response, as in `"v1-gzip"`.

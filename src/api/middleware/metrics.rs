@@ -18,14 +18,16 @@ const BUCKETS_S: [f64; 13] =
 
 type Durations = Family<Route, Histogram, fn() -> Histogram>;
 
+/// The metrics that a node serves.
 #[derive(Debug)]
 pub struct Metrics {
     registry: Registry,
     requests: Family<Request, Counter>,
     durations: Durations,
     in_flight: Gauge,
-    waiting: Gauge,
-    applied: Gauge,
+    passwords_waiting: Gauge,
+    applied_index: Gauge,
+    /// The number of stored records, by kind.
     totals: Family<Kind, Gauge>,
     mail: MailMetrics,
 }
@@ -53,47 +55,54 @@ impl Metrics {
     #[must_use]
     pub fn new(mut registry: Registry) -> Self {
         let requests = Family::default();
-        let durations = Durations::new_with_constructor(|| Histogram::new(BUCKETS_S));
-        let in_flight = Gauge::default();
-        let waiting = Gauge::default();
-        let applied = Gauge::default();
-        let totals = Family::default();
         registry.register("mesto_http_requests", "Requests by route and status", requests.clone());
+
+        let durations = Durations::new_with_constructor(|| Histogram::new(BUCKETS_S));
         registry.register(
             "mesto_http_request_duration_seconds",
             "Response time by route",
             durations.clone(),
         );
+
+        let in_flight = Gauge::default();
         registry.register("mesto_http_requests_in_flight", "Requests in flight", in_flight.clone());
+
+        let passwords_waiting = Gauge::default();
         registry.register(
             "mesto_passwords_waiting",
             "Requests that wait for a password to be hashed",
-            waiting.clone(),
+            passwords_waiting.clone(),
         );
+
+        let applied_index = Gauge::default();
         registry.register(
             "mesto_applied_index",
             "The last log index that this node has applied",
-            applied.clone(),
+            applied_index.clone(),
         );
+
+        let totals = Family::default();
         registry.register("mesto_state", "Stored records by kind", totals.clone());
+
+        let mail = MailMetrics::register(&mut registry);
         Self {
-            mail: MailMetrics::register(&mut registry),
             registry,
             requests,
             durations,
             in_flight,
-            waiting,
-            applied,
+            passwords_waiting,
+            applied_index,
             totals,
+            mail,
         }
     }
 
     /// Counts a response.
     pub fn observe(&self, method: &Method, route: &Arc<str>, status: u16, elapsed: Duration) {
-        // A method that nobody has heard of must not make a series of its own.
+        // Clients can make up methods, and each label value would become a time series.
         let known = ["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE"];
-        let method = known.into_iter().find(|known| method == known);
-        let method = method.unwrap_or("other");
+        let method = known.into_iter().find(|name| method == name).unwrap_or("other");
+
         let route = Arc::clone(route);
         self.durations
             .get_or_create(&Route { method, route: Arc::clone(&route) })
@@ -101,12 +110,23 @@ impl Metrics {
         self.requests.get_or_create(&Request { method, route, status }).inc();
     }
 
-    /// Everything in the text format of OpenMetrics.
+    /// Returns all metrics in the OpenMetrics text format.
     pub(crate) fn encode(&self, app: &App) -> String {
-        let gauge = |number: usize| i64::try_from(number).unwrap_or(i64::MAX);
-        self.in_flight.set(gauge(app.admission.in_flight()));
-        self.waiting.set(gauge(app.service.passwords().waiting()));
-        self.applied.set(i64::try_from(*app.applied.borrow()).unwrap_or(i64::MAX));
+        self.update_gauges(app);
+
+        // Writing to a `String` cannot fail.
+        let mut text = String::new();
+        let _ = encode(&mut text, &self.registry);
+        text
+    }
+
+    /// Sets the gauges to their current values. If the state cannot be read, the gauges that come
+    /// from it keep their last values.
+    fn update_gauges(&self, app: &App) {
+        self.in_flight.set(saturating_i64(app.admission.in_flight()));
+        self.passwords_waiting.set(saturating_i64(app.service.passwords().waiting()));
+        self.applied_index.set(saturating_i64(*app.applied.borrow()));
+
         if let Ok(result) = app.service.read_local(|view| query::totals(view.store)) {
             let totals = result.value;
             for (kind, count) in [
@@ -119,15 +139,16 @@ impl Metrics {
                 ("bookings_cancelled", totals.bookings_cancelled),
             ] {
                 let gauge = self.totals.get_or_create(&Kind { kind: kind.to_owned() });
-                gauge.set(i64::try_from(count).unwrap_or(i64::MAX));
+                gauge.set(saturating_i64(count));
             }
         }
+
         if let Ok(status) = app.service.read_local(|view| app.service.mail_status(view)) {
             self.mail.set(&status.value);
         }
-        let mut text = String::new();
-        // Writing into a text does not fail.
-        let _ = encode(&mut text, &self.registry);
-        text
     }
+}
+
+fn saturating_i64(number: impl TryInto<i64>) -> i64 {
+    number.try_into().unwrap_or(i64::MAX)
 }

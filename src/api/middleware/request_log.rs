@@ -15,17 +15,20 @@ const TARGET: &str = "mesto::http::shell";
 /// The least time between two warnings about failing probes.
 const PROBE_WARNING_INTERVAL: Duration = Duration::from_secs(60);
 
+/// The fields of one request's log line.
 pub(crate) struct Line<'a> {
     pub(crate) method: &'a Method,
     pub(crate) route: &'a str,
     pub(crate) status: StatusCode,
     pub(crate) elapsed: Duration,
     pub(crate) request_id: &'a str,
+    /// The authenticated user, device or operator, or empty.
     pub(crate) user: &'a str,
     /// The problem's code, or empty.
     pub(crate) code: &'a str,
 }
 
+/// Writes the log lines of requests.
 #[derive(Default)]
 pub(crate) struct RequestLog {
     last_probe_warning: Mutex<Option<Instant>>,
@@ -36,22 +39,40 @@ impl RequestLog {
         let Line { method, route, request_id, user, code, .. } = *line;
         let status = line.status.as_u16();
         let duration_us = u64::try_from(line.elapsed.as_micros()).unwrap_or(u64::MAX);
+
         match (is_probe(route), line.status.is_server_error()) {
             (true, true) if self.is_probe_warning_due(Instant::now()) => {
-                tracing::warn!(target: TARGET, %method, route, status, duration_us, request_id, code, "probe");
+                tracing::warn!(
+                    target: TARGET,
+                    %method, route, status, duration_us, request_id, code,
+                    "probe"
+                );
             }
             (true, _) => {
-                tracing::debug!(target: TARGET, %method, route, status, duration_us, request_id, code, "probe");
+                tracing::debug!(
+                    target: TARGET,
+                    %method, route, status, duration_us, request_id, code,
+                    "probe"
+                );
             }
             (false, true) => {
-                tracing::warn!(target: TARGET, %method, route, status, duration_us, request_id, user, code, "request");
+                tracing::warn!(
+                    target: TARGET,
+                    %method, route, status, duration_us, request_id, user, code,
+                    "request"
+                );
             }
             (false, false) => {
-                tracing::info!(target: TARGET, %method, route, status, duration_us, request_id, user, code, "request");
+                tracing::info!(
+                    target: TARGET,
+                    %method, route, status, duration_us, request_id, user, code,
+                    "request"
+                );
             }
         }
     }
 
+    /// Whether a failing probe is logged as a warning now. If so, the next interval begins.
     fn is_probe_warning_due(&self, now: Instant) -> bool {
         let mut last = self.last_probe_warning.lock();
         let is_due = last.is_none_or(|last| now - last >= PROBE_WARNING_INTERVAL);

@@ -22,6 +22,7 @@ impl UploadSlot {
         Self { permits: Arc::clone(permits), permit: Arc::default() }
     }
 
+    /// Makes the request an upload, unless too many are running.
     pub(crate) fn take(&self) -> Result<(), Problem> {
         let permit = Arc::clone(&self.permits).try_acquire_owned().map_err(|_| {
             Problem::new(Code::Overloaded, "too many files are being uploaded; try again soon")
