@@ -1,15 +1,16 @@
 //! Staff endpoints for bookings: the booking list, bulk cancel and import. A front desk sees only its own space.
 
-use mesto_booking::meetings::approval::Approval;
 use std::sync::Arc;
 
 use axum::extract::State;
-use mesto_booking::{ids::BookingId, query::StartCursor};
+use mesto_booking::{ids::BookingId, meetings::approval::Approval, query::StartCursor};
 use mesto_service::bookings::booking_list::{BookingList, ListOrder};
 
-use super::wire::{
-    admin::{BulkCancelBody, BulkCancelRequest, ImportBody, ImportRequest, ListedBookingBody},
-    booking::parse_status,
+use super::{
+    booking::status_in_query,
+    wire::admin::{
+        BulkCancelBody, BulkCancelRequest, ImportBody, ImportRequest, ListedBookingBody,
+    },
 };
 use crate::{
     App,
@@ -27,20 +28,75 @@ use crate::{
 /// Lists bookings with their users. A front desk must name its space. The order is newest first, including cancelled bookings;
 /// within one space it may be by start, including only bookings that hold a desk. A page may have fewer than `limit` items, or
 /// none, even if more follow: rely on `next_cursor`.
-#[utoipa::path(get, path = "/api/v1/admin/bookings", tag = "admin", operation_id = "list_all_bookings",
+#[utoipa::path(
+    get,
+    path = "/api/v1/admin/bookings",
+    tag = "admin",
+    operation_id = "list_all_bookings",
     params(
-        ("space" = Option<String>, Query, description = "Of this space, by id or slug; needed with `order=start`", min_length = 1),
-        ("hall" = Option<String>, Query, description = "In this hall, by id", pattern = "^hal_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$"),
-        ("desk" = Option<String>, Query, description = "Of this desk, by id", pattern = "^dsk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$"),
-        ("user" = Option<String>, Query, description = "Of this user, by id or email address", min_length = 1),
-        ("status" = Option<String>, Query, description = "`active`, `past` or `cancelled`; all if left out", pattern = "^(active|past|cancelled)$"),
-        ("approval" = Option<String>, Query, description = "`pending`, `approved` or `declined`", pattern = "^(pending|approved|declined)$"),
-        ("from" = Option<String>, Query, description = "Only those that end after this moment, RFC 3339 with an offset, from 1970 on", format = DateTime),
-        ("to" = Option<String>, Query, description = "Only those that start before this moment, RFC 3339 with an offset, from 1970 on", format = DateTime),
-        ("order" = Option<String>, Query, description = "`newest`, also if left out, or `start`, which begins now unless `from` is given", pattern = "^(newest|start)$"),
+        (
+            "space" = Option<String>,
+            Query,
+            description = "Of this space, by id or slug; needed with `order=start`",
+            min_length = 1,
+        ),
+        (
+            "hall" = Option<String>,
+            Query,
+            description = "In this hall, by id",
+            pattern = "^hal_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$",
+        ),
+        (
+            "desk" = Option<String>,
+            Query,
+            description = "Of this desk, by id",
+            pattern = "^dsk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$",
+        ),
+        (
+            "user" = Option<String>,
+            Query,
+            description = "Of this user, by id or email address",
+            min_length = 1,
+        ),
+        (
+            "status" = Option<String>,
+            Query,
+            description = "`active`, `past` or `cancelled`; all if left out",
+            pattern = "^(active|past|cancelled)$",
+        ),
+        (
+            "approval" = Option<String>,
+            Query,
+            description = "`pending`, `approved` or `declined`",
+            pattern = "^(pending|approved|declined)$",
+        ),
+        (
+            "from" = Option<String>,
+            Query,
+            description = "Only those that end after this moment, RFC 3339 with an offset, from \
+                1970 on",
+            format = DateTime,
+        ),
+        (
+            "to" = Option<String>,
+            Query,
+            description = "Only those that start before this moment, RFC 3339 with an offset, from \
+                1970 on",
+            format = DateTime,
+        ),
+        (
+            "order" = Option<String>,
+            Query,
+            description = "`newest`, also if left out, or `start`, which begins now unless `from` \
+                is given",
+            pattern = "^(newest|start)$",
+        ),
         Paging,
     ),
-    responses((status = 200, description = "A page of bookings", body = ListBody<ListedBookingBody>)))]
+    responses(
+        (status = 200, description = "A page of bookings", body = ListBody<ListedBookingBody>),
+    ),
+)]
 pub(crate) async fn list(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,
@@ -69,29 +125,14 @@ impl Parameters for BookingList {
     ];
 
     fn take(query: &mut RawQuery) -> Result<Self, Problem> {
-        let mut name = |name: &str| match query.one(name) {
-            Some(text) if text.is_empty() || text.chars().count() > 254 => {
-                Err(bad_query(name, "it must be a name or an id"))
-            }
-            text => Ok(text),
-        };
-        let space = name("space")?;
-        let user = name("user")?.as_deref().map(address_in_query);
+        let space = name_or_id(query, "space")?;
+        let user = name_or_id(query, "user")?.as_deref().map(address_in_query);
         let hall = query.id("hall")?;
         let desk = query.id("desk")?;
-        let status = query.one("status");
-        let status = status.map(|text| {
-            parse_status(&text)
-                .ok_or_else(|| bad_query("status", "it is active, past or cancelled"))
-        });
-        let approval = query.one("approval").map(|text| {
-            let named = [Approval::Pending, Approval::Approved, Approval::Declined]
-                .into_iter()
-                .find(|it| it.name() == Some(&text));
-            named.ok_or_else(|| bad_query("approval", "it is pending, approved or declined"))
-        });
         let from = query.moment("from")?;
         let to = query.moment("to")?;
+
+        // The order decides which kind of cursor the page takes.
         let (order, limit) = match query.one("order").as_deref() {
             None | Some("newest") => {
                 let PageOf { cursor, limit } = PageOf::<BookingId>::take(query)?;
@@ -106,30 +147,49 @@ impl Parameters for BookingList {
             }
             Some(_) => return Err(bad_query("order", "it is newest or start")),
         };
-        Ok(Self {
-            space,
-            hall,
-            desk,
-            user,
-            status: status.transpose()?,
-            approval: approval.transpose()?,
-            from,
-            to,
-            order,
-            limit,
-        })
+
+        let status = query.one("status").as_deref().map(status_in_query).transpose()?;
+        let approval = query.one("approval").as_deref().map(approval_in_query).transpose()?;
+        Ok(Self { space, hall, desk, user, status, approval, from, to, order, limit })
     }
+}
+
+/// Takes a parameter that holds an id, a slug or an email address. Only its length is checked here.
+fn name_or_id(query: &mut RawQuery, parameter: &str) -> Result<Option<String>, Problem> {
+    match query.one(parameter) {
+        Some(text) if text.is_empty() || text.chars().count() > 254 => {
+            Err(bad_query(parameter, "it must be a name or an id"))
+        }
+        text => Ok(text),
+    }
+}
+
+fn approval_in_query(text: &str) -> Result<Approval, Problem> {
+    [Approval::Pending, Approval::Approved, Approval::Declined]
+        .into_iter()
+        .find(|approval| approval.name() == Some(text))
+        .ok_or_else(|| bad_query("approval", "it is pending, approved or declined"))
 }
 
 /// Cancel many bookings
 ///
 /// Cancels the bookings of a space that overlap an interval and have not started, at most 100 at once: if `more` is true,
 /// repeat the request with `starts_at` set to `resume_at`. Their users receive the notice. Cancellation deadlines do not apply.
-#[utoipa::path(post, path = "/api/v1/admin/bookings/cancel", tag = "admin", operation_id = "cancel_bookings", request_body = BulkCancelRequest, responses(
-    (status = 200, description = "How many were cancelled", body = BulkCancelBody),
-    (status = 404, description = "`not_found`: there is no such space, hall, zone or desk in it"),
-    (status = 422, description = "`in_the_past`: all of the interval has passed"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/admin/bookings/cancel",
+    tag = "admin",
+    operation_id = "cancel_bookings",
+    request_body = BulkCancelRequest,
+    responses(
+        (status = 200, description = "How many were cancelled", body = BulkCancelBody),
+        (
+            status = 404,
+            description = "`not_found`: there is no such space, hall, zone or desk in it",
+        ),
+        (status = 422, description = "`in_the_past`: all of the interval has passed"),
+    ),
+)]
 pub(crate) async fn cancel(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,
@@ -145,12 +205,19 @@ pub(crate) async fn cancel(
 /// A page of bookings of one space, past ones too. The booking window and the limits of users do not apply, all other rules do.
 /// Rows whose desk or user is not free at that time are skipped, and the first 32 of them are listed. But a row that is off the
 /// grid, outside opening hours, on a closure, or for a user who does not exist fails the whole page, and nothing is imported.
-#[utoipa::path(post, path = "/api/v1/admin/bookings/import", tag = "admin", operation_id = "import_bookings", request_body = ImportRequest, responses(
-    (status = 200, description = "The result of the import", body = ImportBody),
-    (status = 404, description = "`not_found`: there is no such space"),
-    (status = 409, description = "`stale_schedule`: the schedule kept changing meanwhile"),
-    (status = 422, description = "`invalid_fields` with the first row that fails the page"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/admin/bookings/import",
+    tag = "admin",
+    operation_id = "import_bookings",
+    request_body = ImportRequest,
+    responses(
+        (status = 200, description = "The result of the import", body = ImportBody),
+        (status = 404, description = "`not_found`: there is no such space"),
+        (status = 409, description = "`stale_schedule`: the schedule kept changing meanwhile"),
+        (status = 422, description = "`invalid_fields` with the first row that fails the page"),
+    ),
+)]
 pub(crate) async fn import(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,

@@ -1,4 +1,12 @@
 //! Endpoints for single bookings: create, dry run, list, move and cancel.
+//!
+//! Every handler has the same three steps: parse the request into domain values, call the service,
+//! and convert its result into a response body. It decides nothing itself.
+//!
+//! Its arguments are extractors, which axum runs in order before the handler: `SignedIn`
+//! authenticates the caller, and `Json` reads the body. `?` turns a failure of the service into a
+//! [`Problem`]. The doc comment and the `#[utoipa::path]` of a handler are its entry in the OpenAPI
+//! document, so they are written for clients.
 
 use std::sync::Arc;
 
@@ -6,9 +14,10 @@ use axum::extract::State;
 use mesto_booking::{bookings::booking::BookingStatus, ids::BookingId, query::StartCursor};
 use mesto_service::{
     Indexed,
-    bookings::booking::NewDetails,
-    bookings::channel::Channel,
-    bookings::{booking_list::ListOrder, history::Listing, shown::ShownBooking},
+    bookings::{
+        booking::NewDetails, booking_list::ListOrder, channel::Channel, history::Listing,
+        shown::ShownBooking,
+    },
 };
 
 use super::wire::{
@@ -30,30 +39,53 @@ use crate::{
 /// Book a desk
 ///
 /// Books one slot or several consecutive slots. Of all requests for the same desk and time, exactly one succeeds.
-#[utoipa::path(post, path = "/api/v1/bookings", tag = "bookings", operation_id = "create_booking", request_body = BookingRequest, responses(
-    (status = 201, description = "The booking", body = BookingBody),
-    (status = 403, description = "`forbidden`: only administrators book for others, and the front desk of that space; `guests_not_allowed`"),
-    (status = 404, description = "`not_found`: there is no such desk or user"),
-    (status = 409, description = "`desk_blocked`, `desk_assigned`, `slot_taken` and `buffer_required` with `alternatives`, which this user could book; `slot_taken` with `booking` where the user has the desk already; `user_already_booked`, `not_in_plan`, `quota_exceeded`, `desk_inactive`, `space_closed`, `over_capacity`, `approval_required`"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/bookings",
+    tag = "bookings",
+    operation_id = "create_booking",
+    request_body = BookingRequest,
+    responses(
+        (status = 201, description = "The booking", body = BookingBody),
+        (
+            status = 403,
+            description = "`forbidden`: only administrators book for others, and the front desk of \
+                that space; `guests_not_allowed`",
+        ),
+        (status = 404, description = "`not_found`: there is no such desk or user"),
+        (
+            status = 409,
+            description = "`desk_blocked`, `desk_assigned`, `slot_taken` and `buffer_required` \
+                with `alternatives`, which this user could book; `slot_taken` with `booking` where \
+                the user has the desk already; `user_already_booked`, `not_in_plan`, \
+                `quota_exceeded`, `desk_inactive`, `space_closed`, `over_capacity`, \
+                `approval_required`",
+        ),
+    ),
+)]
 pub(crate) async fn create(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    Json { mut value, write }: Json<BookingRequest>,
+    Json { value: mut request, write }: Json<BookingRequest>,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
-    let address = take_address(&mut value.user)?;
-    let wanted = value.parse()?;
-    let details =
-        &NewDetails { info: value.info()?, exception: value.exception(), answers: value.answers };
-    let service = &app.service;
-    let result = match address {
-        Some(address) => {
-            let booked = service.book_for(&caller, &write, &address, wanted, details);
-            booked.await?
-        }
-        None => service.book(&caller, &write, Channel::Api, wanted, details).await?,
+    // `user` is an id or an email address. An address is taken out first, because `parse` accepts
+    // only an id.
+    let address = take_address(&mut request.user)?;
+    let wanted = request.parse()?;
+    let details = NewDetails {
+        info: request.info()?,
+        exception: request.exception(),
+        answers: request.answers,
     };
-    Ok(with_etag(JsonResponse::created(result, |shown| BookingBody::show(&shown)))
+
+    // `write` carries the idempotency key, by which a retry gets the result of the first attempt.
+    let result = match address {
+        Some(address) => app.service.book_for(&caller, &write, &address, wanted, &details).await?,
+        None => app.service.book(&caller, &write, Channel::Api, wanted, &details).await?,
+    };
+
+    Ok(JsonResponse::created(result, |shown| BookingBody::show(&shown))
+        .version(|body| body.version)
         .at(|body| format!("/api/v1/bookings/{}", body.id)))
 }
 
@@ -61,64 +93,114 @@ pub(crate) async fn create(
 ///
 /// Checks one or more intervals, for a new booking or for a move. Lists every rule in order of precedence, whether it passes, and
 /// why not. A read: it changes nothing, promises nothing, takes the consistency parameters and no `Idempotency-Key`.
-#[utoipa::path(post, path = "/api/v1/bookings/check", tag = "bookings", operation_id = "check_booking", request_body = CheckRequest, responses(
-    (status = 200, description = "What each rule says of each interval", body = CheckBody),
-    (status = 403, description = "`forbidden`: only administrators ask for others, and the front desk of that space"),
-    (status = 404, description = "`not_found`: there is no such desk, booking or user"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/bookings/check",
+    tag = "bookings",
+    operation_id = "check_booking",
+    request_body = CheckRequest,
+    responses(
+        (status = 200, description = "What each rule says of each interval", body = CheckBody),
+        (
+            status = 403,
+            description = "`forbidden`: only administrators ask for others, and the front desk of \
+                that space",
+        ),
+        (status = 404, description = "`not_found`: there is no such desk, booking or user"),
+    ),
+)]
 pub(crate) async fn check(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    JsonRead { context, mut value, consistency }: JsonRead<CheckRequest>,
+    JsonRead { context, value: mut request, consistency }: JsonRead<CheckRequest>,
 ) -> Result<JsonResponse<CheckBody>, Problem> {
-    // A move takes no user, which `parse` reports.
-    let address = match value.booking {
-        None => take_address(&mut value.user)?,
+    // A move takes no user. Its `user` stays in the request, so that `parse` refuses it.
+    let address = match request.booking {
+        None => take_address(&mut request.user)?,
         Some(_) => None,
     };
-    let wanted = value.parse()?;
-    let service = &app.service;
+    let wanted = request.parse()?;
+
     let result = match address {
         Some(address) => {
-            service.check_for(&context, &caller, consistency, &address, wanted).await?
+            app.service.check_for(&context, &caller, consistency, &address, wanted).await?
         }
-        None => service.check(&context, &caller, consistency, &wanted).await?,
+        None => app.service.check(&context, &caller, consistency, &wanted).await?,
     };
+
     Ok(JsonResponse::ok(result, |checked| CheckBody::show(&checked)))
 }
 
 /// My bookings
 ///
 /// Newest first, or by start. With a filter a page may hold fewer than `limit`, even none, though more follow: go by `next_cursor`.
-#[utoipa::path(get, path = "/api/v1/bookings", tag = "bookings", operation_id = "list_bookings",
+#[utoipa::path(
+    get,
+    path = "/api/v1/bookings",
+    tag = "bookings",
+    operation_id = "list_bookings",
     params(
-        ("status" = Option<String>, Query, description = "`active`, `past` or `cancelled`; all if left out", pattern = "^(active|past|cancelled)$"),
-        ("attending" = Option<bool>, Query, description = "With `true`, the meetings that the caller is invited to instead"),
-        ("from" = Option<String>, Query, description = "Only those that end after this moment, RFC 3339 with an offset, from 1970 on", format = DateTime),
-        ("to" = Option<String>, Query, description = "Only those that start before this moment, RFC 3339 with an offset, from 1970 on", format = DateTime),
-        ("order" = Option<String>, Query, description = "`newest`, also if left out; `start`, the earliest first; or `-start`, the latest first", pattern = "^(newest|start|-start)$"),
+        (
+            "status" = Option<String>,
+            Query,
+            description = "`active`, `past` or `cancelled`; all if left out",
+            pattern = "^(active|past|cancelled)$",
+        ),
+        (
+            "attending" = Option<bool>,
+            Query,
+            description = "With `true`, the meetings that the caller is invited to instead",
+        ),
+        (
+            "from" = Option<String>,
+            Query,
+            description = "Only those that end after this moment, RFC 3339 with an offset, from \
+                1970 on",
+            format = DateTime,
+        ),
+        (
+            "to" = Option<String>,
+            Query,
+            description = "Only those that start before this moment, RFC 3339 with an offset, from \
+                1970 on",
+            format = DateTime,
+        ),
+        (
+            "order" = Option<String>,
+            Query,
+            description = "`newest`, also if left out; `start`, the earliest first; or `-start`, \
+                the latest first",
+            pattern = "^(newest|start|-start)$",
+        ),
         Paging,
     ),
-    responses((status = 200, description = "A page of bookings", body = ListBody<BookingBody>)))]
+    responses((status = 200, description = "A page of bookings", body = ListBody<BookingBody>)),
+)]
 pub(crate) async fn list(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
     query: Query<ListQuery>,
 ) -> Result<JsonResponse<ListBody<BookingBody>>, Problem> {
     let ListQuery { listing, is_attending } = query.value;
+
     let result = if is_attending {
         let invitations = app.service.invitations(&caller, query.consistency, listing).await?;
-        invitations.map(|(items, next)| (items.into_iter().map(|it| it.shown).collect(), next))
+        invitations.map(|(items, next)| {
+            (items.into_iter().map(|invitation| invitation.shown).collect(), next)
+        })
     } else {
         app.service.bookings(&caller, query.consistency, listing).await?
     };
+
     Ok(JsonResponse::ok(result, |(items, next)| {
         ListBody::new(&items, next.map(Cursor), BookingBody::show)
     }))
 }
 
+/// The query parameters of [`list`].
 pub(crate) struct ListQuery {
     listing: Listing,
+    /// Whether to list the meetings that the caller is invited to, instead of their own bookings.
     is_attending: bool,
 }
 
@@ -134,18 +216,17 @@ impl Parameters for ListQuery {
     ];
 
     fn take(query: &mut RawQuery) -> Result<Self, Problem> {
-        let is_attending = query.one("attending").map_or(Ok(false), |it| it.parse());
-        let is_attending =
-            is_attending.map_err(|_| bad_query("attending", "it is true or false"))?;
-        let status: Option<BookingStatus> = match query.one("status") {
-            None => None,
-            Some(text) => Some(
-                parse_status(&text)
-                    .ok_or_else(|| bad_query("status", "it is active, past or cancelled"))?,
-            ),
+        let is_attending = match query.one("attending") {
+            Some(text) => {
+                text.parse().map_err(|_| bad_query("attending", "it is true or false"))?
+            }
+            None => false,
         };
+        let status = query.one("status").as_deref().map(status_in_query).transpose()?;
         let from = query.moment("from")?;
         let to = query.moment("to")?;
+
+        // The order decides which kind of cursor the page takes.
         let (order, limit) = match query.one("order").as_deref() {
             None | Some("newest") => {
                 let PageOf { cursor, limit } = PageOf::<BookingId>::take(query)?;
@@ -158,14 +239,25 @@ impl Parameters for ListQuery {
             }
             Some(_) => return Err(bad_query("order", "it is newest, start or -start")),
         };
+
         Ok(Self { listing: Listing { status, from, to, order, limit }, is_attending })
     }
 }
 
+/// Parses the `status` parameter of a list of bookings.
+pub(super) fn status_in_query(text: &str) -> Result<BookingStatus, Problem> {
+    parse_status(text).ok_or_else(|| bad_query("status", "it is active, past or cancelled"))
+}
+
 /// A booking
-#[utoipa::path(get, path = "/api/v1/bookings/{id}", tag = "bookings", operation_id = "show_booking",
+#[utoipa::path(
+    get,
+    path = "/api/v1/bookings/{id}",
+    tag = "bookings",
+    operation_id = "show_booking",
     params(("id" = String, Path, description = "Its id")),
-    responses((status = 200, description = "The booking", body = BookingBody)))]
+    responses((status = 200, description = "The booking", body = BookingBody)),
+)]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -185,13 +277,23 @@ pub(crate) async fn show(
 ///
 /// A running booking can get another `ends_at`, another `desk` of its space, or both. At another desk it starts with the running
 /// slot, and the slots before that become a past booking of the old desk.
-#[utoipa::path(patch, path = "/api/v1/bookings/{id}", tag = "bookings", operation_id = "move_booking", request_body = BookingChange,
+#[utoipa::path(
+    patch,
+    path = "/api/v1/bookings/{id}",
+    tag = "bookings",
+    operation_id = "move_booking",
+    request_body = BookingChange,
     params(("id" = String, Path, description = "Its id"), IfMatch),
     responses(
         (status = 200, description = "The booking as it is now", body = BookingBody),
-        (status = 409, description = "As for a new booking; `already_started`, `booking_cancelled`, `too_late_to_cancel`"),
+        (
+            status = 409,
+            description = "As for a new booking; `already_started`, `booking_cancelled`, \
+                `too_late_to_cancel`",
+        ),
         (status = 412, description = "`version_mismatch`"),
-))]
+    ),
+)]
 pub(crate) async fn change(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -202,6 +304,7 @@ pub(crate) async fn change(
     let id = id_in_path(&id, "booking")?;
     let wanted = request.value.parse(id, if_match.version()?)?;
     let edit = request.value.details()?;
+
     let result =
         app.service.change_booking(&caller, &request.write, Channel::Api, wanted, &edit).await?;
     Ok(shown(result))
@@ -210,13 +313,19 @@ pub(crate) async fn change(
 /// Cancel a booking
 ///
 /// Possible until its first slot starts, and for members as long as the space's `cancel_notice_minutes` are left. Cancelling a cancelled booking changes nothing.
-#[utoipa::path(post, path = "/api/v1/bookings/{id}/cancel", tag = "bookings", operation_id = "cancel_booking", request_body = Option<CancelRequest>,
+#[utoipa::path(
+    post,
+    path = "/api/v1/bookings/{id}/cancel",
+    tag = "bookings",
+    operation_id = "cancel_booking",
+    request_body = Option<CancelRequest>,
     params(("id" = String, Path, description = "Its id"), IfMatch),
     responses(
         (status = 200, description = "The booking as it is now", body = BookingBody),
         (status = 409, description = "`already_started`, `too_late_to_cancel`"),
         (status = 412, description = "`version_mismatch`"),
-))]
+    ),
+)]
 pub(crate) async fn cancel(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -225,10 +334,10 @@ pub(crate) async fn cancel(
     OptionalBody(request): OptionalBody<CancelRequest>,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
     let id = id_in_path(&id, "booking")?;
-    let result = app
-        .service
-        .cancel(&caller, &request.write, id, if_match.version()?, request.value.parse()?)
-        .await?;
+    let expected_version = if_match.version()?;
+    let reason = request.value.parse()?;
+
+    let result = app.service.cancel(&caller, &request.write, id, expected_version, reason).await?;
     Ok(shown(result))
 }
 
@@ -236,13 +345,18 @@ pub(crate) async fn cancel(
 ///
 /// A running booking ends with the running slot. Its later slots are free at once, and go to the waitlist in the same step. In its
 /// last slot nothing changes.
-#[utoipa::path(post, path = "/api/v1/bookings/{id}/end", tag = "bookings", operation_id = "end_booking",
+#[utoipa::path(
+    post,
+    path = "/api/v1/bookings/{id}/end",
+    tag = "bookings",
+    operation_id = "end_booking",
     params(("id" = String, Path, description = "Its id"), IfMatch),
     responses(
         (status = 200, description = "The booking as it is now", body = BookingBody),
         (status = 409, description = "`not_running`, `booking_cancelled`, `upgrade_pending`"),
         (status = 412, description = "`version_mismatch`"),
-))]
+    ),
+)]
 pub(crate) async fn end(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -251,14 +365,13 @@ pub(crate) async fn end(
     request: NoBody,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
     let id = id_in_path(&id, "booking")?;
-    let result = app.service.end_booking(&caller, &request.write, id, if_match.version()?).await?;
+    let expected_version = if_match.version()?;
+
+    let result = app.service.end_booking(&caller, &request.write, id, expected_version).await?;
     Ok(shown(result))
 }
 
+/// Responds with 200 and the booking, whose version is the `ETag`.
 pub(crate) fn shown(result: Indexed<ShownBooking>) -> JsonResponse<BookingBody> {
-    with_etag(JsonResponse::ok(result, |shown| BookingBody::show(&shown)))
-}
-
-fn with_etag(response: JsonResponse<BookingBody>) -> JsonResponse<BookingBody> {
-    response.version(|body| body.version)
+    JsonResponse::ok(result, |shown| BookingBody::show(&shown)).version(|body| body.version)
 }

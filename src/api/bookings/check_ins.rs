@@ -1,6 +1,5 @@
 //! Endpoints for check-in, and the QR codes of desks.
 
-use mesto_service::bookings::channel::Channel;
 use std::sync::Arc;
 
 use axum::{
@@ -9,6 +8,7 @@ use axum::{
     http::{HeaderMap, HeaderValue, Response, header},
     response::IntoResponse,
 };
+use mesto_service::bookings::channel::Channel;
 
 use super::wire::{
     booking::BookingBody,
@@ -29,12 +29,20 @@ use crate::{
 ///
 /// Records that the booking's user has arrived. Possible within `check_in` of the booking; doing it again changes nothing. A user
 /// who does not check in in time loses the desk.
-#[utoipa::path(post, path = "/api/v1/bookings/{id}/check-in", tag = "bookings",
+#[utoipa::path(
+    post,
+    path = "/api/v1/bookings/{id}/check-in",
+    tag = "bookings",
     params(("id" = String, Path, description = "The booking's id")),
     responses(
         (status = 200, description = "The booking as it is now", body = BookingBody),
-        (status = 409, description = "`check_in_too_early` with `opens_at`, `check_in_too_late` with `closed_at`, `check_in_off`, `booking_cancelled`"),
-))]
+        (
+            status = 409,
+            description = "`check_in_too_early` with `opens_at`, `check_in_too_late` with \
+                `closed_at`, `check_in_off`, `booking_cancelled`",
+        ),
+    ),
+)]
 pub(crate) async fn check_in(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -50,13 +58,21 @@ pub(crate) async fn check_in(
 ///
 /// Staff check a booking in, also where the rules ask for no check-in, and outside their window: from a day before its start until
 /// it ends or is released. Doing it again changes nothing.
-#[utoipa::path(post, path = "/api/v1/bookings/{id}/arrival", tag = "bookings",
+#[utoipa::path(
+    post,
+    path = "/api/v1/bookings/{id}/arrival",
+    tag = "bookings",
     params(("id" = String, Path, description = "The booking's id")),
     responses(
         (status = 200, description = "The booking as it is now", body = BookingBody),
         (status = 403, description = "`forbidden`: the booking's own user is not staff"),
-        (status = 409, description = "`check_in_too_early` with `opens_at`, `check_in_too_late` with `closed_at`, `booking_cancelled`"),
-))]
+        (
+            status = 409,
+            description = "`check_in_too_early` with `opens_at`, `check_in_too_late` with \
+                `closed_at`, `booking_cancelled`",
+        ),
+    ),
+)]
 pub(crate) async fn record_arrival(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -72,13 +88,21 @@ pub(crate) async fn record_arrival(
 ///
 /// By the code of its QR code, to whichever of my bookings is there now. If none is and I may book the running slot, the desk is
 /// booked from that slot on and I am checked in, in one step.
-#[utoipa::path(post, path = "/api/v1/desks/{id}/check-in", tag = "bookings", request_body = DeskCheckInRequest,
+#[utoipa::path(
+    post,
+    path = "/api/v1/desks/{id}/check-in",
+    tag = "bookings",
+    request_body = DeskCheckInRequest,
     params(("id" = String, Path, description = "The desk's id")),
     responses(
         (status = 200, description = "The booking as it is now", body = BookingBody),
-        (status = 409, description = "`no_booking_here`, and as for checking in to a booking or making one"),
+        (
+            status = 409,
+            description = "`no_booking_here`, and as for checking in to a booking or making one",
+        ),
         (status = 422, description = "`wrong_desk_code`"),
-))]
+    ),
+)]
 pub(crate) async fn check_in_at_desk(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -87,6 +111,7 @@ pub(crate) async fn check_in_at_desk(
 ) -> Result<JsonResponse<BookingBody>, Problem> {
     let desk = id_in_path(&id, "desk")?;
     let scan = request.value.parse()?;
+
     let result =
         app.service.check_in_at_desk(&caller, &request.write, Channel::Api, desk, &scan).await?;
     Ok(JsonResponse::ok(result, |shown| BookingBody::show(&shown)).version(|body| body.version))
@@ -96,9 +121,14 @@ pub(crate) async fn check_in_at_desk(
 ///
 /// The code changes only if the secret of desk codes is rotated. Anyone who knows the code can check in without being at the
 /// desk.
-#[utoipa::path(get, path = "/api/v1/admin/desks/{id}/check-in-code", tag = "admin", operation_id = "show_desk_code",
+#[utoipa::path(
+    get,
+    path = "/api/v1/admin/desks/{id}/check-in-code",
+    tag = "admin",
+    operation_id = "show_desk_code",
     params(("id" = String, Path, description = "The desk's id")),
-    responses((status = 200, description = "The code", body = DeskCodeBody)))]
+    responses((status = 200, description = "The code", body = DeskCodeBody)),
+)]
 pub(crate) async fn code(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -113,9 +143,16 @@ pub(crate) async fn code(
 /// The QR code of a desk
 ///
 /// A picture to print and put there. It leads to the desk's check-in page on the host by which this request came.
-#[utoipa::path(get, path = "/api/v1/admin/desks/{id}/qr", tag = "admin", operation_id = "draw_desk_code",
+#[utoipa::path(
+    get,
+    path = "/api/v1/admin/desks/{id}/qr",
+    tag = "admin",
+    operation_id = "draw_desk_code",
     params(("id" = String, Path, description = "The desk's id")),
-    responses((status = 200, description = "The picture", body = String, content_type = "image/svg+xml")))]
+    responses(
+        (status = 200, description = "The picture", body = String, content_type = "image/svg+xml"),
+    ),
+)]
 pub(crate) async fn qr(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -125,10 +162,12 @@ pub(crate) async fn qr(
 ) -> Result<Response<Body>, Problem> {
     let desk = id_in_path(&id, "desk")?;
     let result = app.service.desk_code(&admin, query.consistency, desk).await?;
+
     let (desk, code) = result.value;
     let link = format!("{}{}", origin(&headers), DeskCodeBody::show(&desk, code).path);
-    let kind = HeaderValue::from_static("image/svg+xml");
-    let mut response = ([(header::CONTENT_TYPE, kind)], qr_svg(&link)).into_response();
+
+    let media_type = HeaderValue::from_static("image/svg+xml");
+    let mut response = ([(header::CONTENT_TYPE, media_type)], qr_svg(&link)).into_response();
     response.extensions_mut().insert(ResponseIndex(result.index));
     Ok(response)
 }

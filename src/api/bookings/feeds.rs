@@ -28,9 +28,13 @@ use crate::{
 /// Open my calendar feed
 ///
 /// Creates a token that is valid only for `GET /me/calendar.ics`; an earlier token stops working. It is shown only once.
-#[utoipa::path(post, path = "/api/v1/me/calendar-token", tag = "me", operation_id = "open_calendar", responses(
-    (status = 201, description = "The token, and the path of the feed", body = FeedBody),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/me/calendar-token",
+    tag = "me",
+    operation_id = "open_calendar",
+    responses((status = 201, description = "The token, and the path of the feed", body = FeedBody)),
+)]
 pub(crate) async fn open(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -43,9 +47,13 @@ pub(crate) async fn open(
 /// Close my calendar feed
 ///
 /// Its token stops working. Closing a feed that is not open is fine.
-#[utoipa::path(delete, path = "/api/v1/me/calendar-token", tag = "me", operation_id = "close_calendar", responses(
-    (status = 204, description = "The feed is closed"),
-))]
+#[utoipa::path(
+    delete,
+    path = "/api/v1/me/calendar-token",
+    tag = "me",
+    operation_id = "close_calendar",
+    responses((status = 204, description = "The feed is closed")),
+)]
 pub(crate) async fn close(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -72,34 +80,54 @@ impl Parameters for WithToken {
 /// My calendar feed
 ///
 /// My bookings as iCalendar, for a calendar program to poll: from 30 days ago onwards, including cancelled bookings.
-#[utoipa::path(get, path = "/api/v1/me/calendar.ics", tag = "me", operation_id = "show_calendar", security(()),
+#[utoipa::path(
+    get,
+    path = "/api/v1/me/calendar.ics",
+    tag = "me",
+    operation_id = "show_calendar",
+    security(()),
     params(
         ("token" = String, Query, description = "The token that `POST /me/calendar-token` gave"),
-        ("If-None-Match" = Option<String>, Header, description = "The `ETag` of the feed that you already have"),
+        (
+            "If-None-Match" = Option<String>,
+            Header,
+            description = "The `ETag` of the feed that you already have",
+        ),
     ),
     responses(
         (status = 200, description = "The calendar", body = String, content_type = "text/calendar"),
         (status = 304, description = "It has not changed"),
-        (status = 401, description = "`unauthenticated`: the token in the address is not valid, or no longer valid"),
-))]
+        (
+            status = 401,
+            description = "`unauthenticated`: the token in the address is not valid, or no longer \
+                valid",
+        ),
+    ),
+)]
 pub(crate) async fn mine(
     State(app): State<Arc<App>>,
     headers: HeaderMap,
     query: Query<WithToken>,
 ) -> Result<Response<Body>, Problem> {
-    let result = app.service.feed(query.consistency, &query.value.0).await?;
+    let WithToken(token) = &query.value;
+    let result = app.service.feed(query.consistency, token).await?;
     Ok(calendar(&headers, &result))
 }
 
 /// Open a room's feed
 ///
 /// Creates the caller's token for the room's busy times; their earlier one stops working. It is shown only once.
-#[utoipa::path(post, path = "/api/v1/desks/{desk}/calendar-token", tag = "meetings", operation_id = "open_room_calendar",
+#[utoipa::path(
+    post,
+    path = "/api/v1/desks/{desk}/calendar-token",
+    tag = "meetings",
+    operation_id = "open_room_calendar",
     params(("desk" = String, Path, description = "The room's id")),
     responses(
         (status = 201, description = "The token, and the path of the feed", body = FeedBody),
         (status = 409, description = "`full`: the caller has the feeds of 100 rooms"),
-))]
+    ),
+)]
 pub(crate) async fn open_room(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -114,60 +142,91 @@ pub(crate) async fn open_room(
 /// Close a room's feed
 ///
 /// The caller's token stops working. Closing a feed that is not open is fine.
-#[utoipa::path(delete, path = "/api/v1/desks/{desk}/calendar-token", tag = "meetings", operation_id = "close_room_calendar",
+#[utoipa::path(
+    delete,
+    path = "/api/v1/desks/{desk}/calendar-token",
+    tag = "meetings",
+    operation_id = "close_room_calendar",
     params(("desk" = String, Path, description = "The room's id")),
-    responses((status = 204, description = "The feed is closed")))]
+    responses((status = 204, description = "The feed is closed")),
+)]
 pub(crate) async fn close_room(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
     PathText(desk): PathText,
     request: NoBody,
 ) -> Result<NoContent, Problem> {
-    let index =
-        app.service.close_room_feed(&caller, &request.write, id_in_path(&desk, "desk")?).await?;
+    let desk = id_in_path(&desk, "desk")?;
+    let index = app.service.close_room_feed(&caller, &request.write, desk).await?;
     Ok(NoContent { index })
 }
 
 /// A room's busy times
 ///
 /// As iCalendar, from 30 days ago onwards, without titles or names. It works while the token's member may see the space.
-#[utoipa::path(get, path = "/api/v1/desks/{desk}/busy.ics", tag = "meetings", operation_id = "show_room_calendar", security(()),
+#[utoipa::path(
+    get,
+    path = "/api/v1/desks/{desk}/busy.ics",
+    tag = "meetings",
+    operation_id = "show_room_calendar",
+    security(()),
     params(
         ("desk" = String, Path, description = "The room's id"),
-        ("token" = String, Query, description = "The token that `POST /desks/{desk}/calendar-token` gave"),
-        ("If-None-Match" = Option<String>, Header, description = "The `ETag` of the feed that you already have"),
+        (
+            "token" = String,
+            Query,
+            description = "The token that `POST /desks/{desk}/calendar-token` gave",
+        ),
+        (
+            "If-None-Match" = Option<String>,
+            Header,
+            description = "The `ETag` of the feed that you already have",
+        ),
     ),
     responses(
         (status = 200, description = "The calendar", body = String, content_type = "text/calendar"),
         (status = 304, description = "It has not changed"),
-        (status = 401, description = "`unauthenticated`: the token in the address is not valid, or no longer valid"),
-))]
+        (
+            status = 401,
+            description = "`unauthenticated`: the token in the address is not valid, or no longer \
+                valid",
+        ),
+    ),
+)]
 pub(crate) async fn of_room(
     State(app): State<Arc<App>>,
     headers: HeaderMap,
     PathText(desk): PathText,
     query: Query<WithToken>,
 ) -> Result<Response<Body>, Problem> {
-    let result = app
-        .service
-        .room_feed(query.consistency, id_in_path(&desk, "desk")?, &query.value.0)
-        .await?;
+    let desk = id_in_path(&desk, "desk")?;
+    let WithToken(token) = &query.value;
+    let result = app.service.room_feed(query.consistency, desk, token).await?;
     Ok(calendar(&headers, &result))
 }
 
 /// A desk's calendar
 ///
 /// The desk's bookings and blocks as iCalendar, from 30 days ago onwards. For administrators.
-#[utoipa::path(get, path = "/api/v1/desks/{desk}/calendar.ics", tag = "admin", operation_id = "show_desk_calendar",
+#[utoipa::path(
+    get,
+    path = "/api/v1/desks/{desk}/calendar.ics",
+    tag = "admin",
+    operation_id = "show_desk_calendar",
     params(
         ("desk" = String, Path, description = "The desk's id"),
-        ("If-None-Match" = Option<String>, Header, description = "The `ETag` of the feed that you already have"),
+        (
+            "If-None-Match" = Option<String>,
+            Header,
+            description = "The `ETag` of the feed that you already have",
+        ),
     ),
     responses(
         (status = 200, description = "The calendar", body = String, content_type = "text/calendar"),
         (status = 304, description = "It has not changed"),
         (status = 403, description = "`forbidden`"),
-))]
+    ),
+)]
 pub(crate) async fn of_desk(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -185,14 +244,16 @@ pub(crate) async fn of_desk(
 fn calendar(headers: &HeaderMap, result: &Indexed<IcalCalendar>) -> Response<Body> {
     let text = result.value.render();
     let hash = blake3::hash(text.as_bytes()).to_hex();
-    let tag = format!("\"{}\"", &hash[..32]);
-    let tag = HeaderValue::try_from(tag).expect("a hash is visible ASCII");
+    let tag =
+        HeaderValue::try_from(format!("\"{}\"", &hash[..32])).expect("a hash is visible ASCII");
+
     let mut response = if etag::is_known(headers, &tag) {
         StatusCode::NOT_MODIFIED.into_response()
     } else {
-        let kind = HeaderValue::from_static("text/calendar; charset=utf-8");
-        ([(header::CONTENT_TYPE, kind)], text).into_response()
+        let media_type = HeaderValue::from_static("text/calendar; charset=utf-8");
+        ([(header::CONTENT_TYPE, media_type)], text).into_response()
     };
+
     let headers = response.headers_mut();
     headers.insert(header::ETAG, tag);
     headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("private, no-cache"));

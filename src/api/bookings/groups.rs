@@ -1,9 +1,9 @@
 //! Endpoints for group bookings and desk suggestions.
 
-use mesto_service::bookings::channel::Channel;
 use std::sync::Arc;
 
 use axum::extract::State;
+use mesto_service::bookings::channel::Channel;
 
 use super::wire::{
     group::{GroupBody, GroupRequest},
@@ -21,11 +21,18 @@ use crate::{
 /// Books seats for the caller and for other users, named by email address: all seats or none. Each booking belongs to its user
 /// and counts towards that user's limits. On a refusal, `conflicts` lists every seat that cannot be booked: `seat` (its number
 /// from 0), `desk`, `starts_at`, `ends_at`, `code`, `detail`, and `alternatives`, which the first ten may have.
-#[utoipa::path(post, path = "/api/v1/bookings/group", tag = "bookings", operation_id = "create_group", request_body = GroupRequest, responses(
-    (status = 201, description = "The group", body = GroupBody),
-    (status = 404, description = "`not_found`: none of the desks is there"),
-    (status = 409, description = "`conflicts` with the reason for each seat"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/bookings/group",
+    tag = "bookings",
+    operation_id = "create_group",
+    request_body = GroupRequest,
+    responses(
+        (status = 201, description = "The group", body = GroupBody),
+        (status = 404, description = "`not_found`: none of the desks is there"),
+        (status = 409, description = "`conflicts` with the reason for each seat"),
+    ),
+)]
 pub(crate) async fn create(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -41,10 +48,21 @@ pub(crate) async fn create(
 ///
 /// At most five sets of free desks of one hall, those nearest together first, for people who want to sit together. A read: it
 /// promises nothing, takes the consistency parameters and no `Idempotency-Key`.
-#[utoipa::path(post, path = "/api/v1/bookings/suggest", tag = "bookings", operation_id = "suggest_desks", request_body = SuggestRequest, responses(
-    (status = 200, description = "Some sets of desks; none where too few are free", body = SuggestBody),
-    (status = 404, description = "`not_found`: there is no such space"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/bookings/suggest",
+    tag = "bookings",
+    operation_id = "suggest_desks",
+    request_body = SuggestRequest,
+    responses(
+        (
+            status = 200,
+            description = "Some sets of desks; none where too few are free",
+            body = SuggestBody,
+        ),
+        (status = 404, description = "`not_found`: there is no such space"),
+    ),
+)]
 pub(crate) async fn suggest(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -59,9 +77,14 @@ pub(crate) async fn suggest(
 /// A group
 ///
 /// For the person who made it, the front desk of the space, and administrators.
-#[utoipa::path(get, path = "/api/v1/bookings/groups/{id}", tag = "bookings", operation_id = "show_group",
+#[utoipa::path(
+    get,
+    path = "/api/v1/bookings/groups/{id}",
+    tag = "bookings",
+    operation_id = "show_group",
     params(("id" = String, Path, description = "Its id")),
-    responses((status = 200, description = "The group", body = GroupBody)))]
+    responses((status = 200, description = "The group", body = GroupBody)),
+)]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -77,12 +100,21 @@ pub(crate) async fn show(
 ///
 /// Cancels all of the group's bookings that can still be cancelled. Bookings that have started or start too soon stay. For the
 /// organiser, the space's front desk and administrators. Cancelling again changes nothing.
-#[utoipa::path(post, path = "/api/v1/bookings/groups/{id}/cancel", tag = "bookings", operation_id = "cancel_group",
+#[utoipa::path(
+    post,
+    path = "/api/v1/bookings/groups/{id}/cancel",
+    tag = "bookings",
+    operation_id = "cancel_group",
     params(("id" = String, Path, description = "Its id")),
     responses(
         (status = 200, description = "The group as it is now", body = GroupBody),
-        (status = 409, description = "None of it can be cancelled any more: `already_started`, `too_late_to_cancel`"),
-))]
+        (
+            status = 409,
+            description = "None of it can be cancelled any more: `already_started`, \
+                `too_late_to_cancel`",
+        ),
+    ),
+)]
 pub(crate) async fn cancel(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,

@@ -1,9 +1,9 @@
 //! Endpoints for waitlists and holds.
 
-use mesto_service::bookings::channel::Channel;
 use std::sync::Arc;
 
 use axum::extract::State;
+use mesto_service::bookings::channel::Channel;
 
 use super::wire::{
     booking::{BookingBody, take_address},
@@ -22,28 +22,51 @@ use crate::{
 /// Waits for one desk, or for any desk of a zone or hall with the given features. First come, first served: a desk that becomes
 /// free goes to the first user whom all rules allow to have it, as a booking or, with `hold`, as a hold to confirm within 15
 /// minutes.
-#[utoipa::path(post, path = "/api/v1/waitlist", tag = "waitlist", operation_id = "join_waitlist", request_body = WaitRequest, responses(
-    (status = 201, description = "The entry", body = WaitBody),
-    (status = 403, description = "`forbidden`: only administrators let others wait, and the front desk of that space"),
-    (status = 404, description = "`not_found`: there is no such space, hall, zone or user, or no desk that would do"),
-    (status = 409, description = "`slot_free` with `desk`, which can be booked; `already_waiting` with `wait`: the user's own entry for the same desk, zone or hall at an overlapping time; `user_already_booked`, `quota_exceeded`, `space_closed`; `full`: the waitlist or the user has reached the limit of entries"),
-    (status = 422, description = "As for a booking, whose interval it must be"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/waitlist",
+    tag = "waitlist",
+    operation_id = "join_waitlist",
+    request_body = WaitRequest,
+    responses(
+        (status = 201, description = "The entry", body = WaitBody),
+        (
+            status = 403,
+            description = "`forbidden`: only administrators let others wait, and the front desk of \
+                that space",
+        ),
+        (
+            status = 404,
+            description = "`not_found`: there is no such space, hall, zone or user, or no desk \
+                that would do",
+        ),
+        (
+            status = 409,
+            description = "`slot_free` with `desk`, which can be booked; `already_waiting` with \
+                `wait`: the user's own entry for the same desk, zone or hall at an overlapping \
+                time; `user_already_booked`, `quota_exceeded`, `space_closed`; `full`: the \
+                waitlist or the user has reached the limit of entries",
+        ),
+        (status = 422, description = "As for a booking, whose interval it must be"),
+    ),
+)]
 pub(crate) async fn join(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    Json { mut value, write }: Json<WaitRequest>,
+    Json { value: mut request, write }: Json<WaitRequest>,
 ) -> Result<JsonResponse<WaitBody>, Problem> {
-    let address = take_address(&mut value.user)?;
-    let wanted = value.parse()?;
-    let service = &app.service;
-    let space = value.space.as_deref();
+    // An email address in `user` is taken out first, because `parse` accepts only an id.
+    let address = take_address(&mut request.user)?;
+    let wanted = request.parse()?;
+    let space = request.space.as_deref();
+
     let result = match address {
         Some(address) => {
-            service.join_waitlist_for(&caller, &write, &address, space, wanted).await?
+            app.service.join_waitlist_for(&caller, &write, &address, space, wanted).await?
         }
-        None => service.join_waitlist(&caller, &write, Channel::Api, space, &wanted).await?,
+        None => app.service.join_waitlist(&caller, &write, Channel::Api, space, &wanted).await?,
     };
+
     Ok(JsonResponse::created(result, |waiting| WaitBody::show(&waiting))
         .at(|body| format!("/api/v1/waitlist/{}", body.id)))
 }
@@ -51,8 +74,15 @@ pub(crate) async fn join(
 /// My waitlist entries
 ///
 /// Oldest first, each with its place in the list.
-#[utoipa::path(get, path = "/api/v1/waitlist", tag = "waitlist", operation_id = "list_waitlist",
-    responses((status = 200, description = "All of it: at most 20 entries", body = ListBody<WaitBody>)))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/waitlist",
+    tag = "waitlist",
+    operation_id = "list_waitlist",
+    responses(
+        (status = 200, description = "All of it: at most 20 entries", body = ListBody<WaitBody>),
+    ),
+)]
 pub(crate) async fn list(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -66,9 +96,14 @@ pub(crate) async fn list(
 }
 
 /// A waitlist entry
-#[utoipa::path(get, path = "/api/v1/waitlist/{id}", tag = "waitlist", operation_id = "show_wait",
+#[utoipa::path(
+    get,
+    path = "/api/v1/waitlist/{id}",
+    tag = "waitlist",
+    operation_id = "show_wait",
     params(("id" = String, Path, description = "The entry's id")),
-    responses((status = 200, description = "The entry", body = WaitBody)))]
+    responses((status = 200, description = "The entry", body = WaitBody)),
+)]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -83,9 +118,14 @@ pub(crate) async fn show(
 /// Leave a waitlist
 ///
 /// A desk that is held goes to the next in line.
-#[utoipa::path(delete, path = "/api/v1/waitlist/{id}", tag = "waitlist", operation_id = "leave_waitlist",
+#[utoipa::path(
+    delete,
+    path = "/api/v1/waitlist/{id}",
+    tag = "waitlist",
+    operation_id = "leave_waitlist",
     params(("id" = String, Path, description = "The entry's id")),
-    responses((status = 204, description = "The entry is gone")))]
+    responses((status = 204, description = "The entry is gone")),
+)]
 pub(crate) async fn leave(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -100,12 +140,17 @@ pub(crate) async fn leave(
 /// Confirm a hold
 ///
 /// Within 15 minutes, and before the interval starts; after that the desk goes to the next in line.
-#[utoipa::path(post, path = "/api/v1/waitlist/{id}/confirm", tag = "waitlist", operation_id = "confirm_hold",
+#[utoipa::path(
+    post,
+    path = "/api/v1/waitlist/{id}/confirm",
+    tag = "waitlist",
+    operation_id = "confirm_hold",
     params(("id" = String, Path, description = "The entry's id")),
     responses(
         (status = 200, description = "The booking", body = BookingBody),
         (status = 409, description = "`nothing_held`"),
-))]
+    ),
+)]
 pub(crate) async fn confirm(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,

@@ -26,8 +26,12 @@ impl FromStr for Cursor<UserCursor> {
     type Err = CursorError;
 
     fn from_str(text: &str) -> Result<Self, CursorError> {
-        let id = text.parse().map(UserCursor::Id);
-        id.or_else(|_| text.parse().map(UserCursor::Email)).map(Self).map_err(|_| CursorError)
+        if let Ok(id) = text.parse() {
+            return Ok(Self(UserCursor::Id(id)));
+        }
+
+        let email = text.parse().map_err(|_| CursorError)?;
+        Ok(Self(UserCursor::Email(email)))
     }
 }
 
@@ -40,7 +44,7 @@ impl fmt::Display for Cursor<Next> {
     }
 }
 
-/// `<milliseconds>-<id>`, for places in an order of time.
+/// `<milliseconds>-<id>`, for a position in a list that is ordered by time.
 impl<T: fmt::Display> fmt::Display for Cursor<(Instant, T)> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (at, id) = &self.0;
@@ -52,11 +56,16 @@ impl<T: FromStr> FromStr for Cursor<(Instant, T)> {
     type Err = CursorError;
 
     fn from_str(text: &str) -> Result<Self, CursorError> {
-        let (ms, id) = text.split_once('-').ok_or(CursorError)?;
-        let digits = ms.len() <= 15 && ms.bytes().all(|byte| byte.is_ascii_digit());
-        let ms: u64 = ms.parse().map_err(|_| CursorError)?;
+        let (digits, id) = text.split_once('-').ok_or(CursorError)?;
+
+        // `parse` alone would also accept a leading `+`.
+        if digits.len() > 15 || !digits.bytes().all(|byte| byte.is_ascii_digit()) {
+            return Err(CursorError);
+        }
+
+        let ms: u64 = digits.parse().map_err(|_| CursorError)?;
         let id = id.parse().map_err(|_| CursorError)?;
-        if digits { Ok(Self((Instant::from_ms(ms), id))) } else { Err(CursorError) }
+        Ok(Self((Instant::from_ms(ms), id)))
     }
 }
 

@@ -24,6 +24,10 @@ use utoipa::ToSchema;
 pub use self::cursor::{Cursor, CursorError};
 
 /// Collects the field errors of a request body.
+///
+/// Each parsing method takes the field's JSON pointer. For an invalid field it notes an error and
+/// returns `None`, so the caller can go on with the next field. [`Fields::finish`] then returns
+/// either the parsed value or all errors.
 #[derive(Debug, Default)]
 pub struct Fields {
     errors: Vec<FieldError>,
@@ -49,16 +53,17 @@ impl Fields {
         }
     }
 
+    /// Returns a valid value, or notes its error at `pointer`.
     fn checked<T>(&mut self, pointer: &str, value: Result<T, FieldError>) -> Option<T> {
         value.map_err(|error| self.note(error.at(pointer))).ok()
     }
 
-    /// A text that people type.
+    /// Parses a text that people type.
     pub fn text<T: Typed>(&mut self, pointer: &str, typed: &str) -> Option<T> {
         self.checked(pointer, text::parse(typed))
     }
 
-    /// The name of a hall, zone or desk.
+    /// Parses the name of a hall, zone or desk.
     pub fn name<T: Typed>(&mut self, pointer: &str, typed: &str) -> Option<T> {
         self.checked(pointer, text::parse_name(typed))
     }
@@ -67,17 +72,17 @@ impl Fields {
         self.checked(pointer, text::parse_amenity(typed))
     }
 
-    /// A zone's kind.
+    /// Parses a zone's kind.
     pub fn tag(&mut self, pointer: &str, typed: &str) -> Option<Slug> {
         self.checked(pointer, text::parse_tag(typed))
     }
 
-    /// An id or anything else that is either well formed or not.
+    /// Parses an id, or anything else that is either well formed or not.
     pub fn parse<T: FromStr<Err: Display>>(&mut self, pointer: &str, text: &str) -> Option<T> {
         text.parse().map_err(|error| self.refuse(pointer, "malformed", error)).ok()
     }
 
-    /// A moment: RFC 3339 with an offset, in whole seconds, between 1970 and 9999.
+    /// Parses a time: RFC 3339 with an offset, in whole seconds, between 1970 and 9999.
     pub fn instant(&mut self, pointer: &str, text: &str) -> Option<Instant> {
         self.time(pointer, parse_instant(text))
     }
@@ -91,22 +96,29 @@ impl Fields {
         parsed.map_err(|why| self.refuse(pointer, "malformed", why)).ok()
     }
 
-    /// A number of days in `/expires_in_days`, from 1 to `most`.
-    pub fn days(&mut self, given: Option<u16>, otherwise: u16, most: u64) -> Option<u16> {
-        let days = given.unwrap_or(otherwise);
-        if (1..=most).contains(&u64::from(days)) {
+    /// Checks `/expires_in_days`, which must be from 1 to `max` and is `default` if left out.
+    pub fn days(&mut self, given: Option<u16>, default: u16, max: u64) -> Option<u16> {
+        let days = given.unwrap_or(default);
+        if (1..=max).contains(&u64::from(days)) {
             return Some(days);
         }
-        let detail = format!("it is 1 to {most} days");
+
+        let detail = format!("it is 1 to {max} days");
         self.refuse("/expires_in_days", "out_of_range", detail);
         None
     }
 
+    /// Returns `value` if it is there and no error was noted, and the errors otherwise.
     pub fn finish<T>(self, value: Option<T>) -> Result<T, Failure> {
         match value {
             Some(value) if self.errors.is_empty() => Ok(value),
             _ => Err(Failure::Fields(self.errors)),
         }
+    }
+
+    /// As [`Fields::finish`], for a value of several fields, which `build` can unwrap with `?`.
+    pub fn finish_with<T>(self, build: impl FnOnce() -> Option<T>) -> Result<T, Failure> {
+        self.finish(build())
     }
 }
 
@@ -116,33 +128,37 @@ pub fn parse_instant(text: &str) -> Result<Instant, &'static str> {
     if timestamp.subsec_nanosecond() != 0 {
         return Err("times are whole seconds");
     }
-    instant(timestamp)
+    to_instant(timestamp)
 }
 
 /// Parses RFC 3339 with an offset, to the millisecond. It is for bounds that are only compared with other times, such as a
 /// client's current time.
 pub fn parse_bound(text: &str) -> Result<Instant, &'static str> {
-    instant(parse_timestamp(text)?)
+    to_instant(parse_timestamp(text)?)
 }
 
-fn instant(timestamp: Timestamp) -> Result<Instant, &'static str> {
+fn to_instant(timestamp: Timestamp) -> Result<Instant, &'static str> {
     let ms =
         u64::try_from(timestamp.as_millisecond()).map_err(|_| "times before 1970 are not taken")?;
     Ok(Instant::from_ms(ms))
 }
 
 fn parse_timestamp(text: &str) -> Result<Timestamp, &'static str> {
-    // The parser of the library takes more than RFC 3339 does: names of zones, missing colons, bare hours.
-    let shaped = (20..=35).contains(&text.len())
+    // jiff accepts more than RFC 3339 does: names of zones, missing colons, bare hours. So the
+    // shape is checked first. The length and `is_ascii` also make the slice below safe.
+    let has_date_and_time = (20..=35).contains(&text.len())
         && text.is_ascii()
         && text.as_bytes().get(10).is_some_and(|byte| matches!(byte, b'T' | b't'));
-    let with_offset = shaped && (text.ends_with(['Z', 'z']) || is_offset(&text[text.len() - 6..]));
-    if !with_offset {
+    let is_rfc_3339 =
+        has_date_and_time && (text.ends_with(['Z', 'z']) || is_offset(&text[text.len() - 6..]));
+    if !is_rfc_3339 {
         return Err("a time is written as RFC 3339 with an offset, like 2026-03-02T09:00:00+03:00");
     }
+
     text.parse().map_err(|_| "there is no such time")
 }
 
+/// Whether the text has the shape of `+03:00` or `-03:00`.
 fn is_offset(text: &str) -> bool {
     let bytes = text.as_bytes();
     bytes.len() == 6

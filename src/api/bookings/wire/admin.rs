@@ -92,43 +92,46 @@ pub struct BulkCancelBody {
 impl BulkCancelRequest {
     pub fn parse(&self) -> Result<NewBulkCancel, Failure> {
         let mut fields = Fields::new();
+
         if self.desks.len() > MAX_BULK_CANCEL_DESKS {
             let why = format!("name at most {MAX_BULK_CANCEL_DESKS} desks, or a hall or a zone");
             fields.refuse("/desks", "out_of_range", why);
         }
-        let bounded = self.desks.iter().take(MAX_BULK_CANCEL_DESKS).enumerate();
-        let desks: Option<BTreeSet<DeskId>> =
-            bounded.map(|(number, desk)| fields.parse(&format!("/desks/{number}"), desk)).collect();
-        // `resume_at` comes back as it was given, to the millisecond.
+
+        let desks: Option<BTreeSet<DeskId>> = self
+            .desks
+            .iter()
+            .take(MAX_BULK_CANCEL_DESKS)
+            .enumerate()
+            .map(|(number, desk)| fields.parse(&format!("/desks/{number}"), desk))
+            .collect();
+
+        let interval = self.parse_interval(&mut fields);
+        let hall = optional(self.hall.as_deref(), |text| fields.parse("/hall", text));
+        let zone = optional(self.zone.as_deref(), |text| fields.parse("/zone", text));
+        let notice = optional(self.notice.as_deref(), |text| fields.text("/notice", text));
+
+        fields.finish_with(|| {
+            Some(NewBulkCancel {
+                space: self.space.clone(),
+                interval: interval?,
+                hall: hall?,
+                zone: zone?,
+                desks: desks?,
+                notice: notice?,
+                block: self.block,
+            })
+        })
+    }
+
+    fn parse_interval(&self, fields: &mut Fields) -> Option<Interval> {
+        // The start may have milliseconds, because a client sends `resume_at` back as it got it.
         let starts_at = fields.bound("/starts_at", &self.starts_at);
         let ends_at = fields.instant("/ends_at", &self.ends_at);
-        let interval = starts_at.zip(ends_at).and_then(|(starts_at, ends_at)| {
-            Interval::new(starts_at, ends_at)
-                .map_err(|error| fields.refuse("/ends_at", "out_of_range", error))
-                .ok()
-        });
-        let hall = match &self.hall {
-            Some(text) => fields.parse("/hall", text).map(Some),
-            None => Some(None),
-        };
-        let zone = match &self.zone {
-            Some(text) => fields.parse("/zone", text).map(Some),
-            None => Some(None),
-        };
-        let notice = match &self.notice {
-            Some(text) => fields.text("/notice", text).map(Some),
-            None => Some(None),
-        };
-        let all = desks.zip(interval).zip(hall.zip(zone)).zip(notice);
-        fields.finish(all.map(|(((desks, interval), (hall, zone)), notice)| NewBulkCancel {
-            space: self.space.clone(),
-            interval,
-            hall,
-            zone,
-            desks,
-            notice,
-            block: self.block,
-        }))
+
+        Interval::new(starts_at?, ends_at?)
+            .map_err(|error| fields.refuse("/ends_at", "out_of_range", error))
+            .ok()
     }
 }
 
@@ -206,35 +209,45 @@ impl ImportRequest {
                 format!("a page has 1 to {MAX_IMPORT_ROWS} bookings"),
             );
         }
-        let rows = self.bookings.iter().enumerate().map(|(number, item)| {
-            let at = format!("/bookings/{number}");
-            let desk = fields.parse(&format!("{at}/desk"), &item.desk);
-            let starts_at = fields.instant(&format!("{at}/starts_at"), &item.starts_at);
-            let ends_at = optional(item.ends_at.as_deref(), |text| {
-                fields.instant(&format!("{at}/ends_at"), text)
-            });
-            Some(ImportLine {
-                user: item.user.clone(),
-                desk: desk?,
-                starts_at: starts_at?,
-                ends_at: ends_at?,
-            })
+
+        // Parsing stops at the first invalid row.
+        let lines: Option<Vec<ImportLine>> = self
+            .bookings
+            .iter()
+            .enumerate()
+            .map(|(number, item)| item.parse(&mut fields, &format!("/bookings/{number}")))
+            .collect();
+        fields.finish(lines)
+    }
+}
+
+impl ImportItem {
+    /// Parses the row at the JSON pointer `pointer`.
+    fn parse(&self, fields: &mut Fields, pointer: &str) -> Option<ImportLine> {
+        let desk = fields.parse(&format!("{pointer}/desk"), &self.desk);
+        let starts_at = fields.instant(&format!("{pointer}/starts_at"), &self.starts_at);
+        let ends_at = optional(self.ends_at.as_deref(), |text| {
+            fields.instant(&format!("{pointer}/ends_at"), text)
         });
-        let rows: Option<Vec<ImportLine>> = rows.collect();
-        fields.finish(rows)
+
+        Some(ImportLine {
+            user: self.user.clone(),
+            desk: desk?,
+            starts_at: starts_at?,
+            ends_at: ends_at?,
+        })
     }
 }
 
 impl ImportBody {
     #[must_use]
     pub fn show(imported: &Imported) -> Self {
-        let rows = imported.first_refusals.iter();
-        let rows =
-            rows.map(|(row, refusal)| RefusedRow { row: *row, code: refusal.code().to_owned() });
-        Self {
-            accepted: imported.accepted,
-            refused: imported.refused,
-            first_refusals: rows.collect(),
-        }
+        let first_refusals = imported
+            .first_refusals
+            .iter()
+            .map(|(row, refusal)| RefusedRow { row: *row, code: refusal.code().to_owned() })
+            .collect();
+
+        Self { accepted: imported.accepted, refused: imported.refused, first_refusals }
     }
 }

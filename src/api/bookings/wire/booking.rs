@@ -3,7 +3,7 @@
 use mesto_booking::{
     bookings::{booking::BookingStatus, info::NewInfo},
     format::Added,
-    ids::{BookingId, DeskId},
+    ids::BookingId,
     meetings::{approval::Approval, question::Answer},
     text::Email,
 };
@@ -238,163 +238,194 @@ pub struct CheckInWindowBody {
     pub closes_at: String,
 }
 
-/// Takes the `user` of a request out of it, if that is an email address and not an id.
+/// Removes `user` from a request and parses it, if it is an email address. An id stays in place.
 pub fn take_address(user: &mut Option<String>) -> Result<Option<Email>, Failure> {
     let Some(text) = user.take_if(|user| user.contains('@')) else {
         return Ok(None);
     };
+
     let mut fields = Fields::new();
     let address = fields.text("/user", &text);
     fields.finish(address).map(Some)
 }
 
 impl BookingRequest {
-    /// Its title, guest and attendees. The service checks the answers.
-    pub fn info(&self) -> Result<NewInfo, Failure> {
-        let attendees = Some(parse_attendees(&self.attendees)?).filter(|it| !it.is_empty());
-        Ok(NewInfo {
-            attendees: Added(attendees),
-            description: Added(parse_description(self.description.as_deref())?),
-            ..parse_info(self.title.as_deref(), self.guest.as_ref())?
-        })
-    }
-
-    #[must_use]
-    pub fn exception(&self) -> Option<StaffException> {
-        let overage = self.allow_overage.then_some(StaffException::Overage);
-        self.record_visit.then_some(StaffException::Visit).or(overage)
-    }
-
+    /// Parses who books which desk, and when.
     pub fn parse(&self) -> Result<NewBooking, Failure> {
+        // An invalid field is noted in `fields` and becomes `None`. Parsing goes on, so that one
+        // response can name all of them.
         let mut fields = Fields::new();
         let desk = fields.parse("/desk", &self.desk);
         let starts_at = fields.instant("/starts_at", &self.starts_at);
         let ends_at = optional(self.ends_at.as_deref(), |text| fields.instant("/ends_at", text));
         let user = optional(self.user.as_deref(), |text| fields.parse("/user", text));
-        let all = desk.zip(starts_at).zip(ends_at.zip(user));
-        fields.finish(all.map(|((desk, starts_at), (ends_at, user))| NewBooking {
-            user,
-            desk,
-            starts_at,
-            ends_at,
-        }))
+
+        fields.finish_with(|| {
+            Some(NewBooking { user: user?, desk: desk?, starts_at: starts_at?, ends_at: ends_at? })
+        })
+    }
+
+    /// Parses the attendees, the description, the title and the guest. The service checks the
+    /// answers.
+    pub fn info(&self) -> Result<NewInfo, Failure> {
+        let attendees = parse_attendees(&self.attendees)?;
+        let description = parse_description(self.description.as_deref())?;
+        let title_and_guest = parse_info(self.title.as_deref(), self.guest.as_ref())?;
+
+        Ok(NewInfo {
+            attendees: Added(if attendees.is_empty() { None } else { Some(attendees) }),
+            description: Added(description),
+            ..title_and_guest
+        })
+    }
+
+    /// The exception from the rules that staff ask for. Recording a visit includes overage.
+    #[must_use]
+    pub fn exception(&self) -> Option<StaffException> {
+        if self.record_visit {
+            Some(StaffException::Visit)
+        } else if self.allow_overage {
+            Some(StaffException::Overage)
+        } else {
+            None
+        }
     }
 }
 
 impl BookingChange {
-    pub fn details(&self) -> Result<DetailsEdit, Failure> {
-        Ok(DetailsEdit {
-            title: self.title.as_ref().map(|it| parse_title(it.as_deref())).transpose()?,
-            answers: self.answers.clone(),
-            description: self
-                .description
-                .as_ref()
-                .map(|it| parse_description(it.as_deref()))
-                .transpose()?,
-            attendees: self.attendees.as_deref().map(parse_attendees).transpose()?,
-        })
-    }
-
+    /// Parses the new desk and times of `booking`.
     pub fn parse(
         &self,
         booking: BookingId,
         expected_version: Option<u32>,
     ) -> Result<Move, Failure> {
         let mut fields = Fields::new();
-        if self.desk.is_none()
+        if self.is_empty() {
+            fields.refuse(
+                "",
+                "empty",
+                "name a desk, a start or an end to move to, or a title, a description, answers or \
+                 attendees",
+            );
+        }
+
+        let desk = optional(self.desk.as_deref(), |text| fields.parse("/desk", text));
+        let starts_at =
+            optional(self.starts_at.as_deref(), |text| fields.instant("/starts_at", text));
+        let ends_at = optional(self.ends_at.as_deref(), |text| fields.instant("/ends_at", text));
+
+        fields.finish_with(|| {
+            Some(Move {
+                booking,
+                desk: desk?,
+                starts_at: starts_at?,
+                ends_at: ends_at?,
+                expected_version,
+            })
+        })
+    }
+
+    /// Parses the changes to the title, the description and the attendees. The service checks the
+    /// answers.
+    pub fn details(&self) -> Result<DetailsEdit, Failure> {
+        // For the two texts, `None` keeps the value and `Some(None)` removes it.
+        let title = match &self.title {
+            Some(text) => Some(parse_title(text.as_deref())?),
+            None => None,
+        };
+        let description = match &self.description {
+            Some(text) => Some(parse_description(text.as_deref())?),
+            None => None,
+        };
+
+        let attendees = self.attendees.as_deref().map(parse_attendees).transpose()?;
+        Ok(DetailsEdit { title, answers: self.answers.clone(), description, attendees })
+    }
+
+    /// Whether the request names nothing to change.
+    fn is_empty(&self) -> bool {
+        self.desk.is_none()
             && self.starts_at.is_none()
             && self.ends_at.is_none()
             && self.title.is_none()
             && self.answers.is_none()
             && self.description.is_none()
             && self.attendees.is_none()
-        {
-            fields.refuse(
-                "",
-                "empty",
-                "name a desk, a start or an end to move to, or a title, a description, answers or attendees",
-            );
-        }
-        let desk: Option<Option<DeskId>> =
-            optional(self.desk.as_deref(), |text| fields.parse("/desk", text));
-        let starts_at =
-            optional(self.starts_at.as_deref(), |text| fields.instant("/starts_at", text));
-        let ends_at = optional(self.ends_at.as_deref(), |text| fields.instant("/ends_at", text));
-        let all = desk.zip(starts_at).zip(ends_at);
-        fields.finish(all.map(|((desk, starts_at), ends_at)| Move {
-            booking,
-            desk,
-            starts_at,
-            ends_at,
-            expected_version,
-        }))
     }
 }
 
 impl BookingBody {
+    /// Converts a booking for a response, with its times in the space's time zone. The service has
+    /// already left out what the reader may not see.
     #[must_use]
     pub fn show(shown: &ShownBooking) -> Self {
-        let booking = &shown.details.booking;
-        let zone = &shown.details.time_zone;
+        let details = &shown.details;
+        let booking = &details.booking;
+        let time_zone = &details.time_zone;
+        let local = |instant| show_instant(instant, time_zone);
+
+        let check_in = booking.check_in.map(|window| CheckInWindowBody {
+            opens_at: local(window.starts()),
+            closes_at: local(window.ends()),
+        });
+        let hold = booking
+            .hold
+            .map(|hold| HoldBody { wait: hold.wait.to_string(), expires_at: local(hold.until) });
+        let approved_as = booking.approved_as.as_ref().map(|place| ApprovedAsBody {
+            desk: place.desk.to_string(),
+            starts_at: local(place.interval.starts()),
+            ends_at: local(place.interval.ends()),
+        });
+        let attendees = details
+            .attendees
+            .iter()
+            .map(|attendee| AttendeeBody::show(attendee, time_zone))
+            .collect();
+
         Self {
             id: booking.id.to_string(),
             space: booking.space.to_string(),
             hall: booking.hall.to_string(),
             desk: booking.desk.to_string(),
-            desk_label: shown.details.desk_label.to_string(),
+            desk_label: details.desk_label.to_string(),
             kind: booking.kind().name().to_owned(),
             user: booking.user.to_string(),
             anonymous: booking.is_anonymous(),
-            title: shown.details.title.as_ref().map(ToString::to_string),
-            guest: GuestBody::show(&shown.details),
-            starts_at: show_instant(booking.interval.starts(), zone),
-            ends_at: show_instant(booking.interval.ends(), zone),
-            time_zone: zone.to_string(),
+            title: details.title.as_ref().map(ToString::to_string),
+            description: details.description.clone().map(String::from),
+            guest: GuestBody::show(details),
+            starts_at: local(booking.interval.starts()),
+            ends_at: local(booking.interval.ends()),
+            time_zone: time_zone.to_string(),
             status: status_text(shown.status).to_owned(),
             slots: booking.slots,
-            created_at: show_instant(booking.created_at, zone),
-            cancelled_at: booking.cancelled_at.map(|at| show_instant(at, zone)),
+            created_at: local(booking.created_at),
+            cancelled_at: booking.cancelled_at.map(local),
             group: booking.group.map(|group| group.to_string()),
             series: booking.series.map(|series| series.to_string()),
             version: booking.version,
             index: booking.index,
             zone: booking.zone.map(|zone| zone.to_string()),
-            notice: shown.details.notice.as_ref().map(ToString::to_string),
-            check_in: booking.check_in.map(|window| CheckInWindowBody {
-                opens_at: show_instant(window.starts(), zone),
-                closes_at: show_instant(window.ends(), zone),
-            }),
-            checked_in_at: booking.checked_in_at.map(|at| show_instant(at, zone)),
+            notice: details.notice.as_ref().map(ToString::to_string),
+            check_in,
+            checked_in_at: booking.checked_in_at.map(local),
             no_show: booking.released_at.is_some(),
-            released_at: booking.released_at.map(|at| show_instant(at, zone)),
-            waived: booking.is_waived(),
-            waiver_reason: shown.details.waiver_reason.as_ref().map(ToString::to_string),
-            unavailable: booking.unavailable.map(|it| it.name().to_owned()),
+            released_at: booking.released_at.map(local),
+            hold,
             approval: booking.approval.and_then(Approval::name).map(str::to_owned),
-            answers: by_key(&shown.details.answers),
-            approved_answers: shown.details.approved_answers.as_deref().map(by_key),
-            description: shown.details.description.clone().map(String::from),
-            approved_as: booking.approved_as.as_ref().map(|it| ApprovedAsBody {
-                desk: it.desk.to_string(),
-                starts_at: show_instant(it.interval.starts(), zone),
-                ends_at: show_instant(it.interval.ends(), zone),
-            }),
-            attendees: shown
-                .details
-                .attendees
-                .iter()
-                .map(|it| AttendeeBody::show(it, zone))
-                .collect(),
-            hold: booking.hold.map(|hold| HoldBody {
-                wait: hold.wait.to_string(),
-                expires_at: show_instant(hold.until, zone),
-            }),
+            approved_as,
+            approved_answers: details.approved_answers.as_deref().map(answers_by_key),
+            unavailable: booking.unavailable.map(|reason| reason.name().to_owned()),
+            waived: booking.is_waived(),
+            waiver_reason: details.waiver_reason.as_ref().map(ToString::to_string),
+            answers: answers_by_key(&details.answers),
+            attendees,
         }
     }
 }
 
-fn by_key(answers: &[Answer]) -> GivenAnswers {
-    answers.iter().map(|it| (it.key.to_string(), to_json(&it.value))).collect()
+fn answers_by_key(answers: &[Answer]) -> GivenAnswers {
+    answers.iter().map(|answer| (answer.key.to_string(), to_json(&answer.value))).collect()
 }
 
 #[must_use]
@@ -413,7 +444,10 @@ pub fn parse_status(text: &str) -> Option<BookingStatus> {
         .find(|status| status_text(*status) == text)
 }
 
-/// A field that may be left out: `None` only where it is there and wrong.
+/// Parses a field that may be left out.
+///
+/// Returns `Some(None)` if it is left out, `Some(Some(value))` if it is valid, and `None` if it is
+/// invalid.
 pub(crate) fn optional<T>(
     text: Option<&str>,
     parse: impl FnOnce(&str) -> Option<T>,

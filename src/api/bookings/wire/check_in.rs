@@ -10,7 +10,7 @@ use utoipa::ToSchema;
 
 use crate::wire::Fields;
 
-/// How many modules of white a QR code has around it, by its standard.
+/// The width of the white margin around a QR code, in modules, as its standard requires.
 const QUIET_ZONE: i32 = 4;
 
 /// A check-in by a desk's code.
@@ -47,8 +47,8 @@ impl DeskCheckInRequest {
     pub fn parse(&self) -> Result<ScannedCode, Failure> {
         let mut fields = Fields::new();
         let code = fields.parse("/code", &mesto_service::text::code(&self.code));
-        let ends_at = self.ends_at.as_deref();
-        let ends_at = ends_at.and_then(|text| fields.instant("/ends_at", text));
+        let ends_at = self.ends_at.as_deref().and_then(|text| fields.instant("/ends_at", text));
+
         fields.finish(code.map(|code| ScannedCode { code, ends_at, answers: self.answers.clone() }))
     }
 }
@@ -65,12 +65,12 @@ impl DeskCodeBody {
     }
 }
 
-/// A QR code as a picture: one path of squares, a unit a module.
+/// Draws a QR code as SVG: one path, with a square of one unit for each dark module.
 #[must_use]
 pub fn qr_svg(text: &str) -> String {
     let code = QrCode::encode_text(text, QrCodeEcc::Medium)
         .expect("a link of some hundred characters fits a QR code");
-    let side = code.size() + 2 * QUIET_ZONE;
+
     let mut squares = String::new();
     for y in 0..code.size() {
         for x in (0..code.size()).filter(|x| code.get_module(*x, y)) {
@@ -79,8 +79,12 @@ pub fn qr_svg(text: &str) -> String {
             write!(squares, "M{left} {top}h1v1h-1z").expect("a string takes all text");
         }
     }
+
+    let side = code.size() + 2 * QUIET_ZONE;
     format!(
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {side} {side}\" shape-rendering=\"crispEdges\">\
-         <rect width=\"{side}\" height=\"{side}\" fill=\"#fff\"/><path d=\"{squares}\" fill=\"#000\"/></svg>\n"
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {side} {side}\" \
+         shape-rendering=\"crispEdges\">\
+         <rect width=\"{side}\" height=\"{side}\" fill=\"#fff\"/>\
+         <path d=\"{squares}\" fill=\"#000\"/></svg>\n"
     )
 }

@@ -1,9 +1,8 @@
 //! Request and response bodies of the dry run of a booking.
 
 use mesto_booking::{
-    Interval, Refusal,
+    Instant, Interval, Refusal,
     bookings::{dry_run::RuleResult, judge::Verdict},
-    ids::{BookingId, DeskId, UserId},
     text::TimeZoneName,
 };
 use mesto_service::{
@@ -15,6 +14,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use utoipa::ToSchema;
 
+use super::booking::optional;
 use crate::{
     memberships::wire::allowance::UseBody,
     refusal,
@@ -113,95 +113,104 @@ pub struct RuleBody {
 impl CheckRequest {
     pub fn parse(&self) -> Result<DryRunQuery, Failure> {
         let mut fields = Fields::new();
-        let desk: Option<Option<DeskId>> = match &self.desk {
-            Some(text) => fields.parse("/desk", text).map(Some),
-            None => Some(None),
-        };
-        let moving: Option<Option<BookingId>> = match &self.booking {
-            Some(text) => fields.parse("/booking", text).map(Some),
-            None => Some(None),
-        };
-        let user: Option<Option<UserId>> = match &self.user {
-            Some(text) => fields.parse("/user", text).map(Some),
-            None => Some(None),
-        };
+        let desk = optional(self.desk.as_deref(), |text| fields.parse("/desk", text));
+        let moving = optional(self.booking.as_deref(), |text| fields.parse("/booking", text));
+        let user = optional(self.user.as_deref(), |text| fields.parse("/user", text));
+
+        // A new booking needs a desk, and a move keeps its booking's user.
         if self.desk.is_none() && self.booking.is_none() {
             fields.refuse("/desk", "missing", "name a desk, or a booking to move");
         }
         if self.user.is_some() && self.booking.is_some() {
             fields.refuse("/user", "mismatch", "a booking that moves has its user");
         }
+
         if !(1..=CHECKED_INTERVALS_MAX).contains(&self.intervals.len()) {
             let why = format!("ask about 1 to {CHECKED_INTERVALS_MAX} intervals");
             fields.refuse("/intervals", "out_of_range", why);
         }
-        let bounded = self.intervals.iter().take(CHECKED_INTERVALS_MAX);
-        let spans: Option<Vec<_>> = bounded
+
+        // Parsing stops at the first invalid interval.
+        let spans: Option<Vec<_>> = self
+            .intervals
+            .iter()
+            .take(CHECKED_INTERVALS_MAX)
             .enumerate()
-            .map(|(number, interval)| {
-                let at = format!("/intervals/{number}");
-                let starts_at = fields.instant(&format!("{at}/starts_at"), &interval.starts_at);
-                let ends_at = match &interval.ends_at {
-                    Some(text) => fields.instant(&format!("{at}/ends_at"), text).map(Some),
-                    None => Some(None),
-                };
-                starts_at.zip(ends_at)
-            })
+            .map(|(number, interval)| interval.parse(&mut fields, &format!("/intervals/{number}")))
             .collect();
-        let all = desk.zip(moving).zip(user.zip(spans));
-        fields.finish(all.map(|((desk, moving), (user, spans))| DryRunQuery {
-            user,
-            for_guest: self.for_guest,
-            moving,
-            desk,
-            spans,
-        }))
+
+        fields.finish_with(|| {
+            Some(DryRunQuery {
+                user: user?,
+                for_guest: self.for_guest,
+                moving: moving?,
+                desk: desk?,
+                spans: spans?,
+            })
+        })
+    }
+}
+
+impl IntervalRequest {
+    /// Parses the start and the optional end of the interval at the JSON pointer `pointer`.
+    fn parse(&self, fields: &mut Fields, pointer: &str) -> Option<(Instant, Option<Instant>)> {
+        let starts_at = fields.instant(&format!("{pointer}/starts_at"), &self.starts_at);
+        let ends_at = optional(self.ends_at.as_deref(), |text| {
+            fields.instant(&format!("{pointer}/ends_at"), text)
+        });
+        Some((starts_at?, ends_at?))
     }
 }
 
 impl CheckBody {
     #[must_use]
     pub fn show(checked: &DryRunResult) -> Self {
-        let zone = &checked.time_zone;
-        let intervals = checked.intervals.iter();
+        let time_zone = &checked.time_zone;
+        let intervals = checked
+            .intervals
+            .iter()
+            .map(|(interval, results)| CheckedBody::show(*interval, results, time_zone))
+            .collect();
+
         Self {
             desk: checked.desk.to_string(),
-            time_zone: zone.to_string(),
+            time_zone: time_zone.to_string(),
+            intervals,
             uses: checked.uses.iter().map(UseBody::show).collect(),
-            intervals: intervals
-                .map(|(interval, findings)| CheckedBody::show(*interval, findings, zone))
-                .collect(),
         }
     }
 }
 
 impl CheckedBody {
-    fn show(interval: Interval, findings: &[RuleResult], zone: &TimeZoneName) -> Self {
-        let rules: Vec<RuleBody> = findings.iter().map(RuleBody::show).collect();
-        let first = rules.iter().find_map(|rule| rule.code.clone());
+    fn show(interval: Interval, results: &[RuleResult], time_zone: &TimeZoneName) -> Self {
+        // The rules are in order of precedence, so a booking would get the first code among them.
+        let rules: Vec<RuleBody> = results.iter().map(RuleBody::show).collect();
+        let code = rules.iter().find_map(|rule| rule.code.clone());
+
         Self {
-            starts_at: show_instant(interval.starts(), zone),
-            ends_at: show_instant(interval.ends(), zone),
-            allowed: first.is_none(),
-            code: first,
+            starts_at: show_instant(interval.starts(), time_zone),
+            ends_at: show_instant(interval.ends(), time_zone),
+            allowed: code.is_none(),
+            code,
             rules,
         }
     }
 }
 
 impl RuleBody {
-    fn show(finding: &RuleResult) -> Self {
-        let said = |verdict: &str, refusal: Option<&Refusal>| Self {
-            rule: finding.rule.name().to_owned(),
+    fn show(result: &RuleResult) -> Self {
+        let (verdict, refusal): (&str, Option<&Refusal>) = match &result.verdict {
+            Verdict::Satisfied => ("pass", None),
+            Verdict::Broken(refusal) => ("fail", Some(refusal)),
+            Verdict::Open => ("unknown", None),
+        };
+
+        Self {
+            rule: result.rule.name().to_owned(),
             verdict: verdict.to_owned(),
             code: refusal.map(|refusal| refusal::code(refusal).as_str().to_owned()),
             detail: refusal.map(ToString::to_string),
             members: refusal.map(refusal::members).unwrap_or_default(),
-        };
-        match &finding.verdict {
-            Verdict::Satisfied => said("pass", None),
-            Verdict::Broken(refusal) => said("fail", Some(refusal)),
-            Verdict::Open => said("unknown", None),
         }
     }
 }

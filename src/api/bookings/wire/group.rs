@@ -67,30 +67,40 @@ impl GroupRequest {
         let mut fields = Fields::new();
         let starts_at = fields.instant("/starts_at", &self.starts_at);
         let ends_at = optional(self.ends_at.as_deref(), |text| fields.instant("/ends_at", text));
+
         if !(1..=MAX_SEATS).contains(&self.seats.len()) {
             let why = format!("a group has 1 to {MAX_SEATS} seats");
             fields.refuse("/seats", "out_of_range", why);
         }
-        let bounded = self.seats.iter().take(MAX_SEATS).enumerate();
-        let seats: Vec<Option<NewSeat>> = bounded
-            .map(|(number, seat)| {
-                let at = format!("/seats/{number}");
-                let desk = fields.parse(&format!("{at}/desk"), &seat.desk);
-                let email = optional(seat.email.as_deref(), |text| {
-                    fields.text(&format!("{at}/email"), text)
-                });
-                let (desk, email) = desk.zip(email)?;
-                Some(NewSeat { desk, email })
-            })
+
+        // All seats are parsed before the results are combined, so that each invalid one is reported.
+        let parsed_seats: Vec<Option<NewSeat>> = self
+            .seats
+            .iter()
+            .take(MAX_SEATS)
+            .enumerate()
+            .map(|(number, seat)| seat.parse(&mut fields, &format!("/seats/{number}")))
             .collect();
-        let seats: Option<Vec<NewSeat>> = seats.into_iter().collect();
-        let all = starts_at.zip(ends_at).zip(seats);
-        fields.finish(all.map(|((starts_at, ends_at), seats)| NewGroup {
-            starts_at,
-            ends_at,
-            seats,
-            answers: self.answers.clone(),
-        }))
+        let seats: Option<Vec<NewSeat>> = parsed_seats.into_iter().collect();
+
+        fields.finish_with(|| {
+            Some(NewGroup {
+                starts_at: starts_at?,
+                ends_at: ends_at?,
+                seats: seats?,
+                answers: self.answers.clone(),
+            })
+        })
+    }
+}
+
+impl SeatRequest {
+    /// Parses the seat at the JSON pointer `pointer`.
+    fn parse(&self, fields: &mut Fields, pointer: &str) -> Option<NewSeat> {
+        let desk = fields.parse(&format!("{pointer}/desk"), &self.desk);
+        let email =
+            optional(self.email.as_deref(), |text| fields.text(&format!("{pointer}/email"), text));
+        Some(NewSeat { desk: desk?, email: email? })
     }
 }
 

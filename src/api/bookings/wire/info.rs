@@ -47,9 +47,15 @@ pub struct CancelRequest {
 }
 
 impl GuestBody {
+    /// The guest of a booking, or `None` if the booking is not for a guest.
     pub(super) fn show(details: &BookingDetails) -> Option<Self> {
+        if !details.booking.is_guest() {
+            return None;
+        }
+
+        // The booking remains a guest's after the guest's data is erased.
         let guest = details.guest.as_ref();
-        details.booking.is_guest().then(|| Self {
+        Some(Self {
             name: guest.map(|guest| guest.person.name.to_string()),
             email: guest.and_then(|guest| guest.person.email.clone().map(String::from)),
             emailed: guest.is_some_and(StoredGuest::is_informed),
@@ -75,15 +81,16 @@ pub fn parse_description(text: Option<&str>) -> Result<Option<Description>, Fail
     fields.finish(description)
 }
 
-/// The title and the guest of a new booking.
+/// Parses the title and the guest of a new booking.
 pub fn parse_info(title: Option<&str>, guest: Option<&GuestRequest>) -> Result<NewInfo, Failure> {
     let mut fields = Fields::new();
     let title = title.and_then(|text| fields.text("/title", text));
     let guest = guest.and_then(|guest| {
         let name = fields.text("/guest/name", &guest.name);
-        let email = guest.email.as_deref();
-        let email = email.and_then(|text| fields.text("/guest/email", text));
+        let email = guest.email.as_deref().and_then(|text| fields.text("/guest/email", text));
         Some(Guest { name: name?, email })
     });
+
+    // An invalid field has become `None`, but `finish` fails because its error is noted.
     fields.finish(Some(NewInfo { title, guest, ..NewInfo::default() }))
 }

@@ -1,4 +1,8 @@
 //! Request and response bodies for bookings.
+//!
+//! A request holds the client's values as plain strings, and its `parse` turns them into domain
+//! values with [`Fields`](crate::wire::Fields). A response body is built from a domain value by its
+//! `show`. The doc comments of these types and their fields appear in the OpenAPI document.
 
 pub mod admin;
 pub mod booking;

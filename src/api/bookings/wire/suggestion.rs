@@ -97,6 +97,7 @@ impl SuggestRequest {
         let mut fields = Fields::new();
         let starts_at = fields.instant("/starts_at", &self.starts_at);
         let ends_at = optional(self.ends_at.as_deref(), |text| fields.instant("/ends_at", text));
+
         if !(1..=MAX_SEATS).contains(&self.seats) {
             let why = format!("ask for 1 to {MAX_SEATS} seats");
             fields.refuse("/seats", "out_of_range", why);
@@ -105,42 +106,49 @@ impl SuggestRequest {
             let why = format!("ask for at most {FILTER_FEATURES_MAX} features");
             fields.refuse("/features", "out_of_range", why);
         }
-        let named = self.features.iter().take(FILTER_FEATURES_MAX).enumerate();
-        let features: Vec<Option<Amenity>> = named
+
+        // All features are parsed before the results are combined, so that each invalid one is
+        // reported.
+        let parsed_features: Vec<Option<Amenity>> = self
+            .features
+            .iter()
+            .take(FILTER_FEATURES_MAX)
+            .enumerate()
             .map(|(number, text)| fields.amenity(&format!("/features/{number}"), text))
             .collect();
-        let features: Option<BTreeSet<Amenity>> = features.into_iter().collect();
-        let all = starts_at.zip(ends_at).zip(features);
-        fields.finish(all.map(|((starts_at, ends_at), features)| SuggestionQuery {
-            space: self.space.clone(),
-            starts_at,
-            ends_at,
-            seats: self.seats,
-            hall: self.hall.clone(),
-            zone: self.zone.clone(),
-            features,
-        }))
+        let features: Option<BTreeSet<Amenity>> = parsed_features.into_iter().collect();
+
+        fields.finish_with(|| {
+            Some(SuggestionQuery {
+                space: self.space.clone(),
+                starts_at: starts_at?,
+                ends_at: ends_at?,
+                seats: self.seats,
+                hall: self.hall.clone(),
+                zone: self.zone.clone(),
+                features: features?,
+            })
+        })
     }
 }
 
 impl SuggestBody {
     #[must_use]
     pub fn show(suggested: &Suggested) -> Self {
-        let zone = &suggested.space.details.time_zone;
-        let items = suggested.suggestions.iter();
+        let time_zone = &suggested.space.details.time_zone;
         Self {
             space: suggested.space.id.to_string(),
-            starts_at: show_instant(suggested.interval.starts(), zone),
-            ends_at: show_instant(suggested.interval.ends(), zone),
+            starts_at: show_instant(suggested.interval.starts(), time_zone),
+            ends_at: show_instant(suggested.interval.ends(), time_zone),
             free: suggested.free,
-            items: items.map(SuggestionBody::show).collect(),
+            items: suggested.suggestions.iter().map(SuggestionBody::show).collect(),
         }
     }
 }
 
 impl SuggestionBody {
     fn show(suggestion: &Suggestion) -> Self {
-        let show = |desk: &Desk| SuggestedDeskBody {
+        let show_desk = |desk: &Desk| SuggestedDeskBody {
             desk: desk.id.to_string(),
             label: desk.label.to_string(),
             hall: desk.hall.to_string(),
@@ -149,10 +157,11 @@ impl SuggestionBody {
             x: desk.at.x,
             y: desk.at.y,
         };
+
         Self {
             hall_name: suggestion.hall.to_string(),
             spread: suggestion.spread,
-            desks: suggestion.desks.iter().map(show).collect(),
+            desks: suggestion.desks.iter().map(show_desk).collect(),
         }
     }
 }

@@ -11,6 +11,7 @@ use mesto_service::{
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::booking::optional;
 use crate::wire::{Fields, show_instant};
 
 /// A new waitlist entry. Exactly one of `desk`, `zone` and `hall` says where.
@@ -110,40 +111,40 @@ pub struct WaitBody {
 impl WaitRequest {
     pub fn parse(&self) -> Result<NewWait, Failure> {
         let mut fields = Fields::new();
-        let wanted = self.wish(&mut fields);
+        let target = self.parse_target(&mut fields);
+
         let mut features = BTreeSet::new();
-        for (number, feature) in self.features.iter().enumerate() {
-            features.extend(fields.amenity(&format!("/features/{number}"), feature));
+        for (number, text) in self.features.iter().enumerate() {
+            if let Some(feature) = fields.amenity(&format!("/features/{number}"), text) {
+                features.insert(feature);
+            }
         }
         if self.features.len() > MAX_FEATURES {
             let why = format!("a desk has at most {MAX_FEATURES} features");
             fields.refuse("/features", "out_of_range", why);
         }
-        let kind = self.kind.as_deref();
-        let kind = kind.and_then(|kind| fields.parse("/kind", kind));
+
+        let kind = self.kind.as_deref().and_then(|text| fields.parse("/kind", text));
         let starts_at = fields.instant("/starts_at", &self.starts_at);
-        let ends_at = match self.ends_at.as_deref() {
-            None => Some(None),
-            Some(text) => fields.instant("/ends_at", text).map(Some),
-        };
-        let user = match self.user.as_deref() {
-            None => Some(None),
-            Some(text) => fields.parse("/user", text).map(Some),
-        };
-        let all = wanted.zip(starts_at).zip(ends_at.zip(user));
-        fields.finish(all.map(|((wanted, starts_at), (ends_at, user))| NewWait {
-            user,
-            wanted,
-            features,
-            kind,
-            starts_at,
-            ends_at,
-            hold: self.hold,
-            answers: self.answers.clone(),
-        }))
+        let ends_at = optional(self.ends_at.as_deref(), |text| fields.instant("/ends_at", text));
+        let user = optional(self.user.as_deref(), |text| fields.parse("/user", text));
+
+        fields.finish_with(|| {
+            Some(NewWait {
+                user: user?,
+                wanted: target?,
+                features,
+                kind,
+                starts_at: starts_at?,
+                ends_at: ends_at?,
+                hold: self.hold,
+                answers: self.answers.clone(),
+            })
+        })
     }
 
-    fn wish(&self, fields: &mut Fields) -> Option<WaitTarget> {
+    /// Parses the desk, zone or hall to wait for.
+    fn parse_target(&self, fields: &mut Fields) -> Option<WaitTarget> {
         match (&self.desk, &self.zone, &self.hall) {
             (Some(desk), None, None) => fields.parse("/desk", desk).map(WaitTarget::Desk),
             (None, Some(zone), None) => fields.parse("/zone", zone).map(WaitTarget::Zone),
@@ -163,6 +164,7 @@ impl WaitBody {
         let WaitlistPosition { wait, position, time_zone } = waiting;
         let interval = wait.placements.interval();
         let status = if wait.held.is_some() { "held" } else { "waiting" };
+
         Self {
             id: wait.id.to_string(),
             user: wait.user.to_string(),
