@@ -37,17 +37,57 @@ pub(crate) struct UserQuery {
 ///
 /// Oldest first, or by address where `email` is given. A page may hold fewer than `limit`, even none, though more follow: go
 /// by `next_cursor`. The front desk may call this where the setting `front_desk_sees_members` is on.
-#[utoipa::path(get, path = "/api/v1/admin/users", tag = "admin", operation_id = "list_users",
+#[utoipa::path(
+    get,
+    path = "/api/v1/admin/users",
+    tag = "admin",
+    operation_id = "list_users",
     params(
-        ("role" = Option<String>, Query, description = "`member`, `front_desk` or `admin`", pattern = "^(member|front_desk|admin)$"),
-        ("status" = Option<String>, Query, description = "`active`, `disabled` or `erased`", pattern = "^(active|disabled|erased)$"),
-        ("email" = Option<String>, Query, description = "The beginning of the address; letter case does not count", min_length = 1, max_length = 254),
-        ("q" = Option<String>, Query, description = "The start of any word of the name or the address; letter case and accents do not count. Several words must all match", max_length = 254),
-        ("plan" = Option<String>, Query, description = "A membership plan's id or name, or `none`", min_length = 1),
-        ("team" = Option<String>, Query, description = "A team's id or name, or `none`", min_length = 1),
+        (
+            "role" = Option<String>,
+            Query,
+            description = "`member`, `front_desk` or `admin`",
+            pattern = "^(member|front_desk|admin)$",
+        ),
+        (
+            "status" = Option<String>,
+            Query,
+            description = "`active`, `disabled` or `erased`",
+            pattern = "^(active|disabled|erased)$",
+        ),
+        (
+            "email" = Option<String>,
+            Query,
+            description = "The beginning of the address; letter case does not count",
+            min_length = 1,
+            max_length = 254,
+        ),
+        (
+            "q" = Option<String>,
+            Query,
+            description = "The start of any word of the name or the address; letter case and \
+                accents do not count. Several words must all match",
+            max_length = 254,
+        ),
+        (
+            "plan" = Option<String>,
+            Query,
+            description = "A membership plan's id or name, or `none`",
+            min_length = 1,
+        ),
+        (
+            "team" = Option<String>,
+            Query,
+            description = "A team's id or name, or `none`",
+            min_length = 1,
+        ),
         Paging,
     ),
-    responses((status = 200, description = "A page of accounts", body = ListBody<UserBody>), (status = 404, description = "`not_found`: there is no such plan or team")))]
+    responses(
+        (status = 200, description = "A page of accounts", body = ListBody<UserBody>),
+        (status = 404, description = "`not_found`: there is no such plan or team"),
+    ),
+)]
 pub(crate) async fn list(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,
@@ -74,34 +114,38 @@ impl Parameters for UserQuery {
     ];
 
     fn take(query: &mut RawQuery) -> Result<Self, Problem> {
-        let role = query.one("role");
-        let role = role.map(|text| {
-            parse_role(&text).ok_or_else(|| bad_query("role", "there is no such role"))
-        });
-        let status = query.one("status");
-        let status = status.map(|text| {
-            parse_user_status(&text)
-                .ok_or_else(|| bad_query("status", "it is active, disabled or erased"))
-        });
-        let email = match query.one("email").as_deref().map(address_in_query) {
-            Some(text) if text.is_empty() || text.chars().count() > 254 => {
-                return Err(bad_query("email", "it must be the beginning of an address"));
-            }
-            text => text,
-        };
+        let email = query.one("email").as_deref().map(address_in_query);
+        if let Some(text) = &email
+            && (text.is_empty() || text.chars().count() > 254)
+        {
+            return Err(bad_query("email", "it must be the beginning of an address"));
+        }
+
         let words = query.one("q").unwrap_or_default();
         if words.chars().count() > PersonSearch::MAX_CHARS {
             return Err(bad_query("q", "it is longer than any name or address"));
         }
-        let plan = query.one("plan");
-        let team = query.one("team");
+
         let PageOf { cursor, limit } = PageOf::<Cursor<UserCursor>>::take(query)?;
+
+        let role = query
+            .one("role")
+            .map(|text| parse_role(&text).ok_or_else(|| bad_query("role", "there is no such role")))
+            .transpose()?;
+        let status = query
+            .one("status")
+            .map(|text| {
+                parse_user_status(&text)
+                    .ok_or_else(|| bad_query("status", "it is active, disabled or erased"))
+            })
+            .transpose()?;
+
         Ok(Self {
             search: UserSearch {
-                filter: UserFilter { role: role.transpose()?, status: status.transpose()?, email },
+                filter: UserFilter { role, status, email },
                 words: PersonSearch::new(&words),
-                plan,
-                team,
+                plan: query.one("plan"),
+                team: query.one("team"),
             },
             after: cursor.map(|Cursor(after)| after),
             limit,
@@ -112,9 +156,14 @@ impl Parameters for UserQuery {
 /// An account
 ///
 /// The front desk may call this where the setting `front_desk_sees_members` is on.
-#[utoipa::path(get, path = "/api/v1/admin/users/{user}", tag = "admin", operation_id = "show_user",
+#[utoipa::path(
+    get,
+    path = "/api/v1/admin/users/{user}",
+    tag = "admin",
+    operation_id = "show_user",
     params(("user" = String, Path, description = "The user's id or email address")),
-    responses((status = 200, description = "The account", body = UserBody)))]
+    responses((status = 200, description = "The account", body = UserBody)),
+)]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,
@@ -122,7 +171,8 @@ pub(crate) async fn show(
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<UserBody>, Problem> {
     let result = app.service.member_details(&staff, query.consistency, &user).await?;
-    Ok(JsonResponse::ok(result, |it| UserBody::for_staff(&it.user)).version(|user| user.version))
+    Ok(JsonResponse::ok(result, |details| UserBody::for_staff(&details.user))
+        .version(|user| user.version))
 }
 
 /// Change an account
@@ -130,14 +180,24 @@ pub(crate) async fn show(
 /// Changes its role, status, membership plan, team and details in one step. Suspending an account closes its sessions; its bookings stay
 /// unless `cancel_bookings` is set. A new address is not verified, links that went to the old one stop working, and the old one is
 /// told. Only the operator can change an administrator's address.
-#[utoipa::path(patch, path = "/api/v1/admin/users/{user}", tag = "admin", operation_id = "change_user", request_body = UserChangeRequest,
+#[utoipa::path(
+    patch,
+    path = "/api/v1/admin/users/{user}",
+    tag = "admin",
+    operation_id = "change_user",
+    request_body = UserChangeRequest,
     params(("user" = String, Path, description = "The user's id or email address"), IfMatch),
     responses(
         (status = 200, description = "The account as it is now", body = UserBody),
-        (status = 403, description = "`email_unverified`: a plan or a team for an address that must be verified first"),
+        (
+            status = 403,
+            description = "`email_unverified`: a plan or a team for an address that must be \
+                verified first",
+        ),
         (status = 409, description = "`email_taken`; `upgrade_pending`"),
         (status = 412, description = "`version_mismatch`"),
-))]
+    ),
+)]
 pub(crate) async fn change(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -154,9 +214,14 @@ pub(crate) async fn change(
 ///
 /// As `DELETE /me` does: removes personal data, the password and sessions, and cancels upcoming bookings; past bookings stay without
 /// a name. An administrator erases their own account with `DELETE /me`.
-#[utoipa::path(delete, path = "/api/v1/admin/users/{user}", tag = "admin", operation_id = "erase_user",
+#[utoipa::path(
+    delete,
+    path = "/api/v1/admin/users/{user}",
+    tag = "admin",
+    operation_id = "erase_user",
     params(("user" = String, Path, description = "The user's id or email address")),
-    responses((status = 204, description = "The account is erased")))]
+    responses((status = 204, description = "The account is erased")),
+)]
 pub(crate) async fn erase(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -171,12 +236,18 @@ pub(crate) async fn erase(
 ///
 /// `front_desk` needs a space. The user can then see and manage that space's bookings and blocks. Anybody can register an
 /// address, so check `email_verified` first.
-#[utoipa::path(put, path = "/api/v1/admin/users/{user}/role", tag = "admin", operation_id = "set_user_role", request_body = RoleChange,
+#[utoipa::path(
+    put,
+    path = "/api/v1/admin/users/{user}/role",
+    tag = "admin",
+    operation_id = "set_user_role",
+    request_body = RoleChange,
     params(("user" = String, Path, description = "The user's id or email address"), IfMatch),
     responses(
         (status = 200, description = "The user as it is now", body = UserBody),
         (status = 412, description = "`version_mismatch`"),
-))]
+    ),
+)]
 pub(crate) async fn set_role(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -186,6 +257,8 @@ pub(crate) async fn set_role(
 ) -> Result<JsonResponse<UserBody>, Problem> {
     let role = request.value.parse()?;
     let write = &request.write;
+
+    // `set_role` takes no version, so a conditional request is a general change of the account.
     let result = match if_match.version()? {
         None => app.service.set_role(&admin, write, &user, &role).await?,
         expected_version => {
@@ -193,6 +266,7 @@ pub(crate) async fn set_role(
             app.service.change_user(&admin, write, &user, change).await?
         }
     };
+
     Ok(JsonResponse::ok(result, |user| UserBody::for_staff(&user)).version(|user| user.version))
 }
 
@@ -200,9 +274,15 @@ pub(crate) async fn set_role(
 ///
 /// Needs the operator's token. Closes all sessions of the account; its second factor, API tokens and calendar feed stay, unless
 /// `take_over` is set.
-#[utoipa::path(put, path = "/api/v1/admin/users/{user}/password", tag = "admin", operation_id = "set_user_password", request_body = NewPassword,
+#[utoipa::path(
+    put,
+    path = "/api/v1/admin/users/{user}/password",
+    tag = "admin",
+    operation_id = "set_user_password",
+    request_body = NewPassword,
     params(("user" = String, Path, description = "The user's id or email address")),
-    responses((status = 204, description = "The password is set")))]
+    responses((status = 204, description = "The password is set")),
+)]
 pub(crate) async fn set_password(
     State(app): State<Arc<App>>,
     _: Operator,
@@ -211,10 +291,16 @@ pub(crate) async fn set_password(
 ) -> Result<NoContent, Problem> {
     let takes_over = request.value.take_over;
     let password = request.value.parse()?;
+
     let mut index = app.service.set_password_as_operator(&request.write, &user, password).await?;
     if takes_over {
-        let revoked = app.service.revoke_access_as_operator(&request.write.context, &user);
-        index = revoked.await.map_err(Failure::after)?;
+        // The password is set by now, so a failure here must not promise that nothing happened.
+        index = app
+            .service
+            .revoke_access_as_operator(&request.write.context, &user)
+            .await
+            .map_err(Failure::after)?;
     }
+
     Ok(NoContent { index })
 }

@@ -19,9 +19,13 @@ use crate::{
 /// My sessions
 ///
 /// All that are open, oldest first, at most 200.
-#[utoipa::path(get, path = "/api/v1/me/sessions", tag = "me", operation_id = "list_sessions", responses(
-    (status = 200, description = "The sessions", body = ListBody<OpenSessionBody>),
-))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/me/sessions",
+    tag = "me",
+    operation_id = "list_sessions",
+    responses((status = 200, description = "The sessions", body = ListBody<OpenSessionBody>)),
+)]
 pub(crate) async fn sessions(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -37,9 +41,13 @@ pub(crate) async fn sessions(
 /// Close a session of mine
 ///
 /// Its tokens stop working.
-#[utoipa::path(delete, path = "/api/v1/me/sessions/{id}", tag = "me",
+#[utoipa::path(
+    delete,
+    path = "/api/v1/me/sessions/{id}",
+    tag = "me",
     params(("id" = String, Path, description = "The session's id")),
-    responses((status = 204, description = "The session is closed")))]
+    responses((status = 204, description = "The session is closed")),
+)]
 pub(crate) async fn close_session(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -55,10 +63,16 @@ pub(crate) async fn close_session(
 ///
 /// For a program that acts for me, within these scopes and as far as my role goes. It is shown only once; a retry with the same
 /// `Idempotency-Key` shows it again.
-#[utoipa::path(post, path = "/api/v1/me/tokens", tag = "me", request_body = NewTokenBody, responses(
-    (status = 201, description = "The token", body = MadeTokenBody),
-    (status = 409, description = "`full`: the limit is reached"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/me/tokens",
+    tag = "me",
+    request_body = NewTokenBody,
+    responses(
+        (status = 201, description = "The token", body = MadeTokenBody),
+        (status = 409, description = "`full`: the limit is reached"),
+    ),
+)]
 pub(crate) async fn create_token(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -72,9 +86,19 @@ pub(crate) async fn create_token(
 /// My API tokens
 ///
 /// All that have not expired, oldest first, at most 50.
-#[utoipa::path(get, path = "/api/v1/me/tokens", tag = "me", operation_id = "list_tokens", responses(
-    (status = 200, description = "The tokens, without their secrets", body = ListBody<ApiTokenBody>),
-))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/me/tokens",
+    tag = "me",
+    operation_id = "list_tokens",
+    responses(
+        (
+            status = 200,
+            description = "The tokens, without their secrets",
+            body = ListBody<ApiTokenBody>,
+        ),
+    ),
+)]
 pub(crate) async fn tokens(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -88,9 +112,13 @@ pub(crate) async fn tokens(
 }
 
 /// Revoke an API token of mine
-#[utoipa::path(delete, path = "/api/v1/me/tokens/{id}", tag = "me",
+#[utoipa::path(
+    delete,
+    path = "/api/v1/me/tokens/{id}",
+    tag = "me",
     params(("id" = String, Path, description = "The token's id")),
-    responses((status = 204, description = "The token is revoked")))]
+    responses((status = 204, description = "The token is revoked")),
+)]
 pub(crate) async fn revoke_token(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -103,9 +131,13 @@ pub(crate) async fn revoke_token(
 }
 
 /// My second factor
-#[utoipa::path(get, path = "/api/v1/me/totp", tag = "me", operation_id = "show_totp", responses(
-    (status = 200, description = "Whether there is one", body = TotpBody),
-))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/me/totp",
+    tag = "me",
+    operation_id = "show_totp",
+    responses((status = 200, description = "Whether there is one", body = TotpBody)),
+)]
 pub(crate) async fn totp(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -119,10 +151,15 @@ pub(crate) async fn totp(
 ///
 /// Returns the secret for an authenticator app (TOTP, RFC 6238: SHA-1, six digits, thirty seconds), only once. Sign-in requires a
 /// code after a first code has confirmed the setup; until then a new setup replaces this one.
-#[utoipa::path(post, path = "/api/v1/me/totp", tag = "me", responses(
-    (status = 201, description = "The secret", body = NewTotpBody),
-    (status = 409, description = "`second_factor_on`: remove it first"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/me/totp",
+    tag = "me",
+    responses(
+        (status = 201, description = "The secret", body = NewTotpBody),
+        (status = 409, description = "`second_factor_on`: remove it first"),
+    ),
+)]
 pub(crate) async fn set_up_totp(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -135,13 +172,19 @@ pub(crate) async fn set_up_totp(
 /// Turn my second factor on
 ///
 /// With a first code of the app. Returns the single-use recovery codes, only once.
-#[utoipa::path(post, path = "/api/v1/me/totp/confirm", tag = "me", request_body = CodeBody, responses(
-    (status = 200, description = "The recovery codes", body = RecoveryBody),
-    (status = 401, description = "`code_rejected`"),
-    (status = 404, description = "`not_found`: none was set up"),
-    (status = 409, description = "`second_factor_on`"),
-    (status = 429, description = "`too_many_attempts`: the code was wrong too often"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/me/totp/confirm",
+    tag = "me",
+    request_body = CodeBody,
+    responses(
+        (status = 200, description = "The recovery codes", body = RecoveryBody),
+        (status = 401, description = "`code_rejected`"),
+        (status = 404, description = "`not_found`: none was set up"),
+        (status = 409, description = "`second_factor_on`"),
+        (status = 429, description = "`too_many_attempts`: the code was wrong too often"),
+    ),
+)]
 pub(crate) async fn confirm_totp(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -155,11 +198,16 @@ pub(crate) async fn confirm_totp(
 /// Turn my second factor off
 ///
 /// In a session that was opened, with a code, within the last fifteen minutes.
-#[utoipa::path(delete, path = "/api/v1/me/totp", tag = "me", responses(
-    (status = 204, description = "Sign-in no longer requires a code"),
-    (status = 403, description = "`sign_in_too_old`: sign in again first"),
-    (status = 404, description = "`not_found`: there is none"),
-))]
+#[utoipa::path(
+    delete,
+    path = "/api/v1/me/totp",
+    tag = "me",
+    responses(
+        (status = 204, description = "Sign-in no longer requires a code"),
+        (status = 403, description = "`sign_in_too_old`: sign in again first"),
+        (status = 404, description = "`not_found`: there is none"),
+    ),
+)]
 pub(crate) async fn remove_totp(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -172,12 +220,20 @@ pub(crate) async fn remove_totp(
 /// Turn a user's second factor off
 ///
 /// For people who have lost their phone and the recovery codes. Verify the person's identity first.
-#[utoipa::path(delete, path = "/api/v1/admin/users/{user}/totp", tag = "admin", operation_id = "remove_user_totp",
+#[utoipa::path(
+    delete,
+    path = "/api/v1/admin/users/{user}/totp",
+    tag = "admin",
+    operation_id = "remove_user_totp",
     params(("user" = String, Path, description = "The user's id or email address")),
     responses(
         (status = 204, description = "Sign-in no longer requires a code"),
-        (status = 403, description = "`sign_in_too_old`: it is your own, and you signed in too long ago"),
-))]
+        (
+            status = 403,
+            description = "`sign_in_too_old`: it is your own, and you signed in too long ago",
+        ),
+    ),
+)]
 pub(crate) async fn remove_totp_of(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,

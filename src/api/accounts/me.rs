@@ -14,9 +14,13 @@ use crate::{
 };
 
 /// My account
-#[utoipa::path(get, path = "/api/v1/me", tag = "me", operation_id = "show_me", responses(
-    (status = 200, description = "The account", body = UserBody),
-))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/me",
+    tag = "me",
+    operation_id = "show_me",
+    responses((status = 200, description = "The account", body = UserBody)),
+)]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -27,12 +31,18 @@ pub(crate) async fn show(
 }
 
 /// Change my account
-#[utoipa::path(patch, path = "/api/v1/me", tag = "me", operation_id = "change_me", request_body = Profile,
+#[utoipa::path(
+    patch,
+    path = "/api/v1/me",
+    tag = "me",
+    operation_id = "change_me",
+    request_body = Profile,
     params(IfMatch),
     responses(
         (status = 200, description = "The account as it is now", body = UserBody),
         (status = 412, description = "`version_mismatch`"),
-))]
+    ),
+)]
 pub(crate) async fn change(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -49,10 +59,19 @@ pub(crate) async fn change(
 /// Change my password
 ///
 /// Closes all other sessions of this user.
-#[utoipa::path(post, path = "/api/v1/me/password", tag = "me", request_body = PasswordChange, responses(
-    (status = 204, description = "The password is changed"),
-    (status = 429, description = "`too_many_attempts`: the current password was wrong too often"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/me/password",
+    tag = "me",
+    request_body = PasswordChange,
+    responses(
+        (status = 204, description = "The password is changed"),
+        (
+            status = 429,
+            description = "`too_many_attempts`: the current password was wrong too often",
+        ),
+    ),
+)]
 pub(crate) async fn change_password(
     State(app): State<Arc<App>>,
     Extension(context): Extension<Context>,
@@ -68,9 +87,13 @@ pub(crate) async fn change_password(
 /// Export my data
 ///
 /// Everything that is stored about this user.
-#[utoipa::path(get, path = "/api/v1/me/export", tag = "me", operation_id = "export_me", responses(
-    (status = 200, description = "The data", body = ExportBody),
-))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/me/export",
+    tag = "me",
+    operation_id = "export_me",
+    responses((status = 200, description = "The data", body = ExportBody)),
+)]
 pub(crate) async fn export(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
@@ -85,10 +108,16 @@ pub(crate) async fn export(
 /// Removes personal data, the password and sessions, and cancels upcoming bookings; past bookings stay without a name. Requires
 /// a session that was opened within the last fifteen minutes. A retry with the same `Idempotency-Key` gets the same response,
 /// although the session is closed by then.
-#[utoipa::path(delete, path = "/api/v1/me", tag = "me", operation_id = "erase_me", responses(
-    (status = 204, description = "The account is erased"),
-    (status = 403, description = "`sign_in_too_old`: sign in again first"),
-))]
+#[utoipa::path(
+    delete,
+    path = "/api/v1/me",
+    tag = "me",
+    operation_id = "erase_me",
+    responses(
+        (status = 204, description = "The account is erased"),
+        (status = 403, description = "`sign_in_too_old`: sign in again first"),
+    ),
+)]
 pub(crate) async fn erase(
     State(app): State<Arc<App>>,
     who: SigningOut,

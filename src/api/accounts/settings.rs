@@ -20,9 +20,13 @@ use crate::{
 };
 
 /// Settings of the cluster
-#[utoipa::path(get, path = "/api/v1/admin/settings", tag = "admin", operation_id = "show_settings", responses(
-    (status = 200, description = "The settings", body = SettingsBody),
-))]
+#[utoipa::path(
+    get,
+    path = "/api/v1/admin/settings",
+    tag = "admin",
+    operation_id = "show_settings",
+    responses((status = 200, description = "The settings", body = SettingsBody)),
+)]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -36,12 +40,18 @@ pub(crate) async fn show(
 /// Change settings of the cluster
 ///
 /// Omitted settings keep their values. Changes apply from the log entry that makes them.
-#[utoipa::path(patch, path = "/api/v1/admin/settings", tag = "admin", operation_id = "change_settings", request_body = SettingsPatch,
+#[utoipa::path(
+    patch,
+    path = "/api/v1/admin/settings",
+    tag = "admin",
+    operation_id = "change_settings",
+    request_body = SettingsPatch,
     params(IfMatch),
     responses(
         (status = 200, description = "The settings as they are now", body = SettingsBody),
         (status = 412, description = "`version_mismatch`"),
-))]
+    ),
+)]
 pub(crate) async fn change(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -58,10 +68,19 @@ pub(crate) async fn change(
 ///
 /// The token lets one person register, whatever the settings say, with the role that is given here. It is shown only once; a
 /// retry with the same `Idempotency-Key` shows it again. It is emailed only with `send_email`.
-#[utoipa::path(post, path = "/api/v1/admin/invites", tag = "admin", request_body = NewInviteBody, responses(
-    (status = 201, description = "The invitation with its token", body = MadeInviteBody),
-    (status = 409, description = "`full`: the limit is reached; `mail_off`: the cluster sends no email"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/admin/invites",
+    tag = "admin",
+    request_body = NewInviteBody,
+    responses(
+        (status = 201, description = "The invitation with its token", body = MadeInviteBody),
+        (
+            status = 409,
+            description = "`full`: the limit is reached; `mail_off`: the cluster sends no email",
+        ),
+    ),
+)]
 pub(crate) async fn create_invite(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -75,9 +94,14 @@ pub(crate) async fn create_invite(
 /// Invitations
 ///
 /// Oldest first; including those that were used or expired recently.
-#[utoipa::path(get, path = "/api/v1/admin/invites", tag = "admin", operation_id = "list_invites",
+#[utoipa::path(
+    get,
+    path = "/api/v1/admin/invites",
+    tag = "admin",
+    operation_id = "list_invites",
     params(Paging),
-    responses((status = 200, description = "A page of invitations", body = ListBody<InviteBody>)))]
+    responses((status = 200, description = "A page of invitations", body = ListBody<InviteBody>)),
+)]
 pub(crate) async fn invites(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -91,9 +115,13 @@ pub(crate) async fn invites(
 /// Revoke an invitation
 ///
 /// Or remove a used one from the list.
-#[utoipa::path(delete, path = "/api/v1/admin/invites/{id}", tag = "admin",
+#[utoipa::path(
+    delete,
+    path = "/api/v1/admin/invites/{id}",
+    tag = "admin",
     params(("id" = String, Path, description = "The invitation's id")),
-    responses((status = 204, description = "The invitation is gone")))]
+    responses((status = 204, description = "The invitation is gone")),
+)]
 pub(crate) async fn remove_invite(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,

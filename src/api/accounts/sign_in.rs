@@ -18,12 +18,25 @@ use crate::{
 /// Creates an account with the member role, or the role that the invitation gives. A cluster-wide setting decides whether an
 /// invitation or an address in certain domains is required. A retry with the same `Idempotency-Key`, email and password returns
 /// the account that the first attempt created.
-#[utoipa::path(post, path = "/api/v1/users", tag = "accounts", security(()), request_body = NewUser, responses(
-    (status = 201, description = "The account", body = UserBody),
-    (status = 403, description = "`invitation_needed`, `invite_invalid`, `email_domain_refused`"),
-    (status = 409, description = "`email_taken`"),
-    (status = 429, description = "`too_many_attempts`: too many refused registrations from this address"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/users",
+    tag = "accounts",
+    security(()),
+    request_body = NewUser,
+    responses(
+        (status = 201, description = "The account", body = UserBody),
+        (
+            status = 403,
+            description = "`invitation_needed`, `invite_invalid`, `email_domain_refused`",
+        ),
+        (status = 409, description = "`email_taken`"),
+        (
+            status = 429,
+            description = "`too_many_attempts`: too many refused registrations from this address",
+        ),
+    ),
+)]
 pub(crate) async fn register(
     State(app): State<Arc<App>>,
     Extension(context): Extension<Context>,
@@ -32,8 +45,10 @@ pub(crate) async fn register(
 ) -> Result<JsonResponse<UserBody>, Problem> {
     let account = request.value.parse()?;
     let key = request.write.key.as_ref();
+
     let result = app.service.register(&context, key, address, account).await?;
     app.service.send_needed_verification(&context, result.value.id).await;
+
     Ok(JsonResponse::created(result, |user| UserBody::show(&user))
         .at(|_| "/api/v1/me".to_owned())
         .version(|user| user.version))
@@ -44,11 +59,26 @@ pub(crate) async fn register(
 /// Opens a session. If the account has a second factor, `code` is also required: a code from the authenticator app or a
 /// recovery code, each valid once. The `User-Agent` is stored with the session. A retry with the same `Idempotency-Key` returns
 /// the same session, unless it has been refreshed or closed.
-#[utoipa::path(post, path = "/api/v1/sessions", tag = "accounts", security(()), request_body = Credentials, responses(
-    (status = 201, description = "The session with its tokens", body = SessionBody),
-    (status = 401, description = "`bad_credentials`, whichever of the two is wrong; `second_factor_required`; `code_rejected`"),
-    (status = 429, description = "`too_many_attempts`: too many failed sign-ins of this account or from this address"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/sessions",
+    tag = "accounts",
+    security(()),
+    request_body = Credentials,
+    responses(
+        (status = 201, description = "The session with its tokens", body = SessionBody),
+        (
+            status = 401,
+            description = "`bad_credentials`, whichever of the two is wrong; \
+                `second_factor_required`; `code_rejected`",
+        ),
+        (
+            status = 429,
+            description = "`too_many_attempts`: too many failed sign-ins of this account or from \
+                this address",
+        ),
+    ),
+)]
 pub(crate) async fn sign_in(
     State(app): State<Arc<App>>,
     Extension(context): Extension<Context>,
@@ -66,19 +96,25 @@ pub(crate) async fn sign_in(
 ///
 /// Exchanges a refresh token for a new pair of tokens. Each token is valid once: sending one again closes its session.
 /// A retry with the same `Idempotency-Key` gets the same new refresh token, and keeps the session open.
-#[utoipa::path(post, path = "/api/v1/sessions/refresh", tag = "accounts", operation_id = "refresh_session", security(()), request_body = Refresh, responses(
-    (status = 201, description = "The session with its new tokens", body = SessionBody),
-    (status = 401, description = "`session_unknown`, `refresh_token_reused`"),
-))]
+#[utoipa::path(
+    post,
+    path = "/api/v1/sessions/refresh",
+    tag = "accounts",
+    operation_id = "refresh_session",
+    security(()),
+    request_body = Refresh,
+    responses(
+        (status = 201, description = "The session with its new tokens", body = SessionBody),
+        (status = 401, description = "`session_unknown`, `refresh_token_reused`"),
+    ),
+)]
 pub(crate) async fn refresh(
     State(app): State<Arc<App>>,
     Extension(context): Extension<Context>,
     request: Json<Refresh>,
 ) -> Result<JsonResponse<SessionBody>, Problem> {
-    let result = app
-        .service
-        .refresh(&context, request.write.key.as_ref(), &request.value.refresh_token)
-        .await?;
+    let key = request.write.key.as_ref();
+    let result = app.service.refresh(&context, key, &request.value.refresh_token).await?;
     Ok(JsonResponse::created(result, |session| SessionBody::show(&session)))
 }
 
@@ -86,9 +122,12 @@ pub(crate) async fn refresh(
 ///
 /// Closes the session of this access token. A retry with the same `Idempotency-Key` gets the same response, although the session
 /// is closed.
-#[utoipa::path(delete, path = "/api/v1/sessions/current", tag = "accounts", responses(
-    (status = 204, description = "The session is closed"),
-))]
+#[utoipa::path(
+    delete,
+    path = "/api/v1/sessions/current",
+    tag = "accounts",
+    responses((status = 204, description = "The session is closed")),
+)]
 pub(crate) async fn sign_out(
     State(app): State<Arc<App>>,
     who: SigningOut,
@@ -104,21 +143,20 @@ pub(crate) async fn sign_out(
 /// Sign out everywhere
 ///
 /// Closes all sessions of this user. A retry with the same `Idempotency-Key` gets the same response, although its session is closed.
-#[utoipa::path(delete, path = "/api/v1/sessions", tag = "accounts", responses(
-    (status = 204, description = "All sessions are closed"),
-))]
+#[utoipa::path(
+    delete,
+    path = "/api/v1/sessions",
+    tag = "accounts",
+    responses((status = 204, description = "All sessions are closed")),
+)]
 pub(crate) async fn sign_out_everywhere(
     State(app): State<Arc<App>>,
     who: SigningOut,
     NoBody { write }: NoBody,
 ) -> Result<NoContent, Problem> {
-    let service = &app.service;
     let index = match who {
-        SigningOut::SignedIn(caller) => {
-            let closed = service.sign_out_everywhere(&caller, &write);
-            closed.await?
-        }
-        SigningOut::SessionClosed(user) => service.signed_out(user, &write).await?,
+        SigningOut::SignedIn(caller) => app.service.sign_out_everywhere(&caller, &write).await?,
+        SigningOut::SessionClosed(user) => app.service.signed_out(user, &write).await?,
     };
     Ok(NoContent { index })
 }

@@ -1,9 +1,8 @@
 //! Request and response bodies of accounts and sign-in.
 
-use crate::meetings::wire::visitor::VisitorBody;
 use mesto_booking::{
     accounts::account::{ProfileChange, Role, User, UserStatus},
-    text::{ClientLabel, DisplayName},
+    text::{ClientLabel, Email},
 };
 use mesto_service::{
     Failure,
@@ -24,8 +23,12 @@ use super::{
     settings::InviteBody,
 };
 use crate::{
-    bookings::wire::{booking::BookingBody, waitlist::WaitBody},
+    bookings::wire::{
+        booking::{BookingBody, optional},
+        waitlist::WaitBody,
+    },
     mail::wire::NotificationsBody,
+    meetings::wire::visitor::VisitorBody,
     memberships::wire::{
         assignment::AssignedDeskBody, pass::PassBody, plan::PlanTermsBody, team::TeamInvitationBody,
     },
@@ -40,7 +43,12 @@ pub struct NewUser {
     #[schema(example = "member@example.com", max_length = 254)]
     pub email: String,
     /// 8 to 128 characters.
-    #[schema(example = "correct horse battery", min_length = 8, max_length = 128, format = Password)]
+    #[schema(
+        example = "correct horse battery",
+        min_length = 8,
+        max_length = 128,
+        format = Password
+    )]
     pub password: String,
     /// The user's display name.
     #[serde(default)]
@@ -102,7 +110,7 @@ pub struct NewEmail {
 }
 
 impl NewEmail {
-    pub fn parse(&self) -> Result<mesto_booking::text::Email, Failure> {
+    pub fn parse(&self) -> Result<Email, Failure> {
         let mut fields = Fields::new();
         let email = fields.text("/email", &self.email);
         fields.finish(email)
@@ -258,19 +266,18 @@ impl NewUser {
     pub fn parse(self) -> Result<NewAccount, Failure> {
         let mut fields = Fields::new();
         let email = fields.text("/email", &self.email);
-        let display_name = match self.display_name {
-            None => Some(None),
-            Some(name) => fields.text::<DisplayName>("/display_name", &name).map(Some),
-        };
+        let display_name =
+            optional(self.display_name.as_deref(), |text| fields.text("/display_name", text));
         let password = chosen(&mut fields, "/password", self.password);
-        let account = email.zip(display_name).zip(password);
-        let invite = self.invite;
-        fields.finish(account.map(|((email, display_name), password)| NewAccount {
-            email,
-            display_name,
-            password,
-            invite,
-        }))
+
+        fields.finish_with(|| {
+            Some(NewAccount {
+                email: email?,
+                display_name: display_name?,
+                password: password?,
+                invite: self.invite,
+            })
+        })
     }
 }
 
@@ -279,25 +286,22 @@ impl Credentials {
         let mut fields = Fields::new();
         let email = fields.text("/email", &self.email);
         let password = claimed(&mut fields, "/password", self.password);
-        let signing_in = email.zip(password).map(|(email, password)| SignInRequest {
-            email,
-            password,
-            code: self.code,
-            label,
-        });
-        fields.finish(signing_in)
+
+        fields.finish_with(|| {
+            Some(SignInRequest { email: email?, password: password?, code: self.code, label })
+        })
     }
 }
 
 impl Profile {
     pub fn parse(self) -> Result<ProfileChange, Failure> {
         let mut fields = Fields::new();
-        let display_name = match self.display_name {
-            None => Some(None),
-            Some(None) => Some(Some(None)),
-            Some(Some(name)) => fields.text("/display_name", &name).map(|name| Some(Some(name))),
-        };
-        fields.finish(display_name.map(|display_name| ProfileChange {
+
+        // `None` keeps the name and `Some(None)` removes it. An invalid name makes `finish` fail.
+        let display_name =
+            self.display_name.map(|name| name.and_then(|text| fields.text("/display_name", &text)));
+
+        fields.finish(Some(ProfileChange {
             display_name,
             show_on_plan: self.show_on_plan,
             bookable_by_others: self.bookable_by_others,
@@ -306,6 +310,7 @@ impl Profile {
 }
 
 impl PasswordChange {
+    /// Returns the current password and the new one.
     pub fn parse(self) -> Result<(Password, Password), Failure> {
         let mut fields = Fields::new();
         let current = claimed(&mut fields, "/current_password", self.current_password);
@@ -343,7 +348,9 @@ impl RoleChange {
 }
 
 impl Fields {
-    /// A role in `/role`, and the space that goes with that of a front desk, and with no other, in `/space`.
+    /// Parses `/role` together with `/space`, which a front desk needs and no other role takes.
+    ///
+    /// Returns `Some(None)` if both are left out, and `None` if they do not go together.
     pub(crate) fn role(
         &mut self,
         role: Option<RoleBody>,
@@ -393,6 +400,7 @@ impl UserBody {
             UserStatus::Erased => "erased",
         };
         let (role, space) = show_role(user.role);
+
         Self {
             id: user.id.to_string(),
             email: user.email.as_ref().map(ToString::to_string),
@@ -412,7 +420,7 @@ impl UserBody {
                 from: format!("{}-01", next.from),
             }),
             team: user.team().map(|team| team.to_string()),
-            manages_team: user.team.is_some_and(|it| it.is_manager),
+            manages_team: user.team.is_some_and(|membership| membership.is_manager),
             email_verified: user.email_verified_at.is_some(),
             show_on_plan: user.privacy().show_on_plan,
             bookable_by_others: user.privacy().bookable_by_others,
@@ -464,7 +472,7 @@ impl ExportBody {
             team_invitations: export
                 .team_invitations
                 .iter()
-                .map(|it| TeamInvitationBody::show(it, None))
+                .map(|invitation| TeamInvitationBody::show(invitation, None))
                 .collect(),
             desks: export.desks.iter().map(AssignedDeskBody::show).collect(),
             bookings: export.bookings.iter().map(BookingBody::show).collect(),
@@ -473,10 +481,12 @@ impl ExportBody {
     }
 }
 
+/// Parses a password that is to be set, which must be neither too short nor too long.
 pub(crate) fn chosen(fields: &mut Fields, pointer: &str, text: String) -> Option<Password> {
     Password::chosen(text).map_err(|shape| refuse(fields, pointer, shape)).ok()
 }
 
+/// Parses a password that is only to be checked, which must not be too long.
 fn claimed(fields: &mut Fields, pointer: &str, text: String) -> Option<Password> {
     Password::claimed(text).map_err(|shape| refuse(fields, pointer, shape)).ok()
 }

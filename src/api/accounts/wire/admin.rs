@@ -99,6 +99,7 @@ pub struct NextTeamBody {
     pub from: String,
 }
 
+/// Parses a month, written as `2027-03` or `2027-03-01`.
 fn first_of_month(fields: &mut Fields, pointer: &str, text: &str) -> Option<Month> {
     let text = text.trim();
     let month = text.parse().or_else(|_| text.strip_suffix("-01").unwrap_or(text).parse());
@@ -134,7 +135,7 @@ impl UserChangeRequest {
             && self.manages_team.is_none()
             && self.email.is_none()
             && self.revoke_access != Some(true)
-            && texts.iter().all(|it| it.is_none())
+            && texts.iter().all(|text| text.is_none())
     }
 
     pub fn parse(&self, expected_version: Option<u32>) -> Result<UserChange, Failure> {
@@ -142,27 +143,32 @@ impl UserChangeRequest {
         if self.is_empty() {
             fields.refuse("", "empty", "name a role, a status, a plan, a team or a detail");
         }
+
         let details = AccountDetailsChange {
             display_name: nullable(&mut fields, "/display_name", &self.display_name),
-            email: self.email.as_ref().and_then(|it| fields.text("/email", it)),
+            email: self.email.as_ref().and_then(|text| fields.text("/email", text)),
             phone: nullable(&mut fields, "/phone", &self.phone),
             note: nullable(&mut fields, "/note", &self.note),
             cancel_bookings: self.cancel_bookings == Some(true),
             revoke_access: self.revoke_access == Some(true),
             ..AccountDetailsChange::default()
         };
+
         let membership = MembershipRequest {
             team: self.team.clone(),
             manages_team: self.manages_team,
-            next_team: self.next_team.as_ref().map(|it| it.as_ref()?.parse(&mut fields)),
-            next_plan: self.next_plan.as_ref().map(|it| it.as_ref()?.parse(&mut fields)),
+            next_team: self.next_team.as_ref().map(|next| next.as_ref()?.parse(&mut fields)),
+            next_plan: self.next_plan.as_ref().map(|next| next.as_ref()?.parse(&mut fields)),
         };
+
+        // Two options are valid only together with another field.
         if details.revoke_access && self.email.is_none() {
             fields.refuse("/revoke_access", "not_taken", "it goes with a new email");
         }
         if details.cancel_bookings && self.status.as_deref() != Some("disabled") {
             fields.refuse("/cancel_bookings", "not_taken", "it goes with the status disabled");
         }
+
         let role = fields.role(self.role, self.space.as_ref());
         let disabled = match self.status.as_deref() {
             None => Some(None),
@@ -174,25 +180,29 @@ impl UserChangeRequest {
                 None
             }
         };
-        fields.finish(disabled.zip(role).map(|(disabled, role)| UserChange {
-            role,
-            disabled,
-            plan: self.plan.clone(),
-            details,
-            membership,
-            expected_version,
-        }))
+
+        fields.finish_with(|| {
+            Some(UserChange {
+                role: role?,
+                disabled: disabled?,
+                plan: self.plan.clone(),
+                details,
+                membership,
+                expected_version,
+            })
+        })
     }
 }
 
-/// A text that may be left out or `null`. An error is noted in `fields`.
+/// Parses a text that may be left out (`None`) or `null` (`Some(None)`). An error is noted in
+/// `fields`.
 fn nullable<T: Typed>(
     fields: &mut Fields,
     pointer: &str,
     given: &Option<Option<String>>,
 ) -> Option<Option<T>> {
     let typed = given.as_ref()?;
-    Some(typed.as_ref().and_then(|it| fields.text(pointer, it)))
+    Some(typed.as_ref().and_then(|text| fields.text(pointer, text)))
 }
 
 #[must_use]

@@ -189,7 +189,7 @@ pub struct EmailTokenBody {
 }
 
 impl OpenSessionBody {
-    /// A session; `current` is the one in which it is asked for.
+    /// Shows a session. `current` is the session of the request.
     #[must_use]
     pub fn show(session: &Session, current: Option<SessionId>) -> Self {
         Self {
@@ -202,7 +202,7 @@ impl OpenSessionBody {
         }
     }
 
-    /// All of a user's, oldest first.
+    /// Shows all of a user's sessions, oldest first.
     #[must_use]
     pub fn show_all(sessions: &Sessions) -> Vec<Self> {
         let show = |session| Self::show(session, sessions.current);
@@ -239,12 +239,13 @@ impl NewTokenBody {
             API_TOKEN_DAYS_DEFAULT,
             MAX_API_TOKEN_TTL_MS / DAY_MS,
         );
+
         if self.scopes.is_empty() {
             fields.refuse("/scopes", "empty", "name at least one scope");
         }
+
         let scopes = self.scopes.into_iter().map(Scope::from).collect();
-        let token = name.zip(days);
-        fields.finish(token.map(|(name, days)| NewApiToken { name, scopes, days }))
+        fields.finish_with(|| Some(NewApiToken { name: name?, scopes, days: days? }))
     }
 }
 
@@ -308,6 +309,7 @@ impl ForgottenBody {
 }
 
 impl PasswordResetBody {
+    /// Returns the token and the new password.
     pub fn parse(self) -> Result<(String, Password), Failure> {
         let mut fields = Fields::new();
         let password = chosen(&mut fields, "/password", self.password);

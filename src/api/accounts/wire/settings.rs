@@ -18,6 +18,7 @@ use utoipa::ToSchema;
 use super::account::{RoleBody, show_role};
 pub use super::language::LanguageBody;
 use crate::{
+    bookings::wire::booking::optional,
     spaces::wire::given,
     wire::{Fields, show_utc},
 };
@@ -177,6 +178,7 @@ impl SettingsBody {
                 (PolicyBody::Domains, domains)
             }
         };
+
         Self {
             registration: RegistrationBody { policy, domains },
             verify_email: settings.verify_email,
@@ -199,6 +201,7 @@ impl SettingsPatch {
             None => Some(None),
             Some(body) => body.parse(&mut fields).map(Some),
         };
+
         let change = registration.map(|registration| SettingsChange {
             registration,
             verify_email: self.verify_email,
@@ -219,23 +222,26 @@ impl SettingsPatch {
 
 impl RegistrationBody {
     fn parse(&self, fields: &mut Fields) -> Option<Registration> {
-        let at = "/registration/domains";
+        let pointer = "/registration/domains";
         match self.policy {
             PolicyBody::Domains if self.domains.is_empty() => {
-                fields.refuse(at, "empty", "name the domains");
+                fields.refuse(pointer, "empty", "name the domains");
                 None
             }
             PolicyBody::Domains => {
-                let parse = |(number, text): (usize, &String)| {
-                    fields.text::<MailDomain>(&format!("{at}/{number}"), text)
-                };
-                let domains: Vec<Option<MailDomain>> =
-                    self.domains.iter().enumerate().map(parse).collect();
-                let all: Option<Vec<MailDomain>> = domains.into_iter().collect();
-                all.map(Registration::Domains)
+                // All domains are parsed before the results are combined, so that each invalid one is
+                // reported.
+                let parsed: Vec<Option<MailDomain>> = self
+                    .domains
+                    .iter()
+                    .enumerate()
+                    .map(|(number, text)| fields.text(&format!("{pointer}/{number}"), text))
+                    .collect();
+                let domains: Option<Vec<MailDomain>> = parsed.into_iter().collect();
+                domains.map(Registration::Domains)
             }
             _ if !self.domains.is_empty() => {
-                fields.refuse(at, "not_taken", "domains go with the policy domains");
+                fields.refuse(pointer, "not_taken", "domains go with the policy domains");
                 None
             }
             PolicyBody::Open => Some(Registration::Open),
@@ -247,25 +253,19 @@ impl RegistrationBody {
 impl NewInviteBody {
     pub fn parse(self) -> Result<NewInvite, Failure> {
         let mut fields = Fields::new();
-        let role = self.role.unwrap_or(RoleBody::Member);
-        let role = fields.role(Some(role), self.space.as_ref()).flatten();
-        let email = match &self.email {
-            None => Some(None),
-            Some(email) => fields.text("/email", email).map(Some),
-        };
+        let named_role = self.role.unwrap_or(RoleBody::Member);
+        let role = fields.role(Some(named_role), self.space.as_ref()).flatten();
+        let email = optional(self.email.as_deref(), |text| fields.text("/email", text));
         let days =
             fields.days(self.expires_in_days, INVITE_DAYS_DEFAULT, MAX_INVITE_TTL_MS / DAY_MS);
-        let send_email = self.send_email;
-        if send_email && self.email.is_none() {
+
+        if self.send_email && self.email.is_none() {
             fields.refuse("/email", "missing_field", "name the address that gets the email");
         }
-        let invite = email.zip(days).zip(role);
-        fields.finish(invite.map(|((email, days), role)| NewInvite {
-            email,
-            role,
-            days,
-            send_email,
-        }))
+
+        fields.finish_with(|| {
+            Some(NewInvite { email: email?, role: role?, days: days?, send_email: self.send_email })
+        })
     }
 }
 

@@ -270,46 +270,44 @@ impl From<NewIdentityProvider> for IdentityProviderChange {
 
 impl IdentityProviderChange {
     pub fn parse(self) -> Result<ProviderRequest, Failure> {
+        // An invalid field is left out or kept as it is. Its noted error makes `finish` fail.
         let mut fields = Fields::new();
-        let all = &mut fields;
         let issuer = self.issuer.and_then(|issuer| {
-            let checked = check_issuer(&issuer);
-            checked.map_err(|error| all.refuse("/issuer", error.code, error.detail)).ok()
+            check_issuer(&issuer)
+                .map_err(|error| fields.refuse("/issuer", error.code, error.detail))
+                .ok()
         });
         if self.session_hours.is_some_and(|hours| !SESSION_HOURS.contains(&hours)) {
             let why = format!("it is 1 to {} hours", SESSION_HOURS.end());
-            all.refuse("/session_hours", "out_of_range", why);
+            fields.refuse("/session_hours", "out_of_range", why);
         }
+
+        let name = self.name.and_then(|name| fields.text("/name", &name));
+        let client_id =
+            self.client_id.map(|id| line(&mut fields, "/client_id", &id, MAX_TEXT_BYTES));
+        let client_secret = self.client_secret.map(|secret| {
+            secret.map(|text| {
+                Secret::new(line(&mut fields, "/client_secret", &text, MAX_CLIENT_SECRET_BYTES))
+            })
+        });
+
         let request = ProviderRequest {
-            name: self.name.and_then(|name| all.text("/name", &name)),
+            name,
             issuer,
-            client_id: self.client_id.map(|id| line(all, "/client_id", &id, MAX_TEXT_BYTES)),
-            client_secret: self.client_secret.map(|secret| {
-                secret.map(|secret| {
-                    Secret::new(line(all, "/client_secret", &secret, MAX_CLIENT_SECRET_BYTES))
-                })
-            }),
-            scopes: list(all, "/scopes", self.scopes, scope),
+            client_id,
+            client_secret,
+            scopes: list(&mut fields, "/scopes", self.scopes, scope),
             create_accounts: self.create_accounts,
-            domains: list(all, "/domains", self.domains, |all, at, domain| all.text(at, domain)),
+            domains: list(&mut fields, "/domains", self.domains, |fields, pointer, domain| {
+                fields.text(pointer, domain)
+            }),
             requires_domains: false,
             trust_unverified_emails: self.trust_unverified_emails,
-            role_claim: self
-                .role_claim
-                .map(|claim| claim.map(|it| line(all, "/role_claim", &it, MAX_TEXT_BYTES))),
-            roles: list(all, "/roles", self.roles, role_mapping),
-            plan_claim: self
-                .plan_claim
-                .map(|claim| claim.map(|it| line(all, "/plan_claim", &it, MAX_TEXT_BYTES))),
-            team_claim: self
-                .team_claim
-                .map(|claim| claim.map(|it| line(all, "/team_claim", &it, MAX_TEXT_BYTES))),
-            plans: list(all, "/plans", self.plans, |all, at, mapping| {
-                Some((
-                    line(all, &format!("{at}/value"), &mapping.value, MAX_TEXT_BYTES),
-                    mapping.plan.clone(),
-                ))
-            }),
+            role_claim: claim(&mut fields, "/role_claim", self.role_claim),
+            roles: list(&mut fields, "/roles", self.roles, role_mapping),
+            plan_claim: claim(&mut fields, "/plan_claim", self.plan_claim),
+            team_claim: claim(&mut fields, "/team_claim", self.team_claim),
+            plans: list(&mut fields, "/plans", self.plans, plan_mapping),
             session_hours: self.session_hours,
             tokens_lapse: self.tokens_lapse,
         };
@@ -317,7 +315,7 @@ impl IdentityProviderChange {
     }
 }
 
-/// A value that the provider compares byte for byte, so it is only trimmed.
+/// Checks one line of text. The provider compares it byte for byte, so it is only trimmed.
 fn line(fields: &mut Fields, pointer: &str, text: &str, max_bytes: usize) -> String {
     let text = text.trim();
     if text.is_empty() {
@@ -327,9 +325,20 @@ fn line(fields: &mut Fields, pointer: &str, text: &str, max_bytes: usize) -> Str
     } else if text.contains(char::is_control) {
         fields.refuse(pointer, "malformed", "must be one line without control characters");
     }
+
     text.to_owned()
 }
 
+/// Checks the name of a claim, which may be left out (`None`) or `null` (`Some(None)`).
+fn claim(
+    fields: &mut Fields,
+    pointer: &str,
+    given: Option<Option<String>>,
+) -> Option<Option<String>> {
+    given.map(|name| name.map(|text| line(fields, pointer, &text, MAX_TEXT_BYTES)))
+}
+
+/// Parses a list that may be left out. Items for which `parse` returns `None` are dropped.
 fn list<T, U>(
     fields: &mut Fields,
     pointer: &str,
@@ -341,11 +350,15 @@ fn list<T, U>(
         fields.refuse(pointer, "out_of_range", format!("list at most {MAX_ITEMS}"));
         return None;
     }
-    let parsed = items.iter().enumerate();
-    Some(parsed.filter_map(|(at, item)| parse(fields, &format!("{pointer}/{at}"), item)).collect())
+
+    let parsed = items
+        .iter()
+        .enumerate()
+        .filter_map(|(number, item)| parse(fields, &format!("{pointer}/{number}"), item));
+    Some(parsed.collect())
 }
 
-/// `openid` is always asked for, and is dropped here.
+/// Checks a scope. `openid` is always asked for, and is dropped here.
 fn scope(fields: &mut Fields, pointer: &str, text: &impl AsRef<str>) -> Option<String> {
     let scope = line(fields, pointer, text.as_ref(), MAX_TEXT_BYTES);
     if !scope.bytes().all(|byte| byte.is_ascii_graphic()) {
@@ -360,6 +373,8 @@ fn role_mapping(
     mapping: &RoleMappingBody,
 ) -> Option<(String, RequestedRole)> {
     let value = line(fields, &format!("{pointer}/value"), &mapping.value, MAX_TEXT_BYTES);
+
+    // `Fields::role` would report its error at `/space`, so it gets a collector of its own.
     let role = Fields::new().role(Some(mapping.role), mapping.space.as_ref()).flatten();
     if role.is_none() {
         fields.refuse(
@@ -368,7 +383,17 @@ fn role_mapping(
             "the role front_desk needs a space, and no other role takes one",
         );
     }
+
     Some((value, role?))
+}
+
+fn plan_mapping(
+    fields: &mut Fields,
+    pointer: &str,
+    mapping: &PlanMappingBody,
+) -> Option<(String, Option<String>)> {
+    let value = line(fields, &format!("{pointer}/value"), &mapping.value, MAX_TEXT_BYTES);
+    Some((value, mapping.plan.clone()))
 }
 
 impl IdentityProviderBody {
@@ -383,6 +408,7 @@ impl IdentityProviderBody {
             value,
             plan: plan.map(|plan| plan.to_string()),
         });
+
         Self {
             id: provider.id.to_string(),
             name: settings.name.into(),
