@@ -47,11 +47,16 @@ impl Parameters for ExportQuery {
             Some("xlsx") => ExportFormat::Xlsx,
             Some(_) => return Err(bad_query("format", "it must be csv or xlsx")),
         };
-        let from = date(query, "from")?;
-        let until = date(query, "until")?;
-        if from.zip(until).is_some_and(|(from, until)| until < from) {
+
+        let from = take_date(query, "from")?;
+        let until = take_date(query, "until")?;
+        if let Some(from) = from
+            && let Some(until) = until
+            && until < from
+        {
             return Err(bad_query("until", "it must not be before from"));
         }
+
         let selection = Selection {
             space: query.one("space"),
             from,
@@ -62,12 +67,18 @@ impl Parameters for ExportQuery {
     }
 }
 
-fn date(query: &mut RawQuery, name: &str) -> Result<Option<Date>, Problem> {
-    let parse = |text: String| {
-        let date = text.parse::<LocalDate>().ok().and_then(|_| text.parse().ok());
-        date.ok_or_else(|| bad_query(name, "it must be a date from 1970 on, YYYY-MM-DD"))
+fn take_date(query: &mut RawQuery, name: &str) -> Result<Option<Date>, Problem> {
+    let Some(text) = query.one(name) else {
+        return Ok(None);
     };
-    query.one(name).map(parse).transpose()
+
+    // The domain's type decides which dates are valid, but the export takes jiff's.
+    if text.parse::<LocalDate>().is_ok()
+        && let Ok(date) = text.parse()
+    {
+        return Ok(Some(date));
+    }
+    Err(bad_query(name, "it must be a date from 1970 on, YYYY-MM-DD"))
 }
 
 /// Export a list
@@ -75,20 +86,67 @@ fn date(query: &mut RawQuery, name: &str) -> Result<Option<Date>, Problem> {
 /// Members, desks, bookings, usage or a month's statement as a file for a spreadsheet, with names rather than ids. The first three can be imported again.
 /// Times are each space's local time. Cancelled bookings and no-shows are left out. The statement is for invoicing: it has one line
 /// for each plan, allowance and pass, in hours and days.
-#[utoipa::path(get, path = "/api/v1/admin/exports/{list}", tag = "admin", operation_id = "export_list",
+#[utoipa::path(
+    get,
+    path = "/api/v1/admin/exports/{list}",
+    tag = "admin",
+    operation_id = "export_list",
     params(
-        ("list" = String, Path, description = "`members`, `desks`, `bookings`, `usage` or `statement`", pattern = "^(members|desks|bookings|usage|statement)$"),
-        ("format" = Option<String>, Query, description = "`csv` (the default) or `xlsx`", pattern = "^(csv|xlsx)$"),
-        ("separator" = Option<String>, Query, description = "Of a CSV file: `comma` (the default) or `semicolon`", pattern = "^(comma|semicolon)$"),
-        ("space" = Option<String>, Query, description = "Only this space, by id or slug; ignored for members and the statement"),
-        ("from" = Option<String>, Query, description = "Bookings that start on this local date or later; from 1970 on", format = Date),
-        ("until" = Option<String>, Query, description = "Bookings that start on this local date or earlier; from 1970 on, and not before `from`", format = Date),
-        ("month" = Option<String>, Query, description = "The month of usage or of the statement, `YYYY-MM`; the current one if left out", pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$"),
+        (
+            "list" = String,
+            Path,
+            description = "`members`, `desks`, `bookings`, `usage` or `statement`",
+            pattern = "^(members|desks|bookings|usage|statement)$",
+        ),
+        (
+            "format" = Option<String>,
+            Query,
+            description = "`csv` (the default) or `xlsx`",
+            pattern = "^(csv|xlsx)$",
+        ),
+        (
+            "separator" = Option<String>,
+            Query,
+            description = "Of a CSV file: `comma` (the default) or `semicolon`",
+            pattern = "^(comma|semicolon)$",
+        ),
+        (
+            "space" = Option<String>,
+            Query,
+            description = "Only this space, by id or slug; ignored for members and the statement",
+        ),
+        (
+            "from" = Option<String>,
+            Query,
+            description = "Bookings that start on this local date or later; from 1970 on",
+            format = Date,
+        ),
+        (
+            "until" = Option<String>,
+            Query,
+            description = "Bookings that start on this local date or earlier; from 1970 on, and \
+                not before `from`",
+            format = Date,
+        ),
+        (
+            "month" = Option<String>,
+            Query,
+            description = "The month of usage or of the statement, `YYYY-MM`; the current one if \
+                left out",
+            pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$",
+        ),
     ),
-    responses((status = 200, description = "The file", content(
-        (String = "text/csv"),
-        (String = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"),
-    ))))]
+    responses(
+        (
+            status = 200,
+            description = "The file",
+            content(
+                (String = "text/csv"),
+                (String = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"),
+            ),
+        ),
+    ),
+)]
 pub(crate) async fn download(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
@@ -101,16 +159,20 @@ pub(crate) async fn download(
             "members, desks, bookings, usage and statement can be exported",
         )
     };
-    let subject = ExportKind::from_name(&list).ok_or_else(unknown)?;
+    let kind = ExportKind::from_name(&list).ok_or_else(unknown)?;
+
     let ExportQuery { format, selection } = query.value;
-    let export = app.service.export_list(&admin, subject, format, &selection);
-    Ok(response(export.await?))
+    let export = app.service.export_list(&admin, kind, format, &selection).await?;
+    Ok(response(export))
 }
 
-/// An export as a download.
+/// Responds with an export as a download.
 #[must_use]
 pub fn response(export: Indexed<Export>) -> Response {
     let Export { name, content_type, bytes } = export.value;
+
+    // A `Download` holds text, and an export may be binary. So it gives only the headers, and the
+    // body is replaced.
     let headers = Download { index: export.index, kind: content_type, name, text: String::new() };
     headers.into_response().map(|_| bytes.into())
 }

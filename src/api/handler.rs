@@ -10,16 +10,16 @@ use futures_util::future::BoxFuture;
 
 use crate::App;
 
-type Responding = BoxFuture<'static, Response>;
+type ResponseFuture = BoxFuture<'static, Response>;
 
 /// An `async fn` that takes extractors and returns a response. `T` stands for its extractors.
-pub trait HandlerFn<T>: Handler<T, Arc<App>, Future = Responding> + Copy {}
+pub trait HandlerFn<T>: Handler<T, Arc<App>, Future = ResponseFuture> + Copy {}
 
-impl<T, H: Handler<T, Arc<App>, Future = Responding> + Copy> HandlerFn<T> for H {}
+impl<T, H: Handler<T, Arc<App>, Future = ResponseFuture> + Copy> HandlerFn<T> for H {}
 
 /// Any handler.
 #[derive(Clone, Copy)]
-pub struct BoxedHandler(&'static (dyn Fn(Request, Arc<App>) -> Responding + Sync));
+pub struct BoxedHandler(&'static (dyn Fn(Request, Arc<App>) -> ResponseFuture + Sync));
 
 impl BoxedHandler {
     pub fn new<T, H: HandlerFn<T>>(handler: H) -> Self {
@@ -30,9 +30,9 @@ impl BoxedHandler {
 }
 
 impl Handler<(), Arc<App>> for BoxedHandler {
-    type Future = Responding;
+    type Future = ResponseFuture;
 
-    fn call(self, request: Request, app: Arc<App>) -> Responding {
+    fn call(self, request: Request, app: Arc<App>) -> ResponseFuture {
         self.0(request, app)
     }
 }

@@ -100,9 +100,12 @@ pub trait ErrorPage: Send + Sync {
 /// The state that handlers share.
 pub struct App {
     service: Arc<Service>,
+    /// The cluster's operations, for the operator's calls.
     control: Option<Arc<dyn Control>>,
+    /// The last log index that this node has applied.
     applied: watch::Receiver<u64>,
     admission: RequestLimiter,
+    /// Limits the backups that are handed out at once.
     backups: Arc<Semaphore>,
     metrics: Metrics,
     request_log: RequestLog,
@@ -138,6 +141,8 @@ pub fn router(
         settings,
         pages: Box::new(pages),
     });
+
+    // A layer wraps only the routes that are added before it, so the middleware comes last.
     routes::api()
         .merge(docs::swagger_ui())
         .merge(cluster::health::prefixed_probes())

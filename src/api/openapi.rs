@@ -3,10 +3,11 @@
 //! Each handler documents only what is specific to it. The problems, headers and parameters that are common to many calls are
 //! added here, so that none is forgotten.
 
-use std::collections::{BTreeMap, BTreeSet};
+mod components;
+mod error_codes;
 
 use axum::http::Method;
-use mesto_booking::{accounts::token::Scope, ledger::EventKind};
+use mesto_booking::ledger::EventKind;
 use mesto_service::imports::file::FileKind;
 use serde_json::{Map, Value, json};
 use utoipa::{
@@ -17,9 +18,9 @@ use utoipa::{
     },
 };
 
+use self::{components::share_repeated_parts, error_codes::common_codes};
 use crate::{
     READS_BY_POST,
-    auth::scope_of,
     problem::Code,
     wire::{FieldErrorBody, ProblemBody},
 };
@@ -29,7 +30,8 @@ use crate::{
 #[openapi(
     info(
         title = "Mesto",
-        description = "Books desks in coworking spaces. Any node serves any call. docs/api/README.md explains retries and consistency.",
+        description = "Books desks in coworking spaces. Any node serves any call. \
+            docs/api/README.md explains retries and consistency.",
         license(name = "MIT OR Apache-2.0"),
     ),
     servers((url = "/", description = "This node")),
@@ -41,7 +43,10 @@ use crate::{
         (name = "spaces", description = "Spaces, availability and live changes"),
         (name = "bookings", description = "Bookings"),
         (name = "waitlist", description = "Waitlists for desks that are taken"),
-        (name = "meetings", description = "Approval, attendees, visitors, requests from the public, and doors"),
+        (
+            name = "meetings",
+            description = "Approval, attendees, visitors, requests from the public, and doors",
+        ),
         (name = "admin", description = "For administrators and the operator's token"),
         (name = "cluster", description = "For administrators and the operator's token"),
         (name = "health", description = "For probes and Prometheus"),
@@ -52,21 +57,25 @@ struct Base;
 
 /// The document without its operations.
 pub(super) fn base() -> Document {
-    let mut document = Base::openapi();
+    let description = "The access token of a session, or an API token of the user's own, within \
+        its scopes; for administrators' and operators' calls the operator's token too";
     let scheme = HttpBuilder::new()
         .scheme(HttpAuthScheme::Bearer)
         .bearer_format("JWT")
-        .description(Some("The access token of a session, or an API token of the user's own, within its scopes; for administrators' and operators' calls the operator's token too"))
+        .description(Some(description))
         .build();
+
+    let mut document = Base::openapi();
     let components = document.components.get_or_insert_default();
     components.add_security_scheme("bearer", SecurityScheme::Http(scheme));
     document
 }
 
-/// Completes the document with the parts that all operations share.
+/// Completes the document with the parts that all operations share, and returns it as JSON.
 pub(super) fn complete(document: Document) -> String {
     let mut document = serde_json::to_value(document)
         .expect("the document holds nothing but texts, numbers and maps");
+
     if let Some(paths) = document.get_mut("paths").and_then(Value::as_object_mut) {
         for (path, operations) in paths {
             for (method, operation) in operations.as_object_mut().into_iter().flatten() {
@@ -76,29 +85,33 @@ pub(super) fn complete(document: Document) -> String {
             }
         }
     }
-    name_items(&mut document["components"]["schemas"]);
+
+    refer_to_item_schemas(&mut document["components"]["schemas"]);
     let schemas = document["components"]["schemas"].as_object_mut();
     for schema in schemas.into_iter().flat_map(Map::values_mut) {
         mark_date_times(schema);
     }
-    for part in Part::ALL {
-        share(&mut document, part);
-    }
+
+    // This comes last, because it compares the finished parts.
+    share_repeated_parts(&mut document);
     document.to_string()
 }
 
 /// Makes lists refer to their item schema instead of repeating it, so that a generated client uses one type for a booking, in a
 /// list or alone.
-fn name_items(schemas: &mut Value) {
+fn refer_to_item_schemas(schemas: &mut Value) {
     let names = schemas.as_object().into_iter().flat_map(Map::keys);
     let items: Vec<String> =
         names.filter_map(|name| name.strip_prefix("ListBody_").map(str::to_owned)).collect();
+
     for item in items {
-        let place = &mut schemas[format!("ListBody_{item}")]["properties"]["items"]["items"];
+        let item_schema = &mut schemas[format!("ListBody_{item}")]["properties"]["items"]["items"];
         let reference = json!({"$ref": format!("#/components/schemas/{item}")});
-        let described = std::mem::replace(place, reference);
+        let inline_schema = std::mem::replace(item_schema, reference);
+
+        // An item that occurs only in lists has no schema of its own yet.
         if schemas.get(&item).is_none() {
-            schemas[item] = described;
+            schemas[item] = inline_schema;
         }
     }
 }
@@ -113,135 +126,53 @@ fn mark_date_times(schema: &mut Value) {
             property["format"] = "date-time".into();
         }
     }
-    // A body that holds all fields of another one.
+
+    // A body that holds all fields of another one is an `allOf` of both.
     let parts = schema.get_mut("allOf").and_then(Value::as_array_mut);
     parts.into_iter().flatten().for_each(mark_date_times);
 }
 
-/// The parts of an operation that can be shared as components.
-#[derive(Clone, Copy)]
-enum Part {
-    Parameters,
-    Headers,
-    Responses,
-}
-
-impl Part {
-    /// Responses contain headers, so headers come first.
-    const ALL: [Self; 3] = [Self::Parameters, Self::Headers, Self::Responses];
-
-    fn name(self) -> &'static str {
-        match self {
-            Self::Parameters => "parameters",
-            Self::Headers => "headers",
-            Self::Responses => "responses",
-        }
-    }
-
-    /// Every one of an operation, with a name for it.
-    fn of(self, operation: &mut Value) -> Vec<(String, &mut Value)> {
-        match self {
-            Self::Parameters => {
-                let all = operation["parameters"].as_array_mut().into_iter().flatten();
-                all.map(|one| (one["name"].as_str().unwrap_or("").to_owned(), one)).collect()
-            }
-            Self::Headers => {
-                let responses = operation["responses"].as_object_mut();
-                let responses = responses.into_iter().flat_map(Map::values_mut);
-                let headers = responses.filter_map(|response| response["headers"].as_object_mut());
-                headers.flat_map(Map::iter_mut).map(owned).collect()
-            }
-            Self::Responses => {
-                let responses = operation["responses"].as_object_mut();
-                let responses = responses.into_iter().flat_map(Map::iter_mut);
-                let named = responses.map(|(status, it)| (response_name(status, it), it));
-                named.collect()
-            }
-        }
-    }
-}
-
-/// The status and the first clause of the description: `200-a-page-of-bookings`, `404-not_found`.
-fn response_name(status: &str, response: &Value) -> String {
-    let description = response["description"].as_str().unwrap_or("");
-    let clause = description.split([',', ':']).next().unwrap_or("");
-    let words = clause.split(|it: char| !it.is_ascii_alphanumeric() && it != '_');
-    let words = words.filter(|word| !word.is_empty());
-    words.fold(status.to_owned(), |name, word| format!("{name}-{}", word.to_ascii_lowercase()))
-}
-
-fn owned<'a>((name, value): (&String, &'a mut Value)) -> (String, &'a mut Value) {
-    (name.clone(), value)
-}
-
-/// Moves the parts that several operations have in common into the components, and refers to them there.
-fn share(document: &mut Value, part: Part) {
-    let mut paths = document["paths"].take();
-    let operations = paths.as_object_mut().into_iter().flat_map(Map::values_mut);
-    let operations = operations.filter_map(Value::as_object_mut);
-    let mut all: Vec<(String, &mut Value)> =
-        operations.flat_map(Map::values_mut).flat_map(|operation| part.of(operation)).collect();
-    let mut times: BTreeMap<String, usize> = BTreeMap::new();
-    for (_, value) in &all {
-        *times.entry(value.to_string()).or_default() += 1;
-    }
-    let mut names: BTreeMap<String, String> = BTreeMap::new();
-    let mut shared = Map::new();
-    for (name, value) in &mut all {
-        let text = value.to_string();
-        if times[&text] < 2 {
-            continue;
-        }
-        let name = names.entry(text).or_insert_with(|| {
-            let mut numbered = (2..).map(|number| format!("{name}-{number}"));
-            let mut free = name.clone();
-            while shared.contains_key(&free) {
-                free = numbered.next().expect("there is no end of numbers");
-            }
-            shared.insert(free.clone(), value.clone());
-            free
-        });
-        **value = json!({"$ref": format!("#/components/{}/{name}", part.name())});
-    }
-    document["paths"] = paths;
-    document["components"][part.name()] = shared.into();
-}
-
+/// Adds the common parameters, problems and response headers to one operation.
 fn complete_operation(path: &str, method: &str, operation: &mut Map<String, Value>) {
     let method = Method::from_bytes(method.to_uppercase().as_bytes()).unwrap_or(Method::GET);
-    let mut codes = common_codes(path, &method, operation);
+    let codes = common_codes(path, &method, operation);
     let has_etag = takes(operation, "If-Match") || takes(operation, "If-None-Match");
+
     if let Some(body) = operation.get_mut("requestBody") {
-        without_null_body(body);
+        remove_null_body(body);
     }
+
     let parameters = operation.entry("parameters").or_insert_with(|| json!([]));
-    let mut names_something = path.contains('{');
     if let Some(parameters) = parameters.as_array_mut() {
-        names_something |= parameters.iter().any(names_a_thing);
         for parameter in parameters.iter_mut() {
-            without_null(&mut parameter["schema"]);
-            if path.ends_with("/admin/audit") && parameter["name"] == "kind" {
-                parameter["schema"]["enum"] = EventKind::names().collect();
-            }
-            if parameter["name"] == "column" {
-                parameter["schema"]["items"]["pattern"] = column_pattern(path).into();
-            }
+            complete_parameter(path, parameter);
         }
         parameters.extend(common_parameters(path, &method));
     }
-    if is_api(path) && names_something {
-        codes.insert(Code::NotFound);
-    }
+
+    // The codes come first, because they may add responses, which need their headers too.
     let responses = operation.entry("responses").or_insert_with(|| json!({}));
     if let Some(responses) = responses.as_object_mut() {
         for code in codes {
             let status = code.status().as_u16().to_string();
             let response = responses.entry(status).or_insert_with(|| json!({"description": ""}));
-            describe(response, code);
+            mention_code(response, code);
         }
         for (status, response) in responses {
             complete_response(status, response, has_etag);
         }
+    }
+}
+
+/// Corrects the schema of a handler's own parameter, and adds the values that the code lists.
+fn complete_parameter(path: &str, parameter: &mut Value) {
+    remove_null_type(&mut parameter["schema"]);
+
+    if path.ends_with("/admin/audit") && parameter["name"] == "kind" {
+        parameter["schema"]["enum"] = EventKind::names().collect();
+    }
+    if parameter["name"] == "column" {
+        parameter["schema"]["items"]["pattern"] = column_pattern(path).into();
     }
 }
 
@@ -253,6 +184,7 @@ fn column_pattern(path: &str) -> String {
     format!("=({})$", names.join("|"))
 }
 
+/// Whether a path is a call of the API, and not a probe, the metrics or documentation.
 fn is_api(path: &str) -> bool {
     path.starts_with("/api/v1/") && !path.ends_with("openapi.json")
 }
@@ -261,7 +193,7 @@ fn only_reads(path: &str, method: &Method) -> bool {
     *method == Method::GET || READS_BY_POST.contains(&path)
 }
 
-/// Whether a call takes the consistency parameters. An event stream starts from the current state.
+/// Whether a call takes the consistency parameters.
 fn takes_consistency(path: &str, method: &Method) -> bool {
     is_api(path) && only_reads(path, method)
 }
@@ -281,14 +213,9 @@ fn takes(operation: &Map<String, Value>, name: &str) -> bool {
     parameters.any(|parameter| parameter["name"] == name)
 }
 
-/// Whether a parameter names something that may not exist.
-fn names_a_thing(parameter: &Value) -> bool {
-    const THINGS: [&str; 7] = ["space", "hall", "zone", "desk", "user", "actor", "account"];
-    parameter["in"] == "query" && THINGS.iter().any(|thing| parameter["name"] == *thing)
-}
-
-/// A parameter is there or it is not: neither a header nor a query string can say null.
-fn without_null(schema: &mut Value) {
+/// Removes `null` from the types of an optional parameter. Neither a header nor a query string can
+/// say null.
+fn remove_null_type(schema: &mut Value) {
     let kinds = schema["type"].as_array().cloned().unwrap_or_default();
     let mut others = kinds.into_iter().filter(|kind| kind != "null");
     if let (Some(only), None) = (others.next(), others.next()) {
@@ -297,7 +224,7 @@ fn without_null(schema: &mut Value) {
 }
 
 /// An optional body may be absent, but not `null`. With `null` in its schema, a generated Python client cannot leave it out.
-fn without_null_body(body: &mut Value) {
+fn remove_null_body(body: &mut Value) {
     if let Some(schema) = body.pointer_mut("/content/application~1json/schema")
         && schema["oneOf"][1] == json!({"type": "null"})
     {
@@ -305,12 +232,15 @@ fn without_null_body(body: &mut Value) {
     }
 }
 
+/// The headers and query parameters that a call takes without naming them.
 fn common_parameters(path: &str, method: &Method) -> Vec<Value> {
     let mut parameters = vec![header(
         "X-Request-Id",
-        "Follows the request through logs; generated if it is missing or invalid, for example longer than 128 bytes",
+        "Follows the request through logs; generated if it is missing or invalid, for example \
+         longer than 128 bytes",
         json!({"type": "string"}),
     )];
+
     if is_api(path) {
         let index = json!({"type": "integer", "format": "int64", "minimum": 0});
         parameters.push(header(
@@ -319,6 +249,7 @@ fn common_parameters(path: &str, method: &Method) -> Vec<Value> {
             index,
         ));
     }
+
     if remembers_keys(path, method) {
         let key =
             json!({"type": "string", "minLength": 1, "maxLength": 255, "pattern": "^[!-~]+$"});
@@ -328,10 +259,12 @@ fn common_parameters(path: &str, method: &Method) -> Vec<Value> {
             key,
         ));
     }
+
     if takes_consistency(path, method) {
         let levels =
             json!({"type": "string", "enum": ["linearizable", "local"], "default": "linearizable"});
         parameters.push(query("consistency", "`local` reads this node's state at once", levels));
+
         let bound = json!({"type": "integer", "format": "int64", "minimum": 0});
         parameters.push(query(
             "max_staleness_ms",
@@ -339,6 +272,7 @@ fn common_parameters(path: &str, method: &Method) -> Vec<Value> {
             bound,
         ));
     }
+
     parameters
 }
 
@@ -352,134 +286,17 @@ fn query(name: &str, description: &str, schema: Value) -> Value {
 
 #[expect(clippy::needless_pass_by_value, reason = "the schema becomes part of the parameter")]
 fn parameter(place: &str, name: &str, description: &str, schema: Value) -> Value {
-    json!({"in": place, "name": name, "description": description, "required": false, "schema": schema})
-}
-
-/// How an operation treats the token of a request.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Token {
-    /// It needs one.
-    Needed,
-    /// A token is optional, but must be valid if sent.
-    Checked,
-    /// The operation ignores the token.
-    Ignored,
-}
-
-fn token_of(operation: &Map<String, Value>) -> Token {
-    // An operation without its own `security` inherits the document's.
-    let Some(ways) = operation.get("security").and_then(Value::as_array) else {
-        return Token::Needed;
-    };
-    let with_token = ways.iter().filter(|way| way.get("bearer").is_some());
-    match with_token.count() {
-        0 => Token::Ignored,
-        count if count == ways.len() => Token::Needed,
-        _ => Token::Checked,
-    }
-}
-
-/// The problems that a call may return because of its method, path and authentication.
-fn common_codes(path: &str, method: &Method, operation: &Map<String, Value>) -> BTreeSet<Code> {
-    let mut codes = BTreeSet::from([
-        Code::UriTooLong,
-        Code::HeaderTooLarge,
-        Code::Overloaded,
-        Code::Internal,
-        Code::TimedOut,
-        Code::MethodNotAllowed,
-    ]);
-    if !is_api(path) {
-        return codes;
-    }
-    codes.extend([Code::InvalidQuery, Code::InvalidHeader]);
-    codes.extend([Code::NoLeader, Code::IndexNotReached, Code::Unavailable]);
-    let token = token_of(operation);
-    let is_read = only_reads(path, method);
-    if token != Token::Ignored {
-        codes.extend([Code::Unauthenticated, Code::TokenExpired]);
-    }
-    if token == Token::Needed {
-        codes.insert(Code::InsufficientScope);
-        if !is_read || scope_of(method, path) == Some(Scope::Admin) {
-            codes.insert(Code::Forbidden);
-        }
-    }
-    if takes_consistency(path, method) {
-        codes.insert(Code::TooStale);
-    }
-    if takes(operation, "cursor") {
-        codes.insert(Code::InvalidCursor);
-    }
-    if !is_read {
-        codes.extend([Code::IdempotencyKeyReused, Code::OutcomeUnknown, Code::CatchingUp]);
-    }
-    if *method != Method::GET {
-        codes.extend([
-            Code::MalformedJson,
-            Code::InvalidFields,
-            Code::PayloadTooLarge,
-            Code::RequestTimeout,
-        ]);
-    }
-    if operation.contains_key("requestBody") {
-        codes.insert(Code::UnsupportedMediaType);
-    }
-    if is_costly(path, method) {
-        codes.insert(Code::TooManyAttempts);
-    }
-    codes.extend(codes_of_rules(path, method));
-    codes
-}
-
-/// Whether a call can be refused for its account's write budget or queue.
-fn is_costly(path: &str, method: &Method) -> bool {
-    let path = path.trim_start_matches("/api/v1");
-    match method.as_str() {
-        "POST" => matches!(
-            path,
-            "/bookings"
-                | "/bookings/check"
-                | "/bookings/suggest"
-                | "/bookings/group"
-                | "/bookings/series"
-                | "/waitlist"
-                | "/spaces/{space}/visitors"
-        ),
-        "PATCH" => matches!(path, "/bookings/{id}" | "/bookings/series/{id}"),
-        _ => false,
-    }
-}
-
-/// The problems that the booking rules add to calls that book desks: an unverified address, and invalid intervals. Groups, series
-/// and dry runs report invalid intervals inside the body instead.
-fn codes_of_rules(path: &str, method: &Method) -> impl Iterator<Item = Code> {
-    let (who, when) = match (method.as_str(), path) {
-        ("POST", "/api/v1/bookings" | "/api/v1/waitlist") => (true, true),
-        ("PATCH", "/api/v1/bookings/{id}") => (false, true),
-        (
-            "POST",
-            "/api/v1/bookings/check" | "/api/v1/bookings/group" | "/api/v1/bookings/series",
-        ) => (true, false),
-        _ => (false, false),
-    };
-    let of_interval = [
-        Code::OffGrid,
-        Code::OutsideOpeningHours,
-        Code::Closed,
-        Code::InThePast,
-        Code::TooShortNotice,
-        Code::TooFarAhead,
-        Code::TooLong,
-        Code::TooShort,
-    ];
-    let of_person = who.then_some(Code::EmailUnverified);
-    let of_interval = of_interval.into_iter().filter(move |_| when);
-    of_person.into_iter().chain(of_interval)
+    json!({
+        "in": place,
+        "name": name,
+        "description": description,
+        "required": false,
+        "schema": schema,
+    })
 }
 
 /// Names a code in the description of its status, once.
-fn describe(response: &mut Value, code: Code) {
+fn mention_code(response: &mut Value, code: Code) {
     let name = format!("`{}`", code.as_str());
     let described = response.get("description").and_then(Value::as_str).unwrap_or("").to_owned();
     if !described.contains(&name) {
@@ -514,23 +331,26 @@ const WITH_LOCATION: [&str; 9] = [
     "MadeWebhookBody",
 ];
 
-/// Gives each response its headers, and each failure its body.
-fn complete_response(status: &str, response: &mut Value, has_etag: bool) {
-    let text =
-        |description: &str| json!({"description": description, "schema": {"type": "string"}});
-    let body = response["content"]["application/json"]["schema"]["$ref"].as_str();
-    let body = body.and_then(|name| name.rsplit('/').next()).unwrap_or("");
+/// Gives a response its headers, and a failure its body. `takes_etag` says whether the operation
+/// has a conditional header.
+fn complete_response(status: &str, response: &mut Value, takes_etag: bool) {
+    let reference = response["content"]["application/json"]["schema"]["$ref"].as_str();
+    let schema_name = reference.and_then(|path| path.rsplit('/').next()).unwrap_or("");
     let is_success = status.starts_with('2') || status == "304";
-    let has_etag = is_success && (has_etag || WITH_ETAG.contains(&body));
-    let has_location = status == "201" && WITH_LOCATION.contains(&body);
-    let headers = response
-        .as_object_mut()
-        .map(|response| response.entry("headers").or_insert_with(|| json!({})));
-    if let Some(headers) = headers {
+    let has_etag = is_success && (takes_etag || WITH_ETAG.contains(&schema_name));
+    let has_location = status == "201" && WITH_LOCATION.contains(&schema_name);
+
+    if let Some(response) = response.as_object_mut() {
+        let text =
+            |description: &str| json!({"description": description, "schema": {"type": "string"}});
+
+        let headers = response.entry("headers").or_insert_with(|| json!({}));
         headers["Mesto-Index"] = json!({
-            "description": "The log index that the response reflects", "schema": {"type": "integer", "format": "int64"}
+            "description": "The log index that the response reflects",
+            "schema": {"type": "integer", "format": "int64"},
         });
         headers["X-Request-Id"] = text("The id under which the request is in the log");
+
         if matches!(status, "429" | "503") {
             headers["Retry-After"] =
                 json!({"description": "Seconds", "schema": {"type": "integer"}});
@@ -545,6 +365,7 @@ fn complete_response(status: &str, response: &mut Value, has_etag: bool) {
             headers["Allow"] = text("The methods that the path takes");
         }
     }
+
     if status.starts_with(['4', '5']) {
         response["content"] = json!({
             "application/problem+json": {"schema": {"$ref": "#/components/schemas/ProblemBody"}}

@@ -13,6 +13,8 @@ use utoipa::{
 use crate::{App, handler::BoxedHandler};
 
 /// Lists operations by module: `bookings::waitlist { join, leave }`.
+///
+/// For a handler `join`, `#[utoipa::path]` generates the type `__path_join`, which describes it.
 macro_rules! operations {
     ($($($module:ident)::+ { $($handler:ident),+ })+) => {{
         let mut all = Vec::new();
@@ -27,6 +29,7 @@ macro_rules! operations {
 }
 pub(crate) use operations;
 
+/// A handler with the functions that describe it.
 pub(crate) struct Operation {
     handler: BoxedHandler,
     path: fn() -> String,
@@ -37,6 +40,7 @@ pub(crate) struct Operation {
 }
 
 impl Operation {
+    /// Pairs a handler with `P`, the type that `#[utoipa::path]` has generated for it.
     pub(crate) fn new<P>(handler: BoxedHandler) -> Self
     where
         P: utoipa::Path + Tags<'static> + SchemaReferences,
@@ -54,8 +58,8 @@ impl Operation {
     /// Adds the handler to a router.
     pub(crate) fn route(&self, router: Router<Arc<App>>) -> Router<Arc<App>> {
         let methods = (self.methods)();
-        let filters = methods.iter().map(filter_of);
-        let filter = filters.reduce(MethodFilter::or).expect("it has a method");
+        let filter =
+            methods.iter().map(filter_of).reduce(MethodFilter::or).expect("it has a method");
         router.route(&(self.path)(), axum::routing::on(filter, self.handler))
     }
 
@@ -63,8 +67,7 @@ impl Operation {
     pub(crate) fn describe(&self, document: &mut OpenApi) {
         let mut description = (self.description)();
         description.tags = Some((self.tags)().into_iter().map(str::to_owned).collect());
-        let paths = &mut document.paths;
-        paths.add_path_operation((self.path)(), (self.methods)(), description);
+        document.paths.add_path_operation((self.path)(), (self.methods)(), description);
 
         let mut schemas = Vec::new();
         (self.schemas)(&mut schemas);

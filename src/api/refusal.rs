@@ -9,28 +9,27 @@ use crate::{
     wire::{show_instant, show_utc},
 };
 
-/// The problem that a refusal is to a client.
+/// Converts a refusal of the state machine into the problem that the client gets.
 pub(super) fn problem(refused: &Refused) -> Problem {
     let Refused { refusal, index, is_anothers, own, alternatives, parts } = refused;
-    let code = code(refusal);
-    let problem = match refusal {
+
+    let mut problem = match refusal {
         Refusal::Invalid(invalid) => {
             let pointer = format!("/{}", invalid.field());
             Problem::fields(vec![FieldError::new(&pointer, "out_of_range", invalid.to_string())])
         }
-        _ => Problem::new(code, refusal.to_string()),
+        _ => Problem::new(code(refusal), refusal.to_string()),
     };
-    let mut problem = match (own, is_anothers) {
-        (Some(_), false) => problem.with_detail(OWN),
-        (Some(_), true) => problem.with_detail(THEIRS),
-        (None, _) => problem,
-    };
+
+    // If the desk is taken by the very user who is to get it, say so and name that booking.
     if let Some(booking) = own {
-        problem = problem.with("booking", booking.to_string());
+        let detail = if *is_anothers { TAKEN_BY_SAME_USER } else { TAKEN_BY_CALLER };
+        problem = problem.with_detail(detail).with("booking", booking.to_string());
     }
     if *is_anothers {
         problem = problem.for_another_user();
     }
+
     for (name, value) in members(refusal) {
         problem = problem.with(&name, value);
     }
@@ -38,19 +37,20 @@ pub(super) fn problem(refused: &Refused) -> Problem {
         let conflicts: Vec<Value> = parts.iter().map(part_json).collect();
         problem = problem.with("conflicts", conflicts);
     }
-    if suggests(refusal) {
+    if has_alternatives(refusal) {
         problem = problem.with("alternatives", alternatives_json(alternatives));
     }
+
     problem.at_index(*index)
 }
 
 /// The detail for a user who already has the desk.
-const OWN: &str = "you have this desk yourself at that time";
+const TAKEN_BY_CALLER: &str = "you have this desk yourself at that time";
 /// The same message for a request on behalf of another user.
-const THEIRS: &str = "the same person has this desk at that time";
+const TAKEN_BY_SAME_USER: &str = "the same person has this desk at that time";
 
 /// Whether the problem lists other desks of the hall as alternatives.
-fn suggests(refusal: &Refusal) -> bool {
+fn has_alternatives(refusal: &Refusal) -> bool {
     matches!(
         refusal,
         Refusal::SlotTaken { .. }
@@ -62,7 +62,7 @@ fn suggests(refusal: &Refusal) -> bool {
 
 /// The extension members of a refusal's problem.
 pub(super) fn members(refusal: &Refusal) -> Map<String, Value> {
-    let said = match refusal {
+    let object = match refusal {
         Refusal::VersionMismatch { current } => json!({"current_version": current}),
         Refusal::Full { max } => json!({"max": max}),
         Refusal::OverCapacity { capacity } => json!({"capacity": capacity}),
@@ -93,7 +93,8 @@ pub(super) fn members(refusal: &Refusal) -> Map<String, Value> {
         Refusal::TooLateToCancel { minutes } => json!({"cancel_notice_minutes": minutes}),
         _ => Value::Null,
     };
-    match said {
+
+    match object {
         Value::Object(members) => members,
         _ => Map::new(),
     }
@@ -202,32 +203,39 @@ fn in_the_way_json(bookings: &[InTheWay]) -> Vec<Value> {
     bookings.iter().map(show).collect()
 }
 
-/// One of several bookings that were asked for together: which, when, and as a problem of its own why not.
+/// One refused booking of a group or series: which one it is, when it would be, and why it is
+/// refused.
 fn part_json(part: &RefusedPart) -> Value {
     let mut shown = members(&part.refusal);
+
+    // The caller may not learn of another user's bookings, nor always of their limits.
     if part.is_anothers {
         shown.remove("booking");
     }
-    let is_hidden = part.hides_limits && shown.remove("quota").is_some();
+    let is_quota_hidden = part.hides_limits && shown.remove("quota").is_some();
+
     shown.insert(part.name.to_owned(), part.number.into());
     shown.insert("desk".to_owned(), part.desk.to_string().into());
     shown.insert("code".to_owned(), code(&part.refusal).as_str().into());
+
     let detail = match (part.own, part.is_callers) {
-        (Some(_), true) => OWN.to_owned(),
-        (Some(_), false) => THEIRS.to_owned(),
-        (None, _) if is_hidden => "this person cannot book more at that time".to_owned(),
+        (Some(_), true) => TAKEN_BY_CALLER.to_owned(),
+        (Some(_), false) => TAKEN_BY_SAME_USER.to_owned(),
+        (None, _) if is_quota_hidden => "this person cannot book more at that time".to_owned(),
         (None, _) => part.refusal.to_string(),
     };
     shown.insert("detail".to_owned(), detail.into());
     if let Some(booking) = part.own {
         shown.insert("booking".to_owned(), booking.to_string().into());
     }
+
     if let Some((interval, zone)) = &part.when {
         let starts_at = interval.starts();
         let ends_at = interval.ends();
         shown.insert("starts_at".to_owned(), show_instant(starts_at, zone).into());
         shown.insert("ends_at".to_owned(), show_instant(ends_at, zone).into());
     }
+
     let alternatives = alternatives_json(&part.alternatives);
     shown.insert("alternatives".to_owned(), alternatives.into());
     Value::Object(shown)
@@ -240,8 +248,13 @@ fn quota_json(quota: &Quota) -> Value {
         Quota::HoursPerWeek { max } => json!({"kind": "hours_per_week", "max": max}),
         Quota::HoursPerMonth { max } => json!({"kind": "hours_per_month", "max": max}),
         Quota::Allowance { kind, month, unit, max, left } => json!({
-            "kind": "allowance", "max": max, "unit": unit.name(), "desk_kind": kind.name(), "month": month.to_string(),
-            "left_days": left.days, "left_minutes": left.minutes,
+            "kind": "allowance",
+            "max": max,
+            "unit": unit.name(),
+            "desk_kind": kind.name(),
+            "month": month.to_string(),
+            "left_days": left.days,
+            "left_minutes": left.minutes,
         }),
     }
 }

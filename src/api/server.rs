@@ -59,6 +59,7 @@ pub async fn serve(
     stop: impl Future<Output = ()> + Send,
     grace: Duration,
 ) {
+    // Event streams stay open until they are stopped, and would use up the grace period.
     let stop = Box::pin(async {
         stop.await;
         service.events().stop();
@@ -66,7 +67,7 @@ pub async fn serve(
     serve_with_limits(listener, tls, router, service.limits(), stop, grace).await;
 }
 
-/// The same, for routes that need no service.
+/// As [`serve`], for routes that need no service.
 pub async fn serve_with_limits(
     listener: TcpListener,
     tls: Option<Arc<dyn Tls>>,
@@ -77,16 +78,12 @@ pub async fn serve_with_limits(
 ) {
     let permits = Arc::new(Semaphore::new(limits.connections));
     let connections = GracefulShutdown::new();
-    let mut server = http1::Builder::new();
-    server
-        .timer(TokioTimer::new())
-        .header_read_timeout(Duration::from_millis(limits.header_read_ms))
-        .max_buf_size(HEADER_BYTES)
-        .max_headers(HEADERS_MAX)
-        .keep_alive(true);
+    let server = http_server(limits);
     let handshake_timeout = HANDSHAKE_TIMEOUT.min(Duration::from_millis(limits.header_read_ms));
+
     // Dropping the sender ends the handshakes that are under way.
-    let (accepting, _) = watch::channel(());
+    let (stop_handshakes, _) = watch::channel(());
+
     loop {
         let (stream, address, permit) = tokio::select! {
             accepted = accept(&listener, &permits) => match accepted {
@@ -99,35 +96,52 @@ pub async fn serve_with_limits(
             },
             () = &mut stop => break,
         };
+
         let server = server.clone();
         let router = router.clone();
         let tls = tls.clone();
         let watcher = connections.watcher();
-        let mut accepting = accepting.subscribe();
+        let mut handshakes_stopped = stop_handshakes.subscribe();
         tokio::spawn(async move {
             let opening = tokio::time::timeout(handshake_timeout, open(stream, tls, router));
             let opened = tokio::select! {
                 biased;
                 opened = opening => opened.ok().flatten(),
-                _ = accepting.changed() => None,
+                _ = handshakes_stopped.changed() => None,
             };
             let Some((stream, router)) = opened else {
                 return;
             };
+
             let service = TowerToHyperService::new(Extension(ConnectInfo(address)).layer(router));
             let connection = server.serve_connection(TokioIo::new(stream), service);
-            // A client that goes away in the middle is its own affair.
+            // An error here, such as a client that goes away, concerns only this connection.
             let _ = watcher.watch(connection).await;
             drop(permit);
         });
     }
-    drop((listener, accepting));
+
+    // Shut down: accept nothing new, then let the requests in flight end.
+    drop((listener, stop_handshakes));
     if tokio::time::timeout(grace, connections.shutdown()).await.is_err() {
         tracing::warn!("some requests did not end within the time that was given");
     }
 }
 
-/// The stream of a new connection, and the routes that it may use.
+/// The settings of HTTP/1.1, with the limits on a request's header.
+fn http_server(limits: &Limits) -> http1::Builder {
+    let mut server = http1::Builder::new();
+    server
+        .timer(TokioTimer::new())
+        .header_read_timeout(Duration::from_millis(limits.header_read_ms))
+        .max_buf_size(HEADER_BYTES)
+        .max_headers(HEADERS_MAX)
+        .keep_alive(true);
+    server
+}
+
+/// Makes the TLS handshake of a new connection, if the port has TLS. Returns the stream, and the
+/// routes that it may use.
 async fn open(
     stream: TcpStream,
     tls: Option<Arc<dyn Tls>>,
@@ -136,12 +150,16 @@ async fn open(
     let Some(tls) = tls else {
         return Some((Box::new(stream), router));
     };
+
+    // The first byte tells TLS from plain HTTP.
     let mut first = [0];
     stream.peek(&mut first).await.ok()?;
     if first == [HANDSHAKE_RECORD] {
         return Some((tls.accept(stream).await?, router));
     }
-    // Not a redirect: a client that follows it would keep sending its token in the clear, and nobody would notice.
+
+    // Plain HTTP is refused, not redirected: a client that follows a redirect would keep sending its
+    // token in the clear, and nobody would notice.
     let refuse = || async {
         let problem = Problem::of_status(StatusCode::BAD_REQUEST)
             .with_detail("this port speaks HTTPS, but the request was plain HTTP; use https://");
@@ -150,6 +168,7 @@ async fn open(
     Some((Box::new(stream), Router::new().fallback(refuse)))
 }
 
+/// Accepts a connection once there is a permit for it. Until then, it waits in the listen queue.
 async fn accept(
     listener: &TcpListener,
     permits: &Arc<Semaphore>,
