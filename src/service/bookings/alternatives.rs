@@ -5,34 +5,71 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::{
-    Interval,
+    Interval, Refusal,
     bookings::dry_run::{DeskFilter, DryRun},
-    ids::DeskId,
+    ids::{BookingId, DeskId, UserId},
     query::{self, Surroundings},
     spaces::layout::Desk,
 };
 
-use super::placement::place_on;
+use super::{placement::place_on, proposal::RequestedBooking};
 use crate::{
-    ReadView, Service,
+    Caller, ReadView, Refused, Service,
     limits::{ALTERNATIVES_LOOKED_AT, ALTERNATIVES_MAX},
     spaces::schedule::Schedule,
 };
 
 impl Service {
-    /// Returns the ids and labels of bookable desks near this one, other than `but`. All rules are checked for the user that
-    /// the question names; without a question, only the rules that are not about a person. Returns `None` if the desk does not
-    /// exist or the question is not allowed.
-    ///
-    /// A room holds the attendees and their organiser. Without attendees, a smaller room than this one is the last resort.
+    /// Adds the affected user to a refusal, and alternative desks if they may help. Details that this node cannot determine are
+    /// omitted, because the result is a refusal either way.
+    pub(super) async fn with_alternatives(
+        &self,
+        mut refused: Refused,
+        caller: &Caller,
+        requested: RequestedBooking,
+        interval: Interval,
+    ) -> Refused {
+        refused.is_anothers = requested.user != caller.user;
+        if !comes_with_alternatives(&refused.refusal) {
+            return refused;
+        }
+
+        // The second of two concurrent requests conflicts with a booking that this node may not have applied yet.
+        if self.replica.wait_applied(refused.index, self.read_deadline()).await.is_err() {
+            return refused;
+        }
+
+        let RequestedBooking { user, dry_run, attendees } = requested;
+        let found = self.read_local(|view| {
+            let desk = dry_run.desk;
+            let own = match &refused.refusal {
+                Refusal::SlotTaken { taken } if !dry_run.for_guest => {
+                    own_conflict(view, user, desk, *taken)
+                }
+                _ => None,
+            };
+            let free =
+                self.alternatives(view, desk, interval, Some(dry_run), attendees, &BTreeSet::new());
+            (own, free.unwrap_or_default())
+        });
+
+        if let Ok(found) = found {
+            (refused.own, refused.alternatives) = found.value;
+        }
+        refused
+    }
+
+    /// Returns the ids and labels of bookable desks near this one, other than `excluded`. All rules are checked for the user that
+    /// the dry run names; without a dry run, only the rules that are not about a person. Returns `None` if the desk does not
+    /// exist or the dry run is not allowed.
     pub(crate) fn alternatives(
         &self,
         view: &ReadView<'_>,
         desk: DeskId,
         interval: Interval,
-        question: Option<DryRun>,
+        dry_run: Option<DryRun>,
         attendees: usize,
-        but: &BTreeSet<DeskId>,
+        excluded: &BTreeSet<DeskId>,
     ) -> Option<Vec<(String, String)>> {
         let store = view.store;
         let desk = query::desk(store, desk)?;
@@ -40,30 +77,70 @@ impl Service {
         let (_, desks) = whole.halls.iter().find(|(hall, _)| hall.id == desk.hall)?;
         let surroundings =
             Surroundings { space: &whole.space, zone_rules: &whole.zone_rules, desks };
-        let mut desk_filter = match question {
-            Some(question) => DeskFilter::for_question(view.judged(), &question, interval).ok()?,
+
+        let mut desk_filter = match dry_run {
+            Some(dry_run) => DeskFilter::for_question(view.judged(), &dry_run, interval).ok()?,
             None => DeskFilter::for_anybody(view.judged()),
         };
+
+        // The desks of a zone share a schedule, so the interval is placed once for each zone.
         let mut placements = BTreeMap::new();
-        let mut could_be_had = |other: &&Desk| {
+        let mut is_bookable = |other: &&Desk| {
             let span = |_: &Schedule<'_>| (interval.starts(), interval.ends());
-            let placed = placements.entry(other.zone);
-            let placed = placed.or_insert_with(|| place_on(view, other.id, span).ok());
-            placed.is_some_and(|placement| desk_filter.passes(other, &placement))
+            let placement =
+                placements.entry(other.zone).or_insert_with(|| place_on(view, other.id, span).ok());
+            placement.is_some_and(|placement| desk_filter.passes(other, &placement))
         };
-        let mut find = |people: usize| {
-            let near = query::alternatives(store, &desk, surroundings, interval)
-                .filter(|other| !but.contains(&other.id))
-                .filter(|other| other.capacity.is_none_or(|it| usize::from(it) >= people));
-            let found = near.take(ALTERNATIVES_LOOKED_AT).filter(&mut could_be_had);
-            let found = found.take(ALTERNATIVES_MAX);
-            Vec::from_iter(found.map(|desk| (desk.id.to_string(), desk.label.to_string())))
+
+        let mut find_for = |people: usize| {
+            query::alternatives(store, &desk, surroundings, interval)
+                .filter(|other| !excluded.contains(&other.id))
+                .filter(|other| other.capacity.is_none_or(|seats| usize::from(seats) >= people))
+                .take(ALTERNATIVES_LOOKED_AT)
+                .filter(&mut is_bookable)
+                .take(ALTERNATIVES_MAX)
+                .map(|other| (other.id.to_string(), other.label.to_string()))
+                .collect::<Vec<_>>()
         };
-        Some(match desk.capacity.filter(|_| attendees == 0) {
-            Some(capacity) => {
-                Some(find(capacity.into())).filter(|it| !it.is_empty()).unwrap_or_else(|| find(1))
-            }
-            None => find(attendees + 1),
-        })
+
+        // A room must hold the attendees and their organiser. Without attendees, a smaller room
+        // than this one is the last resort.
+        if attendees == 0
+            && let Some(capacity) = desk.capacity.get()
+        {
+            let as_large = find_for(capacity.into());
+            Some(if as_large.is_empty() { find_for(1) } else { as_large })
+        } else {
+            Some(find_for(attendees + 1))
+        }
     }
+}
+
+/// Whether other desks are offered with this refusal.
+fn comes_with_alternatives(refusal: &Refusal) -> bool {
+    matches!(
+        refusal,
+        Refusal::SlotTaken { .. }
+            | Refusal::BufferRequired { .. }
+            | Refusal::DeskBlocked { .. }
+            | Refusal::DeskAssigned
+    )
+}
+
+/// The user's own booking that occupies this desk for this interval.
+pub(super) fn own_conflict(
+    view: &ReadView<'_>,
+    user: UserId,
+    desk: DeskId,
+    taken: Interval,
+) -> Option<BookingId> {
+    let is_at_desk = |id: &BookingId| {
+        query::booking(view.store, *id).is_some_and(|booking| booking.desk == desk)
+    };
+
+    query::stays(view.store, user, taken)
+        .iter()
+        .filter(|stay| stay.interval == taken)
+        .map(|stay| stay.booking)
+        .find(is_at_desk)
 }

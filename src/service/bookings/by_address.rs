@@ -18,7 +18,7 @@ use super::{
     shown::ShownBooking,
     waitlist::{NewWait, WaitTarget},
 };
-use crate::{Caller, Consistency, Context, Failure, Indexed, Service, Write};
+use crate::{Caller, Consistency, Context, Failure, Indexed, ReadView, Service, Write};
 
 impl Service {
     /// Books a desk for the user with this address.
@@ -34,8 +34,9 @@ impl Service {
         let desk = WaitTarget::Desk(wanted.desk);
         match self.user_to_book_for(caller, Consistency::Linearizable, address, desk).await {
             Ok(user) => wanted.user = Some(user),
-            Err(failure) => return self.first_booking(caller, write, failure).await,
+            Err(failure) => return self.replay_booking_or(caller, write, failure).await,
         }
+
         self.book(caller, write, Channel::Api, wanted, details).await
     }
 
@@ -52,10 +53,11 @@ impl Service {
         match self.user_to_book_for(caller, Consistency::Linearizable, address, desk).await {
             Ok(user) => wanted.user = Some(user),
             Err(failure) => {
-                let first = self.replay_or(caller.actor(), write, failure).await?;
-                return self.show_series(caller, first).await;
+                let replayed = self.replay_or(caller.actor(), write, failure).await?;
+                return self.show_series(caller, replayed).await;
             }
         }
+
         self.book_series(caller, write, Channel::Api, &wanted).await
     }
 
@@ -69,14 +71,15 @@ impl Service {
         space: Option<&str>,
         mut wanted: NewWait,
     ) -> Result<Indexed<WaitlistPosition>, Failure> {
-        match self.user_to_book_for(caller, Consistency::Linearizable, address, wanted.wanted).await
-        {
+        let target = wanted.wanted;
+        match self.user_to_book_for(caller, Consistency::Linearizable, address, target).await {
             Ok(user) => wanted.user = Some(user),
             Err(failure) => {
-                let first = self.replay_or(caller.actor(), write, failure).await?;
-                return self.show_waiting(first).await;
+                let replayed = self.replay_or(caller.actor(), write, failure).await?;
+                return self.show_waiting(replayed).await;
             }
         }
+
         self.join_waitlist(caller, write, Channel::Api, space, &wanted).await
     }
 
@@ -103,6 +106,7 @@ impl Service {
         address: &Email,
         place: WaitTarget,
     ) -> Result<UserId, Failure> {
+        // Finding a zone takes several reads, so it comes before the one that checks the rights.
         let space_of_zone = match place {
             WaitTarget::Zone(zone) => match self.space_with_zone(zone).await {
                 Err(Failure::NotFound(_)) => None,
@@ -110,7 +114,8 @@ impl Service {
             },
             WaitTarget::Desk(_) | WaitTarget::Hall(_) => None,
         };
-        let found = self.read(Some(caller), consistency, |view| {
+
+        let find = |view: &ReadView<'_>| {
             let (space, kind) = match place {
                 WaitTarget::Desk(id) => {
                     (query::desk(view.store, id).map(|desk| desk.space), "desk")
@@ -122,20 +127,26 @@ impl Service {
             };
             let caller = view.caller.ok_or(Failure::Forbidden)?;
             let user = query::user_by_email(view.store, address);
+
+            // The rights come first, so that a caller without them learns nothing of what exists.
             let is_own = user.as_ref().is_some_and(|user| user.id == caller.user);
-            let may = space.map_or(caller.role != Role::Member, |space| caller.manages(space));
+            let is_staff = space.map_or(caller.role != Role::Member, |space| caller.manages(space));
             let team = query::managed_team(view.store, caller.actor());
-            let is_in_team = team.is_some() && user.as_ref().is_some_and(|it| it.team() == team);
-            if !is_own && !may && !is_in_team {
+            let is_in_team =
+                team.is_some() && user.as_ref().is_some_and(|user| user.team() == team);
+            if !is_own && !is_staff && !is_in_team {
                 return Err(Failure::Forbidden);
             }
-            space.ok_or(Failure::NotFound(kind))?;
+
+            if space.is_none() {
+                return Err(Failure::NotFound(kind));
+            }
             let user = user.ok_or(Failure::NotFound("user"))?;
             if !is_own && is_stranger(view.store, &user) {
                 return Err(Failure::AddressUnproven);
             }
             Ok(user.id)
-        });
-        found.await?.value
+        };
+        self.read(Some(caller), consistency, find).await?.value
     }
 }

@@ -1,10 +1,10 @@
-//! The way by which a request to book arrives: it decides what is asked before the booking is made.
+//! The channel of a request, a program or a form, which decides what is asked before a booking is made.
 
 use mesto_booking::{Command, Preview, memberships::charges::Cover};
 
 use crate::{Caller, Failure, Service, Write, write::Scheduled};
 
-/// Every call that books takes one, so no page can forget to ask.
+/// Who sends a request. Every use case that books takes one, so no page can forget the questions and warnings.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Channel {
     /// A program. It books overage without being asked.
@@ -13,7 +13,7 @@ pub enum Channel {
     Form {
         /// Whether they have seen the warning.
         is_confirmed: bool,
-        /// Of the page's language.
+        /// The decimal mark of the page's language, for answers that are numbers.
         decimal_mark: char,
     },
 }
@@ -25,7 +25,7 @@ impl Channel {
 }
 
 impl Service {
-    /// As [`Self::propose_by_schedule`], for a command that books.
+    /// As [`Self::propose_by_schedule`], for a command that books. A form is first warned of overage.
     pub(super) async fn propose_booking<T, F>(
         &self,
         caller: &Caller,
@@ -36,33 +36,36 @@ impl Service {
     where
         F: Future<Output = Result<(Command, T), Failure>>,
     {
-        let checked = || async {
-            let prepared = prepare().await?;
-            self.check_consent(caller, channel, &prepared.0)?;
-            Ok(prepared)
+        let prepare_and_check = || async {
+            let (command, prepared) = prepare().await?;
+            self.check_consent(caller, channel, &command)?;
+            Ok((command, prepared))
         };
-        self.propose_by_schedule(caller.actor(), write, checked).await
+        self.propose_by_schedule(caller.actor(), write, prepare_and_check).await
     }
 
-    /// A command that would be refused gets no warning: its refusal says more.
+    /// Fails with [`Failure::Overage`] if a form would book beyond an allowance and has not shown its warning. A command that
+    /// would be refused gets no warning: its refusal says more.
     fn check_consent(
         &self,
         caller: &Caller,
         channel: Channel,
         command: &Command,
     ) -> Result<(), Failure> {
-        if channel.needs_warning() {
-            let read = self.read_local(|view| view.preview(caller, command));
-            let uses = read?.value.uses;
-            if uses.iter().any(|it| it.cover != Cover::Included) {
-                return Err(Failure::Overage(uses));
-            }
+        if !channel.needs_warning() {
+            return Ok(());
+        }
+
+        let uses = self.read_local(|view| view.preview(caller, command))?.value.uses;
+        if uses.iter().any(|usage| usage.cover != Cover::Included) {
+            return Err(Failure::Overage(uses));
         }
         Ok(())
     }
 }
 
 impl crate::ReadView<'_> {
+    /// What the caller's command would do in this state. Nothing is stored.
     pub(super) fn preview(&self, caller: &Caller, command: &Command) -> Preview {
         mesto_booking::preview(self.judged(), self.index, caller.actor(), command.clone())
     }

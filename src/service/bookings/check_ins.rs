@@ -1,7 +1,7 @@
 //! Checking in: in the app, or with the desk's code.
 
 use mesto_booking::{
-    Command, Instant, Placement,
+    Command, Instant, Interval, Placement,
     bookings::{
         desk_code::DeskCode,
         dry_run::{DeskFilter, DryRun},
@@ -14,9 +14,9 @@ use mesto_booking::{
 };
 
 use super::{
-    booking::Requested,
     channel::Channel,
     placement::{place_on, space_at},
+    proposal::RequestedBooking,
     shown::ShownBooking,
 };
 use crate::{
@@ -34,7 +34,7 @@ pub struct ScannedCode {
 }
 
 impl Service {
-    /// Says that the user of a booking has come. Administrators say it for everyone.
+    /// Checks in to a booking. Administrators may do so for any user.
     ///
     /// # Errors
     /// Fails if the booking is not known to the caller or one cannot check in to it now.
@@ -60,8 +60,7 @@ impl Service {
         write: &Write,
         booking: BookingId,
     ) -> Result<Indexed<ShownBooking>, Failure> {
-        let since = Since;
-        let command = Command::RecordArrival { since, booking };
+        let command = Command::RecordArrival { since: Since, booking };
         self.propose_and_show(caller.actor(), write, command).await
     }
 
@@ -79,36 +78,25 @@ impl Service {
         desk: DeskId,
         scan: &ScannedCode,
     ) -> Result<Indexed<ShownBooking>, Failure> {
-        let code = scan.code;
-        let ends_at = scan.ends_at;
-        let place = |view: &ReadView<'_>| place_walk_in(view, caller, desk, ends_at);
-        let placed = self.read(Some(caller), Consistency::Linearizable, &place).await?;
-        let placed = match placed.value {
-            Ok(placed) => placed,
-            Err(failure) => return self.first_booking(caller, write, failure).await,
+        let place = |view: &ReadView<'_>| place_walk_in(view, caller, desk, scan.ends_at);
+        let walk_in = match self.read(Some(caller), Consistency::Linearizable, &place).await?.value
+        {
+            Ok(walk_in) => walk_in,
+            Err(failure) => return self.replay_booking_or(caller, write, failure).await,
         };
-        if let Some(first) = placed {
-            let prepare = |view: &ReadView<'_>| {
-                let placement = place(view)?.unwrap_or(first);
-                let command =
-                    |answers| Command::BookAtDesk { since: Since, desk, code, placement, answers };
-                let asking =
-                    Asking::of(channel, caller, None, placement.space).only_on_pages(view.format);
-                let answers =
-                    match asking.stored(space_at(view, desk)?.details.questions(), &scan.answers) {
-                        // Whoever only checks in has answered before.
-                        Err(_) if !view.preview(caller, &command(Added(None))).makes_booking => {
-                            Added(None)
-                        }
-                        answers => answers?,
-                    };
-                Ok((command(answers), placement.interval))
-            };
-            let requested = Requested::new(caller, None, desk, false);
-            return self.placed(caller, write, channel, requested, prepare).await;
-        }
-        let command = Command::CheckInAtDesk { desk, code };
-        self.propose_and_show(caller.actor(), write, command).await
+
+        // A caller who cannot book the running slot can still check in to a booking that they have.
+        let Some(first_placement) = walk_in else {
+            let command = Command::CheckInAtDesk { desk, code: scan.code };
+            return self.propose_and_show(caller.actor(), write, command).await;
+        };
+
+        let requested = RequestedBooking::new(caller, None, desk, false);
+        let prepare = |view: &ReadView<'_>| {
+            let placement = place(view)?.unwrap_or(first_placement);
+            prepare_walk_in(view, caller, channel, desk, scan, placement)
+        };
+        self.propose_and_explain(caller, write, channel, requested, prepare).await
     }
 
     /// The times of today until which the caller could book a desk from its running slot on, by this node's state.
@@ -118,22 +106,24 @@ impl Service {
         caller: &Caller,
         desk: DeskId,
     ) -> Result<Vec<Instant>, Failure> {
-        let ends = self.read(Some(caller), Consistency::LOCAL, |view| {
-            let first = place_walk_in(view, caller, desk, None).ok()??;
-            let question = DryRun::new(caller.actor(), None, desk);
+        let find_ends = |view: &ReadView<'_>| {
+            let shortest = place_walk_in(view, caller, desk, None).ok()??;
+            let dry_run = DryRun::new(caller.actor(), None, desk);
             let space = space_at(view, desk).ok()?;
-            let filter = DeskFilter::for_question(view.judged(), &question, first.interval);
-            let mut filter = filter.ok()?;
-            let known = query::desk(view.store, desk)?;
-            let slots = Schedule::of(&space).ok()?.slots(first.local.date);
+            let mut filter =
+                DeskFilter::for_question(view.judged(), &dry_run, shortest.interval).ok()?;
+            let stored_desk = query::desk(view.store, desk)?;
+
+            let slots = Schedule::of(&space).ok()?.slots(shortest.local.date);
             let ends = slots.iter().map(|slot| slot.interval.ends());
-            let passes = |at: &Instant| {
+            let is_bookable_until = |at: &Instant| {
                 let placed = place_walk_in(view, caller, desk, Some(*at));
-                matches!(placed, Ok(Some(placement)) if filter.passes(&known, &placement))
+                matches!(placed, Ok(Some(placement)) if filter.passes(&stored_desk, &placement))
             };
-            Some(ends.filter(passes).collect())
-        });
-        Ok(ends.await?.value.unwrap_or_default())
+            Some(ends.filter(is_bookable_until).collect())
+        };
+
+        Ok(self.read(Some(caller), Consistency::LOCAL, find_ends).await?.value.unwrap_or_default())
     }
 
     /// A desk and its check-in code. For administrators.
@@ -144,18 +134,44 @@ impl Service {
         consistency: Consistency,
         desk: DeskId,
     ) -> Result<Indexed<(Desk, DeskCode)>, Failure> {
-        let indexed = self.read_as_admin_at(admin, consistency, |view| {
+        let find = |view: &ReadView<'_>| {
             let desk = query::desk(view.store, desk).ok_or(Failure::NotFound("desk"))?;
-            let code = query::desk_code(view.store, desk.id);
-            // The secret comes with the first key for access tokens, so with the first who signs in.
-            let code = code.ok_or(Failure::NotFound("code before anybody has signed in"))?;
-            Ok::<_, Failure>((desk, code))
-        });
-        indexed.await?.transpose()
+
+            // The secret of desk codes is made with the first signing key, at the first sign-in.
+            let code = query::desk_code(view.store, desk.id)
+                .ok_or(Failure::NotFound("code before anybody has signed in"))?;
+            Ok((desk, code))
+        };
+        self.read_as_admin_at(admin, consistency, find).await?.transpose()
     }
 }
 
-/// The time from the running slot on, if there is such a slot and the caller may book it at this desk.
+/// Builds the command that checks the caller in, or books the desk if they have no booking there. Also returns the interval that
+/// a new booking would occupy.
+fn prepare_walk_in(
+    view: &ReadView<'_>,
+    caller: &Caller,
+    channel: Channel,
+    desk: DeskId,
+    scan: &ScannedCode,
+    placement: Placement,
+) -> Result<(Command, Interval), Failure> {
+    let command =
+        |answers| Command::BookAtDesk { since: Since, desk, code: scan.code, placement, answers };
+
+    let asking = Asking::of(channel, caller, None, placement.space).only_on_pages(view.format);
+    let space = space_at(view, desk)?;
+    let answers = match asking.stored(space.details.questions(), &scan.answers) {
+        // A caller who only checks in answered the questions when they booked.
+        Err(_) if !view.preview(caller, &command(Added(None))).makes_booking => Added(None),
+        answers => answers?,
+    };
+
+    Ok((command(answers), placement.interval))
+}
+
+/// Places a booking that starts with the running slot. Returns `None` if the desk does not exist, no slot is running, or the
+/// caller may not book it.
 fn place_walk_in(
     view: &ReadView<'_>,
     caller: &Caller,
@@ -165,19 +181,26 @@ fn place_walk_in(
     let Ok(space) = space_at(view, desk) else {
         return Ok(None);
     };
+
     let rules = &space.details.rules;
-    let may = gate::ALLOWS_RUNNING_BOOKINGS.is_enabled(view.format)
+    let may_book = gate::ALLOWS_RUNNING_BOOKINGS.is_enabled(view.format)
         && (rules.offers_running_slot() || caller.manages(space.id));
-    let Some(slot) = Schedule::of(&space)?.slot_at(view.now).filter(|_| may) else {
+    let Some(slot) = Schedule::of(&space)?.slot_at(view.now) else {
         return Ok(None);
     };
-    let span = |schedule: &Schedule<'_>| {
-        let more = 1..rules.shortest_slots.unwrap_or(1);
-        let shortest = || more.fold(slot.ends(), |at, _| schedule.slot_end(at));
-        (slot.starts(), ends_at.unwrap_or_else(shortest))
-    };
+    if !may_book {
+        return Ok(None);
+    }
+
     if ends_at.is_some_and(|at| at <= view.now) {
         return Err(Failure::field("/ends_at", "out_of_range", "that time has passed"));
     }
+
+    // Without an end, the booking is as short as the rules allow.
+    let span = |schedule: &Schedule<'_>| {
+        let further_slots = 1..rules.shortest_slots.unwrap_or(1);
+        let earliest_end = || further_slots.fold(slot.ends(), |at, _| schedule.slot_end(at));
+        (slot.starts(), ends_at.unwrap_or_else(earliest_end))
+    };
     place_on(view, desk, span).map(Some)
 }

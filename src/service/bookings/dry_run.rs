@@ -6,6 +6,7 @@
 use mesto_booking::{
     Actor, Instant, Interval, Refusal,
     bookings::{
+        booking::Booking,
         dry_run::{DryRun, RuleResult, check, uses},
         judge::{Rule, Verdict},
     },
@@ -17,8 +18,9 @@ use mesto_booking::{
 };
 
 use super::{
-    booking::{Move, forbidden_first},
+    booking::Move,
     placement::{for_move, in_list, interval, place_in},
+    proposal::forbidden_first,
     running::moved_span,
 };
 use crate::{
@@ -65,14 +67,16 @@ impl Service {
         consistency: Consistency,
         wanted: &DryRunQuery,
     ) -> Result<Indexed<DryRunResult>, Failure> {
+        // Many intervals are costly work, for which the account waits its turn.
         let _turn = if wanted.spans.len() > 1 {
             Some(self.turns.take(context, caller.user, WorkKind::Large).await?)
         } else {
             None
         };
 
-        let indexed = self.read(Some(caller), consistency, |view| judge(view, caller.user, wanted));
-        let Indexed { value, index } = indexed.await?;
+        let Indexed { value, index } =
+            self.read(Some(caller), consistency, |view| judge(view, caller.user, wanted)).await?;
+
         let user = wanted.user.unwrap_or(caller.user);
         let value = value.map_err(|failure| forbidden_first(failure, caller, user))?;
         Ok(Indexed { value, index })
@@ -100,9 +104,11 @@ impl Service {
             desk: Some(desk),
             spans: vec![(time.starts(), Some(time.ends()))],
         };
+
         match self.read_local(|view| judge(view, caller.user, &wanted)).ok()?.value {
             Ok(mut checked) => {
-                checked.intervals.pop()?.1.into_iter().find_map(|it| match it.verdict {
+                let (_, results) = checked.intervals.pop()?;
+                results.into_iter().find_map(|result| match result.verdict {
                     Verdict::Broken(refusal) => Some(refusal),
                     Verdict::Satisfied | Verdict::Open => None,
                 })
@@ -112,59 +118,87 @@ impl Service {
     }
 }
 
+/// Places each interval on the desk's schedule, and asks the booking rules about it.
 fn judge(
     view: &ReadView<'_>,
     caller: UserId,
     wanted: &DryRunQuery,
 ) -> Result<DryRunResult, Failure> {
     let refused = |refusal| Failure::refused(refusal, view.index);
+
+    // The domain decides whether the caller may know of the booking. Only a missing one is refused
+    // here, because it leaves no desk to place on.
     let booking = wanted.moving.and_then(|id| query::booking(view.store, id));
-    let desk = wanted.desk.or(booking.as_ref().map(|booking| booking.desk));
-    // Whether the caller may know of the booking is for the domain to say; a booking that is not there has no desk.
-    let desk = desk.ok_or_else(|| refused(Refusal::NotFound(RecordKind::Booking)))?;
-    let question = DryRun {
+    let desk = wanted
+        .desk
+        .or(booking.as_ref().map(|booking| booking.desk))
+        .ok_or_else(|| refused(Refusal::NotFound(RecordKind::Booking)))?;
+    let dry_run = DryRun {
         actor: Actor::Member(caller),
         for_user: wanted.user,
         desk,
         moving: wanted.moving,
         for_guest: wanted.for_guest,
     };
-    let missing = Failure::NotFound("desk");
-    let known = query::desk(view.store, desk).ok_or(missing.clone())?;
-    let space = query::space(view.store, known.space).ok_or(missing)?;
-    let space = space.for_zone(query::zone_rules(view.store, &known).as_ref());
+
+    let stored_desk = query::desk(view.store, desk).ok_or(Failure::NotFound("desk"))?;
+    let space = query::space(view.store, stored_desk.space)
+        .ok_or(Failure::NotFound("desk"))?
+        .for_zone(query::zone_rules(view.store, &stored_desk).as_ref());
     let schedule = Schedule::of(&space)?;
+
     let mut intervals = Vec::with_capacity(wanted.spans.len());
     let mut passed = Vec::new();
-    for (number, (starts_at, ends_at)) in wanted.spans.iter().enumerate() {
-        let (starts_at, ends_at) = match &booking {
-            Some(booking) => {
-                let mut to = Move::none(booking.id, None);
-                (to.desk, to.starts_at, to.ends_at) = (Some(desk), Some(*starts_at), *ends_at);
-                moved_span(view, booking, &schedule, &to)
-            }
-            None => (*starts_at, ends_at.unwrap_or_else(|| schedule.slot_end(*starts_at))),
-        };
-        let placed = interval(starts_at, ends_at, "/ends_at")
-            .and_then(|interval| place_in(view.format, &schedule, interval));
-        let mut placement = placed.map_err(|failure| in_list(failure, "/intervals", number))?;
+    for (number, span) in wanted.spans.iter().enumerate() {
+        let (starts_at, ends_at) = complete_span(view, &schedule, booking.as_ref(), desk, *span);
+        let mut placement = interval(starts_at, ends_at, "/ends_at")
+            .and_then(|interval| place_in(view.format, &schedule, interval))
+            .map_err(|failure| in_list(failure, "/intervals", number))?;
         if let Some(booking) = &booking {
             placement = for_move(view, booking, desk, placement)?;
         }
-        let mut findings = check(view.judged(), &question, &placement).map_err(refused)?;
-        // It was placed by the very state that it is judged by.
-        findings.retain(|finding| finding.rule != Rule::Schedule);
-        if findings.iter().all(|it| it.verdict == Verdict::Satisfied) {
+
+        // The schedule cannot be stale: the same state placed the interval and judges it.
+        let mut results = check(view.judged(), &dry_run, &placement).map_err(refused)?;
+        results.retain(|result| result.rule != Rule::Schedule);
+
+        if results.iter().all(|result| result.verdict == Verdict::Satisfied) {
             passed.push(placement);
         }
-        intervals.push((placement.interval, findings));
+        intervals.push((placement.interval, results));
     }
+
     // A booking moves to one place only.
-    passed.truncate(if booking.is_some() { 1 } else { passed.len() });
+    if booking.is_some() {
+        passed.truncate(1);
+    }
+
     Ok(DryRunResult {
-        uses: uses(view.judged(), &question, &passed).map_err(refused)?,
+        uses: uses(view.judged(), &dry_run, &passed).map_err(refused)?,
         desk,
         time_zone: space.details.time_zone.clone(),
         intervals,
     })
+}
+
+/// The start and end that a span would have: as a move of `moving` to `desk`, or else as a new booking.
+fn complete_span(
+    view: &ReadView<'_>,
+    schedule: &Schedule<'_>,
+    moving: Option<&Booking>,
+    desk: DeskId,
+    (starts_at, ends_at): (Instant, Option<Instant>),
+) -> (Instant, Instant) {
+    let Some(booking) = moving else {
+        return (starts_at, ends_at.unwrap_or_else(|| schedule.slot_end(starts_at)));
+    };
+
+    let to = Move {
+        booking: booking.id,
+        desk: Some(desk),
+        starts_at: Some(starts_at),
+        ends_at,
+        expected_version: None,
+    };
+    moved_span(view, booking, schedule, &to)
 }

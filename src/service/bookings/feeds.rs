@@ -16,11 +16,18 @@ use mesto_booking::{
     instant::DAY_MS,
     query::{self, BookingDetails},
     secret::TokenHash,
-    spaces::layout::{Desk, DeskKind},
+    spaces::{
+        block::Block,
+        layout::{Desk, DeskKind},
+    },
 };
 use sha2::{Digest, Sha256};
 
-use super::ical::{EventStatus, IcalCalendar, IcalEvent, Method};
+use super::{
+    booking::visible_booking,
+    ical::{EventStatus, IcalCalendar, IcalEvent, Method},
+    series_event::recurring_event,
+};
 use crate::{
     Admin, Caller, Consistency, Failure, Indexed, ReadView, Service, Write,
     limits::{FEED_DAYS_AHEAD, FEED_DAYS_BACK, FEED_ITEMS_MAX},
@@ -35,7 +42,7 @@ const LABEL: &str = "calendar feed";
 #[derive(Clone, PartialEq, Eq)]
 pub struct FeedToken(pub(super) [u8; 32]);
 
-/// An open feed, as the one who opened it gets it.
+/// A feed that has just been opened, with its token.
 #[derive(Debug, Clone)]
 pub struct OpenFeed {
     /// Shown this once.
@@ -69,7 +76,7 @@ impl std::fmt::Debug for FeedToken {
 }
 
 impl Service {
-    /// Opens the caller's feed to a new token; an earlier one opens nothing from now on.
+    /// Gives the caller's feed a new token; an earlier one stops working.
     #[crate::boxed]
     pub async fn open_feed(
         &self,
@@ -77,12 +84,15 @@ impl Service {
         write: &Write,
     ) -> Result<Indexed<OpenFeed>, Failure> {
         self.recheck_caller(caller).await?;
+
         let request = write.secret_request(self, caller.actor());
-        let issued = self.propose_with_secret(request, LABEL, |drawn| {
+        let command = |drawn: &[u8; 32]| {
             let token_hash = FeedToken(*drawn).hash();
             Ok(Command::OpenFeed { token_hash })
-        });
-        let WithSecret { proposed, secret, .. } = issued.await?;
+        };
+        let WithSecret { proposed, secret, .. } =
+            self.propose_with_secret(request, LABEL, command).await?;
+
         let token = FeedToken(secret);
         outcome!(proposed, Feed(feed) => OpenFeed { token, created_at: feed.created_at })
     }
@@ -90,11 +100,8 @@ impl Service {
     /// Closes the caller's feed.
     #[crate::boxed]
     pub async fn close_feed(&self, caller: &Caller, write: &Write) -> Result<u64, Failure> {
-        let actor = caller.actor();
-        let user = caller.user;
-        let command = Command::CloseFeed { user };
-        let proposed = self.propose(actor, write, command).await?;
-        Ok(proposed.index)
+        let command = Command::CloseFeed { user: caller.user };
+        Ok(self.propose(caller.actor(), write, command).await?.index)
     }
 
     /// The feed that a token opens.
@@ -107,13 +114,17 @@ impl Service {
         consistency: Consistency,
         token: &FeedToken,
     ) -> Result<Indexed<IcalCalendar>, Failure> {
-        let indexed = self.read(crate::Viewer::System, consistency, |view| {
-            let user = query::feed_by_token(view.store, token.hash())?;
-            let user = query::user(view.store, user).filter(User::is_active)?;
-            let has_lapsed = query::have_tokens_lapsed(view.store, view.now, user.id);
-            (!has_lapsed).then(|| feed_of(view, &user))
-        });
-        indexed.await?.found_or(Failure::Unauthenticated)
+        let find = |view: &ReadView<'_>| {
+            let id = query::feed_by_token(view.store, token.hash())?;
+            let user = query::user(view.store, id).filter(User::is_active)?;
+            if query::have_tokens_lapsed(view.store, view.now, user.id) {
+                return None;
+            }
+            Some(feed_of_user(view, &user))
+        };
+        self.read(crate::Viewer::System, consistency, find)
+            .await?
+            .found_or(Failure::Unauthenticated)
     }
 
     /// One booking of the caller's, or of a space that they manage, as a calendar file.
@@ -124,26 +135,8 @@ impl Service {
         consistency: Consistency,
         booking: BookingId,
     ) -> Result<Indexed<IcalCalendar>, Failure> {
-        let indexed = self.read_own(caller, consistency, |view| {
-            let own = super::booking::own(view, booking);
-            let known = own.or_else(|failure| attended(view, booking).ok_or(failure))?;
-            let event = event_for(view, &known, caller.actor());
-            // The emails have the whole series, and a file with one date would add that date again.
-            let events = match known.recurring_event().and_then(|id| query::series(view.store, id))
-            {
-                Some((series, dates)) => {
-                    let is_known = |it: &&Booking| {
-                        super::booking::own(view, it.id).is_ok() || attended(view, it.id).is_some()
-                    };
-                    let dates = dates.iter().filter(|it| it.is_active()).filter(is_known);
-                    let dates = dates.map(|it| event_for(view, it, caller.actor())).collect();
-                    super::series_event::recurring_event(view, &series, dates, event)
-                }
-                None => vec![event],
-            };
-            Ok(IcalCalendar { name: "Mesto".to_owned(), method: Some(Method::Publish), events })
-        });
-        indexed.await?.transpose()
+        let find = |view: &ReadView<'_>| calendar_of_booking(view, caller, booking);
+        self.read_own(caller, consistency, find).await?.transpose()
     }
 
     /// Returns the calendar of a desk's bookings and blocks.
@@ -154,11 +147,11 @@ impl Service {
         consistency: Consistency,
         desk: DeskId,
     ) -> Result<Indexed<IcalCalendar>, Failure> {
-        let indexed = self.read_as_admin_at(admin, consistency, |view| {
+        let find = |view: &ReadView<'_>| {
             let desk = query::desk(view.store, desk)?;
             Some(feed_of_desk(view, admin, &desk))
-        });
-        indexed.await?.found_or(Failure::NotFound("desk"))
+        };
+        self.read_as_admin_at(admin, consistency, find).await?.found_or(Failure::NotFound("desk"))
     }
 
     /// Returns the name that distinguishes this cluster's email ids from another cluster's.
@@ -180,15 +173,49 @@ pub(super) fn window(now: Instant) -> Interval {
         .expect("a feed looks ahead by some days")
 }
 
-fn feed_of(view: &ReadView<'_>, user: &User) -> IcalCalendar {
+/// The calendar file of a booking that the caller may see, or is invited to.
+fn calendar_of_booking(
+    view: &ReadView<'_>,
+    caller: &Caller,
+    id: BookingId,
+) -> Result<IcalCalendar, Failure> {
+    let booking = visible_booking(view, id).or_else(|failure| attended(view, id).ok_or(failure))?;
+    let event = event_for(view, &booking, caller.actor());
+
+    // The emails have the whole series, and a file with one date would add that date again.
+    let series = booking.recurring_event().and_then(|series| query::series(view.store, series));
+    let events = match series {
+        Some((series, dates)) => {
+            let may_see = |date: &&Booking| {
+                visible_booking(view, date.id).is_ok() || attended(view, date.id).is_some()
+            };
+            let date_events = dates
+                .iter()
+                .filter(|date| date.is_active())
+                .filter(may_see)
+                .map(|date| event_for(view, date, caller.actor()))
+                .collect();
+            recurring_event(view, &series, date_events, event)
+        }
+        None => vec![event],
+    };
+
+    Ok(IcalCalendar { name: "Mesto".to_owned(), method: Some(Method::Publish), events })
+}
+
+/// The calendar of a user's own bookings, and of the meetings that they attend.
+fn feed_of_user(view: &ReadView<'_>, user: &User) -> IcalCalendar {
     let bookings = query::bookings_within(view.store, user.id, window(view.now), FEED_ITEMS_MAX);
     let mut events: Vec<IcalEvent> =
         bookings.iter().map(|booking| event_for(view, booking, Actor::Member(user.id))).collect();
+
     if !is_stranger(view.store, user) {
         let attended = query::attended_by(view.store, user.id, None, FEED_ITEMS_MAX).items;
-        let attended = attended.iter().filter(|it| it.interval.overlaps(window(view.now)));
-        events.extend(attended.map(|it| event_for(view, it, Actor::Member(user.id))));
+        let attended =
+            attended.iter().filter(|meeting| meeting.interval.overlaps(window(view.now)));
+        events.extend(attended.map(|meeting| event_for(view, meeting, Actor::Member(user.id))));
     }
+
     events.truncate(FEED_ITEMS_MAX);
     IcalCalendar { name: "Mesto".to_owned(), method: None, events }
 }
@@ -196,14 +223,15 @@ fn feed_of(view: &ReadView<'_>, user: &User) -> IcalCalendar {
 /// A booking as an event of an account's calendar.
 fn event_for(view: &ReadView<'_>, booking: &Booking, actor: Actor) -> IcalEvent {
     let BookingDetails { title, guest, description, .. } = view.details(booking, actor);
-    let texts = [title.map(String::from), guest.map(|it| it.person.name.into())];
+    let texts = [title.map(String::from), guest.map(|guest| guest.person.name.into())];
     event_of(view, booking, texts.into_iter().flatten()).described(description.map(String::from))
 }
 
 /// A meeting, if the caller is invited to it.
 fn attended(view: &ReadView<'_>, booking: BookingId) -> Option<Booking> {
-    let caller = view.caller.filter(|it| !it.is_stranger)?;
-    query::booking(view.store, booking).filter(|it| query::is_invited(view.store, it, caller.user))
+    let caller = view.caller.filter(|caller| !caller.is_stranger)?;
+    query::booking(view.store, booking)
+        .filter(|meeting| query::is_invited(view.store, meeting, caller.user))
 }
 
 /// A booking's event, whose summary begins with these texts.
@@ -212,33 +240,37 @@ pub(crate) fn event_of(
     booking: &Booking,
     texts: impl IntoIterator<Item = String>,
 ) -> IcalEvent {
-    let label = query::desk(view.store, booking.desk).map(|desk| desk.label.to_string());
+    let label = query::desk(view.store, booking.desk)
+        .map(|desk| desk.label.to_string())
+        .unwrap_or_default();
     let space = query::space(view.store, booking.space);
-    let address = space.as_ref().and_then(|it| it.details.address.cloned());
-    let space = space.map(|space| space.details.name.to_string());
+    let address = space.as_ref().and_then(|space| space.details.address.cloned());
+    let space_name = space.map(|space| space.details.name.to_string()).unwrap_or_default();
     let hall = query::hall(view.store, booking.hall).map(|hall| hall.name.to_string());
-    let label = label.unwrap_or_default();
-    let space = space.unwrap_or_default();
-    let status = if booking.is_pending() || booking.is_active() && booking.unavailable.is_some() {
+
+    let room = (booking.kind() == DeskKind::Room).then(|| label.clone());
+    let place = [room, Some(space_name.clone()), hall, address.map(String::from)];
+    let summary = texts.into_iter().chain([format!("{label}, {space_name}")]);
+
+    let status = if booking.is_pending() || (booking.is_active() && booking.unavailable.is_some()) {
         EventStatus::Tentative
     } else if booking.is_active() {
         EventStatus::Confirmed
     } else {
         EventStatus::Cancelled
     };
-    let room = (booking.kind() == DeskKind::Room).then(|| label.clone());
-    let place = [room, Some(space.clone()), hall, address.map(String::from)];
+
     IcalEvent {
         uid: uid(booking.id, booking.created_at),
         sequence: booking.version,
         changed_at: query::changed_at(view.store, booking),
         created_at: booking.created_at,
         interval: booking.interval,
-        summary: Vec::from_iter(texts.into_iter().chain([format!("{label}, {space}")])).join(" · "),
+        summary: Vec::from_iter(summary).join(" · "),
         location: Vec::from_iter(place.into_iter().flatten()).join(", "),
         description: booking
             .recurring_event()
-            .map_or_else(|| booking.id.to_string(), |it| it.to_string()),
+            .map_or_else(|| booking.id.to_string(), |series| series.to_string()),
         status,
         is_busy: booking.kind() == DeskKind::Room,
         parties: None,
@@ -255,7 +287,8 @@ impl IcalEvent {
     }
 }
 
-/// Leaves no more events than a feed may have: of those in order, the next ones, and the latest that are over where there is room.
+/// Cuts a list of events, in order of time, to the length of a feed. It keeps the next ones, and fills any room that is left with
+/// the latest past ones.
 pub(super) fn keep_what_is_near(events: &mut Vec<IcalEvent>, now: Instant) {
     let over = events.partition_point(|event| event.interval.ends() <= now);
     let first = over.min(events.len().saturating_sub(FEED_ITEMS_MAX));
@@ -263,56 +296,65 @@ pub(super) fn keep_what_is_near(events: &mut Vec<IcalEvent>, now: Instant) {
     events.truncate(FEED_ITEMS_MAX);
 }
 
+/// The calendar of a desk's bookings and blocks, with the names that staff may see.
 fn feed_of_desk(view: &ReadView<'_>, admin: &Admin, desk: &Desk) -> IcalCalendar {
     let window = window(view.now);
-    let taken = query::desk_occupied(view.store, desk, window);
-    let mut events: Vec<IcalEvent> = taken
+
+    // A booking whose change awaits approval also reserves its approved time. It is listed only
+    // where it is now.
+    let mut events: Vec<IcalEvent> = query::desk_occupied(view.store, desk, window)
         .iter()
         .filter_map(|taken| {
             query::booking(view.store, taken.booking)
-                .filter(|it| (it.desk, it.interval) == (desk.id, taken.interval))
+                .filter(|booking| booking.desk == desk.id && booking.interval == taken.interval)
         })
         .map(|booking| IcalEvent {
             summary: summary_for_staff(view, view.details(&booking, admin.actor())),
             ..event_of(view, &booking, None)
         })
         .collect();
-    let blocks = query::blocks_of_desk(view.store, desk);
-    let blocks = blocks.into_iter().filter(|block| block.interval.overlaps(window));
-    events.extend(
-        blocks.map(|block| IcalEvent {
-            uid: uid(format_args!("{}.{}", block.id, desk.id), block.created_at),
-            sequence: 0,
-            changed_at: block.created_at,
-            created_at: block.created_at,
-            interval: block.interval,
-            summary: block
-                .reason
-                .map_or_else(|| "Blocked".to_owned(), |reason| format!("Blocked: {reason}")),
-            location: String::new(),
-            description: block.id.to_string(),
-            status: EventStatus::Confirmed,
-            is_busy: desk.kind() == DeskKind::Room,
-            parties: None,
-            recurring: None,
-        }),
-    );
+
+    let blocks = query::blocks_of_desk(view.store, desk)
+        .into_iter()
+        .filter(|block| block.interval.overlaps(window));
+    events.extend(blocks.map(|block| event_of_block(block, desk)));
+
     events.sort_by(|a, b| (a.interval, &a.uid).cmp(&(b.interval, &b.uid)));
     keep_what_is_near(&mut events, view.now);
     IcalCalendar { name: format!("Mesto {}", desk.label), method: None, events }
 }
 
+fn event_of_block(block: Block, desk: &Desk) -> IcalEvent {
+    IcalEvent {
+        uid: uid(format_args!("{}.{}", block.id, desk.id), block.created_at),
+        sequence: 0,
+        changed_at: block.created_at,
+        created_at: block.created_at,
+        interval: block.interval,
+        summary: block
+            .reason
+            .map_or_else(|| "Blocked".to_owned(), |reason| format!("Blocked: {reason}")),
+        location: String::new(),
+        description: block.id.to_string(),
+        status: EventStatus::Confirmed,
+        is_busy: desk.kind() == DeskKind::Room,
+        parties: None,
+        recurring: None,
+    }
+}
+
 /// Returns the booking's occupant and title.
-fn summary_for_staff(view: &ReadView<'_>, info: BookingDetails) -> String {
-    let booking = &info.booking;
-    let who = match (info.guest, user_of(view, booking)) {
+fn summary_for_staff(view: &ReadView<'_>, details: BookingDetails) -> String {
+    let booking = &details.booking;
+    let who = match (details.guest, user_of(view, booking)) {
         (Some(guest), _) if booking.is_anonymous() => guest.person.name.to_string(),
         (None, _) if booking.is_anonymous() => "Booked".to_owned(),
         (Some(guest), host) => format!("{}, guest of {host}", guest.person.name),
         (None, host) if booking.is_guest() => format!("Guest of {host}"),
         (None, user) => user,
     };
-    match info.title {
+
+    match details.title {
         Some(title) => format!("{title} · {who}"),
         None => who,
     }

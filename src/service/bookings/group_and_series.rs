@@ -10,7 +10,7 @@ use mesto_booking::{
     text::TimeZoneName,
 };
 
-use super::{booking::own_conflict, channel::Channel};
+use super::{alternatives::own_conflict, channel::Channel};
 use crate::{
     Caller, Consistency, Failure, Proposed, ReadView, RefusedPart, Service, Write,
     limits::CONFLICTS_WITH_ALTERNATIVES_MAX, write::Scheduled,
@@ -53,19 +53,18 @@ impl Service {
     ) -> Result<Proposed, Failure> {
         let prepare = || async {
             let prepared = match self.read_local(|view| build(view, false))?.value {
-                // This node may be too old to know a desk.
+                // A desk may be so new that this node has not applied it yet.
                 Err(Failure::NotFound(_)) => {
                     let reader = |view: &ReadView<'_>| build(view, true);
-                    let newest =
-                        self.read(crate::Viewer::System, Consistency::Linearizable, reader);
-                    newest.await?.value
+                    self.read(crate::Viewer::System, Consistency::Linearizable, reader).await?.value
                 }
                 prepared => prepared,
             };
             prepared.map(|PreparedCommand { command, wanted }| (command, wanted))
         };
-        let proposed = self.propose_booking(caller, write, channel, prepare);
-        let Scheduled { prepared, decided } = proposed.await;
+
+        let Scheduled { prepared, decided } =
+            self.propose_booking(caller, write, channel, prepare).await;
         let wanted = prepared.as_deref().unwrap_or(blank);
         decided.map_err(|failure| self.explain_conflicts(failure, caller, name, wanted))
     }
@@ -84,47 +83,69 @@ impl Service {
         let Refusal::Conflicts(conflicts) = &refused.refusal else {
             return Failure::Refused(refused);
         };
-        let parts = conflicts.iter().enumerate();
-        let parts = parts.filter_map(|(number, Conflict { part, refusal })| {
-            let RequestedPart { desk, when, for_user, is_anothers, moving } =
-                wanted.get(usize::from(*part))?.clone();
-            let interval = when.as_ref().map(|(interval, _)| *interval);
-            let helps = match refusal {
-                // One person twice is in the way of themselves at any desk.
-                Refusal::AlreadyInRequest { part } => wanted
-                    .get(usize::from(*part))
-                    .is_some_and(|other| other.is_anothers || is_anothers),
-                refusal => another_desk_may_do(refusal),
-            };
-            let helps = helps && number < CONFLICTS_WITH_ALTERNATIVES_MAX;
-            let alternatives = interval.filter(|_| helps);
-            let question =
-                DryRun { actor: caller.actor(), for_user, desk, moving, for_guest: false };
-            let question = (!is_anothers).then_some(question);
-            Some(RefusedPart {
-                name,
-                number: *part,
-                refusal: refusal.clone(),
-                desk,
-                when,
-                is_callers: !is_anothers && for_user.is_none_or(|user| user == caller.user),
-                is_anothers,
-                hides_limits: is_anothers && !self.manages_desk(caller, desk),
-                own: match refusal {
-                    Refusal::SlotTaken { taken } if !is_anothers => {
-                        let user = for_user.unwrap_or(caller.user);
-                        let own = self.read_local(|view| own_conflict(view, user, desk, *taken));
-                        own.ok().and_then(|indexed| indexed.value)
-                    }
-                    _ => None,
-                },
-                alternatives: alternatives
-                    .map(|interval| self.alternatives_but(desk, interval, question, wanted))
-                    .unwrap_or_default(),
-            })
-        });
-        refused.parts = parts.collect();
+
+        let explain = |(position, conflict)| {
+            let may_offer_desks = position < CONFLICTS_WITH_ALTERNATIVES_MAX;
+            self.refused_part(caller, name, wanted, conflict, may_offer_desks)
+        };
+        refused.parts = conflicts.iter().enumerate().filter_map(explain).collect();
         Failure::Refused(refused)
+    }
+
+    /// Describes one conflict. Returns `None` if the request has no such part.
+    fn refused_part(
+        &self,
+        caller: &Caller,
+        name: &'static str,
+        wanted: &[RequestedPart],
+        conflict: &Conflict,
+        may_offer_desks: bool,
+    ) -> Option<RefusedPart> {
+        let Conflict { part, refusal } = conflict;
+        let RequestedPart { desk, when, for_user, is_anothers, moving } =
+            wanted.get(usize::from(*part))?.clone();
+        let hides_limits = is_anothers && !self.manages_desk(caller, desk);
+
+        let own = match refusal {
+            Refusal::SlotTaken { taken } if !is_anothers => {
+                let user = for_user.unwrap_or(caller.user);
+                let own = self.read_local(|view| own_conflict(view, user, desk, *taken));
+                own.ok().and_then(|indexed| indexed.value)
+            }
+            _ => None,
+        };
+
+        let other_desk_helps = match refusal {
+            // Two parts for one person conflict at any desk.
+            Refusal::AlreadyInRequest { part } => {
+                wanted.get(usize::from(*part)).is_some_and(|other| other.is_anothers || is_anothers)
+            }
+            refusal => another_desk_may_do(refusal),
+        };
+        let alternatives = match &when {
+            Some((interval, _)) if other_desk_helps && may_offer_desks => {
+                // The caller must not learn of another user's bookings, so desks for that user are
+                // judged without the rules about a person.
+                let dry_run =
+                    DryRun { actor: caller.actor(), for_user, desk, moving, for_guest: false };
+                let dry_run = if is_anothers { None } else { Some(dry_run) };
+                self.alternatives_but(desk, *interval, dry_run, wanted)
+            }
+            _ => Vec::new(),
+        };
+
+        Some(RefusedPart {
+            name,
+            number: *part,
+            refusal: refusal.clone(),
+            desk,
+            when,
+            is_callers: !is_anothers && for_user.is_none_or(|user| user == caller.user),
+            is_anothers,
+            hides_limits,
+            own,
+            alternatives,
+        })
     }
 
     fn manages_desk(&self, caller: &Caller, desk: DeskId) -> bool {
@@ -138,12 +159,12 @@ impl Service {
         &self,
         desk: DeskId,
         interval: Interval,
-        question: Option<DryRun>,
+        dry_run: Option<DryRun>,
         wanted: &[RequestedPart],
     ) -> Vec<(String, String)> {
         let asked_for: BTreeSet<DeskId> = wanted.iter().map(|wanted| wanted.desk).collect();
-        let indexed = self
-            .read_local(|view| self.alternatives(view, desk, interval, question, 0, &asked_for));
+        let indexed =
+            self.read_local(|view| self.alternatives(view, desk, interval, dry_run, 0, &asked_for));
         indexed.ok().and_then(|indexed| indexed.value).unwrap_or_default()
     }
 }
@@ -154,7 +175,7 @@ pub(crate) fn may_see(caller: &Caller, maker: UserId, booking: &Booking) -> bool
     [maker, booking.user].contains(&caller.user) || caller.manages(booking.space)
 }
 
-/// Whether others of the hall may do instead of the desk.
+/// Whether another desk of the hall might not meet this refusal.
 fn another_desk_may_do(refusal: &Refusal) -> bool {
     matches!(
         refusal,

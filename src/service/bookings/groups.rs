@@ -13,10 +13,10 @@ use mesto_booking::{
 };
 
 use super::{
-    booking::forbidden_first,
     channel::Channel,
     group_and_series::{PreparedCommand, RequestedPart, may_see},
     placement::place_on,
+    proposal::forbidden_first,
     shown::ShownBooking,
 };
 use crate::{
@@ -69,18 +69,22 @@ pub struct OrganisedGroup {
 }
 
 impl OrganisedGroup {
-    /// `None` if no seat is left.
+    /// Reads a group with the seats that have not been cancelled or moved away. Returns `None` if no seat is left.
     pub(crate) fn of(view: &ReadView<'_>, id: GroupId) -> Option<Self> {
         let (group, mut seats) = query::group(view.store, id)?;
         let interval = query::group_interval(view.store, &group)?;
-        seats.retain(|it| {
-            it.is_active() && it.space == group.space && it.interval.overlaps(interval)
+        seats.retain(|seat| {
+            seat.is_active() && seat.space == group.space && seat.interval.overlaps(interval)
         });
         let space = query::space(view.store, group.space)?.details;
-        let desks = seats.iter().filter_map(|it| query::desk(view.store, it.desk));
-        (!seats.is_empty()).then(|| Self {
-            desks: desks.map(|it| it.label.to_string()).collect(),
-            has_own_seat: seats.iter().any(|it| it.user == group.organiser),
+        if seats.is_empty() {
+            return None;
+        }
+
+        let desks = seats.iter().filter_map(|seat| query::desk(view.store, seat.desk));
+        Some(Self {
+            desks: desks.map(|desk| desk.label.to_string()).collect(),
+            has_own_seat: seats.iter().any(|seat| seat.user == group.organiser),
             space: space.name,
             time_zone: space.time_zone,
             group,
@@ -104,11 +108,15 @@ impl Service {
     ) -> Result<Indexed<ShownGroup>, Failure> {
         let write = &self.write_in_turn(caller, write, WorkKind::Large).await?;
 
-        let blank: Vec<RequestedPart> = wanted.seats.iter().map(seat_wanted).collect();
-        let build =
-            |view: &ReadView<'_>, newest| prepare_group(view, caller, channel, wanted, newest);
-        let proposed = self.propose_parts(caller, write, channel, build, "seat", &blank).await;
-        let proposed = proposed.map_err(|failure| forbidden_first(failure, caller, caller.user))?;
+        let blank: Vec<RequestedPart> = wanted.seats.iter().map(requested_part).collect();
+        let build = |view: &ReadView<'_>, is_newest| {
+            prepare_group(view, caller, channel, wanted, is_newest)
+        };
+        let proposed = self
+            .propose_parts(caller, write, channel, build, "seat", &blank)
+            .await
+            .map_err(|failure| forbidden_first(failure, caller, caller.user))?;
+
         self.show_group(caller, proposed).await
     }
 
@@ -123,9 +131,7 @@ impl Service {
         write: &Write,
         group: GroupId,
     ) -> Result<Indexed<ShownGroup>, Failure> {
-        let actor = caller.actor();
-        let command = Command::CancelGroup { group };
-        let proposed = self.propose(actor, write, command).await?;
+        let proposed = self.propose(caller.actor(), write, Command::CancelGroup { group }).await?;
         self.show_group(caller, proposed).await
     }
 
@@ -140,19 +146,21 @@ impl Service {
         consistency: Consistency,
         group: GroupId,
     ) -> Result<Indexed<ShownGroup>, Failure> {
-        let indexed = self.read_own(caller, consistency, |view| {
+        let find = |view: &ReadView<'_>| {
             let (group, mut bookings) = query::group(view.store, group)?;
-            let sees =
-                |caller: &Caller| caller.user == group.organiser || caller.manages(group.space);
-            let caller = view.caller.filter(sees)?;
+            let caller = view.caller?;
+            if caller.user != group.organiser && !caller.manages(group.space) {
+                return None;
+            }
+
             bookings.retain(|booking| may_see(&caller, group.organiser, booking));
             Some(ShownGroup {
                 time_zone: query::space(view.store, group.space)?.details.time_zone,
-                bookings: Vec::from_iter(bookings.iter().map(|it| view.show(it, caller.actor()))),
+                bookings: bookings.iter().map(|seat| view.show(seat, caller.actor())).collect(),
                 group,
             })
-        });
-        indexed.await?.found_or(Failure::NotFound("group"))
+        };
+        self.read_own(caller, consistency, find).await?.found_or(Failure::NotFound("group"))
     }
 
     /// The time for which a group was booked, from this node's state.
@@ -163,12 +171,14 @@ impl Service {
     /// The upcoming groups that the caller has booked and has no seat in, soonest first.
     #[crate::boxed]
     pub async fn groups_for_others(&self, caller: &Caller) -> Result<Vec<OrganisedGroup>, Failure> {
-        let found = self.read_own(caller, Consistency::LOCAL, |view| {
-            let ids = query::groups_of_organiser(view.store, caller.user, view.now);
-            let groups = ids.into_iter().filter_map(|id| OrganisedGroup::of(view, id));
-            groups.filter(|it| !it.has_own_seat).collect()
-        });
-        Ok(found.await?.value)
+        let find = |view: &ReadView<'_>| {
+            query::groups_of_organiser(view.store, caller.user, view.now)
+                .into_iter()
+                .filter_map(|id| OrganisedGroup::of(view, id))
+                .filter(|group| !group.has_own_seat)
+                .collect()
+        };
+        Ok(self.read_own(caller, Consistency::LOCAL, find).await?.value)
     }
 
     /// Returns the users of a group's seats as its organiser may know them: by name if they have agreed to be shown, or else by a
@@ -182,17 +192,13 @@ impl Service {
         if caller.user != group.organiser {
             return Ok(BTreeMap::new());
         }
+
         let named = self.read_local(|view| {
             let (_, bookings) = query::group(view.store, group.id)?;
             let people = bookings.into_iter().filter_map(|booking| {
                 let user = query::user(view.store, booking.user)?;
                 let (local, domain) = user.email.as_ref()?.as_str().split_once('@')?;
-                let masked = || {
-                    format!(
-                        "{local:.shown$}…@{domain}",
-                        shown = local.chars().count().div_ceil(3).min(3)
-                    )
-                };
+                let masked = || masked_address(local, domain);
                 let name = crate::accounts::directory::shown_name(view, &user);
                 Some((user.id, name.map_or_else(masked, ToString::to_string)))
             });
@@ -206,21 +212,26 @@ impl Service {
         caller: &Caller,
         proposed: Proposed,
     ) -> Result<Indexed<ShownGroup>, Failure> {
-        let Indexed { value, index } =
+        let Indexed { value: (group, bookings), index } =
             outcome!(proposed, Group { group, bookings } => (group, bookings))?;
-        let (group, bookings) = value;
-        let actor = caller.actor();
-        let mut bookings =
-            self.show_all(&bookings, DetailsReader::Proposer { actor, index }, index).await?;
-        let first = bookings.first().ok_or_else(unexpected)?;
-        let time_zone = first.details.time_zone.clone();
+
+        let reader = DetailsReader::Proposer { actor: caller.actor(), index };
+        let mut bookings = self.show_all(&bookings, reader, index).await?;
+        let time_zone = bookings.first().ok_or_else(unexpected)?.details.time_zone.clone();
         bookings.retain(|shown| may_see(caller, group.organiser, &shown.details.booking));
-        let value = ShownGroup { group, time_zone, bookings };
-        Ok(Indexed { value, index })
+
+        Ok(Indexed { value: ShownGroup { group, time_zone, bookings }, index })
     }
 }
 
-fn seat_wanted(seat: &NewSeat) -> RequestedPart {
+/// An address with only the first third of its local part, and at most three characters of that.
+fn masked_address(local: &str, domain: &str) -> String {
+    let shown = local.chars().count().div_ceil(3).min(3);
+    format!("{local:.shown$}…@{domain}")
+}
+
+/// A seat, as far as the request alone describes it.
+fn requested_part(seat: &NewSeat) -> RequestedPart {
     RequestedPart {
         desk: seat.desk,
         when: None,
@@ -238,47 +249,46 @@ fn prepare_group(
     caller: &Caller,
     channel: Channel,
     wanted: &NewGroup,
-    newest: bool,
+    is_newest: bool,
 ) -> Result<PreparedCommand, Failure> {
-    let is_known = |seat: &&NewSeat| query::desk(view.store, seat.desk).is_some();
-    let known = wanted.seats.iter().find(is_known);
-    let known = known.ok_or(Failure::NotFound("desk"))?;
-    let starts_at = wanted.starts_at;
-    let first = place_on(view, known.desk, |schedule| {
-        let slot_end = || schedule.slot_end(starts_at);
-        (starts_at, wanted.ends_at.unwrap_or_else(slot_end))
+    // The first desk that exists decides the interval.
+    let exists = |seat: &&NewSeat| query::desk(view.store, seat.desk).is_some();
+    let first_seat = wanted.seats.iter().find(exists).ok_or(Failure::NotFound("desk"))?;
+    let first = place_on(view, first_seat.desk, |schedule| {
+        let slot_end = || schedule.slot_end(wanted.starts_at);
+        (wanted.starts_at, wanted.ends_at.unwrap_or_else(slot_end))
     })?;
     let interval = first.interval;
-    let place = |seat: &NewSeat| {
-        let placed = place_on(view, seat.desk, |_| (interval.starts(), interval.ends()));
-        match placed {
-            Err(Failure::NotFound(_)) if newest => Ok(nowhere(first)),
-            placed => placed,
-        }
-    };
+
     let space = query::space(view.store, first.space).ok_or(Failure::NotFound("space"))?;
     let own_address = query::user(view.store, caller.user).and_then(|user| user.email);
+
     let mut seats = Vec::new();
     let mut parts = Vec::new();
     for seat in &wanted.seats {
-        seats.push(Seat { desk: seat.desk, guest: seat.email.clone(), placement: place(seat)? });
+        let placement = match place_on(view, seat.desk, |_| (interval.starts(), interval.ends())) {
+            Err(Failure::NotFound(_)) if is_newest => placement_of_missing_desk(first),
+            placed => placed?,
+        };
+
+        seats.push(Seat { desk: seat.desk, guest: seat.email.clone(), placement });
         parts.push(RequestedPart {
             when: Some((interval, space.details.time_zone.clone())),
             is_anothers: seat.email.is_some() && seat.email != own_address,
-            moving: None,
-            ..seat_wanted(seat)
+            ..requested_part(seat)
         });
     }
-    let desks = Vec::from_iter(seats.iter().filter_map(|it| query::desk(view.store, it.desk)));
+
+    // One set of answers serves the questions of all desks.
+    let desks = Vec::from_iter(seats.iter().filter_map(|seat| query::desk(view.store, seat.desk)));
     let asking = Asking::of(channel, caller, None, space.id).only_on_pages(view.format);
     let answers = asking.shared(view, &desks, &wanted.answers)?;
-    let command = Command::CreateGroup { seats, answers };
-    let wanted = parts;
-    Ok(PreparedCommand { command, wanted })
+
+    Ok(PreparedCommand { command: Command::CreateGroup { seats, answers }, wanted: parts })
 }
 
-/// The placement of a desk that is not there. Should it be there by the time of the decision, no schedule has this revision,
-/// so that it is placed again.
-fn nowhere(first: Placement) -> Placement {
+/// The placement of a desk that does not exist. No schedule has revision 0, so if the desk exists by the time of the decision,
+/// the command is refused as stale and placed again.
+fn placement_of_missing_desk(first: Placement) -> Placement {
     Placement { schedule_revision: 0, ..first }
 }

@@ -1,4 +1,4 @@
-//! Running bookings: leaving early, and the intervals that extending and changing desks come to.
+//! Running bookings: leaving early, and the interval after an extension or a change of desks.
 
 use mesto_booking::{
     Command, Instant, Interval, bookings::booking::Booking, format::Since, gate, ids::BookingId,
@@ -6,7 +6,7 @@ use mesto_booking::{
 };
 
 use super::{
-    booking::{Move, own},
+    booking::{Move, visible_booking},
     placement::{for_move, place_on, space_at},
     shown::ShownBooking,
 };
@@ -31,17 +31,21 @@ impl Running {
         if !can_change(view, booking) {
             return None;
         }
+
         let space = space_at(view, booking.desk).ok()?;
         let schedule = Schedule::of(&space).ok()?;
-        let slot = schedule.slot_at(view.now);
+        let running_slot = schedule.slot_at(view.now);
         let ends = booking.interval.ends();
+        let needs_approval = space.details.rules.approval.is_some();
+
         Some(Self {
-            rest_from: slot.map_or(booking.interval.starts(), Interval::starts),
+            rest_from: running_slot.map_or(booking.interval.starts(), Interval::starts),
             early_end: Some(early_end(&schedule, view.now)).filter(|early| *early < ends),
-            later_end: schedule
-                .slot_at(ends)
-                .map(Interval::ends)
-                .filter(|_| space.details.rules.approval.is_none()),
+            later_end: if needs_approval {
+                None
+            } else {
+                schedule.slot_at(ends).map(Interval::ends)
+            },
         })
     }
 
@@ -73,7 +77,7 @@ impl Service {
         expected_version: Option<u32>,
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let command = |view: &ReadView<'_>| -> Result<Command, Failure> {
-            let space = space_at(view, own(view, booking)?.desk)?;
+            let space = space_at(view, visible_booking(view, booking)?.desk)?;
             Ok(Command::EndBooking {
                 since: Since,
                 booking,
@@ -81,15 +85,17 @@ impl Service {
                 expected_version,
             })
         };
+
         let prepare = || async {
-            let read = self.read_own(caller, Consistency::Linearizable, &command);
-            Ok((read.await?.value?, ()))
+            let command = self.read_own(caller, Consistency::Linearizable, &command).await?.value?;
+            Ok((command, ()))
         };
-        let proposed = self.propose_by_schedule(caller.actor(), write, prepare);
-        self.show(caller.actor(), proposed.await.decided?).await
+        let proposed = self.propose_by_schedule(caller.actor(), write, prepare).await.decided?;
+        self.show(caller.actor(), proposed).await
     }
 }
 
+/// Whether the booking is running, and the cluster's format allows changing it then.
 fn can_change(view: &ReadView<'_>, booking: &Booking) -> bool {
     gate::ALLOWS_RUNNING_BOOKINGS.is_enabled(view.format) && booking.is_running(view.now)
 }
@@ -112,12 +118,19 @@ pub(super) fn moved_span(
     let Move { starts_at, ends_at, .. } = *to;
     let old = booking.interval;
     let starts = starts_at.unwrap_or(old.starts());
+
     if can_change(view, booking) && starts <= view.now {
-        let changes_desk = to.desk.is_some_and(|it| it != booking.desk) && starts == old.starts();
-        let slot = schedule.slot_at(view.now).filter(|_| changes_desk);
-        let starts = slot.map_or(starts, Interval::starts);
-        return (starts, ends_at.unwrap_or(old.ends()));
+        let changes_desk = to.desk.is_some_and(|desk| desk != booking.desk);
+        let ends = ends_at.unwrap_or(old.ends());
+        if changes_desk
+            && starts == old.starts()
+            && let Some(running_slot) = schedule.slot_at(view.now)
+        {
+            return (running_slot.starts(), ends);
+        }
+        return (starts, ends);
     }
+
     let same_length = || starts_at.map_or(old.ends(), |starts| schedule.moved_end(old, starts));
     (starts, ends_at.unwrap_or_else(same_length))
 }

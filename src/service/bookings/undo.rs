@@ -5,15 +5,16 @@ use mesto_booking::{
     bookings::{booking::Booking, info::NewInfo, undo},
     format::Since,
     gate,
-    ids::BookingId,
+    ids::{BookingId, UserId},
     ledger::{Event, EventKind},
     query::{self, BookingDetails},
 };
 
 use super::{
-    booking::{NewBooking, NewDetails, Requested},
+    booking::{NewBooking, NewDetails},
     channel::Channel,
     placement::place_on,
+    proposal::RequestedBooking,
     shown::ShownBooking,
 };
 use crate::{Caller, Failure, Indexed, ReadView, Service, Write};
@@ -70,29 +71,27 @@ impl Service {
 
     /// The host of a walk-in whom staff seat: nobody, or the caller until the cluster's format allows that.
     #[must_use]
-    pub fn no_host(&self) -> Option<mesto_booking::ids::UserId> {
-        self.is_enabled(gate::HAS_GUESTS_WITHOUT_HOSTS)
-            .then_some(mesto_booking::ids::UserId::NOBODY)
+    pub fn no_host(&self) -> Option<UserId> {
+        self.is_enabled(gate::HAS_GUESTS_WITHOUT_HOSTS).then_some(UserId::NOBODY)
     }
 
     /// Whether the caller could take a cancellation back now.
     #[must_use]
     pub fn may_restore(&self, caller: &Caller, booking: &Booking) -> bool {
         let read = self.read_local(|view| {
-            let Ok(command) = restoring(view, caller, booking) else {
+            let Ok(command) = restore_command(view, caller, booking) else {
                 return false;
             };
-            !gate::RESTORES_BOOKINGS.is_enabled(view.format)
-                || mesto_booking::read_after(
-                    view.judged(),
-                    view.index,
-                    caller.actor(),
-                    command,
-                    |_| (),
-                )
+
+            // An older format has no such command to try: it makes a new booking instead.
+            if !gate::RESTORES_BOOKINGS.is_enabled(view.format) {
+                return true;
+            }
+
+            mesto_booking::read_after(view.judged(), view.index, caller.actor(), command, |_| ())
                 .is_some()
         });
-        read.is_ok_and(|it| it.value)
+        read.is_ok_and(|indexed| indexed.value)
     }
 
     /// Restores a cancelled booking, with its series, group, title and guest. Until the cluster's format has that, it makes a new
@@ -114,37 +113,55 @@ impl Service {
             return Err(Failure::NotFound("guest"));
         }
         self.read_local(|view| check_may_restore(view, caller, booking))?.value?;
+
         let for_user = (booking.user != caller.user).then_some(booking.user);
         if !self.is_enabled(gate::RESTORES_BOOKINGS) {
-            let wanted = NewBooking {
-                user: for_user,
-                desk: booking.desk,
-                starts_at: booking.interval.starts(),
-                ends_at: Some(booking.interval.ends()),
-            };
-            let info = NewInfo {
-                title: cancelled.title.clone(),
-                guest: cancelled.guest.clone().map(|guest| guest.person),
-                answers: Default::default(),
-                attendees: Default::default(),
-                description: Default::default(),
-            };
-            let details = NewDetails { info, ..NewDetails::default() };
+            let (wanted, details) = as_new_booking(cancelled, for_user);
             return self.book(caller, write, channel, wanted, &details).await;
         }
-        let mut requested = Requested::new(caller, for_user, booking.desk, booking.is_guest());
+
+        let mut requested =
+            RequestedBooking::new(caller, for_user, booking.desk, booking.is_guest());
         requested.attendees = cancelled.attendees.len();
+
         let prepare = |view: &ReadView<'_>| {
-            let stored = query::booking(view.store, booking.id);
-            let stored = stored.ok_or(Failure::NotFound("booking"))?;
-            Ok((restoring(view, caller, &stored)?, stored.interval))
+            let stored =
+                query::booking(view.store, booking.id).ok_or(Failure::NotFound("booking"))?;
+            Ok((restore_command(view, caller, &stored)?, stored.interval))
         };
-        self.placed(caller, write, channel, requested, prepare).await
+        self.propose_and_explain(caller, write, channel, requested, prepare).await
     }
 }
 
-fn restoring(view: &ReadView<'_>, caller: &Caller, booking: &Booking) -> Result<Command, Failure> {
+/// A request for a new booking with the desk, time, title and guest of a cancelled one.
+fn as_new_booking(
+    cancelled: &BookingDetails,
+    for_user: Option<UserId>,
+) -> (NewBooking, NewDetails) {
+    let booking = &cancelled.booking;
+    let wanted = NewBooking {
+        user: for_user,
+        desk: booking.desk,
+        starts_at: booking.interval.starts(),
+        ends_at: Some(booking.interval.ends()),
+    };
+
+    let info = NewInfo {
+        title: cancelled.title.clone(),
+        guest: cancelled.guest.clone().map(|guest| guest.person),
+        ..NewInfo::default()
+    };
+    (wanted, NewDetails { info, ..NewDetails::default() })
+}
+
+/// Builds the command that restores a booking at its own desk and time, if the caller may do that.
+fn restore_command(
+    view: &ReadView<'_>,
+    caller: &Caller,
+    booking: &Booking,
+) -> Result<Command, Failure> {
     check_may_restore(view, caller, booking)?;
+
     let span = (booking.interval.starts(), booking.interval.ends());
     Ok(Command::RestoreBooking {
         since: Since,
@@ -160,12 +177,13 @@ fn check_may_restore(
     caller: &Caller,
     booking: &Booking,
 ) -> Result<(), Failure> {
-    let is_own = |event: Event| {
+    let is_own_cancellation = |event: Event| {
         event.actor == caller.actor()
             && matches!(event.kind, EventKind::Cancelled { booking: id, .. } if id == booking.id)
     };
-    let may = booking.cancelled_at.is_none()
+
+    let may_restore = booking.cancelled_at.is_none()
         || caller.manages(booking.space)
-        || query::events_of_entry(view.store, booking.index).any(is_own);
-    may.then_some(()).ok_or(Failure::Forbidden)
+        || query::events_of_entry(view.store, booking.index).any(is_own_cancellation);
+    if may_restore { Ok(()) } else { Err(Failure::Forbidden) }
 }

@@ -3,6 +3,8 @@
 //! As with bookings, an entry's local-time data is computed here and sent with the revision of the schedule that was used. When
 //! the schedule changes, the leader places the entries again.
 
+use std::collections::BTreeSet;
+
 use mesto_booking::{
     Actor, Command, Instant, Interval, Placement,
     bookings::waitlist::{Wait, WantedDesks, ZonePlacements},
@@ -12,7 +14,12 @@ use mesto_booking::{
     text::Amenity,
 };
 
-use super::{booking::forbidden_first, channel::Channel, placement::interval, shown::ShownBooking};
+use super::{
+    channel::Channel,
+    placement::{interval, place_in},
+    proposal::forbidden_first,
+    shown::ShownBooking,
+};
 use crate::{
     Caller, Consistency, Context, Failure, Indexed, Proposed, ReadView, Service, Write,
     limits::CATCH_UP_TRIES,
@@ -21,7 +28,6 @@ use crate::{
     text::stored_amenity,
     write::outcome,
 };
-use std::collections::BTreeSet;
 
 /// A request to join a waitlist.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -57,7 +63,7 @@ impl Service {
     /// Joins the waitlist for a desk that is not free. The space is optional; if given, it must contain the target.
     ///
     /// # Errors
-    /// Fails if a desk is free, the rules say no to the interval or the user.
+    /// Fails if a desk is free, or the rules refuse the interval or the user.
     #[crate::boxed]
     pub async fn join_waitlist(
         &self,
@@ -67,16 +73,20 @@ impl Service {
         space: Option<&str>,
         wanted: &NewWait,
     ) -> Result<Indexed<WaitlistPosition>, Failure> {
+        let user = wanted.user.unwrap_or(caller.user);
         let prepare = || async {
-            let command = self.prepare_wait(caller, channel, space, wanted).await;
-            let user = wanted.user.unwrap_or(caller.user);
-            let command = command.map_err(|failure| forbidden_first(failure, caller, user))?;
+            let command = self
+                .prepare_wait(caller, channel, space, wanted)
+                .await
+                .map_err(|failure| forbidden_first(failure, caller, user))?;
             Ok((command, ()))
         };
-        let proposed = self.propose_booking(caller, write, channel, prepare);
-        self.show_waiting(proposed.await.decided?).await
+
+        let proposed = self.propose_booking(caller, write, channel, prepare).await.decided?;
+        self.show_waiting(proposed).await
     }
 
+    /// Finds the space of a request, and builds its command.
     async fn prepare_wait(
         &self,
         caller: &Caller,
@@ -84,27 +94,30 @@ impl Service {
         space: Option<&str>,
         wanted: &NewWait,
     ) -> Result<Command, Failure> {
-        let found = match (space, wanted.wanted) {
+        let space_of_zone = match (space, wanted.wanted) {
             (None, WaitTarget::Zone(zone)) => Some(self.space_with_zone(zone).await?),
             _ => None,
         };
-        let prepared = self.read(crate::Viewer::System, Consistency::Linearizable, |view| {
-            let space = match (space, found) {
+
+        let prepare = |view: &ReadView<'_>| {
+            let space = match (space, space_of_zone) {
                 (Some(name), _) => query::space_by_id_or_slug(view.store, name),
                 (None, Some(id)) => query::space(view.store, id),
                 (None, None) => space_of(view, wanted.wanted)?,
             };
             let space = space.ok_or(Failure::NotFound("space"))?;
+
             let asking = Asking::of(channel, caller, wanted.user, space.id);
-            command(view, &space, wanted, asking.only_on_pages(view.format))
-        });
-        prepared.await?.value
+            join_command(view, &space, wanted, asking.only_on_pages(view.format))
+        };
+        self.read(crate::Viewer::System, Consistency::Linearizable, prepare).await?.value
     }
 
     /// Finds the space that contains a zone. A zone is stored only in its hall's record, so this scans the halls, one space at
     /// a time.
     pub(super) async fn space_with_zone(&self, zone: ZoneId) -> Result<SpaceId, Failure> {
         self.ensure_consistency(Consistency::Linearizable).await?;
+
         let mut after = None;
         loop {
             let indexed = self.read_local(|view| {
@@ -113,6 +126,7 @@ impl Service {
                 let mut zones = halls.iter().flat_map(|hall| &hall.zones);
                 Some((space, zones.any(|known| known.id == zone)))
             })?;
+
             match indexed.value {
                 None => return Err(Failure::NotFound("zone")),
                 Some((space, true)) => return Ok(space),
@@ -128,12 +142,18 @@ impl Service {
         proposed: Proposed,
     ) -> Result<Indexed<WaitlistPosition>, Failure> {
         let Indexed { value: wait, index } = outcome!(proposed, Waiting)?;
-        let reached = self.replica.wait_applied(index, self.read_deadline());
-        reached.await.map_err(|error| Failure::from(error).after())?;
-        let indexed = self.read_local(|view| query::waiting(view.store, wait));
-        let value = indexed.map_err(Failure::after)?.value;
-        let value =
-            value.ok_or(Failure::Internal("a waitlist entry's space is missing").after())?;
+
+        // The position is not in the reply, so this node must have applied the command.
+        self.replica
+            .wait_applied(index, self.read_deadline())
+            .await
+            .map_err(|error| Failure::from(error).after())?;
+
+        let value = self
+            .read_local(|view| query::waiting(view.store, wait))
+            .map_err(Failure::after)?
+            .value
+            .ok_or(Failure::Internal("a waitlist entry's space is missing").after())?;
         Ok(Indexed { value, index })
     }
 
@@ -149,8 +169,7 @@ impl Service {
         wait: WaitId,
     ) -> Result<u64, Failure> {
         let command = Command::LeaveWaitlist { wait };
-        let actor = caller.actor();
-        Ok(self.propose(actor, write, command).await?.index)
+        Ok(self.propose(caller.actor(), write, command).await?.index)
     }
 
     /// Confirms a hold.
@@ -191,13 +210,15 @@ impl Service {
         consistency: Consistency,
         wait: WaitId,
     ) -> Result<Indexed<WaitlistPosition>, Failure> {
-        let indexed = self.read_own(caller, consistency, |view| {
+        let find = |view: &ReadView<'_>| {
             let waiting = query::wait(view.store, wait)?;
             let Wait { user, space, .. } = waiting.wait;
-            let sees = |by: Caller| by.user == user || by.manages(space);
-            view.caller.is_some_and(sees).then_some(waiting)
-        });
-        indexed.await?.found_or(Failure::NotFound("waitlist entry"))
+            let may_see = |caller: Caller| caller.user == user || caller.manages(space);
+            view.caller.is_some_and(may_see).then_some(waiting)
+        };
+        self.read_own(caller, consistency, find)
+            .await?
+            .found_or(Failure::NotFound("waitlist entry"))
     }
 
     /// Re-resolves the waitlist entries that depend on an outdated schedule. The leader calls this periodically.
@@ -207,18 +228,18 @@ impl Service {
             let Some(command) = self.next_resolution() else {
                 return;
             };
+
             let write = Write::unkeyed(&Context::new("waitlists"));
-            let replaced = self.propose(Actor::System, &write, command);
-            let index = match replaced.await {
+            let index = match self.propose(Actor::System, &write, command).await {
                 Ok(proposed) => proposed.index,
                 Err(failure) => {
                     tracing::debug!(?failure, "re-resolving a waitlist failed; it will be retried");
                     return;
                 }
             };
+
             // The next read must see this proposal's effect.
-            let reached = self.replica.wait_applied(index, self.read_deadline());
-            if reached.await.is_err() {
+            if self.replica.wait_applied(index, self.read_deadline()).await.is_err() {
                 return;
             }
         }
@@ -235,21 +256,22 @@ impl Service {
     }
 }
 
+/// The command that re-resolves the next outdated entries of one space.
 fn next_resolution_in(view: &ReadView<'_>, space: SpaceId) -> Option<Command> {
-    let (space, waits) = query::outdated_waits(view.store, space)?;
-    let is_done = waits.is_empty();
+    let (space, outdated) = query::outdated_waits(view.store, space)?;
+    let has_outdated = !outdated.is_empty();
+
     let resolve = |wait: Wait| {
-        let hall = wait.wanted.hall;
-        let placed = place(view, &space, hall, wait.placements.interval());
+        let placed = place(view, &space, wait.wanted.hall, wait.placements.interval());
         Some((wait.id, settled(placed)?))
     };
-    let waits: Vec<_> = waits.into_iter().filter_map(resolve).collect();
-    if waits.is_empty() && !is_done {
+    let waits: Vec<_> = outdated.into_iter().filter_map(resolve).collect();
+    if has_outdated && waits.is_empty() {
         tracing::warn!(space = %space.id, "this node cannot re-resolve a waitlist");
         return None;
     }
-    let space = space.id;
-    Some(Command::ResolveWaitlist { space, waits })
+
+    Some(Command::ResolveWaitlist { space: space.id, waits })
 }
 
 /// The result of re-resolving an entry: its placements, or that it definitely has none. `None` if only this node cannot tell: a
@@ -265,7 +287,7 @@ fn settled(placed: Result<ZonePlacements, Failure>) -> Option<Option<ZonePlaceme
     }
 }
 
-/// The space of the desk or hall that is wanted; a zone does not lead to its own.
+/// The space of the wanted desk or hall. A zone's is found by [`Service::space_with_zone`].
 fn space_of(view: &ReadView<'_>, target: WaitTarget) -> Result<Option<Space>, Failure> {
     let (space, what) = match target {
         WaitTarget::Desk(id) => (query::desk(view.store, id).map(|desk| desk.space), "desk"),
@@ -276,38 +298,44 @@ fn space_of(view: &ReadView<'_>, target: WaitTarget) -> Result<Option<Space>, Fa
     Ok(query::space(view.store, space))
 }
 
-fn command(
+/// Builds the command that joins the waitlist in this space.
+fn join_command(
     view: &ReadView<'_>,
     space: &Space,
     new: &NewWait,
     asking: Asking,
 ) -> Result<Command, Failure> {
-    let (hall, zone, desk) = find(view, space.id, new.wanted)?;
-    let in_hall = query::hall(view.store, hall).ok_or(Failure::NotFound("hall"))?;
+    let (hall, zone, desk) = find_target(view, space.id, new.wanted)?;
+    let stored_hall = query::hall(view.store, hall).ok_or(Failure::NotFound("hall"))?;
     let desks = match desk {
         Some(desk) => Vec::from_iter(query::desk(view.store, desk)),
-        None => query::desks_of_hall(view.store, &in_hall),
+        None => query::desks_of_hall(view.store, &stored_hall),
     };
-    let is_there = |desk: &&Desk| zone.is_none() || desk.zone == zone;
-    let there = || desks.iter().filter(is_there);
-    let first_kind = there().map(Desk::kind).min().unwrap_or_default();
+    let is_in_zone = |desk: &&Desk| zone.is_none() || desk.zone == zone;
+    let candidates = || desks.iter().filter(is_in_zone);
+
+    let first_kind = candidates().map(Desk::kind).min().unwrap_or_default();
     let kind = new.kind.unwrap_or(first_kind);
     if desk.is_some() && kind != first_kind {
         let why = format!("that desk is of the kind {}", first_kind.name());
         return Err(Failure::field("/kind", "out_of_range", why));
     }
-    let spelling = |wanted: &Amenity| {
-        let stored = stored_amenity(there().flat_map(|desk| &desk.features), wanted);
-        stored.unwrap_or(wanted).clone()
-    };
+
     // Without an end, the entry is for one slot of the first matching desk.
-    let own = there().find(|desk| desk.kind() == kind);
-    let own = own.and_then(|desk| query::zone_rules(view.store, desk));
-    let own = own.filter(|own| desk.is_some() || own.own_slot_minutes().is_some());
-    let shown = space.clone().for_zone(own.as_ref());
-    let schedule = Schedule::of(&shown)?;
+    let zone_rules = candidates()
+        .find(|desk| desk.kind() == kind)
+        .and_then(|desk| query::zone_rules(view.store, desk))
+        .filter(|rules| desk.is_some() || rules.own_slot_minutes().is_some());
+    let zone_space = space.clone().for_zone(zone_rules.as_ref());
+    let schedule = Schedule::of(&zone_space)?;
     let ends_at = new.ends_at.unwrap_or_else(|| schedule.slot_end(new.starts_at));
     let interval = interval(new.starts_at, ends_at, "/ends_at")?;
+
+    // `apply` compares bytes, so an amenity takes the spelling that the desks have.
+    let spelling = |wanted: &Amenity| {
+        let stored = stored_amenity(candidates().flat_map(|desk| &desk.features), wanted);
+        stored.unwrap_or(wanted).clone()
+    };
     let wanted = WantedDesks {
         hall,
         zone,
@@ -315,7 +343,10 @@ fn command(
         features: new.features.iter().map(spelling).collect(),
         kind: kind.stored(),
     };
-    let answers = asking.shared(view, desks.iter().filter(|it| wanted.takes(it)), &new.answers)?;
+
+    let acceptable = desks.iter().filter(|desk| wanted.takes(desk));
+    let answers = asking.shared(view, acceptable, &new.answers)?;
+
     Ok(Command::JoinWaitlist {
         for_user: new.user,
         answers,
@@ -325,16 +356,17 @@ fn command(
     })
 }
 
-/// Finds the hall of the target, which must be in the space.
-fn find(
+/// Returns the hall of the target, and its zone or desk if it is one. The target must be in the space.
+fn find_target(
     view: &ReadView<'_>,
     space: SpaceId,
     target: WaitTarget,
 ) -> Result<(HallId, Option<ZoneId>, Option<DeskId>), Failure> {
     match target {
         WaitTarget::Desk(id) => {
-            let desk = query::desk(view.store, id).filter(|desk| desk.space == space);
-            let desk = desk.ok_or(Failure::NotFound("desk"))?;
+            let desk = query::desk(view.store, id)
+                .filter(|desk| desk.space == space)
+                .ok_or(Failure::NotFound("desk"))?;
             Ok((desk.hall, None, Some(id)))
         }
         WaitTarget::Zone(id) => {
@@ -356,15 +388,17 @@ fn place(
     hall: HallId,
     interval: Interval,
 ) -> Result<ZonePlacements, Failure> {
-    let on = |space: &Space| -> Result<Placement, Failure> {
-        super::placement::place_in(view.format, &Schedule::of(space)?, interval)
-    };
     let hall = query::hall(view.store, hall).ok_or(Failure::NotFound("hall"))?;
-    let mut rules = query::zone_rules_of_space(view.store, space.id);
-    rules.retain(|zone, _| hall.zones.iter().any(|known| known.id == *zone));
-    let zones =
-        rules.iter().map(|(zone, own)| Ok((*zone, on(&space.clone().for_zone(Some(own)))?)));
-    Ok(ZonePlacements { space: on(space)?, zones: zones.collect::<Result<_, Failure>>()? })
+    let mut zone_rules = query::zone_rules_of_space(view.store, space.id);
+    zone_rules.retain(|zone, _| hall.zones.iter().any(|known| known.id == *zone));
+
+    let place_by = |space: &Space| -> Result<Placement, Failure> {
+        place_in(view.format, &Schedule::of(space)?, interval)
+    };
+    let zones = zone_rules
+        .iter()
+        .map(|(zone, rules)| Ok((*zone, place_by(&space.clone().for_zone(Some(rules)))?)));
+    Ok(ZonePlacements { space: place_by(space)?, zones: zones.collect::<Result<_, Failure>>()? })
 }
 
 #[cfg(test)]
