@@ -11,7 +11,7 @@ use mesto_booking::{
     },
     ids::{BookingId, DeskId, HallId, UserId, ZoneId},
     meetings::approval::Approval,
-    query::{self, BookingFilter, Page, StartCursor},
+    query::{self, BookingFilter, StartCursor},
     text::{Notice, TimeZoneName},
 };
 
@@ -26,24 +26,24 @@ use crate::{
 pub struct BookingList {
     /// Only bookings in this space, by id or slug.
     pub space: Option<String>,
-    /// In this hall.
+    /// Only bookings in this hall.
     pub hall: Option<HallId>,
     /// Only bookings of this desk.
     pub desk: Option<DeskId>,
     /// Only bookings of this user, by id or email.
     pub user: Option<String>,
-    /// With this status.
+    /// Only bookings with this status.
     pub status: Option<BookingStatus>,
     pub approval: Option<Approval>,
-    /// Ending after this.
+    /// Only bookings that end after this.
     pub from: Option<Instant>,
-    /// Starting before this.
+    /// Only bookings that start before this.
     pub to: Option<Instant>,
     pub order: ListOrder,
     pub limit: usize,
 }
 
-/// The order of a list of bookings, and the last one that was looked at for the page before.
+/// The order of a list of bookings. Its cursor is the last booking that was examined for the previous page.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ListOrder {
     /// The newest first, the cancelled ones too.
@@ -81,10 +81,9 @@ pub enum Next {
     Start(StartCursor),
 }
 
-/// A booking, and whose it is.
+/// A booking with its user.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ListedBooking {
-    /// The booking.
     pub shown: ShownBooking,
     /// The current account of the booking's user.
     pub user: Option<User>,
@@ -121,7 +120,7 @@ pub struct BulkCancelled {
 }
 
 impl Service {
-    /// Every booking that is wanted, with whose it is, and where the next page begins.
+    /// Returns a page of the bookings that match the filter, with their users, and the cursor of the next page.
     ///
     /// # Errors
     /// Fails if the space or the user is not known.
@@ -132,8 +131,7 @@ impl Service {
         consistency: Consistency,
         wanted: &BookingList,
     ) -> Result<Indexed<(Vec<ListedBooking>, Option<Next>)>, Failure> {
-        let indexed = self.read(staff, consistency, |view| list(view, staff.actor(), wanted));
-        indexed.await?.transpose()
+        self.read(staff, consistency, |view| list(view, staff.actor(), wanted)).await?.transpose()
     }
 
     /// The account of a booking's user, for staff of its space.
@@ -143,10 +141,10 @@ impl Service {
         booking: &Booking,
     ) -> Result<Option<User>, Failure> {
         let user = self.read_local(|view| query::user(view.store, booking.user))?.value;
-        Ok(user.filter(|_| caller.manages(booking.space)))
+        if caller.manages(booking.space) { Ok(user) } else { Ok(None) }
     }
 
-    /// Cancels bookings, as many as one entry of the log may; or all, if it blocks their desks.
+    /// Cancels as many bookings as one log entry may. If the request also blocks their desks, it cancels all of them.
     ///
     /// # Errors
     /// Fails if the space, hall, zone or a desk is not known, or all of it has passed.
@@ -181,11 +179,14 @@ impl Service {
                 (proposed, space.details.time_zone)
             }
             Err(failure) => {
+                // A retry gets its first reply even if the space no longer has this name.
                 let utc = "UTC".parse().map_err(|_| unexpected())?;
                 (self.replay_or(staff.actor(), write, failure).await?, utc)
             }
         };
-        outcome!(proposed, BulkCancelled { cancelled, resume_at } => BulkCancelled { cancelled, resume_at, time_zone })
+        outcome!(proposed, BulkCancelled { cancelled, resume_at } => {
+            BulkCancelled { cancelled, resume_at, time_zone }
+        })
     }
 }
 
@@ -194,51 +195,17 @@ fn list(
     actor: Actor,
     wanted: &BookingList,
 ) -> Result<(Vec<ListedBooking>, Option<Next>), Failure> {
-    let space = match &wanted.space {
-        None => None,
-        Some(name) => {
-            let space = query::space_by_id_or_slug(view.store, name);
-            Some(space.ok_or(Failure::NotFound("space"))?.id)
-        }
-    };
-    // A front desk asks about its own space, and names it.
-    let may = |caller: Caller| match space {
-        None => caller.role == Role::Admin,
-        Some(space) => caller.manages(space),
-    };
-    if !view.caller.is_none_or(may) {
-        return Err(Failure::Forbidden);
-    }
-    let user = match &wanted.user {
-        None => None,
-        Some(name) => match (user_named(view, name), view.caller.map(|by| by.role)) {
-            (Some(user), _) => Some(user.id),
-            // A front desk must not learn who has an account, so an unknown user looks like a user without bookings.
-            (None, Some(Role::FrontDesk(_))) => Some(UserId::NOBODY),
-            (None, _) => return Err(Failure::NotFound("user")),
-        },
-    };
-    let filter = BookingFilter {
-        space,
-        hall: wanted.hall,
-        desk: wanted.desk,
-        user,
-        status: wanted.status,
-        approval: wanted.approval,
-        from: wanted.from,
-        to: wanted.to,
-    };
-    let (items, next) = match (wanted.order, space) {
+    let filter = filter_for(view, wanted)?;
+
+    let (items, next) = match (wanted.order, filter.space) {
         (ListOrder::Newest(before), _) => {
             let page = query::bookings_newest(view.store, &filter, before, wanted.limit, view.now);
-            let Page { items, next } = page;
-            (items, next.map(Next::Newest))
+            (page.items, page.next.map(Next::Newest))
         }
         (ListOrder::Start(after), Some(space)) => {
             let page =
                 query::bookings_by_start(view.store, space, &filter, after, wanted.limit, view.now);
-            let Page { items, next } = page;
-            (items, next.map(Next::Start))
+            (page.items, page.next.map(Next::Start))
         }
         (ListOrder::LatestStart(past), _) => {
             let order = wanted.order.direction();
@@ -247,9 +214,51 @@ fn list(
         }
         (ListOrder::Start(_), None) => return Err(Failure::NotFound("space")),
     };
+
     let show = |booking: Booking| ListedBooking {
         user: query::user(view.store, booking.user),
         shown: view.show(&booking, actor),
     };
     Ok((items.into_iter().map(show).collect(), next))
+}
+
+/// Resolves the names in a request, and checks that the caller may list these bookings.
+fn filter_for(view: &ReadView<'_>, wanted: &BookingList) -> Result<BookingFilter, Failure> {
+    let space = match &wanted.space {
+        None => None,
+        Some(name) => {
+            let space = query::space_by_id_or_slug(view.store, name);
+            Some(space.ok_or(Failure::NotFound("space"))?.id)
+        }
+    };
+
+    // A front desk must name its own space. A view without a caller is the operator's.
+    let may_list = |caller: Caller| match space {
+        None => caller.role == Role::Admin,
+        Some(space) => caller.manages(space),
+    };
+    if !view.caller.is_none_or(may_list) {
+        return Err(Failure::Forbidden);
+    }
+
+    let user = match &wanted.user {
+        None => None,
+        Some(name) => match (user_named(view, name), view.caller.map(|caller| caller.role)) {
+            (Some(user), _) => Some(user.id),
+            // A front desk must not learn who has an account, so an unknown user looks like a user without bookings.
+            (None, Some(Role::FrontDesk(_))) => Some(UserId::NOBODY),
+            (None, _) => return Err(Failure::NotFound("user")),
+        },
+    };
+
+    Ok(BookingFilter {
+        space,
+        hall: wanted.hall,
+        desk: wanted.desk,
+        user,
+        status: wanted.status,
+        approval: wanted.approval,
+        from: wanted.from,
+        to: wanted.to,
+    })
 }

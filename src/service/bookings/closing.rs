@@ -27,7 +27,7 @@ struct BlockExtent {
 }
 
 impl Service {
-    /// Returns how many bookings were cancelled.
+    /// Blocks the selected desks and cancels their bookings, one part at a time. Returns how many bookings were cancelled.
     pub(super) async fn cancel_and_block(
         &self,
         staff: &Staff,
@@ -37,10 +37,10 @@ impl Service {
     ) -> Result<Indexed<u32>, Failure> {
         let found = self.read_local(|view| first_parts(view.store, view.now, space, wanted))?;
         let mut parts = found.value?;
-        let index = found.index;
+
         let actor = staff.actor();
-        let mut done = None::<Indexed<u32>>;
-        let whole_key = write.dedup(self, actor);
+        let request_key = write.dedup(self, actor);
+        let mut cancelled: Option<Indexed<u32>> = None;
         let mut is_first = true;
         while let Some(part) = parts.pop() {
             let command = Command::CreateBlock {
@@ -55,27 +55,33 @@ impl Service {
                 notice: Added(wanted.notice.clone()),
                 spares_started: Added(Some(())),
             };
-            let name = mesto_booking::codec::encode(&(&part.desks, part.interval));
-            let key = if is_first { whole_key } else { whole_key.for_step(&[&name]) };
+
+            // The first part uses the request's own key. The others derive theirs from their
+            // extent, which a retry finds again.
+            let extent = mesto_booking::codec::encode(&(&part.desks, part.interval));
+            let key = if is_first { request_key } else { request_key.for_step(&[&extent]) };
+
             match self.propose_as(&write.context, actor, key, write.fingerprint, command).await {
                 Ok(proposed) => {
-                    let before = done.map_or(0, |it| it.value);
-                    done = Some(
-                        outcome!(proposed, Blocked { bookings_cancelled, .. } => before + bookings_cancelled)?,
-                    );
+                    let before = cancelled.map_or(0, |so_far| so_far.value);
+                    let in_part =
+                        outcome!(proposed, Blocked { bookings_cancelled: count, .. } => count)?;
+                    cancelled = Some(in_part.map(|count| before + count));
                 }
                 Err(failure) => match failure.refusal() {
                     Some(Refusal::BookingsInTheWay { bookings, .. }) => {
                         parts.extend(part.split(bookings));
                     }
+                    // A later part that is already over needs no block.
                     Some(Refusal::InThePast) if !is_first => {}
-                    _ if done.is_some() => return Err(failure.after()),
+                    _ if cancelled.is_some() => return Err(failure.after()),
                     _ => return Err(failure),
                 },
             }
             is_first = false;
         }
-        Ok(done.unwrap_or(Indexed { value: 0, index }))
+
+        Ok(cancelled.unwrap_or(Indexed { value: 0, index: found.index }))
     }
 }
 
@@ -91,40 +97,46 @@ fn first_parts(
     if interval.length_ms() > MAX_BULK_CANCEL_DAYS * DAY_MS {
         return Err(Failure::refused(Refusal::Invalid(Invalid::BulkCancelLength), 0));
     }
+
     let all = query::desks_of_space(store, space);
-    if !wanted.desks.iter().all(|id| all.iter().any(|it| it.id == *id)) {
+    if !wanted.desks.iter().all(|id| all.iter().any(|desk| desk.id == *id)) {
         return Err(Failure::NotFound("desk"));
     }
-    if wanted.hall.is_some_and(|id| halls.iter().all(|it| it.id != id)) {
+    if wanted.hall.is_some_and(|id| halls.iter().all(|hall| hall.id != id)) {
         return Err(Failure::NotFound("hall"));
     }
     let mut zones = halls.iter().flat_map(|hall| &hall.zones);
-    if wanted.zone.is_some_and(|id| zones.all(|it| it.id != id)) {
+    if wanted.zone.is_some_and(|id| zones.all(|zone| zone.id != id)) {
         return Err(Failure::NotFound("zone"));
     }
+
     let selected = all.iter().filter(|desk| {
         !desk.is_archived()
             && wanted.hall.is_none_or(|hall| desk.hall == hall)
             && wanted.zone.is_none_or(|zone| desk.zone == Some(zone))
             && (wanted.desks.is_empty() || wanted.desks.contains(&desk.id))
     });
+
     // A desk without room for another block would stop the work halfway. One with this block is from an earlier attempt.
     let is_full = |desk| {
         let mut blocks = query::desk_blocked(store, desk);
-        blocks.retain(|it| it.interval.ends() > now);
+        blocks.retain(|block| block.interval.ends() > now);
         blocks.len() >= MAX_BLOCKS_PER_DESK
-            && blocks.iter().all(|it| it.interval.ends() != interval.ends())
+            && blocks.iter().all(|block| block.interval.ends() != interval.ends())
     };
     if selected.clone().any(is_full) {
         let max = u32::try_from(MAX_BLOCKS_PER_DESK).expect("it is small");
         return Err(Failure::refused(Refusal::Full { max }, 0));
     }
+
+    // A block is limited in desks, and in desks times days. An interval may touch one day more
+    // than its length.
     let desks = Vec::from_iter(selected.map(|desk| desk.id));
-    let most = MAX_BLOCKED_DESK_DAYS / (interval.length_ms().div_ceil(DAY_MS) + 1);
-    let most = usize::try_from(most).map_or(MAX_DESKS_PER_BLOCK, |it| it.min(MAX_DESKS_PER_BLOCK));
-    Ok(Vec::from_iter(
-        desks.chunks(most).map(|desks| BlockExtent { desks: desks.to_vec(), interval }),
-    ))
+    let days = interval.length_ms().div_ceil(DAY_MS) + 1;
+    let desks_per_part = usize::try_from(MAX_BLOCKED_DESK_DAYS / days)
+        .map_or(MAX_DESKS_PER_BLOCK, |count| count.min(MAX_DESKS_PER_BLOCK));
+    let part = |desks: &[DeskId]| BlockExtent { desks: desks.to_vec(), interval };
+    Ok(desks.chunks(desks_per_part).map(part).collect())
 }
 
 impl BlockExtent {
@@ -135,6 +147,8 @@ impl BlockExtent {
             let halves = self.desks.chunks(self.desks.len().div_ceil(2));
             return halves.map(|desks| part(desks, self.interval)).collect();
         }
+
+        // A single desk is split in time, at the start of the middle booking.
         let middle = in_the_way[in_the_way.len() / 2].interval.starts();
         let halves = [
             Interval::new(self.interval.starts(), middle),

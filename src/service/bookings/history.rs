@@ -17,16 +17,16 @@ use crate::{Caller, Consistency, Failure, Indexed, ReadView, Service};
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Listing {
     pub status: Option<BookingStatus>,
-    /// Ending after this.
+    /// Only bookings that end after this.
     pub from: Option<Instant>,
-    /// Starting before this.
+    /// Only bookings that start before this.
     pub to: Option<Instant>,
     pub order: ListOrder,
     pub limit: usize,
 }
 
 impl Listing {
-    /// The first page of those with a status, or of all, newest first.
+    /// The first page of the bookings with this status, or of all, newest first.
     #[must_use]
     pub const fn newest(status: Option<BookingStatus>, limit: usize) -> Self {
         Self { status, from: None, to: None, order: ListOrder::Newest(None), limit }
@@ -63,9 +63,10 @@ pub(crate) fn page(
 ) -> (Vec<ShownBooking>, Option<Next>) {
     let Listing { status, limit, .. } = listing;
     let filter = BookingFilter { user: Some(user), ..listing.filter() };
+
     let (items, next) = match listing.order {
         ListOrder::Newest(before) => {
-            let Page { items, next } = if (listing.from, listing.to) == (None, None) {
+            let Page { items, next } = if listing.from.is_none() && listing.to.is_none() {
                 query::bookings_of_user(view.store, user, status, before, limit, view.now)
             } else {
                 query::bookings_newest(view.store, &filter, before, limit, view.now)
@@ -79,6 +80,7 @@ pub(crate) fn page(
             (items, next.map(Next::Start))
         }
     };
+
     let show = |booking| view.show(booking, Actor::Member(user));
     (items.iter().map(show).collect(), next)
 }

@@ -54,7 +54,7 @@ pub struct IcalEvent {
     pub recurring: Option<Recurring>,
 }
 
-/// A part of a recurring event. Its times are those on the wall in its zone.
+/// A part of a recurring event. Its times are local times in its zone.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Recurring {
     Rule {
@@ -116,11 +116,12 @@ impl IcalCalendar {
     /// The text, for `text/calendar`.
     #[must_use]
     pub fn render(&self) -> String {
-        let mut text = Text::default();
+        let mut text = IcalWriter::default();
         text.line("BEGIN", "VCALENDAR");
         text.line("VERSION", "2.0");
         text.line("PRODID", "-//Mesto//Mesto//EN");
         text.line("CALSCALE", "GREGORIAN");
+
         if let Some(method) = self.method {
             // With a name, Outlook would open it as a new calendar.
             text.line("METHOD", method.name());
@@ -129,15 +130,17 @@ impl IcalCalendar {
             text.line("REFRESH-INTERVAL;VALUE=DURATION", "PT15M");
             text.line("X-PUBLISHED-TTL", "PT15M");
         }
+
         if self.events.is_empty() {
             text.utc_time_zone();
         }
         if let Some(Recurring::Rule { zone, .. }) =
-            self.events.first().and_then(|it| it.recurring.as_ref())
+            self.events.first().and_then(|event| event.recurring.as_ref())
         {
-            let first = self.events.iter().map(|it| it.interval.starts()).min();
+            let first = self.events.iter().map(|event| event.interval.starts()).min();
             text.time_zone(zone, first.unwrap_or(Instant::EPOCH));
         }
+
         for event in &self.events {
             text.event(event);
         }
@@ -146,10 +149,11 @@ impl IcalCalendar {
     }
 }
 
+/// Collects the lines of a calendar.
 #[derive(Default)]
-struct Text(String);
+struct IcalWriter(String);
 
-impl Text {
+impl IcalWriter {
     fn event(&mut self, event: &IcalEvent) {
         self.line("BEGIN", "VEVENT");
         self.escaped_line("UID", &event.uid);
@@ -157,16 +161,20 @@ impl Text {
         self.line("DTSTAMP", &utc(event.changed_at));
         self.line("CREATED", &utc(event.created_at));
         self.line("LAST-MODIFIED", &utc(event.changed_at));
+
         self.times(event);
+
         self.escaped_line("SUMMARY", &event.summary);
         self.escaped_line("LOCATION", &event.location);
         self.escaped_line("DESCRIPTION", &event.description);
+
         let status = match event.status {
             EventStatus::Tentative => "TENTATIVE",
             EventStatus::Confirmed => "CONFIRMED",
             EventStatus::Cancelled => "CANCELLED",
         };
         self.line("STATUS", status);
+
         let (transparency, in_outlook) = if event.is_busy && event.status == EventStatus::Tentative
         {
             ("OPAQUE", "TENTATIVE")
@@ -177,32 +185,45 @@ impl Text {
         };
         self.line("TRANSP", transparency);
         self.line("X-MICROSOFT-CDO-BUSYSTATUS", in_outlook);
+
         if let Some(parties) = &event.parties {
             // Outlook gives an invitation this status in the attendee's calendar.
             self.line("X-MICROSOFT-CDO-INTENDEDSTATUS", in_outlook);
-            // A parameter's value cannot hold a quotation mark.
-            let name = parties
-                .host
-                .as_ref()
-                .map(|it| it.replace(|c: char| c == '"' || c == '^' || c.is_control(), "'"));
-            let name = name.map(|it| format!(";CN=\"{it}\"")).unwrap_or_default();
-            self.line(&format!("ORGANIZER{name}"), &mailto(&parties.organizer));
-            let reply = if parties.has_accepted { "ACCEPTED" } else { "NEEDS-ACTION" };
-            self.line(&format!("ATTENDEE;PARTSTAT={reply};RSVP=FALSE"), &mailto(&parties.attendee));
+            self.parties(parties);
         }
+
         self.line("END", "VEVENT");
     }
 
+    fn parties(&mut self, parties: &Parties) {
+        // A parameter's value cannot hold a quotation mark.
+        let is_forbidden = |c: char| c == '"' || c == '^' || c.is_control();
+        let common_name = match &parties.host {
+            Some(host) => format!(";CN=\"{}\"", host.replace(is_forbidden, "'")),
+            None => String::new(),
+        };
+        self.line(&format!("ORGANIZER{common_name}"), &mailto(&parties.organizer));
+
+        let reply = if parties.has_accepted { "ACCEPTED" } else { "NEEDS-ACTION" };
+        self.line(&format!("ATTENDEE;PARTSTAT={reply};RSVP=FALSE"), &mailto(&parties.attendee));
+    }
+
+    /// Writes the start and end: in local time for a recurrence rule, and otherwise in UTC.
     fn times(&mut self, event: &IcalEvent) {
         if let Some(Recurring::Rule { zone, first, rule, until, skipped, added }) = &event.recurring
         {
             self.local("DTSTART", zone, *first);
             self.local("DTEND", zone, zone.to_datetime(timestamp(event.interval.ends())));
             self.line("RRULE", &format!("{rule};UNTIL={}", utc(*until)));
-            skipped.iter().for_each(|at| self.local("EXDATE", zone, *at));
-            added.iter().for_each(|at| self.local("RDATE", zone, *at));
+            for at in skipped {
+                self.local("EXDATE", zone, *at);
+            }
+            for at in added {
+                self.local("RDATE", zone, *at);
+            }
             return;
         }
+
         if let Some(Recurring::Exception(zone, at)) = &event.recurring {
             self.local("RECURRENCE-ID", zone, *at);
         }
@@ -216,30 +237,26 @@ impl Text {
 
     /// The offsets of a zone, for the longest time that a series around `start` can last.
     fn time_zone(&mut self, zone: &TimeZone, start: Instant) {
-        let [from, until] = [start.minus_ms(YEAR_MS), start.plus_ms(2 * YEAR_MS)].map(timestamp);
-        let changes = zone.following(from).map(|it| it.timestamp()).take_while(|it| *it < until);
-        let offset = |it: Offset| {
-            let minutes = it.seconds().abs() / 60;
-            format!(
-                "{}{:02}{:02}",
-                if it.is_negative() { '-' } else { '+' },
-                minutes / 60,
-                minutes % 60
-            )
-        };
+        let from = timestamp(start.minus_ms(YEAR_MS));
+        let until = timestamp(start.plus_ms(2 * YEAR_MS));
+        let changes =
+            zone.following(from).map(|change| change.timestamp()).take_while(|at| *at < until);
+
         self.line("BEGIN", "VTIMEZONE");
         self.line("TZID", zone.iana_name().unwrap_or("UTC"));
+
         let mut before = zone.to_offset(from);
         for at in std::iter::once(from).chain(changes) {
             let info = zone.to_offset_info(at);
             let kind = if info.dst().is_dst() { "DAYLIGHT" } else { "STANDARD" };
             self.line("BEGIN", kind);
             self.line("DTSTART", &wall_clock(before.to_datetime(at)));
-            self.line("TZOFFSETFROM", &offset(before));
-            self.line("TZOFFSETTO", &offset(info.offset()));
+            self.line("TZOFFSETFROM", &utc_offset(before));
+            self.line("TZOFFSETTO", &utc_offset(info.offset()));
             self.line("END", kind);
             before = info.offset();
         }
+
         self.line("END", "VTIMEZONE");
     }
 
@@ -267,6 +284,7 @@ impl Text {
                 other => escaped.push(other),
             }
         }
+
         self.line(name, &escaped);
     }
 
@@ -298,16 +316,24 @@ fn mailto(address: &str) -> String {
     uri
 }
 
+/// An offset from UTC, such as `+0130`.
+fn utc_offset(offset: Offset) -> String {
+    let sign = if offset.is_negative() { '-' } else { '+' };
+    let minutes = offset.seconds().abs() / 60;
+    format!("{sign}{:02}{:02}", minutes / 60, minutes % 60)
+}
+
 fn wall_clock(at: DateTime) -> String {
     at.strftime("%Y%m%dT%H%M%S").to_string()
 }
 
-/// `20260303T083000Z`: to the second, for iCalendar knows no more.
+/// A time in UTC, such as `20260303T083000Z`. iCalendar has no fractions of a second.
 fn utc(at: Instant) -> String {
     let stamp = timestamp(at.minus_ms(at.as_ms() % 1_000));
     let digits = stamp.to_string();
+
     let mut text = String::with_capacity(16);
-    for character in digits.chars().filter(|it| !matches!(it, '-' | ':')) {
+    for character in digits.chars().filter(|character| !matches!(character, '-' | ':')) {
         let _ = text.write_char(character);
     }
     text

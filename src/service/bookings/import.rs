@@ -16,7 +16,7 @@ use mesto_booking::{
 
 use super::placement::{beyond_the_calendar, in_list, interval};
 use crate::{
-    Admin, Failure, Indexed, Proposed, ReadView, Service, Write,
+    Admin, Failure, Indexed, ReadView, Service, Write,
     accounts::user_list::user_named,
     spaces::schedule::{CHECKED_MS_MAX, Schedule},
     write::outcome,
@@ -36,11 +36,11 @@ pub struct ImportLine {
 /// The result of an import.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Imported {
-    /// How many were booked.
+    /// How many rows were booked.
     pub accepted: u32,
-    /// How many were not.
+    /// How many rows were refused.
     pub refused: u32,
-    /// The first that were not, by number from 0, and why.
+    /// The first refused rows, numbered from 0, each with its refusal.
     pub first_refusals: Vec<(u16, Refusal)>,
 }
 
@@ -61,17 +61,27 @@ impl Service {
         lines: &[ImportLine],
     ) -> Result<Indexed<Imported>, Failure> {
         let prepare = || async {
-            let rows = self.read_as_admin(admin, |view| import_rows(view, space, lines));
-            Ok((rows.await?.value?, ()))
+            let read = |view: &ReadView<'_>| import_command(view, space, lines);
+            let command = self.read_as_admin(admin, read).await?.value?;
+            Ok((command, ()))
         };
-        let proposed = self.propose_by_schedule(admin.actor(), write, prepare);
-        imported(proposed.await.decided?)
+        let proposed = self.propose_by_schedule(admin.actor(), write, prepare).await.decided?;
+
+        outcome!(proposed, Imported { accepted, refused, first_refusals } => {
+            Imported { accepted, refused, first_refusals }
+        })
     }
 }
 
-fn import_rows(view: &ReadView<'_>, space: &str, lines: &[ImportLine]) -> Result<Command, Failure> {
+/// Resolves the user of each line, and places its time on the grid of its desk.
+fn import_command(
+    view: &ReadView<'_>,
+    space: &str,
+    lines: &[ImportLine],
+) -> Result<Command, Failure> {
     let space = query::space_by_id_or_slug(view.store, space).ok_or(Failure::NotFound("space"))?;
     let zones = query::zone_rules_of_space(view.store, space.id);
+
     // The space's settings for desks without zone rules, and for each zone that has rules.
     let mut variants: BTreeMap<Option<ZoneId>, Space> =
         zones.iter().map(|(zone, own)| (Some(*zone), space.clone().for_zone(Some(own)))).collect();
@@ -80,22 +90,23 @@ fn import_rows(view: &ReadView<'_>, space: &str, lines: &[ImportLine]) -> Result
         .iter()
         .map(|(zone, space)| Ok((*zone, Schedule::of(space)?)))
         .collect::<Result<BTreeMap<Option<ZoneId>, Schedule<'_>>, Failure>>()?;
-    let mut under: BTreeMap<DeskId, Option<ZoneId>> = BTreeMap::new();
+
+    // Many lines share a desk, a user or a time, so each is looked up once.
+    let mut zone_of_desk: BTreeMap<DeskId, Option<ZoneId>> = BTreeMap::new();
     let mut users: BTreeMap<&str, Option<UserId>> = BTreeMap::new();
     let mut grid: BTreeMap<(Option<ZoneId>, Instant, Option<Instant>), OnGrid> = BTreeMap::new();
+
     let mut rows = Vec::with_capacity(lines.len());
     for (number, line) in lines.iter().enumerate() {
-        let user = *users
+        let user = users
             .entry(line.user.as_str())
-            .or_insert_with(|| user_named(view, &line.user).map(|user| user.id));
-        let user = user.ok_or_else(|| {
-            Failure::field(
-                &format!("/bookings/{number}/user"),
-                "not_found",
-                "there is no such user",
-            )
-        })?;
-        let zone = *under.entry(line.desk).or_insert_with(|| {
+            .or_insert_with(|| user_named(view, &line.user).map(|user| user.id))
+            .ok_or_else(|| {
+                let pointer = format!("/bookings/{number}/user");
+                Failure::field(&pointer, "not_found", "there is no such user")
+            })?;
+
+        let zone = *zone_of_desk.entry(line.desk).or_insert_with(|| {
             let desk = query::desk(view.store, line.desk)?;
             desk.zone.filter(|zone| zones.contains_key(zone))
         });
@@ -104,6 +115,7 @@ fn import_rows(view: &ReadView<'_>, space: &str, lines: &[ImportLine]) -> Result
             .or_insert_with(|| on_grid(&schedules[&zone], line.starts_at, line.ends_at));
         let (interval, slots, local) =
             span.clone().map_err(|failure| in_list(failure, "/bookings", number))?;
+
         rows.push(ImportRow {
             user,
             desk: line.desk,
@@ -112,6 +124,7 @@ fn import_rows(view: &ReadView<'_>, space: &str, lines: &[ImportLine]) -> Result
             local: schedules[&zone].with_clock_change(view.format, interval, local),
         });
     }
+
     Ok(Command::ImportBookings {
         space: space.id,
         schedule_revision: space.schedule_revision,
@@ -119,10 +132,7 @@ fn import_rows(view: &ReadView<'_>, space: &str, lines: &[ImportLine]) -> Result
     })
 }
 
-fn imported(proposed: Proposed) -> Result<Indexed<Imported>, Failure> {
-    outcome!(proposed, Imported { accepted, refused, first_refusals } => Imported { accepted, refused, first_refusals })
-}
-
+/// Places an imported time on the grid, or returns the error of the field that does not fit.
 pub(crate) fn on_grid(
     schedule: &Schedule<'_>,
     starts_at: Instant,
@@ -132,6 +142,7 @@ pub(crate) fn on_grid(
         let interval = interval(starts_at, ends_at, "/ends_at")?;
         schedule.place(interval).ok_or_else(beyond_the_calendar)
     };
+
     let first_end = schedule.slot_end(starts_at);
     let ends_at = ends_at.map(|at| exclusive_end(schedule, at));
     let placement = place(ends_at.unwrap_or(first_end))?;
@@ -139,6 +150,7 @@ pub(crate) fn on_grid(
         let why = "the longest booking is a week (7 days); split it into several";
         return Err(Failure::field("/ends_at", "too_long", why));
     }
+
     let (code, why) = match placement.grid {
         Ok(grid) => return Ok((placement.interval, grid.slots, placement.local)),
         Err(GridRefusal::OffGrid) => ("off_grid", "it is not made of whole slots"),
@@ -147,17 +159,21 @@ pub(crate) fn on_grid(
         }
         Err(GridRefusal::Closed) => ("closed", "the space is closed on a date of that time"),
     };
+
+    // If the first slot alone fits, the end is at fault.
     let starts_well = place(first_end)?.grid.is_ok();
     let pointer = if starts_well { "/ends_at" } else { "/starts_at" };
     Err(Failure::field(pointer, code, why))
 }
 
-/// Other systems export the last second of a booking, or 23:59, where Mesto has the moment after it.
+/// Converts an inclusive end to an exclusive one. Other systems export the last second of a booking, or 23:59, where Mesto has
+/// the moment after it.
 fn exclusive_end(schedule: &Schedule<'_>, at: Instant) -> Instant {
     const SECOND_MS: u64 = 1_000;
     let into_minute_ms = at.as_ms() % MINUTE_MS;
     let clock = schedule.clock(at);
     let ends_day = clock.is_some_and(|clock| clock.minute == DAY_MINUTES - 1);
+
     if ends_day || into_minute_ms == MINUTE_MS - SECOND_MS {
         at.plus_ms(MINUTE_MS - into_minute_ms)
     } else {

@@ -27,7 +27,6 @@ use crate::{Caller, Consistency, Failure, Indexed, ReadView, Service, Viewer};
 /// A booking and where it is.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct BookingWithPlace {
-    /// The booking.
     pub shown: ShownBooking,
     pub space: Space,
     pub hall: Hall,
@@ -56,9 +55,8 @@ impl BookingWithPlace {
     /// The name of the zone, if the desk has one.
     #[must_use]
     pub fn zone_name(&self) -> Option<&str> {
-        let zones = self.hall.zones.iter();
-        let mut own = zones.filter(|zone| Some(zone.id) == self.desk.zone);
-        own.next().map(|zone| zone.name.as_str())
+        let zone = self.hall.zones.iter().find(|zone| Some(zone.id) == self.desk.zone)?;
+        Some(zone.name.as_str())
     }
 }
 
@@ -71,14 +69,14 @@ impl Service {
         consistency: Consistency,
         listing: Listing,
     ) -> Result<Indexed<(Vec<BookingWithPlace>, Option<Next>)>, Failure> {
-        let indexed = self.read_own(caller, consistency, |view| {
+        let list = |view: &ReadView<'_>| {
             let (shown, next) = page(view, caller.user, listing);
             let mut places = PlaceCache::default();
             let placed: Option<Vec<BookingWithPlace>> =
                 shown.into_iter().map(|shown| places.place(view, shown)).collect();
             placed.map(|placed| (placed, next))
-        });
-        indexed.await?.found_or(MISSING)
+        };
+        self.read_own(caller, consistency, list).await?.found_or(MISSING)
     }
 
     /// A booking of the caller's, or any for an administrator, with its place.
@@ -102,8 +100,7 @@ impl Service {
         if !caller.manages(booking.space) {
             return Ok(None);
         }
-        let user = self.read_local(|view| query::user(view.store, booking.user));
-        Ok(user?.value)
+        Ok(self.read_local(|view| query::user(view.store, booking.user))?.value)
     }
 
     /// Adds the places to bookings that were just shown. A desk that has had a booking is never deleted, so a local read is
@@ -115,8 +112,7 @@ impl Service {
     ) -> Result<Vec<BookingWithPlace>, Failure> {
         let placed = self.read_local(|view| {
             let mut places = PlaceCache::default();
-            let each = shown.into_iter().map(|shown| places.place(view, shown));
-            each.collect::<Option<Vec<BookingWithPlace>>>()
+            shown.into_iter().map(|shown| places.place(view, shown)).collect::<Option<Vec<_>>>()
         });
         placed?.value.ok_or(MISSING)
     }
@@ -128,7 +124,7 @@ impl Service {
         changed: &Booking,
     ) -> Result<Vec<BookingWithPlace>, Failure> {
         let found = self.read_local(|view| {
-            let given = query::events_of_entry(view.store, changed.index).filter_map(|event| {
+            let promoted = query::events_of_entry(view.store, changed.index).filter_map(|event| {
                 match event.kind {
                     EventKind::Promoted { booking, user, .. }
                     | EventKind::HeldFor { booking, user, .. }
@@ -139,9 +135,12 @@ impl Service {
                     _ => None,
                 }
             });
+
             let mut places = PlaceCache::default();
-            let kept = given.filter(Booking::is_active);
-            kept.filter_map(|it| places.place(view, view.show(&it, caller.actor()))).collect()
+            promoted
+                .filter(Booking::is_active)
+                .filter_map(|booking| places.place(view, view.show(&booking, caller.actor())))
+                .collect()
         });
         Ok(found?.value)
     }
@@ -153,24 +152,25 @@ impl Service {
         caller: &Caller,
         consistency: Consistency,
     ) -> Result<Indexed<Vec<WaitWithPlace>>, Failure> {
-        let indexed = self.read_own(caller, consistency, |view| {
+        let list = |view: &ReadView<'_>| {
             let mut places = PlaceCache::default();
-            let waits = query::waits_of_user(view.store, caller.user).into_iter();
-            let placed = waits.map(|waiting| places.place_wait(view, waiting));
-            placed.collect::<Option<Vec<WaitWithPlace>>>()
-        });
-        indexed.await?.found_or(MISSING)
+            query::waits_of_user(view.store, caller.user)
+                .into_iter()
+                .map(|waiting| places.place_wait(view, waiting))
+                .collect::<Option<Vec<WaitWithPlace>>>()
+        };
+        self.read_own(caller, consistency, list).await?.found_or(MISSING)
     }
 
     /// Whether the caller may book for guests somewhere in a space, as this node knows its rules.
     #[must_use]
     pub fn may_host_in(&self, caller: &Caller, space: SpaceId) -> bool {
-        let allows = |view: &ReadView<'_>| {
+        let most_guests = |view: &ReadView<'_>| {
             let whole = self.whole_space(view, space)?;
             let zones = whole.zone_rules.values().map(|own| own.guests_per_member.get());
             zones.chain([whole.space.details.rules.guests_per_member.get()]).max()?
         };
-        caller.manages(space) || self.read_local(allows).is_ok_and(|most| most.value > Some(0))
+        caller.manages(space) || self.read_local(most_guests).is_ok_and(|most| most.value > Some(0))
     }
 
     /// A desk and its space, as this node knows them, if the viewer may see them.
@@ -180,12 +180,12 @@ impl Service {
         viewer: Viewer,
         desk: DeskId,
     ) -> Result<Option<(Desk, Space)>, Failure> {
-        let found = self.read(viewer, Consistency::LOCAL, |view| {
+        let find = |view: &ReadView<'_>| {
             let desk = query::desk(view.store, desk)?;
             let space = query::space(view.store, desk.space)?;
             Some((desk, space))
-        });
-        Ok(found.await?.value)
+        };
+        Ok(self.read(viewer, Consistency::LOCAL, find).await?.value)
     }
 
     /// Returns a desk's label from this node's state.
@@ -209,13 +209,16 @@ impl PlaceCache {
     fn place(&mut self, view: &ReadView<'_>, shown: ShownBooking) -> Option<BookingWithPlace> {
         let booking = &shown.details.booking;
         let desk = query::desk(view.store, booking.desk)?;
-        let space = known(&mut self.spaces, booking.space, |id| query::space(view.store, id))?;
-        let hall = known(&mut self.halls, booking.hall, |id| query::hall(view.store, id))?;
+        let space = cached(&mut self.spaces, booking.space, |id| query::space(view.store, id))?;
+        let hall = cached(&mut self.halls, booking.hall, |id| query::hall(view.store, id))?;
+
+        // While a change awaits approval, the deadline is that of the approved booking.
         let approved = booking.as_approved();
-        let certain = approved.as_ref().unwrap_or(booking);
-        let notice_ms = u64::from(cancel_notice_minutes(view.store, certain)) * MINUTE_MS;
+        let binding = approved.as_ref().unwrap_or(booking);
+        let notice_ms = u64::from(cancel_notice_minutes(view.store, binding)) * MINUTE_MS;
+
         Some(BookingWithPlace {
-            cancel_deadline: (notice_ms > 0).then(|| certain.interval.starts().minus_ms(notice_ms)),
+            cancel_deadline: (notice_ms > 0).then(|| binding.interval.starts().minus_ms(notice_ms)),
             running: Running::offered(view, booking),
             is_declinable: may_decline(view.judged(), Actor::Member(booking.user), booking),
             desk,
@@ -231,24 +234,25 @@ impl PlaceCache {
         waiting: WaitlistPosition,
     ) -> Option<WaitWithPlace> {
         let wait = &waiting.wait;
-        let space = known(&mut self.spaces, wait.space, |id| query::space(view.store, id))?;
-        let hall = known(&mut self.halls, wait.wanted.hall, |id| query::hall(view.store, id))?;
-        let desk = wait.wanted.desk;
-        let desk = desk.and_then(|desk| query::desk(view.store, desk));
-        let held = wait.held.and_then(|held| query::booking(view.store, held.booking));
-        let held = held
+        let space = cached(&mut self.spaces, wait.space, |id| query::space(view.store, id))?;
+        let hall = cached(&mut self.halls, wait.wanted.hall, |id| query::hall(view.store, id))?;
+        let desk = wait.wanted.desk.and_then(|desk| query::desk(view.store, desk));
+
+        let held = wait
+            .held
+            .and_then(|held| query::booking(view.store, held.booking))
             .and_then(|booking| self.place(view, view.show(&booking, Actor::Member(wait.user))));
         Some(WaitWithPlace { space, hall, desk, held, waiting })
     }
 }
 
-/// A thing that was looked up before, or is now.
-fn known<I: Copy + Ord, T: Clone>(
-    things: &mut BTreeMap<I, T>,
+/// Returns a record from the cache, after reading it if it is not there yet.
+fn cached<I: Copy + Ord, T: Clone>(
+    cache: &mut BTreeMap<I, T>,
     id: I,
     reader: impl FnOnce(I) -> Option<T>,
 ) -> Option<T> {
-    match things.entry(id) {
+    match cache.entry(id) {
         Entry::Occupied(entry) => Some(entry.get().clone()),
         Entry::Vacant(entry) => Some(entry.insert(reader(id)?).clone()),
     }

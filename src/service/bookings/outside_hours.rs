@@ -25,7 +25,7 @@ use crate::{
 /// Bookings that have not started, and lie in a time when the space or their zone is closed.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct OutsideHours {
-    /// How many start on which local date, in order.
+    /// The affected bookings by the local date on which they start.
     pub days: BTreeMap<LocalDate, AffectedDay>,
     /// Whether all upcoming bookings were examined. The scan is bounded.
     pub complete: bool,
@@ -47,7 +47,7 @@ impl OutsideHours {
 }
 
 impl Service {
-    /// The bookings of a space that its hours and closures of today leave standing where it is closed.
+    /// Counts the upcoming bookings of a space that lie outside its current opening hours, or in a closure.
     ///
     /// # Errors
     /// Fails if the space is not known or is not theirs to manage.
@@ -63,31 +63,43 @@ impl Service {
 }
 
 fn scan(view: &ReadView<'_>, space: &Space) -> OutsideHours {
-    let own = query::zone_rules_of_space(view.store, space.id);
-    let zones: BTreeMap<ZoneId, Space> =
-        own.iter().map(|(zone, rules)| (*zone, space.clone().for_zone(Some(rules)))).collect();
-    // Without such zones nobody needs to know in which a desk is.
-    let desks = (!zones.is_empty()).then(|| query::desks_of_space(view.store, space.id));
-    let desks = desks.into_iter().flatten();
+    let zone_rules = query::zone_rules_of_space(view.store, space.id);
+    let zone_spaces: BTreeMap<ZoneId, Space> = zone_rules
+        .iter()
+        .map(|(zone, rules)| (*zone, space.clone().for_zone(Some(rules))))
+        .collect();
+
+    // The desks are read only if some zone has rules of its own.
+    let desks = if zone_spaces.is_empty() {
+        Vec::new()
+    } else {
+        query::desks_of_space(view.store, space.id)
+    };
     let zone_of: BTreeMap<DeskId, ZoneId> =
-        desks.filter_map(|desk| Some((desk.id, desk.zone?))).collect();
+        desks.into_iter().filter_map(|desk| Some((desk.id, desk.zone?))).collect();
+
     let mut found = OutsideHours::default();
     let Ok(common) = Schedule::of(space) else {
         return found;
     };
-    let zones: BTreeMap<ZoneId, Schedule<'_>> =
-        zones.iter().filter_map(|(zone, space)| Some((*zone, Schedule::of(space).ok()?))).collect();
+    let zone_schedules: BTreeMap<ZoneId, Schedule<'_>> = zone_spaces
+        .iter()
+        .filter_map(|(zone, space)| Some((*zone, Schedule::of(space).ok()?)))
+        .collect();
+
     let mut scanned = 0;
     for day in days_from(view.now) {
         for (desk, row) in query::occupied(view.store, space.id, day) {
-            let schedule = zone_of.get(&desk).and_then(|zone| zones.get(zone));
-            let schedule = schedule.unwrap_or(&common);
-            // One that began before this day was looked at with the day before, or has started.
+            let schedule =
+                zone_of.get(&desk).and_then(|zone| zone_schedules.get(zone)).unwrap_or(&common);
+
+            // A booking that begins earlier was examined with the day before, or has started.
             for taken in row.iter().filter(|taken| taken.interval.starts() >= day.starts()) {
                 scanned += 1;
                 if schedule.is_open_throughout(taken.interval) {
                     continue;
                 }
+
                 if let Some(date) = schedule.date_of(taken.interval.starts()) {
                     let outside_hours = found.days.entry(date).or_default();
                     outside_hours.bookings += 1;
@@ -95,10 +107,12 @@ fn scan(view: &ReadView<'_>, space: &Space) -> OutsideHours {
                 }
             }
         }
+
         if scanned >= OUTSIDE_HOURS_SCAN_MAX {
             return found;
         }
     }
+
     found.complete = true;
     found
 }

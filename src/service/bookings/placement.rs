@@ -12,6 +12,8 @@ use crate::{Failure, ReadView, failure::FieldError, spaces::schedule::Schedule};
 /// The result of one attempt to place an interval: the placement to propose, or an early failure.
 pub(crate) type Placed = Result<Placement, Failure>;
 
+/// Places an interval on a desk's schedule. `span` gives its start and end, which may depend on
+/// that schedule.
 pub(crate) fn place_on(
     view: &ReadView<'_>,
     desk: DeskId,
@@ -45,15 +47,19 @@ pub(crate) fn for_move(
     desk: DeskId,
     mut placement: Placement,
 ) -> Placed {
+    // At its own desk, only the time that the booking adds must fit.
     let stays = desk == booking.desk && placement.interval.overlaps(booking.interval);
     if stays
         && placement.grid.is_err()
         && gate::JUDGES_CHANGES_ON_WHAT_THEY_ADD.is_enabled(view.format)
     {
         let space = space_at(view, desk)?;
-        let grid = grid_of_change(&Schedule::of(&space)?, booking, placement.interval);
-        placement.grid = grid.map_or(placement.grid, Ok);
+        if let Some(grid) = grid_of_change(&Schedule::of(&space)?, booking, placement.interval) {
+            placement.grid = Ok(grid);
+        }
     }
+
+    // A booking from an earlier grid keeps its slots at any desk that is open at its time.
     let keeps_time = placement.interval == booking.interval && placement.space == booking.space;
     if keeps_time && placement.grid.is_err() {
         let old = space_at(view, booking.desk)?;
@@ -65,6 +71,7 @@ pub(crate) fn for_move(
             placement.grid = Ok(Grid { slots: booking.slots });
         }
     }
+
     Ok(placement)
 }
 
@@ -72,12 +79,15 @@ pub(crate) fn for_move(
 /// The time that it keeps may lie in a closure, outside the hours or on an earlier grid.
 fn grid_of_change(schedule: &Schedule<'_>, booking: &Booking, new: Interval) -> Option<Grid> {
     let old = booking.interval;
+
+    // The booking keeps the slot length with which it was made.
     let own_slot_ms = old.length_ms() / u64::from(booking.slots.max(1));
     let is_own_edge = |at: Instant| {
         at == old.ends()
-            || old.contains(at) && at.ms_since(old.starts()).is_multiple_of(own_slot_ms)
+            || (old.contains(at) && at.ms_since(old.starts()).is_multiple_of(own_slot_ms))
     };
     let is_edge = |at| is_own_edge(at) || schedule.is_slot_edge(at);
+
     let added = new.without(old).into_iter().flatten();
     if !is_edge(new.starts())
         || !is_edge(new.ends())
@@ -85,12 +95,14 @@ fn grid_of_change(schedule: &Schedule<'_>, booking: &Booking, new: Interval) -> 
     {
         return None;
     }
-    let kept = new.intersection(old)?.length_ms().div_ceil(own_slot_ms);
-    let added = added.map(|part| part.length_ms().div_ceil(schedule.slot_ms()));
-    let slots = u16::try_from(kept + added.sum::<u64>()).ok()?;
+
+    let kept_slots = new.intersection(old)?.length_ms().div_ceil(own_slot_ms);
+    let added_slots: u64 = added.map(|part| part.length_ms().div_ceil(schedule.slot_ms())).sum();
+    let slots = u16::try_from(kept_slots + added_slots).ok()?;
     Some(Grid { slots })
 }
 
+/// Makes an interval. If it is invalid, the error names the field at `pointer`.
 pub(crate) fn interval(
     starts_at: Instant,
     ends_at: Instant,
@@ -104,7 +116,7 @@ pub(crate) fn beyond_the_calendar() -> Failure {
     Failure::field("/starts_at", "out_of_range", "that is beyond the calendar")
 }
 
-/// The failure of one item of a list in the body.
+/// Points the field errors of a failure at one item of a list in the body.
 pub(crate) fn in_list(failure: Failure, list: &str, number: usize) -> Failure {
     match failure {
         Failure::Fields(errors) => Failure::Fields(

@@ -14,6 +14,7 @@ use mesto_booking::{
     format::Since,
     ids::SpaceId,
     query::{self, BookingFilter, MAX_PAGE_ITEMS},
+    spaces::layout::Desk,
 };
 
 use super::{booking_list::ListedBooking, channel::Channel};
@@ -23,7 +24,7 @@ use crate::{
 
 /// How many bookings one step examines.
 const STEP_BOOKINGS: usize = 1_000;
-/// How many reviews are tried, of which this node may not know the time zone.
+/// How many due reviews are tried for a step. This node may not know the time zone of some.
 const REVIEWS_TRIED: usize = 8;
 
 /// The bookings that an edit would affect.
@@ -46,7 +47,7 @@ impl Service {
         .await;
     }
 
-    /// Has a form show whom its edit affects, unless it has done so.
+    /// Fails with the bookings that an edit would affect, if the request is a form that has not shown them yet.
     pub(crate) fn check_affected(
         &self,
         admin: &Admin,
@@ -57,72 +58,92 @@ impl Service {
         if !channel.needs_warning() {
             return Ok(());
         }
+
         let affected = self.read_local(|view| affected(view, admin, space, command.clone()))?;
-        affected.value.map_or(Ok(()), |it| Err(Failure::Affects(it.into())))
+        match affected.value {
+            Some(affected) => Err(Failure::Affects(affected.into())),
+            None => Ok(()),
+        }
     }
 }
 
+/// Applies `command` to a scratch copy of the state, and lists the bookings that its review would
+/// find there.
 fn affected(
     view: &ReadView<'_>,
     admin: &Admin,
     space: SpaceId,
     command: Command,
 ) -> Option<AffectedBookings> {
-    let find = |store: &dyn Store| {
-        let mut from = query::review(store, space).filter(|it| it.edit > view.index)?;
-        let mut found = Vec::new();
-        for _ in 0..OUTSIDE_HOURS_SCAN_MAX.div_ceil(STEP_BOOKINGS) {
-            let step = next_step(store, view.now, from)?;
-            found.extend(step.findings.into_iter().filter(|it| {
-                it.unavailable.is_some()
-                    || query::booking(store, it.booking)
-                        .is_some_and(|it| query::is_renamed_since(store, &it))
-            }));
-            from.done = step.reached;
-            if from.done.is_none() || found.len() > MAX_STEP_FINDINGS {
-                break;
-            }
-        }
-        Some((found, from.done.is_some()))
-    };
-    let (found, has_more) =
+    let find = |store: &dyn Store| findings_of_edit(view, store, space);
+    let (findings, has_more) =
         mesto_booking::read_after(view.judged(), view.index, admin.actor(), command, find)??;
+
     let listed = |finding: &ReviewFinding| {
         let booking = query::booking(view.store, finding.booking)?;
         let user = query::user(view.store, booking.user);
         let shown = view.show(&booking, admin.actor());
         Some((ListedBooking { shown, user }, finding.unavailable))
     };
-    let bookings = Vec::from_iter(found.iter().filter_map(listed));
-    (!bookings.is_empty()).then_some(AffectedBookings { bookings, has_more })
+    let bookings = Vec::from_iter(findings.iter().filter_map(listed));
+    if bookings.is_empty() { None } else { Some(AffectedBookings { bookings, has_more }) }
 }
 
+/// Reviews the bookings in `edited`, the state that an edit would leave of `view`. Also returns whether some were not examined.
+fn findings_of_edit(
+    view: &ReadView<'_>,
+    edited: &dyn Store,
+    space: SpaceId,
+) -> Option<(Vec<ReviewFinding>, bool)> {
+    // A review that was due before is not this edit's.
+    let mut progress = query::review(edited, space).filter(|review| review.edit > view.index)?;
+
+    // A finding may also just clear a booking's mark, which needs no warning.
+    let needs_warning = |finding: &ReviewFinding| {
+        finding.unavailable.is_some()
+            || query::booking(edited, finding.booking)
+                .is_some_and(|booking| query::is_renamed_since(edited, &booking))
+    };
+
+    let mut findings = Vec::new();
+    for _ in 0..OUTSIDE_HOURS_SCAN_MAX.div_ceil(STEP_BOOKINGS) {
+        let step = next_step(edited, view.now, progress)?;
+        findings.extend(step.findings.into_iter().filter(needs_warning));
+
+        progress.done = step.reached;
+        if progress.done.is_none() || findings.len() > MAX_STEP_FINDINGS {
+            break;
+        }
+    }
+
+    Some((findings, progress.done.is_some()))
+}
+
+/// Examines the next bookings of a review. Returns `None` if this node cannot, as when it does not
+/// know the time zone.
 fn next_step(store: &dyn Store, now: Instant, from: ReviewProgress) -> Option<ReviewStep> {
     let space = query::space(store, from.space)?;
-    let own = query::zone_rules_of_space(store, space.id).into_iter();
-    let zones = Vec::from_iter(own.map(|(zone, it)| (zone, space.clone().for_zone(Some(&it)))));
+    let zone_spaces: Vec<_> = query::zone_rules_of_space(store, space.id)
+        .into_iter()
+        .map(|(zone, rules)| (zone, space.clone().for_zone(Some(&rules))))
+        .collect();
     let common = Schedule::of(&space).ok()?;
-    let zones = zones.iter().map(|(zone, it)| Some((*zone, Schedule::of(it).ok()?)));
-    let zones: BTreeMap<_, _> = zones.collect::<Option<_>>()?;
+    let zone_schedules: BTreeMap<_, _> = zone_spaces
+        .iter()
+        .map(|(zone, zone_space)| Some((*zone, Schedule::of(zone_space).ok()?)))
+        .collect::<Option<_>>()?;
+
     let mut step = ReviewStep { from, reached: from.done, findings: Vec::new() };
     for _ in 0..STEP_BOOKINGS / MAX_PAGE_ITEMS {
         let all = BookingFilter::default();
         let page =
             query::bookings_by_start(store, space.id, &all, step.reached, MAX_PAGE_ITEMS, now);
+
         for booking in page.items {
             let desk = query::desk(store, booking.desk)?;
-            let schedule = desk.zone.and_then(|it| zones.get(&it)).unwrap_or(&common);
-            let unavailable = if desk.active {
-                is_closed(schedule, &booking, now).then(|| {
-                    if schedule.is_open_within(booking.interval) {
-                        Unavailable::PartlyClosed
-                    } else {
-                        Unavailable::Closed
-                    }
-                })
-            } else {
-                Some(Unavailable::OutOfService)
-            };
+            let schedule = desk.zone.and_then(|zone| zone_schedules.get(&zone)).unwrap_or(&common);
+            let unavailable = why_unavailable(&desk, schedule, &booking, now);
+
             if unavailable != booking.unavailable.get() || query::is_renamed_since(store, &booking)
             {
                 step.findings.push(ReviewFinding {
@@ -132,23 +153,51 @@ fn next_step(store: &dyn Store, now: Instant, from: ReviewProgress) -> Option<Re
                     unavailable,
                 });
             }
+
+            // A full step ends within the page, so the next one resumes after this booking.
             if step.findings.len() == MAX_STEP_FINDINGS {
                 step.reached = Some((booking.interval.starts(), booking.id));
                 return Some(step);
             }
         }
+
         step.reached = page.next;
         if step.reached.is_none() {
             break;
         }
     }
+
     Some(step)
 }
 
-/// The past part of a running booking counts only for a user who may have found the door closed.
+/// Why a booking cannot be used; `None` if it can.
+fn why_unavailable(
+    desk: &Desk,
+    schedule: &Schedule<'_>,
+    booking: &Booking,
+    now: Instant,
+) -> Option<Unavailable> {
+    if !desk.active {
+        Some(Unavailable::OutOfService)
+    } else if !is_closed(schedule, booking, now) {
+        None
+    } else if schedule.is_open_within(booking.interval) {
+        Some(Unavailable::PartlyClosed)
+    } else {
+        Some(Unavailable::Closed)
+    }
+}
+
+/// Whether the space is closed during any part of a booking. The past part of a running booking counts only for a user who may
+/// have found the door closed.
 fn is_closed(schedule: &Schedule<'_>, booking: &Booking, now: Instant) -> bool {
     let may_be_absent = booking.checked_in_at.is_none()
         && (booking.check_in.is_some() || booking.unavailable.is_some());
-    let rest = Interval::new(now.max(booking.interval.starts()), booking.interval.ends());
-    !schedule.is_open_throughout(rest.ok().filter(|_| !may_be_absent).unwrap_or(booking.interval))
+
+    let examined = match Interval::new(now.max(booking.interval.starts()), booking.interval.ends())
+    {
+        Ok(rest) if !may_be_absent => rest,
+        _ => booking.interval,
+    };
+    !schedule.is_open_throughout(examined)
 }

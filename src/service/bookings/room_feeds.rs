@@ -1,7 +1,7 @@
 //! The feed of a room's busy times. People share such links, so it has its own token and its own UIDs, and names nobody.
 
 use mesto_booking::{
-    Command, Instant, Interval, bookings::feed::RoomFeed, format::Since, ids::DeskId,
+    Command, Interval, bookings::feed::RoomFeed, format::Since, ids::DeskId,
     meetings::MeetingCommand, query, secret::TokenHash, spaces::layout::Desk,
 };
 
@@ -14,6 +14,7 @@ use crate::{
     write::outcome,
 };
 
+/// The command that sets the token of the caller's feed of a room, or closes the feed.
 fn command(desk: DeskId, token: Option<TokenHash>) -> Command {
     MeetingCommand::SetRoomFeed { since: Since, desk, token }.into()
 }
@@ -28,15 +29,17 @@ impl Service {
         desk: DeskId,
     ) -> Result<Indexed<OpenFeed>, Failure> {
         self.recheck_caller(caller).await?;
+
         let request = write.secret_request(self, caller.actor());
-        let issued = self.propose_with_secret(request, "room feed", |drawn| {
-            Ok(command(desk, Some(FeedToken(*drawn).hash())))
-        });
-        let WithSecret { proposed, secret, .. } = issued.await?;
+        let open = |drawn: &[u8; 32]| Ok(command(desk, Some(FeedToken(*drawn).hash())));
+        let WithSecret { proposed, secret, .. } =
+            self.propose_with_secret(request, "room feed", open).await?;
+
         let token = FeedToken(secret);
         outcome!(proposed, Feed(feed) => OpenFeed { token, created_at: feed.created_at })
     }
 
+    /// Closes the caller's feed of a room. Returns the log index.
     #[crate::boxed]
     pub async fn close_room_feed(
         &self,
@@ -56,11 +59,13 @@ impl Service {
     ) -> Result<Indexed<Vec<Desk>>, Failure> {
         self.read_own(caller, consistency, |view| {
             let feeds = query::room_feeds(view.store, caller.user).into_iter();
-            feeds.filter_map(|it| query::desk(view.store, it.desk)).collect()
+            feeds.filter_map(|feed| query::desk(view.store, feed.desk)).collect()
         })
         .await
     }
 
+    /// Returns the busy times of the room whose feed a token opens.
+    ///
     /// # Errors
     /// Fails if the token is not this room's, or its member may no longer see the space.
     #[crate::boxed]
@@ -70,30 +75,35 @@ impl Service {
         desk: DeskId,
         token: &FeedToken,
     ) -> Result<Indexed<IcalCalendar>, Failure> {
-        let indexed = self.read(Viewer::System, consistency, |view| {
-            let feed =
-                query::room_feed_by_token(view.store, token.hash()).filter(|it| it.desk == desk)?;
+        let find = |view: &ReadView<'_>| {
+            let feed = query::room_feed_by_token(view.store, token.hash())
+                .filter(|feed| feed.desk == desk)?;
             let room = query::desk(view.store, desk)
-                .filter(|it| query::may_follow_room(view.store, feed.user, it))?;
-            let has_lapsed = query::have_tokens_lapsed(view.store, view.now, feed.user);
-            (!has_lapsed).then(|| busy_times(view, &feed, &room))
-        });
-        indexed.await?.found_or(Failure::Unauthenticated)
+                .filter(|room| query::may_follow_room(view.store, feed.user, room))?;
+            if query::have_tokens_lapsed(view.store, view.now, feed.user) {
+                return None;
+            }
+
+            Some(busy_times(view, &feed, &room))
+        };
+        self.read(Viewer::System, consistency, find).await?.found_or(Failure::Unauthenticated)
     }
 }
 
 fn busy_times(view: &ReadView<'_>, feed: &RoomFeed, room: &Desk) -> IcalCalendar {
     let window = window(view.now);
-    let booked = query::desk_occupied(view.store, room, window).into_iter().map(|it| it.interval);
-    let blocked = query::blocks_of_desk(view.store, room).into_iter().map(|it| it.interval);
-    let mut times = Vec::from_iter(booked.chain(blocked).filter(|it| it.overlaps(window)));
+    let booked =
+        query::desk_occupied(view.store, room, window).into_iter().map(|taken| taken.interval);
+    let blocked = query::blocks_of_desk(view.store, room).into_iter().map(|block| block.interval);
+    let mut times =
+        Vec::from_iter(booked.chain(blocked).filter(|interval| interval.overlaps(window)));
     times.sort_unstable();
     times.dedup();
+
     // An event never changes: another time is another event.
     let event = |interval: Interval| {
-        let times =
-            [interval.starts(), interval.ends()].map(|it: Instant| it.as_ms().to_be_bytes());
-        let id = blake3::keyed_hash(feed.feed.token_hash.expose(), times.as_flattened());
+        let bounds = [interval.starts(), interval.ends()].map(|at| at.as_ms().to_be_bytes());
+        let id = blake3::keyed_hash(feed.feed.token_hash.expose(), bounds.as_flattened());
         IcalEvent {
             uid: format!("{}@mesto", &id.to_hex()[..32]),
             sequence: 0,
@@ -109,6 +119,7 @@ fn busy_times(view: &ReadView<'_>, feed: &RoomFeed, room: &Desk) -> IcalCalendar
             recurring: None,
         }
     };
+
     let mut events = times.into_iter().map(event).collect();
     keep_what_is_near(&mut events, view.now);
     IcalCalendar { name: format!("Mesto {}", room.label), method: None, events }

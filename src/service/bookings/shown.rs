@@ -19,7 +19,7 @@ pub struct ShownBooking {
 }
 
 impl ReadView<'_> {
-    /// A booking of this state.
+    /// The details that `reader` may see of a booking of this state.
     pub(crate) fn details(
         &self,
         booking: &Booking,
@@ -35,6 +35,7 @@ impl ReadView<'_> {
 }
 
 impl Service {
+    /// Proposes a command whose outcome is one booking, and shows that booking.
     pub(crate) async fn propose_and_show(
         &self,
         actor: Actor,
@@ -44,7 +45,7 @@ impl Service {
         self.show(actor, self.propose(actor, write, command).await?).await
     }
 
-    /// The booking that `actor`'s command came to.
+    /// Shows the booking that resulted from `actor`'s command.
     pub(crate) async fn show(
         &self,
         actor: Actor,
@@ -54,6 +55,7 @@ impl Service {
         self.show_to(DetailsReader::Proposer { actor, index }, proposed).await
     }
 
+    /// As [`Self::show`], for any reader.
     pub(crate) async fn show_to(
         &self,
         reader: DetailsReader,
@@ -65,15 +67,15 @@ impl Service {
         Ok(Indexed { value, index })
     }
 
-    /// The bookings of the reply at `index`. Desks and spaces are never removed, so this node's state will do, unless it is too old to
-    /// have them.
+    /// Shows the bookings of the reply at `index`. A booked desk and its space are never deleted, so this node's state is enough,
+    /// unless it is too old to have them.
     pub(super) async fn show_all(
         &self,
         bookings: &[Booking],
         reader: DetailsReader,
         index: u64,
     ) -> Result<Vec<ShownBooking>, Failure> {
-        let known = |view: &ReadView<'_>| {
+        let show_each = |view: &ReadView<'_>| {
             let show = |booking: &Booking| {
                 let details = query::booking_details(view.store, booking.clone(), reader)?;
                 let status = booking.status(view.now);
@@ -81,15 +83,19 @@ impl Service {
             };
             bookings.iter().map(show).collect::<Option<Vec<_>>>()
         };
-        let read = || self.read_local(known).map_err(Failure::after);
+        let read = || self.read_local(show_each).map_err(Failure::after);
+
         // A text is not in the reply, so this node must have the entry itself.
-        if bookings.iter().all(|it| it.info.is_none())
+        if bookings.iter().all(|booking| booking.info.is_none())
             && let Some(all) = read()?.value
         {
             return Ok(all);
         }
-        let reached = self.replica.wait_applied(index, self.read_deadline());
-        reached.await.map_err(|late| Failure::from(late).after())?;
+
+        self.replica
+            .wait_applied(index, self.read_deadline())
+            .await
+            .map_err(|error| Failure::from(error).after())?;
         let missing = || Failure::Internal("a booking's desk is not there").after();
         read()?.value.ok_or_else(missing)
     }

@@ -72,8 +72,9 @@ impl Service {
     ) -> Result<Indexed<Suggested>, Failure> {
         let _turn = self.turns.take(context, caller.user, WorkKind::Large).await?;
 
-        let indexed = self.read(Some(caller), consistency, |view| free(view, caller.user, wanted));
-        let Indexed { value, index } = indexed.await?;
+        let find = |view: &ReadView<'_>| free_desks(view, caller.user, wanted);
+        let Indexed { value, index } = self.read(Some(caller), consistency, find).await?;
+
         // Nearby desks are computed after the read, so that the computation blocks nothing else.
         let value = value?.suggest(wanted.seats);
         Ok(Indexed { value, index })
@@ -81,20 +82,20 @@ impl Service {
 }
 
 /// The free desks of a space in an interval.
-struct Free {
+struct FreeDesks {
     space: Space,
     interval: Interval,
     halls: Vec<Hall>,
     desks: Vec<Desk>,
 }
 
-impl Free {
+impl FreeDesks {
     fn suggest(self, seats: usize) -> Suggested {
-        let halls = self.halls.iter();
-        let of_halls = halls.flat_map(|hall| in_hall(hall, &self.desks, seats));
-        let mut suggestions: Vec<Suggestion> = of_halls.collect();
+        let mut suggestions: Vec<Suggestion> =
+            self.halls.iter().flat_map(|hall| in_hall(hall, &self.desks, seats)).collect();
         suggestions.sort_by_key(|suggestion| suggestion.spread);
         suggestions.truncate(SUGGESTIONS_MAX);
+
         Suggested {
             space: self.space,
             interval: self.interval,
@@ -104,19 +105,28 @@ impl Free {
     }
 }
 
-fn free(view: &ReadView<'_>, user: UserId, wanted: &SuggestionQuery) -> Result<Free, Failure> {
-    let space = query::space_by_id_or_slug(view.store, &wanted.space);
-    let space = space.filter(|space| !space.is_archived());
-    let space = space.ok_or(Failure::NotFound("space"))?;
+/// Finds the desks that match the query, and that `user` could book for a group.
+fn free_desks(
+    view: &ReadView<'_>,
+    user: UserId,
+    wanted: &SuggestionQuery,
+) -> Result<FreeDesks, Failure> {
+    let space = query::space_by_id_or_slug(view.store, &wanted.space)
+        .filter(|space| !space.is_archived())
+        .ok_or(Failure::NotFound("space"))?;
+
+    // The space's schedule decides the interval. A zone with rules of its own places it again.
     let zones = query::zone_rules_of_space(view.store, space.id);
-    let as_space = placed(&space, wanted.starts_at, wanted.ends_at)?;
-    let interval = as_space.interval;
+    let in_space = place(&space, wanted.starts_at, wanted.ends_at)?;
+    let interval = in_space.interval;
     let mut in_zones: BTreeMap<ZoneId, Placement> = BTreeMap::new();
     for (zone, rules) in &zones {
         let space = space.clone().for_zone(Some(rules));
-        let placement = placed(&space, interval.starts(), Some(interval.ends()))?;
+        let placement = place(&space, interval.starts(), Some(interval.ends()))?;
         in_zones.insert(*zone, placement);
     }
+
+    // Keep the desks that match the query.
     let halls = query::halls(view.store, space.id);
     let mut desks = query::desks_of_space(view.store, space.id);
     let filter = AvailabilityQuery {
@@ -124,18 +134,22 @@ fn free(view: &ReadView<'_>, user: UserId, wanted: &SuggestionQuery) -> Result<F
         zone: wanted.zone.clone(),
         features: wanted.features.clone(),
         kind: Some(DeskKind::Desk),
-        ..AvailabilityQuery::day(as_space.local.date)
+        ..AvailabilityQuery::day(in_space.local.date)
     };
     desks.retain(filter.desks(&halls.iter().collect::<Vec<_>>()));
+
+    // Of those, keep the ones that the booking rules allow.
     let mut desk_filter = DeskFilter::for_organiser(view.judged(), user, space.id, interval);
     desks.retain(|desk| {
         let in_zone = desk.zone.and_then(|zone| in_zones.get(&zone));
-        desk_filter.passes(desk, in_zone.unwrap_or(&as_space))
+        desk_filter.passes(desk, in_zone.unwrap_or(&in_space))
     });
-    Ok(Free { space, interval, halls, desks })
+
+    Ok(FreeDesks { space, interval, halls, desks })
 }
 
-fn placed(
+/// Places an interval on a space's schedule. Without an end, it is one slot.
+fn place(
     space: &Space,
     starts_at: Instant,
     ends_at: Option<Instant>,
@@ -146,6 +160,7 @@ fn placed(
     schedule.place(interval).ok_or_else(beyond_the_calendar)
 }
 
+/// The best sets of `seats` free desks in one hall.
 fn in_hall<'a>(
     hall: &'a Hall,
     free: &[Desk],
@@ -154,6 +169,7 @@ fn in_hall<'a>(
     let desks: Vec<Desk> = free.iter().filter(|desk| desk.hall == hall.id).cloned().collect();
     let places: Vec<_> = desks.iter().map(|desk| desk.at).collect();
     let found = clusters(&places, seats, SUGGESTIONS_MAX);
+
     found.into_iter().map(move |cluster| Suggestion {
         hall: hall.name.clone(),
         desks: cluster.members.iter().map(|member| desks[*member].clone()).collect(),

@@ -23,27 +23,35 @@ impl Service {
     pub fn terms(&self, space: SpaceId, desks: &[DeskId]) -> BookingTerms {
         let found = self.read_local(|view| {
             let whole = self.whole_space(view, space)?;
+
+            // `None` stands for the desks outside any zone.
             let mut zones = Vec::from_iter(
                 desks.iter().filter_map(|id| Some(query::desk(view.store, *id)?.zone)),
             );
             if desks.is_empty() {
                 zones.extend(whole.zone_rules.keys().copied().map(Some).chain([None]));
             }
-            let usual = whole.space.details.rules;
-            let mut terms = BookingTerms::default();
+
+            // The check-in window is measured on a booking that lasts a whole day.
             let starts = Instant::EPOCH.plus_ms(DAY_MS);
             let day = Interval::new(starts, starts.plus_ms(DAY_MS)).ok()?;
+
+            let space_rules = whole.space.details.rules;
+            let mut terms = BookingTerms::default();
             for zone in zones {
                 let own = zone.and_then(|zone| whole.zone_rules.get(&zone));
-                let rules = own.map_or(usual, |own| own.limits(usual));
+                let rules = own.map_or(space_rules, |own| own.limits(space_rules));
                 let notice_ms = u64::from(rules.cancel_notice_minutes) * MINUTE_MS;
-                let within_ms = rules.check_in.map(|it| it.window(day).ends().ms_since(starts));
+                let within_ms =
+                    rules.check_in.map(|check_in| check_in.window(day).ends().ms_since(starts));
+
                 terms.cancel_notice_ms = terms.cancel_notice_ms.max(notice_ms);
                 terms.check_in_within_ms =
                     terms.check_in_within_ms.into_iter().chain(within_ms).min();
             }
             Some(terms)
         });
-        found.ok().and_then(|it| it.value).unwrap_or_default()
+
+        found.ok().and_then(|indexed| indexed.value).unwrap_or_default()
     }
 }

@@ -125,13 +125,14 @@ impl Service {
         space: &str,
         date: Option<LocalDate>,
     ) -> Result<Indexed<Today>, Failure> {
-        let indexed = self.read(Some(caller), consistency, |view| {
-            let id = query::space_id(view.store, space);
-            let id = id.filter(|id| view.caller.is_some_and(|caller| caller.manages(*id)));
-            let whole = id.and_then(|id| self.whole_space(view, id));
-            today(view, caller, &*whole.ok_or(Failure::NotFound("space"))?, date)
-        });
-        indexed.await?.transpose()
+        let find = |view: &ReadView<'_>| {
+            let whole = query::space_id(view.store, space)
+                .filter(|id| view.caller.is_some_and(|caller| caller.manages(*id)))
+                .and_then(|id| self.whole_space(view, id))
+                .ok_or(Failure::NotFound("space"))?;
+            today(view, caller, &whole, date)
+        };
+        self.read(Some(caller), consistency, find).await?.transpose()
     }
 
     /// The number of desks and rooms that have a booking on each of these dates.
@@ -147,10 +148,13 @@ impl Service {
         if !caller.manages(space.id) {
             return Err(Failure::Forbidden);
         }
+
         let schedule = Schedule::of(space)?;
-        let mut counts = Vec::new();
         let days: Vec<_> =
             dates.into_iter().filter_map(|date| Some((date, schedule.day(date)?))).collect();
+
+        // Each day is a read of its own, so that other requests can run in between.
+        let mut counts = Vec::new();
         for (date, day) in days {
             let taken = self.read_local(|view| query::occupied(view.store, space.id, day))?.value;
             counts.push((date, taken.values().filter(|row| !row.is_empty()).count()));
@@ -172,47 +176,72 @@ fn today(
     let date = date.unwrap_or(today);
     let day = schedule.day(date).ok_or(Failure::NotFound("day"))?;
 
-    let (mut ids, has_all_no_shows) = no_shows(view, space.id, day);
-    let taken = query::occupied(view.store, space.id, day);
-    ids.extend(taken.values().flatten().map(|taken| taken.booking));
-    let bookings = ids.iter().take(BOOKINGS_MAX);
-    let bookings = bookings.filter_map(|id| query::booking(view.store, *id));
-    // The others only have approved time reserved here.
-    let bookings = bookings
-        .filter(|it| it.approved_as.is_none() || it.space == space.id && it.interval.overlaps(day));
-    let listed = |booking: Booking| ListedBooking {
-        user: query::user(view.store, booking.user),
-        shown: view.show(&booking, caller.actor()),
-    };
-    let mut bookings: Vec<ListedBooking> = bookings.map(listed).collect();
-    bookings.sort_by_key(|listed| listed.shown.details.booking.interval.starts());
+    let (bookings, complete) = bookings_of_day(view, caller, space.id, day);
+
     let zones = zones(whole, date)?;
     let slots = zones.values().flat_map(|(_, slots)| slots);
-    let open = slots.clone().map(|it| it.starts()).min().zip(slots.map(|it| it.ends()).max());
+    let opens = slots.clone().map(|slot| slot.starts()).min();
+    let closes = slots.map(|slot| slot.ends()).max();
+
     Ok(Today {
         space: space.clone(),
         date,
         today,
-        open: open.and_then(|(from, to)| Interval::new(from, to).ok()),
+        open: opens.zip(closes).and_then(|(from, to)| Interval::new(from, to).ok()),
         now: view.now,
         halls: halls(view, whole, &zones, day),
         bookings,
         visitors: query::visitors_within(view.store, space.id, day)
             .into_iter()
-            .filter_map(|it| visitors::shown(view, it))
+            .filter_map(|visitor| visitors::shown(view, visitor))
             .collect(),
-        complete: has_all_no_shows && ids.len() <= BOOKINGS_MAX,
+        complete,
     })
+}
+
+/// The bookings of a day with its no-shows, in order of start, and whether these are all of them.
+fn bookings_of_day(
+    view: &ReadView<'_>,
+    caller: &Caller,
+    space: SpaceId,
+    day: Interval,
+) -> (Vec<ListedBooking>, bool) {
+    let (mut ids, has_all_no_shows) = no_shows(view, space, day);
+    let taken = query::occupied(view.store, space, day);
+    ids.extend(taken.values().flatten().map(|taken| taken.booking));
+
+    // A booking whose change awaits approval may have only its approved time reserved here.
+    let is_here = |booking: &Booking| {
+        booking.approved_as.is_none() || (booking.space == space && booking.interval.overlaps(day))
+    };
+    let listed = |booking: Booking| ListedBooking {
+        user: query::user(view.store, booking.user),
+        shown: view.show(&booking, caller.actor()),
+    };
+
+    let mut bookings: Vec<ListedBooking> = ids
+        .iter()
+        .take(BOOKINGS_MAX)
+        .filter_map(|id| query::booking(view.store, *id))
+        .filter(is_here)
+        .map(listed)
+        .collect();
+    bookings.sort_by_key(|listed| listed.shown.details.booking.interval.starts());
+
+    (bookings, has_all_no_shows && ids.len() <= BOOKINGS_MAX)
 }
 
 /// The bookings that were released on this day, and whether the search got as far back as its start.
 fn no_shows(view: &ReadView<'_>, space: SpaceId, day: Interval) -> (BTreeSet<BookingId>, bool) {
     let mut found = BTreeSet::new();
+
+    // The ledger is read backwards, from its newest record to the start of the day.
     let mut before = (u64::MAX, u16::MAX);
     for _ in 0..LEDGER_PAGES_MAX {
         let records = query::ledger_before(view.store, before, LEDGER_PAGE);
         let events = records.iter().map(|record| &record.event);
-        let of_day: Vec<_> = events.take_while(|it| it.at >= day.starts()).collect();
+        let of_day: Vec<_> = events.take_while(|event| event.at >= day.starts()).collect();
+
         for event in &of_day {
             before = (event.index, event.ordinal);
             if let EventKind::NoShow { booking, interval, .. } = event.kind
@@ -222,10 +251,12 @@ fn no_shows(view: &ReadView<'_>, space: SpaceId, day: Interval) -> (BTreeSet<Boo
                 found.insert(booking);
             }
         }
+
         if of_day.len() < LEDGER_PAGE {
             return (found, true);
         }
     }
+
     (found, false)
 }
 
@@ -245,6 +276,7 @@ fn zones(whole: &WholeSpace, date: LocalDate) -> Result<Zones, Failure> {
     Ok(zones)
 }
 
+/// The halls in order of floor, each with the state of its desks on this day.
 fn halls(
     view: &ReadView<'_>,
     whole: &WholeSpace,
@@ -253,32 +285,27 @@ fn halls(
 ) -> Vec<(Hall, Vec<TodayDesk>)> {
     let occupancy = Occupancy::of_space(view, whole.space.id, day);
     let is_today = day.contains(view.now);
+
     let of_desk = |desk: &Desk| {
         let (rules, slots) = &zones[&desk.zone];
         let occupancy = occupancy.at(desk);
         let is_in_use = desk.active && whole.space.details.open;
-        let mut free: Vec<Interval> = Vec::new();
-        for slot in slots
-            .iter()
-            .filter(|slot| is_today && slot.ends() > view.now)
-            .take(rules.longest_slots.unwrap_or(u16::MAX).into())
-        {
-            let is_free = is_in_use
-                && free.last().is_none_or(|last| last.ends() == slot.starts())
-                && occupancy.obstacle(*slot, rules.buffer_minutes, None).is_none();
-            if !is_free {
-                break;
-            }
-            free.push(*slot);
-        }
-        if free.len() < rules.shortest_slots.unwrap_or(1).into() {
-            free.clear();
-        }
+
+        let free = if is_today && is_in_use {
+            let is_free = |slot| occupancy.obstacle(slot, rules.buffer_minutes, None).is_none();
+            free_slots(slots, rules, view.now, is_free)
+        } else {
+            Vec::new()
+        };
+
+        // On another date, the desk is shown as it is when its zone opens.
         let opens = slots.first().map_or(day.starts(), |slot| slot.starts());
         let at = if is_today { view.now } else { opens };
         let is_kept = Interval::new(at, at.plus_ms(1))
             .is_ok_and(|at| desk.is_reserved_from(at.starts(), None, at));
-        let owner = desk.owner().filter(|_| is_kept).and_then(|id| query::user(view.store, id));
+        let owner =
+            if is_kept { desk.owner().and_then(|id| query::user(view.store, id)) } else { None };
+
         TodayDesk {
             desk: desk.clone(),
             kept_for: owner.map(|user| user.name().to_owned()),
@@ -286,10 +313,34 @@ fn halls(
             free,
         }
     };
+
     let of_hall = |(hall, desks): &(Hall, Vec<Desk>)| {
         let desks = sorted_by_name(desks, |desk| desk.label.as_str());
         (hall.clone(), desks.into_iter().map(of_desk).collect())
     };
     let halls = sorted_by_floor(&whole.halls, |(hall, _)| hall.name.as_str());
     halls.into_iter().map(of_hall).collect()
+}
+
+/// The free slots in a row that begin with the first one that has not ended, as many as one booking may have. Empty if they are
+/// too few for a booking.
+fn free_slots(
+    slots: &[Interval],
+    rules: &Rules,
+    now: Instant,
+    is_free: impl Fn(Interval) -> bool,
+) -> Vec<Interval> {
+    let longest = usize::from(rules.longest_slots.unwrap_or(u16::MAX));
+    let shortest = usize::from(rules.shortest_slots.unwrap_or(1));
+
+    let mut free: Vec<Interval> = Vec::new();
+    for slot in slots.iter().filter(|slot| slot.ends() > now).take(longest) {
+        let is_adjacent = free.last().is_none_or(|last| last.ends() == slot.starts());
+        if !is_adjacent || !is_free(*slot) {
+            break;
+        }
+        free.push(*slot);
+    }
+
+    if free.len() < shortest { Vec::new() } else { free }
 }
