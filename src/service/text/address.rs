@@ -7,33 +7,37 @@ use super::{clean, compatible};
 /// The address in `anna@example.com`, `mailto:anna@example.com` or `Anna <anna@example.com>`.
 pub(super) fn address(text: &str) -> Option<String> {
     let text = compatible(text);
-    let text = match text.strip_suffix('>').and_then(|it| it.split_once('<')) {
-        Some((name, address)) => {
+    let address = match text.strip_suffix('>').and_then(|rest| rest.split_once('<')) {
+        Some((name, bracketed)) => {
             let name = name.trim_matches([' ', '"', '\'']);
-            let address = address.trim();
-            let address = without_scheme(address)?;
+            let address = without_scheme(bracketed.trim())?;
+
             // Another address in front of it makes a list.
-            (!name.contains('@') || name.eq_ignore_ascii_case(address)).then_some(address)?
+            if name.contains('@') && !name.eq_ignore_ascii_case(address) {
+                return None;
+            }
+            address
         }
         None => without_scheme(&text)?,
     };
-    match text.split_once('@') {
+
+    match address.split_once('@') {
         Some((local, domain)) => Some(format!("{local}@{}", ascii_host(domain)?)),
-        None => Some(text.to_owned()),
+        None => Some(address.to_owned()),
     }
 }
 
-/// Refuses a `mailto:` link with `%`, which may be an escape or a part of the address.
+/// Strips `mailto:` and a link's query. Refuses a link with `%`, which may be an escape or a part of the address.
 fn without_scheme(text: &str) -> Option<&str> {
     match text.split_once(':') {
         Some((scheme, link)) if scheme.eq_ignore_ascii_case("mailto") => {
-            link.split('?').next().filter(|it| !it.contains('%'))
+            link.split('?').next().filter(|address| !address.contains('%'))
         }
         _ => Some(text),
     }
 }
 
-/// A host name in ASCII. One that is ASCII already stays as it is, so whatever was stored is still found.
+/// A host name in ASCII. One that is ASCII already stays as it is, so that stored hosts are still found.
 #[must_use]
 pub fn ascii_host(host: &str) -> Option<String> {
     if host.is_ascii() {
@@ -75,11 +79,15 @@ pub(crate) struct AddressPrefix {
 
 impl AddressPrefix {
     pub(crate) fn new(typed: &str) -> Self {
-        let text = compatible(&clean(typed)).to_lowercase();
-        let text = super::parse::<Email>(&text)
-            .ok()
-            .filter(|_| text.contains([':', '<']))
-            .map_or(text, String::from);
+        let mut text = compatible(&clean(typed)).to_lowercase();
+
+        // A pasted link or `Name <address>` is reduced to its address.
+        if text.contains([':', '<'])
+            && let Ok(email) = super::parse::<Email>(&text)
+        {
+            text = email.into();
+        }
+
         match text.split_once('@') {
             Some((local, domain)) if !domain.is_ascii() => Self {
                 stored: format!("{local}@"),
@@ -89,7 +97,7 @@ impl AddressPrefix {
         }
     }
 
-    /// Whether an address is one of those that were asked for.
+    /// Whether an address begins with this prefix.
     pub(crate) fn matches(&self, email: &Email) -> bool {
         let own = email.as_str().rsplit('@').next().unwrap_or_default();
         let begins = |domain: &String| idna::domain_to_unicode(own).0.starts_with(domain);

@@ -14,14 +14,15 @@ use crate::FieldError;
 pub fn parse_amenity(typed: &str) -> Result<Amenity, FieldError> {
     let name = match parse_tag(typed) {
         Ok(slug) => slug.into(),
-        Err(_) => Vec::from_iter(clean(typed).split(' ').filter(|it| !it.is_empty())).join(" "),
+        Err(_) => Vec::from_iter(clean(typed).split(' ').filter(|word| !word.is_empty())).join(" "),
     };
+
     // Forms and files list amenities with these between them.
     if name.contains([',', ';']) {
         return Err(Expected::Amenity.error("malformed"));
     }
-    let name = name.parse();
-    name.map_err(|error| field_error(error, Expected::Amenity))
+
+    name.parse().map_err(|error| field_error(error, Expected::Amenity))
 }
 
 /// Whether `wanted` is among these amenities, in any spelling.
@@ -38,7 +39,7 @@ pub fn stored_amenity<'a>(
     amenities.into_iter().find(|own| {
         // A slug has one spelling only.
         *own == wanted
-            || !own.is_slug() && !wanted.is_slug() && fold(own.as_str()) == fold(wanted.as_str())
+            || (!own.is_slug() && !wanted.is_slug() && fold(own.as_str()) == fold(wanted.as_str()))
     })
 }
 
@@ -52,9 +53,10 @@ pub(crate) fn unify_amenities<'a>(
         if amenity.is_slug() {
             return amenity.clone();
         }
-        let known = spellings.entry(fold(amenity.as_str()));
-        known.or_insert_with(|| amenity.clone()).clone()
+        spellings.entry(fold(amenity.as_str())).or_insert_with(|| amenity.clone()).clone()
     };
+
+    // The first spelling that is seen wins, so the desks that stay go first.
     for amenity in staying {
         spelling(amenity);
     }

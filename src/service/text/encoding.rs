@@ -44,10 +44,13 @@ pub(crate) struct MixedEncodings {
 
 /// The text of a table: UTF-8, UTF-16 with or without a byte-order mark, or the likeliest legacy code page.
 pub(crate) fn decode_table(bytes: &[u8]) -> Result<Cow<'_, str>, MixedEncodings> {
+    // In UTF-16, an ASCII character has a zero as its high byte: at odd offsets in little-endian,
+    // and at even ones in big-endian.
     let head = &bytes[..bytes.len().min(GUESSED_FROM_BYTES)];
     let zeros =
         |first: usize| head.iter().skip(first).step_by(2).filter(|byte| **byte == 0).count();
     let is_high_byte = |at: usize| zeros(at) > head.len() / 16 + 4 * zeros(1 - at);
+
     let encoding = match Encoding::for_bom(bytes) {
         Some((encoding, _)) => encoding,
         None if is_high_byte(1) => UTF_16LE,
@@ -55,14 +58,13 @@ pub(crate) fn decode_table(bytes: &[u8]) -> Result<Cow<'_, str>, MixedEncodings>
         None if is_mostly_utf_8(bytes) => UTF_8,
         None => guess_code_page(bytes),
     };
-    match (encoding.decode_with_bom_removal(bytes), encoding == UTF_8) {
-        ((text, true), true) => {
-            let before = text.split(char::REPLACEMENT_CHARACTER).next();
-            let line = before.unwrap_or_default().split('\n').count();
-            Err(MixedEncodings { line })
-        }
-        ((text, _), _) => Ok(text),
+
+    let (text, has_errors) = encoding.decode_with_bom_removal(bytes);
+    if has_errors && encoding == UTF_8 {
+        let before_error = text.split(char::REPLACEMENT_CHARACTER).next().unwrap_or_default();
+        return Err(MixedEncodings { line: before_error.split('\n').count() });
     }
+    Ok(text)
 }
 
 /// Text in a code page is valid UTF-8 only by chance, and then in few places.
@@ -76,13 +78,16 @@ fn is_mostly_utf_8(bytes: &[u8]) -> bool {
         valid += chunk.valid().chars().filter(|c| !c.is_ascii()).count();
         invalid += chunk.invalid().len();
     }
+
     valid >= invalid
 }
 
+/// Guesses a table's code page from its first cells that are not ASCII.
 fn guess_code_page(bytes: &[u8]) -> &'static Encoding {
     let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
     let cells = bytes.split(|byte| b",;\t\r\n".contains(byte));
     let mut left = 8 * GUESSED_FROM_BYTES;
+
     for cell in cells.filter(|cell| !cell.is_ascii()) {
         let Some(rest) = left.checked_sub(cell.len()) else {
             detector.feed(&cell[..left], false);
@@ -92,9 +97,11 @@ fn guess_code_page(bytes: &[u8]) -> &'static Encoding {
         detector.feed(cell, false);
         detector.feed(b" ", false);
     }
+
     detector.guess(None, Utf8Detection::Deny)
 }
 
+/// Decodes UTF-8, or else the stated encoding if that fits the bytes.
 fn decode<'a>(
     bytes: &'a [u8],
     stated: Option<&'static Encoding>,
@@ -102,22 +109,32 @@ fn decode<'a>(
     let error = match std::str::from_utf8(bytes) {
         _ if is_utf_16(bytes) => EncodingError::Utf16,
         Ok(text) => return Ok(text.trim_start_matches('\u{feff}').into()),
-        Err(error) => {
-            let (valid, rest) = bytes.split_at(error.valid_up_to());
-            let start = valid.iter().rposition(|byte| !byte.is_ascii_alphabetic());
-            let start = start.unwrap_or(0).max(valid.len().saturating_sub(32));
-            let end = valid.len() + rest.len().min(GUESSED_FROM_BYTES);
-            let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
-            detector.feed(&bytes[start..end], false);
-            EncodingError::Legacy {
-                line: valid.split(|byte| *byte == b'\n').count(),
-                guess: detector.guess(None, Utf8Detection::Deny).name(),
-            }
-        }
+        Err(error) => legacy_error(bytes, error.valid_up_to()),
     };
-    match stated.map(|encoding| encoding.decode(bytes)) {
-        Some((text, _, false)) if !text.contains('\0') => Ok(text),
-        _ => Err(error),
+
+    if let Some(encoding) = stated {
+        let (text, _, has_errors) = encoding.decode(bytes);
+        if !has_errors && !text.contains('\0') {
+            return Ok(text);
+        }
+    }
+    Err(error)
+}
+
+/// The error for bytes that are UTF-8 only up to an offset, with a guess at their encoding.
+fn legacy_error(bytes: &[u8], valid_up_to: usize) -> EncodingError {
+    let (valid, rest) = bytes.split_at(valid_up_to);
+
+    // The sample begins with the word that holds the first invalid byte, at most 32 bytes earlier.
+    let word_start = valid.iter().rposition(|byte| !byte.is_ascii_alphabetic()).unwrap_or(0);
+    let start = word_start.max(valid.len().saturating_sub(32));
+    let end = valid.len() + rest.len().min(GUESSED_FROM_BYTES);
+
+    let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
+    detector.feed(&bytes[start..end], false);
+    EncodingError::Legacy {
+        line: valid.split(|byte| *byte == b'\n').count(),
+        guess: detector.guess(None, Utf8Detection::Deny).name(),
     }
 }
 

@@ -109,8 +109,10 @@ impl Typed for RoomDescription {
 impl Typed for StreetAddress {
     /// The lines of a pasted address are joined.
     fn canonical(text: String) -> Option<String> {
-        let lines =
-            text.lines().map(|it| it.trim().trim_end_matches(',')).filter(|it| !it.is_empty());
+        let lines = text
+            .lines()
+            .map(|line| line.trim().trim_end_matches(','))
+            .filter(|line| !line.is_empty());
         Some(Vec::from_iter(lines).join(", "))
     }
 }
@@ -152,9 +154,10 @@ impl Typed for TimeZoneName {
 
 /// Reads a typed text.
 pub fn parse<T: Typed>(typed: &str) -> Result<T, FieldError> {
-    let text = T::canonical(clean(typed)).ok_or(TextError::Malformed);
-    let value = text.and_then(|text| text.parse());
-    value.map_err(|error| field_error(error, T::EXPECTED))
+    T::canonical(clean(typed))
+        .ok_or(TextError::Malformed)
+        .and_then(|text| text.parse())
+        .map_err(|error| field_error(error, T::EXPECTED))
 }
 
 /// Reads the name of a hall, zone or desk. It keeps its spelling if it can, because a stored name with exactly that spelling is
@@ -166,7 +169,7 @@ pub fn parse_name<T: Typed>(typed: &str) -> Result<T, FieldError> {
 /// Reads a zone's kind: `Quiet room` is `quiet-room`.
 pub fn parse_tag(typed: &str) -> Result<Slug, FieldError> {
     let folded = names::fold(typed);
-    let words = folded.split([' ', '_', '-']).filter(|it| !it.is_empty());
+    let words = folded.split([' ', '_', '-']).filter(|word| !word.is_empty());
     let tag = words.collect::<Vec<_>>().join("-").parse();
     tag.map_err(|error| field_error(error, Expected::Tag))
 }
@@ -179,10 +182,11 @@ where
     let expected = Expected::Number((*range.start()).into(), (*range.end()).into());
     let text = compatible(&clean(typed));
     let is_grouped = text.split(' ').skip(1).all(|group| group.len() == 3);
-    match text.replace(' ', "").parse().ok().filter(|_| is_grouped) {
-        Some(number) if range.contains(&number) => Ok(number),
-        Some(_) => Err(expected.error("out_of_range")),
-        None => Err(expected.error("malformed")),
+
+    match text.replace(' ', "").parse() {
+        Ok(number) if is_grouped && range.contains(&number) => Ok(number),
+        Ok(_) if is_grouped => Err(expected.error("out_of_range")),
+        _ => Err(expected.error("malformed")),
     }
 }
 
@@ -216,7 +220,13 @@ fn compatible(text: &str) -> String {
 fn is_invisible(c: char) -> bool {
     matches!(
         c,
-        '\u{ad}' | '\u{200b}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202c}' | '\u{2060}'..='\u{2069}' | '\u{feff}'
+        '\u{ad}'
+            | '\u{200b}'
+            | '\u{200e}'
+            | '\u{200f}'
+            | '\u{202a}'..='\u{202c}'
+            | '\u{2060}'..='\u{2069}'
+            | '\u{feff}'
     )
 }
 

@@ -46,10 +46,12 @@ impl Search {
     /// Whether each word is part of one of these texts.
     #[must_use]
     pub fn matches(&self, texts: &[&str]) -> bool {
-        self.0.is_empty() || {
-            let all = fold_loosely(&texts.join(" "));
-            self.0.iter().all(|word| all.contains(word))
+        if self.0.is_empty() {
+            return true;
         }
+
+        let all = fold_loosely(&texts.join(" "));
+        self.0.iter().all(|word| all.contains(word))
     }
 }
 
@@ -62,7 +64,7 @@ pub(crate) fn fold_loosely(text: &str) -> String {
 
 /// The error for a name that is equal to several stored ones.
 pub(crate) fn ambiguous(names: impl IntoIterator<Item = impl std::fmt::Display>) -> FieldError {
-    let names: Vec<String> = names.into_iter().map(|it| format!("“{it}”")).collect();
+    let names: Vec<String> = names.into_iter().map(|name| format!("“{name}”")).collect();
     let detail =
         format!("this can mean {}; write one of them exactly, or rename one", names.join(" or "));
     FieldError::new("", "ambiguous", detail)
@@ -96,6 +98,7 @@ impl<'a, T: Typed + 'a> Names<T> {
         if let Some(other) = self.equal_to(name).first() {
             return Err(duplicate(other));
         }
+
         *name = parse(&name.to_string())?;
         self.0.insert(fold(&name.to_string()), vec![name.clone()]);
         Ok(())
@@ -114,6 +117,7 @@ impl<'a, T: Typed + 'a> Names<T> {
                 [stored] => *name = stored.clone(),
                 several => return Err((number, ambiguous(several))),
             }
+
             if !used.insert(name.clone()) {
                 return Err((number, duplicate(name)));
             }

@@ -10,13 +10,18 @@ pub(crate) fn typed_number(typed: &str, decimal_mark: char) -> Option<Number> {
         Some(rest) => ("-", rest),
         None => ("", typed.trim_start_matches('+')),
     };
+
+    // The last point or comma is the decimal mark if it is the page's, or cannot be a separator
+    // between thousands.
     let (whole, fraction) = match digits.rfind(['.', ',']) {
         Some(at) if digits[at..].starts_with(decimal_mark) || ungrouped(digits).is_none() => {
             (&digits[..at], &digits[at + 1..])
         }
         _ => (digits, ""),
     };
-    let whole = ungrouped(whole).filter(|it| !it.is_empty() || !fraction.is_empty())?;
+    let whole = ungrouped(whole).filter(|digits| !digits.is_empty() || !fraction.is_empty())?;
+
+    // JSON allows no leading zeros, and needs a digit on each side of the point.
     let whole = whole.trim_start_matches('0');
     let zero = if whole.is_empty() { "0" } else { "" };
     let point = if fraction.is_empty() { "" } else { "." };
@@ -25,11 +30,13 @@ pub(crate) fn typed_number(typed: &str, decimal_mark: char) -> Option<Number> {
 
 /// The digits of a whole number, if its separators stand between thousands.
 fn ungrouped(text: &str) -> Option<String> {
-    let groups = Vec::from_iter(text.split(|it: char| ".,'’".contains(it) || it.is_whitespace()));
+    let groups = Vec::from_iter(
+        text.split(|character: char| ".,'’".contains(character) || character.is_whitespace()),
+    );
     let (first, rest) = groups.split_first()?;
     let is_grouped = (1..=3).contains(&first.len())
         && !first.starts_with('0')
-        && rest.iter().all(|it| it.len() == 3);
+        && rest.iter().all(|group| group.len() == 3);
     (rest.is_empty() || is_grouped).then(|| groups.concat())
 }
 

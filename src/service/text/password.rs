@@ -34,7 +34,7 @@ pub(crate) fn is_common(password: &str) -> bool {
     let password = password.trim();
     let lower = password.to_lowercase();
     let is_listed = passwords::analyzer::is_common_password;
-    password.chars().all(|it| password.starts_with(it))
+    password.chars().all(|character| password.starts_with(character))
         || is_listed(password)
         || (lower != password && is_listed(&lower))
 }

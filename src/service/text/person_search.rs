@@ -45,6 +45,7 @@ impl PersonSearch {
         if self.is_empty() {
             return true;
         }
+
         let mut all = String::new();
         for text in texts {
             let folded = fold(text);
@@ -54,6 +55,7 @@ impl PersonSearch {
                 all.extend([folded.replace(is_apostrophe, "").as_str(), " "]);
             }
         }
+
         let starts_a_word = |start: &String| words(&all).any(|word| word.starts_with(start));
         self.0.iter().all(starts_a_word)
     }
@@ -73,11 +75,14 @@ fn fold(text: &str) -> String {
     if text.is_ascii() {
         return text.to_ascii_lowercase();
     }
-    let spell = |text: String, (letter, spelling): &(char, &str)| match text.contains(*letter) {
-        true => text.replace(*letter, spelling),
-        false => text,
-    };
-    SPELLINGS.iter().fold(fold_loosely(text), spell)
+
+    let mut folded = fold_loosely(text);
+    for (letter, spelling) in SPELLINGS {
+        if folded.contains(letter) {
+            folded = folded.replace(letter, spelling);
+        }
+    }
+    folded
 }
 
 #[cfg(test)]
