@@ -22,12 +22,14 @@ fn names(folder: &Path) -> io::Result<Vec<String>> {
 }
 
 fn main() -> io::Result<()> {
-    let root = FOLDERS.into_iter().find(|it| Path::new(it).is_dir());
+    let root = FOLDERS.into_iter().find(|folder| Path::new(folder).is_dir());
     let root = root.expect("the package has translations");
     println!("cargo::rerun-if-changed={root}");
 
     let mut tags = names(Path::new(root))?;
     tags.retain(|tag| Path::new(root).join(tag).is_dir());
+
+    // English comes first, because the other languages fall back to `TEXTS_0`.
     tags.sort_by_key(|tag| tag != "en");
 
     let mut code = String::new();
@@ -35,6 +37,7 @@ fn main() -> io::Result<()> {
     for (number, tag) in tags.iter().enumerate() {
         let fallback = if number == 0 { "None" } else { "Some(&TEXTS_0)" };
         code += &format!("static TEXTS_{number}: Texts = Texts::new({tag:?}, {fallback}, &[\n");
+
         for name in names(&Path::new(root).join(tag))? {
             if name.ends_with(".ftl") {
                 let path = format!("/{root}/{tag}/{name}");
@@ -42,6 +45,7 @@ fn main() -> io::Result<()> {
                 code += &format!("    ({name:?}, include_str!({path})),\n");
             }
         }
+
         code += "]);\n";
         list += &format!("&TEXTS_{number}, ");
     }

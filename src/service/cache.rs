@@ -16,7 +16,7 @@ use crate::ReadView;
 #[derive(Debug, Clone)]
 pub struct CachedBody {
     pub bytes: Bytes,
-    /// Twenty hexadecimal digits that another text does not have.
+    /// The first twenty hexadecimal digits of the body's hash.
     pub hash: Arc<str>,
 }
 
@@ -43,9 +43,9 @@ pub(super) struct Validity {
     pub(super) around: Option<Interval>,
     /// The log index of the state.
     pub(super) index: u64,
-    /// From when on it holds.
+    /// The time from which it is valid.
     pub(super) since: Instant,
-    /// Until when, at the latest.
+    /// The time at which it becomes invalid at the latest.
     pub(super) until: Option<Instant>,
 }
 

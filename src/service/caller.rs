@@ -19,7 +19,7 @@ pub struct Caller {
 }
 
 impl Caller {
-    /// Whether everyone's bookings of that space, and its blocks, are theirs to manage.
+    /// Whether they may manage all bookings and blocks of this space.
     #[must_use]
     pub fn manages(&self, space: SpaceId) -> bool {
         match self.role {

@@ -18,6 +18,7 @@ static COLLATOR: LazyLock<CollatorBorrowed<'static>> = LazyLock::new(|| {
         .expect("the root collation is compiled in")
 });
 
+/// Compares two names in natural order.
 #[must_use]
 pub fn compare(one: &str, other: &str) -> Ordering {
     COLLATOR.compare(one, other)

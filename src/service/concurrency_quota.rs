@@ -20,7 +20,7 @@ pub struct Permit<K: Ord> {
 }
 
 impl<K: Ord + Clone> ConcurrencyQuota<K> {
-    /// Each may have `limit` at once.
+    /// A quota in which each client may hold `limit` permits at once.
     pub fn new(limit: usize) -> Self {
         Self { limit, taken: Arc::default() }
     }
@@ -32,6 +32,7 @@ impl<K: Ord + Clone> ConcurrencyQuota<K> {
         if count >= self.limit {
             return None;
         }
+
         taken.insert(client.clone(), count + 1);
         Some(Permit { client: client.clone(), taken: Arc::clone(&self.taken) })
     }

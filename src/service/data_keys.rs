@@ -25,7 +25,8 @@ impl DataKeys {
 
     /// Adds the key with this text, unless it is known.
     pub fn add(&self, text: &str) -> DataKeyId {
-        let (id, mut keys) = (Self::id_of(text), self.0.write());
+        let id = Self::id_of(text);
+        let mut keys = self.0.write();
         if keys.iter().all(|(known, _)| *known != id) {
             keys.push((id, blake3::derive_key("mesto 2026 data key", text.as_bytes())));
         }
@@ -42,7 +43,7 @@ impl DataKeys {
         self.0.read().last().map(|(id, _)| *id)
     }
 
-    /// The key in a stored value.
+    /// Returns the key in a stored value, unwrapped if need be.
     ///
     /// # Errors
     /// [`Failure::DataKeyMissing`] if this node lacks the data key that wraps it.
@@ -52,6 +53,8 @@ impl DataKeys {
             Wrappable::Wrapped(wrapped) => wrapped,
         };
         let secret = self.secret(wrapped.key)?;
+
+        // The bytes are the nonce, followed by the ciphertext with its tag.
         let opened = wrapped.bytes.split_first_chunk().and_then(|(nonce, rest)| {
             let mut bytes = rest.to_vec();
             let nonce = Nonce::assume_unique_for_key(*nonce);
@@ -61,17 +64,19 @@ impl DataKeys {
         opened.ok_or(Failure::Internal("a wrapped key in the state is damaged"))
     }
 
+    /// Encrypts a key with a data key, under a new random nonce.
     pub(crate) fn wrap(
         &self,
         key: DataKeyId,
         clear: &impl KeyBytes,
         entropy: &dyn Entropy,
     ) -> Result<Wrapped, Failure> {
-        let (nonce, mut body): ([u8; NONCE_LEN], _) = (random(entropy), clear.as_bytes().to_vec());
-        let unique = Nonce::assume_unique_for_key(nonce);
-        let sealed =
-            cipher(self.secret(key)?).seal_in_place_append_tag(unique, Aad::empty(), &mut body);
-        sealed.map_err(|_| Failure::Internal("a key could not be wrapped"))?;
+        let nonce: [u8; NONCE_LEN] = random(entropy);
+        let mut body = clear.as_bytes().to_vec();
+        cipher(self.secret(key)?)
+            .seal_in_place_append_tag(Nonce::assume_unique_for_key(nonce), Aad::empty(), &mut body)
+            .map_err(|_| Failure::Internal("a key could not be wrapped"))?;
+
         let bytes = [&nonce[..], &body].concat();
         Ok(Wrapped { key, bytes })
     }

@@ -19,7 +19,7 @@ use crate::{
 /// The reason why a use case failed. The meaning of each variant for a client is defined in one place, beside its HTTP code.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Failure {
-    /// The state machine said no.
+    /// The state machine refused the command.
     Refused(Box<Refused>),
     /// The command has no reply.
     Propose(ProposeError),
@@ -45,7 +45,7 @@ pub enum Failure {
     BadCredentials,
     /// A wrong code of the second factor, or one that was used.
     BadCode,
-    /// Not with this role.
+    /// The caller's role does not allow it.
     Forbidden,
     /// The caller must verify their address first.
     Unverified,
@@ -53,7 +53,7 @@ pub enum Failure {
     AddressUnproven,
     /// The request needs an email, and the cluster sends none.
     MailOff,
-    /// No such thing, or not one that the caller may know of.
+    /// The named kind of record does not exist, or the caller may not know of it.
     NotFound(&'static str),
     /// Too many failed attempts or emails.
     TooManyAttempts {
@@ -78,9 +78,9 @@ pub enum Failure {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Refused {
     pub refusal: Refusal,
-    /// The log index at which it said so.
+    /// The log index at which the command was refused.
     pub index: u64,
-    /// Whether the booking would be another's than the caller's.
+    /// Whether the booking would belong to another user than the caller.
     pub is_anothers: bool,
     /// For a taken desk: the user's own booking, if that is what occupies it.
     pub own: Option<BookingId>,
@@ -118,9 +118,9 @@ pub struct RefusedPart {
 pub struct FieldError {
     /// A JSON pointer into the body.
     pub pointer: String,
-    /// Stable, snake case.
+    /// A stable code in snake case, for programs.
     pub code: &'static str,
-    /// For people.
+    /// An explanation for people.
     pub detail: String,
     /// The form that `detail` names, for translation.
     pub expected: Option<Expected>,
@@ -176,7 +176,7 @@ impl Failure {
         }
     }
 
-    /// Whether this node alone said no, before anything was proposed: by the request, or by the state that it has.
+    /// Whether this node refused by itself, because of the request or its own state, before anything was proposed.
     pub(super) fn is_local(&self) -> bool {
         matches!(
             self,
@@ -195,7 +195,7 @@ impl Failure {
         )
     }
 
-    /// A refusal with nothing to help.
+    /// A refusal without alternatives or other details.
     #[must_use]
     pub fn refused(refusal: Refusal, index: u64) -> Self {
         Self::Refused(Box::new(Refused {

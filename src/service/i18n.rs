@@ -33,6 +33,7 @@ impl Texts {
             let mut bundle = FluentBundle::new_concurrent(vec![language]);
             // Bidi isolation marks would become part of a link.
             bundle.set_use_isolating(false);
+
             for (_, source) in self.files {
                 // Tests report broken and repeated messages. Here they must not take the others with them.
                 let resource = FluentResource::try_new((*source).to_owned());
@@ -66,11 +67,12 @@ impl Texts {
 
     fn resolve(&self, id: &str, args: Option<&FluentArgs<'_>>) -> String {
         let bundle = self.bundle();
-        let Some(pattern) = bundle.get_message(id).and_then(|it| it.value()) else {
+        let Some(pattern) = bundle.get_message(id).and_then(|message| message.value()) else {
             debug_assert!(self.fallback.is_some(), "there is no message {id}");
             let fallback = self.fallback.map(|texts| texts.resolve(id, args));
             return fallback.unwrap_or_else(|| id.to_owned());
         };
+
         let mut errors = Vec::new();
         let text = bundle.format_pattern(pattern, args, &mut errors);
         debug_assert!(errors.is_empty(), "{}, {id}: {errors:?}", self.tag);

@@ -14,38 +14,41 @@ use serde_json::{Value, json};
 /// The details of an event, with its times in `zone`.
 #[must_use]
 pub fn show_kind(kind: &EventKind, zone: &TimeZoneName) -> Value {
-    let when = |interval: &Interval| {
-        let from = interval.starts();
-        let to = interval.ends();
-        (show_instant(from, zone), show_instant(to, zone))
+    let times = |interval: &Interval| {
+        (show_instant(interval.starts(), zone), show_instant(interval.ends(), zone))
     };
-    let held = |booking: &BookingId, desk: &DeskId, interval: &Interval| {
-        let (starts_at, ends_at) = when(interval);
+
+    let booking_json = |booking: &BookingId, desk: &DeskId, interval: &Interval| {
+        let (starts_at, ends_at) = times(interval);
         let booking = booking.to_string();
         let desk = desk.to_string();
         json!({"booking": booking, "desk": desk, "starts_at": starts_at, "ends_at": ends_at})
     };
+
     // The waiting user is omitted.
-    let waited = |wait: &WaitId, booking: Option<&BookingId>| {
+    let wait_json = |wait: &WaitId, booking: Option<&BookingId>| {
         let booking = booking.map(ToString::to_string);
         json!({"wait": wait.to_string(), "booking": booking})
     };
+
     let mut shown = match kind {
         EventKind::Booked { booking, desk, interval }
         | EventKind::Cancelled { booking, desk, interval }
         | EventKind::CheckedIn { booking, desk, interval }
         | EventKind::NoShow { booking, desk, interval }
-        | EventKind::ReminderDue { booking, desk, interval } => held(booking, desk, interval),
+        | EventKind::ReminderDue { booking, desk, interval } => {
+            booking_json(booking, desk, interval)
+        }
         EventKind::Moved { booking, from_desk, from, to_desk, to } => {
-            let mut moved = held(booking, to_desk, to);
-            let (starts_at, ends_at) = when(from);
+            let mut moved = booking_json(booking, to_desk, to);
+            let (starts_at, ends_at) = times(from);
             moved["from"] =
                 json!({"desk": from_desk.to_string(), "starts_at": starts_at, "ends_at": ends_at});
             moved
         }
         EventKind::Blocked { block, desks, interval }
         | EventKind::Unblocked { block, desks, interval } => {
-            let (starts_at, ends_at) = when(interval);
+            let (starts_at, ends_at) = times(interval);
             let block = block.to_string();
             let desks: Vec<String> = desks.iter().map(ToString::to_string).collect();
             json!({"block": block, "desks": desks, "starts_at": starts_at, "ends_at": ends_at})
@@ -86,81 +89,77 @@ pub fn show_kind(kind: &EventKind, zone: &TimeZoneName) -> Value {
                 RemovalTarget::Desk(desk) => json!({"desk": desk.to_string()}),
             }
         }
-        EventKind::Webhook(it) => json!({"webhook": it.webhook.to_string()}),
-        EventKind::Identity(
-            AccountEvent::PlanSaved { plan } | AccountEvent::PlanDeleted { plan },
-        ) => {
-            json!({"plan": plan.to_string()})
+        EventKind::Webhook(event) => json!({"webhook": event.webhook.to_string()}),
+        EventKind::Identity(event) => show_account_event(event, zone),
+        EventKind::SpaceChanged | EventKind::FeedOpened { .. } | EventKind::FeedClosed { .. } => {
+            json!({})
         }
-        EventKind::Identity(
-            AccountEvent::ProviderSaved { provider }
-            | AccountEvent::ProviderDeleted { provider }
-            | AccountEvent::Linked { provider, .. },
-        ) => json!({"provider": provider.to_string()}),
-        EventKind::Identity(AccountEvent::NextPlanSet { plan, from, .. }) => {
-            json!({"plan": plan.map(|it| it.to_string()), "from": from.map(|it| format!("{it}-01"))})
+        EventKind::WaitJoined { wait, .. } | EventKind::WaitLeft { wait, .. } => {
+            wait_json(wait, None)
         }
-        EventKind::Identity(AccountEvent::NextTeamSet { team, from, .. }) => {
-            json!({"team": team.map(|it| it.to_string()), "from": from.map(|it| format!("{it}-01"))})
-        }
-        EventKind::Identity(AccountEvent::MonthClosed { month }) => {
-            json!({"month": month.to_string()})
-        }
-        EventKind::Identity(
-            AccountEvent::TeamSaved { team } | AccountEvent::TeamDeleted { team },
-        ) => {
-            json!({"team": team.to_string()})
-        }
-        EventKind::Identity(AccountEvent::TeamSet { team, is_manager, .. }) => {
-            json!({"team": team.map(|it| it.to_string()), "manages_team": is_manager})
-        }
-        EventKind::Identity(
-            AccountEvent::TeamInvitationMade { team, invitation }
-            | AccountEvent::TeamInvitationRemoved { team, invitation },
-        ) => {
-            json!({"team": team.to_string(), "invitation": invitation.to_string()})
-        }
-        EventKind::Identity(
-            AccountEvent::PassGiven { pass, .. } | AccountEvent::PassRemoved { pass, .. },
-        ) => json!({"pass": pass.to_string()}),
-        EventKind::Identity(AccountEvent::RoleSet { role, .. }) => json!({"role": match role {
-            Role::Member => "member",
-            Role::FrontDesk(_) => "front_desk",
-            Role::Admin => "admin",
-        }}),
-        EventKind::Identity(AccountEvent::PlanSet { plan, .. }) => {
-            json!({"plan": plan.map(|plan| plan.to_string())})
-        }
-        EventKind::Identity(
-            AccountEvent::DeskAssigned { desk, .. } | AccountEvent::DeskUnassigned { desk, .. },
-        ) => {
-            json!({"desk": desk.to_string()})
-        }
-        EventKind::Identity(
-            AccountEvent::DeskReleased { desk, interval, .. }
-            | AccountEvent::DeskTakenBack { desk, interval, .. },
-        ) => {
-            let (from, until) = when(interval);
-            json!({"desk": desk.to_string(), "from": from, "until": until})
-        }
-        // Account events belong to no space, so subscribers to a space never receive them.
-        EventKind::SpaceChanged
-        | EventKind::FeedOpened { .. }
-        | EventKind::FeedClosed { .. }
-        | EventKind::Identity(_) => json!({}),
-        EventKind::WaitJoined { wait, .. } | EventKind::WaitLeft { wait, .. } => waited(wait, None),
         EventKind::WaitEnded { wait, why, .. } => {
-            let mut ended = waited(wait, None);
+            let mut ended = wait_json(wait, None);
             ended["reason"] = why.name().into();
             ended
         }
         EventKind::Promoted { wait, booking, .. }
         | EventKind::HeldFor { wait, booking, .. }
         | EventKind::HoldConfirmed { wait, booking, .. }
-        | EventKind::HoldExpired { wait, booking, .. } => waited(wait, Some(booking)),
+        | EventKind::HoldExpired { wait, booking, .. } => wait_json(wait, Some(booking)),
     };
+
     shown["type"] = kind.name().into();
     shown
+}
+
+/// The details of an account event. It belongs to no space, so subscribers to a space never receive it.
+fn show_account_event(event: &AccountEvent, zone: &TimeZoneName) -> Value {
+    match event {
+        AccountEvent::PlanSaved { plan } | AccountEvent::PlanDeleted { plan } => {
+            json!({"plan": plan.to_string()})
+        }
+        AccountEvent::ProviderSaved { provider }
+        | AccountEvent::ProviderDeleted { provider }
+        | AccountEvent::Linked { provider, .. } => json!({"provider": provider.to_string()}),
+        AccountEvent::NextPlanSet { plan, from, .. } => json!({
+            "plan": plan.map(|plan| plan.to_string()),
+            "from": from.map(|month| format!("{month}-01")),
+        }),
+        AccountEvent::NextTeamSet { team, from, .. } => json!({
+            "team": team.map(|team| team.to_string()),
+            "from": from.map(|month| format!("{month}-01")),
+        }),
+        AccountEvent::MonthClosed { month } => json!({"month": month.to_string()}),
+        AccountEvent::TeamSaved { team } | AccountEvent::TeamDeleted { team } => {
+            json!({"team": team.to_string()})
+        }
+        AccountEvent::TeamSet { team, is_manager, .. } => {
+            json!({"team": team.map(|team| team.to_string()), "manages_team": is_manager})
+        }
+        AccountEvent::TeamInvitationMade { team, invitation }
+        | AccountEvent::TeamInvitationRemoved { team, invitation } => {
+            json!({"team": team.to_string(), "invitation": invitation.to_string()})
+        }
+        AccountEvent::PassGiven { pass, .. } | AccountEvent::PassRemoved { pass, .. } => {
+            json!({"pass": pass.to_string()})
+        }
+        AccountEvent::RoleSet { role, .. } => json!({"role": match role {
+            Role::Member => "member",
+            Role::FrontDesk(_) => "front_desk",
+            Role::Admin => "admin",
+        }}),
+        AccountEvent::PlanSet { plan, .. } => json!({"plan": plan.map(|plan| plan.to_string())}),
+        AccountEvent::DeskAssigned { desk, .. } | AccountEvent::DeskUnassigned { desk, .. } => {
+            json!({"desk": desk.to_string()})
+        }
+        AccountEvent::DeskReleased { desk, interval, .. }
+        | AccountEvent::DeskTakenBack { desk, interval, .. } => {
+            let from = show_instant(interval.starts(), zone);
+            let until = show_instant(interval.ends(), zone);
+            json!({"desk": desk.to_string(), "from": from, "until": until})
+        }
+        _ => json!({}),
+    }
 }
 
 /// A moment in a zone's local time, with its offset. A zone that the compiled-in data does not know reads as UTC.
@@ -178,7 +177,7 @@ pub fn show_utc(at: Instant) -> String {
     timestamp(at).to_string()
 }
 
-/// The library's calendar ends a day before that of instants, so a later moment becomes its last whole second.
+/// Converts an instant for jiff. Its calendar ends a day before that of instants, so a later moment becomes its last whole second.
 pub(crate) fn timestamp(at: Instant) -> Timestamp {
     let last_ms = Timestamp::MAX.as_second() * 1_000;
     let ms = i64::try_from(at.as_ms()).map_or(last_ms, |ms| ms.min(last_ms));

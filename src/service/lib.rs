@@ -116,7 +116,7 @@ pub struct Service {
     failures_by_address: RateLimiter,
     emails_by_account: RateLimiter,
     emails_by_address: RateLimiter,
-    /// By manager.
+    /// Counts by the manager who invites.
     team_invitations: RateLimiter,
     public_requests: meetings::public_requests::RequestLimits,
     invitation_links: rate_limiter::RateLimiter,
@@ -174,41 +174,26 @@ impl Service {
             mail_queue,
             callable_networks,
         } = parts;
+
         let window_ms = limits.failed_sign_ins_window_ms;
+        let rate_limiter = |limit| RateLimiter::new(limit, window_ms, RATE_LIMITER_ENTRIES);
         let passwords = Passwords::new(password_cost, &limits, random(entropy.as_ref()));
+
         Arc::new(Self {
-            failures_by_account: RateLimiter::new(
-                limits.failed_sign_ins_per_account,
-                window_ms,
-                RATE_LIMITER_ENTRIES,
-            ),
-            failures_by_account_anywhere: RateLimiter::new(
+            failures_by_account: rate_limiter(limits.failed_sign_ins_per_account),
+            failures_by_account_anywhere: rate_limiter(
                 limits.failed_sign_ins_per_account.saturating_mul(FAILURES_FROM_ANYWHERE),
-                window_ms,
-                RATE_LIMITER_ENTRIES,
             ),
             mail_throttle: mail::Throttle::new(&limits, RATE_LIMITER_ENTRIES),
             password_quota: ConcurrencyQuota::new(PASSWORDS_OF_ONE_ACCOUNT),
-            failures_by_address: RateLimiter::new(
-                limits.failed_sign_ins_per_address,
-                window_ms,
-                RATE_LIMITER_ENTRIES,
-            ),
-            emails_by_account: RateLimiter::new(
-                limits.emails_per_account,
-                window_ms,
-                RATE_LIMITER_ENTRIES,
-            ),
+            failures_by_address: rate_limiter(limits.failed_sign_ins_per_address),
+            emails_by_account: rate_limiter(limits.emails_per_account),
             team_invitations: RateLimiter::new(
                 limits::TEAM_INVITATIONS_PER_DAY,
                 mesto_booking::instant::DAY_MS,
                 RATE_LIMITER_ENTRIES,
             ),
-            emails_by_address: RateLimiter::new(
-                limits.emails_per_address,
-                window_ms,
-                RATE_LIMITER_ENTRIES,
-            ),
+            emails_by_address: rate_limiter(limits.emails_per_address),
             public_requests: meetings::public_requests::RequestLimits::new(),
             invitation_links: meetings::invitation_link::rate_limiter(),
             mail_queue,
@@ -271,8 +256,9 @@ impl Service {
     /// Whether this is the operator's token. Takes the same time whatever is wrong with it.
     #[must_use]
     pub fn is_operator_token(&self, token: &str) -> bool {
-        let (ours, shown) = (self.operator_tokens.read(), token_digest(token));
-        ours.iter().any(|ours| bool::from(ours.ct_eq(&shown)))
+        let known = self.operator_tokens.read();
+        let shown = token_digest(token);
+        known.iter().any(|digest| bool::from(digest.ct_eq(&shown)))
     }
 
     /// Replaces the operator's token; the old one stops working at once. During a rotation there are several.

@@ -99,7 +99,7 @@ impl Default for Limits {
 
 /// The number of bytes of an oversized body that are still read, so that its sender receives the refusal.
 pub const DISCARDED_BYTES: usize = 32 << 20;
-/// For how long that is done at the most.
+/// The longest time for which an oversized body is still read.
 pub const DISCARDING_MS: u64 = 5_000;
 /// The longest header of a request as a whole, in bytes.
 pub const HEADER_BYTES: usize = 32 * 1024;
@@ -196,14 +196,14 @@ pub const SCHEDULE_RETRIES: usize = 4;
 pub const RATE_LIMITER_ENTRIES: usize = 16 * 1024;
 /// Records of the ledger that are looked at for events at once.
 pub const EVENT_PAGE_ITEMS: usize = 256;
-/// How many log entries a stream of events may resume behind the newest one: reading what more have done is more work than looking
-/// at everything again.
+/// How many log entries behind the newest one a stream of events may resume. Beyond that, reading the events is more work than
+/// reading the whole state again.
 pub const EVENT_RESUME_ENTRIES: u64 = 5_000;
 /// Events that a slow reader of a stream may be behind before it is sent back to the state.
 pub const EVENT_BACKLOG_ITEMS: usize = 1_024;
 /// Alternatives that come with `slot_taken`.
 pub const ALTERNATIVES_MAX: usize = 5;
-/// Free desks that are looked at for them: some may be free and yet not for this person.
+/// Free desks that are examined as alternatives. The rules may refuse some of them to this person.
 pub const ALTERNATIVES_LOOKED_AT: usize = 20;
 /// How many refused bookings of a group or series come with alternatives.
 pub const CONFLICTS_WITH_ALTERNATIVES_MAX: usize = 10;
@@ -233,5 +233,5 @@ pub const WEBHOOK_REST_MS: u64 = 1_000;
 pub const WEBHOOK_ANSWER_BYTES: usize = 64 * 1024;
 /// How long a connection to a webhook's receiver is kept without use, in milliseconds.
 pub const WEBHOOK_IDLE_MS: u64 = 20_000;
-/// How many hours an old secret of a webhook signs beside the new one where nothing else is asked for.
+/// How many hours an old secret of a webhook signs beside the new one, by default.
 pub const WEBHOOK_OVERLAP_HOURS_DEFAULT: u16 = 24;

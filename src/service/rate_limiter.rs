@@ -1,6 +1,6 @@
 //! Rate limiting: counts failed sign-ins and requested emails within a window, by account and by IP address.
 //!
-//! Each node counts for itself, in memory: an attacker who spreads his guesses over all nodes gets that many times the
+//! Each node counts for itself, in memory: an attacker who spreads guesses over all nodes gets that many times the
 //! limit, which changes nothing about its order of magnitude and keeps failed guesses out of the replicated log. The
 //! table is bounded; when it is full, the entry whose window began first makes room.
 //!
@@ -60,6 +60,7 @@ impl RateLimiter {
     pub fn failed(&self, key: &str, now_ms: u64) {
         let key = digest(key);
         let mut table = self.table.lock();
+
         match table.counters.get(&key).copied() {
             Some(counter) if self.is_open(counter, now_ms) => {
                 let failures = counter.failures.saturating_add(1);
@@ -73,6 +74,8 @@ impl RateLimiter {
                 table.by_age.insert((now_ms, key), ());
             }
         }
+
+        // When the table is full, the entry whose window began first makes room.
         while table.counters.len() > self.entries_max {
             let Some(((_, oldest), ())) = table.by_age.pop_first() else {
                 break;
@@ -90,7 +93,8 @@ impl RateLimiter {
         }
     }
 
-    /// A clock that was set back leaves windows that begin in the future; they count as over.
+    /// Whether a counter's window is still running. A clock that was set back leaves windows that begin in the future; they count
+    /// as over.
     fn is_open(&self, counter: Counter, now_ms: u64) -> bool {
         now_ms >= counter.since_ms && now_ms - counter.since_ms < self.window_ms
     }

@@ -90,7 +90,7 @@ pub struct ReadView<'a> {
 }
 
 impl ReadView<'_> {
-    /// The view that the booking rules judge by.
+    /// This view in the form that the booking rules take.
     pub(crate) fn judged(&self) -> View<'_> {
         View { store: self.store, now: self.now, format: self.format }
     }
@@ -100,14 +100,14 @@ impl ReadView<'_> {
         Stamp { index: self.index, now: self.stamped, format: self.format }
     }
 
-    /// The caller as this state has them.
+    /// Authenticates the caller again, by this state.
     fn reauthenticate(&self, caller: &Caller, consistency: Consistency) -> Result<Caller, Failure> {
         // The token was checked before this node caught up.
         if consistency == Consistency::Linearizable && self.is_revoked(caller) {
             return Err(Failure::TokenExpired);
         }
-        let caller = self.caller_for(caller.by, caller.signed_by);
-        caller.ok_or(Failure::Unauthenticated)
+
+        self.caller_for(caller.by, caller.signed_by).ok_or(Failure::Unauthenticated)
     }
 }
 
@@ -177,11 +177,12 @@ impl Service {
         consistency: Consistency,
         reader: impl FnOnce(&ReadView<'_>) -> T,
     ) -> Result<Indexed<T>, Failure> {
-        let indexed = self.read(admin, consistency, |view| {
-            let may = view.caller.is_none_or(|caller| caller.role == Role::Admin);
-            may.then(|| reader(view))
-        });
-        indexed.await?.found_or(Failure::Forbidden)
+        let read_if_admin = |view: &ReadView<'_>| {
+            // A view without a caller is the operator's.
+            let is_admin = view.caller.is_none_or(|caller| caller.role == Role::Admin);
+            if is_admin { Some(reader(view)) } else { None }
+        };
+        self.read(admin, consistency, read_if_admin).await?.found_or(Failure::Forbidden)
     }
 
     /// A read about a space, by id or slug, that requires the caller to manage it in the state that it reads.
@@ -192,13 +193,15 @@ impl Service {
         space: &str,
         reader: impl FnOnce(&ReadView<'_>, &Space) -> T,
     ) -> Result<Indexed<T>, Failure> {
-        let indexed = self.read(staff, consistency, |view| {
-            let space = query::space_by_id_or_slug(view.store, space);
-            let space = space.ok_or(Failure::NotFound("space"))?;
-            let manages = view.caller.is_none_or(|caller| caller.manages(space.id));
-            manages.then(|| reader(view, &space)).ok_or(Failure::Forbidden)
-        });
-        indexed.await?.transpose()
+        let read_if_manager = |view: &ReadView<'_>| {
+            let space =
+                query::space_by_id_or_slug(view.store, space).ok_or(Failure::NotFound("space"))?;
+            if view.caller.is_some_and(|caller| !caller.manages(space.id)) {
+                return Err(Failure::Forbidden);
+            }
+            Ok(reader(view, &space))
+        };
+        self.read(staff, consistency, read_if_manager).await?.transpose()
     }
 
     /// Reads this node's state at once, without a read barrier. It hides nothing, so it must not serve strangers.
@@ -240,6 +243,8 @@ impl Service {
     fn view(&self, reader: DynReader<'_>) -> Result<(), Failure> {
         let clock_ms = self.now_ms();
         let format = self.replica.format();
+
+        // `Replica::view` is a method of a trait object, so its callback cannot return a value.
         let mut result = Ok(());
         self.replica.view(&mut |store, ViewPosition { index, now_ms }| {
             result = reader(&ReadView {
@@ -263,14 +268,15 @@ impl Service {
 /// A reader without its type. There are hundreds of readers, and the code that prepares their views is compiled once for all.
 type DynReader<'a> = &'a mut dyn FnMut(&ReadView<'_>) -> Result<(), Failure>;
 
-/// Lets `show` call `reader` as a [`DynReader`], and returns what it has read.
+/// Adapts `reader` to a [`DynReader`], passes that to `with_view`, and returns what it has read.
 fn call_once<T>(
     reader: impl FnOnce(&ReadView<'_>) -> T,
-    show: impl FnOnce(DynReader<'_>) -> Result<(), Failure>,
+    with_view: impl FnOnce(DynReader<'_>) -> Result<(), Failure>,
 ) -> Result<Indexed<T>, Failure> {
+    // A `DynReader` is `FnMut` and returns no value, so `reader` and its result each sit in an `Option`.
     let mut reader = Some(reader);
     let mut indexed = None;
-    show(&mut |view| {
+    with_view(&mut |view| {
         if let Some(reader) = reader.take() {
             let value = reader(view);
             let index = view.index;
@@ -278,6 +284,7 @@ fn call_once<T>(
         }
         Ok(())
     })?;
+
     match indexed {
         Some(indexed) => Ok(indexed),
         None => Err(Failure::Internal("the view was not run")),

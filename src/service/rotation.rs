@@ -16,8 +16,8 @@ use mesto_booking::{
 use tokio::time::Instant;
 
 use crate::{
-    Consistency, Context, Failure, Indexed, Proposed, Service, Viewer, Write, entropy::random,
-    failure::unexpected, replica::Control, write::outcome,
+    Consistency, Context, Failure, Indexed, Proposed, ReadView, Service, Viewer, Write,
+    entropy::random, failure::unexpected, replica::Control, write::outcome,
 };
 
 /// How often a command is built again because the data key has changed meanwhile.
@@ -41,12 +41,13 @@ impl Service {
         write: &Write,
         revoke: bool,
     ) -> Result<Indexed<KeyId>, Failure> {
-        let proposed = self.propose_wrapped(Actor::Operator, write, |active| {
+        let build = |active| {
             let secret = self.data_keys.protect(active, self.new_key(), self.entropy())?;
             Ok(RotationCommand::SigningKey { secret, revoke }.into())
-        });
-        let proposed = proposed.await?;
+        };
+        let proposed = self.propose_wrapped(Actor::Operator, write, build).await?;
         let key = outcome!(proposed, SigningKey)?;
+
         if revoke {
             self.await_other_nodes(key.index).await;
         }
@@ -56,25 +57,22 @@ impl Service {
     /// Gives every desk a new check-in code. Returns the log index.
     #[crate::boxed]
     pub async fn rotate_desk_codes(&self, write: &Write) -> Result<u64, Failure> {
-        let secret = self.new_key();
-        let command = RotationCommand::DeskCodes { secret };
-        let proposed = self.propose(Actor::Operator, write, command.into());
-        Ok(proposed.await?.index)
+        let command = RotationCommand::DeskCodes { secret: self.new_key() };
+        Ok(self.propose(Actor::Operator, write, command.into()).await?.index)
     }
 
     /// Changes the secret of every webhook. Returns how many there are.
     #[crate::boxed]
     pub async fn rotate_webhook_key(&self, write: &Write) -> Result<Indexed<usize>, Failure> {
-        let webhooks = self.read(Viewer::System, Consistency::Linearizable, |view| {
-            query::webhooks(view.store).len()
-        });
-        let value = webhooks.await?.value;
-        let proposed = self.propose_wrapped(Actor::Operator, write, |active| {
+        let count = |view: &ReadView<'_>| query::webhooks(view.store).len();
+        let webhooks = self.read(Viewer::System, Consistency::Linearizable, count).await?.value;
+
+        let build = |active| {
             let key = self.data_keys.protect(active, self.new_key(), self.entropy())?;
             Ok(RotationCommand::WebhookKey { key }.into())
-        });
-        let index = proposed.await?.index;
-        Ok(Indexed { value, index })
+        };
+        let index = self.propose_wrapped(Actor::Operator, write, build).await?.index;
+        Ok(Indexed { value: webhooks, index })
     }
 
     /// Gives every member a new data key, activates it with a new signing key, and wraps all stored keys with it. A retry finishes
@@ -86,10 +84,16 @@ impl Service {
         control: &dyn Control,
     ) -> Result<Indexed<RotatedDataKey>, Failure> {
         self.require_format(gate::HAS_DATA_KEY.format()).await?;
-        let old = self.active_data_key().await?;
-        if let Some(old) = old.filter(|old| !self.data_keys.contains(old.id)) {
+
+        // Without the old data key, the stored keys could not be unwrapped.
+        if let Some(old) = self.active_data_key().await?
+            && !self.data_keys.contains(old.id)
+        {
             return Err(Failure::DataKeyMissing(old.id));
         }
+
+        // A retry must not make the members store yet another key, so its reply is looked up
+        // first.
         let dedup = write.dedup(self, Actor::Operator);
         let proposed = match self.stored_reply(dedup, write.fingerprint).await? {
             Some(reply) => crate::write::into_proposed(reply)?,
@@ -98,8 +102,8 @@ impl Service {
                 self.propose(Actor::Operator, write, command).await?
             }
         };
-        let rewrapped = self.rewrap_all(&write.context, proposed.index).await;
-        rewrapped.map_err(Failure::after)
+
+        self.rewrap_all(&write.context, proposed.index).await.map_err(Failure::after)
     }
 
     /// The command that activates a data key.
@@ -121,31 +125,32 @@ impl Service {
         mut index: u64,
     ) -> Result<Indexed<RotatedDataKey>, Failure> {
         let active = self.active_data_key().await?.ok_or_else(unexpected)?;
+
         let mut after = None;
         let mut rewrapped = 0;
         loop {
-            let page = self.read_local(|view| query::stored_keys(view.store, after, MAX_REWRAPPED));
-            let page = page?.value;
+            let page =
+                self.read_local(|view| query::stored_keys(view.store, after, MAX_REWRAPPED))?.value;
             let Some((last, _)) = page.last() else {
                 let value = RotatedDataKey { active, rewrapped };
                 return Ok(Indexed { value, index });
             };
             after = Some(*last);
+
             let mut values = Vec::new();
             for (place, old) in page {
                 if old.data_key() != Some(active.id) {
                     let clear = self.data_keys.open(&old)?;
                     let new = self.data_keys.wrap(active.id, &clear, self.entropy())?;
-                    let old = old.digest();
-                    values.push(Rewrapped { place, old, new });
+                    values.push(Rewrapped { place, old: old.digest(), new });
                 }
             }
+
             if !values.is_empty() {
                 rewrapped += values.len();
                 let write = Write::unkeyed(context);
                 let command = RotationCommand::Rewrap(values);
-                let proposed = self.propose(Actor::Operator, &write, command.into());
-                index = proposed.await?.index;
+                index = self.propose(Actor::Operator, &write, command.into()).await?.index;
             }
             tokio::task::yield_now().await;
         }
@@ -159,8 +164,10 @@ impl Service {
         command: impl Fn(Option<DataKeyId>) -> Result<Command, Failure>,
     ) -> Result<Proposed, Failure> {
         self.require_format(gate::HAS_DATA_KEY.format()).await?;
+
         // A new cluster activates the data key of `mesto init` with its first signing key.
         self.newest_key(&write.context).await?;
+
         let mut tries = 0;
         loop {
             tries += 1;
@@ -174,9 +181,8 @@ impl Service {
     }
 
     async fn active_data_key(&self) -> Result<Option<ActiveDataKey>, Failure> {
-        let active = self
-            .read(Viewer::System, Consistency::Linearizable, |view| query::data_key(view.store));
-        Ok(active.await?.value)
+        let find = |view: &ReadView<'_>| query::data_key(view.store);
+        Ok(self.read(Viewer::System, Consistency::Linearizable, find).await?.value)
     }
 
     /// Waits, at most as long as a read may take, until every node that is up has applied `index`. A node authenticates a write by
@@ -187,6 +193,7 @@ impl Service {
             let mut nodes = self.replica.cluster().nodes.into_iter();
             nodes.any(|node| node.applied.is_some_and(|applied| applied < index))
         };
+
         while is_any_behind() && Instant::now() < deadline {
             tokio::time::sleep(PROGRESS_POLL).await;
         }

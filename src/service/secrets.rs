@@ -47,7 +47,7 @@ pub(super) struct WithSecret<const N: usize> {
 }
 
 impl Write {
-    /// The request of an actor.
+    /// This write as `actor`'s request for a secret.
     pub(super) fn secret_request(&self, service: &Service, actor: Actor) -> SecretRequest<'_> {
         SecretRequest {
             context: &self.context,
@@ -71,16 +71,18 @@ impl Service {
         command: impl FnOnce(&[u8; N]) -> Result<Command, Failure>,
     ) -> Result<WithSecret<N>, Failure> {
         let SecretRequest { context, actor, dedup, fingerprint, key } = request;
+
+        // With a client's key, the secret must be one that a retry can derive again.
         let (draw, secret) = match key {
             None => (None, random(self.entropy())),
             Some(key) => {
                 let signing = self.newest_key(context).await?;
                 let seed = Seed::new(random(self.entropy()));
                 let secret = derive_secret(&signing.secret, &seed, key, label);
-                let key = signing.id;
-                (Some(Draw { seed, key }), secret)
+                (Some(Draw { seed, key: signing.id }), secret)
             }
         };
+
         let reply = match command(&secret) {
             Ok(command) => {
                 let (month, timing) = self.calendar_for(actor, &command, Default::default())?;
@@ -92,19 +94,22 @@ impl Service {
             }
             Err(failure) => return Err(failure),
         };
-        let Reply { replayed: again, draw: decided, .. } = reply;
+
+        let Reply { replayed: again, draw: decided_draw, .. } = reply;
         let proposed = into_proposed(reply)?;
+
+        // If another attempt was decided first, its secret is the one that works.
         let secret = match key {
-            Some(key) if decided != draw => {
-                let issued = self.secret_of(decided, proposed.index, key, label);
-                issued.await.map_err(Failure::after)?
-            }
+            Some(key) if decided_draw != draw => self
+                .secret_of(decided_draw, proposed.index, key, label)
+                .await
+                .map_err(Failure::after)?,
             _ => secret,
         };
         Ok(WithSecret { proposed, secret, again })
     }
 
-    /// The secret of the try that was decided at this index.
+    /// Derives the secret of the attempt that was decided at this index.
     async fn secret_of<const N: usize>(
         &self,
         decided: Option<Draw>,
@@ -112,13 +117,14 @@ impl Service {
         key: &IdempotencyKey,
         label: &str,
     ) -> Result<[u8; N], Failure> {
-        let Some(Draw { seed, key: signing }) = decided else {
+        let Some(Draw { seed, key: key_id }) = decided else {
             return Err(Failure::Internal(
                 "the stored reply of a request for a secret has no seed",
             ));
         };
-        let signing = self.find(index, |view| query::signing_key(view.store, signing));
-        let secret = self.data_keys.open(&signing.await?.secret)?;
+
+        let signing = self.find(index, |view| query::signing_key(view.store, key_id)).await?;
+        let secret = self.data_keys.open(&signing.secret)?;
         Ok(derive_secret(&secret, &seed, key, label))
     }
 }
@@ -129,12 +135,13 @@ fn derive_secret<const N: usize>(
     key: &IdempotencyKey,
     label: &str,
 ) -> [u8; N] {
-    let secret = blake3::derive_key("mesto 2026 secrets of retried requests", signing.expose());
-    let mut hasher = blake3::Hasher::new_keyed(&secret);
+    let hash_key = blake3::derive_key("mesto 2026 secrets of retried requests", signing.expose());
+    let mut hasher = blake3::Hasher::new_keyed(&hash_key);
     hasher.update(seed.expose());
     hasher.update(&(label.len() as u64).to_be_bytes());
     hasher.update(label.as_bytes());
     hasher.update(key.as_str().as_bytes());
+
     let mut secret = [0; N];
     hasher.finalize_xof().fill(&mut secret);
     secret

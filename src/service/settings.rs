@@ -49,16 +49,15 @@ impl Service {
     #[must_use]
     pub fn invoice_names_days(&self) -> u16 {
         let read = self.read_local(|view| self.settings_in(view).invoice_names_days.get());
-        read.ok().and_then(|it| it.value).unwrap_or(0)
+        read.ok().and_then(|indexed| indexed.value).unwrap_or(0)
     }
 
     /// Whether only invited people can register, as this node knows.
     #[must_use]
     pub fn is_by_invitation(&self) -> bool {
-        let read = self.read_local(|view| {
-            self.settings_in(view).registration == mesto_booking::settings::Registration::Invitation
-        });
-        read.is_ok_and(|it| it.value)
+        let read =
+            self.read_local(|view| self.settings_in(view).registration == Registration::Invitation);
+        read.is_ok_and(|indexed| indexed.value)
     }
 
     fn settings_in(&self, view: &ReadView<'_>) -> Settings {
@@ -74,8 +73,10 @@ impl Service {
         if !password.is_common() {
             return Ok(());
         }
-        let settings = self.read(None, Consistency::Linearizable, |view| self.settings_in(view));
-        if settings.await?.value.refuses_common_passwords() {
+
+        let read = |view: &ReadView<'_>| self.settings_in(view);
+        let settings = self.read(None, Consistency::Linearizable, read).await?.value;
+        if settings.refuses_common_passwords() {
             let why = "this password is too common; a few unrelated words make a strong one";
             return Err(Failure::field(pointer, "too_common", why));
         }
@@ -93,32 +94,23 @@ impl Service {
         write: &Write,
         change: SettingsChange,
     ) -> Result<Indexed<Settings>, Failure> {
-        let refuse_common_passwords =
-            self.switch(gate::REFUSES_COMMON_PASSWORDS, change.refuse_common_passwords).await?;
-        let front_desk_sees_members =
-            self.switch(gate::HAS_FRONT_DESK_SEARCH, change.front_desk_sees_members).await?;
-        // The defaults of retention need no new format either.
-        let mut wanted = change.retention;
-        // An older format keeps no names, which is what 0 asks for.
-        if wanted.invoice_names_days.get() == Some(0) && !self.is_enabled(gate::HAS_STATEMENTS) {
-            wanted.invoice_names_days = Added(None);
-        }
-        let is_default = wanted.invoice_names_days.is_none()
-            && wanted.anonymize_after_days.flatten().is_none()
-            && wanted.guest_retention_days.is_none_or(|days| days == DEFAULT_GUEST_RETENTION_DAYS);
-        let retention = if wanted == RetentionChange::default() {
-            None
-        } else {
-            match self.require_format(gate::HAS_RETENTION.format()).await {
-                Err(Failure::UpgradePending(_)) if is_default => None,
-                active => active.map(|()| Some(wanted))?,
-            }
-        };
+        let refuse_common_passwords = self
+            .switch_to_send(gate::REFUSES_COMMON_PASSWORDS, change.refuse_common_passwords)
+            .await?;
+        let front_desk_sees_members = self
+            .switch_to_send(gate::HAS_FRONT_DESK_SEARCH, change.front_desk_sees_members)
+            .await?;
+        let retention = self.retention_to_send(change.retention).await?;
+
         let default_plan = match &change.default_plan {
             Some(Some(name)) => Some(Some(self.plan_for_user(admin, "/default_plan", name).await?)),
-            Some(None) => self.switch(gate::HAS_ALLOWANCES, Some(false)).await?.map(|_| None),
+            // Removing the default plan is like switching a setting off.
+            Some(None) => {
+                self.switch_to_send(gate::HAS_ALLOWANCES, Some(false)).await?.map(|_| None)
+            }
             None => None,
         };
+
         let command = AccessCommand::ChangeSettings {
             refuse_common_passwords: Added(refuse_common_passwords),
             retention: Added(retention),
@@ -133,14 +125,42 @@ impl Service {
         outcome!(proposed, Settings)
     }
 
-    /// A setting is off before its format, and a form that shows every setting must still be saved.
-    async fn switch(&self, gate: Gate, wanted: Option<bool>) -> Result<Option<bool>, Failure> {
+    /// Returns the change of a switch to put into the command. A switch is off before its format, so switching it off is left out
+    /// then: a form that shows every setting can still be saved.
+    async fn switch_to_send(
+        &self,
+        gate: Gate,
+        wanted: Option<bool>,
+    ) -> Result<Option<bool>, Failure> {
         if wanted != Some(false) {
             return Ok(wanted);
         }
+
         match self.require_format(gate.format()).await {
             Err(Failure::UpgradePending(_)) => Ok(None),
             active => active.map(|()| wanted),
+        }
+    }
+
+    /// As [`Self::switch_to_send`], for retention: its defaults are left out before its format.
+    async fn retention_to_send(
+        &self,
+        mut wanted: RetentionChange,
+    ) -> Result<Option<RetentionChange>, Failure> {
+        // An older format keeps no names, which is what 0 asks for.
+        if wanted.invoice_names_days.get() == Some(0) && !self.is_enabled(gate::HAS_STATEMENTS) {
+            wanted.invoice_names_days = Added(None);
+        }
+        if wanted == RetentionChange::default() {
+            return Ok(None);
+        }
+
+        let is_default = wanted.invoice_names_days.is_none()
+            && wanted.anonymize_after_days.flatten().is_none()
+            && wanted.guest_retention_days.is_none_or(|days| days == DEFAULT_GUEST_RETENTION_DAYS);
+        match self.require_format(gate::HAS_RETENTION.format()).await {
+            Err(Failure::UpgradePending(_)) if is_default => Ok(None),
+            active => active.map(|()| Some(wanted)),
         }
     }
 }

@@ -35,8 +35,8 @@ impl Service {
     /// Proposes an empty command if a timer is due by this node's clock. Repeats while timers are due by the log's own stamps,
     /// which happens when more are due than one entry fires. After a failure, the next poll continues.
     ///
-    /// The two are not the same where another node leads by now, and its clock is behind: then the entry brings nothing about,
-    /// nor would hundreds more.
+    /// Only the first check uses this node's clock. If another node leads by now and its clock is behind, the command fires
+    /// nothing, and neither would hundreds more.
     #[crate::boxed]
     pub async fn fire_due_timers(&self) {
         let mut is_due = self.is_due_by(|view| view.now);
@@ -44,18 +44,18 @@ impl Service {
             if !is_due {
                 return;
             }
+
             let write = Write::unkeyed(&Context::new("timers"));
-            let empty = self.propose(Actor::System, &write, Command::Noop);
-            let index = match empty.await {
+            let index = match self.propose(Actor::System, &write, Command::Noop).await {
                 Ok(proposed) => proposed.index,
                 Err(failure) => {
                     tracing::debug!(?failure, "firing due timers failed; it will be retried");
                     return;
                 }
             };
+
             // The next read must see this proposal's effect.
-            let reached = self.replica.wait_applied(index, self.read_deadline());
-            if reached.await.is_err() {
+            if self.replica.wait_applied(index, self.read_deadline()).await.is_err() {
                 return;
             }
             is_due = self.is_due_by(|view| view.stamped);
@@ -73,6 +73,7 @@ impl Service {
                 let Some(command) = self.read_local(&next)?.value else {
                     break;
                 };
+
                 let write = Write::unkeyed(&Context::new(work));
                 let index = self.propose(Actor::System, &write, command).await?.index;
                 // The next read must see this proposal's effect.
@@ -80,11 +81,13 @@ impl Service {
             }
             Ok::<_, Failure>(())
         };
+
         if let Err(failure) = steps.await {
             tracing::debug!(work, ?failure, "a step failed; it will be retried");
         }
     }
 
+    /// Whether a timer is due at the time that `time` takes from the view.
     fn is_due_by(&self, time: impl Fn(&ReadView<'_>) -> Instant) -> bool {
         let due = self.read_local(|view| {
             let next = query::head(view.store).next_due;

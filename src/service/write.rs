@@ -1,9 +1,21 @@
 //! Proposing commands, with idempotency keys that make a retry safe.
 //!
+//! A write takes these steps, from the outside in:
+//!
+//! 1. [`Service::propose_by_schedule`] prepares a command that depends on a schedule, and again if that schedule was stale.
+//!    Other commands start at the next step.
+//! 2. [`Service::propose`] puts the command into an [`Envelope`], with its actor and its dedup key.
+//! 3. [`Service::send`] encodes the envelope, checks its size and format, and lets a costly command wait for its account's turn.
+//! 4. [`decide`] hands the bytes to the replica, and decodes the reply of the state machine.
+//!
+//! # Retries
+//!
 //! Every envelope carries a dedup key: the client's `Idempotency-Key`, bound to its user, or else a key that this node
-//! generates for its own retries. The fingerprint covers the method, path and body of the client's request, and the state
-//! machine refuses the same key with another fingerprint. A fingerprint never contains a plain password, because a fast hash of
-//! it in the replicated state would be worth stealing; it contains the Argon2 hash instead.
+//! generates for its own retries. The state machine applies a command once for each key, and gives every repeat the first reply.
+//!
+//! The fingerprint covers the method, path and body of the client's request, and the state machine refuses the same key with
+//! another fingerprint. A fingerprint never contains a plain password, because a fast hash of it in the replicated state would
+//! be worth stealing; it contains the Argon2 hash instead.
 //!
 //! A retry must get the first reply even if the command can no longer be built, for example because the booking has moved. So a
 //! use case that computes its command from the state calls [`Service::replay_or`] before it fails by itself.
@@ -18,7 +30,7 @@ use mesto_booking::{
 use tokio::time::Instant;
 
 use crate::{
-    Consistency, Context, Failure, Service,
+    Consistency, Context, Failure, ReadView, Service,
     entropy::random,
     limits::{CATCH_UP_TRIES, IDEMPOTENCY_KEY_BYTES, SCHEDULE_RETRIES},
     memberships::new_terms::TermsStart,
@@ -33,9 +45,9 @@ impl IdempotencyKey {
     /// Parses the header's value.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
-        let good = (1..=IDEMPOTENCY_KEY_BYTES).contains(&text.len())
+        let is_valid = (1..=IDEMPOTENCY_KEY_BYTES).contains(&text.len())
             && text.bytes().all(|byte| byte.is_ascii_graphic());
-        good.then(|| Self(text.to_owned()))
+        is_valid.then(|| Self(text.to_owned()))
     }
 
     #[must_use]
@@ -58,41 +70,8 @@ pub struct Write {
     pub key: Option<IdempotencyKey>,
     /// The fingerprint of the client's original request.
     pub fingerprint: Fingerprint,
-    /// For a write that changes a plan or a team.
+    /// When the new terms start, for a write that changes a plan or a team.
     pub terms_start: TermsStart,
-}
-
-/// The outcome of a decided command.
-#[derive(Debug, Clone)]
-pub struct Proposed {
-    /// The log index at which it was decided first.
-    pub index: u64,
-    pub outcome: Outcome,
-}
-
-/// Takes the expected variant out of a [`Proposed`], as a `Result<Indexed<T>, Failure>`.
-///
-/// `outcome!(proposed, User)` gives the variant's only field, and `outcome!(proposed, Hall { id, .. } => id)` the expression.
-macro_rules! outcome {
-    ($proposed:expr, $variant:ident) => {
-        outcome!($proposed, $variant(value) => value)
-    };
-    ($proposed:expr, $variant:ident $fields:tt => $value:expr) => {{
-        let index = $proposed.index;
-        match $proposed.outcome {
-            mesto_booking::Outcome::$variant $fields => Ok($crate::Indexed { value: $value, index }),
-            _ => Err($crate::failure::unexpected()),
-        }
-    }};
-}
-pub(crate) use outcome;
-
-/// The result of a command that depends on a schedule.
-pub(super) struct Scheduled<T> {
-    /// The value prepared for the last proposal; `None` if nothing was proposed.
-    pub(super) prepared: Option<T>,
-    /// The decision, or the failure that prevented one.
-    pub(super) decided: Result<Proposed, Failure>,
 }
 
 impl Write {
@@ -107,21 +86,99 @@ impl Write {
         }
     }
 
-    /// The dedup key for an actor.
+    /// The dedup key under which `actor` makes this write. A client's key is bound to the actor, so two users never share one.
+    /// Without a client's key, each call returns a new random key.
     pub(super) fn dedup(&self, service: &Service, actor: Actor) -> DedupKey {
-        match (&self.key, actor) {
-            (None, _) => service.node_key(),
-            (Some(key), Actor::Member(user)) => DedupKey::for_user(user, key.as_str()),
-            (Some(key), Actor::Operator) => DedupKey::for_anonymous("operator", key.as_str()),
-            (Some(key), Actor::System) => DedupKey::for_anonymous("system", key.as_str()),
+        let Some(key) = &self.key else {
+            return service.node_key();
+        };
+
+        match actor {
+            Actor::Member(user) => DedupKey::for_user(user, key.as_str()),
+            Actor::Operator => DedupKey::for_anonymous("operator", key.as_str()),
+            Actor::System => DedupKey::for_anonymous("system", key.as_str()),
         }
     }
 }
 
+/// The outcome of a command that the state machine has accepted.
+#[derive(Debug, Clone)]
+pub struct Proposed {
+    /// The log index at which it was first decided. A retry gets the same index.
+    pub index: u64,
+    pub outcome: Outcome,
+}
+
+/// Takes the expected variant out of a [`Proposed`], as a `Result<Indexed<T>, Failure>`.
+///
+/// `outcome!(proposed, User)` gives the variant's only field, and `outcome!(proposed, Hall { id, .. } => id)` the expression.
+macro_rules! outcome {
+    ($proposed:expr, $variant:ident) => {
+        outcome!($proposed, $variant(value) => value)
+    };
+    ($proposed:expr, $variant:ident $fields:tt => $value:expr) => {{
+        let index = $proposed.index;
+        match $proposed.outcome {
+            mesto_booking::Outcome::$variant $fields => {
+                Ok($crate::Indexed { value: $value, index })
+            }
+            _ => Err($crate::failure::unexpected()),
+        }
+    }};
+}
+pub(crate) use outcome;
+
+/// The result of [`Service::propose_by_schedule`].
+pub(super) struct Scheduled<T> {
+    /// The value that was prepared with the last attempt's command; `None` if that attempt could not be prepared.
+    pub(super) prepared: Option<T>,
+    /// The decision, or the failure that prevented one.
+    pub(super) decided: Result<Proposed, Failure>,
+}
+
 impl Service {
-    /// A dedup key for this node's own retries.
-    pub(super) fn node_key(&self) -> DedupKey {
-        DedupKey::Node(random(self.entropy()))
+    /// Prepares a command from this node's schedule and proposes it. If the schedule was stale, catches up and tries again, a
+    /// bounded number of times.
+    ///
+    /// `prepare` returns the command, and any value that the caller needs afterwards.
+    pub(super) async fn propose_by_schedule<T, F>(
+        &self,
+        actor: Actor,
+        write: &Write,
+        prepare: impl Fn() -> F,
+    ) -> Scheduled<T>
+    where
+        F: Future<Output = Result<(Command, T), Failure>>,
+    {
+        let mut tries = 0;
+        loop {
+            tries += 1;
+
+            // A request that cannot be prepared may be the retry of one that has been decided.
+            let (command, prepared) = match prepare().await {
+                Ok(attempt) => attempt,
+                Err(failure) => {
+                    let decided = self.replay_or(actor, write, failure).await;
+                    return Scheduled { prepared: None, decided };
+                }
+            };
+
+            // Any result is final, except a stale schedule while tries are left.
+            let refused_at = match self.propose(actor, write, command).await {
+                Err(Failure::Refused(refused))
+                    if matches!(refused.refusal, Refusal::StaleSchedule { .. })
+                        && tries < SCHEDULE_RETRIES =>
+                {
+                    refused.index
+                }
+                decided => return Scheduled { prepared: Some(prepared), decided },
+            };
+
+            // Once this node has applied the refusal, it also has the change that caused it.
+            if let Err(error) = self.replica.wait_applied(refused_at, self.read_deadline()).await {
+                return Scheduled { prepared: Some(prepared), decided: Err(error.into()) };
+            }
+        }
     }
 
     /// Proposes a command for an actor; a refusal becomes a [`Failure`].
@@ -131,14 +188,18 @@ impl Service {
         write: &Write,
         command: Command,
     ) -> Result<Proposed, Failure> {
+        // The state machine has no time-zone data, so a command that needs the local date brings
+        // it along. For most commands, both values are empty.
         let (month, timing) = self.calendar_for(actor, &command, write.terms_start)?;
+
         let dedup = write.dedup(self, actor);
         let fingerprint = write.fingerprint;
         let envelope = Envelope { dedup, fingerprint, actor, command, month, timing, draw: None };
+
         into_proposed(self.send(&write.context, &envelope).await?)
     }
 
-    /// As [`Self::propose`], under a dedup key of the caller's making.
+    /// As [`Self::propose`], with a dedup key that the use case has derived itself.
     pub(super) async fn propose_as(
         &self,
         context: &Context,
@@ -152,19 +213,22 @@ impl Service {
         into_proposed(self.send(context, &envelope).await?)
     }
 
-    /// Proposes a command until it is decided. A stored refusal counts as a decision.
+    /// Sends an envelope to the state machine, and returns its reply. The reply may hold a refusal.
     #[crate::boxed]
     pub(super) async fn send(
         &self,
         context: &Context,
         envelope: &Envelope,
     ) -> Result<Reply, Failure> {
+        // Every node must be able to decode what enters the log.
         let bytes = envelope.encode();
         if !Envelope::is_readable(&bytes) {
             return Err(ProposeError::TooLarge.into());
         }
         self.require_format(codec::format_of(&bytes)).await?;
 
+        // Nothing is proposed until `send_fairly` awaits this future: at once for a cheap command,
+        // and in its account's turn for a costly one.
         let decision = decide(
             Arc::clone(&self.replica),
             Bytes::from(bytes),
@@ -174,152 +238,56 @@ impl Service {
         self.send_fairly(context, envelope, decision).await
     }
 
+    /// A new random dedup key, for this node's own retries.
+    pub(super) fn node_key(&self) -> DedupKey {
+        DedupKey::Node(random(self.entropy()))
+    }
+
     /// Whether the cluster's format has reached a gate, as far as this node knows.
     #[must_use]
     pub fn is_enabled(&self, gate: Gate) -> bool {
         gate.is_enabled(self.replica.format())
     }
 
-    /// Refuses a command that needs a higher format than the active one.
+    /// Fails with [`Failure::UpgradePending`] if the cluster's format is lower than `needed`.
     pub(super) async fn require_format(&self, needed: u32) -> Result<(), Failure> {
         let is_active = || needed == format::OLDEST || needed <= self.replica.format();
+
+        // This node may not have heard of an upgrade yet, so it catches up before it refuses.
         if !is_active() {
-            // This node may not have heard of an upgrade yet.
             self.replica.read_barrier(self.read_deadline()).await?;
         }
-        is_active().then_some(()).ok_or(Failure::UpgradePending(needed))
-    }
 
-    /// Prepares a command from this node's schedule and proposes it. If the schedule has changed, catches up and retries, a
-    /// bounded number of times. A request that cannot be prepared may be a retry, and then gets the first reply; see
-    /// [`Self::replay_or`].
-    pub(super) async fn propose_by_schedule<T, F>(
-        &self,
-        actor: Actor,
-        write: &Write,
-        prepare: impl Fn() -> F,
-    ) -> Scheduled<T>
-    where
-        F: Future<Output = Result<(Command, T), Failure>>,
-    {
-        let mut tries = 0;
-        loop {
-            tries += 1;
-            let (command, prepared) = match prepare().await {
-                Ok(prepared) => prepared,
-                Err(failure) => {
-                    return Scheduled {
-                        prepared: None,
-                        decided: self.replay_or(actor, write, failure).await,
-                    };
-                }
-            };
-            let mut decided = self.propose(actor, write, command).await;
-            if let Err(Failure::Refused(refused)) = &decided
-                && matches!(refused.refusal, Refusal::StaleSchedule { .. })
-                && tries < SCHEDULE_RETRIES
-            {
-                let deadline = self.read_deadline();
-                match self.replica.wait_applied(refused.index, deadline).await {
-                    Ok(()) => continue,
-                    Err(late) => decided = Err(late.into()),
-                }
-            }
-            let prepared = Some(prepared);
-            return Scheduled { prepared, decided };
-        }
-    }
-
-    /// Proposes a command that was built from the state. If it could not be built, see [`Self::replay_or`].
-    pub(super) async fn propose_or_replay(
-        &self,
-        actor: Actor,
-        write: &Write,
-        command: Result<Command, Failure>,
-    ) -> Result<Proposed, Failure> {
-        match command {
-            Ok(command) => self.propose(actor, write, command).await,
-            Err(failure) => self.replay_or(actor, write, failure).await,
-        }
-    }
-
-    /// For a write that fails before it is proposed: the stored outcome of its idempotency key if there is one, else `failure`.
-    pub(super) async fn replay_or(
-        &self,
-        actor: Actor,
-        write: &Write,
-        failure: Failure,
-    ) -> Result<Proposed, Failure> {
-        if write.key.is_none() {
-            return Err(failure);
-        }
-        let dedup = write.dedup(self, actor);
-        into_proposed(self.stored_reply_or(dedup, write.fingerprint, failure).await?)
-    }
-
-    /// The stored reply of a dedup key. Returns `failure` if there is none, or if the failure is not a local one.
-    pub(super) async fn stored_reply_or(
-        &self,
-        dedup: DedupKey,
-        fingerprint: Fingerprint,
-        failure: Failure,
-    ) -> Result<Reply, Failure> {
-        if !failure.is_local() {
-            return Err(failure);
-        }
-        let given = self.stored_reply(dedup, fingerprint).await?;
-        given.ok_or(failure)
-    }
-
-    /// Returns the reply that is stored under a client's key, if any.
-    pub(super) async fn stored_reply(
-        &self,
-        dedup: DedupKey,
-        fingerprint: Fingerprint,
-    ) -> Result<Option<Reply>, Failure> {
-        let given = self.read(None, Consistency::Linearizable, |view| {
-            // Use the replicated time, as `apply` does. By this node's clock the reply may already have expired.
-            query::answer(view.store, dedup, fingerprint, view.stamp())
-        });
-        Ok(given.await?.value)
-    }
-
-    /// Replays a write that ended its caller's right to make it, such as a sign-out. Only an exact retry gets the outcome; any
-    /// other request is unauthenticated.
-    pub(super) async fn replay_after_sign_out(
-        &self,
-        user: UserId,
-        write: &Write,
-    ) -> Result<Proposed, Failure> {
-        if write.key.is_none() {
-            return Err(Failure::Unauthenticated);
-        }
-        let dedup = write.dedup(self, Actor::Member(user));
-        let given = self.stored_reply(dedup, write.fingerprint).await?;
-        given.and_then(|reply| into_proposed(reply).ok()).ok_or(Failure::Unauthenticated)
+        if is_active() { Ok(()) } else { Err(Failure::UpgradePending(needed)) }
     }
 }
 
-/// Proposes an encoded envelope, and again while timers are due. It owns its arguments, so that it can outlive its request.
+/// Proposes an encoded envelope, and again while the state machine is catching up on due timers. It owns its arguments, so that
+/// it can outlive its request.
 async fn decide(
     replica: Arc<dyn Replica>,
     envelope: Bytes,
     timeout: Duration,
     request_id: Arc<str>,
 ) -> Result<Reply, Failure> {
-    let end = Instant::now() + timeout;
+    let deadline = Instant::now() + timeout;
     let mut tries = 0;
     loop {
         tries += 1;
-        let left = end.saturating_duration_since(Instant::now());
-        let decided = replica.propose(envelope.clone(), left, &request_id).await?;
+
+        let time_left = deadline.saturating_duration_since(Instant::now());
+        let decided = replica.propose(envelope.clone(), time_left, &request_id).await?;
+
+        // The command has been through the log, so this failure cannot promise that nothing
+        // happened.
         let reply = decode_reply(&decided.reply).map_err(|_| {
             Failure::Internal("the reply of the state machine does not decode").after()
         })?;
 
         match reply.result {
             // Each attempt fires some of the due timers, so there is no reason to wait before the next.
-            Err(Refusal::CatchingUp) if tries < CATCH_UP_TRIES && Instant::now() < end => {}
+            Err(Refusal::CatchingUp) if tries < CATCH_UP_TRIES && Instant::now() < deadline => {}
+            // A transient refusal is not stored under the key, so the request may be tried again.
             Err(refusal) if refusal.is_transient() => {
                 return Err(Failure::refused(refusal, decided.index));
             }
@@ -334,6 +302,83 @@ pub(super) fn into_proposed(reply: Reply) -> Result<Proposed, Failure> {
     match reply.result {
         Ok(outcome) => Ok(Proposed { index, outcome }),
         Err(refusal) => Err(Failure::refused(refusal, index)),
+    }
+}
+
+// Replays: a retry that cannot be proposed reads its first reply from the state.
+impl Service {
+    /// Proposes a command that was built from the state. If it could not be built, see [`Self::replay_or`].
+    pub(super) async fn propose_or_replay(
+        &self,
+        actor: Actor,
+        write: &Write,
+        command: Result<Command, Failure>,
+    ) -> Result<Proposed, Failure> {
+        match command {
+            Ok(command) => self.propose(actor, write, command).await,
+            Err(failure) => self.replay_or(actor, write, failure).await,
+        }
+    }
+
+    /// Handles a write that fails before it is proposed. Returns the outcome that is stored under its idempotency key, or
+    /// `failure` if there is none.
+    pub(super) async fn replay_or(
+        &self,
+        actor: Actor,
+        write: &Write,
+        failure: Failure,
+    ) -> Result<Proposed, Failure> {
+        // Only a client's key can identify an earlier request.
+        if write.key.is_none() {
+            return Err(failure);
+        }
+
+        let dedup = write.dedup(self, actor);
+        into_proposed(self.stored_reply_or(dedup, write.fingerprint, failure).await?)
+    }
+
+    /// Returns the stored reply of a dedup key. Returns `failure` if there is none, or if the failure is not a
+    /// [local](Failure::is_local) one.
+    pub(super) async fn stored_reply_or(
+        &self,
+        dedup: DedupKey,
+        fingerprint: Fingerprint,
+        failure: Failure,
+    ) -> Result<Reply, Failure> {
+        if !failure.is_local() {
+            return Err(failure);
+        }
+
+        self.stored_reply(dedup, fingerprint).await?.ok_or(failure)
+    }
+
+    /// Returns the reply that is stored under a client's key, if any. The read is linearizable, because the first request may
+    /// have gone to another node.
+    pub(super) async fn stored_reply(
+        &self,
+        dedup: DedupKey,
+        fingerprint: Fingerprint,
+    ) -> Result<Option<Reply>, Failure> {
+        // Use the replicated time, as `apply` does. By this node's clock the reply may already have expired.
+        let look_up =
+            |view: &ReadView<'_>| query::answer(view.store, dedup, fingerprint, view.stamp());
+        Ok(self.read(None, Consistency::Linearizable, look_up).await?.value)
+    }
+
+    /// Replays a write that ended its caller's right to make it, such as a sign-out. Only an exact retry gets the outcome; any
+    /// other request is unauthenticated.
+    pub(super) async fn replay_after_sign_out(
+        &self,
+        user: UserId,
+        write: &Write,
+    ) -> Result<Proposed, Failure> {
+        if write.key.is_none() {
+            return Err(Failure::Unauthenticated);
+        }
+
+        let dedup = write.dedup(self, Actor::Member(user));
+        let stored = self.stored_reply(dedup, write.fingerprint).await?;
+        stored.and_then(|reply| into_proposed(reply).ok()).ok_or(Failure::Unauthenticated)
     }
 }
 

@@ -44,21 +44,21 @@ pub struct LocalReplica {
 
 #[derive(Debug, Default)]
 struct LocalState {
-    map: Marked,
+    map: MarkedStore,
     index: u64,
     now_ms: u64,
 }
 
 /// A store that tracks when the keys under each mark last changed.
 #[derive(Debug, Default)]
-struct Marked {
+struct MarkedStore {
     entries: MemoryStore,
     changed: BTreeMap<Vec<u8>, u64>,
     /// The index of the entry being written.
     index: u64,
 }
 
-impl Marked {
+impl MarkedStore {
     fn note(&mut self, key: &[u8]) {
         if let Some(mark) = mesto_booking::mark(key) {
             self.changed.insert(mark.to_vec(), self.index);
@@ -66,7 +66,7 @@ impl Marked {
     }
 }
 
-impl Store for Marked {
+impl Store for MarkedStore {
     fn get(&self, key: &[u8]) -> Option<Vec<u8>> {
         self.entries.get(key)
     }
@@ -84,7 +84,7 @@ impl Store for Marked {
     }
 }
 
-impl StoreMut for Marked {
+impl StoreMut for MarkedStore {
     fn put(&mut self, key: &[u8], value: Vec<u8>) {
         self.note(key);
         self.entries.put(key, value);
@@ -119,7 +119,7 @@ impl LocalReplica {
         *self.fault.lock() = fault;
     }
 
-    /// From now on decides in this format.
+    /// Sets the format in which later commands are decided.
     pub fn set_format(&self, format: u32) {
         *self.format.lock() = format;
     }
@@ -138,6 +138,7 @@ impl LocalReplica {
         hasher.finalize().to_hex()[..32].to_owned()
     }
 
+    /// Applies a command as the next entry, unless the fault prevents that.
     fn decide(&self, command: &[u8]) -> Result<Decided, ProposeError> {
         let fault = *self.fault.lock();
         match fault {
@@ -146,6 +147,7 @@ impl LocalReplica {
             Some(Fault::CommandLost) => return Err(ProposeError::Unknown),
             Some(Fault::AnswerLost) | None => {}
         }
+
         let decided = {
             let mut state = self.state.write();
             state.index += 1;
@@ -155,14 +157,17 @@ impl LocalReplica {
                 now: Instant::from_ms(state.now_ms),
                 format: *self.format.lock(),
             };
+
             state.map.index = stamp.index;
             let reply = mesto_booking::apply(&mut state.map, stamp, command);
             Decided { index: stamp.index, reply: Bytes::from(reply) }
         };
+
         self.applied.send_replace(decided.index);
         if fault == Some(Fault::AnswerLost) { Err(ProposeError::Unknown) } else { Ok(decided) }
     }
 
+    /// Returns the applied index, unless the fault prevents this kind of read.
     fn readable(&self, linearizable: bool) -> Result<u64, ReadError> {
         match *self.fault.lock() {
             Some(Fault::Unavailable) => Err(ReadError::Unavailable),
@@ -223,6 +228,7 @@ impl Replica for LocalReplica {
         let up = self.readable(true).is_ok();
         let index = self.state.read().index;
         let state = if up { "leader" } else { "candidate" };
+
         ClusterView {
             former_cluster: None,
             cluster: Some("local".to_owned()),

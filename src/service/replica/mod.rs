@@ -304,7 +304,7 @@ pub struct NodeProblem {
     pub message: String,
 }
 
-/// How far an upgrade has come that has not raised the format yet.
+/// The stage of an upgrade that has not raised the format yet.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Upgrade {
@@ -315,7 +315,8 @@ pub enum Upgrade {
 }
 
 impl Upgrade {
-    /// From the active format and each node's highest, where that is known.
+    /// Derives the stage from the active format and each node's highest, where that is known. Returns `None` if no node can run
+    /// a higher format.
     pub fn of(format: u32, highest: impl IntoIterator<Item = Option<u32>>) -> Option<Self> {
         let (new, others): (Vec<_>, Vec<_>) =
             highest.into_iter().partition(|highest| *highest > Some(format));
