@@ -18,15 +18,15 @@ use crate::node::BookingApp;
 
 /// The booking application, which also notes the data keys of a restored state.
 #[derive(Default)]
-pub(super) struct Inspecting(Mutex<BTreeSet<DataKeyId>>);
+pub(super) struct KeyNotingApp(Mutex<BTreeSet<DataKeyId>>);
 
-impl Inspecting {
+impl KeyNotingApp {
     pub(super) fn needed(&self) -> BTreeSet<DataKeyId> {
         self.0.lock().clone()
     }
 }
 
-impl App for Inspecting {
+impl App for KeyNotingApp {
     fn formats(&self) -> RangeInclusive<u32> {
         BookingApp.formats()
     }
@@ -42,7 +42,7 @@ impl App for Inspecting {
     fn finish_restore(&self, transaction: &mut Transaction) {
         let values =
             BookingApp.read(transaction, |store| query::stored_keys(store, None, usize::MAX));
-        *self.0.lock() = values.iter().filter_map(|(_, it)| it.data_key()).collect();
+        *self.0.lock() = values.iter().filter_map(|(_, value)| value.data_key()).collect();
     }
 }
 
@@ -55,19 +55,22 @@ pub(super) struct KeyReport {
 
 impl KeyReport {
     pub(super) fn new() -> Self {
-        let read = || {
-            // Without a configuration, this may be the folder of the copies from the safe.
-            let file = local_config().map(|config| config.data_key_file());
-            let file = file.or_else(|| Some(PathBuf::from("data.key")).filter(|it| it.exists()));
-            let file = file.ok_or("run this beside data.key, or set MESTO_CONFIG")?;
-            let keys = read_data_keys(&file).map_err(|error| chain(&error))?;
-            let ids = keys.iter().map(|key| DataKeys::id_of(key.expose()));
-            Ok((file, ids.collect()))
-        };
-        Self { own: read(), missing: BTreeSet::new() }
+        Self { own: Self::read_own_keys(), missing: BTreeSet::new() }
     }
 
-    /// Prints a line for each key.
+    fn read_own_keys() -> Result<(PathBuf, BTreeSet<DataKeyId>), String> {
+        // Without a configuration, this may be the folder of the copies from the safe.
+        let file = local_config()
+            .map(|config| config.data_key_file())
+            .or_else(|| Some(PathBuf::from("data.key")).filter(|path| path.exists()))
+            .ok_or("run this beside data.key, or set MESTO_CONFIG")?;
+
+        let keys = read_data_keys(&file).map_err(|error| chain(&error))?;
+        let ids = keys.iter().map(|key| DataKeys::id_of(key.expose()));
+        Ok((file, ids.collect()))
+    }
+
+    /// Prints a line for each needed key, and remembers the missing ones for the verdict.
     pub(super) fn print(&mut self, needed: BTreeSet<DataKeyId>) {
         for id in needed {
             let place = match &self.own {

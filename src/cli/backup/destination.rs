@@ -31,16 +31,24 @@ impl Destination {
     pub(super) fn open(path: &Path) -> anyhow::Result<Self> {
         let name = path.display().to_string();
         ensure!(!path.is_dir(), "{name} is a directory: name a file in it");
-        let stdout = io::stdout().as_fd().try_clone_to_owned().map(File::from);
-        let stdout = stdout.context("cannot open standard output")?;
+
+        let stdout = io::stdout()
+            .as_fd()
+            .try_clone_to_owned()
+            .map(File::from)
+            .context("cannot open standard output")?;
         if name == "-" {
             return Self::stream("standard output".to_owned(), stdout);
         }
+
         match fs::metadata(path) {
-            Ok(found) if is_same(&found, &stdout) => Self::stream(name, stdout),
+            Ok(found) if is_same_file(&found, &stdout) => Self::stream(name, stdout),
             Ok(found) if !found.is_file() || is_descriptor(path) => {
-                let file = OpenOptions::new().write(true).append(found.is_file()).open(path);
-                let file = file.with_context(|| format!("cannot open {name}"))?;
+                let file = OpenOptions::new()
+                    .write(true)
+                    .append(found.is_file())
+                    .open(path)
+                    .with_context(|| format!("cannot open {name}"))?;
                 Self::stream(name, file)
             }
             _ => {
@@ -71,8 +79,9 @@ impl Destination {
         if let DestinationKind::Stream(check) = &mut self.kind {
             check.push(piece).with_context(|| invalid(&self.name))?;
         }
-        let written = self.file.write_all(piece);
-        written.with_context(|| format!("cannot write the backup to {}", self.name))?;
+        self.file
+            .write_all(piece)
+            .with_context(|| format!("cannot write the backup to {}", self.name))?;
         self.bytes += piece.len() as u64;
         Ok(())
     }
@@ -99,6 +108,7 @@ impl Destination {
             Err(error) if self.is_stream() && error.kind() == ErrorKind::InvalidInput => {}
             synced => synced.with_context(|| format!("cannot sync {}", self.name))?,
         }
+
         match self.kind {
             DestinationKind::File(partial) => {
                 let checked = super::check(&partial.path)?;
@@ -118,9 +128,8 @@ fn invalid(name: &str) -> String {
     format!("the backup written to {name} is incomplete or damaged; discard it")
 }
 
-fn is_same(found: &Metadata, file: &File) -> bool {
-    let other = file.metadata();
-    other.is_ok_and(|other| (other.dev(), other.ino()) == (found.dev(), found.ino()))
+fn is_same_file(found: &Metadata, file: &File) -> bool {
+    file.metadata().is_ok_and(|other| (other.dev(), other.ino()) == (found.dev(), found.ino()))
 }
 
 /// Whether `path` names an open descriptor, as `/dev/stderr` and `/dev/fd/3` do. It may lead to a regular file, but a rename
@@ -158,7 +167,7 @@ impl PartialFile {
         })
     }
 
-    /// Readable by its owner only, since it holds secrets.
+    /// Creates the file, readable by its owner only, since it holds secrets.
     fn create(&self) -> anyhow::Result<File> {
         // One that was left behind may be readable by others.
         self.remove();
@@ -167,6 +176,7 @@ impl PartialFile {
         options.open(&self.path).with_context(|| format!("cannot create {}", self.path.display()))
     }
 
+    /// Renames the file to its target, and syncs the directory so that the rename is durable.
     fn keep(self) -> anyhow::Result<()> {
         fs::rename(&self.path, &self.target)
             .and_then(|()| File::open(directory_of(&self.target))?.sync_all())

@@ -34,12 +34,13 @@ impl ArchiveFolder {
                 );
             }
         }
+
         if found.is_empty() {
             bail!(
                 "{location} has no base of a continuous backup: name the place that `to` under [backup] names"
             );
         }
-        found.sort_by_key(|history| history.bases[0].written_ms);
+        found.sort_by_key(|folder| folder.bases[0].written_ms);
         Ok(found)
     }
 
@@ -51,20 +52,14 @@ impl ArchiveFolder {
         if found.len() == 1 {
             return Ok(found.remove(0));
         }
+
         let mut spans = Vec::new();
         let mut list = String::new();
-        for Self { archive, bases } in &found {
-            let first = &bases[0];
-            let end = archive.catalog(&bases[bases.len() - 1..])?;
-            let span = Span {
-                name: FolderName::parse(archive.location.name()),
-                indexes: (first.index, end.last_index()),
-                written_to: end.last_write_index(),
-                times_ms: (first.written_ms, end.last_time_ms()),
-            };
+        for folder in &found {
+            let span = folder.span()?;
             list += &format!(
                 "\n  {}: begun at {}, last write at {}, indexes {} to {}",
-                archive.location,
+                folder.archive.location,
                 show_time(span.times_ms.0),
                 show_time(span.times_ms.1),
                 span.indexes.0,
@@ -72,24 +67,38 @@ impl ArchiveFolder {
             );
             spans.push(span);
         }
+
         let chosen = choose(&spans, until).with_context(|| {
             format!(
                 "{location} has the archives of several clusters, or of copies of one; name the folder to restore:{list}"
             )
         })?;
+
         say(&format!(
             "{location} has the archives of several clusters, or of copies of one:{list}"
         ));
-        for (span, history) in spans.iter().zip(&found) {
+        for (span, folder) in spans.iter().zip(&found) {
             if span.is_copy_of(&spans[chosen]) {
                 say(&format!(
-                    "warning: {} is taken for a copy's, because its node was at other addresses while the original wrote on. If that \
-                     node was the real one, empty the data directory again, and restore that folder",
-                    history.archive.location
+                    "warning: {} is taken for a copy's, because its node was at other addresses \
+                     while the original wrote on. If that node was the real one, empty the data \
+                     directory again, and restore that folder",
+                    folder.archive.location
                 ));
             }
         }
         Ok(found.remove(chosen))
+    }
+
+    fn span(&self) -> anyhow::Result<Span<'_>> {
+        let first = &self.bases[0];
+        let last_chain = self.archive.catalog(&self.bases[self.bases.len() - 1..])?;
+        Ok(Span {
+            name: FolderName::parse(self.archive.location.name()),
+            indexes: (first.index, last_chain.last_index()),
+            written_to: last_chain.last_write_index(),
+            times_ms: (first.written_ms, last_chain.last_time_ms()),
+        })
     }
 
     /// The files from the base number `first` on: one catalog, or one for each writer if two have shipped to this folder at once.
@@ -104,17 +113,20 @@ impl ArchiveFolder {
             let entries = (listed.first..=listed.last).map(|index| segment.entry(index));
             entries.map(|entry| entry.map(<[u8]>::to_vec)).collect()
         };
+
         // Either writer may have written the first base, so the search begins before it.
         let mut catalog = self.archive.catalog(&self.bases[first.saturating_sub(1)..])?;
         if catalog.first_fork(&fetch).is_none() {
             catalog.bases = self.bases[first..].to_vec();
             return Ok((vec![catalog], None));
         }
+
+        // With two writers, the branches are built from all files of the folder.
         let whole = self.archive.catalog(&self.bases)?;
         let fork = whole.first_fork(&fetch);
         let branches = whole.into_histories(&fetch);
         ensure!(
-            !branches.is_empty() && branches.iter().all(|it| !it.bases.is_empty()),
+            !branches.is_empty() && branches.iter().all(|branch| !branch.bases.is_empty()),
             "{} has files of two writers, and no base from before they differ: name another folder",
             self.archive.location
         );
@@ -130,29 +142,34 @@ impl ArchiveFolder {
     ) -> anyhow::Result<Catalog> {
         let first = self.base_for(&self.bases, until)?;
         let (mut branches, fork) = self.branches(first, identities)?;
+
         let target = match until {
             Some(Until::Index(index)) => Some(index),
             Some(Until::Time(_)) => self.bases.get(first + 1).map(|next| next.index),
             None => None,
         };
-        let is_clear = fork.is_none_or(|fork| target.is_some_and(|target| target < fork));
-        let chosen = branch.or(is_clear.then_some(1));
+
+        // Before the fork all branches agree, so the operator need not choose.
+        let needs_no_choice = fork.is_none_or(|fork| target.is_some_and(|target| target < fork));
+        let chosen = if needs_no_choice { branch.or(Some(1)) } else { branch };
+
         let Some(number) = chosen.filter(|number| (1..=branches.len()).contains(number)) else {
             let location = &self.archive.location;
             let fork =
                 fork.with_context(|| format!("{location} has one history: leave out --branch"))?;
-            let list = branches.iter().zip(1..).map(|(it, number)| {
-                let time = show_time(it.last_time_ms());
-                let index = it.last_index();
+            let list = branches.iter().zip(1..).map(|(catalog, number)| {
+                let time = show_time(catalog.last_time_ms());
+                let index = catalog.last_index();
                 format!("\n  --branch {number}: last write at {time}, index {index}")
             });
             bail!(
-                "a machine and its copy have both written to {location}, and differ from index {fork} on. Choose one, or restore \
-                 what they share with --until {}:{}",
+                "a machine and its copy have both written to {location}, and differ from index \
+                 {fork} on. Choose one, or restore what they share with --until {}:{}",
                 fork - 1,
                 String::from_iter(list)
             );
         };
+
         let mut catalog = branches.swap_remove(number - 1);
         catalog.bases.drain(..self.base_for(&catalog.bases, until)?);
         Ok(catalog)
@@ -180,9 +197,11 @@ impl ArchiveFolder {
 #[derive(Clone, Copy)]
 struct Span<'a> {
     name: Option<FolderName<'a>>,
+    /// The first and the last log index.
     indexes: (u64, u64),
     /// See [`Catalog::last_write_index`]. A machine that was only switched on has not written.
     written_to: u64,
+    /// When the first base was written, and the time of the last write.
     times_ms: (u64, u64),
 }
 
@@ -203,32 +222,38 @@ impl Span<'_> {
 
 /// The position of the history to restore, if that is clear.
 fn choose(spans: &[Span<'_>], until: Option<Until>) -> Option<usize> {
-    let is_real = |(_, span): &(usize, Span<'_>)| !spans.iter().any(|other| span.is_copy_of(other));
-    let real = spans.iter().copied().enumerate().filter(is_real);
-    let (positions, real): (Vec<_>, Vec<_>) = real.unzip();
+    let is_original = |span: &Span<'_>| !spans.iter().any(|other| span.is_copy_of(other));
+    let (positions, originals): (Vec<_>, Vec<_>) =
+        spans.iter().copied().enumerate().filter(|(_, span)| is_original(span)).unzip();
     if let [only] = positions[..] {
         return Some(only);
     }
-    choose_successor(&real, until).map(|at| positions[at])
+    choose_successor(&originals, until).map(|at| positions[at])
 }
 
+/// Chooses among histories that are no copies, which are in the order in which they began. An
+/// index must lie in exactly one. Otherwise it is the last one to begin by the requested time, if
+/// that was restored after all earlier ones had ended.
 fn choose_successor(spans: &[Span<'_>], until: Option<Until>) -> Option<usize> {
     let begun = match until {
         Some(Until::Index(index)) => {
-            let has = |span: &Span<'_>| (span.indexes.0..=span.indexes.1).contains(&index);
-            let first = spans.iter().position(has);
-            return first.filter(|_| first == spans.iter().rposition(has));
+            let has_index = |span: &Span<'_>| (span.indexes.0..=span.indexes.1).contains(&index);
+            let first = spans.iter().position(has_index);
+            let last = spans.iter().rposition(has_index);
+            return if first == last { first } else { None };
         }
         Some(Until::Time(time_ms)) => spans.partition_point(|span| span.times_ms.0 <= time_ms),
         None => spans.len(),
     };
+
     let (newest, earlier) = spans[..begun.max(1)].split_last()?;
-    let follows = |old: &Span<'_>| {
+    // Only the log of a restored cluster begins at `INDEX_LEAP` or later.
+    let is_predecessor = |old: &Span<'_>| {
         old.times_ms.1 <= newest.times_ms.0
             && newest.indexes.0 >= INDEX_LEAP
             && !old.is_same_cluster(newest)
     };
-    earlier.iter().all(follows).then_some(earlier.len())
+    earlier.iter().all(is_predecessor).then_some(earlier.len())
 }
 
 #[cfg(test)]

@@ -51,13 +51,17 @@ pub(super) struct BackupArgs {
 pub(super) async fn run(args: &BackupArgs) -> anyhow::Result<ExitCode> {
     let client = args.cluster.client()?;
     let path = if args.local { format!("{PATH}?consistency=local") } else { PATH.to_owned() };
-    // Before a node builds a snapshot for it.
+
+    // Opened first, so that a bad destination fails before a node builds a snapshot.
     let mut destination = Destination::open(&args.file)?;
     let node = fetch(&client, &path, &mut destination).await?;
+
+    // A stream may be standard output, where the summary must not follow the backup.
     let print = if destination.is_stream() { print_error } else { say };
     let name = destination.name.clone();
     let bytes = destination.bytes;
     let (info, entries) = destination.finish()?;
+
     print(&format!("{name}: {entries} entries, {bytes} bytes, from {node}"));
     print_summary(&info, print);
     print("it holds password hashes and the keys that sign access tokens: store it securely");
@@ -67,6 +71,7 @@ pub(super) async fn run(args: &BackupArgs) -> anyhow::Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
+/// Reads a whole backup file, and returns its header and its number of key-value pairs.
 fn check(file: &Path) -> anyhow::Result<(BackupInfo, u64)> {
     let source = Source::of_file(file, &Identities::default())?;
     Ok((source.info, source.entries))
@@ -89,12 +94,12 @@ pub(super) fn show_time(time_ms: u64) -> String {
     }
 }
 
-fn print_summary(info: &BackupInfo, say: fn(&str)) {
-    say(&format!("cluster   {}", info.cluster.as_deref().unwrap_or("(unknown)")));
-    say(&format!("index     {}", info.index));
-    say(&format!("as of     {}", show_time(info.now_ms)));
-    say(&format!("digest    {}", info.digest));
-    say(&format!("written by mesto {}, format {}", info.version, info.format));
+fn print_summary(info: &BackupInfo, print: fn(&str)) {
+    print(&format!("cluster   {}", info.cluster.as_deref().unwrap_or("(unknown)")));
+    print(&format!("index     {}", info.index));
+    print(&format!("as of     {}", show_time(info.now_ms)));
+    print(&format!("digest    {}", info.digest));
+    print(&format!("written by mesto {}, format {}", info.version, info.format));
 }
 
 /// Fetches the backup from whichever node gives it, and tells which did. Only a node's failure is retried; a failure of the
@@ -144,6 +149,7 @@ async fn copy(
     }
 }
 
+/// Fails with [`NodeFailure::NoAnswer`] if `work` takes longer than `limit`.
 async fn within<T>(
     limit: Duration,
     work: impl Future<Output = Result<T, NodeFailure>>,

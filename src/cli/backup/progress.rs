@@ -8,7 +8,7 @@ use mesto_storage::{SnapshotReader, StorageError};
 
 const REDRAW_INTERVAL: Duration = Duration::from_millis(200);
 
-/// A bar that disappears when its last clone is dropped.
+/// Styles and shows a bar. It disappears when its last clone is dropped.
 fn begin(bar: ProgressBar, label: &'static str, template: &str) -> ProgressBar {
     let style = ProgressStyle::with_template(template).expect("the templates are valid");
     let bar = bar
@@ -39,7 +39,7 @@ pub(in crate::cli) fn stream(label: &'static str) -> ProgressBar {
     begin(ProgressBar::no_length(), label, template)
 }
 
-/// A backup that shows on a bar how far it has been read.
+/// Wraps a backup's reader, to show on a bar how far it has been read.
 pub(in crate::cli) fn reading(
     label: &'static str,
     reader: Arc<dyn SnapshotReader>,

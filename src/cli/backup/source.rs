@@ -41,7 +41,7 @@ pub(in crate::cli) struct Source {
 }
 
 impl Source {
-    /// `from` is a backup file, or the location of an archive.
+    /// Fetches and checks the source. `from` is a backup file, or the location of an archive.
     pub(in crate::cli) fn fetch(
         from: &Path,
         until: Option<Until>,
@@ -50,6 +50,7 @@ impl Source {
     ) -> anyhow::Result<Self> {
         let identities = read_identities(identity)?;
         let location = Location::parse(from)?;
+
         let source = if Location::is_url(from) || from.is_dir() {
             Self::of_archive(&location, until, branch, &identities)?
         } else {
@@ -63,6 +64,7 @@ impl Source {
             );
             source
         };
+
         check_format(&location, &source.info)?;
         Ok(source)
     }
@@ -70,13 +72,14 @@ impl Source {
     pub(super) fn of_file(path: &Path, identities: &Identities) -> anyhow::Result<Self> {
         let name = path.display().to_string();
         let copy = copy_pipe(path).with_context(|| format!("cannot read {name}"))?;
-        let copy_path = copy.as_ref().map(|it| format!("/proc/self/fd/{}", it.as_raw_fd()));
+        let copy_path = copy.as_ref().map(|file| format!("/proc/self/fd/{}", file.as_raw_fd()));
         let path = copy_path.as_ref().map_or(path, Path::new);
+
         let base = if path.is_file() && is_encrypted(path) {
             let file = File::open(path)?;
             let bar = progress::bytes("decrypting", file.metadata()?.len());
-            let plain = identities.decrypt(&name, bar.wrap_read(file));
-            plain
+            identities
+                .decrypt(&name, bar.wrap_read(file))
                 .and_then(|mut plain| spool(&mut plain))
                 .with_context(|| format!("cannot read {name}"))?
         } else {
@@ -110,6 +113,8 @@ impl Source {
         let bases = &catalog.bases;
         let end = catalog.last_index();
         let end_time = show_time(catalog.last_time_ms());
+
+        // A time has no index yet: aim for the next base, and let `add_segments` stop earlier.
         let (target, time_ms) = match until {
             Some(Until::Index(index)) => (index, None),
             Some(Until::Time(time_ms)) => {
@@ -117,16 +122,21 @@ impl Source {
             }
             None => (end, None),
         };
+
         let location = &archive.location;
         ensure!(
             target <= end,
             "{location} has no index {target}: it ends at index {end}, {end_time}"
         );
+
         let replay = catalog.replay(&bases[0], target);
         let mut source = Self::of_chain(archive, &bases[0], identities)?;
-        let has_passed = source.add_segments(archive, &replay.segments, identities, time_ms)?;
+        let has_later_entry =
+            source.add_segments(archive, &replay.segments, identities, time_ms)?;
         source.last = source.last.min(target);
-        let gap = replay.gap.filter(|_| !has_passed);
+
+        // A gap after the requested time does no harm.
+        let gap = if has_later_entry { None } else { replay.gap };
         ensure!(
             time_ms.is_none() || source.has_write || gap.is_some(),
             "{location} does not reach back so far: the cluster was still empty then. The archive begins at index {}, {}",
@@ -135,15 +145,16 @@ impl Source {
         );
         if let Some(gap) = gap {
             bail!(
-                "{location} has a gap: entries {} to {} are missing. Put their files back, or restore what comes before them with \
-                 --until {}",
+                "{location} has a gap: entries {} to {} are missing. Put their files back, or \
+                 restore what comes before them with --until {}",
                 gap.start(),
                 gap.end(),
                 replay.last
             );
         }
+
         say(&format!("archive      {location}"));
-        if let Some(until @ Until::Time(_)) = until.filter(|_| !has_passed) {
+        if !has_later_entry && let Some(until @ Until::Time(_)) = until {
             say(&format!("note         it has no write after {until}: all of it is restored"));
         }
         Ok(source)
@@ -157,10 +168,11 @@ impl Source {
     ) -> anyhow::Result<Self> {
         let name = archive.location.join(&base.object.name);
         let bar = progress::bytes("fetching the base", base.object.bytes);
-        let plain =
-            archive.read(&base.object, identities, move |stored| Box::new(bar.wrap_read(stored)));
-        let file = plain.and_then(|mut plain| spool(&mut plain));
-        let file = file.with_context(|| format!("cannot read {name}"))?;
+        let file = archive
+            .read(&base.object, identities, move |stored| Box::new(bar.wrap_read(stored)))
+            .and_then(|mut plain| spool(&mut plain))
+            .with_context(|| format!("cannot read {name}"))?;
+
         let damaged =
             || format!("{name} is damaged (move it away to restore from the base before it)");
         let source = Self::of_base(file).with_context(damaged)?;
@@ -171,7 +183,7 @@ impl Source {
         Ok(source)
     }
 
-    /// Fetches the segments that follow the base. With `time_ms`, it ends before the first later entry, and says whether it met one.
+    /// Fetches the segments that follow the base, and moves `last` to their end. With `time_ms`, it stops before the first entry after that time, and returns whether it met one.
     pub(super) fn add_segments(
         &mut self,
         archive: &Archive,
@@ -182,45 +194,54 @@ impl Source {
         let total = segments.iter().map(|segment| segment.object.bytes).sum();
         let bar = progress::bytes("fetching the log", total);
         let mut file = BufWriter::new(tempfile::tempfile().with_context(no_room)?);
+
         let batches = segments.chunks(FETCHES_MAX).flat_map(|batch| {
             let fetched = fetch_all(archive, batch, identities);
             batch.iter().zip(fetched)
         });
-        let mut later = None;
+        let mut first_later_index = None;
         for (listed, fetched) in batches {
             let checked = fetched.and_then(|(segment, bytes)| {
-                ensure!(
-                    (segment.first(), segment.last()) == (listed.first, listed.last),
-                    "it has other entries than its name says"
-                );
-                ensure!(
-                    Some(segment.cluster()) == self.info.cluster,
-                    "it belongs to another cluster"
-                );
+                self.check_segment(&segment, listed)?;
                 Ok((segment, bytes))
             });
             let (segment, bytes) = checked.with_context(|| {
                 let name = archive.location.join(&listed.object.name);
                 format!("cannot read {name} (--until {} restores what comes before it)", self.last)
             })?;
+
             file.write_all(&bytes.len().to_ne_bytes())
                 .and_then(|()| file.write_all(&bytes))
                 .with_context(no_room)?;
             bar.inc(listed.object.bytes);
+
             if let Some(time_ms) = time_ms {
-                later = segment.first_after(time_ms)?;
+                first_later_index = segment.first_after(time_ms)?;
             }
-            self.last = later.map_or(segment.last(), |later| later - 1);
+            self.last = first_later_index.map_or(segment.last(), |index| index - 1);
             if !self.has_write {
-                self.has_write = segment.first_after(0)?.is_some_and(|at| at <= self.last);
+                // Only commands have a time, so the first entry after time 0 is the first write.
+                self.has_write = segment.first_after(0)?.is_some_and(|index| index <= self.last);
             }
-            if later.is_some() {
+            if first_later_index.is_some() {
                 break;
             }
         }
-        let file = file.into_inner().map_err(io::IntoInnerError::into_error);
-        self.segments = Some(file.with_context(no_room)?);
-        Ok(later.is_some())
+
+        let file =
+            file.into_inner().map_err(io::IntoInnerError::into_error).with_context(no_room)?;
+        self.segments = Some(file);
+        Ok(first_later_index.is_some())
+    }
+
+    /// Checks that a fetched segment has the entries that its name says, and is of the base's cluster.
+    fn check_segment(&self, segment: &LogSegment, listed: &Segment) -> anyhow::Result<()> {
+        ensure!(
+            (segment.first(), segment.last()) == (listed.first, listed.last),
+            "it has other entries than its name says"
+        );
+        ensure!(Some(segment.cluster()) == self.info.cluster, "it belongs to another cluster");
+        Ok(())
     }
 
     /// The digest that the restored state must have, if nothing is replayed. Segments bring their own.
@@ -233,18 +254,20 @@ impl Source {
         let Some(mut file) = self.segments else {
             return Ok(RestoreSource::Backup(base));
         };
+
         let total = file.stream_position()?;
         file.rewind()?;
         let mut file = BufReader::new(file);
+
         let mut bar = None;
-        let next = move || {
-            // Not earlier, or two bars would share a line.
+        let next_segment = move || {
+            // The bar is made for the first segment and not earlier, or two bars would share a line.
             let bar: &ProgressBar = bar.get_or_insert_with(|| progress::bytes("replaying", total));
             (bar.position() < total).then(|| read_spooled(&mut bar.wrap_read(&mut file)))
         };
         Ok(RestoreSource::Archive {
             base,
-            segments: Box::new(std::iter::from_fn(next)),
+            segments: Box::new(std::iter::from_fn(next_segment)),
             last: self.last,
         })
     }
@@ -270,6 +293,7 @@ pub(super) fn read_identities(file: Option<&Path>) -> anyhow::Result<Identities>
     file.map_or_else(|| Ok(Identities::default()), Identities::read)
 }
 
+/// A decoded segment, with the bytes that it was decoded from.
 type Fetched = anyhow::Result<(LogSegment, Vec<u8>)>;
 
 pub(super) fn fetch_segment(
@@ -284,6 +308,7 @@ pub(super) fn fetch_segment(
     Ok((LogSegment::decode(&bytes).context("it is damaged")?, bytes))
 }
 
+/// Fetches each segment of `batch` on a thread of its own. The results keep the order of `batch`.
 fn fetch_all(archive: &Archive, batch: &[&Segment], identities: &Identities) -> Vec<Fetched> {
     thread::scope(|scope| {
         let mut threads = Vec::new();
@@ -297,7 +322,7 @@ fn fetch_all(archive: &Archive, batch: &[&Segment], identities: &Identities) -> 
     })
 }
 
-/// Failures of the store have the kind `Other`; the rest are age's.
+/// Reports a failure to decrypt as damage. Failures of the store have the kind `Other`; the rest are age's.
 fn name_damage(error: io::Error) -> anyhow::Error {
     match error.kind() {
         io::ErrorKind::InvalidData | io::ErrorKind::UnexpectedEof => {
@@ -307,6 +332,7 @@ fn name_damage(error: io::Error) -> anyhow::Error {
     }
 }
 
+/// Reads the next segment from the temporary file that [`Source::add_segments`] wrote.
 fn read_spooled(file: &mut dyn Read) -> io::Result<LogSegment> {
     let mut length = [0; size_of::<usize>()];
     file.read_exact(&mut length)?;
@@ -315,6 +341,7 @@ fn read_spooled(file: &mut dyn Read) -> io::Result<LogSegment> {
     LogSegment::decode(&bytes)
 }
 
+/// The message for a failed write to a temporary file.
 pub(super) fn no_room() -> String {
     let folder = std::env::temp_dir();
     format!("cannot write to {}; TMPDIR names another place for temporary files", folder.display())
@@ -324,16 +351,18 @@ pub(super) fn no_room() -> String {
 fn copy_pipe(path: &Path) -> io::Result<Option<File>> {
     let mut pipe: Box<dyn Read> = if path == Path::new("-") && !path.exists() {
         Box::new(io::stdin())
-    } else if path.metadata().is_ok_and(|it| it.file_type().is_fifo()) {
+    } else if path.metadata().is_ok_and(|found| found.file_type().is_fifo()) {
         Box::new(File::open(path)?)
     } else {
         return Ok(None);
     };
+
     let mut copy = tempfile::tempfile()?;
     io::copy(&mut pipe, &mut copy)?;
     Ok(Some(copy))
 }
 
+/// Copies decrypted data into a temporary file, which can be read at any offset.
 fn spool(plain: &mut dyn Read) -> anyhow::Result<Arc<dyn SnapshotReader>> {
     let mut file = tempfile::tempfile().with_context(no_room)?;
     let mut piece = vec![0; 256 << 10];
@@ -359,8 +388,7 @@ impl SnapshotReader for Spooled {
     }
 
     fn read_at(&self, offset: u64, buffer: &mut [u8]) -> Result<(), StorageError> {
-        let read = self.file.read_exact_at(buffer, offset);
-        read.map_err(|error| StorageError::Io {
+        self.file.read_exact_at(buffer, offset).map_err(|error| StorageError::Io {
             action: "read the fetched backup".into(),
             source: Arc::new(error),
         })

@@ -13,7 +13,7 @@ use mesto_booking::gate;
 use mesto_raft::{Address, Blocking, RestoreTarget, Restored, StorageId};
 use mesto_storage::{DataDir, DataDirOptions};
 
-use super::data_key::{Inspecting, KeyReport};
+use super::data_key::{KeyNotingApp, KeyReport};
 use super::history::ArchiveFolder;
 use super::source::{Source, check_format, no_room, read_identities};
 use super::{print_summary, show_time};
@@ -28,6 +28,7 @@ pub(in crate::cli) fn file(file: &Path, identity: Option<&Path>) -> anyhow::Resu
     let entries = source.entries;
     say(&format!("{name}: a backup of {entries} entries"));
     print_summary(&source.info, say);
+
     let mut keys = KeyReport::new();
     if gate::HAS_DATA_KEY.is_enabled(source.info.format) {
         // The file is sound even where this machine has no room for the trial, or this build is too old for it.
@@ -38,6 +39,7 @@ pub(in crate::cli) fn file(file: &Path, identity: Option<&Path>) -> anyhow::Resu
             Err(error) => say(&format!("data key  unknown: {}", chain(&error))),
         }
     }
+
     say(&keys.verdict());
     Ok(ExitCode::SUCCESS)
 }
@@ -55,64 +57,95 @@ pub(in crate::cli) async fn archive(
     is_latest_only: bool,
 ) -> anyhow::Result<ExitCode> {
     let identities = read_identities(identity)?;
+    let mut keys = KeyReport::new();
+    let branches = find_branches(location, &identities, is_latest_only)?;
+
     let mut count = 0;
     let mut failed = 0;
-    let mut keys = KeyReport::new();
-    let mut catalogs = Vec::new();
-    for history in ArchiveFolder::find(location)? {
-        let first = if is_latest_only { history.bases.len() - 1 } else { 0 };
-        let (branches, fork) = history.branches(first, &identities)?;
-        for (mut catalog, number) in branches.into_iter().zip(1..) {
-            if is_latest_only {
-                catalog.bases.drain(..catalog.bases.len() - 1);
-            }
-            let branch = fork.map(|index| format!(", branch {number} from index {index}"));
-            catalogs.push((history.archive.clone(), catalog, branch.unwrap_or_default()));
-        }
+    for branch in branches {
+        say(&format!("archive   {}{}", branch.archive.location, branch.label));
+        count += branch.catalog.bases.len();
+        failed += verify_chains(&branch, &identities, &mut keys).await;
     }
-    for (archive, catalog, branch) in catalogs {
-        say(&format!("archive   {}{branch}", archive.location));
-        let mut previous = None;
-        for (at, base) in catalog.bases.iter().enumerate() {
-            let next = catalog.bases.get(at + 1);
-            let last = catalog.chain_end(at);
-            let tried = try_chain(&archive, &catalog, base, last, &identities, previous.take());
-            count += 1;
-            match tried.await {
-                Ok((restored, needed)) => {
-                    say(&format!(
-                        "chain     indexes {} to {last}, {} to {}, digest {}",
-                        base.index,
-                        show_time(base.begins_ms()),
-                        show_time(restored.old_time_ms.max(base.begins_ms())),
-                        restored.digest
-                    ));
-                    keys.print(needed);
-                    previous = Some(restored.digest);
-                    if let Some(next) = next.filter(|next| last < next.index) {
-                        previous = None;
-                        say(&format!(
-                            "note      the log ends before the newest base: entries {} to {} are not shipped yet, or the last log files are lost",
-                            last + 1,
-                            next.index
-                        ));
-                    }
-                }
-                Err(error) => {
-                    failed += 1;
-                    let first = base.index;
-                    let cause = chain(&error);
-                    print_error(&format!("FAILED    indexes {first} to {last}: {cause}"));
-                }
-            }
-        }
-    }
+
     ensure!(failed == 0, "{failed} of {count} chains cannot be restored");
     say(&keys.verdict());
     Ok(ExitCode::SUCCESS)
 }
 
-/// `previous` is the digest at the end of the chain before this one.
+/// The files of one writer in one folder of an archive.
+struct Branch {
+    archive: Archive,
+    catalog: Catalog,
+    /// What follows the folder's name in the report. Empty if the folder had only one writer.
+    label: String,
+}
+
+/// Lists the branches of every folder at `location`. With `is_latest_only`, each keeps only its newest base.
+fn find_branches(
+    location: &Location,
+    identities: &Identities,
+    is_latest_only: bool,
+) -> anyhow::Result<Vec<Branch>> {
+    let mut branches = Vec::new();
+    for folder in ArchiveFolder::find(location)? {
+        let first = if is_latest_only { folder.bases.len() - 1 } else { 0 };
+        let (catalogs, fork) = folder.branches(first, identities)?;
+
+        for (mut catalog, number) in catalogs.into_iter().zip(1..) {
+            if is_latest_only {
+                catalog.bases.drain(..catalog.bases.len() - 1);
+            }
+            let label = fork
+                .map(|index| format!(", branch {number} from index {index}"))
+                .unwrap_or_default();
+            branches.push(Branch { archive: folder.archive.clone(), catalog, label });
+        }
+    }
+    Ok(branches)
+}
+
+/// Restores each chain of a branch and prints the result. Returns how many failed.
+async fn verify_chains(branch: &Branch, identities: &Identities, keys: &mut KeyReport) -> usize {
+    let Branch { archive, catalog, .. } = branch;
+    let mut failed = 0;
+    let mut previous = None;
+
+    for (at, base) in catalog.bases.iter().enumerate() {
+        let first = base.index;
+        let last = catalog.chain_end(at);
+        let (restored, needed) =
+            match try_chain(archive, catalog, base, last, identities, previous.take()).await {
+                Ok(outcome) => outcome,
+                Err(error) => {
+                    failed += 1;
+                    print_error(&format!("FAILED    indexes {first} to {last}: {}", chain(&error)));
+                    continue;
+                }
+            };
+
+        say(&format!(
+            "chain     indexes {first} to {last}, {} to {}, digest {}",
+            show_time(base.begins_ms()),
+            show_time(restored.old_time_ms.max(base.begins_ms())),
+            restored.digest
+        ));
+        keys.print(needed);
+
+        // Only a chain that reaches the next base must end with that base's digest.
+        match catalog.bases.get(at + 1) {
+            Some(next) if last < next.index => say(&format!(
+                "note      the log ends before the newest base: entries {} to {} are not shipped yet, or the last log files are lost",
+                last + 1,
+                next.index
+            )),
+            _ => previous = Some(restored.digest),
+        }
+    }
+    failed
+}
+
+/// Restores the chain from `base` to the index `last`. `previous` is the digest at the end of the chain before this one.
 async fn try_chain(
     archive: &Archive,
     catalog: &Catalog,
@@ -128,6 +161,7 @@ async fn try_chain(
         "the base {} differs from the state that the chain before it leads to",
         base.object.name
     );
+
     let replay = catalog.replay(base, last);
     if let Some(gap) = replay.gap {
         bail!("there is a gap: entries {} to {} are missing", gap.start(), gap.end());
@@ -142,9 +176,10 @@ async fn try_restore(source: Source) -> anyhow::Result<(Restored, BTreeSet<DataK
     let scratch = tempfile::Builder::new()
         .prefix("mesto-verify-")
         .permissions(Permissions::from_mode(0o700))
-        .tempdir();
-    let scratch = scratch.with_context(no_room)?;
+        .tempdir()
+        .with_context(no_room)?;
     let data = DataDir::begin(&scratch.path().join("data"), &DataDirOptions::default())?;
+
     let target = RestoreTarget {
         id: 1,
         address: Address { peer: String::new(), http: String::new() },
@@ -152,9 +187,11 @@ async fn try_restore(source: Source) -> anyhow::Result<(Restored, BTreeSet<DataK
         engine: data.engine(),
         snapshots: data.snapshots(),
     };
+
     let source = source.into_restore_source()?;
-    let app = Arc::new(Inspecting::default());
-    let restoring =
-        mesto_raft::restore(source, vec![target], Arc::clone(&app) as _, Blocking::Threads, None);
-    Ok((restoring.await?, app.needed()))
+    let app = Arc::new(KeyNotingApp::default());
+    let restored =
+        mesto_raft::restore(source, vec![target], Arc::clone(&app) as _, Blocking::Threads, None)
+            .await?;
+    Ok((restored, app.needed()))
 }

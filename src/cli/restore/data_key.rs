@@ -14,22 +14,21 @@ use crate::config::{Config, Secret, add_data_keys, read_data_keys};
 use crate::node::BookingApp;
 
 /// The booking application, which also removes unreadable keys from the restored state.
-pub(super) struct Restoring {
+pub(super) struct RestoringApp {
     file: PathBuf,
     keys: DataKeys,
     lost: Mutex<Option<Lost>>,
     pub(super) settings: Mutex<RestoredSettings>,
 }
 
-impl Restoring {
+impl RestoringApp {
     pub(super) fn new(config: &Config) -> anyhow::Result<Self> {
         let file = config.data_key_file();
         let keys = DataKeys::default();
         for key in read_data_keys(&file)? {
             keys.add(key.expose());
         }
-        let (lost, settings) = Default::default();
-        Ok(Self { file, keys, lost, settings })
+        Ok(Self { file, keys, lost: Mutex::default(), settings: Mutex::default() })
     }
 
     /// The new cluster activates the last key in the file. The keys there were retired, perhaps after a leak, so it gets a new one.
@@ -55,6 +54,7 @@ impl Restoring {
             lost.second_factors,
             lost.webhooks
         );
+
         if lost.client_secrets > 0 {
             text += &format!(
                 "\n  the client secrets of identity providers, which an administrator must enter again, so passwords are turned on; \
@@ -73,7 +73,7 @@ impl Restoring {
     }
 }
 
-impl App for Restoring {
+impl App for RestoringApp {
     fn formats(&self) -> RangeInclusive<u32> {
         BookingApp.formats()
     }

@@ -6,7 +6,7 @@
 mod data_key;
 mod settings;
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::ExitCode;
 use std::sync::Arc;
 
@@ -19,7 +19,7 @@ use mesto_raft::{
 use mesto_service::clock::{Clock as _, SystemClock};
 use mesto_storage::{DataDir, DataDirOptions};
 
-use self::data_key::Restoring;
+use self::data_key::RestoringApp;
 use super::{NodeResponse, backup, client::probe, owner, say, setup::empty_dir};
 use crate::{
     config::{Config, DATA_DIR_VARIABLE, NodeSettings},
@@ -88,20 +88,25 @@ pub(super) async fn restore(args: &RestoreArgs) -> anyhow::Result<ExitCode> {
     let source =
         backup::Source::fetch(&args.file, args.until, args.branch, args.identity.as_deref())?;
     let digest = source.digest();
+
     let ids = if args.node.is_empty() {
         config.nodes.iter().map(|node| node.id).collect()
     } else {
         args.node.clone()
     };
     refuse_if_nodes_serve(&config, &ids).await?;
-    let app = Arc::new(Restoring::new(&config)?);
+
+    let app = Arc::new(RestoringApp::new(&config)?);
     let mut targets = Targets::begin(&config, &ids)?;
     let origin = source.into_restore_source()?;
     let restored = targets.restore(&config, origin, &app, &args.target, args.copy).await?;
-    if let Some(digest) = digest.filter(|digest| *digest != restored.digest) {
+    if let Some(digest) = digest
+        && digest != restored.digest
+    {
         bail!("the restored state has the digest {}, but the backup {digest}", restored.digest);
     }
     targets.finish()?;
+
     let settings = app.settings.lock().describe(&config, restored.is_copy);
     print_summary(&restored, &targets, &settings);
     print_time(&restored, &args.target, &config);
@@ -114,17 +119,20 @@ pub(super) async fn recover(args: &RecoverArgs) -> anyhow::Result<ExitCode> {
     let survivor = &args.directory;
     ensure!(DataDir::exists(survivor), "{} is not a node's data directory", survivor.display());
     owner::check_store(survivor)?;
-    let target = config.data_dir(settings(&config, args.node)?);
+    let target = config.data_dir(node_settings(&config, args.node)?);
     DataDir::check_empty(&target).context(
         "the new cluster's first node needs an empty directory; move the old one away, and \
          recover from where it is then",
     )?;
-    let data = DataDir::open(survivor, &options(&config)).context("cannot open the node's data")?;
-    let remains = SurvivingDisk::open(data.engine(), &BookingApp.formats())
+
+    let data =
+        DataDir::open(survivor, &store_options(&config)).context("cannot open the node's data")?;
+    let disk = SurvivingDisk::open(data.engine(), &BookingApp.formats())
         .context("cannot read the node's state")?;
-    let info = remains.info().context("cannot read the node's log")?;
+    let info = disk.info().context("cannot read the node's log")?;
     print_recovery_report(&info);
     refuse_if_cluster_serves(&config, &info).await?;
+
     if !args.yes_i_accept_data_loss {
         say("");
         say(
@@ -133,18 +141,13 @@ pub(super) async fn recover(args: &RecoverArgs) -> anyhow::Result<ExitCode> {
         say("entry, and of equal terms the greatest index, and give --yes-i-accept-data-loss");
         return Ok(ExitCode::FAILURE);
     }
-    let app = Arc::new(Restoring::new(&config)?);
+
+    let app = Arc::new(RestoringApp::new(&config)?);
     let mut targets = Targets::begin(&config, &[args.node])?;
-    let restored = targets
-        .restore(
-            &config,
-            RestoreSource::SurvivingDisk(Box::new(remains)),
-            &app,
-            &args.target,
-            false,
-        )
-        .await?;
+    let origin = RestoreSource::SurvivingDisk(Box::new(disk));
+    let restored = targets.restore(&config, origin, &app, &args.target, false).await?;
     targets.finish()?;
+
     say("");
     let settings = app.settings.lock().describe(&config, restored.is_copy);
     print_summary(&restored, &targets, &settings);
@@ -159,7 +162,14 @@ pub(super) async fn recover(args: &RecoverArgs) -> anyhow::Result<ExitCode> {
 
 /// The directories that are being filled.
 struct Targets {
-    nodes: Vec<(NodeSettings, PathBuf, DataDir)>,
+    nodes: Vec<Target>,
+}
+
+/// A node of the new cluster, with its data directory.
+struct Target {
+    settings: NodeSettings,
+    path: PathBuf,
+    data: DataDir,
 }
 
 impl Targets {
@@ -172,60 +182,65 @@ impl Targets {
                 ids.len()
             );
         }
-        let mut targets = Vec::new();
+
+        let mut checked = Vec::new();
         for id in ids {
-            let settings = settings(config, *id)?;
+            let settings = node_settings(config, *id)?;
             let path = config.data_dir(settings);
             ensure!(
-                !targets.iter().any(|(_, other)| *other == path),
+                !checked.iter().any(|(_, other)| *other == path),
                 "node {id} is named twice, or has the directory of another node"
             );
             owner::check_node(config, &path)?;
             DataDir::check_empty(&path)
                 .context("nothing was restored: stop the node, and move its old data away")?;
-            targets.push((settings.clone(), path));
+            checked.push((settings.clone(), path));
         }
-        let begin = |(settings, path): (NodeSettings, PathBuf)| {
-            let data = DataDir::begin(&path, &options(config))?;
-            Ok((settings, path, data))
-        };
-        let nodes: anyhow::Result<_> = targets.into_iter().map(begin).collect();
-        Ok(Self { nodes: nodes? })
+
+        let mut nodes = Vec::new();
+        for (settings, path) in checked {
+            let data = DataDir::begin(&path, &store_options(config))?;
+            nodes.push(Target { settings, path, data });
+        }
+        Ok(Self { nodes })
     }
 
+    /// Fills the stores from `origin`. If the state needs a data key that is missing, it empties
+    /// them again and fails, unless `--without-data-key` is given.
     async fn restore(
         &mut self,
         config: &Config,
         origin: RestoreSource,
-        app: &Arc<Restoring>,
+        app: &Arc<RestoringApp>,
         args: &TargetArgs,
         is_copy: bool,
     ) -> anyhow::Result<Restored> {
-        let home = |(settings, _, data): &(NodeSettings, PathBuf, DataDir)| RestoreTarget {
+        let restore_target = |Target { settings, data, .. }: &Target| RestoreTarget {
             id: settings.id,
             address: Address { peer: settings.peer.to_string(), http: settings.http.to_string() },
             storage_id: StorageId(data.storage_id()),
             engine: data.engine(),
             snapshots: data.snapshots(),
         };
-        let homes = self.nodes.iter().map(home).collect();
-        let lists = self.nodes.iter().map(|(settings, ..)| settings.read_member_list(config));
+        let targets = self.nodes.iter().map(restore_target).collect();
+        let lists = self.nodes.iter().map(|node| node.settings.read_member_list(config));
         let options = RestoreOptions {
             now_ms: SystemClock.now_ms(),
             reset_time: args.reset_time,
             is_copy,
             member_lists: lists.flatten().collect(),
         };
+
         let restored = mesto_raft::restore(
             origin,
-            homes,
+            targets,
             Arc::clone(app) as _,
             Blocking::Threads,
             Some(options),
         )
-        .await;
-        let restored = restored
-            .context("no cluster was created; empty the directories before you try again")?;
+        .await
+        .context("no cluster was created; empty the directories before you try again")?;
+
         match app.loss() {
             None => {}
             Some(loss) if args.without_data_key => {
@@ -237,7 +252,7 @@ impl Targets {
             }
             Some(loss) => {
                 // Only the whole state tells which keys it needs. The directories were empty before.
-                for (_, path, data) in self.nodes.drain(..) {
+                for Target { path, data, .. } in self.nodes.drain(..) {
                     drop(data);
                     empty_dir(&path).with_context(|| format!("cannot empty {}", path.display()))?;
                 }
@@ -250,18 +265,18 @@ impl Targets {
     }
 
     fn finish(&self) -> anyhow::Result<()> {
-        for (_, path, data) in &self.nodes {
+        for Target { path, data, .. } in &self.nodes {
             data.finish().with_context(|| format!("cannot complete {}", path.display()))?;
         }
         Ok(())
     }
 }
 
-fn settings(config: &Config, id: u64) -> anyhow::Result<&NodeSettings> {
+fn node_settings(config: &Config, id: u64) -> anyhow::Result<&NodeSettings> {
     config.node(id).with_context(|| format!("the configuration names no node {id}"))
 }
 
-fn options(config: &Config) -> DataDirOptions {
+fn store_options(config: &Config) -> DataDirOptions {
     DataDirOptions { cache_bytes: config.storage.page_cache_bytes(), ..DataDirOptions::default() }
 }
 
@@ -276,13 +291,17 @@ fn print_summary(restored: &Restored, targets: &Targets, settings: &[String]) {
         "index        continues after {}, so that no index is used twice",
         restored.index
     ));
-    for (settings, path, _) in &targets.nodes {
-        say(&format!("node {:<8}{}", settings.id, shown(path)));
+
+    for node in &targets.nodes {
+        say(&format!("node {:<8}{}", node.settings.id, node.path.display()));
     }
     say(
         "keys         as they were then: repeat any `mesto cluster rotate` of a key that came later",
     );
-    settings.iter().for_each(|line| say(line));
+    for line in settings {
+        say(line);
+    }
+
     say("start these nodes; nothing has to be initialized");
     if targets.nodes.len() == 1 {
         say(
@@ -294,12 +313,13 @@ fn print_summary(restored: &Restored, targets: &Targets, settings: &[String]) {
 /// Names the nodes to which the new cluster will give way.
 async fn warn_of_serving_nodes(restored: &Restored) {
     let addresses = &restored.inherited_addresses;
-    let asked = addresses.iter().map(|it| mesto_raft::serving_cluster(it));
+    let asked = addresses.iter().map(|address| mesto_raft::serving_cluster(address));
     for (address, cluster) in addresses.iter().zip(futures_util::future::join_all(asked).await) {
         if let Some(cluster) = cluster {
             say(&format!(
-                "warning: cluster {cluster} serves at {address}, an address of the old cluster. The restored node will not serve \
-                 until that cluster is stopped; to make this machine a member of it instead, run mesto rejoin"
+                "warning: cluster {cluster} serves at {address}, an address of the old cluster. \
+                 The restored node will not serve until that cluster is stopped; to make this \
+                 machine a member of it instead, run mesto rejoin"
             ));
         }
     }
@@ -311,20 +331,17 @@ fn print_time(restored: &Restored, args: &TargetArgs, config: &Config) {
     let ahead = mesto_raft::describe_ms(ahead_ms);
     match (args.reset_time, ahead_ms > config.raft.max_clock_skew_ms) {
         (true, true) => say(&format!(
-            "the time was set back by {ahead}, which may have changed the digest. Waitlist entries that ended, reminders that \
-             were due and desks that were released meanwhile stay so"
+            "the time was set back by {ahead}, which may have changed the digest. Waitlist entries \
+             that ended, reminders that were due and desks that were released meanwhile stay so"
         )),
         (true, false) => say("the data was not ahead of this machine's clock"),
         (false, true) => say(&format!(
-            "warning: the data's time is {ahead} ahead of this machine's clock, so earlier slots count as past. If the clock is \
-             right, empty the directories and run this again with --reset-time"
+            "warning: the data's time is {ahead} ahead of this machine's clock, so earlier slots \
+             count as past. If the clock is right, empty the directories and run this again with \
+             --reset-time"
         )),
         (false, false) => {}
     }
-}
-
-fn shown(path: &Path) -> String {
-    path.display().to_string()
 }
 
 fn print_recovery_report(info: &SurvivingDiskInfo) {
@@ -335,6 +352,7 @@ fn print_recovery_report(info: &SurvivingDiskInfo) {
     say(&format!("last entry   {last}, of term {term}"));
     say(&format!("newest term  {}", info.term));
     say(&format!("certain      up to index {}: committed, and whole", info.applied));
+
     if last > info.applied {
         say(&format!(
             "kept         {} to {last}: acknowledged or not, which this node alone does not know",
@@ -352,12 +370,13 @@ fn print_recovery_report(info: &SurvivingDiskInfo) {
 async fn refuse_if_nodes_serve(config: &Config, ids: &[u64]) -> anyhow::Result<()> {
     // A directory that is in use is reported first.
     let is_used = |node: &NodeSettings| {
-        let inside = std::fs::read_dir(config.data_dir(node));
-        ids.contains(&node.id) && inside.is_ok_and(|mut inside| inside.next().is_some())
+        let entries = std::fs::read_dir(config.data_dir(node));
+        ids.contains(&node.id) && entries.is_ok_and(|mut entries| entries.next().is_some())
     };
     if config.nodes.iter().any(is_used) {
         return Ok(());
     }
+
     for node in &config.nodes {
         if probe::client_if_ready(config, &node.http).await?.is_some() {
             bail!(
@@ -380,20 +399,25 @@ async fn refuse_if_cluster_serves(config: &Config, info: &SurvivingDiskInfo) -> 
         let Some(client) = probe::client_if_ready(config, &node).await? else {
             continue;
         };
-        let view = probe::get(&client, &node, "/api/v1/cluster").await.ok();
-        let view = view.filter(NodeResponse::is_success);
+
+        let view = probe::get(&client, &node, "/api/v1/cluster")
+            .await
+            .ok()
+            .filter(NodeResponse::is_success);
         let serving = view.as_ref().and_then(|view| view.body["cluster"].as_str());
         match (serving, info.cluster.as_deref()) {
             (Some(serving), Some(old)) if serving != old => say(&format!(
                 "{node} is where node {id} was; what serves there now is another cluster, {serving}"
             )),
             (Some(_), Some(_)) => bail!(
-                "node {id} at {node} serves, so the cluster has a majority: nothing was done. Replace the \
-                 nodes that are lost with `mesto rejoin`, or with `mesto cluster add-node` and `remove-node`"
+                "node {id} at {node} serves, so the cluster has a majority: nothing was done. \
+                 Replace the nodes that are lost with `mesto rejoin`, or with \
+                 `mesto cluster add-node` and `remove-node`"
             ),
             _ => bail!(
-                "a node serves at {node}, where node {id} was, and does not report its cluster: nothing was done. Give \
-                 the operator token of that node, or stop it if it belongs to another cluster"
+                "a node serves at {node}, where node {id} was, and does not report its cluster: \
+                 nothing was done. Give the operator token of that node, or stop it if it belongs \
+                 to another cluster"
             ),
         }
     }

@@ -12,10 +12,12 @@ pub(super) struct RestoredSettings {
 
 impl RestoredSettings {
     pub(super) fn read(store: &dyn Store) -> Self {
-        let values = query::cluster_config(store).values.into_iter();
-        let values =
-            values.filter_map(|(key, it)| Some((key, serde_json::from_str(&it.json).ok()?)));
-        Self { values: values.collect(), webhooks: query::webhooks(store).len() }
+        let values = query::cluster_config(store)
+            .values
+            .into_iter()
+            .filter_map(|(key, stored)| Some((key, serde_json::from_str(&stored.json).ok()?)))
+            .collect();
+        Self { values, webhooks: query::webhooks(store).len() }
     }
 
     /// Lines for the summary of a restore with the file `config`.
@@ -25,12 +27,16 @@ impl RestoredSettings {
                 "copy         it sends no email or webhook, and ships no backup".to_owned(),
             ];
         }
+
         let file = config.file_values();
         let source = |key| {
             if file.contains_key(key) { "from the file" } else { "restored" }
         };
+
+        // The file's values come last, so they override the restored ones.
         let values = self.values.clone().into_iter().chain(file.clone()).collect();
         let (Config { mail, backup, webhooks, .. }, _) = config.with_values(&values);
+
         let mail = match mail.transport {
             MailTransport::Smtp => {
                 format!(
@@ -53,6 +59,7 @@ impl RestoredSettings {
             count if webhooks.enabled => format!("{count} will be called"),
             _ => "OFF".to_owned(),
         };
+
         let mut lines = vec![
             format!("mail         {mail}"),
             format!("backup       {backup}"),
