@@ -39,13 +39,14 @@ fn row(email: &str, place: &str, date: Date, (from, to): Hours, title: &str) -> 
     format!("{email},{place},{date} {from:02}:00,{date} {to:02}:00,{title}\n")
 }
 
-/// The share of the desks that is booked on a day, in percent.
+/// The share of the desks that is booked on a day, in percent. `days` counts from today.
 fn occupancy(date: Date, days: i32) -> usize {
     let usual = match date.weekday().to_monday_one_offset() {
         2..=4 => 48,
         1 | 5 => 36,
         _ => 8,
     };
+
     let growth = match days {
         0 => return 55,
         1.. => 90 - 5 * days,
@@ -73,13 +74,16 @@ pub(super) fn of_members(today: Date, members: &[DemoMember], desks: &[&str]) ->
     let mut random = StdRng::seed_from_u64(1);
     let mut file = HEADER.to_owned() + &team_meetings(today, members);
     let mut desks = desks.to_vec();
+
     for days in -DAYS_BACK..=DAYS_AHEAD {
         let date = today.saturating_add(days.days());
+
         // Members with a larger plan come more often, so that few exceed theirs.
         let mut people: Vec<&DemoMember> = members.iter().collect();
-        people.sort_by_cached_key(|it| {
-            random.random_range(0..100) + if it.plan == SMALL_PLAN { 30 } else { 0 }
+        people.sort_by_cached_key(|member| {
+            random.random_range(0..100) + if member.plan == SMALL_PLAN { 30 } else { 0 }
         });
+
         desks.shuffle(&mut random);
         let share = occupancy(date, days);
         for (member, desk) in people.iter().zip(&desks).take(desks.len() * share / 100) {
@@ -87,6 +91,7 @@ pub(super) fn of_members(today: Date, members: &[DemoMember], desks: &[&str]) ->
             let hours = (from, (from + random.random_range(4..=8)).min(20));
             file += &row(&member.email, desk, date, hours, "");
         }
+
         let times = ROOMS.iter().flat_map(|(room, _)| MEETING_STARTS.map(|from| (*room, from)));
         for ((room, from), host) in times.zip(&people) {
             let is_taken = (room, from) == (DISPLAY_ROOM, OWN_MEETING_HOURS.0)

@@ -16,6 +16,7 @@ pub(super) async fn all(client: &Client, list: &str, file: &str) -> anyhow::Resu
     // The first line saves the node a search for the separator, which takes longer than the rows of a part.
     let header = format!("sep=,\n{}", lines.next().unwrap_or_default());
     let rows = Vec::from_iter(lines);
+
     for part in rows.chunks(ROWS_PER_UPLOAD) {
         let report = upload(client, list, header.clone() + &part.concat()).await?;
         ensure!(

@@ -7,9 +7,10 @@ use jiff::{Timestamp, ZonedDateTime, civil::Date};
 use mesto_service::clock::{Clock as _, SystemClock};
 use serde_json::{Value, json};
 
+use super::floor_plan::{label, row, wall, zone};
 use super::members::{self, DemoMember};
 use super::requests::{self, Boardroom};
-use super::{ADMIN, MEMBER, Mailbox, bookings, imports, label, memberships, row, wall, zone};
+use super::{ADMIN, MEMBER, Mailbox, bookings, imports, memberships};
 use crate::cli::{Client, ClientError, Method, client::new_key};
 
 pub const SPACE: &str = "foundry";
@@ -54,17 +55,20 @@ pub async fn fill(
     if client.send(Method::GET, &format!("{path}/export"), None).await?.is_success() {
         return Ok(vec![format!("the space {SPACE} exists")]);
     }
+
     let now = late_morning(Timestamp::from_millisecond(SystemClock.now_ms().try_into()?)?)?;
     let space = client.expect(Method::PUT, &path, Some(&space(&now, scale))).await?;
     memberships::create_plans_and_teams(client).await?;
     let settings = json!({ "front_desk_sees_members": true });
     client.expect(Method::PATCH, "/api/v1/admin/settings", Some(&settings)).await?;
+
     let halls = space["halls"].as_array().into_iter().flatten();
     let places = halls.flat_map(|hall| hall["desks"].as_array()).flatten();
-    let (rooms, desks): (Vec<&Value>, Vec<&Value>) = places.partition(|it| it["kind"] == "room");
+    let (rooms, desks): (Vec<&Value>, Vec<&Value>) =
+        places.partition(|place| place["kind"] == "room");
     let room_id = |label: &str| {
-        let room = rooms.iter().find(|it| it["label"] == label);
-        room.and_then(|it| it["id"].as_str()).context("a room of the example is missing")
+        let found = rooms.iter().find(|room| room["label"] == label);
+        found.and_then(|room| room["id"].as_str()).context("a room of the example is missing")
     };
     let boardroom = Boardroom { id: room_id(BOARDROOM)?, now: &now };
 
@@ -122,6 +126,7 @@ async fn act_as_members(
         }
         sign_out(&own).await?;
     }
+
     if let Some(own) = sign_in(client, MEMBER).await? {
         let request = &requests::OF_EXAMPLE_MEMBER;
         accepted += usize::from(boardroom.request_as(&own, request).await?);
@@ -163,7 +168,9 @@ async fn book(
 
 async fn add_displays(client: &Client, room_id: &str) -> Result<(), ClientError> {
     for (name, rooms) in [(DISPLAY_ROOM, vec![room_id]), ("Lobby", Vec::new())] {
-        let display = json!({ "name": name, "kind": "display", "space": SPACE, "desks": rooms, "show_titles": true });
+        let display = json!({
+            "name": name, "kind": "display", "space": SPACE, "desks": rooms, "show_titles": true,
+        });
         client.expect(Method::POST, "/api/v1/admin/devices", Some(&display)).await?;
     }
     Ok(())
@@ -186,15 +193,16 @@ fn space(now: &ZonedDateTime, scale: usize) -> Value {
     let days = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
     let hours: serde_json::Map<_, _> =
         days.into_iter().map(|day| (day.to_owned(), json!([["07:00", "21:00"]]))).collect();
-    let floors = (0..scale).flat_map(|wing| FLOORS.map(|it| floor(it, wing)));
+    let floors = (0..scale).flat_map(|wing| FLOORS.map(|layout| floor(layout, wing)));
     json!({
-        "slug": SPACE, "name": NAME, "time_zone": now.time_zone().iana_name(), "slot_minutes": 60, "opening_hours": hours, "closures": [],
+        "slug": SPACE, "name": NAME, "time_zone": now.time_zone().iana_name(),
+        "slot_minutes": 60, "opening_hours": hours, "closures": [],
         "rules": { "days_ahead": 30, "book_running_slot": true, "guests_per_member": 2 },
         "halls": floors.chain([meeting_rooms()]).collect::<Vec<_>>(),
     })
 }
 
-/// Long tables with a row of desks on each side. A wider floor has fewer of them.
+/// Long tables with a row of desks on each side. A wider floor has fewer of them. `wing` numbers the copies of a floor in a scaled example.
 fn floor((name, letter, in_row): (&str, &str, u32), wing: usize) -> Value {
     let zones: &[(&str, &str, &[&str])] = &[
         ("Window seats", "window", &["window"]),
@@ -202,11 +210,13 @@ fn floor((name, letter, in_row): (&str, &str, u32), wing: usize) -> Value {
         ("Quiet area", "quiet", &["standing"]),
     ];
     let zones = &zones[..if in_row > 12 { 2 } else { 3 }];
+
     let (name, letter) = if wing == 0 {
         (name.to_owned(), letter.to_owned())
     } else {
         (format!("{name} {wing}"), format!("{letter}{wing}"))
     };
+
     let mut desks = Vec::new();
     for ((zone, _, features), table) in zones.iter().zip(0..) {
         for side in 0..2 {
@@ -222,11 +232,15 @@ fn floor((name, letter, in_row): (&str, &str, u32), wing: usize) -> Value {
             ));
         }
     }
+
     let width = 110 + 150 * in_row;
     let height = 130 + 370 * u32::try_from(zones.len()).unwrap_or(0);
     json!({
         "name": name,
-        "plan": { "width": width, "height": height, "walls": outline(width, height), "labels": [label(width / 2, height - 30, "Entrance")] },
+        "plan": {
+            "width": width, "height": height, "walls": outline(width, height),
+            "labels": [label(width / 2, height - 30, "Entrance")],
+        },
         "zones": zones.iter().map(|(name, kind, _)| zone(name, kind)).collect::<Vec<_>>(),
         "desks": desks,
     })
@@ -236,8 +250,8 @@ fn meeting_rooms() -> Value {
     let room = |((name, people), number): ((&str, u32), u32)| {
         let zone = if name == BOARDROOM { "Boardroom" } else { "Small rooms" };
         json!({
-            "label": name, "x": 200 + 340 * number, "y": 230, "zone": zone, "kind": "room", "capacity": people,
-            "size": { "width": 310, "height": 380 }, "features": ["whiteboard"],
+            "label": name, "x": 200 + 340 * number, "y": 230, "zone": zone, "kind": "room",
+            "capacity": people, "size": { "width": 310, "height": 380 }, "features": ["whiteboard"],
         })
     };
     json!({
@@ -270,19 +284,13 @@ pub(super) async fn sign_in(
     (email, password): (&str, &str),
 ) -> Result<Option<Client>, ClientError> {
     let anonymous = client.clone().without_token();
-    let session = anonymous
-        .send(
-            Method::POST,
-            "/api/v1/sessions",
-            Some(&json!({ "email": email, "password": password })),
-        )
-        .await?;
+    let credentials = json!({ "email": email, "password": password });
+    let session = anonymous.send(Method::POST, "/api/v1/sessions", Some(&credentials)).await?;
     Ok(session.body["access_token"].as_str().map(|token| anonymous.with_token(token)))
 }
 
 pub(super) async fn sign_out(own: &Client) -> Result<(), ClientError> {
-    let ended = own.expect(Method::DELETE, "/api/v1/sessions/current", None);
-    ended.await.map(drop)
+    own.expect(Method::DELETE, "/api/v1/sessions/current", None).await.map(drop)
 }
 
 /// Registers a member with a random password, and signs in. `None` if the account exists or cannot be made.
@@ -299,19 +307,20 @@ async fn check_in(client: &Client, now: &ZonedDateTime) -> Result<(), ClientErro
     let Some(admin) = sign_in(client, ADMIN).await? else {
         return Ok(());
     };
-    let from = now.timestamp().as_second();
-    let to = now.timestamp().as_second() + 1;
-    let [from, to] = [from, to].map(|second| Timestamp::from_second(second).unwrap_or_default());
+
+    // The bookings that overlap the present second.
+    let second = now.timestamp().as_second();
+    let from = Timestamp::from_second(second).unwrap_or_default();
+    let to = Timestamp::from_second(second + 1).unwrap_or_default();
     let path =
         format!("/api/v1/admin/bookings?space={SPACE}&order=start&from={from}&to={to}&limit=100");
     let running = client.expect(Method::GET, &path, None).await?;
-    for (_, booking) in running["items"]
-        .as_array()
-        .into_iter()
-        .flatten()
-        .enumerate()
-        .filter(|(number, _)| number % 12 != 5)
-    {
+
+    for (number, booking) in running["items"].as_array().into_iter().flatten().enumerate() {
+        let is_late = number % 12 == 5;
+        if is_late {
+            continue;
+        }
         let path =
             format!("/api/v1/bookings/{}/arrival", booking["id"].as_str().unwrap_or_default());
         admin.send(Method::POST, &path, None).await?;

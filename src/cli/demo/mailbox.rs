@@ -24,7 +24,7 @@ impl Mailbox {
         let spool = &config.mail.spool;
         let folder = |node| spool.clone().unwrap_or(config.data_dir(node).join("mail"));
         let folders: Vec<PathBuf> = config.nodes.iter().map(folder).collect();
-        let is_readable = folders.iter().all(|it| fs::read_dir(it).is_ok());
+        let is_readable = folders.iter().all(|path| fs::read_dir(path).is_ok());
         is_readable.then_some(Self { folders })
     }
 
@@ -32,7 +32,7 @@ impl Mailbox {
     pub(super) fn emails(&self) -> BTreeSet<PathBuf> {
         let entries = self.folders.iter().flat_map(fs::read_dir).flatten();
         let paths = entries.flatten().map(|entry| entry.path());
-        paths.filter(|path| path.extension().is_some_and(|it| it == "eml")).collect()
+        paths.filter(|path| path.extension().is_some_and(|extension| extension == "eml")).collect()
     }
 
     /// Waits for an email to `address` that is not among the `earlier` ones, and returns the token that confirms its request.

@@ -26,10 +26,12 @@ pub(super) async fn create_plans_and_teams(client: &Client) -> anyhow::Result<()
         ("plans", json!({ "name": name, "allowances": [desks, rooms(hours)] }))
     });
     let desks_only = json!({ "name": TEAM_PLAN, "allowances": [allowance("desk", None, "days")] });
+
     // The example member's team has hours left even at the end of a month, so that he can book a room without a warning.
     let hours = |name| if name == TEAMS[0] { 50 } else { 20 };
     let teams =
         TEAMS.map(|name| ("teams", json!({ "name": name, "allowances": [rooms(hours(name))] })));
+
     for (list, body) in plans.into_iter().chain([("plans", desks_only)]).chain(teams) {
         match client.expect(Method::POST, &format!("/api/v1/admin/{list}"), Some(&body)).await {
             Err(ClientError::Refused { code, .. }) if code.ends_with("_name_taken") => {}
@@ -46,22 +48,31 @@ pub(super) async fn fill(
     members: &[DemoMember],
 ) -> anyhow::Result<()> {
     let user = |email: &str| format!("/api/v1/admin/users/{email}");
+
     let mut changes = vec![(MEMBER.0, json!({ "team": TEAMS[0], "manages_team": true }))];
-    changes
-        .extend(managers(members).map(|it| (it.email.as_str(), json!({ "manages_team": true }))));
+    for manager in managers(members) {
+        changes.push((manager.email.as_str(), json!({ "manages_team": true })));
+    }
+
     // A month has begun once it has in any space, and midnight may have passed in the small example by now.
     let from = today.saturating_add(1.day()).first_of_month().saturating_add(1.month());
     let next = json!({ "next_plan": { "plan": "Flex 100", "from": from.to_string() } });
-    let small = || members.iter().filter(|it| it.plan == SMALL_PLAN);
-    changes.extend(small().take(3).map(|it| (it.email.as_str(), next.clone())));
+    let on_small_plan = || members.iter().filter(|member| member.plan == SMALL_PLAN);
+    for member in on_small_plan().take(3) {
+        changes.push((member.email.as_str(), next.clone()));
+    }
+
     for (email, change) in changes {
         client.expect(Method::PATCH, &user(email), Some(&change)).await?;
     }
-    let pass = json!({ "kinds": ["desk"], "amount": 5, "unit": "days", "expires_on": today.saturating_add(3.months()).to_string() });
-    for member in small().step_by(10).take(10) {
-        client
-            .expect(Method::POST, &format!("{}/passes", user(&member.email)), Some(&pass))
-            .await?;
+
+    let pass = json!({
+        "kinds": ["desk"], "amount": 5, "unit": "days",
+        "expires_on": today.saturating_add(3.months()).to_string(),
+    });
+    for member in on_small_plan().step_by(10).take(10) {
+        let path = format!("{}/passes", user(&member.email));
+        client.expect(Method::POST, &path, Some(&pass)).await?;
     }
     Ok(())
 }

@@ -49,7 +49,7 @@ impl Boardroom<'_> {
         let date = self.now.date().saturating_add(request.days_ahead.days());
         let at = |hour| {
             let time = date.at(hour, 0, 0, 0).to_zoned_datetime(self.now.time_zone().clone());
-            time.map(|it| it.timestamp().to_string())
+            time.map(|zoned| zoned.timestamp().to_string())
         };
         Ok(json!({
             "desk": self.id, "starts_at": at(request.hours.0)?, "ends_at": at(request.hours.1)?,
@@ -64,8 +64,7 @@ impl Boardroom<'_> {
         request: &DemoRequest,
     ) -> anyhow::Result<bool> {
         let body = self.body(request)?;
-        let answer = member.send(Method::POST, "/api/v1/bookings", Some(&body));
-        Ok(answer.await?.is_success())
+        Ok(member.send(Method::POST, "/api/v1/bookings", Some(&body)).await?.is_success())
     }
 
     /// Asks and confirms as people without an account do. Returns the number of accepted requests.
@@ -76,6 +75,7 @@ impl Boardroom<'_> {
     ) -> anyhow::Result<usize> {
         let anonymous = client.clone().without_token();
         let path = format!("/api/v1/spaces/{SPACE}/requests");
+
         let mut accepted = 0;
         for (name, email, request) in OF_THE_PUBLIC {
             let mut body = self.body(&request)?;
@@ -86,12 +86,14 @@ impl Boardroom<'_> {
             if !asked.is_success() {
                 break;
             }
+
             let Some(token) = mailbox.request_token(email, &earlier).await else {
                 break;
             };
             let body = json!({ "token": token });
-            let confirmed = anonymous.send(Method::POST, "/api/v1/requests/confirm", Some(&body));
-            accepted += usize::from(confirmed.await?.is_success());
+            let confirmed =
+                anonymous.send(Method::POST, "/api/v1/requests/confirm", Some(&body)).await?;
+            accepted += usize::from(confirmed.is_success());
         }
         Ok(accepted)
     }

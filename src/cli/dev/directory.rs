@@ -28,11 +28,13 @@ impl DevDirectory {
     pub(super) fn open(args: &DevArgs) -> anyhow::Result<Self> {
         let path = &args.dir;
         let lock = lock(path)?;
+
         let file = config_file(path);
         let is_new = !file.exists();
         if is_new {
             write_config(args)?;
         }
+
         let (config, text) = Config::load_with_text(&file)?;
         ensure!(
             text.starts_with(MARKER),
@@ -40,6 +42,8 @@ impl DevDirectory {
             file.display()
         );
         check_arguments(args, &config)?;
+
+        // Try every port here, so that the error names the directory.
         for node in &config.nodes {
             for address in [node.http_listen(), node.peer_listen()] {
                 TcpListener::bind((address.host(), address.port())).with_context(|| {
@@ -50,6 +54,7 @@ impl DevDirectory {
                 })?;
             }
         }
+
         create_secret_file(&config.security.secret_file)?;
         create_secret_file(&config.security.operator_token_file)?;
         // A cluster that began without a data key gets one by `mesto cluster rotate data-key`.
@@ -85,7 +90,7 @@ fn lock(path: &Path) -> anyhow::Result<File> {
     }
 }
 
-/// The members and their addresses are part of the data, so a later run cannot choose others.
+/// Refuses `--nodes` or `--port` if they differ from the first run. The members and their addresses are part of the data, so a later run cannot choose others.
 fn check_arguments(args: &DevArgs, config: &Config) -> anyhow::Result<()> {
     let nodes = config.nodes.len();
     let port = config.nodes.first().map_or(0, |node| node.http.port());
@@ -105,11 +110,15 @@ fn write_config(args: &DevArgs) -> anyhow::Result<()> {
         format!("{nodes} nodes from port {first} do not fit below 65536; choose a lower --port")
     })?;
     for port in first..=last {
-        probe(port)
+        try_bind(port)
             .with_context(|| format!("cannot listen on 127.0.0.1:{port}; choose another --port"))?;
     }
+
+    // Peer ports are the first free ones from the offset upwards, and then those below the client
+    // ports.
     let above = first.saturating_add(PEER_PORT_OFFSET)..u16::MAX;
-    let mut peer_ports = above.chain((1_024..first).rev()).filter(|port| probe(*port).is_ok());
+    let mut peer_ports = above.chain((1_024..first).rev()).filter(|port| try_bind(*port).is_ok());
+
     let mut text = format!(
         "{MARKER}, which needs this line. You may add settings.\n\n\
          [security]\nsecret_file = \"cluster.secret\"\noperator_token_file = \"operator.token\"\n"
@@ -126,6 +135,8 @@ fn write_config(args: &DevArgs) -> anyhow::Result<()> {
             "\n[[nodes]]\nid = {id}\nhttp = \"127.0.0.1:{http}\"\npeer = \"127.0.0.1:{peer}\"\ndata = \"{data}\"\n"
         );
     }
+
+    // The file appears whole or not at all, because `open` takes its presence for an earlier run.
     let file = config_file(&args.dir);
     let partial = file.with_extension("toml.new");
     fs::write(&partial, text)
@@ -133,6 +144,6 @@ fn write_config(args: &DevArgs) -> anyhow::Result<()> {
         .with_context(|| format!("cannot write {}", file.display()))
 }
 
-fn probe(port: u16) -> io::Result<()> {
+fn try_bind(port: u16) -> io::Result<()> {
     TcpListener::bind((Ipv4Addr::LOCALHOST, port)).map(drop)
 }

@@ -55,10 +55,13 @@ pub(super) async fn run(args: &DevArgs) -> anyhow::Result<ExitCode> {
     if let Some(warning) = unoptimised_warning() {
         print_error(&format!("warning: {warning}"));
     }
+
     let ended = tokio::select! {
         _ = stop_requested => Ok(()),
         ended = Box::pin(serve(&directory, &mut nodes, args.large)) => ended,
     };
+
+    // A second signal ends the wait, and dropping the nodes kills those that still run.
     let second_request = stop_signal()?;
     tokio::select! {
         () = nodes.stop() => {}
@@ -70,15 +73,19 @@ pub(super) async fn run(args: &DevArgs) -> anyhow::Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
+/// Prepares the cluster, prints how to use it, and then supervises the nodes until all have
+/// failed.
 async fn serve(directory: &DevDirectory, nodes: &mut Nodes<'_>, large: bool) -> anyhow::Result<()> {
     let config = &directory.config;
     let addresses = config.nodes.iter().map(|node| node.http.clone());
-    let client = Client::new(addresses.collect(), START_TIMEOUT)?;
-    let client = client.with_token(config.operator_token()?.expose());
+    let client = Client::new(addresses.collect(), START_TIMEOUT)?
+        .with_token(config.operator_token()?.expose());
+
     let has_example = tokio::select! {
         prepared = Box::pin(prepare(&client, config, large)) => prepared?,
         error = nodes.first_exit() => return Err(error),
     };
+
     greet(directory, nodes, has_example)?;
     tokio::select! {
         ended = nodes.supervise() => ended,
@@ -92,6 +99,7 @@ async fn prepare(client: &Client, config: &Config, large: bool) -> anyhow::Resul
     cluster::await_probe(client, "/readyz", START_TIMEOUT).await?;
     // The directory may be from an older build.
     client.expect(Method::POST, upgrade::PATH, Some(&json!({}))).await?;
+
     if demo::other_data(client).await?.is_none() {
         demo::fill(client).await?;
         if large {
@@ -111,6 +119,7 @@ fn greet(directory: &DevDirectory, nodes: &mut Nodes<'_>, has_example: bool) -> 
             say(&format!("  {email:<20} {password}"));
         }
     }
+
     say("");
     for node in all {
         let pid = nodes.pid(node.id).context("a node is not running")?;
@@ -118,6 +127,7 @@ fn greet(directory: &DevDirectory, nodes: &mut Nodes<'_>, has_example: bool) -> 
         say(&format!("  node {}   http://{}   pid {pid}   {}", node.id, node.http, log.display()));
     }
     say("");
+
     say(&format!("The API is described at http://{first}/api/docs."));
     say(&format!(
         "Other commands reach this cluster with --config {}.",

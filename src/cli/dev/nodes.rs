@@ -83,8 +83,7 @@ impl<'a> Nodes<'a> {
             for (id, state) in &mut self.states {
                 advance(&self.binary, self.directory, *id, state)?;
             }
-            let mut states = self.states.iter();
-            if states.all(|(_, state)| matches!(state, ProcessState::Failed)) {
+            if self.states.iter().all(|(_, state)| matches!(state, ProcessState::Failed)) {
                 bail!("every node has failed");
             }
             tokio::time::sleep(POLL_INTERVAL).await;
@@ -102,9 +101,10 @@ impl<'a> Nodes<'a> {
                 }
             }
         }
+
         let deadline = Instant::now() + STOP_TIMEOUT;
-        let runs = |(_, child): (u64, &mut Child)| matches!(child.try_wait(), Ok(None));
-        while self.running().any(runs) && Instant::now() < deadline {
+        let is_running = |(_, child): (u64, &mut Child)| matches!(child.try_wait(), Ok(None));
+        while self.running().any(is_running) && Instant::now() < deadline {
             tokio::time::sleep(POLL_INTERVAL).await;
         }
     }
@@ -119,6 +119,8 @@ impl Drop for Nodes<'_> {
     }
 }
 
+/// Moves one node to its next state: notices that it has exited, or restarts it when its time has
+/// come.
 fn advance(
     binary: &Path,
     directory: &DevDirectory,
@@ -149,11 +151,15 @@ fn advance(
     Ok(())
 }
 
-/// Must be called on the main thread: the kernel kills the node when the thread that started it ends.
+/// Starts a node. Must be called on the main thread: the kernel kills the node when the thread that started it ends.
 fn spawn(binary: &Path, directory: &DevDirectory, id: u64) -> anyhow::Result<Child> {
     let path = directory.log_file(id);
-    let log = File::options().create(true).append(true).open(&path);
-    let log = log.with_context(|| format!("cannot open {}", path.display()))?;
+    let log = File::options()
+        .create(true)
+        .append(true)
+        .open(&path)
+        .with_context(|| format!("cannot open {}", path.display()))?;
+
     Command::new(binary)
         .args(["serve", "--config"])
         .arg(std::path::absolute(directory.config_file())?)
@@ -179,6 +185,7 @@ fn logged_error(log: &Path) -> String {
         file.seek(SeekFrom::Start(start))?;
         file.take(LOG_TAIL_BYTES).read_to_end(&mut tail)
     });
+
     let tail = String::from_utf8_lossy(&tail);
     let last = tail.lines().next_back().unwrap_or_default();
     match last.strip_prefix("error: ") {
